@@ -11,7 +11,7 @@ import { targetFolder } from '../../www/scripts/cargo.mjs';
 import { must, root } from '../../www/scripts/run.mjs';
 import { wasmPack } from '../../www/scripts/test/programs.mjs';
 
-const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'store', 'lab'].map((name) => `kvraft-${name}`);
+const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'replica', 'store', 'lab'].map((name) => `kvraft-${name}`);
 /** It names no feature: `kvraft-lab` switches on the core's `json`. */
 const PROGRAM = `
 fn main() -> std::process::ExitCode {

@@ -91,12 +91,13 @@ const PAGE_ARROWS: [(&str, &str); 16] = [
 
 /// Each package of the workspace, with the packages that it may depend on. Dependencies of its
 /// tests count, too.
-const PACKAGES: [(&str, &str); 11] = [
+const PACKAGES: [(&str, &str); 12] = [
     ("core/engine", ""),
     ("core/sim", "engine"),
     ("core/debugger", "engine sim"),
+    ("core/replica", "engine"),
     // Only the store's simulation, a test, uses the judges.
-    ("core/store", "engine sim debugger"),
+    ("core/store", "engine replica sim debugger"),
     // The core depends on itself for its tests, which need another feature, and on the store for
     // its example.
     ("core", "engine sim debugger core store"),
@@ -453,7 +454,7 @@ fn files_of_a_folder_do_not_know_each_other_in_circles() {
         assert_no_circles_in(top, None);
     }
     // In these, a `mod.rs` both calls its files and has the items that they share.
-    for top in ["core/store/src", "core/cli/src", "wasm/src"] {
+    for top in ["core/replica/src", "core/store/src", "core/cli/src", "wasm/src"] {
         assert_no_circles_in(top, Some("mod"));
     }
 }
@@ -487,7 +488,7 @@ fn assert_no_circles_in(top: &str, shared: Option<&str>) {
 
 #[test]
 fn modules_of_the_store_and_the_bindings_do_not_know_each_other_in_circles() {
-    for top in ["core/store/src", "wasm/src"] {
+    for top in ["core/replica/src", "core/store/src", "wasm/src"] {
         let sources = sources(top);
         let arrows = sources.iter().filter(|source| !source.is_test()).flat_map(|source| {
             let named = named_modules(source.without_tests()).into_iter();
@@ -631,6 +632,17 @@ fn only_the_command_of_the_store_needs_a_command_line_and_http() {
     for name in ["clap", "rustyline", "hyper"] {
         let has_it = |features| compiled_for("kvraft-store", features).contains(name);
         assert_eq!(["", "command"].map(has_it), [false, true], "{name}");
+    }
+}
+
+#[test]
+fn the_replica_knows_neither_keys_nor_http() {
+    let compiled = compiled_for("kvraft-replica", "");
+    assert!(
+        ["clap", "hyper", "kvraft-store", "kvraft-sim"].iter().all(|it| !compiled.contains(*it))
+    );
+    for source in sources("core/replica/src").iter().filter(|source| !source.is_test()) {
+        assert!(!source.without_tests().contains("kv::"), "{}", source.path);
     }
 }
 

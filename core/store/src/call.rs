@@ -2,8 +2,11 @@
 
 use kvraft_engine::kv::{Answer, Command};
 use kvraft_engine::types::LogIndex;
+pub use kvraft_replica::call::{Caller, Trouble};
+use kvraft_replica::call::{Outcome, Request};
+use kvraft_replica::codec::to_bytes;
+use kvraft_replica::proposal::OVERHEAD;
 use serde::{Deserialize, Serialize};
-use std::fmt;
 
 /// A command, with what decides whether it is executed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,16 +43,6 @@ impl Call {
     }
 }
 
-/// A client and its number for a write. A client makes one write at a time, each with a higher
-/// number than the one before; a retry has the same number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Caller {
-    /// The client. No two clients may have the same id, so choose it at random.
-    pub client: u64,
-    /// The number of the write, from 1.
-    pub number: u64,
-}
-
 /// What must be true of a key for a write to be executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -83,50 +76,54 @@ impl Done {
     }
 }
 
-/// Why a call or a change has no result.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub enum Trouble {
-    /// Not done: it is not allowed, for this reason.
-    Invalid(String),
-    /// Not done: too many calls wait.
-    Busy,
-    /// Not done: no leader with a majority was reached in time.
-    NoLeader,
-    /// Not done: the server has stopped.
-    Stopped,
-    /// It may have been done, and may still be done later.
-    Unknown,
-    /// The client has made a later write, so the answer to this one is forgotten.
-    Outdated,
-    /// Not done now. The client's session may have been removed to make room, so it is unknown
-    /// whether an earlier attempt was done. The client must go on with a new id.
-    Forgotten,
-    /// The new server has not caught up in time. It remains a learner.
-    NotCaughtUp,
-    /// Not done: the data would grow beyond the quota.
-    Full,
+/// Approximate size of a command in a log, in bytes.
+pub(crate) fn size_of_command(command: &Command) -> usize {
+    OVERHEAD + command.key().len() + command.values().map(|value| value.len()).sum::<usize>()
 }
 
-impl fmt::Display for Trouble {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Invalid(why) => why,
-            Self::Busy => "too many calls are waiting; nothing was done, try again soon",
-            Self::NoLeader => "no leader with a majority was reached; nothing was done",
-            Self::Stopped => "the server has stopped; nothing was done",
-            Self::Unknown => "the outcome is unknown: it may have been done, or may be done later",
-            Self::Outdated => "this client has already made a write with a higher number",
-            Self::Forgotten => "the session of this client is gone; go on with a new client id",
-            Self::Full => {
-                "the store is full; nothing was done. Delete keys, or raise `quota_bytes`"
-            }
-            Self::NotCaughtUp => {
-                "the new server has not caught up and remains a learner; start it and try again, \
-                 or remove it"
-            }
-        })
+pub(crate) fn checksum(command: &Command) -> u32 {
+    crc32fast::hash(&to_bytes(command))
+}
+
+#[doc(hidden)]
+impl Request for Call {
+    fn any_read() -> Self {
+        Self::new(Command::get("-"))
+    }
+
+    fn is_read(&self) -> bool {
+        Self::is_read(self)
+    }
+
+    fn caller(&self) -> Option<Caller> {
+        self.caller
+    }
+
+    fn checksum(&self) -> u32 {
+        checksum(&self.command)
+    }
+
+    fn size(&self) -> usize {
+        size_of_command(&self.command)
     }
 }
 
-impl std::error::Error for Trouble {}
+#[doc(hidden)]
+impl Outcome for Done {
+    fn index(&self) -> LogIndex {
+        self.index
+    }
+
+    fn size(&self) -> usize {
+        match &self.answer {
+            Answer::Value(value)
+            | Answer::Versioned { value, .. }
+            | Answer::CasFailed { actual: value } => value.len(),
+            Answer::Ok
+            | Answer::WrongVersion { .. }
+            | Answer::Maybe
+            | Answer::NoKey
+            | Answer::ValueTooLong => 0,
+        }
+    }
+}

@@ -1,5 +1,5 @@
-//! A small replicated key/value store: the Raft of `kvraft-engine` with a real clock, files and
-//! sockets. [`start`] starts a server, and its [`Handle`] takes calls.
+//! A small replicated key/value store: keys, a quota and HTTP on the servers of
+//! `kvraft-replica`. [`start`] starts a server, and its [`Handle`] takes calls.
 #![cfg_attr(
     not(feature = "command"),
     allow(dead_code, unused_imports, reason = "backups and traces are used by the command line")
@@ -7,9 +7,7 @@
 
 mod call;
 
-mod address;
-
-mod members;
+mod budget;
 
 mod options;
 
@@ -17,49 +15,17 @@ mod proposal;
 
 mod status;
 
-mod loss;
-
 mod machine;
+
+mod format2;
+
+mod service;
 
 mod watcher;
 
-mod codec;
-
-mod reader;
-
-mod sections;
-
-mod random;
-
-mod clock;
-
-mod failure;
-
-mod disk;
-
-mod budget;
-
-mod transit;
-
-mod identity;
-
-mod wire;
-
-mod inbox;
-
-mod host;
-
-mod net;
+mod remote;
 
 mod handle;
-
-mod driver;
-
-mod start;
-
-mod backup;
-
-mod restore;
 
 // Public, because it was released so.
 #[doc(hidden)]
@@ -92,16 +58,10 @@ mod simulation;
 pub use call::{Call, Caller, Condition, Done, Trouble};
 #[cfg(feature = "command")]
 pub use command::Commands;
-pub use handle::{Handle, Stop};
-pub use members::{Change, Member};
-pub use net::Remote;
+pub use handle::{Handle, start};
+pub use kvraft_replica::{Change, Member, Metrics, Seat, Stop};
 pub use options::Options;
 pub use proposal::Proposal;
-pub use start::start;
-pub use status::{Metrics, Seat, Status};
+pub use remote::Remote;
+pub use status::Status;
 pub use watcher::{View, Watcher};
-
-/// A thread that has panicked leaves nothing half done under the locks of this crate.
-fn locked<T>(mutex: &std::sync::Mutex<T>) -> std::sync::MutexGuard<'_, T> {
-    mutex.lock().unwrap_or_else(std::sync::PoisonError::into_inner)
-}

@@ -1,8 +1,8 @@
 //! What a server is started with.
 
-use crate::budget::{Budget, MEMORY_USUAL};
-use crate::members::Member;
+use crate::budget::{self, Budget};
 use kvraft_engine::types::NodeId;
+use kvraft_replica::Member;
 use std::path::PathBuf;
 use std::time::Duration;
 
@@ -46,19 +46,34 @@ impl Options {
     /// The usual options. The timeouts are longer than in the paper, because a real disk is slower,
     /// and the machine may be busy with other programs.
     pub fn new(id: NodeId, members: Vec<Member>, folder: impl Into<PathBuf>) -> Self {
+        let usual = kvraft_replica::Options::new(id, members, folder);
         Self {
             id,
-            members,
-            has_fixed_members: false,
-            cluster: String::new(),
-            folder: folder.into(),
-            secret: None,
-            heartbeat: Duration::from_millis(100),
-            election_timeout: Duration::from_millis(500),
-            call_timeout: Duration::from_secs(5),
-            snapshot_bytes: 16 << 20,
-            quota_bytes: Budget(MEMORY_USUAL).quota(),
-            memory_bytes: MEMORY_USUAL,
+            members: usual.members,
+            has_fixed_members: usual.has_fixed_members,
+            cluster: usual.cluster,
+            folder: usual.folder,
+            secret: usual.secret,
+            heartbeat: usual.heartbeat,
+            election_timeout: usual.election_timeout,
+            call_timeout: usual.call_timeout,
+            snapshot_bytes: usual.snapshot_bytes,
+            quota_bytes: budget::quota(Budget(usual.memory_bytes)),
+            memory_bytes: usual.memory_bytes,
         }
+    }
+
+    /// All but the quota.
+    pub(crate) fn into_replica(self) -> kvraft_replica::Options {
+        let mut options = kvraft_replica::Options::new(self.id, self.members, self.folder);
+        options.has_fixed_members = self.has_fixed_members;
+        options.cluster = self.cluster;
+        options.secret = self.secret;
+        options.heartbeat = self.heartbeat;
+        options.election_timeout = self.election_timeout;
+        options.call_timeout = self.call_timeout;
+        options.snapshot_bytes = self.snapshot_bytes;
+        options.memory_bytes = self.memory_bytes;
+        options
     }
 }

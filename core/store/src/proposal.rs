@@ -1,9 +1,9 @@
 //! What the log of a server contains.
 
-use crate::call::Call;
-use crate::members::Member;
+use crate::call::{Call, size_of_command};
 use kvraft_engine::kv::{Command, Op};
-use kvraft_engine::raft::{Payload, Write};
+use kvraft_replica::Member;
+use kvraft_replica::proposal::{Logged, OVERHEAD};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -21,9 +21,6 @@ pub enum Proposal {
     FirstVersion(u64),
 }
 
-/// The bytes that an entry takes in memory besides its texts, roughly.
-const OVERHEAD: usize = 128;
-
 impl Proposal {
     /// The command for the store, if there is one.
     pub fn command(&self) -> Option<&Command> {
@@ -40,18 +37,27 @@ impl Proposal {
     }
 }
 
-/// Approximate size of a command in a log, in bytes.
-pub(crate) fn size_of_command(command: &Command) -> usize {
-    OVERHEAD + command.key().len() + command.values().map(|value| value.len()).sum::<usize>()
-}
+#[doc(hidden)]
+impl Logged for Proposal {
+    type Call = Call;
 
-/// The same for any entry. Raft's own count as nothing.
-pub(crate) fn size_of_payload(payload: &Payload<Proposal>) -> usize {
-    if let Payload::Command(proposal) = payload { proposal.size() } else { 0 }
-}
+    fn of_write(call: Arc<Call>) -> Self {
+        Self::Write(call)
+    }
 
-/// The same for the entries of a write.
-pub(crate) fn size_of_write(write: &Write<Proposal>) -> usize {
-    let Write::Log { entries, .. } = write else { return 0 };
-    entries.iter().map(|entry| size_of_payload(&entry.payload)).sum()
+    fn as_write(&self) -> Option<&Call> {
+        if let Self::Write(call) = self { Some(call) } else { None }
+    }
+
+    fn of_addresses(member: Arc<Member>) -> Self {
+        Self::Addresses(member)
+    }
+
+    fn as_addresses(&self) -> Option<&Member> {
+        if let Self::Addresses(member) = self { Some(member) } else { None }
+    }
+
+    fn size(&self) -> usize {
+        Self::size(self)
+    }
 }

@@ -1,9 +1,8 @@
 //! What a server says about itself.
 
-use crate::members::Member;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
+use kvraft_replica::{Metrics, Seat};
 use serde::{Deserialize, Serialize};
-use std::time::Duration;
 
 /// The state of one server, as far as it knows.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,48 +42,4 @@ pub struct Status {
     pub(crate) problem: Option<String>,
     #[serde(skip)]
     pub(crate) replaced_bytes: u64,
-}
-
-/// A member's place in the cluster.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Seat {
-    /// The server.
-    pub member: Member,
-    /// Whether it has a vote. Otherwise it is a learner.
-    pub is_voter: bool,
-    /// How far its log is known to equal the leader's. Only the leader knows.
-    pub matched: Option<LogIndex>,
-}
-
-/// What a server has counted since it started.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Metrics {
-    /// The calls that wait now.
-    pub waiting: u64,
-    /// The calls that it has passed to a leader.
-    pub forwarded: u64,
-    /// The elections that it has started.
-    pub elections: u64,
-    /// How often it has learned of a new leader.
-    pub leader_changes: u64,
-    /// The messages that it has queued for peers.
-    pub messages_sent: u64,
-    /// The messages that it has dropped, because a peer was not connected or too slow.
-    pub messages_dropped: u64,
-    /// The messages that it has received from peers.
-    pub messages_received: u64,
-    /// The groups of writes that it has synced.
-    pub syncs: u64,
-    /// The time that those syncs took.
-    pub sync_time: Duration,
-    /// The bytes in its log file now.
-    pub log_bytes: u64,
-    /// The snapshots that it has taken or installed.
-    pub snapshots: u64,
-    /// The bytes of its latest snapshot.
-    pub snapshot_bytes: u64,
-    /// The sessions that it has now.
-    pub sessions: u64,
 }

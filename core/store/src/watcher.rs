@@ -3,8 +3,10 @@
 use crate::call::{Call, Done, Trouble};
 use crate::machine::place;
 use crate::proposal::Proposal;
+use crate::service::KeyValue;
 use kvraft_engine::kv::Store;
 use kvraft_engine::raft::{Effect, Input, Server, WriteId};
+use kvraft_replica::watcher as replica;
 use std::sync::Arc;
 
 /// A server between two steps.
@@ -55,5 +57,42 @@ pub trait Watcher: Send {
     /// Whether it has seen enough. It is then dropped.
     fn is_over(&self) -> bool {
         false
+    }
+}
+
+pub(crate) fn adapted(watcher: Box<dyn Watcher>) -> Box<dyn replica::Watcher<KeyValue>> {
+    Box::new(Adapted(watcher))
+}
+
+struct Adapted(Box<dyn Watcher>);
+
+impl replica::Watcher<KeyValue> for Adapted {
+    fn begin(&mut self, view: &replica::View<'_, KeyValue>) {
+        self.0.begin(View::new(view.raft, &view.data.stores, view.durable));
+    }
+
+    fn step(
+        &mut self,
+        view: &replica::View<'_, KeyValue>,
+        inputs: &[Input<Proposal>],
+        effects: &[Effect<Proposal>],
+    ) {
+        self.0.step(View::new(view.raft, &view.data.stores, view.durable), inputs, effects);
+    }
+
+    fn called(&mut self, ticket: u64, call: &Call) {
+        self.0.called(ticket, call);
+    }
+
+    fn returned(&mut self, ticket: u64, result: &Result<Done, Trouble>) {
+        self.0.returned(ticket, result);
+    }
+
+    fn removed(&mut self) {
+        self.0.removed();
+    }
+
+    fn is_over(&self) -> bool {
+        self.0.is_over()
     }
 }

@@ -43,8 +43,18 @@ fn libraries(features: &str, packages: &[&str], inner: &[&str]) -> Vec<Interface
     cargo.args(["doc", "--locked", "--no-deps", "--lib", "--no-default-features"]);
     cargo.args(["--features", features]);
     run(cargo.args(packages.iter().chain(inner).map(|one| format!("--package={one}"))));
+    // The store re-exports types that are hidden in the replica.
+    let hosts = if packages.contains(&"kvraft-store") { &["kvraft-replica"][..] } else { &[] };
+    for package in hosts {
+        let mut cargo = Command::new(env!("CARGO"));
+        cargo
+            .env("CARGO_TARGET_DIR", &target)
+            .args(["rustdoc", "--locked", "--lib", "-p", package]);
+        run(cargo.arg("--").args(AS_JSON).arg("--document-hidden-items"));
+    }
     let file = |package: &&str| target.join(format!("doc/{}.json", package.replace('-', "_")));
-    let files = |package| [package].into_iter().chain(inner).map(file).collect::<Vec<_>>();
+    let files =
+        |package| [package].into_iter().chain(inner).chain(hosts).map(file).collect::<Vec<_>>();
     packages.iter().map(|package| Interface::read(&files(package))).collect()
 }
 

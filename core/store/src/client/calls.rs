@@ -5,12 +5,12 @@ use super::remote::{self, Remote};
 use crate::config::Config;
 use crate::http::list::{self, Page};
 use crate::http::{conditions, kv, members};
-use crate::members::{Change, Member};
 use bytes::Bytes;
 use hyper::body::Incoming;
 use hyper::header::{self, HeaderValue};
 use hyper::{Method, Request, Response, StatusCode};
 use kvraft_engine::kv::{Answer, Command, ReadMode, Text};
+use kvraft_replica::{Change, Member};
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::json;
 use std::hash::{BuildHasher, RandomState};
@@ -97,6 +97,7 @@ impl Client {
             Change::Replace { old, new } => add(new, Some(old.0)),
             Change::Remove(id) => request(Method::DELETE, &path(id.0), ""),
             Change::Transfer(id) => request(Method::PUT, "/leader", &id.0.to_string()),
+            _ => return Err(Failure::Refused(format!("HTTP has no request for {change:?}."))),
         };
         // A change may take long, so a read first finds a server that is in touch with a leader.
         self.read("-", Instant::now() + self.timeout).await?;

@@ -1,6 +1,5 @@
 //! One server as a client sees it: an address, and a connection that is opened when it is needed.
 
-use crate::address::Address;
 use crate::config::Config;
 use crate::http::guard;
 use bytes::Bytes;
@@ -11,6 +10,7 @@ use hyper::header::{self, HeaderValue};
 use hyper::{HeaderMap, Request, Response};
 use hyper_util::rt::TokioIo;
 use kvraft_engine::kv::VALUE_MAX;
+use kvraft_replica::address::Address;
 use serde_json::Value;
 use std::io;
 use std::time::Duration;

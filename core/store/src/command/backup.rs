@@ -2,12 +2,12 @@
 
 use super::exit::{Exit, Failed, count_of_keys, say};
 use super::folder::unusable;
-use crate::backup::{self, Summary};
 use crate::client::calls::Client;
-use crate::disk::system::{private, sync_name};
-use crate::{disk, random};
+use crate::service::KeyValue;
 use http_body_util::BodyExt;
-use std::fs::{self, File};
+use kvraft_replica::backup::{self, Summary};
+use kvraft_replica::disk::new_file::NewFile;
+use std::fs::File;
 use std::io::Write;
 use std::path::Path;
 use std::time::Duration;
@@ -18,26 +18,14 @@ pub async fn run(client: &mut Client, path: &Path, patience: Duration) -> Result
             format!("{} exists, and is not overwritten; choose another name.", path.display());
         return Err(Exit::Unreadable.because(why));
     }
-    // In a container, a killed backup had the same process id.
-    let number = random::number().map_err(|error| unusable(path, &error))?;
-    let unfinished = path.with_added_extension(format!("{number:016x}.unfinished"));
-    let file = private()
-        .read(true)
-        .create_new(true)
-        .open(&unfinished)
-        .map_err(|it| unusable(path, &it))?;
-    let saved = download(client, &file, path, patience).await.and_then(|()| {
-        let finish = |(summary, _)| {
-            disk::folder::File::sync(&file)?;
-            fs::rename(&unfinished, path)?;
-            sync_name(path).map(|()| summary)
-        };
-        backup::open(&file).and_then(finish).map_err(|error| unusable(path, &error))
-    });
-    let Summary { index, keys } = saved.inspect_err(|_| drop(fs::remove_file(&unfinished)))?;
+    let failed = |error| unusable(path, &error);
+    let new = NewFile::create(path).map_err(failed)?;
+    download(client, &new.file, path, patience).await?;
+    let (Summary { index, count }, _) = backup::open::<KeyValue>(&new.file).map_err(failed)?;
+    new.finish().map_err(failed)?;
     say(&format!(
         "Saved {}, as after entry {}, in {}.",
-        count_of_keys(keys),
+        count_of_keys(count),
         index.0,
         path.display()
     ));

@@ -3,8 +3,8 @@
 use super::folder::{as_typed, command_line};
 use crate::client::survey::Survey;
 use crate::config::Config;
-use crate::members::spell;
 use kvraft_engine::types::NodeId;
+use kvraft_replica::members::spell;
 
 pub fn lines(survey: &Survey, config: &Config) -> Vec<String> {
     let mut lines: Vec<String> = survey.problems().collect();

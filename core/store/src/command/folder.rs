@@ -2,11 +2,11 @@
 
 use super::exit::{Exit, Failed};
 use crate::config::Config;
-use crate::disk::files;
-use crate::disk::system::{SystemFolder, create_private};
 use crate::secret::Secret;
 use crate::watch::{ID_MAX, TraceFile};
 use kvraft_engine::kv::Word;
+use kvraft_replica::disk::files;
+use kvraft_replica::disk::system::{SystemFolder, create_private};
 use std::fmt::Write as _;
 use std::fs::{File, TryLockError};
 use std::io;

@@ -1,7 +1,7 @@
 //! Opens the ports of a server: on loopback, unless there is a secret or the user insists.
 
 use super::exit::{Exit, Failed};
-use crate::address::Address;
+use kvraft_replica::address::Address;
 use std::io::{self, ErrorKind};
 use std::net::{SocketAddr, ToSocketAddrs};
 use tokio::net::{TcpListener, TcpSocket};

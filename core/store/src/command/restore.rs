@@ -4,11 +4,12 @@ use super::exit::{Exit, Failed, count_of_keys, say, say_lines};
 use super::folder::{self, as_typed, unusable};
 use super::room;
 use crate::config::{Config, Server};
-use crate::disk::folder::Folder;
-use crate::disk::system::SystemFolder;
-use crate::random;
-use crate::restore::Source;
+use crate::service::KeyValue;
 use kvraft_engine::types::NodeId;
+use kvraft_replica::disk::folder::Folder;
+use kvraft_replica::disk::system::SystemFolder;
+use kvraft_replica::random;
+use kvraft_replica::restore::Source;
 use std::fs::{self, File};
 use std::io;
 use std::path::PathBuf;
@@ -48,11 +49,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let folders = make_room(&servers, &mut sources)?;
     for (server, folder) in servers.iter().zip(&folders) {
         random::number()
-            .and_then(|seed| source.write(folder, &config.options(server), seed))
+            .and_then(|seed| source.write(folder, &config.options(server).into_replica(), seed))
             .map_err(failed)?;
     }
     let folders: Vec<String> = servers.iter().map(|it| it.data.display().to_string()).collect();
-    let (keys, folders) = (count_of_keys(source.machine.key_count()), folders.join(", "));
+    let (keys, folders) = (count_of_keys(source.machine.data.len()), folders.join(", "));
     say(&format!("Restored {keys}, as after entry {}, to {folders}.", source.index.0));
     say_lines(&source.caveats);
     let others = config.servers.iter().filter(|it| arguments.id.is_some_and(|id| id != it.id.0));
@@ -72,7 +73,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     Ok(Exit::Done)
 }
 
-fn read(paths: &[PathBuf]) -> Result<Source, Failed> {
+fn read(paths: &[PathBuf]) -> Result<Source<KeyValue>, Failed> {
     for path in paths {
         if fs::metadata(path).map_err(|error| unusable(path, &error))?.is_dir() {
             continue;
@@ -87,10 +88,7 @@ fn read(paths: &[PathBuf]) -> Result<Source, Failed> {
             .and_then(|it| Source::of_backup(&it))
             .map_err(|it| unusable(path, &it));
     }
-    let folders = paths.iter().map(|path| SystemFolder::existing(path));
-    let folders = folders.collect::<io::Result<Vec<_>>>().map_err(failed)?;
-    let folders: Vec<_> = folders.iter().map(|it| it as &dyn Folder).collect();
-    Source::of_folders(&folders).map_err(failed)
+    Source::of_paths(paths).map_err(failed)
 }
 
 fn chosen(config: &Config, id: Option<u32>) -> Result<Vec<&Server>, Failed> {

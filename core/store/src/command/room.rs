@@ -3,11 +3,11 @@
 
 use super::exit::{Exit, Failed};
 use super::folder::unusable;
-use crate::disk::files::{self, UNFINISHED};
-use crate::disk::folder::Folder;
-use crate::disk::load::load;
-use crate::disk::system::{LOCK, SystemFolder, create_private, sync_name};
-use crate::restore::is_of_server;
+use crate::service::KeyValue;
+use kvraft_replica::disk::files::{self, UNFINISHED};
+use kvraft_replica::disk::folder::Folder;
+use kvraft_replica::disk::system::{SystemFolder, create_private, sync_name};
+use kvraft_replica::restore::{is_empty, is_of_server};
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
@@ -23,18 +23,7 @@ pub fn has_source(folder: &Path, sources: &[PathBuf]) -> bool {
 
 /// Refuses a folder with any data. `advice` follows the advice to move it away.
 pub fn require_empty(path: &Path, advice: &str) -> Result<(), Failed> {
-    let folder = SystemFolder::unlocked(path);
-    let mut names = folder.names().unwrap_or_default();
-    names.retain(|name| name != LOCK && name != "lost+found" && !name.starts_with(KEPT));
-    let is_blank = || {
-        let loaded = load(&folder, Vec::new(), None);
-        loaded.is_ok_and(|it| it.format.is_some() && it.damage.is_none() && it.content.is_blank())
-    };
-    // A server that was started too early has files, but no data.
-    if names.is_empty()
-        || (names.iter().all(|name| is_of_server(name) && !name.starts_with("snapshot"))
-            && is_blank())
-    {
+    if is_empty::<KeyValue>(&SystemFolder::unlocked(path), |name| name.starts_with(KEPT)) {
         return Ok(());
     }
     Err(Exit::Unreadable.because(format!(

@@ -3,11 +3,11 @@
 use super::exit::{Exit, Failed};
 use super::listen::{self, Reach};
 use super::{folder, process};
-use crate::handle::Stop;
 use crate::http;
 use crate::watch::{self, TraceFile};
 use crate::watcher::Watcher;
 use kvraft_engine::types::NodeId;
+use kvraft_replica::Stop;
 use std::path::PathBuf;
 use std::thread::JoinHandle;
 use std::time::Duration;
@@ -88,9 +88,9 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     tokio::time::sleep(FAREWELL).await;
     drop(tracing.map(JoinHandle::join));
     match stop {
-        Stop::Asked => log::info!("{id} has stopped"),
         Stop::Removed => log::info!("{id} {REMOVED}"),
         Stop::Failed(why) => return Err(Exit::Unreadable.because(why)),
+        Stop::Asked | _ => log::info!("{id} has stopped"),
     }
     Ok(Exit::Done)
 }

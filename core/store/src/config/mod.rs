@@ -3,13 +3,13 @@
 mod memory;
 mod table;
 
-use crate::address::Address;
-use crate::budget::{Budget, MEMORY_USUAL};
-use crate::members::Member;
+use crate::budget::{self, Budget, MEMORY_USUAL};
 use crate::options::Options;
 use crate::secret::{self, Secret};
 use kvraft_engine::encoding;
 use kvraft_engine::types::NodeId;
+use kvraft_replica::Member;
+use kvraft_replica::address::Address;
 use std::collections::BTreeMap;
 use std::fs::File;
 use std::io::Read;
@@ -164,7 +164,7 @@ impl Config {
         options.call_timeout = self.call_timeout;
         options.snapshot_bytes = self.snapshot_bytes;
         options.memory_bytes = self.budget().0;
-        options.quota_bytes = self.quota_bytes.unwrap_or(self.budget().quota());
+        options.quota_bytes = self.quota_bytes.unwrap_or(budget::quota(self.budget()));
         options
     }
 }

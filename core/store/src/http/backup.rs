@@ -1,9 +1,11 @@
 //! `/backup`: the state of one moment, encoded while it is sent.
 
 use super::reply::{self, Refusal, Reply};
-use crate::backup;
-use crate::budget::Budget;
+use crate::budget::{self, Budget};
 use crate::handle::Handle;
+use crate::service::KeyValue;
+use kvraft_replica::backup::Backup;
+use kvraft_replica::machine::Machine;
 use std::sync::Arc;
 use std::time::Duration;
 use tokio::sync::Semaphore;
@@ -21,17 +23,18 @@ pub struct Backups {
 
 impl Backups {
     pub fn new(budget: Budget) -> Self {
-        Self { free: Arc::new(Semaphore::new(AT_ONCE_MAX)), bytes_max: budget.backup() }
+        Self { free: Arc::new(Semaphore::new(AT_ONCE_MAX)), bytes_max: budget::backup(budget) }
     }
 
     pub async fn answer(&self, handle: &Handle) -> Result<Reply, Refusal> {
         let busy = |_| Refusal::later("busy", "Other backups are under way; try again soon.");
         let (permit, most) = (self.free.clone().try_acquire_owned().map_err(busy)?, self.bytes_max);
-        let begin = move |machine: &mut _, index| {
-            let parts = backup::encode(machine, index);
-            (parts, (machine.bytes() > most).then(|| machine.replaced_bytes() + most))
+        let begin = move |machine: &mut Machine<KeyValue>, index| {
+            let (backup, keys) = (Backup::of(machine, index), &machine.data);
+            (backup, (keys.bytes > most).then(|| keys.upkeep.replaced_bytes + most))
         };
-        let ((parts, limit), handle) = (handle.inbox.read(begin).await?, handle.clone());
+        let ((backup, limit), handle) = (handle.server.inbox.read(begin).await?, handle.clone());
+        let parts = backup.encode().expect("keys can always be encoded");
         let (mut body, reply) = reply::stream("application/octet-stream");
         // A client that does not read leaves parts in its connection, so each of them keeps the permit.
         let permit = Arc::new(permit);

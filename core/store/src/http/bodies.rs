@@ -1,11 +1,11 @@
 //! Reads the bodies of requests, within limits of size, time and memory.
 
 use super::reply::Refusal;
-use crate::transit::{Room, Transit};
 use http_body_util::BodyExt;
 use hyper::body::{Body, Incoming};
 use hyper::{Request, StatusCode, header};
 use kvraft_engine::kv::{Text, VALUE_MAX};
+use kvraft_replica::transit::{Room, Transit};
 use std::sync::Arc;
 use std::time::Duration;
 

@@ -1,7 +1,7 @@
 //! Accepts connections up to a limit, and closes those that are silent or do not read.
 
 use super::reply::Reply;
-use crate::budget::Budget;
+use crate::budget::{self, Budget};
 use hyper::Request;
 use hyper::body::Incoming;
 use hyper::server::conn::http1;
@@ -39,10 +39,10 @@ pub struct Connections {
 impl Connections {
     /// Raises the limit of open files to a generous one, if that is allowed.
     pub fn new(budget: Budget, idle_timeout: Duration) -> Self {
-        let files =
-            rlimit::increase_nofile_limit(2 * budget.connections() + FILES_RESERVED).unwrap_or(256);
-        let most = files.saturating_sub(FILES_RESERVED).clamp(1, budget.connections());
-        if most < budget.connections() {
+        let files = rlimit::increase_nofile_limit(2 * budget::connections(budget) + FILES_RESERVED)
+            .unwrap_or(256);
+        let most = files.saturating_sub(FILES_RESERVED).clamp(1, budget::connections(budget));
+        if most < budget::connections(budget) {
             log::warn!(
                 "the system allows {files} open files, so only {most} connections of clients"
             );

@@ -7,11 +7,11 @@
 //! resolve to this server (DNS rebinding) is not foreign to the browser, but has that name in `Host`.
 
 use super::reply::Refusal;
-use crate::address::ip_of;
 use crate::config::Config;
 use crate::secret::Secret;
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{HeaderMap, StatusCode};
+use kvraft_replica::address::ip_of;
 
 /// The name of the cluster that a client means.
 pub static CLUSTER: HeaderName = HeaderName::from_static("kvraft-cluster");

@@ -15,7 +15,7 @@ pub async fn answer(handle: &Handle) -> Result<Reply, Refusal> {
         return Err(Refusal::later("unhealthy", format!("{problem}.")));
     }
     let leader = status.leader.ok_or(Trouble::NoLeader)?;
-    let Ok(read) = tokio::time::timeout(PATIENCE, handle.inbox.read(|_, _| ())).await else {
+    let Ok(read) = tokio::time::timeout(PATIENCE, handle.server.inbox.read(|_, _| ())).await else {
         let message = "This server is behind its leader, or the leader has no majority.";
         return Err(Refusal::later("unhealthy", message));
     };

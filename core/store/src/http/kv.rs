@@ -6,11 +6,11 @@ use super::metrics::Counters;
 use super::reply::{self, Refusal, Reply};
 use crate::call::{Call, Caller, Condition, Done, Trouble};
 use crate::handle::Handle;
-use crate::transit::Transit;
 use hyper::body::Incoming;
 use hyper::header::{self, HeaderName, HeaderValue};
 use hyper::{HeaderMap, Method, Request, StatusCode, Uri};
 use kvraft_engine::kv::{Answer, Command, KEY_MAX, Text};
+use kvraft_replica::transit::Transit;
 use percent_encoding::percent_decode_str;
 use sha2::{Digest, Sha256};
 use std::sync::Arc;
@@ -56,7 +56,7 @@ pub async fn answer(
         write(handle, call.by(caller(headers)?), &conditions).await
     };
     counters.count_call(verb, began.elapsed());
-    response(done?, &conditions, &handle.transit)
+    response(done?, &conditions, &handle.server.transit)
 }
 
 /// Conditions that the store does not have are tested on the key's version, and the write then

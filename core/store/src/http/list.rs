@@ -3,7 +3,7 @@
 use super::bodies::no_room;
 use super::reply::{self, Refusal, Reply};
 use crate::handle::Handle;
-use crate::machine::{Listed, Machine};
+use crate::machine::{Keys, Listed};
 use crate::spelling;
 use hyper::header::HeaderName;
 use kvraft_engine::kv::{Text, VALUE_MAX};
@@ -38,10 +38,10 @@ pub async fn answer(handle: &Handle, query: &str) -> Result<Reply, Refusal> {
     let has_values = values.map_or(Ok(false), |it| it.parse());
     let has_values = has_values.map_err(|_| bad("`values` is true or false.".into()))?;
     // The driver makes the pages of many requests before any of them is sent.
-    let transit = handle.transit.clone();
-    let found = handle.inbox.read(move |machine, index| {
+    let transit = handle.server.transit.clone();
+    let found = handle.server.inbox.read(move |machine, index| {
         let prefix = prefix.as_deref().unwrap_or_default();
-        let page = page(machine, prefix, after.as_deref(), limit, has_values);
+        let page = page(&mut machine.data, prefix, after.as_deref(), limit, has_values);
         let size = |it: &Listed| {
             size_of::<Listed>() + it.key.len() + it.value.as_ref().map_or(0, |it| it.len())
         };
@@ -51,20 +51,20 @@ pub async fn answer(handle: &Handle, query: &str) -> Result<Reply, Refusal> {
     let mut json = serde_json::to_vec(&page).expect("its keys are names");
     json.push(b'\n');
     json.shrink_to_fit();
-    let room = handle.transit.grow(room, json.len()).ok_or_else(no_room)?;
+    let room = handle.server.transit.grow(room, json.len()).ok_or_else(no_room)?;
     let mut reply = reply::content("application/json", reply::within(room, json));
     reply.headers_mut().insert(&INDEX, index.0.into());
     Ok(reply)
 }
 
 fn page(
-    machine: &mut Machine,
+    data: &mut Keys,
     prefix: &str,
     after: Option<&str>,
     limit: usize,
     has_values: bool,
 ) -> Page {
-    let (mut all, mut keys, mut bytes) = (machine.list(prefix, after), Vec::<Listed>::new(), 0);
+    let (mut all, mut keys, mut bytes) = (data.list(prefix, after), Vec::<Listed>::new(), 0);
     let next = loop {
         let Some(listed) = all.next() else { break None };
         bytes += listed.key.len() + if has_values { listed.bytes } else { 0 };
@@ -75,7 +75,7 @@ fn page(
     };
     drop(all);
     for listed in keys.iter_mut().filter(|_| has_values) {
-        listed.value = machine.value(&listed.key);
+        listed.value = data.get(&listed.key).map(|(value, _)| value);
     }
     Page { keys, next }
 }

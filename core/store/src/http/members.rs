@@ -2,13 +2,14 @@
 
 use super::bodies::Bodies;
 use super::reply::{self, Refusal, Reply};
-use crate::address::Address;
 use crate::handle::Handle;
-use crate::members::{Change, Member};
-use crate::status::{Seat, Status};
+use crate::status::Status;
 use hyper::body::Incoming;
 use hyper::{Method, Request, StatusCode};
 use kvraft_engine::types::NodeId;
+use kvraft_replica::Seat;
+use kvraft_replica::address::Address;
+use kvraft_replica::{Change, Member};
 use serde::Deserialize;
 use serde_json::json;
 

@@ -36,7 +36,7 @@ struct Histogram {
 
 impl Counters {
     fn counts(&self) -> MutexGuard<'_, Counts> {
-        crate::locked(&self.0)
+        kvraft_replica::locked(&self.0)
     }
 
     pub fn count_response(&self, status: StatusCode) {

@@ -44,7 +44,7 @@ pub async fn serve(listener: TcpListener, handle: Handle, config: &Config) -> In
     let front = Arc::new(Front {
         guard: Guard::new(config),
         connections: Connections::new(config.budget(), config.idle_timeout),
-        bodies: Bodies::new(handle.transit.clone(), config.idle_timeout),
+        bodies: Bodies::new(handle.server.transit.clone(), config.idle_timeout),
         handle,
         counters: Counters::default(),
         watchers: Watchers::new(),

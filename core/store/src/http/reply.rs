@@ -133,7 +133,9 @@ impl From<Trouble> for Refusal {
             Trouble::Busy => Self::later("busy", message),
             Trouble::NoLeader => Self::later("no-leader", message),
             Trouble::Stopped => Self::later("stopped", message),
-            Trouble::Unknown => Self::new(StatusCode::GATEWAY_TIMEOUT, "unknown-outcome", message),
+            Trouble::Unknown | _ => {
+                Self::new(StatusCode::GATEWAY_TIMEOUT, "unknown-outcome", message)
+            }
         }
     }
 }

@@ -146,7 +146,7 @@ impl Keys {
     }
 
     /// Executes the command of entry `index`.
-    pub fn execute(
+    pub fn run(
         &mut self,
         command: &Command,
         condition: Option<Condition>,

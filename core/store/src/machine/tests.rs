@@ -1,9 +1,18 @@
 use super::*;
 use crate::call::Condition;
-use crate::reader::Reader;
-use kvraft_engine::kv::Answer;
-use kvraft_engine::raft::Membership;
-use kvraft_engine::rng::Rng;
+use crate::service::KeyValue;
+use kvraft_engine::kv::{Answer, KEY_MAX, Text, VALUE_MAX};
+use kvraft_engine::raft::{Entry, Envelope, Membership, Message, Payload};
+use kvraft_engine::types::{EntryId, NodeId, Term};
+use kvraft_replica::Member;
+use kvraft_replica::machine::SESSIONS_MAX;
+use kvraft_replica::net::frames::{self, FRAME_MAX};
+use kvraft_replica::proposal::size_of_payload;
+use kvraft_replica::service::Purpose;
+use kvraft_replica::wire::{ENTRIES_BYTES, Frame};
+use std::sync::Arc;
+
+type Machine = kvraft_replica::machine::Machine<KeyValue>;
 
 /// A machine and the index of its last entry.
 #[derive(Default)]
@@ -13,7 +22,7 @@ impl Applier {
     fn write(&mut self, call: Call) -> Result<Done, Trouble> {
         self.1 = self.1.next();
         let payload = Payload::Command(Proposal::Write(Arc::new(call)));
-        self.0.apply(self.1, &payload).expect("a write has a result")
+        self.0.apply(self.1, &payload).ok().flatten().expect("a write has a result")
     }
 
     fn answer(&mut self, command: Command, condition: Condition) -> Answer {
@@ -21,12 +30,13 @@ impl Applier {
     }
 
     fn snapshot(&self) -> Vec<u8> {
-        let (state, commands) = self.0.image().encode();
+        let (state, commands) =
+            self.0.image().encode(Purpose::Snapshot).expect("keys can be encoded");
         state.flatten().chain(commands).collect()
     }
 
     fn decode(&self, data: &[u8]) -> Option<Machine> {
-        Some(Machine::decode(self.0.members.clone(), &mut Reader::new(data)).ok()?.0)
+        Some(Machine::decode(self.0.members.clone(), &mut Reader::new(data), Extent::Whole).ok()?.0)
     }
 }
 
@@ -48,9 +58,9 @@ fn the_version_of_a_deleted_key_never_comes_back() {
     assert_eq!(one.answer(delete, Condition::Version(3)), Answer::Ok);
     assert_eq!(one.answer(append("x"), Condition::Missing), Answer::Ok);
     assert_eq!(one.answer(append("x"), Condition::Version(3)), Answer::WrongVersion { actual: 6 });
-    let read = one.0.read(&Call::new(Command::get("x")), one.1);
+    let read = one.0.data.run(&Command::get("x"), None, one.1);
     assert_eq!((read.answer, read.version), (Answer::Value("a".into()), 6));
-    assert_eq!(one.0.session_count(), 0);
+    assert_eq!(one.0.sessions.count(), 0);
 }
 
 #[test]
@@ -59,11 +69,11 @@ fn an_append_seldom_copies_the_value() {
     one.write(Call::new(append("x"))).expect("it has no caller");
     for version in 1..1000 {
         assert_eq!(one.answer(append("x"), Condition::Version(version)), Answer::Ok);
-        addresses.push(one.0.keys.store("x").get("x").map(str::as_ptr));
+        addresses.push(one.0.data.store("x").get("x").map(str::as_ptr));
     }
     addresses.dedup();
     assert!(addresses.len() < 20, "it was moved {} times", addresses.len());
-    assert_eq!(one.0.keys.get(&"x".into()), Some(("a".repeat(1000).into(), 1000)));
+    assert_eq!(one.0.data.get(&"x".into()), Some(("a".repeat(1000).into(), 1000)));
 }
 
 #[test]
@@ -77,7 +87,7 @@ fn a_retry_gets_the_first_result_also_after_a_snapshot() {
     let other = Call { command: append("y"), ..by(u64::MAX, 5) };
     assert!(matches!(one.write(other), Err(Trouble::Invalid(_))));
     assert_eq!(one.write(by(u64::MAX, 4)), Err(Trouble::Outdated));
-    assert_eq!(one.0.keys.get(&"x".into()), Some(("a".into(), 1)));
+    assert_eq!(one.0.data.get(&"x".into()), Some(("a".into(), 1)));
 }
 
 #[test]
@@ -94,7 +104,7 @@ fn a_write_whose_session_was_removed_is_not_executed_again() {
     assert_eq!(one.write(by(1, 2)), Err(Trouble::Forgotten));
     assert_eq!(one.write(by(0, 3)).map(|done| done.version), Ok(3));
     assert!(one.write(by(u64::MAX, 1)).is_ok());
-    assert_eq!(one.0.session_count(), SESSIONS_MAX);
+    assert_eq!(one.0.sessions.count(), SESSIONS_MAX);
 }
 
 #[test]
@@ -103,10 +113,12 @@ fn a_snapshot_has_the_state_of_its_moment() {
         let (mut one, mut rng) = (Applier::default(), Rng::new(seed));
         for voters in [[1, 2], [2, 3]] {
             let membership = Arc::new(Membership::new(voters.map(NodeId)));
-            one.0.apply(LogIndex::ZERO, &Payload::Membership(membership));
+            one.0.apply(LogIndex::ZERO, &Payload::Membership(membership)).expect("it applies");
         }
         let member = Arc::new(Member::new(NodeId(3), "c:1", "c:2"));
-        one.0.apply(LogIndex::ZERO, &Payload::Command(Proposal::Addresses(member)));
+        one.0
+            .apply(LogIndex::ZERO, &Payload::Command(Proposal::Addresses(member)))
+            .expect("it applies");
         for number in 1..300 {
             let key = rng.below(50).to_string();
             let command =
@@ -120,5 +132,27 @@ fn a_snapshot_has_the_state_of_its_moment() {
         assert_eq!(copy.removed, [NodeId(1)].into());
         snapshot.pop();
         assert!(one.decode(&snapshot).is_none(), "seed {seed}");
+    }
+}
+
+#[test]
+fn the_longest_messages_fit_into_frames() {
+    let entry = |&bytes: &usize| {
+        let (key, value) = ("k".repeat(bytes.min(KEY_MAX)).into(), Text::from("v".repeat(bytes)));
+        let call = Call::new(Command::Cas { key, expected: value.clone(), new: value })
+            .by(Some(Caller { client: u64::MAX, number: u64::MAX }))
+            .only_if(Some(Condition::Version(u64::MAX)));
+        Entry { term: Term(u64::MAX), payload: Payload::Command(Proposal::Write(call.into())) }
+    };
+    // The largest entry goes alone. Smaller ones share a message up to the limit.
+    let small = vec![0; ENTRIES_BYTES / size_of_payload(&entry(&0).payload)];
+    for sizes in [&[VALUE_MAX][..], &[ENTRIES_BYTES / 4; 2], &small] {
+        let (prev, entries) = (EntryId::ZERO, sizes.iter().map(entry).collect());
+        let message =
+            Message::AppendEntries { prev, entries, leader_commit: LogIndex(2), round: 8 };
+        let envelope = Envelope { from: NodeId(1), to: NodeId(2), term: Term(99), message };
+        let mut bytes = Vec::new();
+        frames::put(&mut bytes, &Frame::<KeyValue>::Message(envelope));
+        assert!(bytes.len() <= FRAME_MAX, "{}", bytes.len());
     }
 }

@@ -1,24 +1,24 @@
 //! Situations that random faults do not reach, or reach seldom.
 
-use super::files::small;
-use super::for_seeds;
-use super::judges::Promises;
-use super::world::World;
+use super::{World, for_seeds, world};
 use crate::budget::Budget;
 use crate::call::{Call, Caller, Trouble};
-use crate::disk::folder::Folder;
-use crate::disk::{LOG, header, snapshots};
-use crate::failure::Cause;
-use crate::inbox::Incoming;
-use crate::members::Change;
-use crate::wire::{Ask, Tell};
+use crate::service::KeyValue;
 use kvraft_engine::kv::Command;
+use kvraft_replica::Change;
+use kvraft_replica::disk::folder::Folder;
+use kvraft_replica::disk::{LOG, header, snapshots};
+use kvraft_replica::failure::Cause;
+use kvraft_replica::inbox::Incoming;
+use kvraft_replica::wire::{Ask, Tell};
+use kvraft_replica::world::files::small;
+use kvraft_replica::world::judges::Promises;
 
 /// Nobody can notice an old folder after its leader is gone.
 #[test]
 fn a_server_stops_rather_than_remove_a_committed_entry() {
     for_seeds(0..4, |seed| {
-        let mut world = World::new(seed, 3);
+        let mut world = world(seed, 3);
         // A snapshot does not show which entries it has replaced.
         world.snapshot_bytes = u64::MAX;
         world.require_progress();
@@ -39,7 +39,7 @@ fn a_server_stops_rather_than_remove_a_committed_entry() {
 #[test]
 fn a_founder_that_has_lost_its_log_does_not_take_itself_for_the_only_voter() {
     for_seeds(0..4, |seed| {
-        let mut world = World::new(seed, 1);
+        let mut world = world(seed, 1);
         world.require_progress();
         let new = world.list_new_server();
         world.change(Change::Add(new));
@@ -59,7 +59,7 @@ fn a_founder_that_has_lost_its_log_does_not_take_itself_for_the_only_voter() {
 #[test]
 fn a_distant_follower_catches_up_while_snapshots_follow_each_other_quickly() {
     for_seeds(0..2, |seed| {
-        let mut world = World::new(seed, 3);
+        let mut world = world(seed, 3);
         world.snapshot_bytes = 2_000;
         world.require_progress();
         let (leader, follower) = world.roles();
@@ -79,7 +79,7 @@ fn a_distant_follower_catches_up_while_snapshots_follow_each_other_quickly() {
 #[test]
 fn an_idle_server_finds_damage_in_its_snapshot_and_writes_it_again() {
     for_seeds(0..4, |seed| {
-        let mut world = World::new(seed, 1);
+        let mut world = world(seed, 1);
         world.snapshot_bytes = 2_000;
         world.require_writes(30);
         world.clients.are_paused = true;
@@ -96,7 +96,7 @@ fn an_idle_server_finds_damage_in_its_snapshot_and_writes_it_again() {
 #[test]
 fn a_leader_that_stops_passes_over_a_follower_whose_disk_has_just_begun_to_hang() {
     for_seeds(0..16, |seed| {
-        let mut world = World::new(seed, 5);
+        let mut world = world(seed, 5);
         world.require_progress();
         world.clients.are_paused = seed % 2 == 0;
         world.run(100);
@@ -114,7 +114,7 @@ fn a_leader_that_stops_passes_over_a_follower_whose_disk_has_just_begun_to_hang(
 #[test]
 fn a_download_that_is_no_longer_needed_leaves_no_file() {
     for_seeds(0..4, |seed| {
-        let mut world = World::new(seed, 3);
+        let mut world = world(seed, 3);
         world.snapshot_bytes = u64::MAX;
         world.require_progress();
         let (leader, follower) = world.roles();
@@ -139,8 +139,8 @@ fn a_download_that_is_no_longer_needed_leaves_no_file() {
 }
 
 /// A healthy cluster of three without clients, and a write with a caller.
-fn idle(seed: u64, change: impl FnOnce(&mut World)) -> (World, Ask) {
-    let mut world = World::new(seed, 3);
+fn idle(seed: u64, change: impl FnOnce(&mut World)) -> (World, Ask<KeyValue>) {
+    let mut world = world(seed, 3);
     change(&mut world);
     world.clients.are_paused = true;
     world.run_until("it leads", |world| world.leader().is_some());
@@ -152,7 +152,7 @@ fn idle(seed: u64, change: impl FnOnce(&mut World)) -> (World, Ask) {
 #[test]
 fn a_retry_does_not_count_against_the_quota_beside_its_first_attempt() {
     for_seeds(0..4, |seed| {
-        let (mut world, write) = idle(seed, |world| world.quota_bytes = 10_000);
+        let (mut world, write) = idle(seed, |world| world.workload.quota_bytes = 10_000);
         let (leader, follower) = world.roles();
         world.sites[leader].delay = 30;
         drop(world.ask(leader, write.clone()));
@@ -210,9 +210,8 @@ fn a_follower_without_room_for_two_states_installs_a_snapshot() {
         world.require_progress();
         world.clients.are_paused = true;
         world.run(500);
-        assert_eq!(
-            world.status(follower).map(|it| it.bytes),
-            world.status(leader).map(|it| it.bytes)
-        );
+        let bytes =
+            |at: usize| world.sites[at].process.as_ref().map(|it| it.driver.machine().bytes());
+        assert_eq!(bytes(follower), bytes(leader));
     });
 }

@@ -1,92 +1,48 @@
-//! Clients that call any server all the time, and the history of what they see.
+//! The calls of the store's clients, and the history of what they see.
 
-use super::files::small;
-use super::world::World;
-use crate::call::{Call, Caller, Trouble};
-use crate::wire::{Ask, Tell};
+use super::tracing::Tracer;
+use crate::call::{Call, Caller, Done, Trouble};
+use crate::service::KeyValue;
 use kvraft_engine::kv::{Answer, Command};
-use kvraft_sim::check::linearizability::{self as history, Outcome};
-use std::sync::Arc;
-use tokio::sync::oneshot::{Receiver, error::TryRecvError};
-
-const CLIENTS: usize = 4;
+use kvraft_engine::rng::Rng;
+use kvraft_replica::world::files::small;
+use kvraft_replica::world::{Site, Workload};
+use kvraft_sim::check::linearizability::{self as history, Outcome, Verdict, check_calls};
+use std::collections::BTreeSet;
+use std::ops::Range;
 
 /// After this many calls the clients move on to a new key. A lost write then stays visible.
 const CALLS_PER_KEY: u64 = 12;
-
-struct Open {
-    call: Arc<Call>,
-    began: u64,
-    site: usize,
-    reply: Receiver<Tell>,
-}
 
 #[derive(Default)]
 pub struct Clients {
     /// Whether some values fill several sectors, also with zeros.
     has_long_values: bool,
-    pub are_paused: bool,
-    open: [Option<Open>; CLIENTS],
     calls: u64,
     first_key: u64,
     /// The version of each write.
-    pub versions: Vec<u64>,
-    pub writes: u64,
-    /// The site of each attempt that has had no result.
-    pub failures: Vec<usize>,
+    versions: Vec<u64>,
     pub history: Vec<history::Call>,
+    pub quota_bytes: u64,
+    pub tracer: Option<Tracer>,
 }
 
-impl Clients {
-    pub fn new(has_long_values: bool) -> Self {
-        Self { has_long_values, ..Self::default() }
+impl Workload for Clients {
+    type Service = KeyValue;
+
+    fn renew(&self, rng: &mut Rng) -> Self {
+        Self { has_long_values: rng.chance(600), quota_bytes: 1 << 28, ..Self::default() }
     }
 
-    pub fn are_idle(&self) -> bool {
-        self.open.iter().all(Option::is_none)
+    fn service(&self) -> KeyValue {
+        KeyValue { quota_bytes: self.quota_bytes }
     }
 
-    pub fn keys(&self) -> Vec<String> {
-        (self.first_key..self.calls / CALLS_PER_KEY + 2).map(|key| format!("k{key}")).collect()
-    }
-
-    /// Leaves the open calls without a result, and moves on to keys that were never used.
-    pub fn give_up(&mut self) {
-        for Open { call, began, .. } in std::mem::take(&mut self.open).into_iter().flatten() {
-            if !call.is_read() {
-                self.record(call.command.clone(), began, None, Outcome::Unknown);
-            }
-        }
-        self.calls += 2 * CALLS_PER_KEY;
-        self.first_key = self.calls / CALLS_PER_KEY;
-    }
-
-    pub fn record(&mut self, command: Command, call: u64, returned: Option<u64>, outcome: Outcome) {
-        let process = self.history.len() as u64;
-        self.history.push(history::Call { process, command, call, returned, outcome });
-    }
-}
-
-impl World {
-    pub fn call(&mut self) {
-        for client in 0..CLIENTS {
-            self.clients.open[client] = match self.clients.open[client].take() {
-                Some(open) => self.continue_call(open),
-                None if !self.clients.are_paused && self.rng.chance(50) => {
-                    let call = self.next_call(client as u64);
-                    Some(self.attempt(Arc::new(call), self.now))
-                }
-                None => None,
-            };
-        }
-    }
-
-    fn next_call(&mut self, client: u64) -> Call {
-        let (clients, rng) = (&mut self.clients, &mut self.rng);
-        clients.calls += 1;
-        let number = clients.calls;
+    fn next_call(&mut self, rng: &mut Rng, client: u64) -> Call {
+        self.calls += 1;
+        let number = self.calls;
         let key = format!("k{}", number / CALLS_PER_KEY + rng.below(2)).into();
-        let length = if clients.has_long_values && rng.chance(150) { rng.below(1_200) } else { 0 };
+        let length = if self.has_long_values && rng.chance(150) { rng.below(1_200) } else { 0 };
         let filling = if rng.chance(500) { "\0" } else { "v" }.repeat(small(length));
         let value = format!("{number}{filling},").into();
         let command = match rng.below(20) {
@@ -98,35 +54,47 @@ impl World {
         Call::new(command).by(rng.chance(600).then_some(Caller { client, number }))
     }
 
-    fn attempt(&mut self, call: Arc<Call>, began: u64) -> Open {
-        let site = self.any_server();
-        Open { reply: self.ask(site, Ask::Call(call.clone())), call, began, site }
+    fn filler(&mut self, _: &mut Rng, bytes: usize) -> Call {
+        Call::new(Command::Put { key: "burst".into(), value: "v".repeat(bytes).into() })
     }
 
-    /// A write with a caller is retried until it is done. The history leaves out a call that was
-    /// refused, so the checker reports it if it has had an effect.
-    fn continue_call(&mut self, mut open: Open) -> Option<Open> {
-        let result = match open.reply.try_recv() {
-            Err(TryRecvError::Empty) => return Some(open),
-            told => told.map_or(Err(Trouble::Unknown), Tell::done),
-        };
-        let (Open { call, began, site, .. }, clients) = (open, &mut self.clients);
-        clients.failures.extend(result.is_err().then_some(site));
-        match result {
+    fn last_reads(&mut self, _: &mut Rng) -> Vec<Call> {
+        let keys = self.first_key..self.calls / CALLS_PER_KEY + 2;
+        keys.map(|key| Call::new(Command::get(format!("k{key}")))).collect()
+    }
+
+    /// The history leaves out a call that was refused, so the checker reports it if it has had an effect.
+    fn record(&mut self, call: &Call, time: Range<u64>, result: Result<Done, Trouble>) {
+        let (returned, outcome) = match result {
             Ok(done) => {
-                clients.writes += u64::from(!call.is_read());
                 if done.answer == Answer::Ok && done.version > 0 {
-                    clients.versions.push(done.version);
+                    self.versions.push(done.version);
                 }
-                let outcome = Outcome::Answered(done.answer);
-                clients.record(call.command.clone(), began, Some(self.now), outcome);
+                (Some(time.end), Outcome::Answered(done.answer))
             }
-            Err(_) if call.caller.is_some() => return Some(self.attempt(call, began)),
-            Err(Trouble::Unknown) if !call.is_read() => {
-                clients.record(call.command.clone(), began, None, Outcome::Unknown);
-            }
-            Err(_) => {}
+            Err(Trouble::Unknown) if !call.is_read() => (None, Outcome::Unknown),
+            Err(_) => return,
+        };
+        let (process, command) = (self.history.len() as u64, call.command.clone());
+        self.history.push(history::Call { process, command, call: time.start, returned, outcome });
+    }
+
+    fn judge(&mut self) {
+        assert_eq!(check_calls(&self.history, 100_000_000), Verdict::Linearizable);
+        let versions = &self.versions;
+        assert_eq!(BTreeSet::from_iter(versions).len(), versions.len(), "a version repeats");
+    }
+
+    /// Moves on to keys that were never used.
+    fn forget(&mut self) {
+        self.history.clear();
+        self.calls += 2 * CALLS_PER_KEY;
+        self.first_key = self.calls / CALLS_PER_KEY;
+    }
+
+    fn before_step(&mut self, now: u64, sites: &mut [Site<KeyValue>]) {
+        if let Some(tracer) = &mut self.tracer {
+            tracer.trace(now, sites);
         }
-        None
     }
 }

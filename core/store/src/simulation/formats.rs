@@ -1,17 +1,18 @@
 //! Stored folders and backups of every format. Each server was ended by `kill -9`.
 
-use super::files::MemoryFolder;
-use super::world::SimulatedHost;
-use crate::disk::LOG;
-use crate::disk::load::load;
-use crate::disk::log_file::Content;
-use crate::driver::Driver;
-use crate::failure::{Cause, Failure};
-use crate::members::Member;
-use crate::options::Options;
-use crate::restore::Source;
+use crate::service::KeyValue;
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::types::NodeId;
+use kvraft_replica::Member;
+use kvraft_replica::Options;
+use kvraft_replica::disk::LOG;
+use kvraft_replica::disk::load::load;
+use kvraft_replica::disk::log_file::Content;
+use kvraft_replica::driver::Driver;
+use kvraft_replica::failure::{Cause, Failure};
+use kvraft_replica::restore::Source;
+use kvraft_replica::world::SimulatedHost;
+use kvraft_replica::world::files::MemoryFolder;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, mpsc};
 use std::{fs, io};
@@ -46,16 +47,23 @@ fn folder_of((name, ..): Sample, seed: u64) -> MemoryFolder {
     folder
 }
 
-fn start((_, id, count): Sample, folder: &MemoryFolder) -> io::Result<Driver> {
+fn start((_, id, count): Sample, folder: &MemoryFolder) -> io::Result<Driver<KeyValue>> {
     let members = (1..=count).map(|id| Member::new(NodeId(id), "", "")).collect();
     let host = Box::new(SimulatedHost(mpsc::channel().0, BugSet::NONE, 0));
-    Driver::open(Options::new(NodeId(id), members, ""), Arc::new(folder.clone()), host, 1)
+    Driver::open(
+        KeyValue::default(),
+        Options::new(NodeId(id), members, ""),
+        Arc::new(folder.clone()),
+        host,
+        1,
+    )
 }
 
 #[test]
 fn a_migration_survives_a_power_loss_at_every_operation() {
     for sample in SAMPLES {
-        let before = load(&folder_of(sample, 0), Vec::new(), None).expect("it is whole");
+        let before =
+            load::<KeyValue>(&folder_of(sample, 0), Vec::new(), None).expect("it is whole");
         let mut is_done = false;
         for seed in 0..200 {
             let folder = folder_of(sample, seed);
@@ -63,7 +71,7 @@ fn a_migration_survives_a_power_loss_at_every_operation() {
             is_done = start(sample, &folder).is_ok();
             folder.lose_power();
             start(sample, &folder).unwrap_or_else(|why| panic!("{sample:?}, seed {seed}: {why}"));
-            let after = load(&folder, Vec::new(), None).expect("it is whole");
+            let after = load::<KeyValue>(&folder, Vec::new(), None).expect("it is whole");
             assert_eq!(after.format, Some((5, NodeId(sample.1))));
             assert!(
                 Content { ties: before.content.ties, ..after.content } == before.content
@@ -80,11 +88,12 @@ fn a_migration_survives_a_power_loss_at_every_operation() {
 
 #[test]
 fn every_sample_has_its_values() {
-    let backup = fs::File::open(path_of("backup1.bin")).and_then(|it| Source::of_backup(&it));
+    let backup =
+        fs::File::open(path_of("backup1.bin")).and_then(|it| Source::<KeyValue>::of_backup(&it));
     let folders = SAMPLES.map(|sample| Source::of_folders(&[&folder_of(sample, 0)]));
     for (sample, source) in folders.into_iter().chain([backup]).enumerate() {
         let machine = source.expect("it is whole").machine;
-        let stores = machine.stores().iter().flat_map(|store| store.iter());
+        let stores = machine.data.stores.iter().flat_map(|store| store.iter());
         let mut pairs: Vec<_> = stores.map(|(key, value)| format!("{key}={value}")).collect();
         pairs.sort();
         assert_eq!(pairs, ["all=abcdef", "color=green", "last=1", "键=值"], "{sample:?}");

@@ -2,23 +2,24 @@
 
 use super::order::assert_in_order;
 use super::tracing::{Tracer, judged, sentences};
-use super::world::World;
-use super::{FAULTS_FOR, for_seeds};
-use crate::locked;
+use super::{for_seeds, world};
 use kvraft_debugger::evidence::{GrowingRun, Review, Standing};
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::rng::Rng;
+use kvraft_replica::locked;
+use kvraft_replica::world::run::FAULTS_FOR;
 use kvraft_sim::check::Property;
 use std::collections::BTreeSet;
 use std::sync::Mutex;
 
 /// Every other run is watched from its middle.
 fn trace(seed: u64, bugs: BugSet) -> String {
-    let mut world = World::new(seed, 3 + usize::from(seed.is_multiple_of(3)));
-    (world.bugs, world.tracer) = (bugs, Some(Tracer::new(seed % 2 * 1_400, Some(Rng::new(seed)))));
+    let mut world = world(seed, 3 + usize::from(seed.is_multiple_of(3)));
+    (world.bugs, world.workload.tracer) =
+        (bugs, Some(Tracer::new(seed % 2 * 1_400, Some(Rng::new(seed)))));
     world.isolate_leaders_in_turn();
     world.strike_for(FAULTS_FOR, false);
-    world.tracer.expect("it was set").merger.take()
+    world.workload.tracer.expect("it was set").merger.take()
 }
 
 fn findings(review: &Review) -> Vec<String> {

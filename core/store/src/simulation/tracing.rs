@@ -1,10 +1,12 @@
 //! Records a run as `cluster --trace` does, for the judges of traces.
 
-use super::world::World;
+use crate::service::KeyValue;
 use crate::watch::{Merger, Queue, Record, Recorder, Told, decode};
+use crate::watcher::adapted;
 use kvraft_debugger::evidence::{self, Finding, Review};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::NodeId;
+use kvraft_replica::world::Site;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
@@ -28,39 +30,35 @@ impl Tracer {
     pub fn new(begins: u64, faults: Option<Rng>) -> Self {
         Self { merger: Merger::new(begins * 1000), begins, faults, sources: BTreeMap::new() }
     }
-}
 
-impl World {
-    pub fn trace(&mut self) {
-        CLOCK.set(self.now * 1000);
-        let is_due =
-            |tracer: &&mut Tracer| self.now >= tracer.begins && self.now.is_multiple_of(10);
-        let Some(Tracer { merger, faults, sources, .. }) = self.tracer.as_mut().filter(is_due)
-        else {
+    pub fn trace(&mut self, now: u64, sites: &mut [Site<KeyValue>]) {
+        CLOCK.set(now * 1000);
+        if now < self.begins || !now.is_multiple_of(10) {
             return;
-        };
+        }
+        let Self { merger, faults, sources, .. } = self;
         // A copy has the id of an earlier site.
-        for (_, site) in (1..).zip(&mut self.sites).filter(|(id, site)| site.id.0 == *id) {
+        for (_, site) in (1..).zip(sites).filter(|(id, site)| site.id.0 == *id) {
             let (queue, unread_until) = sources.entry(site.id).or_default();
             let fault = faults.as_mut().map(|rng| (rng.below(300), rng.below(500)));
             if queue.take_if(|it| it.is_abandoned() || matches!(fault, Some((0, _)))).is_some() {
                 merger.push(site.id, vec![Record { time: 0, told: Told::Broken }]);
             }
             if let Some((1, time)) = fault {
-                *unread_until = self.now + time;
+                *unread_until = now + time;
             }
             *unread_until = site.frozen_until.max(*unread_until);
             let records = match &mut site.process {
-                _ if self.now < *unread_until => Vec::new(),
+                _ if now < *unread_until => Vec::new(),
                 None => vec![Record { time: clock(), told: Told::Down }],
                 Some(process) => {
                     let queue = queue.get_or_insert_with(|| {
                         let bytes_max = if fault.is_some() { 4_000 } else { usize::MAX };
                         let (filled, emptied) = Queue::ends_with(clock, bytes_max);
                         let life = process.origin.incarnation.unwrap_or_default();
-                        process
-                            .driver
-                            .add_watcher(Box::new(Recorder::new(filled, life).with_calls()));
+                        process.driver.add_watcher(adapted(Box::new(
+                            Recorder::new(filled, life).with_calls(),
+                        )));
                         emptied
                     });
                     decode(&mut queue.take()).expect("they are records")
@@ -68,7 +66,7 @@ impl World {
             };
             merger.push(site.id, records);
         }
-        while let Some(id) = merger.merge().filter(|id| self.now < sources[id].1) {
+        while let Some(id) = merger.merge().filter(|id| now < sources[id].1) {
             merger.give_up(id);
         }
     }

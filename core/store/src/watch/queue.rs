@@ -62,7 +62,7 @@ impl Queue {
 
     /// The queue, for records that all happen now.
     pub(super) fn open(&self) -> MutexGuard<'_, Waiting> {
-        let mut waiting = crate::locked(&self.0);
+        let mut waiting = kvraft_replica::locked(&self.0);
         let time = (waiting.clock)();
         if time < waiting.time && !std::mem::replace(&mut waiting.was_set_back, true) {
             waiting.encode(Told::OtherClock);
@@ -100,6 +100,6 @@ impl Waiting {
 
     fn encode(&mut self, told: Told) {
         let record = Record { time: self.time, told };
-        crate::codec::put(&mut self.bytes, &record);
+        kvraft_replica::codec::put(&mut self.bytes, &record);
     }
 }

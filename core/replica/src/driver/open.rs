@@ -1,0 +1,137 @@
+//! Makes a driver from the content of a folder.
+
+use super::calls::Calls;
+use super::peers::Peers;
+use super::raft::start_raft;
+use super::reads::Reads;
+use super::snapshots::Snapshots;
+use super::votes::Votes;
+use super::watchers::Watchers;
+use super::writer::Writer;
+use super::{CHECK_TICKS, Driver};
+use crate::disk::files::{damaged, refused};
+use crate::disk::folder::Folder;
+use crate::disk::load::{Loaded, Log, load};
+use crate::disk::{Disk, LOG};
+use crate::failure::{Cause, with_advice};
+use crate::host::Host;
+use crate::identity::Identity;
+use crate::machine::Machine;
+use crate::members::ids;
+use crate::options::Options;
+use crate::proposal::size_of_payload;
+use crate::service::Service;
+use crate::status::Metrics;
+use kvraft_engine::raft::{Effects, WriteId};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::LogIndex;
+use std::collections::{BTreeMap, VecDeque};
+use std::io;
+use std::sync::Arc;
+
+impl<S: Service> Driver<S> {
+    /// `seed` must differ for every server and every start.
+    pub fn open(
+        service: S,
+        options: Options,
+        folder: Arc<dyn Folder>,
+        host: Box<dyn Host<S>>,
+        seed: u64,
+    ) -> io::Result<Self> {
+        let mut rng = Rng::new(seed);
+        let (identity, disk, loaded) = open_folder::<S>(&options, &folder, &mut rng)
+            .map_err(|it| with_advice(it, S::RESTORE))?;
+        let (content, Loaded { mut machine, snapshot, .. }) = (loaded.usable(), loaded);
+        if content.commit == LogIndex::ZERO {
+            machine = Machine::new(ids(&identity.founders));
+        }
+        let mut raft =
+            start_raft(&options, &identity, &*host, content.durable.clone(), rng.draw())?;
+        raft.resume_after(content.commit);
+        let mut peers = Peers::new(identity, content.is_blank(), machine.addresses.clone());
+        peers.note_addresses(&content.durable.log);
+        let (mut snapshots, mut votes) = (Snapshots::default(), Votes::default());
+        let applied = raft.log().base().index.up_to(content.commit).zip(&content.durable.log);
+        snapshots.applied_bytes = applied.map(|(_, it)| size_of_payload(&it.payload) as u64).sum();
+        snapshots.file = snapshot.map(Arc::new);
+        snapshots.data_bytes = snapshots.bytes();
+        votes.loss = content.loss;
+        Ok(Self {
+            metrics: Metrics { log_bytes: disk.log_bytes(), ..Metrics::default() },
+            calls: Calls::new(rng.draw()),
+            reads: Reads::default(),
+            writer: Writer::new(disk),
+            service,
+            options,
+            host,
+            folder,
+            rng,
+            raft,
+            machine,
+            peers,
+            votes,
+            snapshots,
+            now: 0,
+            next_check: CHECK_TICKS,
+            throttled_until: 0,
+            effects: Effects::new(),
+            durable: WriteId::default(),
+            held_back: VecDeque::new(),
+            accepted: BTreeMap::new(),
+            job: None,
+            uploads: BTreeMap::new(),
+            download: None,
+            stopping: None,
+            failure: None,
+            problem: None,
+            watchers: Watchers::default(),
+        })
+    }
+}
+
+/// A folder that is refused is left as it was.
+fn open_folder<S: Service>(
+    options: &Options,
+    folder: &Arc<dyn Folder>,
+    rng: &mut Rng,
+) -> io::Result<(Identity, Disk<S>, Loaded<S>)> {
+    let found = Identity::read(&**folder)?;
+    found.iter().try_for_each(|it| it.require_service::<S>(&**folder))?;
+    let founders = ids(found.as_ref().map_or(&options.members, |it| &it.founders));
+    let mut loaded = load(&**folder, founders, found.as_ref().map(Identity::seal))?;
+    if let Some((_, owner)) = loaded.format.filter(|(_, owner)| *owner != options.id) {
+        let why = format!("belongs to {owner}, not to {}", options.id);
+        return Err(refused(Cause::OtherServer, &options.folder.join(LOG), why));
+    }
+    if let Some((name, how)) = &loaded.damage {
+        let path = options.folder.join(name);
+        if matches!(loaded.log, Log::BeyondRepair | Log::Foreign)
+            || !may_have_peers(options, found.as_ref(), &loaded)
+        {
+            return Err(damaged(&path, how));
+        }
+        log::error!("{} {how}. If you have the right file, stop and put it back", path.display());
+    }
+    let identity = Identity::of(options, found, &loaded, rng.draw())?;
+    // An identity never exists without a log, nor a log with entries of a later format without one.
+    if matches!(loaded.format, Some((2, _))) {
+        identity.save(&**folder)?;
+    }
+    let disk = Disk::open(folder.clone(), (options.id, identity.seal()), &mut loaded, rng.draw())?;
+    identity.save(&**folder)?;
+    Ok((identity, disk, loaded))
+}
+
+/// Whether another server may be able to refill this one.
+fn may_have_peers<S: Service>(
+    options: &Options,
+    identity: Option<&Identity>,
+    loaded: &Loaded<S>,
+) -> bool {
+    if let (Log::Whole(_), Some(identity)) = (&loaded.log, identity) {
+        return identity.membership(&loaded.content.durable).members() != [options.id];
+    }
+    // Lost entries may have changed the members, and the list of a founder may be out of date.
+    let mut met = identity.into_iter().flat_map(Identity::met);
+    options.members.len() > 1 || met.any(|id| !loaded.machine.removed.contains(&id))
+}

@@ -1,0 +1,43 @@
+//! Keeps the log within its share of the memory. While the disk is behind, a leader lets writes
+//! wait, and a follower takes no entries.
+
+use super::Driver;
+use crate::budget::Budget;
+use crate::service::Service;
+use kvraft_engine::raft::{Envelope, Message};
+
+impl<S: Service> Driver<S> {
+    pub(super) fn budget(&self) -> Budget {
+        Budget(self.options.memory_bytes)
+    }
+
+    pub(super) fn log_budget(&self) -> Budget {
+        self.budget().for_data(self.machine.bytes())
+    }
+
+    /// Whether new entries must wait. It ends by itself, with a sync or a snapshot.
+    pub(super) fn is_congested(&self) -> bool {
+        let log = self.snapshots.unsaved_bytes().map(|it| it + self.calls.proposed_bytes as u64);
+        self.writer.unsynced_bytes() >= self.budget().waiting() as u64
+            || log.is_some_and(|bytes| bytes >= self.log_budget().log())
+    }
+
+    /// The AppendEntries that Raft may receive. In congestion it has no entries. The leader replies
+    /// to that by sending them again at once, so only two pass in each heartbeat interval.
+    pub(super) fn throttle(
+        &mut self,
+        mut request: Envelope<S::Proposal>,
+    ) -> Option<Envelope<S::Proposal>> {
+        if let Message::AppendEntries { entries, .. } = &mut request.message
+            && !entries.is_empty()
+            && self.is_congested()
+        {
+            if self.now < self.throttled_until {
+                return None;
+            }
+            self.throttled_until = self.now + self.raft.config().heartbeat_interval / 2;
+            *entries = Vec::new().into();
+        }
+        Some(request)
+    }
+}

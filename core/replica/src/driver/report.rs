@@ -1,0 +1,123 @@
+//! What a server tells about itself: lines of its log, and its status.
+
+use super::Driver;
+use crate::loss::Loss;
+use crate::members::spell;
+use crate::service::Service;
+use crate::status::{Metrics, Seat, Status};
+use kvraft_engine::raft::{Event, Role};
+use kvraft_engine::types::NodeId;
+use std::fmt;
+
+/// Why a running server is of less use to its cluster than it seems.
+#[derive(Clone, PartialEq, Eq)]
+pub enum Problem {
+    Disk,
+    Loss(Loss),
+    /// This peer was restored, and the server was not. The text names the way to do that.
+    Unrestored(NodeId, &'static str),
+    /// Without these members it has no majority. The reason is that for the first.
+    Refused(Vec<NodeId>, String),
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Disk => f.write_str("waits for its disk: a sync is overdue"),
+            Self::Loss(Loss { last, .. }) => write!(
+                f,
+                "may have lost entries up to {}, and waits until a leader refills it",
+                last.index.0
+            ),
+            Self::Unrestored(peer, restore) => write!(
+                f,
+                "has an empty folder, but {peer} was restored. Stop it, and run `{restore}` \
+                 for it with the same source"
+            ),
+            Self::Refused(peers, why) => write!(
+                f,
+                "has no majority without {}, and refuses {}: {why}",
+                spell(peers),
+                peers[0]
+            ),
+        }
+    }
+}
+
+impl<S: Service> Driver<S> {
+    pub(super) fn report_problem(&mut self) {
+        let (id, disk) = (self.options.id, self.is_disk_overdue().then_some(Problem::Disk));
+        let unrestored = self.peers.restored.filter(|_| self.peers.is_joining);
+        let unrestored = unrestored.map(|peer| Problem::Unrestored(peer, S::RESTORE));
+        let problem =
+            disk.or(unrestored).or_else(|| self.refusal()).or(self.open_loss().map(Problem::Loss));
+        match (&self.problem, &problem) {
+            (before, Some(new)) if *before != problem => log::warn!("{id} {new}"),
+            (Some(Problem::Disk), None) => log::info!("the disk of {id} works again"),
+            (Some(Problem::Loss(_)), None) => log::info!("{id} is refilled"),
+            _ => {}
+        }
+        self.problem = problem;
+    }
+
+    fn refusal(&self) -> Option<Problem> {
+        let (refused, membership) = (&self.peers.refused, self.raft.membership());
+        let why = refused.values().next().filter(|_| self.raft.leader().is_none())?;
+        let mut others = membership.members();
+        others.retain(|id| !refused.contains_key(id));
+        (!membership.is_majority(&others))
+            .then(|| Problem::Refused(refused.keys().copied().collect(), why.clone()))
+    }
+
+    pub(super) fn report(&mut self, event: &Event) {
+        let id = self.options.id;
+        if let Event::ElectionStarted { term } = event {
+            self.metrics.elections += 1;
+            log::info!("{id} starts an election in term {}", term.0);
+        } else if let Event::QuorumLost { .. } = event {
+            log::warn!("{id} steps down, because it does not hear a majority");
+        } else if let Event::MembershipEntered { membership, .. } = event {
+            log::info!("the members are {membership}");
+        } else if let Event::Compacted { last } | Event::SnapshotInstalled { last } = event {
+            self.metrics.snapshots += 1;
+            log::info!("{id} has a snapshot up to entry {}", last.index.0);
+        }
+    }
+
+    pub fn status(&self) -> Status {
+        let (raft, id) = (&self.raft, self.options.id);
+        let membership = raft.membership();
+        let role = match raft.role() {
+            Role::Leader(_) => "leader",
+            _ if self.peers.is_joining || !membership.contains(id) => "joining",
+            Role::Follower { .. } if !membership.is_voter(id) => "learner",
+            Role::Follower { .. } => "follower",
+            Role::PreCandidate { .. } => "pre-candidate",
+            Role::Candidate { .. } => "candidate",
+        };
+        let seat = |id| Seat {
+            member: self.member(id),
+            is_voter: membership.is_voter(id),
+            matched: self.matched(id),
+        };
+        Status {
+            id,
+            cluster: self.options.cluster.clone(),
+            role: role.into(),
+            term: raft.current_term(),
+            leader: raft.leader(),
+            last: raft.log().last(),
+            commit: raft.commit_index(),
+            applied: raft.last_applied(),
+            snapshot: raft.log().base().index,
+            members: membership.members().into_iter().map(seat).collect(),
+            problem: self.problem.as_ref().map(|problem| format!("{id} {problem}")),
+            metrics: Metrics {
+                waiting: self.calls.len() as u64,
+                snapshot_bytes: self.snapshots.bytes(),
+                sessions: self.machine.sessions.count() as u64,
+                ..self.metrics.clone()
+            },
+        }
+    }
+}

@@ -1,0 +1,142 @@
+//! Keeps the log short, and the snapshot whole. A worker encodes and writes a copy of the state,
+//! while the server goes on. Raft hears of the snapshot when its file is durable.
+
+use super::Driver;
+use crate::disk::snapshots::{self, SnapshotFile};
+use crate::host::Worker;
+use crate::inbox::Incoming;
+use crate::service::{Data, Service};
+use kvraft_engine::raft::Input;
+use std::io;
+use std::sync::Arc;
+
+/// A leader keeps this many bytes of compacted entries for followers that catch up, or more if the
+/// snapshot is larger, as far as its memory allows.
+const KEPT_BYTES: u64 = 64 << 20;
+
+/// The chunks that one check reads.
+const CHECKED_CHUNKS: u64 = 4;
+
+#[derive(Default)]
+pub struct Snapshots {
+    /// The file of Raft's snapshot.
+    pub file: Option<Arc<SnapshotFile>>,
+    pub is_damaged: bool,
+    /// The size of the data when the last snapshot began, and of the entries applied since.
+    pub data_bytes: u64,
+    pub applied_bytes: u64,
+    /// The size of the entries in the snapshot that was begun, until Raft hears of it.
+    under_way: Option<u64>,
+    /// Whether that snapshot replaces the damaged file under the same name.
+    is_rewrite: bool,
+    /// The damaged file was still open, so it is replaced after the next check.
+    is_postponed: bool,
+    /// The snapshot that was begun, once it is durable.
+    pub saved: Option<SnapshotFile>,
+    /// The number of chunks that were checked.
+    checked: u64,
+}
+
+impl Snapshots {
+    /// The size of the latest snapshot.
+    pub fn bytes(&self) -> u64 {
+        self.file.as_ref().map_or(0, |file| file.bytes)
+    }
+
+    /// The size of the applied entries in the log, if a snapshot is under way.
+    pub fn unsaved_bytes(&self) -> Option<u64> {
+        self.under_way.map(|bytes| bytes + self.applied_bytes)
+    }
+
+    pub fn replace(&mut self, file: SnapshotFile) {
+        (self.file, self.is_damaged) = (Some(Arc::new(file)), false);
+    }
+}
+
+impl<S: Service> Driver<S> {
+    pub(super) fn keep_log_short(&mut self) {
+        // The log may grow as large as the snapshot, so that a large store is not written again
+        // and again for a few entries.
+        let most = self.options.snapshot_bytes.max(self.snapshots.bytes());
+        let budget = self.log_budget();
+        if let Some(file) = self.snapshots.saved.take() {
+            let kept = most.max(KEPT_BYTES.min(self.service.bytes_max())).min(budget.kept());
+            self.raft.set_kept_bytes(usize::try_from(kept).unwrap_or(usize::MAX));
+            self.snapshots.under_way = None;
+            // A later snapshot may have come from the leader meanwhile.
+            let up_to = file.index;
+            if up_to >= self.raft.log().base().index {
+                self.snapshots.replace(file);
+                // If it only replaces a damaged file, Raft writes nothing, but the checksum may differ.
+                self.writer.group.is_check |= up_to == self.raft.log().base().index;
+                self.step(Input::Compact { up_to, data: Arc::default() });
+            }
+        }
+        let Snapshots { data_bytes, applied_bytes, under_way, .. } = self.snapshots;
+        let needs_repair = self.snapshots.is_damaged && !self.snapshots.is_postponed;
+        let needless = (data_bytes + applied_bytes).saturating_sub(2 * self.machine.bytes());
+        let has_shrunk = self.machine.data.bytes().is_some_and(|bytes| bytes < data_bytes)
+            && needless > self.options.snapshot_bytes;
+        if (applied_bytes > most.min(budget.compaction()) || has_shrunk || needs_repair)
+            && under_way.is_none()
+        {
+            self.begin_snapshot();
+        }
+    }
+
+    fn begin_snapshot(&mut self) {
+        let snapshots = &mut self.snapshots;
+        snapshots.data_bytes = self.machine.bytes();
+        snapshots.under_way = Some(std::mem::take(&mut snapshots.applied_bytes));
+        let (folder, index, image) =
+            (self.folder.clone(), self.raft.last_applied(), self.machine.image());
+        snapshots.is_rewrite = snapshots.file.as_ref().is_some_and(|file| file.index == index);
+        let write = move || Some(Incoming::Saved(SnapshotFile::write(&*folder, index, image)));
+        self.host.spawn(Worker::Snapshot, Box::new(write));
+    }
+
+    pub(super) fn note_saved(&mut self, outcome: io::Result<SnapshotFile>) -> io::Result<()> {
+        let snapshots = &mut self.snapshots;
+        match outcome {
+            Ok(file) => snapshots.saved = Some(file),
+            // On Windows, an upload that has not closed the damaged file yet prevents its replacement.
+            Err(error)
+                if snapshots.is_rewrite
+                    && error.kind() == io::ErrorKind::PermissionDenied
+                    && !self.folder.replaces_open_files() =>
+            {
+                log::warn!("{error}. It is tried again");
+                snapshots.applied_bytes += snapshots.under_way.take().unwrap_or(0);
+                snapshots.is_postponed = true;
+            }
+            Err(error) => return Err(error),
+        }
+        Ok(())
+    }
+
+    /// Reads the next chunks of the snapshot, to find damage while the state is still in memory.
+    pub(super) fn check_snapshot(&mut self) {
+        self.snapshots.is_postponed = false;
+        // A check of a damaged file would keep it open while it is replaced.
+        let file = self.snapshots.file.clone().filter(|_| !self.snapshots.is_damaged);
+        let Some(file) = file else { return };
+        let (folder, first) = (self.folder.clone(), self.snapshots.checked);
+        let count = file.bytes.div_ceil(file.chunk_bytes);
+        self.snapshots.checked += CHECKED_CHUNKS;
+        let check = move || {
+            let mut numbers = first..first + CHECKED_CHUNKS.min(count);
+            let error = numbers.find_map(|number| file.chunk(&*folder, number % count).err())?;
+            Some(Incoming::Unreadable(file, error))
+        };
+        self.host.spawn(Worker::Transfer, Box::new(check));
+    }
+
+    pub(super) fn note_unreadable(&mut self, file: &Arc<SnapshotFile>, error: &io::Error) {
+        self.end_uploads(|_, upload| Arc::ptr_eq(&upload.file, file));
+        let is_current = self.snapshots.file.as_ref().is_some_and(|it| Arc::ptr_eq(it, file));
+        if is_current && !std::mem::replace(&mut self.snapshots.is_damaged, true) {
+            let path = self.options.folder.join(snapshots::name(file.index));
+            log::error!("{} is damaged: {error}. It is written again from memory", path.display());
+        }
+    }
+}

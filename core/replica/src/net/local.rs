@@ -1,0 +1,20 @@
+//! What every connection of a server needs.
+
+use crate::budget::Budget;
+use crate::inbox::Inbox;
+use crate::service::Service;
+use crate::transit::Transit;
+use kvraft_engine::types::NodeId;
+use std::sync::Arc;
+
+/// This side of a connection.
+#[derive(Clone)]
+pub struct Local<S: Service> {
+    pub id: NodeId,
+    pub incarnation: u64,
+    /// Empty if the cluster has none.
+    pub secret: Arc<[u8]>,
+    pub inbox: Inbox<S>,
+    pub budget: Budget,
+    pub transit: Arc<Transit>,
+}

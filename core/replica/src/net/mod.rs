@@ -1,0 +1,22 @@
+//! The connections between servers. Each server dials every other one, and sends only on the
+//! connections that it has opened.
+
+pub mod frames;
+
+mod handshake;
+
+mod local;
+
+mod link;
+
+mod listener;
+
+mod remote;
+
+#[cfg(test)]
+mod tests;
+
+pub use link::TcpLink;
+pub use listener::listen;
+pub use local::Local;
+pub use remote::Remote;

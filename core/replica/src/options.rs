@@ -1,0 +1,60 @@
+//! What a server is started with.
+
+use crate::budget::MEMORY_USUAL;
+use crate::members::Member;
+use kvraft_engine::types::NodeId;
+use std::path::PathBuf;
+use std::time::Duration;
+
+/// The options of a server.
+#[derive(Clone)]
+#[non_exhaustive]
+pub struct Options {
+    /// Its id among the members.
+    pub id: NodeId,
+    /// The servers that the operator has listed, including this one. With an empty folder, they
+    /// found a cluster, unless one of them already belongs to one: then this server waits until it
+    /// is added. After that, the folder says who the members are.
+    pub members: Vec<Member>,
+    /// Whether a list with other ids than the folder's is always refused. Otherwise it may be out
+    /// of date, as long as it names a majority of the members.
+    pub has_fixed_members: bool,
+    /// The name of the cluster; may be empty. Folders and peers with another name are refused.
+    pub cluster: String,
+    /// The folder of its data. It is created if it does not exist.
+    pub folder: PathBuf,
+    /// The secret that the other servers must prove to know.
+    pub secret: Option<Vec<u8>>,
+    /// The interval between heartbeats.
+    pub heartbeat: Duration,
+    /// The shortest election timeout. The longest is twice as long.
+    pub election_timeout: Duration,
+    /// How long a call waits for its result.
+    pub call_timeout: Duration,
+    /// The bytes by which the log grows before the server takes a snapshot. If the last snapshot is
+    /// larger, the log grows by its size.
+    pub snapshot_bytes: u64,
+    /// The memory that the server may use. Its log and its buffers are limited to shares of it, and
+    /// calls beyond them wait or are refused. The state should take at most a quarter of it.
+    pub memory_bytes: u64,
+}
+
+impl Options {
+    /// The usual options. The timeouts are longer than in the paper, because a real disk is slower,
+    /// and the machine may be busy with other programs.
+    pub fn new(id: NodeId, members: Vec<Member>, folder: impl Into<PathBuf>) -> Self {
+        Self {
+            id,
+            members,
+            has_fixed_members: false,
+            cluster: String::new(),
+            folder: folder.into(),
+            secret: None,
+            heartbeat: Duration::from_millis(100),
+            election_timeout: Duration::from_millis(500),
+            call_timeout: Duration::from_secs(5),
+            snapshot_bytes: 16 << 20,
+            memory_bytes: MEMORY_USUAL,
+        }
+    }
+}

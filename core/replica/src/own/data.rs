@@ -1,0 +1,82 @@
+//! A user's state machine as the data of a service.
+
+use super::calls::{Call, Done, Proposal, excess};
+use super::guarded::{decode, encode, run};
+use crate::call::Trouble;
+use crate::codec::to_bytes;
+use crate::reader::Reader;
+use crate::sections;
+use crate::service::{Data, Encoder, Extent};
+use crate::state_machine::StateMachine;
+use kvraft_engine::hash::fingerprint;
+use kvraft_engine::types::LogIndex;
+use serde::Serialize;
+use std::io;
+
+/// The last section of a snapshot: the length of the user's snapshot, and its bytes. They are decoded
+/// only after the checksum, so a type that has changed is never taken for a damaged file.
+const SECTION: [u8; 8] = *b"KVUSER-1";
+
+const ADVICE: &str = "This program may be older than its data, or its types may have changed";
+
+#[derive(Default)]
+pub struct Hosted<M> {
+    pub machine: M,
+    /// Of the snapshot that it was read from, and of the commands since then. The bytes of a new
+    /// snapshot would not do: with a `HashMap`, they differ between processes.
+    digest: u64,
+}
+
+fn done(index: LogIndex, result: &impl Serialize) -> Done {
+    let result = encode(result).and_then(|bytes| excess(&bytes).map_or(Ok(bytes.into()), Err));
+    Done { index, result }
+}
+
+impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
+    fn execute(&mut self, call: &Call, index: LogIndex) -> io::Result<Done> {
+        let failed = |why| io::Error::other(format!("entry {} cannot be applied: {why}", index.0));
+        let command = decode(call.bytes()).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
+        let output = run("apply", || self.machine.apply(command)).map_err(failed)?;
+        self.digest = fingerprint(&(self.digest, call.bytes()));
+        Ok(done(index, &output))
+    }
+
+    fn read(&mut self, call: &Call, applied: LogIndex) -> Result<Done, Trouble> {
+        let Call::Query(bytes) = call else { return Ok(done(applied, &())) };
+        let answer = decode(bytes).and_then(|query| run("query", || self.machine.query(query)));
+        answer.map(|answer| done(applied, &answer)).map_err(Trouble::Invalid)
+    }
+
+    fn encoder(&self) -> Encoder {
+        let snapshot = run("snapshot", || self.machine.snapshot());
+        Box::new(move |_| {
+            let bytes = snapshot
+                .and_then(|it| encode(&it))
+                .map_err(|why| io::Error::other(format!("the state has no snapshot: {why}")))?;
+            let section = sections::encode(SECTION, [to_bytes(&bytes.len()), bytes]);
+            Ok((Box::new(std::iter::empty()) as _, section.collect::<Vec<_>>().concat()))
+        })
+    }
+
+    fn decode(_: &mut Reader<'_>, _: Extent) -> io::Result<Self> {
+        Ok(Self::default())
+    }
+
+    fn decode_later(&mut self, reader: &mut Reader<'_>, extent: Extent) -> io::Result<()> {
+        let bytes = sections::decode(reader, SECTION, |reader| {
+            let length = reader.value()?;
+            reader.take(length).map(<[u8]>::to_vec)
+        })?;
+        if extent == Extent::Whole {
+            let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
+            let snapshot = decode(&bytes).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
+            self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
+            self.digest = fingerprint(&bytes);
+        }
+        Ok(())
+    }
+
+    fn digest(&self) -> u64 {
+        self.digest
+    }
+}

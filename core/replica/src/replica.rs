@@ -1,0 +1,101 @@
+//! One server of a user's state machine.
+
+use crate::backup::Backup;
+use crate::disk::files::{cannot, wrong};
+use crate::disk::folder::Folder;
+use crate::disk::new_file::NewFile;
+use crate::disk::system::SystemFolder;
+use crate::error::Error;
+use crate::handle::Handle;
+use crate::options::Options;
+use crate::own::Own;
+use crate::restore::{Source, is_empty};
+use crate::route::Route;
+use crate::running::{Running, Stop};
+use crate::state_machine::StateMachine;
+use crate::{random, start};
+use std::io::Write;
+use std::net::TcpListener;
+use std::path::Path;
+use std::{fs, io};
+
+/// A running server with a copy of your state machine. It runs until it is stopped, also if you drop this.
+#[derive(Debug)]
+pub struct Replica<M: StateMachine> {
+    running: Running<Own<M>>,
+    handle: Handle<M>,
+}
+
+impl<M: StateMachine> Replica<M> {
+    /// Reads the folder, and starts the server on the current Tokio runtime. The other servers and
+    /// remote handles connect to `listener`.
+    ///
+    /// It refuses the folder of another state machine, server or cluster, and one that is in use.
+    pub fn start(options: Options, listener: TcpListener) -> io::Result<Self> {
+        let running = start::start(Own::default(), options, listener, Vec::new())?;
+        Ok(Self { handle: Handle::new(Route::Local(running.inbox.clone())), running })
+    }
+
+    /// Makes calls at this server, whether it is the leader or not. A call waits for at most
+    /// [`Options::call_timeout`].
+    pub fn handle(&self) -> Handle<M> {
+        self.handle.clone()
+    }
+
+    /// Writes a backup to a new file, with every command that has returned so far. Commands go on
+    /// meanwhile. The file gets its name only when it is whole and durable.
+    pub async fn backup(&self, path: impl AsRef<Path>) -> io::Result<()> {
+        let (path, read) =
+            (path.as_ref().to_owned(), self.running.inbox.read(|it, at| Backup::of(it, at)));
+        let backup = read.await.map_err(|trouble| io::Error::other(Error::of(trouble)))?;
+        let write = move || {
+            let written = NewFile::create(&path).and_then(|mut new| {
+                backup.encode()?.try_for_each(|part| new.file.write_all(&part))?;
+                new.finish()
+            });
+            written.map_err(|error| cannot("write", &path, &error))
+        };
+        tokio::task::spawn_blocking(write).await?
+    }
+
+    /// Makes the folder of one server of a new cluster. `sources` is one backup, or all folders that are
+    /// left of the old cluster, of which the newest is used. Returns sentences on what may be missing.
+    ///
+    /// Stop the old cluster first. Then call this for each new server, with the same sources and an
+    /// empty folder. The new servers refuse the old ones, and those that had other sources.
+    pub fn restore(sources: &[impl AsRef<Path>], options: &Options) -> io::Result<Vec<String>> {
+        start::check_members(options)?;
+        let source = read::<M>(&sources.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
+        let folder = SystemFolder::create(&options.folder)?;
+        if !is_empty::<Own<M>>(&folder, |_| false) {
+            return Err(wrong(folder.path(), "is not empty, and is not overwritten"));
+        }
+        source.write(&folder, options, random::number()?)?;
+        Ok(source.caveats)
+    }
+
+    /// Stops the server, and waits until it has released its folder. For up to three seconds, it first
+    /// finishes its calls and transfers leadership.
+    pub async fn stop(&self) -> Stop {
+        self.running.stop();
+        self.stopped().await
+    }
+
+    /// Waits until the server has stopped, for example because its disk has failed or it was removed.
+    pub async fn stopped(&self) -> Stop {
+        self.running.stopped().await
+    }
+}
+
+fn read<M: StateMachine>(paths: &[&Path]) -> io::Result<Source<Own<M>>> {
+    match paths {
+        [] => Err(io::Error::new(io::ErrorKind::InvalidInput, "name a backup, or data folders")),
+        [path] if !path.is_dir() => fs::File::open(path)
+            .and_then(|file| Source::of_backup(&file))
+            .map_err(|error| cannot("read", path, &error)),
+        _ => match paths.iter().find(|path| !path.is_dir()) {
+            Some(path) => Err(wrong(path, "is no folder. Name either one backup, or data folders")),
+            None => Source::of_paths(paths),
+        },
+    }
+}

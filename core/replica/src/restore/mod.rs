@@ -1,0 +1,129 @@
+//! Makes the folders of a new cluster from a backup, or from the folders of another cluster.
+
+pub mod survivors;
+
+use crate::backup;
+use crate::disk::LOG;
+use crate::disk::files::{UNFINISHED, cannot};
+use crate::disk::folder::{File, Folder};
+use crate::disk::header::Ties;
+use crate::disk::load::load;
+use crate::disk::log_file::{Content, LogFile};
+use crate::disk::mark::MARK;
+use crate::disk::snapshots::{self, SnapshotFile};
+use crate::disk::system::{LOCK, SystemFolder};
+use crate::identity::{self, Identity};
+use crate::machine::Machine;
+use crate::members::ids;
+use crate::options::Options;
+use crate::service::{Data, Extent, Service};
+use kvraft_engine::hash::fingerprint;
+use kvraft_engine::raft::{Durable, Membership, Snapshot};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::{EntryId, LogIndex, Term};
+use std::io;
+use std::path::Path;
+use std::sync::Arc;
+
+/// The new log begins this much later, so that clients see no index go back.
+const SKIPPED_INDEXES: usize = 1_000_000_000;
+
+/// Whether a file in a data folder is one that a server has written.
+pub fn is_of_server(name: &str) -> bool {
+    let name = name.trim_end_matches(UNFINISHED);
+    name.starts_with(LOG)
+        || [MARK, identity::FILE].contains(&name)
+        || snapshots::index_of(name).is_some()
+}
+
+/// Whether a restore would overwrite nothing. A server that was started too early has files, but no data.
+pub fn is_empty<S: Service>(folder: &dyn Folder, is_ignored: impl Fn(&str) -> bool) -> bool {
+    let mut names = folder.names().unwrap_or_default();
+    names.retain(|name| name != LOCK && name != "lost+found" && !is_ignored(name));
+    let is_blank = || {
+        let loaded = load::<S>(folder, Vec::new(), None);
+        loaded.is_ok_and(|it| it.format.is_some() && it.damage.is_none() && it.content.is_blank())
+    };
+    let is_small = |name: &String| is_of_server(name) && !name.starts_with("snapshot");
+    names.is_empty() || (names.iter().all(is_small) && is_blank())
+}
+
+/// The state after entry `index` of the old cluster, without what it knew about its members.
+pub struct Source<S: Service> {
+    pub machine: Machine<S>,
+    pub index: LogIndex,
+    /// Sentences on how it may differ from what clients were told.
+    pub caveats: Vec<String>,
+}
+
+impl<S: Service> Source<S> {
+    fn new(mut machine: Machine<S>, index: LogIndex, caveats: Vec<String>) -> Self {
+        machine.leave_cluster();
+        Self { machine, index, caveats }
+    }
+
+    pub fn of_backup(file: &dyn File) -> io::Result<Self> {
+        let (summary, mut state) = backup::open::<S>(file)?;
+        let caveat = "Writes that were made after the backup began are missing.".into();
+        Ok(Self::new(
+            Machine::decode(Vec::new(), &mut state, Extent::Whole)?.0,
+            summary.index,
+            vec![caveat],
+        ))
+    }
+
+    /// Servers are kept out of the folders while they are read.
+    pub fn of_paths(paths: &[impl AsRef<Path>]) -> io::Result<Self> {
+        let folders = paths.iter().map(|path| SystemFolder::existing(path.as_ref()));
+        let folders = folders.collect::<io::Result<Vec<_>>>()?;
+        Self::of_folders(&folders.iter().map(|it| it as &dyn Folder).collect::<Vec<_>>())
+    }
+
+    /// All entries of the newest folder count, because a follower learns late that one is committed.
+    pub fn of_folders(folders: &[&dyn Folder]) -> io::Result<Self> {
+        let (mut loaded, mut caveats) = survivors::newest::<S>(folders)?;
+        let Content { durable, commit: known, .. } = &loaded.content;
+        let (known, last) = (*known, durable.last_index());
+        let base = durable.snapshot.as_ref().map_or(LogIndex::ZERO, |it| it.last.index);
+        if known < last {
+            caveats.push(format!(
+                "The entries from {} on are included, although they may not have been acknowledged.",
+                known.next().0
+            ));
+        }
+        loaded.commit(last)?;
+        if loaded.machine.data.is_settled() {
+            return Ok(Self::new(loaded.machine, last, caveats));
+        }
+        // Its cluster has done nothing yet, so it is the source that it was restored from.
+        let index = LogIndex(base.0.saturating_sub(SKIPPED_INDEXES as u64));
+        let caveat = "The folder is as an earlier `restore` has made it.".into();
+        Ok(Self::new(loaded.machine, index, vec![caveat]))
+    }
+
+    /// Replaces the files of one server. The log goes first and comes last: with an identity but no
+    /// log, no server starts.
+    pub fn write(&self, folder: &dyn Folder, options: &Options, seed: u64) -> io::Result<()> {
+        let (mut rng, last) =
+            (Rng::new(seed), EntryId::new(self.index.plus(SKIPPED_INDEXES), Term(1)));
+        let data = &self.machine.data;
+        let origin = fingerprint(&(self.index, data.digest(), data.is_settled()));
+        let identity = Identity::restored::<S>(options, origin, rng.draw());
+        let remove = |is_due: &dyn Fn(&str) -> bool| {
+            let names = folder.names()?;
+            names.iter().filter(|name| is_due(name)).try_for_each(|name| folder.remove(name))?;
+            folder.sync()
+        };
+        let failed = |error| cannot("write", folder.path(), &error);
+        remove(&|name| name == LOG).map_err(failed)?;
+        identity.save(folder)?;
+        remove(&|name| is_of_server(name) && name != identity::FILE).map_err(failed)?;
+        let file = SnapshotFile::write(folder, last.index, self.machine.image())?;
+        let membership = Arc::new(Membership::new(ids(&options.members)));
+        let snapshot = Some(Arc::new(Snapshot { last, membership, data: Arc::default() }));
+        let durable = Durable { current_term: last.term, snapshot, ..Durable::default() };
+        let ties = Ties { seal: identity.seal(), generation: 1, snapshot: Some(file.checksum()) };
+        let content = Content::<S> { durable, commit: last.index, loss: None, ties };
+        LogFile::create(folder, options.id, rng.draw(), &content).map(drop)
+    }
+}

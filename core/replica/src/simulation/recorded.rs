@@ -1,0 +1,39 @@
+//! The user's state machine with the list of the commands that it has applied. The list is part of the
+//! replicated state, so it is right after any snapshot or restore.
+
+use crate::state_machine::StateMachine;
+
+#[derive(Default)]
+pub struct Recorded<M> {
+    pub machine: M,
+    /// The numbers of the commands.
+    pub applied: Vec<usize>,
+}
+
+impl<M: StateMachine> StateMachine for Recorded<M> {
+    const NAME: &'static str = M::NAME;
+
+    type Command = (usize, M::Command);
+    type Output = M::Output;
+    type Query = M::Query;
+    /// With the count of the commands before it.
+    type Answer = (usize, M::Answer);
+    type Snapshot = (Vec<usize>, M::Snapshot);
+
+    fn apply(&mut self, (number, command): Self::Command) -> M::Output {
+        self.applied.push(number);
+        self.machine.apply(command)
+    }
+
+    fn query(&self, query: M::Query) -> Self::Answer {
+        (self.applied.len(), self.machine.query(query))
+    }
+
+    fn snapshot(&self) -> Self::Snapshot {
+        (self.applied.clone(), self.machine.snapshot())
+    }
+
+    fn restore((applied, snapshot): Self::Snapshot) -> Self {
+        Self { machine: M::restore(snapshot), applied }
+    }
+}

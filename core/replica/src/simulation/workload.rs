@@ -1,0 +1,147 @@
+//! The user's calls as the workload of a simulated cluster. Each server is compared with a copy that
+//! has had the same commands, and no queries or snapshots.
+
+use super::failure::{Failure, FailureKind, contrasted};
+use super::history::{Ended, History};
+use super::model::{self, Returned, Step, Testable};
+use super::panics::{fail, users};
+use super::recorded::Recorded;
+use crate::call::{Caller, Trouble};
+use crate::own::Own;
+use crate::own::calls::{Call, Done};
+use crate::wire::Origin;
+use crate::world::{Process, Workload};
+use kvraft_engine::rng::Rng;
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::ops::Range;
+
+/// The queries with which each server is asked at the end.
+const LAST_QUERIES: usize = 5;
+
+pub type Generator<'a, T> = dyn Fn(&mut Rng) -> T + Sync + 'a;
+
+pub struct Calls<'a, M: Testable> {
+    command: &'a Generator<'a, M::Command>,
+    query: &'a Generator<'a, M::Query>,
+    pub history: History<M>,
+    /// The calls that have had a result.
+    pub count: u64,
+    /// For each process, the copy with the number of its commands.
+    copies: BTreeMap<Origin, (usize, M)>,
+}
+
+impl<'a, M: Testable> Calls<'a, M> {
+    pub fn new(command: &'a Generator<'a, M::Command>, query: &'a Generator<'a, M::Query>) -> Self {
+        Self { command, query, history: History::new(), count: 0, copies: BTreeMap::new() }
+    }
+
+    fn command(&mut self, rng: &mut Rng, client: Option<u64>) -> Result<Call, Failure> {
+        let (number, command) =
+            (self.history.commands.len(), users("command", || (self.command)(rng))?);
+        self.history.commands.push(Step::Command(model::sent("a command", &command)?.0));
+        let caller = client.map(|client| Caller { client, number: number as u64 + 1 });
+        Ok(Call::Command(caller, model::sent("a command", &(number, command))?.0.to_vec()))
+    }
+
+    fn query(&self, rng: &mut Rng) -> Result<Call, Failure> {
+        let query = users("query", || (self.query)(rng))?;
+        Ok(Call::Query(model::sent("a query", &query)?.0.to_vec()))
+    }
+
+    fn ended(
+        &mut self,
+        call: &Call,
+        result: Result<Done, Trouble>,
+    ) -> Result<Option<Ended<M>>, Failure> {
+        let result = result.and_then(|done| done.result.map_err(Trouble::Invalid));
+        let query = matches!(call, Call::Query(_)).then(|| Step::Query(call.bytes().into()));
+        let number = || model::decoded::<(usize, M::Command)>(call.bytes()).map(|it| it.0);
+        self.count += u64::from(result.is_ok());
+        Ok(match (result, query) {
+            (Err(Trouble::Invalid(why)), query) => {
+                self.history.unanswered.extend(query);
+                return Err(Failure::new(FailureKind::Other, format!("a call has failed: {why}")));
+            }
+            (Ok(bytes), Some(query)) => {
+                let (count, answer) = model::decoded(&bytes)?;
+                Some(Ended::Answered(count, query, Returned::Answer(answer)))
+            }
+            (Ok(bytes), None) => {
+                Some(Ended::Done(number()?, Returned::Output(model::decoded(&bytes)?)))
+            }
+            (Err(Trouble::Unknown), _) | (Err(_), Some(_)) => None,
+            (Err(_), None) => Some(Ended::NotDone(number()?)),
+        })
+    }
+
+    fn compare(&mut self, origin: Origin, server: &Recorded<M>) -> Result<(), Failure> {
+        let (History { commands, order, .. }, id) = (&mut self.history, origin.id);
+        let (count, copy) = match self.copies.entry(origin) {
+            Entry::Occupied(known) if known.get().0 == server.applied.len() => return Ok(()),
+            Entry::Occupied(known) => known.into_mut(),
+            Entry::Vacant(new) => new.insert((0, model::new()?)),
+        };
+        if server.applied.iter().zip(&*order).any(|(one, other)| one != other) {
+            let message = format!("{id} has applied other commands than another server.");
+            return Err(Failure::new(FailureKind::Other, message));
+        }
+        order.extend(server.applied.iter().skip(order.len()));
+        for number in &server.applied[std::mem::replace(count, server.applied.len())..] {
+            commands[*number].take(copy)?;
+        }
+        if server.machine == *copy {
+            return Ok(());
+        }
+        let lines = contrasted([&id.to_string(), "copy"], [&server.machine, &*copy]);
+        let message = format!(
+            "replicas differ: {id} has another state than a copy with the same commands.{lines}"
+        );
+        let calls = server.applied.iter().map(|number| commands[*number].spell::<M>());
+        Err(Failure::new(FailureKind::ReplicasDiffer, message).after(calls.collect()))
+    }
+}
+
+fn or_fail<T>(result: Result<T, Failure>) -> T {
+    result.unwrap_or_else(|failure| fail(failure))
+}
+
+impl<M: Testable> Workload for Calls<'_, M> {
+    type Service = Own<Recorded<M>, true>;
+
+    fn renew(&self, _: &mut Rng) -> Self {
+        Self::new(self.command, self.query)
+    }
+
+    /// A command without a caller is not retried, and so may end as not done.
+    fn next_call(&mut self, rng: &mut Rng, client: u64) -> Call {
+        let client = rng.chance(600).then_some(client);
+        or_fail(if rng.chance(350) { self.query(rng) } else { self.command(rng, client) })
+    }
+
+    fn filler(&mut self, rng: &mut Rng, _: usize) -> Call {
+        or_fail(self.command(rng, None))
+    }
+
+    fn last_reads(&mut self, rng: &mut Rng) -> Vec<Call> {
+        (0..LAST_QUERIES).map(|_| or_fail(self.query(rng))).collect()
+    }
+
+    fn record(&mut self, call: &Call, time: Range<u64>, result: Result<Done, Trouble>) {
+        let ended = or_fail(self.ended(call, result));
+        self.history.ended.extend(ended.map(|ended| (time, ended)));
+    }
+
+    fn judge(&mut self) {
+        or_fail(self.history.check());
+    }
+
+    fn forget(&mut self) {
+        self.history.order.clear();
+        self.history.ended.clear();
+    }
+
+    fn after_turn(&mut self, process: &Process<Self::Service>) {
+        or_fail(self.compare(process.origin, &process.driver.machine().data.machine));
+    }
+}

@@ -1,0 +1,125 @@
+//! Starts a server: its folder, its driver with a clock and threads, and the listener for its peers.
+
+use crate::budget::Budget;
+use crate::clock::Clock;
+use crate::disk::system::SystemFolder;
+use crate::driver::Driver;
+use crate::host::{Host, Job, Link, Worker};
+use crate::inbox::{Inbox, Incoming};
+use crate::members::ids;
+use crate::net::{self, Local, TcpLink};
+use crate::options::Options;
+use crate::random;
+use crate::running::{Halt, Running};
+use crate::service::Service;
+use crate::transit::Transit;
+use crate::watcher::Watcher;
+use kvraft_engine::types::NodeId;
+use std::convert::Infallible;
+use std::io;
+use std::sync::Arc;
+use std::sync::mpsc::{Sender, channel};
+use std::thread::{self, JoinHandle};
+use std::time::UNIX_EPOCH;
+use tokio::net::TcpListener;
+use tokio::sync::{mpsc, watch};
+
+/// The maximum number of inputs in one turn.
+const TURN_MAX: usize = 4096;
+
+/// Opens the folder and starts a server on the current runtime. Its peers connect to `listener`,
+/// and the watchers see it from its first step on. One thread is the fastest runtime for it.
+pub fn start<S: Service>(
+    service: S,
+    options: Options,
+    listener: std::net::TcpListener,
+    watchers: Vec<Box<dyn Watcher<S>>>,
+) -> io::Result<Running<S>> {
+    check_members(&options)?;
+    let id = options.id;
+    listener.set_nonblocking(true)?;
+    let listener = TcpListener::from_std(listener)?;
+    let folder = Arc::new(SystemFolder::create(&options.folder)?);
+    let (sender, incoming) = mpsc::unbounded_channel();
+    let secret = options.secret.as_deref().unwrap_or_default().into();
+    let (budget, inbox) = (Budget(options.memory_bytes), Inbox(sender));
+    let transit = Arc::new(Transit::new(budget));
+    let local = Local { id, incarnation: random::number()?, secret, inbox, budget, transit };
+    let workers = Worker::ALL.into_iter().map(|worker| start_worker(worker, local.inbox.clone()));
+    let (workers, threads): (_, Vec<_>) = workers.collect::<io::Result<_>>()?;
+    let host = Box::new(Process { local: local.clone(), workers });
+    let mut driver = Driver::open(service, options, folder, host, random::number()?)?;
+    for watcher in watchers {
+        driver.add_watcher(watcher);
+    }
+    let (stopped, stop) = watch::channel(None);
+    let handle = Running { inbox: local.inbox.clone(), transit: local.transit.clone(), stop };
+    tokio::spawn(async move {
+        let listening = tokio::spawn(net::listen(listener, local));
+        let Err(stop) = take_turns(&mut driver, incoming).await;
+        driver.end(&stop);
+        listening.abort();
+        let _ = listening.await;
+        // The last job releases the folder.
+        let finish = move || threads.into_iter().for_each(|thread| drop(thread.join()));
+        let _ = tokio::task::spawn_blocking(finish).await;
+        stopped.send_replace(Some(stop.into_stop()));
+    });
+    Ok(handle)
+}
+
+pub fn check_members(options: &Options) -> io::Result<()> {
+    let (id, listed) = (options.id, ids(&options.members));
+    if listed.contains(&id) && listed.is_sorted_by(|one, next| one < next) {
+        return Ok(());
+    }
+    let why = format!("the list of servers must have {id}, and no id twice");
+    Err(io::Error::new(io::ErrorKind::InvalidInput, why))
+}
+
+async fn take_turns<S: Service>(
+    driver: &mut Driver<S>,
+    mut inbox: mpsc::UnboundedReceiver<Incoming<S>>,
+) -> Result<Infallible, Halt> {
+    let (mut clock, mut inputs) = (Clock::start(), Vec::new());
+    driver.begin()?;
+    loop {
+        tokio::select! {
+            biased;
+            _ = inbox.recv_many(&mut inputs, TURN_MAX) => {}
+            () = clock.wait_until(driver.due()) => {}
+        }
+        driver.turn(clock.now(), inputs.drain(..))?;
+    }
+}
+
+/// The thread ends when the sender is dropped and all jobs have run.
+fn start_worker<S: Service>(
+    worker: Worker,
+    inbox: Inbox<S>,
+) -> io::Result<(Sender<Job<S>>, JoinHandle<()>)> {
+    let (sender, jobs) = channel::<Job<S>>();
+    let work = move || jobs.into_iter().filter_map(|job| job()).for_each(|it| _ = inbox.send(it));
+    Ok((sender, thread::Builder::new().name(format!("{worker:?}")).spawn(work)?))
+}
+
+struct Process<S: Service> {
+    local: Local<S>,
+    /// In the order of [`Worker::ALL`].
+    workers: Vec<Sender<Job<S>>>,
+}
+
+impl<S: Service> Host<S> for Process<S> {
+    fn spawn(&self, worker: Worker, job: Job<S>) {
+        self.workers[worker as usize].send(job).expect("no job panics");
+    }
+
+    fn microseconds(&self) -> u64 {
+        let since = UNIX_EPOCH.elapsed().unwrap_or_default();
+        u64::try_from(since.as_micros()).unwrap_or(0)
+    }
+
+    fn link(&self, peer: NodeId, address: String) -> Box<dyn Link<S>> {
+        Box::new(TcpLink::open(self.local.clone(), peer, address))
+    }
+}

@@ -1,0 +1,39 @@
+//! The trait that users implement.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+/// The state that every server keeps a copy of. Its [`Default`] is the state of a new cluster.
+///
+/// [`apply`](Self::apply) must be [deterministic](crate#determinism). Its types are stored, so a later
+/// release may [change them](crate#changing-the-types) only in some ways.
+pub trait StateMachine: Default + Send + 'static {
+    /// Folders, backups and servers with another name are refused. It must not be empty, and must
+    /// never change.
+    const NAME: &'static str;
+
+    /// A request to change the state. It may have 1 MiB when it is encoded, and so may a query, an
+    /// output and an answer.
+    type Command: Serialize + DeserializeOwned;
+    /// The result of a command. Use a `Result` for commands that the state can refuse.
+    type Output: Serialize + DeserializeOwned;
+    /// A question about the state.
+    type Query: Serialize + DeserializeOwned;
+    /// The result of a query.
+    type Answer: Serialize + DeserializeOwned;
+    /// All that is needed to rebuild the state. Often that is `Self`.
+    type Snapshot: Serialize + DeserializeOwned + Send + 'static;
+
+    /// Executes a committed command.
+    fn apply(&mut self, command: Self::Command) -> Self::Output;
+
+    /// Answers a query. It runs on one server only, so it must not change the state, not even in a `Cell`.
+    fn query(&self, query: Self::Query) -> Self::Answer;
+
+    /// Copies the state. Another thread encodes and writes the copy, while commands go on. For a large
+    /// state, make the copy cheap: share its parts in `Arc`s, and change them with `Arc::make_mut`.
+    fn snapshot(&self) -> Self::Snapshot;
+
+    /// Rebuilds the state from a snapshot.
+    fn restore(snapshot: Self::Snapshot) -> Self;
+}

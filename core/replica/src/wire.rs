@@ -1,0 +1,155 @@
+//! What the frames between processes contain.
+//!
+//! Servers are upgraded one at a time, so no field may be added to these types. A new variant goes
+//! to the end, and only to peers that have named their incarnation.
+
+use crate::call::{Outcome, Request, Trouble};
+use crate::identity::Card;
+use crate::loss::Loss;
+use crate::members::Change;
+use crate::proposal::size_of_payload;
+use crate::service::Service;
+use kvraft_engine::raft::{Envelope, Message};
+use kvraft_engine::types::{EntryId, NodeId};
+use serde::{Deserialize, Serialize};
+use std::sync::Arc;
+
+/// The maximum bytes of the entries in an AppendEntries with several, so that it fits into a frame.
+pub const ENTRIES_BYTES: usize = 1 << 20;
+
+/// The process at the other end of a connection.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Origin {
+    pub id: NodeId,
+    /// A random number for each start. A server of format 3 has none.
+    pub incarnation: Option<u64>,
+}
+
+/// The first frame of a connection.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Hello {
+    /// A server. It receives the other's [`Card`], and then sends [`Frame`]s.
+    Peer(Box<Card>),
+    /// A client. It sends one [`Ask`] at a time, and receives a [`Tell`] for each.
+    Client,
+}
+
+/// What one server sends to another.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(bound = "")]
+pub enum Frame<S: Service> {
+    /// A message of Raft.
+    Message(Envelope<S::Proposal>),
+    /// What a client asked of the sender, passed to the leader with the sender's ticket.
+    Ask(u64, Ask<S>),
+    /// The result for a ticket. None: nothing was done, because the sender is not leader.
+    Tell(u64, Option<Tell<S>>),
+    /// The sender's card has changed.
+    Card(Box<Card>),
+    /// The sender's incarnation, before all other frames.
+    Incarnation(u64),
+    /// A vote or pre-vote of a server with this loss.
+    Vote(Envelope<S::Proposal>, Loss),
+    /// The receiver has acknowledged this entry, and then refused it.
+    Acknowledged(EntryId),
+}
+
+impl<S: Service> Frame<S> {
+    pub fn envelope(&self) -> Option<&Envelope<S::Proposal>> {
+        if let Self::Message(it) | Self::Vote(it, _) = self { Some(it) } else { None }
+    }
+
+    /// Approximate size in memory, in bytes.
+    pub fn size(&self) -> usize {
+        let content = match self {
+            Self::Message(Envelope { message: Message::AppendEntries { entries, .. }, .. }) => {
+                entries.iter().map(|entry| size_of_payload(&entry.payload)).sum()
+            }
+            Self::Message(Envelope { message: Message::InstallSnapshot { chunk, .. }, .. }) => {
+                chunk.len()
+            }
+            Self::Ask(_, ask) => ask.size(),
+            Self::Tell(_, Some(tell)) => tell.size(),
+            Self::Message(_)
+            | Self::Tell(..)
+            | Self::Card(_)
+            | Self::Incarnation(_)
+            | Self::Vote(..)
+            | Self::Acknowledged(_) => 0,
+        };
+        size_of::<Self>() + content
+    }
+
+    pub fn is_of_format3(&self) -> bool {
+        matches!(self, Self::Message(_) | Self::Ask(..) | Self::Tell(..) | Self::Card(_))
+    }
+}
+
+/// What a client can ask.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(bound = "")]
+pub enum Ask<S: Service> {
+    Call(Arc<S::Call>),
+    Change(Box<Change>),
+    Status,
+}
+
+impl<S: Service> Ask<S> {
+    /// Whether it can change anything.
+    pub fn has_effect(&self) -> bool {
+        match self {
+            Self::Call(call) => !call.is_read(),
+            Self::Change(_) => true,
+            Self::Status => false,
+        }
+    }
+
+    /// Whether doing it twice is the same as doing it once.
+    pub fn may_be_repeated(&self) -> bool {
+        !matches!(self, Self::Call(call) if !call.is_read() && call.caller().is_none())
+    }
+
+    /// Approximate size in memory, in bytes.
+    pub fn size(&self) -> usize {
+        if let Self::Call(call) = self { call.size() } else { 0 }
+    }
+}
+
+/// The result of an [`Ask`].
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(bound = "")]
+pub enum Tell<S: Service> {
+    Done(S::Done),
+    Changed,
+    Status(Box<S::Status>),
+    Trouble(Trouble),
+}
+
+impl<S: Service> Tell<S> {
+    /// The length of its value.
+    pub fn size(&self) -> usize {
+        if let Self::Done(done) = self { done.size() } else { 0 }
+    }
+
+    /// The same for a process that may know no quota.
+    pub fn for_format3(self) -> Self {
+        let is_full = self == Self::Trouble(Trouble::Full);
+        if is_full { Self::Trouble(Trouble::Invalid(Trouble::Full.to_string())) } else { self }
+    }
+
+    pub fn done(self) -> Result<S::Done, Trouble> {
+        if let Self::Done(done) = self { Ok(done) } else { Err(self.trouble()) }
+    }
+
+    pub fn changed(self) -> Result<(), Trouble> {
+        if self == Self::Changed { Ok(()) } else { Err(self.trouble()) }
+    }
+
+    pub fn status(self) -> Result<S::Status, Trouble> {
+        if let Self::Status(status) = self { Ok(*status) } else { Err(self.trouble()) }
+    }
+
+    fn trouble(self) -> Trouble {
+        if let Self::Trouble(trouble) = self { trouble } else { Trouble::Unknown }
+    }
+}
