@@ -69,3 +69,13 @@ async fn folders_of_format_2_open_whole() {
         assert_eq!(cluster.status(id).await.keys, 4);
     }
 }
+
+#[tokio::test]
+async fn the_folder_of_another_state_machine_is_refused() {
+    let mut cluster = Cluster::new("foreign");
+    fs::create_dir_all(cluster.folder(1)).expect("it can be made");
+    let identity = include_bytes!("queue-identity.bin");
+    fs::write(cluster.folder(1).join("identity"), identity).expect("there is room");
+    let refusal = cluster.start_with(cluster.options(1, &[1])).expect_err("it is a queue's");
+    assert!(refusal.to_string().ends_with("not to the key/value store"), "{refusal}");
+}

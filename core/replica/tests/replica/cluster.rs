@@ -1,0 +1,102 @@
+use crate::queue::{Cluster, Counter, Op, Queue, eventually, push, texts};
+use kvraft_replica::{Change, Error, Handle, NodeId, Replica, Stop};
+use std::time::Duration;
+use tokio::task::JoinSet;
+
+const THREE: [u32; 3] = [1, 2, 3];
+
+#[tokio::test]
+async fn concurrent_commands_at_all_servers_take_effect_once_and_survive_a_restart() {
+    let mut cluster = Cluster::new("once");
+    let handles = THREE.map(|id| cluster.start(id, &THREE));
+    let mut calls = JoinSet::new();
+    for (number, handle) in (0..90).zip(handles.iter().cycle().cloned()) {
+        calls.spawn(async move { push(&handle, &format!("{number:02}")).await });
+    }
+    eventually(|| handles[0].change(Change::Transfer(NodeId(3)))).await;
+    calls.join_all().await;
+    let mut found = texts(&handles[1]).await;
+    cluster.stop_all().await;
+    assert_eq!(handles[0].query(()).await, Err(Error::NotDone("the server has stopped".into())));
+    assert_eq!(texts(&THREE.map(|id| cluster.start(id, &THREE))[2]).await, found);
+    found.sort();
+    assert_eq!(found, (0..90).map(|number| format!("{number:02}")).collect::<Vec<_>>());
+}
+
+#[tokio::test]
+async fn a_new_server_gets_the_snapshot_and_replaces_an_old_one() {
+    let mut cluster = Cluster::new("members");
+    let old = cluster.start(1, &[1]);
+    while old.status().await.expect("it runs").snapshot.0 == 0 {
+        push(&old, "text").await;
+    }
+    let (before, new) = (texts(&old).await, cluster.start(2, &[1, 2]));
+    eventually(|| old.change(Change::Add(cluster.member(2)))).await;
+    eventually(|| new.change(Change::Remove(NodeId(1)))).await;
+    assert_eq!(cluster.servers[&1].stopped().await, Stop::Removed);
+    assert_eq!(texts(&new).await, before);
+}
+
+#[tokio::test]
+async fn errors_tell_a_call_that_was_not_done_from_an_unknown_outcome() {
+    let mut cluster = Cluster::new("errors");
+    cluster.call_timeout = Duration::from_millis(100);
+    let alone = cluster.start(1, &[1, 2]);
+    assert!(matches!(alone.execute(Op::Pop).await, Err(Error::NotDone(_))));
+    cluster.stop_all().await;
+
+    let mut cluster = Cluster::new("errors-of-one");
+    let handle = cluster.start(1, &[1]);
+    push(&handle, "kept").await;
+    let told = handle.execute(Op::Push("x".repeat(1 << 20))).await;
+    assert!(matches!(&told, Err(Error::NotDone(why)) if why.contains("the limit")), "{told:?}");
+    let told = handle.execute(Op::Repeat(1 << 20)).await;
+    assert!(matches!(&told, Err(Error::Unknown(why)) if why.contains("was done")), "{told:?}");
+    assert!(matches!(handle.execute(Op::Panic).await, Err(Error::Unknown(_))));
+    let stop = cluster.servers[&1].stopped().await;
+    assert!(matches!(&stop, Stop::Failed(why) if why.ends_with("`apply` panicked: as asked")));
+}
+
+#[tokio::test]
+async fn a_remote_handle_passes_over_a_server_that_is_down() {
+    let mut cluster = Cluster::new("remote");
+    push(&[2, 3].map(|id| cluster.start(id, &THREE))[0], "a").await;
+    let addresses = THREE.map(|id| cluster.member(id).raft);
+    let remote = Handle::<Queue>::remote(&addresses, None);
+    assert_eq!(eventually(|| remote.execute(Op::Pop)).await, Some("a".into()));
+    let told = Handle::<Counter<true>>::remote(&addresses[1..], None).execute(99).await;
+    assert!(matches!(&told, Err(Error::NotDone(why)) if why.contains("cannot decode")), "{told:?}");
+    let told = Handle::<Counter<false>>::remote(&addresses[1..], None).execute(1).await;
+    assert!(
+        matches!(&told, Err(Error::NotDone(why)) if why.contains("runs the state")),
+        "{told:?}"
+    );
+    assert!(matches!(
+        Handle::<Queue>::remote([""; 0], None).query(()).await,
+        Err(Error::NotDone(_))
+    ));
+}
+
+#[tokio::test]
+async fn a_cluster_is_restored_from_a_backup_or_from_its_folders() {
+    let mut old = Cluster::new("old");
+    let (handle, backup) = (old.start(1, &[1]), old.folder.join("backup"));
+    push(&handle, "a").await;
+    old.servers[&1].backup(&backup).await.expect("it is written");
+    push(&handle, "b").await;
+    let again = old.servers[&1].backup(&backup).await.expect_err("it exists");
+    assert!(again.to_string().contains("not overwritten"), "{again}");
+    old.stop_all().await;
+    for (source, expected) in [(backup, &["a"][..]), (old.folder.join("1"), &["a", "b"])] {
+        let (mut new, sources) = (Cluster::new("new"), [source]);
+        let other = Replica::<Counter<false>>::restore(&sources, &new.options(1, &THREE));
+        assert!(other.is_err_and(|why| why.to_string().contains(r#"the state machine "queue""#)));
+        for id in THREE {
+            Replica::<Queue>::restore(&sources, &new.options(id, &THREE)).expect("it is whole");
+        }
+        let again = Replica::<Queue>::restore(&sources, &new.options(1, &THREE));
+        assert!(again.is_err_and(|why| why.to_string().contains("is not empty")));
+        assert_eq!(texts(&THREE.map(|id| new.start(id, &THREE))[1]).await, expected);
+        new.stop_all().await;
+    }
+}

@@ -1,0 +1,6 @@
+//! The crate as its users see it.
+
+mod cluster;
+mod mistakes;
+mod queue;
+mod stored;
