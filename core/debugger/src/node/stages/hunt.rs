@@ -29,10 +29,10 @@ pub fn hunt(
     nodes: &mut dyn Nodes,
     source: &str,
 ) -> Checked {
-    let (hunt, mut last, mut notes) = (Hunt::new(Faults::default(), nodes), None, Vec::new());
+    let (hunt, mut last, mut harmless) = (Hunt::new(Faults::default(), nodes), None, Vec::new());
     for seed in seeds {
         let run = hunt.run(seed, None, nodes);
-        let Some(goal) = findings(check, &run, &mut notes).into_iter().next() else {
+        let Some(goal) = findings(check, &run, &mut harmless).into_iter().next() else {
             last = Some(Checked::new(check, report::ending_of(run.failure.as_ref()), run, seed));
             continue;
         };
@@ -42,7 +42,8 @@ pub fn hunt(
         let (mut shrinker, mut best) = (Shrinker::of(&goal, tries), (run, None));
         while let Some(only) = shrinker.next_try() {
             let run = hunt.run(seed, Some(&only), nodes);
-            let found = findings(check, &run, &mut Vec::new()).into_iter().find(|it| it.is_like(&goal));
+            let found =
+                findings(check, &run, &mut Vec::new()).into_iter().find(|it| it.is_like(&goal));
             if found.is_some() {
                 best = (run, Some(only));
             }
@@ -51,5 +52,5 @@ pub fn hunt(
         let checked = Checked::new(check, Ending::Failed, best.0, seed);
         return Checked { only: best.1, ..checked }.with_finding(check, source);
     }
-    Checked { notes, ..last.expect("a part has runs") }
+    Checked { notes: harmless, ..last.expect("a part has runs") }
 }
