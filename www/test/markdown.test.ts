@@ -61,11 +61,11 @@ function faultsOf(page: string, text: string): string[] {
 }
 
 /**
- * `<!-- copy: FILE -->` or `<!-- copy: FILE from "FIRST WORDS" to "WORDS AFTER IT" -->`, and the copy: a fenced block, or
- * Markdown up to `<!-- end of copy -->`.
+ * `<!-- copy: FILE from "FIRST WORDS" to "WORDS AFTER IT" -->`, also without `to` or without both, and the copy: a fenced
+ * block, or Markdown up to `<!-- end of copy -->`.
  */
 const COPY =
-  /^(<!-- copy: (\S+)(?: from "(.*)" to "(.*)")? -->\n(?:```\w+)?\n)(?:(?<=\n\n)[^]*?(?=^<!-- end of copy)|[^]*?(?=^```$))/gm;
+  /^(<!-- copy: (\S+)(?: from "(.*?)"(?: to "(.*)")?)? -->\n(?:```\w+)?\n)(?:(?<=\n\n)[^]*?(?=^<!-- end of copy)|[^]*?(?=^```$))/gm;
 
 /** A page whose copies are taken from their files again. */
 function withFreshCopies(text: string): string {

@@ -13,8 +13,16 @@ import { difference, transcriptOf } from './transcript.mjs';
 
 /** @import { Command, File } from './transcript.mjs' */
 
-/** The folders of the repository that a page may use. */
-const SAMPLES = ['tests/tap/lab', 'tests/programs', 'core/cli/starters', 'core/cli/recipes'];
+/** The parts of the repository that a page may use. */
+const SAMPLES = [
+  'tests/tap/lab',
+  'tests/programs',
+  'core/cli/starters',
+  'core/cli/recipes',
+  'Cargo.toml',
+  'core/engine',
+  'core/replica',
+];
 /** After this time, a command counts as hanging. The first hunt compiles Go's library. */
 const LIMIT_MS = 300_000;
 
