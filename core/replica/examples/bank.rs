@@ -117,7 +117,9 @@ async fn main() -> Result<(), Box<dyn Error>> {
     match &env::args().skip(1).collect::<Vec<_>>()[..] {
         [mode] if mode == "simulate" => simulate(),
         [mode] if mode == "demo" => demo().await,
-        [id, folder, addresses @ ..] if addresses.len() == 3 => serve(id.parse()?, folder, addresses).await,
+        [id, folder, addresses @ ..] if addresses.len() == 3 => {
+            serve(id.parse()?, folder, addresses).await
+        }
         _ => Err("the argument is `simulate` or `demo`".into()),
     }
 }

@@ -6,7 +6,8 @@ use std::fmt;
 /// Why a call has no result. Each variant has the reason in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
-    /// The call has had no effect, and never will. It is safe to make it again.
+    /// The call has had no effect, and never will. It is safe to make it again. Only a
+    /// [change](crate::Handle::change) may be done in part.
     NotDone(String),
     /// The call may have taken effect, or may still do so, at most once. Making it again would be a
     /// second call. A query never ends like this.

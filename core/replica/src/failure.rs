@@ -17,7 +17,6 @@ pub enum Cause {
     CommitLost,
 }
 
-#[derive(Debug)]
 pub struct Failure {
     pub cause: Cause,
     words: String,
@@ -47,6 +46,13 @@ pub fn with_advice(error: io::Error, restore: &str) -> io::Error {
 }
 
 impl fmt::Display for Failure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.words)
+    }
+}
+
+/// A `main` that returns the error prints this.
+impl fmt::Debug for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.words)
     }

@@ -1,9 +1,9 @@
 //! Calls to a replicated state machine.
 
-use crate::call::Caller;
+use crate::call::{Caller, Trouble};
 use crate::error::Error;
 use crate::members::Change;
-use crate::own::calls::Call;
+use crate::own::calls::{Call, Done};
 use crate::own::guarded::{decode, encode};
 use crate::route::{Route, Servers};
 use crate::state_machine::StateMachine;
@@ -11,7 +11,6 @@ use crate::status::Status;
 use crate::wire::Ask;
 use crate::{locked, random};
 use serde::Serialize;
-use serde::de::DeserializeOwned;
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
@@ -23,7 +22,8 @@ pub struct Handle<M: StateMachine>(Arc<Shared<M>>);
 
 struct Shared<M: StateMachine> {
     route: Route<M>,
-    /// The sessions without a call, each with the number of its next command.
+    /// The sessions without a call, each with the number of its next command. One whose call has
+    /// failed is not used again.
     sessions: Mutex<Vec<Caller>>,
 }
 
@@ -34,7 +34,8 @@ impl<M: StateMachine> Handle<M> {
 
     /// A handle for the servers with these [`raft`](crate::Member::raft) addresses, and their
     /// [`secret`](crate::Options::secret). It connects at its first call. If a server does not answer
-    /// within 2 s, the call goes to the next one, for 10 s in all.
+    /// within 2 s, the call goes to the next one, for 10 s in all. It sends 32 calls at once,
+    /// and further ones wait.
     pub fn remote(
         addresses: impl IntoIterator<Item = impl Into<String>>,
         secret: Option<&[u8]>,
@@ -46,26 +47,34 @@ impl<M: StateMachine> Handle<M> {
     /// Replicates a command, and returns its output. It takes effect exactly once, although it may be
     /// retried after a lost reply or a new leader. If you drop the future, the outcome is unknown.
     pub async fn execute(&self, command: M::Command) -> Result<M::Output, Error> {
-        let (bytes, caller) = (encoded(command)?, self.take_session()?);
-        let output = self.call(Call::Command(Some(caller), bytes)).await;
-        // A session that the servers may not have is given up: with a full table, they refuse it.
-        let is_open =
-            output.is_ok() || (caller.number > 1 && matches!(output, Err(Error::NotDone(_))));
-        let next = Caller { number: caller.number + 1, ..caller };
-        locked(&self.0.sessions).extend(is_open.then_some(next));
-        output?.map_err(|why| Error::Unknown(format!("it was done, but its output is lost: {why}")))
+        let bytes = encoded(command)?;
+        let mut known = locked(&self.0.sessions).pop();
+        loop {
+            let caller = known.take().map_or_else(new_session, Ok)?;
+            let done = self.call(Call::Command(Some(caller), bytes.clone())).await?;
+            // The servers have removed a session that was idle for long.
+            if done == Err(Trouble::Forgotten) && caller.number > 1 {
+                continue;
+            }
+            let done = done.map_err(Error::of)?;
+            locked(&self.0.sessions).push(Caller { number: caller.number + 1, ..caller });
+            let lost = |why| Error::Unknown(format!("it was done, but its output is lost: {why}"));
+            return done.result.and_then(|bytes| decode(&bytes)).map_err(lost);
+        }
     }
 
     /// Answers a query linearizably: it sees every command that has returned before it began. It
     /// makes no entry in the log.
     pub async fn query(&self, query: M::Query) -> Result<M::Answer, Error> {
-        let call = Call::Query(encoded(query)?);
-        self.call(call).await?.map_err(|why| Error::NotDone(format!("its answer is lost: {why}")))
+        let done = self.call(Call::Query(encoded(query)?)).await?.map_err(Error::of)?;
+        let lost = |why| Error::NotDone(format!("its answer is lost: {why}"));
+        done.result.and_then(|bytes| decode(&bytes)).map_err(lost)
     }
 
     /// Changes the members or the leader, and returns when that is committed: within about a minute.
-    /// After an error, it is safe to ask for the same change again. A server that was to be added may
-    /// then be a learner, which has no vote.
+    ///
+    /// A change has several steps, so either error may leave some of them done: a new server may be a
+    /// learner, for example, which has no vote. It is always safe to ask for the same change again.
     pub async fn change(&self, change: Change) -> Result<(), Error> {
         self.0.route.ask(Ask::Change(Box::new(change))).await?.changed().map_err(Error::of)
     }
@@ -76,21 +85,16 @@ impl<M: StateMachine> Handle<M> {
         Ok(status)
     }
 
-    /// The inner error says why the result of a call that was executed cannot be had.
-    async fn call<T: DeserializeOwned>(&self, call: Call) -> Result<Result<T, String>, Error> {
+    async fn call(&self, call: Call) -> Result<Result<Done, Trouble>, Error> {
         // A frame beyond its limit would only close the connection.
         call.excess().map_or(Ok(()), |why| Err(Error::NotDone(why)))?;
-        let done = self.0.route.ask(Ask::Call(call.into())).await?.done().map_err(Error::of)?;
-        Ok(done.result.and_then(|bytes| decode(&bytes)))
+        Ok(self.0.route.ask(Ask::Call(call.into())).await?.done())
     }
+}
 
-    fn take_session(&self) -> Result<Caller, Error> {
-        if let Some(caller) = locked(&self.0.sessions).pop() {
-            return Ok(caller);
-        }
-        let client = random::number().map_err(|error| Error::NotDone(error.to_string()))?;
-        Ok(Caller { client, number: 1 })
-    }
+fn new_session() -> Result<Caller, Error> {
+    let client = random::number().map_err(|error| Error::NotDone(error.to_string()))?;
+    Ok(Caller { client, number: 1 })
 }
 
 fn encoded(value: impl Serialize) -> Result<Vec<u8>, Error> {
@@ -106,5 +110,30 @@ impl<M: StateMachine> Clone for Handle<M> {
 impl<M: StateMachine> fmt::Debug for Handle<M> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Handle").field(&M::NAME).finish()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::inbox::{Inbox, Incoming};
+    use crate::sample::Texts;
+    use crate::wire::Tell;
+    use kvraft_engine::types::LogIndex;
+
+    #[tokio::test]
+    async fn a_command_in_a_removed_session_is_made_in_a_new_one() {
+        let (sender, mut asked) = tokio::sync::mpsc::unbounded_channel();
+        let handle = Handle::<Texts>::new(Route::Local(Inbox(sender)));
+        tokio::spawn(async move {
+            while let Some(Incoming::Asked(Ask::Call(call), reply)) = asked.recv().await {
+                let is_first = matches!(*call, Call::Command(Some(Caller { number: 1, .. }), _));
+                let done = Tell::Done(Done { index: LogIndex(1), result: Ok([7].into()) });
+                let _ = reply.send(if is_first { done } else { Tell::Trouble(Trouble::Forgotten) });
+            }
+        });
+        for _ in 0..2 {
+            assert_eq!(handle.execute("text".into()).await, Ok(7));
+        }
     }
 }

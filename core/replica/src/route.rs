@@ -13,6 +13,7 @@ use std::io;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
+use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, timeout_at};
 
 /// The time for which a call over TCP is retried, and that for one attempt. A change takes longer.
@@ -21,6 +22,10 @@ const CHANGE_PATIENCE: [Duration; 2] = [Duration::from_secs(70), Duration::from_
 
 /// The pause before the next server is asked.
 const PAUSE: Duration = Duration::from_millis(50);
+
+/// The connections of a handle: with a call, and without. A server has room for those of several handles.
+const BUSY_MAX: usize = 32;
+const IDLE_MAX: usize = 8;
 
 pub enum Route<M: StateMachine> {
     /// The server itself retries and forwards.
@@ -35,17 +40,22 @@ pub struct Servers {
     current: AtomicUsize,
     /// The connections without a call, each with the position of its address.
     idle: Mutex<Vec<(usize, Remote)>>,
+    free: Semaphore,
 }
 
 impl<M: StateMachine> Route<M> {
-    /// A write must have a caller, so that it can be retried.
+    /// A write must have a caller, so that it can be retried. The only trouble that is returned as such is
+    /// `Forgotten`: the write was not done, and needs a new session.
     pub async fn ask(&self, ask: Ask<Own<M>>) -> Result<Tell<Own<M>>, Error> {
         let has_effect = ask.has_effect();
         let tell = match self {
             Self::Local(inbox) => inbox.ask(ask).await,
             Self::Remote(servers) => servers.ask(&ask).await?,
         };
-        let Tell::Trouble(trouble) = tell else { return Ok(tell) };
+        let trouble = match tell {
+            Tell::Trouble(trouble) if trouble != Trouble::Forgotten => trouble,
+            Tell::Trouble(_) | Tell::Done(_) | Tell::Changed | Tell::Status(_) => return Ok(tell),
+        };
         match Error::of(trouble) {
             Error::Unknown(why) if !has_effect => Err(Error::NotDone(why)),
             error @ (Error::NotDone(_) | Error::Unknown(_)) => Err(error),
@@ -55,12 +65,16 @@ impl<M: StateMachine> Route<M> {
 
 impl Servers {
     pub fn new(addresses: Vec<String>, secret: Option<Vec<u8>>) -> Self {
-        Self { addresses, secret, current: AtomicUsize::new(0), idle: Mutex::default() }
+        let (current, free) = (AtomicUsize::new(0), Semaphore::new(BUSY_MAX));
+        Self { addresses, secret, current, idle: Mutex::default(), free }
     }
 
     async fn ask<M: StateMachine>(&self, ask: &Ask<Own<M>>) -> Result<Tell<Own<M>>, Error> {
         let [all, one] = if matches!(ask, Ask::Change(_)) { CHANGE_PATIENCE } else { PATIENCE };
         let (end, mut is_in_doubt) = (Instant::now() + all, false);
+        let Ok(_permit) = timeout_at(end, self.free.acquire()).await else {
+            return Err(Error::of(Trouble::Busy));
+        };
         let mut why = "the handle has no addresses".to_owned();
         let mut at = self.current.load(Ordering::Relaxed);
         while Instant::now() < end
@@ -86,6 +100,7 @@ impl Servers {
                 Ok(tell) => return Ok(tell),
             };
             why = format!("{address}: {words}");
+            locked(&self.idle).retain(|(to, _)| *to != at);
             is_in_doubt |= may_have_worked && ask.has_effect();
             at = (at + 1) % self.addresses.len();
             self.current.store(at, Ordering::Relaxed);
@@ -106,7 +121,9 @@ impl Servers {
         };
         *is_sent = true;
         let tell = remote.ask(ask).await?;
-        locked(&self.idle).push((at, remote));
+        let mut idle = locked(&self.idle);
+        idle.push((at, remote));
+        idle.truncate(IDLE_MAX);
         Ok(tell)
     }
 

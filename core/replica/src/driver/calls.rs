@@ -191,6 +191,12 @@ impl<S: Service> Driver<S> {
             Some(Tell::Trouble(
                 trouble @ (Trouble::Busy | Trouble::NoLeader | Trouble::Stopped | Trouble::Full),
             )) => Some(self.not_done(&ask, trouble, is_in_doubt)),
+            // Another server may have taken it: one of a later release, or before its session was removed.
+            Some(Tell::Trouble(trouble @ (Trouble::Invalid(_) | Trouble::Forgotten)))
+                if is_in_doubt && matches!(ask, Ask::Call(_)) =>
+            {
+                Some(self.not_done(&ask, trouble, is_in_doubt))
+            }
             tell => tell,
         };
         if let (Ask::Call(_), Asker::Client(_), Some(tell)) = (&ask, &asker, &tell) {

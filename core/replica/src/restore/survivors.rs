@@ -12,6 +12,7 @@ use crate::members::{ids, spell};
 use crate::service::Service;
 use kvraft_engine::raft::Membership;
 use kvraft_engine::types::{EntryId, NodeId};
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::io;
 
@@ -45,7 +46,8 @@ pub fn newest<S: Service>(folders: &[&dyn Folder]) -> io::Result<(Loaded<S>, Vec
     }
     require_one_cluster(&survivors)?;
     let usable = survivors.iter().rev().filter(|it| it.last > EntryId::ZERO);
-    let Some(best) = usable.max_by_key(|it| (it.last, it.is_known)) else {
+    // Each server must choose the same one, in whatever order it is given the folders.
+    let Some(best) = usable.max_by_key(|it| (it.last, it.is_known, Reverse(it.owner))) else {
         let why = problems.join("; ");
         return Err(invalid(format!("{why}. Use another server's folder, or a backup")));
     };

@@ -139,9 +139,9 @@ fn guess<M: Testable>(steps: &[Step]) -> &'static str {
     let mut outcomes: Vec<_> = (0..4 * REPETITIONS).filter_map(outcome).collect();
     outcomes.dedup();
     if outcomes.iter().enumerate().any(|(at, one)| outcomes[..at].contains(one)) {
-        "\nRepeated, a few outcomes take turns. The cause may be the order of a `HashMap` or a `HashSet`."
+        "\nThese calls always end in one of a few ways, so the cause may be the order of a `HashMap` or a `HashSet`."
     } else {
-        "\nRepeated, no earlier outcome comes back. The cause may be the clock, a random number or a `static`."
+        "\nThese calls keep ending in new ways, so the cause may be the clock, a random number or a `static`."
     }
 }
 

@@ -14,7 +14,7 @@ pub enum FailureKind {
     QueryChangesState,
     /// Your code has panicked.
     Panic,
-    /// The invariant has returned an error.
+    /// An invariant does not hold.
     InvariantBroken,
     /// What the clients saw does not fit the order in which the commands were applied.
     NotLinearizable,
@@ -29,7 +29,7 @@ pub enum FailureKind {
 #[derive(Clone, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The lowest seed that fails; none if the seeds are not valid.
+    /// The seed of the run; none if the seeds are not valid.
     pub seed: Option<u64>,
     /// What has gone wrong.
     pub kind: FailureKind,

@@ -23,8 +23,8 @@ pub struct History<M: Testable> {
     pub order: Vec<usize>,
     /// In the order of their ends, each with its time in ms.
     pub ended: Vec<(Range<u64>, Ended<M>)>,
-    /// The queries without an answer.
-    pub unanswered: Vec<Step>,
+    /// The query that has failed, if any.
+    pub unanswered: Option<Step>,
 }
 
 /// A call at its place in the order.
@@ -51,7 +51,7 @@ impl<M: Testable> Placed<'_, M> {
 
 impl<M: Testable> History<M> {
     pub fn new() -> Self {
-        Self { commands: Vec::new(), order: Vec::new(), ended: Vec::new(), unanswered: Vec::new() }
+        Self { commands: Vec::new(), order: Vec::new(), ended: Vec::new(), unanswered: None }
     }
 
     fn placed(&self) -> Vec<Placed<'_, M>> {
@@ -74,9 +74,11 @@ impl<M: Testable> History<M> {
         all
     }
 
-    /// The calls in their order, and then those queries that have none.
+    /// The calls in their order. A query that has failed has no place, and so is tried at each.
     pub fn steps(&self) -> Vec<Step> {
-        self.placed().iter().map(|call| call.step).chain(&self.unanswered).cloned().collect()
+        let placed = self.placed();
+        let later = placed.iter().flat_map(|call| [call.step].into_iter().chain(&self.unanswered));
+        self.unanswered.iter().chain(later).cloned().collect()
     }
 
     pub fn check(&self) -> Result<(), Failure> {
@@ -147,7 +149,7 @@ mod tests {
 
     fn verdict(order: &[usize], ended: Vec<(Range<u64>, Ended<Texts>)>) -> String {
         let commands = vec![push("a"), push("b")];
-        let history = History { commands, order: order.into(), ended, unanswered: Vec::new() };
+        let history = History { commands, order: order.into(), ended, unanswered: None };
         history.check().err().map(|failure| failure.message).unwrap_or_default()
     }
 
@@ -156,6 +158,14 @@ mod tests {
         let ended = vec![(0..9, done(0, 2)), (5..9, done(1, 1)), (9..12, count(0, 0))];
         assert_eq!(verdict(&[1, 0], ended), "");
         assert_eq!(verdict(&[1], vec![(0..1, count(1, 1)), (2..3, count(1, 1))]), "");
+    }
+
+    #[test]
+    fn a_query_that_has_failed_is_tried_in_every_state() {
+        let query = Step::Query([].into());
+        let (commands, unanswered) = (vec![push("a")], Some(query.clone()));
+        let history = History::<Texts> { commands, order: vec![0], ended: Vec::new(), unanswered };
+        assert_eq!(history.steps(), [query.clone(), push("a"), query]);
     }
 
     #[test]

@@ -92,7 +92,7 @@ where
         Self { seeds, ..self }
     }
 
-    /// Runs the seeds on all cores, and returns the failure of the lowest that has one.
+    /// Runs the seeds on all cores, and returns the failure of the lowest that has shown one.
     ///
     /// It takes at least a second, to see whether the clock changes a result. Panics inside it are not
     /// printed; the failure has the message and the place.

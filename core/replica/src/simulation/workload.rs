@@ -60,7 +60,7 @@ impl<'a, M: Testable> Calls<'a, M> {
         self.count += u64::from(result.is_ok());
         Ok(match (result, query) {
             (Err(Trouble::Invalid(why)), query) => {
-                self.history.unanswered.extend(query);
+                self.history.unanswered = query;
                 return Err(Failure::new(FailureKind::Other, format!("a call has failed: {why}")));
             }
             (Ok(bytes), Some(query)) => {
@@ -108,6 +108,8 @@ fn or_fail<T>(result: Result<T, Failure>) -> T {
 
 impl<M: Testable> Workload for Calls<'_, M> {
     type Service = Own<Recorded<M>, true>;
+
+    const HAS_SMALL_CALLS: bool = false;
 
     fn renew(&self, _: &mut Rng) -> Self {
         Self::new(self.command, self.query)

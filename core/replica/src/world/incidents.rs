@@ -87,9 +87,10 @@ impl<W: Workload> World<W> {
     fn leave_behind(&mut self, leader: usize, follower: usize) -> Option<String> {
         let last = self.status(follower).filter(|_| self.snapshot_bytes < 10_000)?.last.index;
         self.keep_down(follower);
-        self.run_until("a snapshot", |it| it.status(leader).is_some_and(|it| it.snapshot > last));
+        // The log first grows as large as the last snapshot, which takes too long for a large state.
+        let is_behind = self.reaches(|it| it.status(leader).is_some_and(|it| it.snapshot > last));
         self.sites[follower].down_until = 0;
-        Some(snapshots::name(self.status(leader)?.snapshot))
+        Some(snapshots::name(self.status(leader).filter(|_| is_behind)?.snapshot))
     }
 
     fn damage_snapshot_of_leader(&mut self, leader: usize, follower: usize) {

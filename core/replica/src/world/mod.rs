@@ -59,6 +59,9 @@ pub type Done<W> = <<W as Workload>::Service as Service>::Done;
 pub trait Workload: Sized {
     type Service: Service;
 
+    /// Whether its calls are so small that they fit into the buffers of a very small memory.
+    const HAS_SMALL_CALLS: bool;
+
     /// One of the same kind for a new cluster.
     fn renew(&self, rng: &mut Rng) -> Self;
 
@@ -191,7 +194,7 @@ impl<W: Workload> World<W> {
             are_all_damaged: false,
             cuts: BTreeMap::new(),
             snapshot_bytes: if rng.chance(800) { 2_000 } else { 1 << 20 },
-            memory_bytes: if rng.chance(300) { 200_000 } else { 1 << 30 },
+            memory_bytes: if rng.chance(300) && W::HAS_SMALL_CALLS { 200_000 } else { 1 << 30 },
             workload: like.renew(&mut rng),
             clients: Clients::default(),
             disk_speed: if rng.chance(500) { 700 } else { 200 },
@@ -266,12 +269,20 @@ impl<W: Workload> World<W> {
     }
 
     #[track_caller]
-    pub fn run_until(&mut self, what: &str, mut is_done: impl FnMut(&mut Self) -> bool) {
+    pub fn run_until(&mut self, what: &str, is_done: impl FnMut(&mut Self) -> bool) {
+        assert!(self.reaches(is_done), "waited in vain until {what}: {:#?}", self.summary());
+    }
+
+    /// Runs until something is so, or gives up.
+    fn reaches(&mut self, mut is_done: impl FnMut(&mut Self) -> bool) -> bool {
         let end = self.now + PATIENCE;
         while !is_done(self) {
-            assert!(self.now < end, "waited in vain until {what}: {:#?}", self.summary());
+            if self.now >= end {
+                return false;
+            }
             self.run(20);
         }
+        true
     }
 
     fn summary(&self) -> Vec<String> {

@@ -100,3 +100,38 @@ async fn a_cluster_is_restored_from_a_backup_or_from_its_folders() {
         new.stop_all().await;
     }
 }
+
+#[tokio::test]
+async fn servers_agree_on_a_restore_whatever_the_order_of_the_folders() {
+    let mut old = Cluster::new("ordered-old");
+    // Only the first takes snapshots, so the folders have the same state in different bytes.
+    let (handle, mut options) = (old.start(1, &[1, 2]), old.options(2, &[1, 2]));
+    options.snapshot_bytes = u64::MAX;
+    old.servers.insert(2, old.start_with(options).expect("it starts"));
+    while handle.status().await.expect("it runs").snapshot.0 == 0 {
+        push(&handle, "text").await;
+    }
+    let before = texts(&handle).await;
+    old.stop_all().await;
+    let (mut new, mut sources) =
+        (Cluster::new("ordered-new"), ["1", "2"].map(|id| old.folder.join(id)));
+    for id in [1, 2] {
+        Replica::<Queue>::restore(&sources, &new.options(id, &[1, 2])).expect("they are whole");
+        sources.reverse();
+    }
+    assert_eq!(texts(&[1, 2].map(|id| new.start(id, &[1, 2]))[0]).await, before);
+}
+
+#[tokio::test]
+async fn a_burst_of_one_remote_handle_leaves_room_for_another() {
+    let mut cluster = Cluster::new("burst");
+    push(&cluster.start(1, &[1]), "first").await;
+    let [busy, other] = [(); 2].map(|()| Handle::remote([cluster.member(1).raft], None));
+    let mut calls = JoinSet::new();
+    for handle in std::iter::repeat_n(busy.clone(), 300) {
+        calls.spawn(async move { push(&handle, "text").await });
+    }
+    calls.join_all().await;
+    assert_eq!(other.query(()).await.map(|all| all.len()), Ok(301));
+    drop(busy);
+}

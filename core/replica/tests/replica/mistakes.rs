@@ -19,6 +19,8 @@ enum Mistake {
     QueryPanics,
     /// It keeps a field that `==` does not see, and does not save it.
     HiddenField,
+    /// No mistake: calls and state are large, and each snapshot has its bytes in another order.
+    Bulky,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -28,6 +30,7 @@ struct Bank {
     gains: BTreeMap<u64, i64>,
     stamp: u128,
     queries: Cell<u64>,
+    notes: HashMap<u64, String>,
     #[serde(skip)]
     fees: i64,
     #[serde(skip)]
@@ -42,7 +45,7 @@ impl PartialEq for Bank {
 }
 
 #[derive(Debug, Serialize, Deserialize)]
-struct Transfer(Option<Mistake>, u64, u64, i64);
+struct Transfer(Option<Mistake>, u64, u64, i64, String);
 
 impl StateMachine for Bank {
     const NAME: &'static str = "bank";
@@ -52,7 +55,7 @@ impl StateMachine for Bank {
     type Answer = i64;
     type Snapshot = Self;
 
-    fn apply(&mut self, Transfer(mistake, from, mut to, amount): Transfer) -> Option<i64> {
+    fn apply(&mut self, Transfer(mistake, from, mut to, amount, note): Transfer) -> Option<i64> {
         self.mistake = mistake;
         let now = UNIX_EPOCH.elapsed().expect("it is after 1970");
         match mistake {
@@ -63,6 +66,7 @@ impl StateMachine for Bank {
             Some(Mistake::Nanoseconds) => self.stamp = now.as_nanos(),
             Some(Mistake::Seconds) => self.stamp = now.as_secs().into(),
             Some(Mistake::FieldNotSaved) => self.fees += amount / 50,
+            Some(Mistake::Bulky) => _ = self.notes.insert(4 * from + to, note),
             Some(Mistake::HiddenField) => self.hidden += 1,
             Some(Mistake::ApplyPanics) => assert!(self.gains.len() < 3, "too many accounts"),
             Some(Mistake::QueryCounts | Mistake::Overdraft | Mistake::QueryPanics) | None => {}
@@ -92,7 +96,8 @@ impl StateMachine for Bank {
 
 fn simulation(mistake: Option<Mistake>) -> Simulation<'static, Bank> {
     let transfer = move |rng: &mut Rng| {
-        Transfer(mistake, rng.below(4), rng.below(4), if rng.chance(500) { 10 } else { 70 })
+        let note = "n".repeat(if mistake == Some(Mistake::Bulky) { 10_000 } else { 0 });
+        Transfer(mistake, rng.below(4), rng.below(4), if rng.chance(500) { 10 } else { 70 }, note)
     };
     Simulation::<Bank>::new(transfer, |rng| rng.below(4))
         .invariant("the money adds up", |bank| bank.gains.values().sum::<i64>() == 0)
@@ -113,6 +118,11 @@ fn a_correct_machine_passes_and_a_seed_repeats_its_run() {
     assert!(summary.calls > 54 * 50, "{summary}");
     let calls = || simulation(None).seeds(5..7).run().map(|Summary { calls, .. }| calls);
     assert_eq!(calls(), calls());
+}
+
+#[test]
+fn large_values_and_a_hash_map_that_is_only_kept_are_no_mistake() {
+    simulation(Some(Mistake::Bulky)).seeds(0..9).run().expect("it is correct");
 }
 
 #[test]

@@ -139,7 +139,12 @@ impl Cluster {
     }
 
     pub fn try_start<M: StateMachine>(&self, id: u32, listed: &[u32]) -> io::Result<Replica<M>> {
-        Replica::start(self.options(id, listed), self.ports[id as usize - 1].try_clone()?)
+        self.start_with(self.options(id, listed))
+    }
+
+    pub fn start_with<M: StateMachine>(&self, options: Options) -> io::Result<Replica<M>> {
+        let port = self.ports[options.id.0 as usize - 1].try_clone()?;
+        Replica::start(options, port)
     }
 
     pub fn start(&mut self, id: u32, listed: &[u32]) -> Handle<Queue> {

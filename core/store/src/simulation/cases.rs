@@ -3,16 +3,21 @@
 use super::{World, for_seeds, world};
 use crate::budget::Budget;
 use crate::call::{Call, Caller, Trouble};
+use crate::proposal::Proposal;
 use crate::service::KeyValue;
+use crate::watcher::{View, Watcher, adapted};
 use kvraft_engine::kv::Command;
+use kvraft_engine::raft::{Effect, Input};
 use kvraft_replica::Change;
 use kvraft_replica::disk::folder::Folder;
 use kvraft_replica::disk::{LOG, header, snapshots};
 use kvraft_replica::failure::Cause;
-use kvraft_replica::inbox::Incoming;
-use kvraft_replica::wire::{Ask, Tell};
+use kvraft_replica::inbox::{Connection, Incoming};
+use kvraft_replica::wire::{Ask, Frame, Tell};
 use kvraft_replica::world::files::small;
 use kvraft_replica::world::judges::Promises;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 /// Nobody can notice an old folder after its leader is gone.
 #[test]
@@ -173,6 +178,36 @@ fn a_server_that_knows_of_another_attempt_never_says_that_nothing_was_done() {
         world.isolate(follower, u64::MAX);
         assert!(matches!(world.ask_and_wait(follower, write), Some(Tell::Done(_))));
     });
+}
+
+/// Notes the ticket of the last call.
+struct Tickets(Arc<AtomicU64>);
+
+impl Watcher for Tickets {
+    fn step(&mut self, _: View<'_>, _: &[Input<Proposal>], _: &[Effect<Proposal>]) {}
+
+    fn called(&mut self, ticket: u64, _: &Call) {
+        self.0.store(ticket, Ordering::Relaxed);
+    }
+}
+
+#[test]
+fn the_refusal_of_a_retry_says_nothing_about_its_first_attempt() {
+    for trouble in [Trouble::Invalid("it is of a later release".into()), Trouble::Forgotten] {
+        let ((mut world, write), ticket) = (idle(0, |_| {}), Arc::<AtomicU64>::default());
+        let (leader, follower) = world.roles();
+        let origin = world.sites[leader].process.as_ref().expect("it runs").origin;
+        world.sites[leader].frozen_until = u64::MAX;
+        world.send(follower, Incoming::Watch(adapted(Box::new(Tickets(ticket.clone())))));
+        let mut told = world.ask(follower, write);
+        world.run(10);
+        world.send(follower, Incoming::Connection(Connection::Lost(origin)));
+        world.run(40);
+        let refusal = Frame::Tell(ticket.load(Ordering::Relaxed), Some(Tell::Trouble(trouble)));
+        world.send(follower, Incoming::Frame(origin, refusal));
+        world.run(10);
+        assert_eq!(told.try_recv(), Ok(Tell::Trouble(Trouble::Unknown)));
+    }
 }
 
 #[test]

@@ -30,6 +30,8 @@ pub struct Clients {
 impl Workload for Clients {
     type Service = KeyValue;
 
+    const HAS_SMALL_CALLS: bool = true;
+
     fn renew(&self, rng: &mut Rng) -> Self {
         Self { has_long_values: rng.chance(600), quota_bytes: 1 << 28, ..Self::default() }
     }
