@@ -124,14 +124,15 @@ async fn servers_agree_on_a_restore_whatever_the_order_of_the_folders() {
 
 #[tokio::test]
 async fn a_burst_of_one_remote_handle_leaves_room_for_another() {
+    // Without a majority, calls keep their connections.
     let mut cluster = Cluster::new("burst");
-    push(&cluster.start(1, &[1]), "first").await;
-    let [busy, other] = [(); 2].map(|()| Handle::remote([cluster.member(1).raft], None));
+    cluster.start(1, &[1, 2]);
+    let [busy, other] = [(); 2].map(|()| Handle::<Queue>::remote([cluster.member(1).raft], None));
     let mut calls = JoinSet::new();
-    for handle in std::iter::repeat_n(busy.clone(), 300) {
-        calls.spawn(async move { push(&handle, "text").await });
+    for handle in std::iter::repeat_n(busy, 200) {
+        calls.spawn(async move { handle.query(()).await });
+        tokio::time::sleep(Duration::from_millis(1)).await;
     }
-    calls.join_all().await;
-    assert_eq!(other.query(()).await.map(|all| all.len()), Ok(301));
-    drop(busy);
+    let status = other.status().await.expect("it has room");
+    assert!(status.metrics.waiting < 192, "{status:?}");
 }
