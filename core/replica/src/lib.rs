@@ -1,4 +1,5 @@
 #![doc = include_str!("../README.md")]
+#![allow(rustdoc::private_intra_doc_links, reason = "the hidden modules are read as source")]
 
 // The hidden modules are for `kvraft-store`, and change with any release.
 
