@@ -41,6 +41,6 @@ async function timeOf(stage) {
   const text = await verdict.textContent({ timeout: 120_000 });
   const time = Math.round(performance.now() - began);
   await page.close();
-  if (!/pass/i.test(text ?? '')) throw new Error(`Our solution of ${stage} has got the verdict: ${text}`);
+  if (!text?.includes('✓')) throw new Error(`Our solution of ${stage} has got the verdict: ${text}`);
   return time;
 }
