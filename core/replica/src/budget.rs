@@ -8,8 +8,8 @@
 //! | transit | 1/16 | requests that arrive, and responses that leave |
 //! | waiting | 1/32 | calls without a result; entries that wait for the disk or for a majority |
 //!
-//! The store has two more shares. The rest is for sessions, the program itself, a snapshot that is being received or sent, and the
-//! gaps that the allocator leaves.
+//! The store has two more shares. The rest is for sessions, the program itself, a snapshot that is
+//! being received or sent, and the gaps that the allocator leaves.
 
 /// With this much memory, each share has its greatest size.
 pub const MEMORY_USUAL: u64 = 8 << 30;

@@ -3,6 +3,7 @@
 use super::files::{MemoryFolder, small};
 use super::{Workload, World};
 use crate::disk::folder::Folder;
+use crate::disk::load::load;
 use crate::disk::mark::MARK;
 use crate::disk::unreadable::SECTOR;
 use crate::disk::{LOG, header, snapshots};
@@ -96,6 +97,11 @@ impl<W: Workload> World<W> {
         };
         self.sites[at].loses_power = false;
         self.crash(at);
+        // Its first entries may not have reached the log yet, and then it is still blank.
+        let loaded = || load::<W::Service>(&self.sites[at].folder, Vec::new(), None);
+        if name == identity::FILE && loaded().is_ok_and(|it| it.content.is_blank()) {
+            return;
+        }
         let (other, folder) = (self.any_server(), self.sites[at].folder.clone());
         // The system has written the mark by the time an operator acts.
         folder.edit(MARK, |_| {});

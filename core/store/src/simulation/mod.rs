@@ -66,6 +66,11 @@ fn a_damaged_snapshot_that_an_upload_still_has_open_is_replaced_later() {
 }
 
 #[test]
+fn a_server_whose_first_entries_are_not_written_yet_keeps_its_identity() {
+    run(31_174);
+}
+
+#[test]
 #[ignore = "it takes a minute"]
 fn the_same_holds_for_many_more_seeds() {
     for_seeds(20..400, |seed| drop(run(seed)));
