@@ -33,7 +33,8 @@ use std::io;
 const MAGIC: [u8; 8] = *b"KVSELF-3";
 pub const FILE: &str = "identity";
 
-const SEPARATOR: char = '\0';
+/// The name of a cluster may have any characters, so no single one can end it.
+const SEPARATOR: &str = "\0state machine\0";
 
 /// The folder number that is kept for a server that was seen with two folders.
 const DISPUTED: u64 = 0;

@@ -47,16 +47,20 @@ fn folder_of((name, ..): Sample, seed: u64) -> MemoryFolder {
     folder
 }
 
-fn start((_, id, count): Sample, folder: &MemoryFolder) -> io::Result<Driver<KeyValue>> {
+fn start(sample: Sample, folder: &MemoryFolder) -> io::Result<Driver<KeyValue>> {
+    start_in("", sample, folder)
+}
+
+fn start_in(
+    cluster: &str,
+    (_, id, count): Sample,
+    folder: &MemoryFolder,
+) -> io::Result<Driver<KeyValue>> {
     let members = (1..=count).map(|id| Member::new(NodeId(id), "", "")).collect();
+    let mut options = Options::new(NodeId(id), members, "");
+    options.cluster = cluster.into();
     let host = Box::new(SimulatedHost(mpsc::channel().0, BugSet::NONE, 0));
-    Driver::open(
-        KeyValue::default(),
-        Options::new(NodeId(id), members, ""),
-        Arc::new(folder.clone()),
-        host,
-        1,
-    )
+    Driver::open(KeyValue::default(), options, Arc::new(folder.clone()), host, 1)
 }
 
 #[test]
@@ -123,6 +127,17 @@ fn an_earlier_log_is_cut_off_if_torn_and_refused_unchanged_if_damaged() {
 fn the_log_of_another_server_is_refused() {
     let refusal = start(SAMPLES[1], &folder_of(SAMPLES[0], 0)).err().expect("it is S1's");
     assert_eq!(Failure::of(&refusal).map(|it| it.cause), Some(Cause::OtherServer), "{refusal}");
+}
+
+/// The library takes any text as a name, although a configuration file does not.
+#[test]
+fn the_name_of_a_cluster_may_contain_a_nul() {
+    // A log of format 2 has no name yet, and gets this one.
+    let folder = folder_of(SAMPLES[0], 0);
+    for _ in 0..2 {
+        start_in("east\0west", SAMPLES[0], &folder).expect("it is the store's");
+    }
+    Source::<KeyValue>::of_folders(&[&folder]).expect("it is the store's");
 }
 
 #[test]
