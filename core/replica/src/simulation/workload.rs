@@ -109,7 +109,7 @@ fn or_fail<T>(result: Result<T, Failure>) -> T {
 impl<M: Testable> Workload for Calls<'_, M> {
     type Service = Own<Recorded<M>, true>;
 
-    const HAS_SMALL_CALLS: bool = false;
+    const IS_SMALL: bool = false;
 
     fn renew(&self, _: &mut Rng) -> Self {
         Self::new(self.command, self.query)

@@ -89,6 +89,7 @@ impl<W: Workload> World<W> {
         self.keep_down(follower);
         // The log first grows as large as the last snapshot, which takes too long for a large state.
         let is_behind = self.reaches(|it| it.status(leader).is_some_and(|it| it.snapshot > last));
+        assert!(is_behind || !W::IS_SMALL, "the leader has taken no snapshot");
         self.sites[follower].down_until = 0;
         Some(snapshots::name(self.status(leader).filter(|_| is_behind)?.snapshot))
     }

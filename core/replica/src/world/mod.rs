@@ -59,8 +59,9 @@ pub type Done<W> = <<W as Workload>::Service as Service>::Done;
 pub trait Workload: Sized {
     type Service: Service;
 
-    /// Whether its calls are so small that they fit into the buffers of a very small memory.
-    const HAS_SMALL_CALLS: bool;
+    /// Whether its calls and its state are known to be small. Then the calls fit into the buffers of
+    /// a very small memory, and a snapshot is soon due.
+    const IS_SMALL: bool;
 
     /// One of the same kind for a new cluster.
     fn renew(&self, rng: &mut Rng) -> Self;
@@ -194,7 +195,7 @@ impl<W: Workload> World<W> {
             are_all_damaged: false,
             cuts: BTreeMap::new(),
             snapshot_bytes: if rng.chance(800) { 2_000 } else { 1 << 20 },
-            memory_bytes: if rng.chance(300) && W::HAS_SMALL_CALLS { 200_000 } else { 1 << 30 },
+            memory_bytes: if rng.chance(300) && W::IS_SMALL { 200_000 } else { 1 << 30 },
             workload: like.renew(&mut rng),
             clients: Clients::default(),
             disk_speed: if rng.chance(500) { 700 } else { 200 },

@@ -30,7 +30,7 @@ pub struct Clients {
 impl Workload for Clients {
     type Service = KeyValue;
 
-    const HAS_SMALL_CALLS: bool = true;
+    const IS_SMALL: bool = true;
 
     fn renew(&self, rng: &mut Rng) -> Self {
         Self { has_long_values: rng.chance(600), quota_bytes: 1 << 28, ..Self::default() }
