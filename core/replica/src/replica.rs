@@ -14,10 +14,10 @@ use crate::route::Route;
 use crate::running::{Running, Stop};
 use crate::state_machine::StateMachine;
 use crate::{random, start};
+use std::io;
 use std::io::Write;
 use std::net::TcpListener;
 use std::path::Path;
-use std::{fs, io};
 
 /// A running server with a copy of your state machine. It runs until it is stopped, also if you drop this.
 #[derive(Debug)]
@@ -65,7 +65,7 @@ impl<M: StateMachine> Replica<M> {
     /// empty folder. The new servers refuse the old ones, and those that had other sources.
     pub fn restore(sources: &[impl AsRef<Path>], options: &Options) -> io::Result<Vec<String>> {
         start::check_members(options)?;
-        let source = read::<M>(&sources.iter().map(AsRef::as_ref).collect::<Vec<_>>())?;
+        let source = Source::<Own<M>>::of_paths(sources)?;
         let folder = SystemFolder::create(&options.folder)?;
         if !is_empty::<Own<M>>(&folder, |_| false) {
             return Err(wrong(folder.path(), "is not empty, and is not overwritten"));
@@ -84,18 +84,5 @@ impl<M: StateMachine> Replica<M> {
     /// Waits until the server has stopped, for example because its disk has failed or it was removed.
     pub async fn stopped(&self) -> Stop {
         self.running.stopped().await
-    }
-}
-
-fn read<M: StateMachine>(paths: &[&Path]) -> io::Result<Source<Own<M>>> {
-    match paths {
-        [] => Err(io::Error::new(io::ErrorKind::InvalidInput, "name a backup, or data folders")),
-        [path] if !path.is_dir() => fs::File::open(path)
-            .and_then(|file| Source::of_backup(&file))
-            .map_err(|error| cannot("read", path, &error)),
-        _ => match paths.iter().find(|path| !path.is_dir()) {
-            Some(path) => Err(wrong(path, "is no folder. Name either one backup, or data folders")),
-            None => Source::of_paths(paths),
-        },
     }
 }

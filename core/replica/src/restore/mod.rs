@@ -21,7 +21,8 @@ use kvraft_engine::hash::fingerprint;
 use kvraft_engine::raft::{Durable, Membership, Snapshot};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{EntryId, LogIndex, Term};
-use std::io;
+use std::fs;
+use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -72,8 +73,28 @@ impl<S: Service> Source<S> {
         ))
     }
 
-    /// Servers are kept out of the folders while they are read.
+    /// Reads one backup, or data folders. Any other choice of paths is invalid input. Servers are
+    /// kept out of the folders while they are read.
     pub fn of_paths(paths: &[impl AsRef<Path>]) -> io::Result<Self> {
+        let misuse = |why: &str| {
+            let words = format!("{why} Name either one backup, or data folders.");
+            Err(io::Error::new(ErrorKind::InvalidInput, words))
+        };
+        if paths.is_empty() {
+            return misuse("There is no source.");
+        }
+        for path in paths.iter().map(AsRef::as_ref) {
+            let named = |error: io::Error| {
+                io::Error::new(error.kind(), format!("{}: {error}", path.display()))
+            };
+            if fs::metadata(path).map_err(named)?.is_dir() {
+                continue;
+            }
+            if paths.len() > 1 {
+                return misuse(&format!("{} is no folder.", path.display()));
+            }
+            return fs::File::open(path).and_then(|file| Self::of_backup(&file)).map_err(named);
+        }
         let folders = paths.iter().map(|path| SystemFolder::existing(path.as_ref()));
         let folders = folders.collect::<io::Result<Vec<_>>>()?;
         Self::of_folders(&folders.iter().map(|it| it as &dyn Folder).collect::<Vec<_>>())

@@ -13,11 +13,6 @@ use std::path::Path;
 use std::time::Duration;
 
 pub async fn run(client: &mut Client, path: &Path, patience: Duration) -> Result<(), Failed> {
-    if path.symlink_metadata().is_ok() {
-        let why =
-            format!("{} exists, and is not overwritten; choose another name.", path.display());
-        return Err(Exit::Unreadable.because(why));
-    }
     let failed = |error| unusable(path, &error);
     let new = NewFile::create(path).map_err(failed)?;
     download(client, &new.file, path, patience).await?;

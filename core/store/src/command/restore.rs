@@ -1,7 +1,7 @@
 //! `kvraft-lab restore`: a new cluster with the data of a backup or of surviving folders.
 
 use super::exit::{Exit, Failed, count_of_keys, say, say_lines};
-use super::folder::{self, as_typed, unusable};
+use super::folder::{self, as_typed};
 use super::room;
 use crate::config::{Config, Server};
 use crate::service::KeyValue;
@@ -10,7 +10,7 @@ use kvraft_replica::disk::folder::Folder;
 use kvraft_replica::disk::system::SystemFolder;
 use kvraft_replica::random;
 use kvraft_replica::restore::Source;
-use std::fs::{self, File};
+use std::fs;
 use std::io;
 use std::path::PathBuf;
 
@@ -74,21 +74,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Failed> {
 }
 
 fn read(paths: &[PathBuf]) -> Result<Source<KeyValue>, Failed> {
-    for path in paths {
-        if fs::metadata(path).map_err(|error| unusable(path, &error))?.is_dir() {
-            continue;
-        }
-        if paths.len() > 1 {
-            return Err(Exit::Usage.because(format!(
-                "{} is no folder. Name either one backup, or data folders.",
-                path.display()
-            )));
-        }
-        return File::open(path)
-            .and_then(|it| Source::of_backup(&it))
-            .map_err(|it| unusable(path, &it));
-    }
-    Source::of_paths(paths).map_err(failed)
+    Source::of_paths(paths).map_err(|error| {
+        let is_misuse = error.kind() == io::ErrorKind::InvalidInput;
+        if is_misuse { Exit::Usage.because(error.to_string()) } else { failed(error) }
+    })
 }
 
 fn chosen(config: &Config, id: Option<u32>) -> Result<Vec<&Server>, Failed> {
