@@ -97,7 +97,7 @@ export const errors: ErrorTexts = {
     'forbidden': '{tick} ms 时的“{action}”：不允许 {verb}，只允许 {allowed}。',
     'too-many-moves': '操作超过 {max}次：{tick} ms 时多了一次。',
     'impossible': '{tick} ms 时的“{action}”无法执行：{why}',
-    'no-violation': '这次模拟中没有性质被违反，所以没有可以缩小的内容。',
+    'no-violation': '这次模拟中没有性质被违反，所以没有可以缩减的内容。',
     'no-such-branch': '分支为 0 到 {max}。',
     'no-randomness': '浏览器没有给出随机数。',
     'load': '模拟器未能加载。',

@@ -355,7 +355,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'judges.where': '何处',
   'judges.why': '为什么重要',
   'judges.go': '前往该时刻',
-  'judges.shrink': '缩小它',
+  'judges.shrink': '缩减它',
   'judges.share': '分享它',
   'judges.more': '这项性质被违反的次数：{count}',
   'story.drop-here': '松开以打开场景、链接、历史、轨迹或日志',
