@@ -2,7 +2,7 @@
 
 use std::{fmt, io};
 
-/// Why a server must not use its folder, or must not go on.
+/// Why a server must not use its folder or must not go on, or why a restore is refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
     /// A file may have lost votes or acknowledged entries.
@@ -15,6 +15,8 @@ pub enum Cause {
     LogGone,
     /// A leader has asked it to remove a committed entry.
     CommitLost,
+    /// The sources of a restore are neither one backup nor data folders.
+    WrongSources,
 }
 
 pub struct Failure {

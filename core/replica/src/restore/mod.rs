@@ -12,6 +12,7 @@ use crate::disk::log_file::{Content, LogFile};
 use crate::disk::mark::MARK;
 use crate::disk::snapshots::{self, SnapshotFile};
 use crate::disk::system::{LOCK, SystemFolder};
+use crate::failure::Cause;
 use crate::identity::{self, Identity};
 use crate::machine::Machine;
 use crate::members::ids;
@@ -22,7 +23,7 @@ use kvraft_engine::raft::{Durable, Membership, Snapshot};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{EntryId, LogIndex, Term};
 use std::fs;
-use std::io::{self, ErrorKind};
+use std::io;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -73,12 +74,11 @@ impl<S: Service> Source<S> {
         ))
     }
 
-    /// Reads one backup, or data folders. Any other choice of paths is invalid input. Servers are
-    /// kept out of the folders while they are read.
+    /// Reads one backup, or data folders. Servers are kept out of the folders while they are read.
     pub fn of_paths(paths: &[impl AsRef<Path>]) -> io::Result<Self> {
         let misuse = |why: &str| {
             let words = format!("{why} Name either one backup, or data folders.");
-            Err(io::Error::new(ErrorKind::InvalidInput, words))
+            Err(Cause::WrongSources.error(words))
         };
         if paths.is_empty() {
             return misuse("There is no source.");

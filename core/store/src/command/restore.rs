@@ -8,6 +8,7 @@ use crate::service::KeyValue;
 use kvraft_engine::types::NodeId;
 use kvraft_replica::disk::folder::Folder;
 use kvraft_replica::disk::system::SystemFolder;
+use kvraft_replica::failure::{Cause, Failure};
 use kvraft_replica::random;
 use kvraft_replica::restore::Source;
 use std::fs;
@@ -75,7 +76,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Failed> {
 
 fn read(paths: &[PathBuf]) -> Result<Source<KeyValue>, Failed> {
     Source::of_paths(paths).map_err(|error| {
-        let is_misuse = error.kind() == io::ErrorKind::InvalidInput;
+        let is_misuse = Failure::of(&error).is_some_and(|it| it.cause == Cause::WrongSources);
         if is_misuse { Exit::Usage.because(error.to_string()) } else { failed(error) }
     })
 }
@@ -118,4 +119,15 @@ fn make_room(servers: &[&Server], sources: &mut [PathBuf]) -> Result<Vec<SystemF
         }
     }
     Ok(folders)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_that_the_system_calls_invalid_is_unreadable_and_no_wrong_usage() {
+        let Failed(exit, words) = read(&["a\0b".into()]).err().expect("no file has this name");
+        assert_eq!(exit.code(), 65, "{words}");
+    }
 }
