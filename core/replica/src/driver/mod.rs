@@ -119,7 +119,7 @@ pub struct Driver<S: Service> {
     uploads: BTreeMap<NodeId, Upload<S>>,
     download: Option<Download<S>>,
     stopping: Option<Stopping>,
-    /// Why the state must not be used any more. The server stops at the next `check_state`.
+    /// Why the state can no longer be used. The server stops at the next `check_state`.
     failure: Option<io::Error>,
     /// As it was last logged.
     problem: Option<Problem>,
