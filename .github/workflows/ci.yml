@@ -76,7 +76,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: ['unit,rust,nodes,starters,peers', 'wasm,api,library', 'install', 'diagnosis']
+        groups: ['unit,rust,nodes,starters,peers', 'wasm,api,upgrades,library', 'install', 'diagnosis']
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:

@@ -8,8 +8,8 @@ const LINES = 10;
 const WIDE = 200;
 
 /**
- * @typedef {{ passed: number, failed: number, failures: string[] }} Outcome
- *   `failures` has a text of a few lines for each failed test that has a name.
+ * @typedef {{ passed: number, failed: number, failures: string[], skipped?: string }} Outcome
+ *   `failures` has a text of a few lines for each failed test that has a name. `skipped` says why no test could run.
  */
 
 /**

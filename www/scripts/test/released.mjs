@@ -14,13 +14,28 @@ export const RELEASED = '07e2e038';
  * @returns {Promise<string>} the folder
  */
 export async function releasedTree() {
-  if (ask('git', ['cat-file', '-t', RELEASED]) !== 'commit') {
+  if (!hasCommit(RELEASED)) {
     throw new SetupError(`This clone lacks the released commit ${RELEASED}. Fetch it: git fetch --unshallow`);
   }
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-released-'));
   process.on('exit', () => rmSync(folder, { recursive: true }));
-  const archive = join(folder, 'files.tar');
-  await must('git', ['archive', '--output', archive, RELEASED, 'www/src/embed', 'www/package', 'wasm/package']);
-  await must('tar', ['-xf', archive, '-C', folder]);
+  await unpack(RELEASED, ['www/src/embed', 'www/package', 'wasm/package'], folder);
   return folder;
+}
+
+/** @param {string} commit */
+export function hasCommit(commit) {
+  return ask('git', ['cat-file', '-t', commit]) === 'commit';
+}
+
+/**
+ * Writes these files and folders of a commit into `folder`.
+ * @param {string} commit
+ * @param {string[]} paths
+ * @param {string} folder
+ */
+export async function unpack(commit, paths, folder) {
+  const archive = join(folder, 'files.tar');
+  await must('git', ['archive', '--output', archive, commit, ...paths]);
+  await must('tar', ['-xf', archive, '-C', folder]);
 }

@@ -45,7 +45,8 @@ export async function runInProcess({ name, isAlone }, groups, quiet) {
  * @returns {Outcome}
  */
 export function counted(ok, outcome = { passed: 0, failed: 0, failures: [] }) {
-  return ok && outcome.passed > 0 ? outcome : { ...outcome, failed: Math.max(outcome.failed, 1) };
+  const hasResult = outcome.passed > 0 || outcome.skipped !== undefined;
+  return ok && hasResult ? outcome : { ...outcome, failed: Math.max(outcome.failed, 1) };
 }
 
 if (process.argv[1] === import.meta.filename) {

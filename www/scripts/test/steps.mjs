@@ -23,6 +23,7 @@ import { tryCluster } from './real-cluster.mjs';
 import { browserTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkTranscripts } from './transcripts.mjs';
+import { testUpgrades } from './upgrades.mjs';
 
 /** @typedef {import('./runners.mjs').Result} Result */
 
@@ -68,6 +69,7 @@ export const STEPS = [
   { name: 'real cluster', group: 'rust', needs: ['command'], run: () => built(() => tryCluster(commandFile())) },
   { name: 'wasm tests', group: 'wasm', locks: 'wasm', run: wasmTests },
   { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
+  { name: 'mixed releases', group: 'upgrades', run: testUpgrades },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => slowNodes('--skip=starters::') },
   { name: 'crates API', group: 'api', locks: 'native', run: () => rustTests(['--test=api', '--', '--ignored']) },

@@ -135,6 +135,7 @@ for (const { name, passed, failed, took, processor } of rows) {
 }
 sayRow('', 'all', sum('passed'), sum('failed'), spoken(Date.now() - began), spoken(sum('processor')));
 say('');
+for (const { name, skipped } of rows) if (skipped !== undefined) say(`Skipped: ${name}, because ${skipped}`);
 for (const line of leftOut(given.build ? [] : groups)) say(line);
 const failures = rows.flatMap((row) => row.failures);
 say('');

@@ -284,7 +284,9 @@ impl Clerk {
         let is_opening = call.instead.as_ref().is_some_and(|it| it.command == Command::OpenSession);
         match reply {
             Reply::Executed(answer) if is_opening => {
-                let id = SessionId::in_answer(&answer);
+                // A server of 0.1.3 gives no id. It executes the numbers after that of the opening.
+                let id =
+                    SessionId::in_answer(&answer).or(number.session()).unwrap_or(SessionId::NONE);
                 (self.session, call.instead) = (Session::Open(id), Some(call.in_session(id)));
                 self.prefer(from);
                 self.ask(effects);

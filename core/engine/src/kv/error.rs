@@ -1,7 +1,7 @@
 //! Why a KV server cannot start, or has stopped.
 
 use crate::raft::ConfigError;
-use crate::types::EntryId;
+use crate::types::{EntryId, LogIndex};
 use std::error::Error;
 use std::fmt;
 
@@ -19,6 +19,13 @@ pub enum KvError {
         /// The length of its data.
         bytes: usize,
     },
+    /// Releases disagree about which requests up to this committed entry were executed, and the log
+    /// does not show which release has written them.
+    #[non_exhaustive]
+    AmbiguousEntry {
+        /// The index of the entry.
+        index: LogIndex,
+    },
 }
 
 impl fmt::Display for KvError {
@@ -30,6 +37,12 @@ impl fmt::Display for KvError {
                 "the snapshot up to entry {} cannot be decoded: its {bytes} bytes are damaged, or \
                  are from another program",
                 last.index
+            ),
+            Self::AmbiguousEntry { index } => write!(
+                f,
+                "the log up to entry {index} means different things to different releases. Run the \
+                 program that wrote it, with the same options, stop the clients, and take a snapshot \
+                 on every server. Then upgrade again; see \"Upgrading\" in the changelog"
             ),
         }
     }

@@ -11,7 +11,7 @@
 //!
 //! With [`KvConfig::sessions_max`], sessions are removed, and a Clerk must open one before it
 //! writes. Each opening has an id that the requests carry (`session_id.rs`), so a request is never
-//! executed in two sessions.
+//! executed in two sessions. `admission.rs` decides that, also for the entries of earlier releases.
 
 mod command;
 
@@ -32,6 +32,10 @@ mod session_id;
 pub mod snapshot;
 
 mod effects;
+
+mod doubts;
+
+mod admission;
 
 mod service;
 

@@ -1,10 +1,12 @@
 //! The KV server: a Raft server together with the service it replicates.
 
+use super::admission::Decides;
 use super::command::{ReadMode, Reply, Request};
 use super::effects::{KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
 use super::error::KvError;
 use super::rules;
-use super::service::{Decides, Read, Relay, Service};
+use super::service::{Read, Relay, Service};
+use super::session_id;
 use super::sessions::Sessions;
 use super::snapshot;
 use super::store::Store;
@@ -31,14 +33,14 @@ impl KvServer {
     /// decoded, or if `config` is not valid.
     pub fn start(raft: raft::Server<Op>, config: KvConfig) -> Result<Self, KvError> {
         config.validate().map_err(KvError::Config)?;
-        let server = Self::start_unchecked(raft, config);
+        let server = Self::around(raft, config, Decides::Leader);
         server.error().map_or(Ok(server), Err)
     }
 
     /// [`KvServer::start`] for a simulation, which also shows servers that cannot work.
     #[doc(hidden)]
     pub fn start_unchecked(raft: raft::Server<Op>, config: KvConfig) -> Self {
-        Self::around(raft, config, Decides::Leader)
+        Self::around(raft, config, Decides::LeaderInLog)
     }
 
     /// Like [`KvServer::start`], which is the better choice. This function has two limits.
@@ -53,9 +55,7 @@ impl KvServer {
     }
 
     fn around(raft: raft::Server<Op>, config: KvConfig, decides: Decides) -> Self {
-        let snapshot = raft.snapshot().map(|snapshot| &**snapshot);
-        let (service, limits) =
-            (Service::new(config, decides, raft.bugs(), snapshot), raft.limits());
+        let (service, limits) = (Service::new(config, decides, &raft), raft.limits());
         Self { raft, service, led: None, last_read: ReadId(0) }.with_limits(limits)
     }
 
@@ -67,8 +67,9 @@ impl KvServer {
     }
 
     /// Why the server has stopped; none while it works. It stops at a snapshot that it cannot
-    /// decode, its own or the leader's. From then on it refuses every request and ignores all other
-    /// inputs, so it neither votes nor writes. Its store is not to be read.
+    /// decode, its own or the leader's, and at an entry whose meaning is not certain. From then on it
+    /// refuses every request and ignores all other inputs, so it neither votes nor writes. Its store
+    /// is not to be read.
     pub fn error(&self) -> Option<KvError> {
         self.service.error
     }
@@ -156,19 +157,53 @@ impl KvServer {
 
     #[inline]
     fn propose(&mut self, request: Op, effects: &mut impl KvSink) {
+        if self.service.admission.concerns(request.number) {
+            return self.propose_if_admitted(request, effects);
+        }
         let proposed = Some((request.client, request.number));
-        let entry = match self.service.config.sessions_max {
-            None => request,
-            Some(most) => self.service.entry_for(request, most),
-        };
-        self.step_raft_for(proposed, Input::Propose(entry), effects);
+        self.step_raft_for(proposed, Input::Propose(request), effects);
+    }
+
+    #[inline(never)]
+    fn propose_if_admitted(&mut self, request: Op, effects: &mut impl KvSink) {
+        let Request { client, number, .. } = *request;
+        let (at, reply) = (self.raft.log().last_index().next(), self.reply_to_opening(&request));
+        let Service { admission, sessions, under_way, .. } = &mut self.service;
+        if reply.is_none() && admission.accepts(&request, at, sessions) {
+            let entry = admission.entry_for(request, at, sessions);
+            return self.step_raft_for(Some((client, number)), Input::Propose(entry), effects);
+        }
+        under_way.remove(client, number);
+        match reply {
+            Some(reply) => effects.push(KvEffect::Reply { client, number, reply }),
+            // A new leader may not have applied the opening yet, and a former leader may never hear
+            // of it. So the missing session is confirmed like a read.
+            None => self.handle_read(request, effects),
+        }
+    }
+
+    /// The reply to an opening that a leader of 0.1.3 may have put into the log already.
+    fn reply_to_opening(&self, request: &Request) -> Option<Reply> {
+        let Request { client, number, .. } = *request;
+        let Service { admission, sessions, .. } = &self.service;
+        if !(admission.limits_locally() && request.is_opening() && number.session().is_some()) {
+            return None;
+        }
+        if self.raft.log().term_at(self.raft.last_applied()) != Some(self.raft.current_term()) {
+            return Some(Reply::WrongLeader { hint: self.raft.leader() });
+        }
+        let (last, used) = (sessions.last_number(client)?, sessions.last_used(client));
+        session_id::opened_by_013(number, last, used).map(Reply::Executed)
     }
 
     /// Handles a read that leaves no entry in the log.
     fn handle_read(&mut self, request: Op, effects: &mut impl KvSink) {
         let Request { client, number, ref command } = *request;
         let Service { store, reads, .. } = &mut self.service;
-        if self.raft.is_leader() && !rules::confirms_reads(self.raft.bugs()) {
+        if self.raft.is_leader()
+            && !rules::confirms_reads(self.raft.bugs())
+            && command.bypasses_log()
+        {
             let reply = Reply::Executed(store.execute(command));
             return effects.push(KvEffect::Reply { client, number, reply });
         }
@@ -235,7 +270,8 @@ impl KvServer {
     fn compact(&mut self, effects: &mut impl KvSink) {
         self.service.applied_bytes = 0;
         let up_to = self.raft.last_applied();
-        if up_to >= self.raft.log().first_index() {
+        let is_certain = self.error().is_none() && !self.service.admission.doubts.awaits_repeat;
+        if is_certain && up_to >= self.raft.log().first_index() {
             let none = Sessions::default();
             let holds_sessions = rules::snapshots_sessions(self.raft.bugs());
             let sessions = if holds_sessions { &self.service.sessions } else { &none };

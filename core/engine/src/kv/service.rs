@@ -1,11 +1,13 @@
 //! The replicated state of the service, and the requests that wait for it.
 
-use super::command::{Answer, Command, Reply, Request};
+use super::admission::{Admission, Decides};
+use super::command::{Answer, Reply, Request};
+use super::doubts::Verdict;
 use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
 use super::error::KvError;
 use super::kept::Kept;
 use super::rules;
-use super::session_id::{self, SessionId};
+use super::session_id;
 use super::sessions::{Seen, Sessions};
 use super::snapshot;
 use super::store::Store;
@@ -21,9 +23,7 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub(super) struct Service {
     pub(super) config: KvConfig,
-    /// Whether this server's own `sessions_max` decides about entries that name no session, as it
-    /// does in a server of `KvServer::new`. Otherwise the leader has decided, and they are executed.
-    limits_locally: bool,
+    pub(super) admission: Admission,
     bugs: BugSet,
     pub(super) store: Store,
     pub(super) sessions: Sessions,
@@ -44,15 +44,6 @@ pub(super) struct Service {
     decoded: Option<Box<(Store, Sessions)>>,
     /// Why the server has stopped; none while it works.
     pub(super) error: Option<KvError>,
-}
-
-/// Which `sessions_max` decides whether a request needs a session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Decides {
-    /// That of the leader that proposes the request.
-    Leader,
-    /// That of each server that applies it.
-    EachServer,
 }
 
 /// The requests that wait for their entry to be applied, by client and number.
@@ -76,7 +67,7 @@ impl UnderWay {
         self.0.sorted_by(Ord::cmp)
     }
 
-    fn remove(&mut self, client: ClientId, number: RequestNumber) {
+    pub(super) fn remove(&mut self, client: ClientId, number: RequestNumber) {
         self.0.remove(name(client, number), |known| *known == (client, number));
     }
 }
@@ -85,7 +76,7 @@ fn name(client: ClientId, number: RequestNumber) -> u64 {
     u64::from(client.0).rotate_left(32) ^ number.0
 }
 
-/// A read outside the log.
+/// A read outside the log: a Get, or the check that the client of a request has no session.
 #[derive(Clone, Debug)]
 pub(super) struct Read {
     pub(super) request: Op,
@@ -98,20 +89,15 @@ pub(super) struct Read {
 impl Service {
     /// The state that a snapshot holds; empty without one. If the snapshot cannot be decoded, the
     /// service has an `error`.
-    pub(super) fn new(
-        config: KvConfig,
-        decides: Decides,
-        bugs: BugSet,
-        snapshot: Option<&Snapshot>,
-    ) -> Self {
-        let ((store, sessions), error) = match snapshot.map(decode).transpose() {
+    pub(super) fn new(config: KvConfig, decides: Decides, raft: &Server<Op>) -> Self {
+        let ((store, sessions), error) = match raft.snapshot().map(|it| decode(it)).transpose() {
             Ok(state) => (state.unwrap_or_default(), None),
             Err(error) => (Default::default(), Some(error)),
         };
         Self {
-            limits_locally: decides == Decides::EachServer && config.sessions_max.is_some(),
+            admission: Admission::new(decides, config.sessions_max, &sessions, raft.log()),
             config,
-            bugs,
+            bugs: raft.bugs(),
             store,
             sessions,
             waiting: VecDeque::new(),
@@ -129,9 +115,6 @@ impl Service {
     /// follow later.
     pub(super) fn answer_without_log(&mut self, request: &Request) -> Result<(), Option<Reply>> {
         let Request { client, number, .. } = *request;
-        // Whether the client has a session is decided only when the entry is applied. A new leader
-        // may not have applied everything its predecessors committed, and a former leader may never
-        // hear of it.
         if request.command.uses_session() && rules::answers_duplicates(self.bugs, true) {
             // An executed request is committed, so even a former leader may repeat its answer.
             let is_plain = self.config.sessions_max.is_none() && number.session().is_none();
@@ -168,27 +151,10 @@ impl Service {
         let Request { client, number, .. } = *request;
         let Some(last) = self.sessions.last_number(client) else { return Seen::New };
         match number.session() {
-            Some(replaced) if request.command == Command::OpenSession => {
-                session_id::opened_instead_of(replaced, last)
-            }
+            Some(replaced) if request.is_opening() => session_id::opened_instead_of(replaced, last),
             named if named == last.session() => self.sessions.look_up(client, number),
             _ => Seen::New,
         }
-    }
-
-    /// The entry for a request, on a leader with `sessions_max`. It contains what that option
-    /// decides, so that every server applies the entry in the same way, whatever its own options.
-    #[cold]
-    pub(super) fn entry_for(&self, request: Op, sessions_max: usize) -> Op {
-        let is_opening = request.command == Command::OpenSession;
-        let number = match request.number.session() {
-            Some(replaced) if is_opening => replaced.opening_with_limit(sessions_max),
-            None if request.command.uses_session() && !self.limits_locally => {
-                SessionId::NONE.number_of(request.number)
-            }
-            Some(_) | None => return request,
-        };
-        Op::new(Request { number, ..Request::clone(&request) })
     }
 
     fn wait(&mut self, index: LogIndex, waiting: Waiting) {
@@ -225,9 +191,17 @@ impl Service {
                 if self.config.max_raft_state.is_some() {
                     self.applied_bytes += request.size();
                 }
-                (Some(request), self.execute(request, id.index, waiting.is_some(), &mut reply))
+                let outcome = if self.admission.concerns(request.number) {
+                    self.admit(request, id.index, waiting.is_some(), &mut reply)
+                } else {
+                    self.execute(request, id.index, waiting.is_some(), &mut reply)
+                };
+                (Some(request), outcome)
             }
         };
+        if self.error.is_some() {
+            return self.displaced.extend(waiting);
+        }
         effects.applied(id, request, outcome, self.store.digest());
         let Some(waiting) = waiting else { return };
         match reply {
@@ -239,19 +213,42 @@ impl Service {
         }
     }
 
-    /// Handles a request if it opens a session with an id, or if its session does not exist. Returns
-    /// none if it is to be executed in its client's session.
+    /// Like [`Service::execute`], for a request that may have no session, or may open one.
     #[inline(never)]
-    fn check_session(&mut self, request: &Request, at: LogIndex) -> Option<(Execution, Reply)> {
-        let Request { client, number, ref command } = *request;
-        let current = self.sessions.last_number(client).map(RequestNumber::session);
-        let is_opening = *command == Command::OpenSession;
-        let has_session = match number.session() {
-            Some(_) if is_opening => return Some(self.open_session(request, at)),
-            None if is_opening => true,
-            named => current == Some(named),
+    fn admit(
+        &mut self,
+        request: &Request,
+        at: LogIndex,
+        asked_here: bool,
+        reply: &mut Option<Reply>,
+    ) -> Execution {
+        if self.error.is_some() {
+            return Execution::Nothing;
+        }
+        let (outcome, answer) = match self.admission.verdict(request, at, &self.sessions) {
+            Verdict::Execute => {
+                let outcome = self.execute(request, at, asked_here, reply);
+                if outcome == Execution::Executed
+                    && request.command.uses_session()
+                    && let Some(most) = self.admission.limit_after(request, at)
+                {
+                    self.sessions.forget_all_but(most);
+                }
+                return outcome;
+            }
+            Verdict::Open => self.open_session(request, at),
+            Verdict::Refuse => (Execution::Nothing, Reply::NoSession),
+            Verdict::Repeat(answer) => {
+                self.sessions.remember(request.client, request.number, answer.clone(), at);
+                (Execution::Duplicate, Reply::Executed(answer))
+            }
+            Verdict::Ambiguous => {
+                self.error = Some(KvError::AmbiguousEntry { index: at });
+                return Execution::Nothing;
+            }
         };
-        (!has_session).then_some((Execution::Nothing, Reply::NoSession))
+        *reply = Some(answer);
+        outcome
     }
 
     fn open_session(&mut self, request: &Request, at: LogIndex) -> (Execution, Reply) {
@@ -269,9 +266,10 @@ impl Service {
         }
     }
 
-    /// Executes a request, unless its session forbids that. `reply` is set at least if the client
+    /// Executes a request, unless it is a duplicate. `reply` is set at least if the client
     /// `asked_here`; the other servers need none.
-    #[inline]
+    #[expect(clippy::inline_always, reason = "it runs for each entry on each server")]
+    #[inline(always)]
     fn execute(
         &mut self,
         request: &Request,
@@ -283,12 +281,6 @@ impl Service {
         if !command.uses_session() {
             *reply = Some(Reply::Executed(self.store.execute(command)));
             return Execution::Executed;
-        }
-        if (self.limits_locally || number.session().is_some())
-            && let Some((outcome, answer)) = self.check_session(request, at)
-        {
-            *reply = Some(answer);
-            return outcome;
         }
         let execute = |kept: &mut Kept| self.store.execute_into(command, asked_here, kept);
         let outcome = if !rules::answers_duplicates(self.bugs, asked_here) {
@@ -305,12 +297,6 @@ impl Service {
                 Seen::Outdated | Seen::New => Reply::Outdated,
             });
         }
-        if self.limits_locally
-            && number.session().is_none()
-            && let (Some(most), Execution::Executed) = (self.config.sessions_max, outcome)
-        {
-            self.sessions.forget_all_but(most);
-        }
         outcome
     }
 
@@ -326,6 +312,7 @@ impl Service {
     fn restore(&mut self, snapshot: &Snapshot, effects: &mut impl KvSink) {
         (self.store, self.sessions) = *self.decoded.take().expect("Raft asks `can_restore` first");
         self.applied_bytes = 0;
+        self.admission.restore(&self.sessions);
         let (last, digest) = (snapshot.last, self.store.digest());
         effects.push(KvEffect::Restored { last, digest });
     }
@@ -333,12 +320,19 @@ impl Service {
     /// Answers the reads whose entry is applied. Refuses those that have waited too long: a follower
     /// that is cut off after the leader's response never gets that entry.
     pub(super) fn answer_reads(&mut self, raft: &Server<Op>, effects: &mut impl KvSink) {
-        let store = &mut self.store;
-        self.reads.retain(|_, read| {
+        let Self { store, sessions, admission, reads, error, .. } = self;
+        reads.retain(|_, read| {
             let Request { client, number, ref command } = *read.request;
-            let reply = if read.index.is_some_and(|index| index <= raft.last_applied()) {
+            let is_ready =
+                error.is_none() && read.index.is_some_and(|index| index <= raft.last_applied());
+            let reply = if is_ready && command.bypasses_log() {
                 Reply::Executed(store.execute(command))
-            } else if read.due <= raft.uptime() {
+            } else if is_ready
+                && sessions.last_number(client) != Some(number)
+                && !admission.accepts(&read.request, raft.log().last_index().next(), sessions)
+            {
+                Reply::NoSession
+            } else if is_ready || error.is_some() || read.due <= raft.uptime() {
                 Reply::WrongLeader { hint: raft.leader() }
             } else {
                 return true;

@@ -28,7 +28,7 @@ const NAMES_SESSION: u64 = 1 << (2 * BITS);
 pub(super) struct SessionId(u64);
 
 impl SessionId {
-    /// No session has this id.
+    /// The log gives this id to no session. A Clerk names it if a server of 0.1.3 has given none.
     pub(super) const NONE: Self = Self(0);
 
     /// The id of a session that the entry at `index` opens.
@@ -62,13 +62,18 @@ impl SessionId {
         Answer::Versioned { value: "".into(), version: self.0 }
     }
 
-    /// The id in the answer to an opening. A server of an earlier release gives none.
-    pub(super) fn in_answer(answer: &Answer) -> Self {
-        if let Answer::Versioned { version, .. } = answer {
-            Self(version & FIELD)
-        } else {
-            Self::NONE
-        }
+    /// The id in the answer to an opening. A server of 0.1.3 gives none.
+    pub(super) fn in_answer(answer: &Answer) -> Option<Self> {
+        let Answer::Versioned { version, .. } = answer else { return None };
+        Some(Self(version & FIELD))
+    }
+
+    /// Whether a request with this id, in entry `at`, belongs to the session whose last number is
+    /// `last`. A server of 0.1.3 stores the id that an opening replaces, so a later id counts, too.
+    /// Ids have an order only until they come again.
+    pub(super) fn continues(self, last: Option<RequestNumber>, at: LogIndex) -> bool {
+        let current = last.and_then(RequestNumber::session);
+        current.is_some_and(|current| current == self || (current.0 < self.0 && at.0 < FIELD))
     }
 }
 
@@ -87,6 +92,20 @@ pub(super) fn opened_instead_of(replaced: SessionId, last: RequestNumber) -> See
     }
 }
 
+/// The answer to a copy of an opening that a server of 0.1.3 has applied as entry `used`, and has
+/// stored as `last`. The Clerk may be using that session already, so the copy must not replace it.
+pub(super) fn opened_by_013(
+    opening: RequestNumber,
+    last: RequestNumber,
+    used: LogIndex,
+) -> Option<Answer> {
+    let (replaced, id) = (opening.session()?, SessionId::at(used));
+    if last == opening {
+        return (id != replaced).then_some(Answer::Ok);
+    }
+    (replaced == SessionId::NONE && last.session() == Some(replaced)).then(|| id.answer())
+}
+
 impl RequestNumber {
     /// The number of the call, without the id of a session. A [`Clerk`](super::Clerk) adds that id
     /// if the service has `sessions_max`. Then this has only the lowest 26 bits of the call's number.
@@ -100,13 +119,22 @@ impl RequestNumber {
     pub(super) fn session(self) -> Option<SessionId> {
         (self.0 >> (2 * BITS) == 1).then_some(SessionId(self.0 >> BITS & FIELD))
     }
+
+    /// The same, but none if no entry before `at` can have given that id.
+    pub(super) fn session_before(self, at: LogIndex) -> Option<SessionId> {
+        self.session().filter(|id| id.0 <= at.0)
+    }
 }
 
 impl Request {
+    pub(super) fn is_opening(&self) -> bool {
+        matches!(self.command, Command::OpenSession)
+    }
+
     /// The number of its call, see [`RequestNumber::call`]; 0 for the opening of a session.
     #[inline]
     pub fn call(&self) -> RequestNumber {
-        let is_opening = self.number.session().is_some() && self.command == Command::OpenSession;
+        let is_opening = self.number.session().is_some() && self.is_opening();
         if is_opening { RequestNumber(0) } else { self.number.call() }
     }
 }

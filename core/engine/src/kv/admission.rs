@@ -1,0 +1,226 @@
+//! Whether a request is executed in its client's session, whichever release has written its entry.
+//!
+//! With `sessions_max`, a request needs a session, and names it in its number (`session_id.rs`).
+//! Release 0.1.3 had sessions without ids, and any number was ordinary there. An entry does not say
+//! which release wrote it, so a server decides by what the entry can mean:
+//!
+//! | the number of the request | verdict |
+//! | --- | --- |
+//! | names the client's session | executed |
+//! | names an id that the log cannot have given yet | an ordinary number of 0.1.3 |
+//! | names a later id than the client's session | executed, as by 0.1.3; no later release writes this |
+//! | names another id, in a cluster that gives ids | refused |
+//! | names another id, in a cluster that has given none | an ordinary number of 0.1.3 |
+//! | names another id, and the cluster may have given ids | ambiguous: the server stops |
+//!
+//! A leader proposes only requests that every server is going to execute, see [`Admission::accepts`].
+
+use super::command::Request;
+use super::doubts::{Doubts, Verdict};
+use super::effects::Op;
+use super::session_id::{SessionId, limit_in};
+use super::sessions::Sessions;
+use crate::raft::{Log, Payload};
+use crate::types::{LogIndex, RequestNumber};
+
+/// Which `sessions_max` decides whether a request that names no session is executed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Decides {
+    /// That of the leader, before it proposes the request.
+    Leader,
+    /// That of each server that applies the request.
+    EachServer,
+    /// That of the leader, which writes a refused request into the log with [`SessionId::NONE`].
+    /// The simulator does so, because stored runs count these entries. All its requests come from
+    /// Clerks of this release, so none is ambiguous.
+    LeaderInLog,
+}
+
+/// Whether the cluster has given ids to sessions.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Ids {
+    Given,
+    NeverGiven,
+    /// The snapshot has a number that may name a session, or may be an ordinary one of 0.1.3.
+    Unknown,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Admission {
+    decides: Decides,
+    sessions_max: Option<usize>,
+    ids: Ids,
+    pub(super) doubts: Doubts,
+    /// Whether even a request with a small number may be refused.
+    checks_all: bool,
+}
+
+impl Admission {
+    /// For a server that starts with this log, and with these sessions from its snapshot.
+    pub(super) fn new(
+        decides: Decides,
+        sessions_max: Option<usize>,
+        sessions: &Sessions,
+        log: &Log<Op>,
+    ) -> Self {
+        let gives_id = |at| {
+            matches!(log.entry(at).map(|entry| &entry.payload), Some(Payload::Command(request))
+                if request.is_opening() && request.number.session_before(at).is_some())
+        };
+        let gives_ids = sessions_max.is_some()
+            || decides == Decides::LeaderInLog
+            || log.base().index.up_to(log.last_index()).any(gives_id);
+        let ids = if gives_ids { Ids::Given } else { Ids::NeverGiven };
+        let (doubts, checks_all) = (Doubts::default(), sessions_max.is_some());
+        let mut admission = Self { decides, sessions_max, ids, doubts, checks_all };
+        admission.restore(sessions);
+        admission
+    }
+
+    /// A snapshot with these sessions has replaced the state.
+    pub(super) fn restore(&mut self, sessions: &Sessions) {
+        self.doubts = Doubts::default();
+        let may_have_id = |(client, number, _): (_, RequestNumber, _)| {
+            number.session_before(sessions.last_used(client).next()).is_some()
+        };
+        if self.ids == Ids::NeverGiven && sessions.iter().any(may_have_id) {
+            self.ids = Ids::Unknown;
+        }
+    }
+
+    /// Whether a request with this number needs any of the functions below.
+    #[inline]
+    pub(super) fn concerns(&self, number: RequestNumber) -> bool {
+        self.checks_all || number.session().is_some()
+    }
+
+    /// Whether this server treats sessions without ids as 0.1.3 does with `sessions_max`.
+    pub(super) fn limits_locally(&self) -> bool {
+        self.decides == Decides::EachServer && self.sessions_max.is_some()
+    }
+
+    /// Whether a leader proposes this request as entry `at`. Otherwise its client has no session.
+    pub(super) fn accepts(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
+        let Request { client, number, ref command } = *request;
+        if self.decides == Decides::LeaderInLog || !command.uses_session() || request.is_opening() {
+            return true;
+        }
+        let last = sessions.last_number(client);
+        if self.limits_locally() {
+            return self.of_request(number, last, at) == Verdict::Execute;
+        }
+        match number.session_before(at) {
+            Some(named) => named.continues(last, at),
+            None if number.session().is_some() => self.sessions_max.is_none(),
+            None => self.sessions_max.is_none() && !self.doubts.is_below_large_number(request),
+        }
+    }
+
+    /// The entry for a request that the leader accepts. An opening gets the leader's limit, so that
+    /// every server removes the same sessions, whatever its own options.
+    pub(super) fn entry_for(&mut self, request: Op, at: LogIndex, sessions: &Sessions) -> Op {
+        self.note_large_number(&request, at, sessions);
+        let needs_id = self.sessions_max.is_some() && !self.limits_locally();
+        let limit = self.sessions_max.unwrap_or(usize::MAX);
+        let number = match request.number.session() {
+            Some(id)
+                if request.is_opening()
+                    && (request.number == id.opening() || !self.limits_locally()) =>
+            {
+                id.opening_with_limit(limit)
+            }
+            None if needs_id && request.is_opening() => SessionId::NONE.opening_with_limit(limit),
+            None if needs_id && request.command.uses_session() => {
+                SessionId::NONE.number_of(request.number)
+            }
+            Some(_) | None => return request,
+        };
+        Op::new(Request { number, ..Request::clone(&request) })
+    }
+
+    /// What a server does with the request in the committed entry `at`.
+    pub(super) fn verdict(
+        &mut self,
+        request: &Request,
+        at: LogIndex,
+        sessions: &Sessions,
+    ) -> Verdict {
+        let Request { client, number, ref command } = *request;
+        let mut verdict = if request.is_opening() {
+            self.of_opening(number, at)
+        } else if command.uses_session() {
+            self.of_request(number, sessions.last_number(client), at)
+        } else {
+            Verdict::Execute
+        };
+        if self.decides != Decides::LeaderInLog && !self.limits_locally() {
+            self.note_large_number(request, at, sessions);
+            if self.doubts.follows_large_number(request, sessions) {
+                return Verdict::Ambiguous;
+            }
+            if self.sessions_max.is_some() {
+                verdict = self.doubts.revise(verdict, request, sessions);
+            }
+        }
+        if verdict == Verdict::Open && number.session_before(at).is_some() {
+            self.ids = Ids::Given;
+        }
+        verdict
+    }
+
+    /// The number of sessions that remain after this request of a session without an id.
+    pub(super) fn limit_after(&self, request: &Request, at: LogIndex) -> Option<usize> {
+        let is_ordinary = request.number.session_before(at).is_none();
+        let applies = if is_ordinary { self.limits_locally() } else { request.is_opening() };
+        self.sessions_max.filter(|_| applies)
+    }
+
+    /// A leader of 0.1.3 writes no limit into an opening, and gives no id.
+    fn of_opening(&self, number: RequestNumber, at: LogIndex) -> Verdict {
+        let is_ordinary = self.limits_locally()
+            && number.session_before(at).is_none()
+            && limit_in(number) != self.sessions_max;
+        let lacks_limit = self.sessions_max.is_some() && limit_in(number).is_none();
+        let has_no_id = number.session().is_none() || is_ordinary || lacks_limit;
+        if has_no_id { Verdict::Execute } else { Verdict::Open }
+    }
+
+    /// `last` is the last number in the client's session.
+    fn of_request(
+        &self,
+        number: RequestNumber,
+        last: Option<RequestNumber>,
+        at: LogIndex,
+    ) -> Verdict {
+        let execute_if = |holds| if holds { Verdict::Execute } else { Verdict::Refuse };
+        let has_plain_session = last.is_some_and(|last| last.session().is_none());
+        let Some(named) = number.session() else {
+            let follows = last.is_some_and(|last| last < number);
+            return execute_if(!self.limits_locally() || has_plain_session || follows);
+        };
+        if self.decides == Decides::LeaderInLog {
+            return execute_if(last.and_then(RequestNumber::session) == Some(named));
+        }
+        if number.session_before(at).is_none() {
+            return execute_if(!self.limits_locally() || last.is_some());
+        }
+        if named.continues(last, at) || (self.limits_locally() && last == Some(RequestNumber(0))) {
+            return Verdict::Execute;
+        }
+        match self.ids {
+            Ids::Given => Verdict::Refuse,
+            // `NONE` marks a request that 0.1.4 has refused, also before it has given any id.
+            Ids::NeverGiven if named != SessionId::NONE => Verdict::Execute,
+            Ids::NeverGiven | Ids::Unknown => Verdict::Ambiguous,
+        }
+    }
+
+    fn note_large_number(&mut self, request: &Request, at: LogIndex, sessions: &Sessions) {
+        let Request { client, number, ref command } = *request;
+        let is_large = number.session().is_some() && number.session_before(at).is_none();
+        if is_large && command.uses_session() && !request.is_opening() && !self.limits_locally() {
+            self.doubts.note_large_number(client, sessions);
+            self.checks_all = true;
+        }
+    }
+}

@@ -1,0 +1,166 @@
+//! Single upgrades without faults: those that must work, and those at which a server must stop.
+
+use crate::cluster::Cluster;
+use crate::release::Release::{self, Today, V013, V014};
+use crate::release::{Input, Options, OwnNumbers};
+use kvraft_engine::kv::{Answer, Command, KvConfig};
+use kvraft_engine::types::{ClientId, NodeId};
+
+/// A number such as `Date.now() * 4096`.
+const TIME: u64 = 1_798_000_000_000 * 4096;
+
+fn cluster(release: Release, sessions_max: Option<usize>, uses_start: bool) -> Cluster {
+    let kv = KvConfig { sessions_max, max_raft_state: None };
+    Cluster::new(release, Options { servers: 3, kv, uses_start, ..Options::default() }, 1)
+}
+
+fn append(value: char) -> Command {
+    Command::Append { key: "x".into(), value: value.to_string().into() }
+}
+
+impl Cluster {
+    fn clerk(&mut self, release: Release) -> ClientId {
+        self.add_client(|id, servers| release.clerk(id, servers))
+    }
+
+    fn client_from(&mut self, first: u64) -> ClientId {
+        self.add_client(|id, servers| {
+            Box::new(OwnNumbers { clerk: V013.clerk(id, servers), first, stride: 1 })
+        })
+    }
+
+    /// Appends each letter, and returns those that were acknowledged.
+    fn write(&mut self, client: ClientId, letters: &str) -> String {
+        letters.chars().filter(|&it| self.call(client, append(it)) == Some(Answer::Ok)).collect()
+    }
+
+    fn upgrade(&mut self, servers: &[u32], release: Release) {
+        for &id in servers {
+            self.restart(NodeId(id), release);
+            self.run(1000);
+        }
+    }
+
+    fn compact_all(&mut self) {
+        self.run(200);
+        for id in self.ids() {
+            self.give(id, Input::Compact);
+        }
+        self.run(200);
+    }
+
+    #[track_caller]
+    fn assert_value(&mut self, expected: &str) {
+        self.run(200);
+        assert_eq!(self.error(), None);
+        let values: Vec<_> = self.nodes.values().map(|node| node.server.value("x")).collect();
+        assert_eq!(values, [expected; 3], "{:?}", self.options);
+    }
+
+    /// S3 stops in today's release, and the way out that its error names works.
+    #[track_caller]
+    fn assert_stops_until_snapshot(&mut self, options: Options, value: &str) {
+        let release = self.nodes[&NodeId(3)].release;
+        let before = std::mem::replace(&mut self.options, options.clone());
+        self.upgrade(&[3], Today);
+        assert!(self.error().expect("it stops").contains("take a snapshot"));
+        self.options = before;
+        self.upgrade(&[3], release);
+        self.compact_all();
+        self.options = options;
+        self.upgrade(&[3, 2, 1], Today);
+        self.assert_value(value);
+    }
+}
+
+#[test]
+fn writes_through_a_leader_of_013_survive() {
+    for (clerk, uses_start) in
+        [(V013, false), (V014, false), (Today, false), (V014, true), (Today, true)]
+    {
+        let mut cluster = cluster(V013, Some(100), uses_start);
+        cluster.upgrade(&[3, 2], Today);
+        let client = cluster.clerk(clerk);
+        assert_eq!(cluster.write(client, "abc"), "abc");
+        cluster.assert_value("abc");
+        cluster.upgrade(&[1], Today);
+        assert_eq!(cluster.write(client, "de"), "de");
+        cluster.assert_value("abcde");
+    }
+}
+
+#[test]
+fn large_numbers_of_013_are_executed_from_the_log_and_afterwards() {
+    for first in [TIME, (1 << 53) - 3, (1 << 52) + (1 << 26)] {
+        for (sessions_max, uses_start) in [(None, false), (None, true), (Some(9), false)] {
+            let mut cluster = cluster(V013, sessions_max, uses_start);
+            let client = cluster.client_from(first);
+            cluster.write(client, "ab");
+            cluster.upgrade(&[3, 2, 1], Today);
+            assert_eq!(cluster.write(client, "cd"), "cd");
+            cluster.assert_value("abcd");
+        }
+    }
+}
+
+#[test]
+fn what_014_has_refused_stays_refused_with_any_limit() {
+    for sessions_max in [None, Some(1), Some(9)] {
+        let mut cluster = cluster(V014, Some(1), true);
+        let [old, first, second] = [V013, V014, V014].map(|release| cluster.clerk(release));
+        let calls = [(old, "mn"), (first, "a"), (second, "b"), (first, "oc")];
+        assert_eq!(calls.map(|(client, text)| cluster.write(client, text)).concat(), "abc");
+        cluster.options.kv.sessions_max = sessions_max;
+        cluster.upgrade(&[3, 2, 1], Today);
+        cluster.assert_value("abc");
+    }
+}
+
+#[test]
+fn a_number_that_014_gives_to_refused_requests_stops_the_server() {
+    let mut cluster = cluster(V013, None, true);
+    let client = cluster.client_from(1 << 52);
+    cluster.write(client, "ab");
+    cluster.assert_stops_until_snapshot(cluster.options.clone(), "ab");
+    assert_eq!(cluster.write(client, "c"), "c");
+    // No client can stop a running cluster in this way.
+    let another = cluster.client_from(1 << 52);
+    assert_eq!(cluster.write(another, "m"), "");
+    cluster.assert_value("abc");
+}
+
+#[test]
+fn a_large_number_that_014_has_refused_does_not_hide_later_writes() {
+    let mut cluster = cluster(V014, None, true);
+    let client = cluster.clerk(V014);
+    let number = kvraft_engine::types::RequestNumber(TIME);
+    let refused = kvraft_engine::kv::Request { client, number, command: append('m') };
+    cluster.give(NodeId(1), Input::Request(refused.into()));
+    assert_eq!(cluster.write(client, "ab"), "ab");
+    cluster.assert_stops_until_snapshot(cluster.options.clone(), "ab");
+}
+
+#[test]
+fn start_stops_at_a_log_of_new_whose_order_it_would_change() {
+    for (servers, clerks) in [(V013, V013), (V013, V014), (V014, V014)] {
+        let mut cluster = cluster(servers, Some(9), false);
+        let [first, second] = [clerks; 2].map(|release| cluster.clerk(release));
+        cluster.begin_call(first, append('a'));
+        cluster.write(second, "b");
+        cluster.assert_stops_until_snapshot(
+            Options { uses_start: true, ..cluster.options.clone() },
+            "ab",
+        );
+    }
+}
+
+#[test]
+fn today_new_and_start_write_the_same_log() {
+    let mut cluster = cluster(Today, Some(9), false);
+    let [first, second] = [Today; 2].map(|release| cluster.clerk(release));
+    cluster.begin_call(first, append('a'));
+    cluster.write(second, "b");
+    cluster.options.uses_start = true;
+    cluster.upgrade(&[3, 2, 1], Today);
+    cluster.assert_value("ab");
+}

@@ -1,0 +1,10 @@
+//! Upgrades as faults. The real engines of earlier releases and today's run in one cluster.
+#![cfg(test)]
+
+mod release;
+
+mod cluster;
+
+mod random;
+
+mod cases;

@@ -1,0 +1,181 @@
+//! A seed draws options and faults, and upgrades servers and Clerks one at a time while clients call.
+
+use crate::cluster::{Cluster, Faults, STEP};
+use crate::release::Release::{self, Today, V013, V014};
+use crate::release::{Input, Options, OwnNumbers};
+use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode};
+use kvraft_engine::rng::Rng;
+use kvraft_engine::types::ClientId;
+use std::collections::BTreeSet;
+
+const KEYS: [&str; 4] = ["a", "b", "c", "d"];
+
+/// The ticks for which faults and upgrades happen.
+const DURATION: u64 = 5000;
+
+struct Run {
+    cluster: Cluster,
+    rng: Rng,
+    /// The releases that each server and each client goes through.
+    path: &'static [Release],
+    clients: Vec<(ClientId, Release)>,
+    /// The clients that may have a session without an id.
+    without_id: BTreeSet<ClientId>,
+}
+
+impl Run {
+    fn new(seed: u64) -> Self {
+        let mut rng = Rng::new(seed).fork(1);
+        let paths: [&[Release]; 3] = [&[V013, Today], &[V014, Today], &[V013, V014, Today]];
+        let path = *rng.pick(&paths).unwrap();
+        let sessions_max = *rng.pick(&[None, None, Some(2), Some(3), Some(100)]).unwrap();
+        let max_raft_state = rng.chance(600).then(|| rng.between(50, 2000));
+        let options = Options {
+            servers: *rng.pick(&[1, 3, 3, 3, 5]).unwrap(),
+            kv: KvConfig { max_raft_state, sessions_max },
+            is_production: rng.chance(500),
+            coalesce: rng.chance(300),
+            chunk_max: rng.chance(300).then(|| rng.between(200, 1000) as usize),
+            // With `sessions_max`, a program of 0.1.3 keeps `KvServer::new` during the upgrade.
+            uses_start: rng.chance(500) && (path[0] > V013 || sessions_max.is_none()),
+            start_ids_from: *rng.pick(&[None, Some(V014), Some(Today)]).unwrap(),
+        };
+        let mut cluster = Cluster::new(path[0], options, seed);
+        cluster.faults = Faults {
+            loss: *rng.pick(&[0, 20, 100]).unwrap(),
+            late_copies: *rng.pick(&[0, 20, 200]).unwrap(),
+            delay_max: rng.between(0, 25),
+            snapshot_ticks: *rng.pick(&[0, 0, 30, 300]).unwrap(),
+            isolated: None,
+        };
+        let mut run = Self { cluster, rng, path, clients: Vec::new(), without_id: BTreeSet::new() };
+        run.clients = (0..run.rng.between(1, 4)).map(|_| run.client(path[0])).collect();
+        run
+    }
+
+    fn client(&mut self, release: Release) -> (ClientId, Release) {
+        // Servers of 0.1.4 refuse such numbers.
+        let has_own_numbers = release == V013 && !self.path.contains(&V014) && self.rng.chance(300);
+        let (first, stride) = (self.rng.between(9 << 49, 15 << 49), 1 << self.rng.below(30));
+        let id = self.cluster.add_client(|id, servers| {
+            let clerk = release.clerk(id, servers);
+            if has_own_numbers { Box::new(OwnNumbers { clerk, first, stride }) } else { clerk }
+        });
+        if release == V013 || self.has_server(V013) {
+            self.without_id.insert(id);
+        }
+        (id, release)
+    }
+
+    fn has_server(&self, release: Release) -> bool {
+        self.cluster.nodes.values().any(|node| node.release == release)
+    }
+
+    fn after(&self, release: Release) -> Release {
+        self.path.iter().copied().find(|&later| later > release).unwrap_or(Today)
+    }
+
+    fn upgrade_client(&mut self) {
+        // Servers of 0.1.4 lose the writes that a newer Clerk makes through a leader of 0.1.3.
+        let has_sessions = self.cluster.options.kv.sessions_max.is_some();
+        if !(has_sessions && self.path.contains(&V014) && self.has_server(V013)) {
+            let at = self.rng.below(self.clients.len() as u64) as usize;
+            self.clients[at] = self.client(self.after(self.clients[at].1));
+        }
+    }
+
+    fn command(&mut self) -> Command {
+        let key = (*self.rng.pick(&KEYS).unwrap()).into();
+        let padding = if self.rng.chance(100) { 300 } else { 0 };
+        let value = format!("{:padding$},", self.cluster.history.len()).into();
+        match self.rng.below(10) {
+            0..3 => Command::get(key),
+            // After a restart, a follower of 0.1.3 can return a stale value.
+            3 if self.path[0] > V013 => Command::Get { key, via: ReadMode::Index },
+            3 | 4 => Command::Put { key, value },
+            _ => Command::Append { key, value },
+        }
+    }
+
+    fn step(&mut self) {
+        let id = *self.rng.pick(&self.cluster.ids()).unwrap();
+        let release = self.cluster.nodes[&id].release;
+        match self.rng.below(1000) {
+            0..6 => self.cluster.restart(id, self.after(release)),
+            6..12 => self.upgrade_client(),
+            12..18 => self.cluster.restart(id, release),
+            18..22 => self.cluster.faults.isolated = Some(id),
+            22..30 => self.cluster.faults.isolated = None,
+            30..34 => self.cluster.give(id, Input::Timeout),
+            34..36 => self.cluster.give(id, Input::Compact),
+            _ => {}
+        }
+        let (client, _) = *self.rng.pick(&self.clients).unwrap();
+        if !self.cluster.is_busy(client) {
+            let command = self.command();
+            self.cluster.begin_call(client, command);
+        }
+        self.cluster.run(STEP);
+    }
+
+    /// Without faults and on today's servers, every client can write. Then all keys are read.
+    fn finish(&mut self) -> Result<(), String> {
+        self.cluster.faults = Faults::default();
+        for id in self.cluster.ids() {
+            self.cluster.restart(id, Today);
+        }
+        self.cluster.run(2000);
+        for &(client, release) in &self.clients {
+            // The first call may find that its session was removed.
+            let put = || Command::Put { key: "last".into(), value: "".into() };
+            if !(0..2).any(|_| self.cluster.call(client, put()) == Some(Answer::Ok)) {
+                return Err(format!("{client} of {release:?} can no longer write"));
+            }
+        }
+        let (reader, _) = self.client(Today);
+        for key in KEYS {
+            self.cluster.call(reader, Command::get(key)).ok_or("a read gets no reply")?;
+        }
+        Ok(())
+    }
+
+    /// Whether the known fault of 0.1.3 has occurred: a session without an id was removed and opened
+    /// again, and has then accepted a copy of a write.
+    fn has_repeated_write(&self) -> bool {
+        let mut seen = BTreeSet::new();
+        let mut requests = self.cluster.executed.values();
+        self.cluster.options.kv.sessions_max.is_some_and(|most| most < 100)
+            && requests.any(|request| {
+                let value = request.command.values().next().filter(|value| !value.is_empty());
+                self.without_id.contains(&request.client)
+                    && value.is_some_and(|it| !seen.insert(it))
+            })
+    }
+}
+
+/// Returns whether the history could be checked.
+fn play(seed: u64) -> Result<bool, String> {
+    let mut run = Run::new(seed);
+    for _ in 0..DURATION / STEP {
+        run.step();
+    }
+    let (progress, is_checkable) = (run.finish(), !run.has_repeated_write());
+    let history = || if is_checkable { run.cluster.check_history() } else { Ok(()) };
+    let outcome = run.cluster.check_stores().and(progress).and_then(|()| history());
+    let Options { kv, uses_start, .. } = &run.cluster.options;
+    let describe = |why| format!("seed {seed}: {why}; {:?}, {kv:?}, start: {uses_start}", run.path);
+    outcome.map(|()| is_checkable).map_err(describe)
+}
+
+#[test]
+fn rolling_upgrades_keep_stores_equal_and_histories_linearizable() {
+    let seeds = std::env::var("KVRAFT_SEEDS").unwrap_or("0..1000".to_owned());
+    let range = seeds.split_once("..").and_then(|(a, b)| Some(a.parse().ok()?..b.parse().ok()?));
+    let outcomes: Vec<_> = range.expect("KVRAFT_SEEDS is like 0..1000").map(play).collect();
+    let unchecked = outcomes.iter().filter(|outcome| **outcome == Ok(false)).count();
+    println!(
+        "seeds {seeds}: in {unchecked}, a session of 0.1.3 repeated a write; only their stores are compared"
+    );
+    let failures: Vec<String> = outcomes.into_iter().filter_map(Result::err).collect();
+    assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
+}
