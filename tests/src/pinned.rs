@@ -30,31 +30,31 @@ pub const SEEDS_EACH: usize = 50;
 /// The digests of the first thousand seeds: see [`kvraft_core::nemesis::digest`].
 /// `kvraft-lab digest` prints them.
 pub const DIGESTS: [u64; 20] = [
-    0x1CE6_8626_59E8_2032,
-    0x4A4A_4C91_52C2_CC37,
-    0xCFA3_22D7_CE3B_D8F5,
-    0xBA8E_EF59_94C5_E05B,
-    0xD206_E7F6_D4F3_F26E,
-    0x8431_647E_9A38_E2E7,
-    0xCFF3_4ED9_B2DB_00D3,
-    0xD952_F9ED_0625_28CE,
-    0x80E1_0E94_AC59_60D3,
-    0x7C1E_D43E_D578_63A8,
-    0xF1AB_CA9A_F74F_14EA,
-    0xE72E_B0FC_6DA5_8283,
-    0x0653_4772_C19F_A8AC,
-    0xA7A8_8876_A43F_B938,
-    0x87CB_2647_3EEA_110A,
-    0xBB5D_44A4_AC97_3E99,
-    0x7175_073A_C0B5_B0EA,
-    0x1B09_EB8A_BC32_98AE,
-    0x5F14_2F26_E9B0_3BC6,
-    0x6714_B23C_2352_F132,
+    0x69CF_202B_B7D8_B242,
+    0xB46C_5B50_5B0F_B8F6,
+    0x3BCB_B349_D830_DBC7,
+    0xB64F_1BB8_5E0F_9FD2,
+    0x83FA_4B97_FC8E_628B,
+    0xFBA6_4116_B180_16C0,
+    0x408F_4F0E_961E_0F81,
+    0x7755_6F39_274B_89A0,
+    0x84F1_0983_27C5_43B8,
+    0x6B45_73F7_BD8F_1523,
+    0x0718_2FA3_63F8_36B9,
+    0xF7C6_A284_A97F_A1A5,
+    0x5279_16D9_8929_3FCA,
+    0x1EB8_7E61_550F_B435,
+    0xBDD7_2AF7_2E2B_9B8D,
+    0xD3BB_E8FC_4ED1_6953,
+    0xC0FF_8A3B_B2C1_3212,
+    0x5711_294F_0CF8_CC26,
+    0x3945_857C_21CF_E99E,
+    0xBAD5_DDAE_E9CF_8AAE,
 ];
 
 /// The digest of `v2:0..50`. If it changes, seeds that people have noted play other runs: a search
 /// that draws differently needs a new [`kvraft_core::nemesis::Version`].
-pub const DIGEST_V2: u64 = 0x4CD5_48CC_2D43_B629;
+pub const DIGEST_V2: u64 = 0xA975_070A_EB3A_8DD2;
 
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {

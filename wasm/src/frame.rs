@@ -4,7 +4,7 @@
 use crate::convert::number;
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::kv::Reply;
-use kvraft_engine::raft::{Membership, Message, Role};
+use kvraft_engine::raft::{Membership, Message, Role, without_count, without_start_id};
 use kvraft_engine::types::{NodeId, Tick};
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Address, Client, InFlight, Node, Packet, Status, World};
@@ -101,7 +101,7 @@ fn push_server(out: &mut Vec<f64>, node: &Node) {
         role,
         status,
         number(raft.current_term().0),
-        server_or_zero(raft.voted_for()),
+        server_or_zero(without_count(raft.voted_for())),
         server_or_zero(raft.leader()),
         number(raft.commit_index().0),
         number(raft.last_applied().0),
@@ -173,8 +173,10 @@ fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
                 Message::InstallSnapshotResponse { last, next_offset } => {
                     (8.0, number(*next_offset), number(last.index.0))
                 }
-                Message::ReadIndex { id } => (9.0, number(id.0), 0.0),
-                Message::ReadIndexResponse { id, index } => (10.0, number(id.0), number(index.0)),
+                Message::ReadIndex { id } => (9.0, number(without_start_id(id.0)), 0.0),
+                Message::ReadIndexResponse { id, index } => {
+                    (10.0, number(without_start_id(id.0)), number(index.0))
+                }
                 Message::AppendEntries { prev, entries, .. } => {
                     (2.0, count(entries.len()), number(prev.index.0))
                 }

@@ -5,7 +5,7 @@ use crate::event::{self, EventView};
 use crate::session::Session;
 use crate::view::{VALUE_SHOWN, command, cut};
 use kvraft_engine::kv::Op;
-use kvraft_engine::raft::{Entry, Envelope, Message, Payload};
+use kvraft_engine::raft::{Entry, Envelope, Message, Payload, without_start_id};
 use kvraft_engine::types::{EntryId, LogIndex, Term, Tick};
 use kvraft_sim::session::{EntryStage, Life as Core, Story};
 use kvraft_sim::sim::{MessageId, Packet};
@@ -117,11 +117,11 @@ fn raft(out: &mut Vec<String>, message: &Message<Op>) {
         Message::RequestVoteResponse { granted } => push(out, "voteGranted", granted),
         Message::RequestPreVote { last, round } => {
             id(out, ["lastLogIndex", "lastLogTerm"], *last);
-            push(out, "round", round);
+            push(out, "round", &without_start_id(*round));
         }
         Message::RequestPreVoteResponse { round, granted } => {
             push(out, "voteGranted", granted);
-            push(out, "round", round);
+            push(out, "round", &without_start_id(*round));
         }
         Message::TimeoutNow => {}
         Message::AppendEntries { prev, entries, leader_commit, round } => {
@@ -159,9 +159,9 @@ fn raft(out: &mut Vec<String>, message: &Message<Op>) {
             id(out, ["lastIncludedIndex", "lastIncludedTerm"], *last);
             push(out, "nextOffset", next_offset);
         }
-        Message::ReadIndex { id } => push(out, "read", &id.0),
+        Message::ReadIndex { id } => push(out, "read", &without_start_id(id.0)),
         Message::ReadIndexResponse { id, index } => {
-            push(out, "read", &id.0);
+            push(out, "read", &without_start_id(id.0));
             push(out, "readIndex", &index.0);
         }
     }

@@ -7,7 +7,7 @@
 use crate::error::by_name;
 use crate::frame::call_of;
 use kvraft_engine::kv::{Answer, Op, Word};
-use kvraft_engine::raft::{self, Entry, Pace, Payload, Role};
+use kvraft_engine::raft::{self, Entry, Pace, Payload, Role, without_count};
 use kvraft_engine::sentence::Sentence;
 use kvraft_engine::types::{LogIndex, NodeId, RequestNumber, Tick};
 use kvraft_sim::check::{self, Property, Report};
@@ -294,7 +294,7 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
         status: status(node.status()),
         role,
         current_term: raft.current_term().0,
-        voted_for: id(raft.voted_for()),
+        voted_for: id(without_count(raft.voted_for())),
         first_index: raft.log().first_index().0,
         last_index: last.index.0,
         last_term: last.term.0,
@@ -306,7 +306,7 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
         peers,
         disk: DiskView {
             current_term: durable.current_term.0,
-            voted_for: id(durable.voted_for),
+            voted_for: id(without_count(durable.voted_for)),
             last_index: node.disk().last_index().0,
             pending_writes: small(node.disk().pending()),
             queue: node.disk().queue().take(WRITES_SHOWN).map(write).collect(),
@@ -350,7 +350,7 @@ fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> [u64; 4] {
     let due = due.map_or(0, |tick| tick.0);
     match write {
         raft::Write::HardState { current_term, voted_for } => {
-            [0, current_term.0, voted_for.map_or(0, |NodeId(id)| id.into()), due]
+            [0, current_term.0, without_count(*voted_for).map_or(0, |NodeId(id)| id.into()), due]
         }
         raft::Write::Log { first, entries } => {
             [1, first.0, (first.0 + entries.len() as u64).saturating_sub(1), due]

@@ -1,7 +1,7 @@
-//! Version 2 of the random search finds nothing in the engine, reaches every situation, and finds
+//! The random search finds nothing in the engine, reaches every situation, and finds
 //! the bugs of the museum. `KVRAFT_SEEDS=5000..90000 cargo test --test search clean` runs other seeds.
 
-use kvraft_engine::raft::{BugId, BugSet};
+use kvraft_engine::raft::{BugId, BugSet, counted_start};
 use kvraft_sim::nemesis::{Nemesis, Seed, Situations, Version};
 use std::ops::Range;
 
@@ -13,7 +13,7 @@ fn seeds(usual: Range<u64>) -> impl Iterator<Item = Seed> {
         };
         start..end
     });
-    range.map(|number| Seed::new(Version::V2, number))
+    range.map(|number| Seed::new(Version::LATEST, number))
 }
 
 /// `bench-mutants.mjs` runs this test alone, and reads the digest.
@@ -46,6 +46,8 @@ fn seeds_that_had_findings_have_none() {
 fn every_possible_situation_is_reached() {
     let mut situations = Situations::default();
     for seed in seeds(3000..5000) {
+        // Version 2 also has drivers that give no start id.
+        let seed = Seed::new(Version::V2, seed.number);
         let mut nemesis = Nemesis::of(seed, BugSet::NONE);
         assert_eq!(nemesis.run().finding, None, "{seed}");
         situations.add(nemesis.situations().expect("version 2 counts them"));
@@ -64,4 +66,17 @@ fn every_bug_of_the_museum_is_found() {
         let (finding, count) = found.unwrap_or_else(|| panic!("{bug} is not found"));
         println!("| `{bug}` | {count} | {} |", finding.kind);
     }
+}
+
+#[test]
+fn only_noted_seeds_count_starts_in_their_votes() {
+    let counts_starts = |version| {
+        (0..200).any(|number| {
+            let mut nemesis = Nemesis::of(Seed::new(version, number), BugSet::NONE);
+            nemesis.run();
+            let mut nodes = nemesis.session().world().nodes().iter();
+            nodes.any(|node| counted_start(node.raft().voted_for()).is_some())
+        })
+    };
+    assert_eq!([Version::V2, Version::LATEST].map(counts_starts), [true, false]);
 }

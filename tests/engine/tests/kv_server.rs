@@ -243,26 +243,68 @@ fn a_clerk_with_any_time_limit_finds_the_leader() {
     }
 }
 
-/// S7 was removed and still names S3. Only S1 leads, and all others are silent.
+/// S3 has lost its majority and is silent, and S4 still follows it. The others follow S1.
 #[test]
-fn a_clerk_stops_following_hints_that_lead_nowhere() {
+fn a_clerk_leaves_a_minority_that_names_its_own_leader() {
     let config = ClerkConfig::default();
     let (retry_after, mut retries) = (config.retry_after, 0);
-    let mut clerk = Clerk::new(ClientId(1), (1..=9).map(NodeId).collect(), config);
+    let mut clerk = Clerk::new(ClientId(1), (1..=5).map(NodeId).collect(), config);
     clerk.prefer(NodeId(3));
     let mut input = ClerkInput::Call(append("a"));
     loop {
         input = match step(&mut clerk, input).pop() {
             Some(ClerkEffect::Send { to: NodeId(1), .. }) => break,
-            Some(ClerkEffect::Send { to: from @ NodeId(7), request }) => {
-                let reply = Reply::WrongLeader { hint: Some(NodeId(3)) };
-                ClerkInput::Reply { from, number: request.number, reply }
+            Some(ClerkEffect::Send { to: from @ NodeId(2 | 4 | 5), request }) => {
+                let hint = Some(NodeId(if from.0 == 4 { 3 } else { 1 }));
+                ClerkInput::Reply {
+                    from,
+                    number: request.number,
+                    reply: Reply::WrongLeader { hint },
+                }
             }
             _ => {
                 retries += 1;
                 ClerkInput::Tick { elapsed: retry_after }
             }
         };
-        assert!(retries <= 64 + 9);
+        assert!(retries <= 6);
     }
+}
+
+#[test]
+fn the_first_write_of_a_clerk_is_in_the_log_once() {
+    let mut single = Single::start(Durable::default(), Some(9));
+    assert_eq!(single.call(&mut clerk(1), append("a")), Some(Answer::Ok));
+    // The no-op, the opening and the write.
+    assert_eq!(single.disk.log.len(), 3);
+}
+
+#[test]
+fn readers_add_no_values_to_a_snapshot_and_their_retries_read_again() {
+    let (mut single, long) = (Single::start(Durable::default(), None), "v".repeat(20_000));
+    single.call(&mut clerk(0), append(&long));
+    for reader in 1..=100 {
+        single.call(&mut clerk(reader), Command::get("x"));
+    }
+    single.step(KvInput::Compact);
+    assert!(single.disk.snapshot.as_ref().is_some_and(|it| it.data.len() < 25_000));
+
+    let mut restarted = Single::start(single.disk, None);
+    let mut retry = |command| {
+        let request = Request { client: ClientId(7), number: RequestNumber(1), command };
+        let input = restarted.step(KvInput::Request(request.into())).remove(0);
+        let ClerkInput::Reply { reply, .. } = input else { panic!() };
+        reply
+    };
+    assert_eq!(retry(append("a")), Reply::Outdated);
+    assert_eq!(retry(Command::get("x")), Reply::Executed(Answer::Value(long.into())));
+}
+
+#[test]
+fn a_get_whose_session_was_removed_reads_again() {
+    let (mut single, mut reader) = (Single::start(Durable::default(), Some(1)), clerk(1));
+    single.call(&mut reader, append("a"));
+    single.call(&mut clerk(2), append("b"));
+    assert_eq!(single.call(&mut reader, Command::get("x")), Some(Answer::Value("ab".into())));
+    assert_eq!(single.call(&mut reader, append("c")), Some(Answer::Ok));
 }

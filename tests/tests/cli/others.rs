@@ -226,17 +226,17 @@ fn explore_goes_past_a_skipped_judge_and_its_replay_does_too() {
 
 #[test]
 fn a_seed_of_the_latest_search_is_replayed_and_shrunk_by_its_name() {
-    let found = object(&["explore", "--seeds", "v2:0..30", "--bug", "vote-twice", "--json"]);
+    let found = object(&["explore", "--seeds", "v3:0..30", "--bug", "vote-twice", "--json"]);
     let (first, file) = (&found["findings"][0], path("v2-run.json"));
-    let seed = format!("v2:{}", first["seed"]);
-    assert_eq!(found["search"], 2);
+    let seed = format!("v3:{}", first["seed"]);
+    assert_eq!(found["search"], 3);
     assert_eq!(first["replay"], format!("kvraft-lab replay {seed} --bug vote-twice"));
     let again =
         object(&["replay", &seed, "--bug", "vote-twice", "--json", "--export", text(&file)]);
     assert_eq!(again["finding"]["sentence"], first["sentence"]);
     assert_eq!(object(&["run", text(&file), "--json"])["hash"], again["hash"]);
     assert_eq!(lab(&["shrink", text(&file), "--trials", "20"]).status.code(), Some(0));
-    assert_eq!(object(&["explore", "--for", "1s", "--json"])["search"], 2);
+    assert_eq!(object(&["explore", "--for", "1s", "--json"])["search"], 3);
 }
 
 #[test]
@@ -245,7 +245,7 @@ fn results_without_a_version_are_of_the_first_search_and_do_not_merge_with_other
     old.as_object_mut().expect("it is an object").remove("search");
     let files = [path("version-1.json"), path("version-2.json")];
     fs::write(&files[0], old.to_string()).expect("it can be written");
-    lab(&["explore", "--seeds", "v2:3..6", "--out", text(&files[1])]);
+    lab(&["explore", "--seeds", "v3:3..6", "--out", text(&files[1])]);
     assert_eq!(object(&["merge", "--json", text(&files[0])])["search"], 1);
     let mixed = lab(&["merge", text(&files[0]), text(&files[1])]);
     assert_eq!(mixed.status.code(), Some(65));
@@ -254,7 +254,7 @@ fn results_without_a_version_are_of_the_first_search_and_do_not_merge_with_other
 
 #[test]
 fn explore_prints_the_table_of_situations() {
-    let search = ["explore", "--seeds", "v2:0..20", "--situations"];
+    let search = ["explore", "--seeds", "v3:0..20", "--situations"];
     let cells = object(&[&search[..], &["--json"]].concat())["situations"].take();
     let cell = &cells[2];
     assert_eq!((&cell["message"], &cell["outlived"]), (&json!("RequestVote"), &json!("term")));

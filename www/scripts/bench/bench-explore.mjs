@@ -1,7 +1,7 @@
-// node www/scripts/bench/bench-explore.mjs [--against=OTHER] [--command=PROGRAM] [--rounds=5] [--seeds=v2:0..1000]
+// node www/scripts/bench/bench-explore.mjs [--against=OTHER] [--command=PROGRAM] [--rounds=5] [--seeds=v3:0..1000]
 // Measures `kvraft-lab explore` and `kvraft-lab lab 3A`: medians of processor time and of real time. Without --command
 // it builds the command first. With --against, another build runs in turn with it. Seeds of other versions may have
-// other faults, so explorations are compared by their events a second. A build without `v2:` seeds needs --seeds=0..1000.
+// other faults, so explorations are compared by their events a second. A build without `v3:` seeds needs --seeds=0..1000.
 import { deepStrictEqual } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -13,7 +13,7 @@ const { against, command, rounds, seeds } = options({
   against: { type: 'string' },
   command: { type: 'string' },
   rounds: { type: 'string', default: '5' },
-  seeds: { type: 'string', default: 'v2:0..1000' },
+  seeds: { type: 'string', default: 'v3:0..1000' },
 });
 const LINES = [`explore --seeds ${seeds} --jobs 1`, `explore --seeds ${seeds}`, 'lab 3A'];
 

@@ -11,7 +11,9 @@ const SMALL_SLICE = 8;
 /** The number of seeds reserved for each worker; it never reaches the end. */
 export const SHARE = 10n ** 9n;
 /** What is written before a seed of the latest search. A plain number belongs to the first version. */
-export const LATEST = 'v2:';
+export const LATEST = 'v3:';
+/** The same for any version. */
+export const VERSION = /^v[1-3]:/;
 const SEEDS = 2n ** 64n;
 const WORKERS_MAX = 8;
 /** After this many crashes no worker is started again. */
@@ -233,9 +235,9 @@ export class Explorer {
   }
 }
 
-/** The number of a seed such as `v2:42`. */
+/** The number of a seed such as `v3:42`. */
 export function numberOf(seed: string): bigint {
-  return BigInt(seed.replace(LATEST, ''));
+  return BigInt(seed.replace(VERSION, ''));
 }
 
 /** All processor cores except the one that draws the page. */

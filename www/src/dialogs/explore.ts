@@ -6,7 +6,7 @@ import { compileTools } from '../engine/tools-module.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { loadTools, type FindingView } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
-import { Explorer, LATEST, numberOf, pageThread, worker, type Report } from './explore-workers.ts';
+import { Explorer, LATEST, numberOf, pageThread, VERSION, worker, type Report } from './explore-workers.ts';
 import { errorText, grouped, isTextKey, timeText, withTexts, type Language, type Say } from '../i18n/translate.ts';
 import { explore } from '../i18n/en/explore.ts';
 import { parseSeed } from '../simulation/url-options.ts';
@@ -339,7 +339,7 @@ export class KvraftExplorer extends Sheet {
   /** The seed in a field; undefined if the field is empty or invalid, which is reported. */
   #typed(field: string): string | undefined {
     const text = this.renderRoot.querySelector<HTMLInputElement>(field)?.value.trim() ?? '';
-    const version = text.toLowerCase().startsWith(LATEST) ? LATEST : '';
+    const version = VERSION.exec(text.toLowerCase())?.[0] ?? '';
     const number = text === '' ? '' : parseSeed(text.slice(version.length));
     const seed = number === undefined ? undefined : version + number;
     this.trouble = seed === undefined ? this.#say('explore.bad-seed') : '';

@@ -2,7 +2,7 @@
 //! follows hints. Without a hint it tries the next server. It retries with the same request number
 //! until it has an answer or gives up.
 
-use super::command::{Answer, Command, Reply, Request};
+use super::command::{Answer, Command, ReadMode, Reply, Request};
 use super::effects::Op;
 use super::session_id::SessionId;
 use crate::types::{ClientId, NodeId, RequestNumber};
@@ -105,8 +105,8 @@ enum Session {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Call {
     request: Op,
-    /// What is sent instead of `request`: the opening of a session, or the request with the id of
-    /// its session. A request that was sent in one session is never sent in another.
+    /// What is sent instead of `request`: the opening of a session, the request with the id of its
+    /// session, or a Get without one. A write that was sent in one session is never sent in another.
     instead: Option<Op>,
     /// The length of the Clerk's list `asked` when the call began.
     asked_before: usize,
@@ -120,8 +120,6 @@ struct Call {
     attempts: u32,
     /// How many servers in a row said that they are not leader. Below the number of servers.
     refusals: usize,
-    /// The number of requests that got no reply in time.
-    silences: u8,
 }
 
 impl Call {
@@ -138,12 +136,6 @@ impl Call {
 }
 
 impl Clerk {
-    /// After this many requests without a reply, a call ignores hints and asks each server in turn.
-    /// A removed server names its last leader for ever, and may send the Clerk back to servers that
-    /// are down.
-    #[doc(hidden)]
-    pub const SILENCES_WITH_HINTS: u8 = 64;
-
     /// A Clerk that knows these servers. There must be at least one.
     pub fn new(id: ClientId, servers: Vec<NodeId>, config: ClerkConfig) -> Self {
         assert!(!servers.is_empty(), "a Clerk needs a server");
@@ -245,7 +237,6 @@ impl Clerk {
             pausing: false,
             attempts: 0,
             refusals: 0,
-            silences: 0,
         });
         if let Session::Open(id) = self.session
             && call.request.command.uses_session()
@@ -304,9 +295,13 @@ impl Clerk {
                 // executed.
                 Session::Open(last) => {
                     self.session = Session::Closed { last };
-                    self.finish(None, effects);
+                    self.read_again_or_finish(None, effects);
                 }
             },
+            // A server of an earlier release does not read again by itself.
+            Reply::Executed(Answer::Maybe) => {
+                self.read_again_or_finish(Some(Answer::Maybe), effects)
+            }
             Reply::Executed(Answer::WrongVersion { .. }) if call.attempts > 1 => {
                 // An earlier attempt may have been executed and have made this version. (This
                 // assumes that the network itself does not duplicate messages, as TCP does not.)
@@ -325,15 +320,13 @@ impl Clerk {
                 if call.pausing {
                     call.refusals = 0;
                     call.retry_in = self.config.pause.max(1);
-                }
-                if call.pausing {
-                    // Servers that left the cluster may send their clients to each other forever,
-                    // so each round begins with another server.
+                    // The followers of a leader that has lost its majority still name it, so each
+                    // round begins with another server.
                     self.round = (self.round + 1) % self.servers.len();
                     self.target = self.round;
                     return;
                 }
-                match hint.filter(|_| call.silences < Self::SILENCES_WITH_HINTS) {
+                match hint {
                     Some(leader) if leader != from && self.servers.contains(&leader) => {
                         self.prefer(leader);
                     }
@@ -347,6 +340,18 @@ impl Clerk {
         }
     }
 
+    /// The outcome of the call is lost. A Get reads again by ReadIndex, which needs no session.
+    #[cold]
+    fn read_again_or_finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) {
+        let Some(call) = &mut self.call else { return };
+        let Command::Get { key, .. } = &call.request.command else {
+            return self.finish(answer, effects);
+        };
+        let command = Command::Get { key: key.clone(), via: ReadMode::Index };
+        call.instead = Some(Arc::new(Request { command, ..*call.request }));
+        self.ask(effects);
+    }
+
     /// Returns from a call that a server has replied to.
     fn finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) {
         self.call = None;
@@ -356,9 +361,9 @@ impl Clerk {
 
     /// Returns from a call whose time is over.
     ///
-    /// Every call may end before it gets to the leader. For example, S1 is silent, so the Clerk asks
-    /// S2, whose hint names S1. So if this call has only asked servers that earlier calls have asked
-    /// in vain, the next one begins with another server.
+    /// Every call may end before it gets to the leader. For example, S1 has lost its majority and is
+    /// silent, so the Clerk asks S2, which still follows S1. So if this call has only asked servers
+    /// that earlier calls have asked in vain, the next one begins with another server.
     #[cold]
     fn give_up(&mut self, effects: &mut Vec<ClerkEffect>) {
         let Some(call) = self.call.take() else { return };
@@ -380,7 +385,6 @@ impl Clerk {
             // A server that did not reply may be down. After a pause, the next server is already
             // chosen.
             if !call.pausing {
-                call.silences = call.silences.saturating_add(1);
                 self.rotate();
             }
             self.ask(effects);
@@ -516,7 +520,7 @@ mod tests {
         );
         assert_eq!(reply(&mut clerk, Reply::Executed(Answer::NoKey)), ["returns ErrNoKey"]);
         // A session that was removed later may have been used for this very request.
-        call(&mut clerk);
+        step(&mut clerk, ClerkInput::Call(Command::Delete { key: "x".into() }));
         assert_eq!(reply(&mut clerk, Reply::NoSession), ["gives up"]);
         call(&mut clerk);
         assert_eq!(reply(&mut clerk, Reply::NoSession), ["C1#0 open-session to S1"]);

@@ -227,7 +227,7 @@ pub struct Request {
     /// The client.
     pub client: ClientId,
     /// The client's number for it. Each new request has the next number. Numbers from 2^52 up to
-    /// 2^53 also name a session, see [`RequestNumber::call`]; only a Clerk makes those.
+    /// 2^53 also name a session, see [`RequestNumber::call`]; only a Clerk should make those.
     ///
     /// A new command with a used number is not executed, because it looks like a retry. The reply is
     /// [`Reply::Outdated`] while the log has the first command, and that command's answer afterwards.
@@ -266,8 +266,9 @@ pub enum Answer {
         /// The version it has.
         actual: u64,
     },
-    /// A retried [`Command::PutAt`] found another version, possibly the one that its own earlier
-    /// attempt made (`ErrMaybe`). Only a Clerk gives this answer.
+    /// The outcome is not known (`ErrMaybe`). A Clerk gives this answer if a retried
+    /// [`Command::PutAt`] found another version, possibly the one that its own earlier attempt made.
+    /// A session has it for a Get whose value is not in the [snapshot](super::snapshot).
     Maybe,
     /// The key does not exist.
     NoKey,

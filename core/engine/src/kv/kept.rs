@@ -4,6 +4,9 @@
 use super::command::{Answer, Text};
 use std::sync::{Arc, OnceLock};
 
+/// The maximum bytes of a value that a snapshot keeps as the answer to a Get.
+const READ_VALUE_MAX: usize = 256;
+
 #[derive(Clone, Debug)]
 pub(super) enum Kept {
     Whole(Answer),
@@ -29,6 +32,16 @@ impl Kept {
         }))
     }
 
+    /// The answer as a snapshot has it. Only this is the same on all servers.
+    pub(super) fn replicated(&self) -> &Answer {
+        let value_bytes = match self {
+            Self::Whole(Answer::Value(value)) => value.len(),
+            Self::Whole(_) => 0,
+            Self::Split(split) => split.head.len() + split.rest.len(),
+        };
+        if value_bytes > READ_VALUE_MAX { &Answer::Maybe } else { self.answer() }
+    }
+
     #[inline]
     pub(super) fn answer(&self) -> &Answer {
         match self {
@@ -43,7 +56,7 @@ impl Kept {
 
 impl PartialEq for Kept {
     fn eq(&self, other: &Self) -> bool {
-        self.answer() == other.answer()
+        self.replicated() == other.replicated()
     }
 }
 

@@ -1,7 +1,7 @@
 //! The replicated state of the service, and the requests that wait for it.
 
 use super::admission::{Admission, Decides};
-use super::command::{Answer, Reply, Request};
+use super::command::{Answer, Command, Reply, Request};
 use super::doubts::Verdict;
 use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
 use super::error::KvError;
@@ -124,7 +124,8 @@ impl Service {
                 self.look_up(request)
             };
             match seen {
-                Seen::New => {}
+                // A snapshot has dropped the value of this Get, so it goes through the log again.
+                Seen::New | Seen::Answered(Answer::Maybe) => {}
                 Seen::Answered(answer) => return Err(Some(Reply::Executed(answer))),
                 // `sessions_max` was switched off, and the client does not know of its session.
                 Seen::Outdated if is_plain && self.has_session_id(client) => {
@@ -293,11 +294,19 @@ impl Service {
         };
         if asked_here {
             *reply = Some(match self.sessions.look_up(client, number) {
+                Seen::Answered(Answer::Maybe) => self.read_again(command),
                 Seen::Answered(answer) => Reply::Executed(answer),
                 Seen::Outdated | Seen::New => Reply::Outdated,
             });
         }
         outcome
+    }
+
+    /// The reply to a retry of a Get whose value a snapshot has dropped.
+    #[cold]
+    fn read_again(&mut self, command: &Command) -> Reply {
+        let is_get = matches!(command, Command::Get { .. });
+        if is_get { Reply::Executed(self.store.execute(command)) } else { Reply::Outdated }
     }
 
     /// Decodes the leader's snapshot, before Raft installs it. If that fails, the server stops.

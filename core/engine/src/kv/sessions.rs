@@ -158,10 +158,13 @@ impl Sessions {
 
     /// All sessions, by client. A number may name its session, see [`RequestNumber::call`].
     pub fn iter(&self) -> impl Iterator<Item = (ClientId, RequestNumber, &Answer)> {
+        self.kept().map(|(client, number, kept)| (client, number, kept.answer()))
+    }
+
+    /// The same, with each answer as it is kept.
+    pub(super) fn kept(&self) -> impl Iterator<Item = (ClientId, RequestNumber, &Kept)> {
         let sessions = self.last.sorted_by(|a, b| a.client.cmp(&b.client));
-        sessions
-            .into_iter()
-            .map(|Session { client, number, kept, .. }| (*client, *number, kept.answer()))
+        sessions.into_iter().map(|Session { client, number, kept, .. }| (*client, *number, kept))
     }
 
     fn session(&self, client: ClientId) -> Option<&Session> {

@@ -4,6 +4,9 @@
 //!
 //! The format is `KV1`, then the pairs, then the sessions, each list preceded by its length.
 //! Lengths and numbers have 64 bits, little-endian. Texts are UTF-8, preceded by their length.
+//!
+//! A session does not keep a long value that its client has read, or each reader would add a copy.
+//! Its answer is [`Answer::Maybe`] instead, which every release decodes, and a retry reads again.
 
 use super::command::{Answer, Text};
 use super::sessions::Sessions;
@@ -25,11 +28,11 @@ pub fn encode(store: &Store, sessions: &Sessions) -> Arc<[u8]> {
         put_number(&mut bytes, version);
     }
     put_number(&mut bytes, sessions.len() as u64);
-    for (client, number, answer) in sessions.iter() {
+    for (client, number, kept) in sessions.kept() {
         put_number(&mut bytes, client.0.into());
         put_number(&mut bytes, sessions.last_used(client).0);
         put_number(&mut bytes, number.0);
-        put_answer(&mut bytes, answer);
+        put_answer(&mut bytes, kept.replicated());
     }
     bytes.into()
 }

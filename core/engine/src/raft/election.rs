@@ -17,6 +17,8 @@ impl<C: Clone> Server<C> {
     pub(super) fn time_out(&mut self, effects: &mut impl Sink<C>) {
         if !rules::may_stand(self.bugs, self.memberships.may_vote(self.id, self.commit_index)) {
             // Learners and removed servers wait until they hear a leader, however long that takes.
+            // Until then they name none to clients.
+            self.become_follower(None, effects);
             self.restart_election_timer();
         } else if self.config.pre_vote || !self.membership().is_voter(self.id) {
             // A server that is being removed always asks first. Otherwise it would make a leader

@@ -6,8 +6,9 @@
 //! that differs between them: the *start id*. There are two sources.
 //!
 //! - The driver gives it, with [`Server::with_start_id`].
-//! - Otherwise the server counts its starts on the disk, in `votedFor`, because [`Durable`] has no
-//!   other place. It needs a start id only in the term in which it restarted, and only once it
+//! - With a driver that gives none, the server counts its starts on the disk, in `votedFor`,
+//!   because [`Durable`] has no other place. That is safe, but it is not Figure 2.
+//!   It needs a start id only in the term in which it restarted, and only once it
 //!   follows a leader or has timed out. Then it has no use for its vote in that term. So it votes
 //!   for a server that does not exist: 2,000,000,001 after the first restart, 2,000,000,002 after
 //!   the second. The request waits for that write, like any other message.
@@ -31,7 +32,7 @@ const COUNTED_MAX: u32 = (1 << 20) - 1;
 impl<C: Clone> Server<C> {
     /// Before the first step: tells the server which start this is. `id` must be different at every
     /// start of this server: the number of its earlier starts, or 64 random bits. 0 is only for the
-    /// first start. Give an id at every start or at none.
+    /// first start. Once a server has had an id, give one at every later start.
     ///
     /// Without an id, the server counts its restarts itself, in the field `voted_for` of a
     /// [`Write::HardState`](super::Write::HardState). That costs one write, and is correct as long
@@ -68,7 +69,9 @@ impl<C: Clone> Server<C> {
     /// The start id for a request in the current term. 0 if no earlier start has been in this term.
     fn start_id(&mut self) -> u64 {
         match self.start {
-            Start::Given(id) => id,
+            // Earlier starts in this term may have counted themselves, from 0 up to that count.
+            Start::Given(id) => counted_start(self.voted_for)
+                .map_or(id, |count| id.wrapping_add(u64::from(count) + 1)),
             Start::Uncounted(term) | Start::Counted(term, _) if term < self.current_term => 0,
             Start::Counted(_, id) => id.into(),
             // A new server is in term 0, too. A late pre-vote does no harm there: the election is
@@ -87,6 +90,17 @@ impl<C: Clone> Server<C> {
 /// The start id that a vote records, if any.
 pub fn counted_start(voted_for: Option<NodeId>) -> Option<u32> {
     voted_for?.0.checked_sub(COUNTED_FROM).filter(|id| (1..=COUNTED_MAX).contains(id))
+}
+
+/// The vote as people are shown it: a count of starts is a vote for no server.
+pub fn without_count(voted_for: Option<NodeId>) -> Option<NodeId> {
+    voted_for.filter(|_| counted_start(voted_for).is_none())
+}
+
+/// The number of a pre-vote or a forwarded read within its start, as people are shown it. The start
+/// id must be a small one.
+pub fn without_start_id(id: u64) -> u64 {
+    if id < WITH_START_ID { id } else { id & u64::from(u32::MAX) }
 }
 
 /// The id of a request. A small start id is in the high bits; a random one fills all 52.

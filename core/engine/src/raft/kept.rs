@@ -2,7 +2,8 @@
 //!
 //! A follower needs the entries after the snapshot that it receives. Under load the leader compacts
 //! those before the transfer ends. Without them the follower would need the next snapshot, and then
-//! the next, and never reach the log.
+//! the next, and never reach the log. The only limit is `Limits::kept_bytes`: a follower that is
+//! silent for long may just be storing its snapshot.
 //!
 //! ```text
 //!   snapshot being sent      latest snapshot
@@ -26,12 +27,14 @@ impl<C: Clone> Server<C> {
 
     /// The log is about to be compacted up to `up_to`. Keeps the entries that followers need.
     pub(super) fn keep_entries(&mut self, up_to: LogIndex) {
+        // A follower that needs an older entry is beyond the limit: later ones are of no use to it.
+        let oldest = self.kept_log().unwrap_or(&self.log).base().index;
         let Role::Leader(leader) = &mut self.role else { return };
         for one in &mut leader.progress {
             let lacks = up_to.0.saturating_sub(one.match_index.0);
             let is_near = (1..=self.limits.lag_entries as u64).contains(&lacks);
             let is_far = one.catch_up.keeps_entries && one.next_index <= up_to;
-            one.catch_up.keeps_entries = (is_near || is_far) && !one.is_silent();
+            one.catch_up.keeps_entries = (is_near || is_far) && oldest < one.next_index;
         }
         if leader.progress.iter().filter_map(needs_after).all(|index| index >= up_to) {
             self.kept = None;

@@ -48,7 +48,7 @@ impl<C: Clone> Server<C> {
     fn reset_recent_activity(&mut self) {
         if let Role::Leader(Leader { progress, .. }) = &mut self.role {
             for one in progress {
-                one.end_period();
+                one.heard = false;
             }
         }
         self.trim_kept();

@@ -14,7 +14,8 @@
 //! use kvraft_engine::types::NodeId;
 //!
 //! let members = Membership::new([NodeId(1)]);
-//! let mut server = Server::start(NodeId(1), members, Config::production(), Durable::default(), 7)?;
+//! let mut server = Server::start(NodeId(1), members, Config::production(), Durable::default(), 7)?
+//!     .with_start_id(0); // another one at each restart
 //! let (mut effects, mut sum) = (Effects::new(), 0);
 //! for input in [Input::ElectionTimeout, Input::Propose(40), Input::Propose(2)] {
 //!     let mut inputs = vec![input];
@@ -152,7 +153,7 @@ pub use effects::{
     VoteRefusal, Write, WriteId,
 };
 #[doc(hidden)]
-pub use ids::counted_start;
+pub use ids::{counted_start, without_count, without_start_id};
 pub use limits::Limits;
 pub use log::{Conflict, Entries, Entry, Log, Payload, Snapshot};
 pub use membership::Membership;

@@ -64,10 +64,6 @@ pub struct Progress {
     pub(super) catch_up: CatchUp,
 }
 
-/// The number of shortest election timeouts without a response, after which the leader keeps
-/// nothing for a follower.
-const SILENT_PERIODS: u8 = 20;
-
 /// How a follower catches up that needs compacted entries.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct CatchUp {
@@ -81,8 +77,6 @@ pub(super) struct CatchUp {
     pub(super) needless_copies: u8,
     /// Whether copies of chunks have queued on the link during this transfer.
     pub(super) is_congested: bool,
-    /// For how many shortest election timeouts the follower has not responded.
-    silent_periods: u8,
 }
 
 /// What a response proves about the follower's log.
@@ -179,19 +173,6 @@ impl Progress {
     /// Whether the follower has begun to receive a snapshot.
     pub(super) fn is_receiving(&self) -> bool {
         self.catch_up.is_receiving && matches!(self.pace, Pace::Snapshot { .. })
-    }
-
-    /// Whether the follower has not responded for so long that it may be down.
-    pub(super) fn is_silent(&self) -> bool {
-        !self.heard && self.catch_up.silent_periods >= SILENT_PERIODS
-    }
-
-    /// A shortest election timeout has passed, and the leader counts responses from now on.
-    pub(super) fn end_period(&mut self) {
-        let periods = self.catch_up.silent_periods;
-        self.catch_up.silent_periods = if self.heard { 0 } else { periods.saturating_add(1) };
-        self.heard = false;
-        self.catch_up.keeps_entries &= !self.is_silent();
     }
 
     /// Notes that the follower's log equals the leader's up to `index`. Returns whether that was

@@ -76,6 +76,9 @@ impl<C: Clone> Server<C> {
             // they now agree.
             Message::AppendEntries { prev, entries, leader_commit, round } => {
                 if self.follow(from, effects) {
+                    if self.snapshot_write.is_some() && round > self.answered_round {
+                        self.respond_during_snapshot_write(from, round, effects);
+                    }
                     let outcome = self.append_entries(from, prev, &entries, leader_commit, effects);
                     if !(outcome.is_ok() && self.is_notice(&entries, round)) {
                         self.answered_round = self.answered_round.max(round);

@@ -138,6 +138,8 @@ pub struct Server<C> {
     /// Unfinished writes that extend the log, oldest first, each with the last index it makes
     /// durable.
     pub(super) writing: VecDeque<(WriteId, LogIndex)>,
+    /// The snapshots that the disk is writing; none if all are durable.
+    pub(super) snapshot_write: Option<SnapshotWrite>,
     /// The last index that would survive a crash. Decreases only when entries are removed.
     pub(super) durable_index: LogIndex,
 }
@@ -149,6 +151,17 @@ pub(super) struct Unsaved {
     pub(super) hard_state: bool,
     pub(super) snapshot: bool,
     pub(super) log_from: Option<LogIndex>,
+}
+
+/// The unfinished writes of snapshots.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub(super) struct SnapshotWrite {
+    /// The last of them.
+    pub(super) id: WriteId,
+    /// The uptime at which the first of them began.
+    pub(super) since: u64,
+    /// Whether the last one is the leader's snapshot, and not this server's own.
+    pub(super) is_installed: bool,
 }
 
 /// What a server knows about its start id, see `ids.rs`.
@@ -219,6 +232,7 @@ impl<C: Clone> Server<C> {
             last_hard_state_write: WriteId(0),
             saved_at_once: None,
             writing: VecDeque::new(),
+            snapshot_write: None,
         };
         server.restart_election_timer();
         if server.config.leader_stickiness && server.current_term > Term(0) {

@@ -126,6 +126,7 @@ impl<C: Clone> Server<C> {
         if !self.follow(leader, effects) {
             return;
         }
+        self.respond_during_snapshot_write(leader, 0, effects);
         let Part { last, membership, offset, chunk, done } = *part;
         if !rules::is_news(self.bugs, last.index, self.commit_index) {
             // This server was not behind, or has caught up by entries in the meantime. Everything
@@ -190,6 +191,10 @@ impl<C: Clone> Server<C> {
         effects.event(Event::SnapshotInstalled { last });
         effects.push(Effect::Restore(snapshot.clone()));
         self.keep_snapshot(snapshot);
+        self.save(effects);
+        if let Some(write) = &mut self.snapshot_write {
+            write.is_installed = true;
+        }
     }
 
     /// A follower says which chunk it needs next.

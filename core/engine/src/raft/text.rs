@@ -1,6 +1,7 @@
 //! Events and reasons in words.
 
 use super::effects::{ChangeRefused, Event, Ignored, NotLeader, VoteRefusal};
+use super::ids::counted_start;
 use super::log::Conflict;
 use std::error::Error;
 use std::fmt;
@@ -52,6 +53,9 @@ impl fmt::Display for VoteRefusal {
         match self {
             Self::OldTerm => f.write_str("old term"),
             Self::LeaderAlive(leader) => write!(f, "hears leader {leader}"),
+            Self::AlreadyVoted(voted) if counted_start(Some(*voted)).is_some() => {
+                f.write_str("restarted in this term")
+            }
             Self::AlreadyVoted(voted) => write!(f, "voted for {voted}"),
             Self::LogBehind { own, candidates } => write!(f, "log {candidates} behind {own}"),
         }

@@ -109,7 +109,7 @@ use followers_catch_up::FollowersCatchUp;
 use fresh_reads::FreshReads;
 use honest_pre_vote::HonestPreVote;
 use kvraft_engine::canon::{Canonical, Writer};
-use kvraft_engine::kv::Applied;
+use kvraft_engine::kv::{Applied, Command};
 use kvraft_engine::raft;
 use kvraft_engine::tape::Tape;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
@@ -472,7 +472,9 @@ impl Checker {
         if let Event::Called { client, number, command } = event {
             self.live.called(world.now(), *client, command);
             self.fresh_reads.called(*client, *number, command);
-            if !command.uses_session() {
+            // A Get whose session was removed reads again without one.
+            let may_read_again = matches!(command, Command::Get { .. }) && world.removes_sessions();
+            if !command.uses_session() || may_read_again {
                 self.exactly_once.called_freely(*client, *number);
             }
         } else if let Event::Returned { client, number, answer } = event {

@@ -100,7 +100,7 @@ impl State {
     fn with(server: &raft::Server<Op>, memberships: Vec<(LogIndex, Arc<Membership>)>) -> Self {
         Self {
             term: server.current_term(),
-            voted_for: server.voted_for(),
+            voted_for: raft::without_count(server.voted_for()),
             commit: server.commit_index(),
             applied: server.last_applied(),
             last: server.log().last_index(),

@@ -60,6 +60,7 @@ const LINEARIZABILITY_STEPS: u64 = 20_000_000;
 /// A cluster with faults.
 #[derive(Clone, Debug)]
 pub struct Nemesis {
+    version: Version,
     seed: u64,
     session: Session,
     rng: Rng,
@@ -76,7 +77,7 @@ pub struct Nemesis {
     values: u64,
     /// The judges whose violations do not count.
     skipped: Vec<Property>,
-    /// The state of version 2; none in version 1.
+    /// The state of the later versions; none in version 1.
     swarm: Option<Box<Swarm>>,
 }
 
@@ -134,7 +135,7 @@ impl Nemesis {
     pub fn of(seed: Seed, bugs: BugSet) -> Self {
         match seed.version {
             Version::V1 => Self::new(seed.number, bugs),
-            Version::V2 => Self::swarm(seed.number, bugs),
+            Version::V2 | Version::V3 => Self::swarm(seed, bugs),
         }
     }
 
@@ -156,6 +157,7 @@ impl Nemesis {
         }
         let rng = root.fork(TROUBLE_STREAM);
         let mut nemesis = Self {
+            version: Version::V1,
             seed,
             session,
             rng,
@@ -191,8 +193,7 @@ impl Nemesis {
 
     /// The seed of this run.
     pub fn seed(&self) -> Seed {
-        let version = if self.swarm.is_some() { Version::V2 } else { Version::V1 };
-        Seed::new(version, self.seed)
+        Seed::new(self.version, self.seed)
     }
 
     /// The situations of this run so far; none in version 1, which does not count them.

@@ -12,11 +12,14 @@ pub enum Version {
     V1,
     /// Few kinds of faults in each run, which also follow events. Its seeds are written `v2:42`.
     V2,
+    /// Like version 2, in which half of the clusters count their restarts in `votedFor`. Here every
+    /// server gets a start id instead. Its seeds are written `v3:42`.
+    V3,
 }
 
 impl Version {
-    /// The version that finds the most.
-    pub const LATEST: Self = Self::V2;
+    /// The version for a new search.
+    pub const LATEST: Self = Self::V3;
 
     /// Its number, from 1.
     pub fn number(self) -> u64 {
@@ -25,7 +28,7 @@ impl Version {
 
     /// The version with this number.
     pub fn numbered(number: u64) -> Option<Self> {
-        [Self::V1, Self::V2].into_iter().find(|version| version.number() == number)
+        [Self::V1, Self::V2, Self::V3].into_iter().find(|version| version.number() == number)
     }
 
     /// What is written before its seeds.
@@ -33,19 +36,19 @@ impl Version {
         match self {
             Self::V1 => "",
             Self::V2 => "v2:",
+            Self::V3 => "v3:",
         }
     }
 
     /// The version that a text begins with, and the rest of the text.
     pub fn split(text: &str) -> (Self, &str) {
-        match text.strip_prefix(Self::V2.prefix()) {
-            Some(rest) => (Self::V2, rest),
-            None => (Self::V1, text.strip_prefix("v1:").unwrap_or(text)),
-        }
+        let split = |version: Self| Some((version, text.strip_prefix(version.prefix())?));
+        let plain = (Self::V1, text.strip_prefix("v1:").unwrap_or(text));
+        [Self::V2, Self::V3].into_iter().find_map(split).unwrap_or(plain)
     }
 }
 
-/// The name of a random run, such as `v2:42`.
+/// The name of a random run, such as `v3:42`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct Seed {
@@ -84,7 +87,7 @@ pub struct SeedError;
 
 impl fmt::Display for SeedError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("not a seed; expected one such as v2:42 or 42")
+        f.write_str("not a seed; expected one such as v3:42 or 42")
     }
 }
 

@@ -4,7 +4,7 @@ use kvraft_engine::raft::{
     BugSet, Config, Durable, Effect, Entry, Input, Membership, Message, Payload, Write,
 };
 use kvraft_engine::types::{LogIndex, NodeId, Term};
-use kvraft_engine_tests::hand::{Hand, durable, id, sent};
+use kvraft_engine_tests::hand::{Hand, append, durable, id, sent};
 use kvraft_engine_tests::script::must;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Address, Event, Link, Node, Setup, Summary};
@@ -82,7 +82,7 @@ fn a_link_slower_than_compactions_does_not_carry_every_snapshot() {
 }
 
 #[test]
-fn a_leader_keeps_no_more_than_its_limit_and_nothing_for_a_follower_that_is_gone() {
+fn a_leader_keeps_no_more_than_its_limit_and_nothing_for_a_follower_beyond_it() {
     let kept = |session: &Session| {
         let kept = node(session, 1).raft().kept_log();
         kept.map_or(0, |log| log.last_index().0 - log.base().index.0)
@@ -90,9 +90,13 @@ fn a_leader_keeps_no_more_than_its_limit_and_nothing_for_a_follower_that_is_gone
     let mut session = cluster(6, &["chunk_max 20", "max_raft_state 300", "kept_bytes 3000"]);
     play(&mut session, &["crash 3", LOAD], 1000);
     play(&mut session, &["restart 3"], 200);
-    play(&mut session, &["crash 3"], 2000);
-    assert!((40..=3000 / 48).contains(&kept(&session)), "{}", kept(&session));
-    play(&mut session, &[], 2000);
+    must(&mut session, "crash 3");
+    let counts = (0..200).map(|_| {
+        play(&mut session, &[], 10);
+        kept(&session)
+    });
+    let most = counts.max().unwrap_or_default();
+    assert!((40..=3000 / 48).contains(&most), "{most}");
     assert_eq!(kept(&session), 0);
 }
 
@@ -224,4 +228,55 @@ fn a_new_server_learns_the_members_from_a_snapshot_whose_last_entry_it_has() {
         Message::InstallSnapshot { last, membership, offset: 0, chunk: [].into(), done: true };
     hand.receive(1, 1, chunk);
     assert_eq!(*hand.server().membership(), founders);
+}
+
+#[test]
+fn one_snapshot_is_enough_however_long_the_follower_was_down() {
+    for downtime in [5000, 5200, 5400, 5600] {
+        let mut session = cluster(6, &["chunk_max 100", "max_raft_state 2000"]);
+        play(&mut session, &["crash 3", LOAD], downtime);
+        play(&mut session, &["restart 3"], 2000);
+        assert_eq!(snapshots_installed(&session), 1, "after {downtime} ms");
+    }
+}
+
+#[test]
+fn one_snapshot_is_enough_however_long_the_follower_stores_it() {
+    for chunk in ["chunk_max 100", "chunk_max 300", "chunk_max 16000"] {
+        let mut session = cluster(6, &[chunk, "max_raft_state 2000"]);
+        play(&mut session, &["crash 3", LOAD], 1000);
+        play(&mut session, &["disk 5000 5000 on 3", "restart 3"], 2000);
+        play(&mut session, &["disk 0 0 on 3"], 6000);
+        assert_eq!(snapshots_installed(&session), 1, "{chunk}");
+        assert!(lag(&session) < 12, "{chunk}: {}", lag(&session));
+    }
+}
+
+#[test]
+fn followers_that_write_their_own_snapshots_keep_their_leader() {
+    let mut session = cluster(1, &[]);
+    play(&mut session, &["disk 1000 1000", "compact 2", "compact 3", "disk 0 0", "put x 1"], 900);
+    assert_eq!(node(&session, 1).raft().commit_index(), LogIndex(1), "the entry is not durable");
+    play(&mut session, &[], 1000);
+    let leader = node(&session, 1).raft();
+    assert_eq!((leader.current_term(), leader.commit_index()), (Term(1), LogIndex(2)));
+}
+
+#[test]
+fn a_follower_that_stores_the_leaders_snapshot_keeps_that_leader() {
+    let mut session = cluster(1, &[]);
+    play(&mut session, &["crash 3", "put x 1"], 200);
+    play(&mut session, &["compact 1", "disk 2000 2000 on 3", "restart 3"], 200);
+    play(&mut session, &["crash 2"], 1500);
+    assert!(node(&session, 1).raft().is_leader());
+}
+
+#[test]
+fn a_server_without_a_vote_forgets_a_leader_that_it_no_longer_hears() {
+    let mut hand = Hand::new(4, 3);
+    hand.receive(1, 1, append(id(0, 0), &[], 0));
+    hand.step(Input::Tick { elapsed: 149 });
+    assert_eq!(hand.server().leader(), Some(NodeId(1)));
+    hand.step(Input::Tick { elapsed: 151 });
+    assert_eq!(hand.server().leader(), None);
 }

@@ -268,6 +268,16 @@ fn random_changes_amid_faults_stay_safe_and_end_well() {
             let _ = session.run_line(&format!("restart {server}"));
         }
         session.advance(10_000, u64::MAX);
+        // Without PreVote, a removed server starts elections until it is switched off.
+        let servers = (1..=7).map(|server| node(&session, server).raft());
+        let newest = servers.max_by_key(|raft| raft.log().last()).expect("there are seven");
+        if !newest.config().pre_vote {
+            let members = newest.membership().members();
+            for removed in (1..=7).filter(|&server| !members.contains(&NodeId(server))) {
+                run(&mut session, &format!("crash {removed}"));
+            }
+            session.advance(2000, u64::MAX);
+        }
         clean(&session);
         assert!(session.world().leader().is_some(), "no leader, seed {seed}");
         for operation in session.world().history() {

@@ -46,8 +46,10 @@ fn a_learner_refuses_a_confirmed_read_whose_entry_never_arrives() {
     };
     play(&["timeout 1"], 100);
     play(&["members 1 learners 2", "c2 retry 60000"], 300);
-    play(&["cut 1 2", "put x 1 @1"], 100);
-    play(&["c2 get x via index @2"], 60);
+    // All within an election timeout, after which the learner would forget its leader.
+    play(&["heartbeat 1"], 30);
+    play(&["cut 1 2", "put x 1 @1"], 40);
+    play(&["c2 get x via index @2"], 30);
     let is_response = |it: &Summary| matches!(it, Summary::ReadIndexResponse { .. });
     let sent = |session: &Session, is_wanted: &dyn Fn(&Summary) -> bool, since| {
         session.events_since(since).find_map(|(_, happened)| {
@@ -59,7 +61,7 @@ fn a_learner_refuses_a_confirmed_read_whose_entry_never_arrives() {
     let since = session.event_count();
     must(&mut session, "c2 again @2");
     while sent(&session, &is_response, since).is_none() {
-        session.step();
+        assert!(session.step() && session.world().now().0 < 1000, "the leader responds");
     }
     let response = sent(&session, &is_response, since).expect("it was sent");
     must(&mut session, &format!("deliver {response}"));

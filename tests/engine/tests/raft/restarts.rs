@@ -132,3 +132,23 @@ fn a_start_id_from_the_driver_costs_no_write() {
     machine.ask_for_pre_vote();
     assert_eq!(machine.disk, durable(2, &[1]));
 }
+
+#[test]
+fn a_driver_may_begin_to_give_start_ids_on_a_disk_that_has_counted_starts() {
+    let (mut machine, mut responses) = (Machine::start(durable(1, &[1]), None), Vec::new());
+    for start_id in [None, None, None, Some(0), Some(1), Some(2)] {
+        machine = Machine::start(machine.disk, start_id);
+        let response = machine.forward_read();
+        assert!(!responses.contains(&response), "{start_id:?}");
+        responses.push(response);
+    }
+}
+
+#[test]
+fn no_event_names_the_count_of_starts_as_a_server() {
+    let mut machine = Machine::start(durable(2, &[1]), None);
+    machine.ask_for_pre_vote();
+    let request = Message::RequestVote { last: id(1, 1), campaign: Campaign::Timeout };
+    let Effect::Event(event) = machine.receive(1, 2, request).remove(0) else { panic!() };
+    assert_eq!(event.to_string(), "refuses vote to S1 t2: restarted in this term");
+}

@@ -9,7 +9,7 @@ use crate::nemesis::swarm::rule::{Rule, finding};
 use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::{Finding, Kind, Nemesis, Objection};
 use crate::sim::{Action, DELAY_MAX, Node, Status, Work, World};
-use kvraft_engine::kv::{Clerk, Command};
+use kvraft_engine::kv::Command;
 use kvraft_engine::raft::{Limits, Membership};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sentence::Fact;
@@ -30,8 +30,8 @@ const BEHIND: Rule = (
 const ELECTION_TIMEOUTS: u64 = 60;
 /// The number of them after which an operator looks for a server that disrupts the others.
 const SLOW_ELECTION_TIMEOUTS: u64 = 10;
-/// The most retries of a call: a Clerk first follows outdated hints, and then asks each server.
-const RETRIES: u64 = Clerk::SILENCES_WITH_HINTS as u64 + 16;
+/// The most retries of a call while a Clerk looks for the leader.
+const RETRIES: u64 = 80;
 /// More bytes than any entry of a workload has in a message.
 const ENTRY_BYTES: u64 = 80;
 /// The bytes of a message without content.

@@ -18,6 +18,7 @@ mod features;
 
 mod damage;
 
+use super::seed::{Seed, Version};
 use super::swarm::Swarm;
 use super::swarm::cluster::Cluster;
 use super::swarm::plan::Plan;
@@ -34,16 +35,18 @@ const FAULTS_STREAM: u64 = 13;
 const DAMAGE_STREAM: u64 = 14;
 
 impl Nemesis {
-    /// The cluster of a seed of version 2.
-    pub(super) fn swarm(seed: u64, bugs: BugSet) -> Self {
+    /// The cluster of a seed of version 2 or 3.
+    pub(super) fn swarm(Seed { version, number: seed }: Seed, bugs: BugSet) -> Self {
         let root = Rng::new(seed);
-        let (cluster, setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
+        let (mut cluster, setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
+        cluster.usual.has_start_id |= version >= Version::V3;
         let plan = Plan::draw(&cluster, &setup, &mut root.fork(PLAN_STREAM));
         let watch = Watch::new(seed, &setup, &plan);
         let mut session = Session::new(setup);
         session.keep_events(0);
         session.keep_memory(0);
         let mut nemesis = Self {
+            version,
             seed,
             session,
             rng: root.fork(FAULTS_STREAM),

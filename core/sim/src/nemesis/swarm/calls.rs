@@ -3,7 +3,7 @@
 use super::rule::{Breach, Rule};
 use crate::nemesis::finding::Kind;
 use crate::sim::{Node, Setup, World};
-use kvraft_engine::kv::{Answer, Clerk, Command, ReadMode};
+use kvraft_engine::kv::{Answer, Command, ReadMode};
 use kvraft_engine::sentence::Fact;
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 
@@ -57,7 +57,9 @@ impl Calls {
         call.asked |= 1 << to.0;
         call.retries += u64::from(world.now() == call.retry_at);
         call.retry_at = world.now().plus(world.client(client)?.clerk().timer()?);
-        let most = u64::from(Clerk::SILENCES_WITH_HINTS) + 2 * u64::from(servers);
+        // Each round begins at another server and has that many refusals. All other servers may be
+        // silent before each refusal.
+        let most = u64::from(servers).pow(3);
         let facts = || vec![("client", Fact::name(&client)), ("retries", Fact::Number(most))];
         (call.retries > most && call.asked.count_ones() < servers).then(|| (UNASKED, facts()))
     }
