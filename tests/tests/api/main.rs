@@ -20,7 +20,7 @@ use released::Released;
 const BUILDS: [(&str, &[&str], &[&str]); 3] = [
     ("", &["kvraft-core"], &["kvraft-engine"]),
     ("lab", &["kvraft-core"], INNER),
-    ("json serde", &["kvraft-core", "kvraft-lab", "kvraft-store"], INNER),
+    ("json serde", &["kvraft-core", "kvraft-lab", "kvraft-replica", "kvraft-store"], INNER),
 ];
 
 const INNER: &[&str] = &["kvraft-engine", "kvraft-sim", "kvraft-debugger"];
@@ -43,19 +43,21 @@ fn libraries(features: &str, packages: &[&str], inner: &[&str]) -> Vec<Interface
     cargo.args(["doc", "--locked", "--no-deps", "--lib", "--no-default-features"]);
     cargo.args(["--features", features]);
     run(cargo.args(packages.iter().chain(inner).map(|one| format!("--package={one}"))));
-    // The store re-exports types that are hidden in the replica.
-    let hosts = if packages.contains(&"kvraft-store") { &["kvraft-replica"][..] } else { &[] };
-    for package in hosts {
-        let mut cargo = Command::new(env!("CARGO"));
-        cargo
-            .env("CARGO_TARGET_DIR", &target)
-            .args(["rustdoc", "--locked", "--lib", "-p", package]);
-        run(cargo.arg("--").args(AS_JSON).arg("--document-hidden-items"));
-    }
     let file = |package: &&str| target.join(format!("doc/{}.json", package.replace('-', "_")));
-    let files =
-        |package| [package].into_iter().chain(inner).chain(hosts).map(file).collect::<Vec<_>>();
-    packages.iter().map(|package| Interface::read(&files(package))).collect()
+    let interface = |package: &&str| {
+        // The store re-exports types that are hidden in the replica. This replaces the replica's
+        // file, so `BUILDS` names the replica before the store.
+        let host = (*package == "kvraft-store").then_some("kvraft-replica");
+        if let Some(host) = host {
+            let mut cargo = Command::new(env!("CARGO"));
+            cargo.env("CARGO_TARGET_DIR", &target);
+            cargo.args(["rustdoc", "--locked", "--lib", "-p", host]);
+            run(cargo.arg("--").args(AS_JSON).arg("--document-hidden-items"));
+        }
+        let files: Vec<_> = [package].into_iter().chain(inner).chain(&host).map(file).collect();
+        Interface::read(&files)
+    };
+    packages.iter().map(interface).collect()
 }
 
 /// With `KVRAFT_STORE_API`, today's interfaces become the released ones.

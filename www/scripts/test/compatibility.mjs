@@ -13,12 +13,13 @@ import { RELEASED, releasedTree } from './released.mjs';
 
 /** The values of attributes. The declarations of the element say that names are added to them. */
 const OPEN = ['KvraftControls', 'KvraftLoading', 'KvraftTheme'];
-/** `unknown` has replaced `failed` where that was a wrong result. */
-const OPEN_IN_BINDINGS = ['ReplyOutcome'];
 /** The lists of custom-elements.json. */
 const LISTS = ['attributes', 'members', 'events', 'slots', 'cssParts', 'cssProperties'];
-const DECLARED = join(pkg, 'kvraft_wasm.d.ts');
-const STORED = join(root, 'tests', 'released', 'kvraft-wasm.txt');
+/** The declarations of `kvraft-wasm` and `kvraft-wasm/server`: as they are built, and as they were released. */
+const MODULES = [
+  { name: 'kvraft-wasm', built: join(pkg, 'kvraft_wasm.d.ts') },
+  { name: 'kvraft-wasm-server', built: join(pkg, 'server', 'kvraft_server.d.ts') },
+].map((module) => ({ ...module, stored: join(root, 'tests', 'released', `${module.name}.txt`) }));
 
 /**
  * The element `<kvraft-lab>`.
@@ -50,13 +51,13 @@ export async function elementBreaks(old, now) {
 export async function checkBindings() {
   const { breaks } = await import('./declarations.mjs');
   const old = await releasedTree();
-  // TypeScript reads only files with its own endings.
-  const declared = join(old, 'kvraft_wasm.d.ts');
-  copyFileSync(STORED, declared);
-  return verdict([
-    ...breaks(declared, DECLARED, OPEN_IN_BINDINGS),
-    ...gone(entries(old, 'wasm'), entries(root, 'wasm')),
-  ]);
+  const found = MODULES.flatMap(({ name, built, stored }) => {
+    // TypeScript reads only files with its own endings.
+    const declared = join(old, `${name}.d.ts`);
+    copyFileSync(stored, declared);
+    return breaks(declared, built).map((line) => `${name}: ${line}`);
+  });
+  return verdict([...found, ...gone(entries(old, 'wasm'), entries(root, 'wasm'))]);
 }
 
 /** Stores today's interfaces of the crates and of the bindings as the released ones. */
@@ -65,7 +66,7 @@ async function store() {
   const modules = await Promise.all([buildQuickly('tools'), buildQuickly('server')]);
   if (modules.includes(false)) throw new SetupError('The bindings do not compile.');
   layOutBindings();
-  writeFileSync(STORED, promised(readFileSync(DECLARED, 'utf8')));
+  for (const { built, stored } of MODULES) writeFileSync(stored, promised(readFileSync(built, 'utf8')));
 }
 
 /**

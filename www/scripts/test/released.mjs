@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { ask, must, SetupError } from '../run.mjs';
 
 /** The newest commit that counts as released. It kept all that the earlier ones had. */
-export const RELEASED = '07e2e038';
+export const RELEASED = 'fa72ebe4';
 
 /**
  * Unpacks those files of that commit into a folder that lasts as long as this process.
