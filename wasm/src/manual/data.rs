@@ -14,13 +14,21 @@ use tsify::Tsify;
 pub struct DurableState {
     #[serde(deserialize_with = "counter")]
     pub current_term: u64,
-    /// Keep any number here. A server counts its restarts by votes for ids above 2,000,000,000.
+    /// Keep any number here. Release 0.1.4 counted restarts by votes for ids above 2,000,000,000.
     #[tsify(optional)]
     pub voted_for: Option<u32>,
     #[tsify(optional)]
     pub snapshot: Option<SnapshotState>,
     /// The entries after the snapshot, or from index 1 on if there is none.
     pub log: Vec<LogEntry>,
+}
+
+impl DurableState {
+    /// Whether this is the state of a new server.
+    pub fn is_blank(&self) -> bool {
+        let has_entries = self.snapshot.is_some() || !self.log.is_empty();
+        self.current_term == 0 && self.voted_for.is_none() && !has_entries
+    }
 }
 
 /// A snapshot: the store and its sessions as bytes.

@@ -91,7 +91,8 @@ impl Durable {
         })
     }
 
-    /// Within a term, only a later count of starts replaces a vote or a count.
+    /// Within a term, only a later count of starts replaces a vote or a count. Stored writes of
+    /// release 0.1.4 have such counts.
     fn undoes_vote(&self, new: Option<NodeId>) -> bool {
         let old = self.state.voted_for;
         old.is_some() && old != new && counted_start(new) <= counted_start(old)

@@ -2,6 +2,7 @@
 
 use super::data::{DurableState, distinct};
 use super::durable::check_state;
+use super::read::{SAFE_MAX, Wrong};
 use crate::convert;
 use crate::error::LabError;
 use kvraft_engine::kv::{KvConfig, KvError, KvServer};
@@ -26,6 +27,11 @@ pub struct ServerOptions {
     /// The seed of its random election timeouts, as a decimal string.
     #[tsify(optional)]
     pub seed: Option<String>,
+    /// Tells this start from the server's earlier starts, so that it ignores late responses to them.
+    /// By default it is 0 for a new server, and random at a restart. To repeat a run exactly, give
+    /// the number of its earlier starts. It must differ at each start, or a read may be stale.
+    #[tsify(optional)]
+    pub start_id: Option<u32>,
     /// In ticks; 150 by default.
     #[tsify(optional)]
     pub election_timeout_min: Option<u32>,
@@ -65,8 +71,10 @@ impl ServerOptions {
         let seed = self.seed.as_deref().map_or(Ok(1), convert::seed)?;
         let durable = self.durable.unwrap_or_default();
         check_state(&durable).map_err(|wrong| wrong.in_field("durable").in_argument(WHAT))?;
+        let start_id = start_id(self.start_id, &durable)?;
         let (id, rng) = (NodeId(self.id), Rng::new(seed).fork(self.id.into()));
-        let raft = raft::Server::new(id, membership, config, BugSet::NONE, durable.into(), rng);
+        let raft = raft::Server::new(id, membership, config, BugSet::NONE, durable.into(), rng)
+            .with_start_id(start_id);
         let size = |given: Option<u32>| given.map(|size| size as usize);
         let kv = KvConfig {
             max_raft_state: self.max_raft_state.map(u64::from),
@@ -99,6 +107,23 @@ impl ServerOptions {
         };
         config.validate().map_err(|error| LabError::said("bad-options", &error))?;
         Ok(config)
+    }
+}
+
+/// The id of this start. A server that has stored nothing has sent nothing that needs an id.
+fn start_id(given: Option<u32>, durable: &DurableState) -> Result<u64, LabError> {
+    match given {
+        Some(0) if !durable.is_blank() => {
+            let problem = "is 0 at a restart; give the number of earlier starts, or leave it out";
+            Err(Wrong::because(problem.to_owned()).in_field("start_id").in_argument(WHAT))
+        }
+        Some(id) => Ok(id.into()),
+        None if durable.is_blank() => Ok(0),
+        None => {
+            // The id is no secret, so a server also restarts in a host without `crypto`.
+            let weak = |_| convert::from_number(js_sys::Math::random() * convert::number(SAFE_MAX));
+            Ok(getrandom::u64().unwrap_or_else(weak).max(1))
+        }
     }
 }
 

@@ -332,8 +332,10 @@ test('`Durable` does not take the first write of an earlier start for a restart'
   const entry = firstWrite(append(1, { index: 0, term: 0 }, 1));
   firstWrite(append(1, { index: 1, term: 1 }, 1));
   refuses(entry, 'already has entry 1');
-  const [count] = [1, 2].map(() => firstWrite((server) => server.tick(1000)));
-  refuses(count, 'remove the vote');
+  // Release 0.1.4 counted its starts with such writes.
+  const count = (start) => ({ kind: 'persist-hard-state', id: 1, current_term: 1, voted_for: 2_000_000_000 + start });
+  for (const start of [1, 2]) disk.apply(count(start));
+  refuses(count(1), 'remove the vote');
   firstWrite(append(2, { index: 0, term: 0 }, 2, 2));
   refuses(entry, 'the state has term 2');
   equal(disk.state(), { current_term: 2, log: [{ term: 2 }, { term: 2 }] });
@@ -397,4 +399,25 @@ test('a Clerk has a new id, makes one call at a time, and takes only its own rep
   const callOnce = () => limited.call(new Clerk({ id: 5, servers: [1] }), put('x', '1'));
   callOnce();
   throws(callOnce, 'had the id 5', 'client-id-reused');
+});
+
+test('a read after a restart keeps the vote', () => {
+  const cluster = new Cluster([1, 2, 3]);
+  cluster.start(3);
+  cluster.wait(100);
+  equal(cluster.ask(3, { client: 1, number: 1, command: { get: { key: 'x', via: 'index' } } }).error, 'ErrNoKey');
+  equal(cluster.disks.get(3).state().voted_for, 1);
+});
+
+test('each restart has a new start id, unless `start_id` repeats a run', () => {
+  const preVote = (options) => {
+    const server = start({ production: true, ...options });
+    server.tick(1000);
+    return JSON.stringify(server.take_effects());
+  };
+  const durable = { current_term: 1, voted_for: 2, log: [] };
+  const kinds = (...ids) => new Set(ids.map((start_id) => preVote({ durable, start_id }))).size;
+  equal([kinds(undefined, undefined), kinds(1, 1), kinds(1, 2)], [2, 1, 2]);
+  equal(preVote({ durable: new Durable().state() }), preVote({ start_id: 0 }));
+  throws(() => start({ durable, start_id: 0 }), '`start_id` is 0 at a restart');
 });

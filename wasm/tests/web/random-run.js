@@ -29,14 +29,15 @@ const copy = (value) => JSON.parse(JSON.stringify(value));
 /** A server with its disk. A write becomes durable some ticks later, and a crash loses it before that. */
 class Machine {
   constructor(run, id) {
-    Object.assign(this, { run, id, disk: new run.classes.Durable() });
+    Object.assign(this, { run, id, starts: 0, disk: new run.classes.Durable() });
     this.start();
   }
 
   start() {
     const { id, run } = this;
     const servers = FOUNDERS.includes(id) ? FOUNDERS : [];
-    this.server = new run.classes.Server({ id, servers, durable: copy(this.disk.state()), ...run.options });
+    const durable = copy(this.disk.state());
+    this.server = new run.classes.Server({ id, servers, durable, start_id: this.starts++, ...run.options });
     Object.assign(this, { writes: [], sends: [], durable: 0 });
   }
 
