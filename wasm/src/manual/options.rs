@@ -129,6 +129,12 @@ fn start_id(given: Option<u32>, durable: &DurableState) -> Result<u64, LabError>
 
 /// The error of a server that cannot start, or has stopped.
 pub fn stopped(error: KvError) -> LabError {
-    let code = if matches!(error, KvError::Config(_)) { "bad-options" } else { "bad-snapshot" };
+    let code = if matches!(error, KvError::Config(_)) {
+        "bad-options"
+    } else if matches!(error, KvError::BadSnapshot { .. }) {
+        "bad-snapshot"
+    } else {
+        "ambiguous-log"
+    };
     LabError::said(code, &error)
 }

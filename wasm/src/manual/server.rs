@@ -48,7 +48,7 @@ pub struct IndexedEntry {
 #[wasm_bindgen]
 impl Server {
     /// Starts or restarts a server with the content of `durable`. Throws `bad-snapshot` for a
-    /// snapshot that cannot be decoded.
+    /// snapshot that cannot be decoded, and `ambiguous-log` for an entry that releases read differently.
     #[wasm_bindgen(constructor)]
     pub fn new(options: &Ts<ServerOptions>) -> Result<Self, JsValue> {
         let core = read::<ServerOptions>(options::WHAT, &options.js_value())?.start()?;
@@ -70,7 +70,8 @@ impl Server {
 
     /// Delivers a message. A well-formed message that makes no sense is ignored, with an event that
     /// says why. If the leader's snapshot cannot be decoded, the server stops for good, and this
-    /// throws `bad-snapshot` from then on.
+    /// throws `bad-snapshot` from then on. After an entry that releases read differently, it throws
+    /// `ambiguous-log` in the same way.
     pub fn receive(&mut self, envelope: &Ts<MessageEnvelope>) -> Result<(), JsValue> {
         let envelope: MessageEnvelope = read("message", &envelope.js_value())?;
         let input = KvInput::Raft(Input::Receive(envelope.into()));
