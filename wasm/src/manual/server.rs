@@ -8,7 +8,7 @@ use super::options::{self, ServerOptions, stopped};
 use super::read::{Wrong, read};
 use crate::convert::{list, number, to_js};
 use kvraft_engine::kv::{KvEffect, KvInput, KvServer, Op};
-use kvraft_engine::raft::{self, Change, Input, Write, WriteId};
+use kvraft_engine::raft::{self, Change, Input, Payload, Write, WriteId};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -41,6 +41,10 @@ pub struct IndexedEntry {
     term: u64,
     #[tsify(optional)]
     request: Option<ClientRequest>,
+    /// The number of the client's call, for people; 0 for the opening of a session. With
+    /// `sessions_max`, `request.number` also names the session.
+    #[tsify(optional)]
+    call: Option<u64>,
     #[tsify(optional)]
     members: Option<Members>,
 }
@@ -206,8 +210,11 @@ impl Server {
         let (log, from) = (self.core.raft().log(), read::<Option<u64>>("index", from)?);
         let indexes = log.first_index().0.max(from.unwrap_or(0))..=log.last_index().0;
         list(indexes.filter_map(|index| {
-            let LogEntry { term, request, members } = log.entry(LogIndex(index))?.into();
-            Some(IndexedEntry { index, term, request, members })
+            let entry = log.entry(LogIndex(index))?;
+            let call =
+                if let Payload::Command(it) = &entry.payload { Some(it.call().0) } else { None };
+            let LogEntry { term, request, members } = entry.into();
+            Some(IndexedEntry { index, term, request, call, members })
         }))
     }
 

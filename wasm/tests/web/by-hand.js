@@ -125,7 +125,7 @@ test('a server shows its leader, members, log and keys', () => {
   equal([follower.id(), follower.leader(), start().leader()], [2, 1, undefined]);
   equal(follower.members(), { voters: [1, 2], outgoing: [], learners: [] });
   equal(leader.keys(), ['a', 'b']);
-  equal(leader.log(3), [{ index: 3, term: 1, request: { client: 7, number: 2, command: put('a', '1') } }]);
+  equal(leader.log(3), [{ index: 3, term: 1, request: { client: 7, number: 2, command: put('a', '1') }, call: 2 }]);
   equal([leader.log().length, leader.log(9).length], [3, 0]);
   equal([leader.transfer_leadership(9), leader.transfer_leadership(2)], [false, true]);
 });
@@ -420,4 +420,11 @@ test('each restart has a new start id, unless `start_id` repeats a run', () => {
   equal([kinds(undefined, undefined), kinds(1, 1), kinds(1, 2)], [2, 1, 2]);
   equal(preVote({ durable: new Durable().state() }), preVote({ start_id: 0 }));
   throws(() => start({ durable, start_id: 0 }), '`start_id` is 0 at a restart');
+});
+
+test('the log has the plain number of a call in a session', () => {
+  const cluster = new Cluster([1], { sessions_max: 10 });
+  cluster.call(new Clerk({ servers: [1] }), put('x', '1'));
+  const [opening, write] = cluster.at(1).log().slice(-2);
+  equal([opening.call, write.call, write.request.number > 2 ** 52], [0, 1, true]);
 });

@@ -51,11 +51,12 @@ function showServer({ id, role, term, leader, committed, store, log }) {
     role === 'leader',
   );
   show('store', store.map(([key, value]) => `${key} = ${value}`).join('\n'));
-  const lines = log.map(({ index, term, request }) => {
+  const lines = log.map(({ index, term, request, call }) => {
     /** @type {Record<string, { key?: string, value?: string }>} */
     const command = request?.command ?? {};
     const [verb, { key = '', value = '' }] = Object.entries(command)[0] ?? ['no-op', { key: '', value: '' }];
-    return `${index <= committed ? '✓' : ' '} ${index} (${say('term', '任期')} ${term})  ${verb} ${key} ${value}`;
+    const number = call ? ` · ${say('request', '请求')} ${call}` : '';
+    return `${index <= committed ? '✓' : ' '} ${index} (${say('term', '任期')} ${term})  ${verb} ${key} ${value}${number}`;
   });
   show('log', lines.join('\n'));
 }
