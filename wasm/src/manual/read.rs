@@ -2,6 +2,8 @@
 //! unknown key, a number that is not whole, half of a surrogate pair. The error names the place.
 //!
 //! `serde-wasm-bindgen` cannot do that: it looks only at the keys that it knows.
+//!
+//! The exception is a message from a peer, to which a later release may add a field: see `EXTENSIBLE`.
 
 use crate::convert::{from_number, number};
 use crate::error::LabError;
@@ -17,6 +19,13 @@ pub const SAFE_MAX: u64 = (1 << 53) - 1;
 /// The highest term or index. A server counts on from it, and the result must be safe, too.
 const COUNTER_MAX: u64 = 1 << 52;
 
+/// The outer parts of a message, in which an unknown key is ignored. Any other type is strict with
+/// all that it contains. So a `ClientRequest` is extensible on its way to the leader, but not inside
+/// a `LogEntry`: there, ignoring a key could make two servers apply different commands.
+const EXTENSIBLE: [&str; 4] = ["MessageEnvelope", "RaftMessage", "ClientRequest", "ServerReply"];
+/// Keys that show that the caller has passed an effect or an instance of a class, not a message.
+const RESERVED: [&str; 2] = ["kind", "__wbg_ptr"];
+
 /// Reads an argument. `what` is its name in the error: `request`, `server options`.
 pub fn read<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, LabError> {
     T::deserialize(Reader::of(value.clone())).map_err(|wrong| wrong.in_argument(what))
@@ -24,7 +33,7 @@ pub fn read<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, LabEr
 
 /// Reads the fields of an effect, without its `kind`.
 pub fn read_effect<T: DeserializeOwned>(what: &str, value: &JsValue) -> Result<T, LabError> {
-    let reader = Reader { value: value.clone(), has_kind: true };
+    let reader = Reader { has_kind: true, ..Reader::of(value.clone()) };
     T::deserialize(reader).map_err(|wrong| wrong.in_argument(what))
 }
 
@@ -157,11 +166,18 @@ struct Reader {
     value: JsValue,
     /// Whether the value may have a key `kind`, which the caller has looked at.
     has_kind: bool,
+    /// Whether all types around the value are `EXTENSIBLE`.
+    is_extensible: bool,
 }
 
 impl Reader {
     fn of(value: JsValue) -> Self {
-        Self { value, has_kind: false }
+        Self { value, has_kind: false, is_extensible: true }
+    }
+
+    /// The reader for the content of the type with this name.
+    fn inside(self, name: &str) -> Self {
+        Self { is_extensible: self.is_extensible && EXTENSIBLE.contains(&name), ..self }
     }
 
     fn wrong(&self, expected: &str) -> Wrong {
@@ -200,13 +216,15 @@ impl Reader {
 
     fn field(&self, key: &str) -> Result<Self, Wrong> {
         let throws = |_| Wrong::because("throws when it is read".to_owned()).in_field(key);
-        Reflect::get(&self.value, &key.into()).map(Self::of).map_err(throws)
+        let value = Reflect::get(&self.value, &key.into()).map_err(throws)?;
+        Ok(Self { is_extensible: self.is_extensible, ..Self::of(value) })
     }
 
-    /// The fields that are not `undefined`. Fails if the value has another key than the `known`.
+    /// The fields that are not `undefined`. Fails for a key that is neither `known` nor ignored.
     fn fields(&self, known: &'static [&'static str]) -> Result<Fields, Wrong> {
         let is_known = |key: &str| known.contains(&key) || (self.has_kind && key == "kind");
-        if let Some(key) = self.keys()?.iter().find(|key| !is_known(key)) {
+        let is_ignored = |key: &str| self.is_extensible && !RESERVED.contains(&key);
+        if let Some(key) = self.keys()?.iter().find(|key| !is_known(key) && !is_ignored(key)) {
             return Err(de::Error::unknown_field(key, known));
         }
         let mut fields = Vec::with_capacity(known.len());
@@ -274,20 +292,20 @@ impl<'de> Deserializer<'de> for Reader {
 
     fn deserialize_struct<V: Visitor<'de>>(
         self,
-        _: &'static str,
+        name: &'static str,
         known: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Wrong> {
-        visitor.visit_map(self.fields(known)?)
+        visitor.visit_map(self.inside(name).fields(known)?)
     }
 
     fn deserialize_enum<V: Visitor<'de>>(
         self,
-        _: &'static str,
+        name: &'static str,
         known: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Wrong> {
-        visitor.visit_enum(self.variant(known)?)
+        visitor.visit_enum(self.inside(name).variant(known)?)
     }
 
     fn deserialize_any<V: Visitor<'de>>(self, _: V) -> Result<V::Value, Wrong> {
@@ -336,8 +354,8 @@ impl<'de> de::SeqAccess<'de> for Items {
             return Ok(None);
         }
         self.next += 1;
-        let item = seed.deserialize(Reader::of(self.array.get(position)));
-        item.map(Some).map_err(|wrong| wrong.in_item(position as usize))
+        let item = Reader { is_extensible: false, ..Reader::of(self.array.get(position)) };
+        seed.deserialize(item).map(Some).map_err(|wrong| wrong.in_item(position as usize))
     }
 }
 
@@ -376,7 +394,7 @@ impl<'de> de::VariantAccess<'de> for Variant {
         known: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, Wrong> {
-        let read = self.content.deserialize_struct("", known, visitor);
+        let read = self.content.fields(known).and_then(|fields| visitor.visit_map(fields));
         read.map_err(|wrong| wrong.in_field(&self.name))
     }
 }

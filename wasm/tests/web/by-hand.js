@@ -250,7 +250,7 @@ test('a wrong argument is named, and changes nothing', () => {
     [receive({ Nonsense: {} }), '`message` cannot be `Nonsense`'],
     [receive({ TimeoutNow: {} }, -3), 'The message cannot be read: `term` must be'],
     [receive({ TimeoutNow: {} }, 2 ** 53 - 1), '`term` must be at most'],
-    [receive({ RequestVote: { last: { index: 0, term: 0 }, trasnfer: true } }), 'the nearest is `transfer`'],
+    [propose({ get: { key: 'x', vai: 'lease' } }), '`command.get.vai` is an unknown key'],
   ]) {
     throws(call, words, code);
     equal(state(), before);
@@ -427,4 +427,34 @@ test('the log has the plain number of a call in a session', () => {
   cluster.call(new Clerk({ servers: [1] }), put('x', '1'));
   const [opening, write] = cluster.at(1).log().slice(-2);
   equal([opening.call, write.call, write.request.number > 2 ** 52], [0, 1, true]);
+});
+
+test('a field of a later release is ignored in a message, a request and a reply', () => {
+  const [cluster, clerk] = [new Cluster([1, 2, 3]), new Clerk({ servers: [1] })];
+  cluster.reaches = (envelope) => {
+    for (const part of [envelope, ...Object.values(envelope.message)]) part.later = { any: 1 };
+    return true;
+  };
+  clerk.call(put('x', '1'));
+  const [{ request }] = clerk.take_effects();
+  clerk.receive({ ...cluster.ask(1, { ...request, later: 1 }), later: 1 });
+  equal([cluster.serve(clerk).outcome, cluster.at(2).log().at(-1).request], ['ok', request]);
+});
+
+test('an unknown field is refused in all that a server would store', () => {
+  const [server, prev] = [start(), { index: 0, term: 0 }];
+  const [request, members] = [{ client: 1, number: 1, command: put('x', '1') }, { voters: [1], later: 1 }];
+  const refuses = (message) => throws(() => server.receive({ from: 2, to: 1, term: 1, message }), 'later` is an unknown');
+  for (const content of [
+    { later: 1 },
+    { members },
+    { request: { ...request, later: 1 } },
+    { request: { ...request, command: { delete: { key: 'x', later: 1 } } } },
+  ]) {
+    const entries = [{ term: 1, ...content }];
+    refuses({ AppendEntries: { prev, entries, leader_commit: 0, round: 1 } });
+    throws(() => new Durable({ current_term: 1, log: entries }), 'later` is an unknown');
+  }
+  refuses({ InstallSnapshot: { last: prev, members, offset: 0, chunk: [], done: true } });
+  equal(server.take_effects(), []);
 });
