@@ -1,5 +1,6 @@
 //! Commands, log entries and the persistent state, as plain data.
 
+use super::bytes::Bytes;
 use super::read::counter;
 use crate::error::LabError;
 use kvraft_engine::kv::{self, Op};
@@ -36,7 +37,8 @@ impl DurableState {
 pub struct SnapshotState {
     pub last: Id,
     pub members: Members,
-    pub data: Vec<u8>,
+    #[tsify(type = "number[]")]
+    pub data: Bytes,
 }
 
 /// The members of the cluster. During a change, `outgoing` has the old voters.
@@ -249,7 +251,7 @@ impl From<&Snapshot> for SnapshotState {
         Self {
             last: snapshot.last.into(),
             members: (&*snapshot.membership).into(),
-            data: snapshot.data.to_vec(),
+            data: Arc::clone(&snapshot.data).into(),
         }
     }
 }
@@ -259,7 +261,7 @@ impl From<SnapshotState> for Snapshot {
         Self {
             last: state.last.into(),
             membership: Arc::new(state.members.into()),
-            data: state.data.into(),
+            data: state.data.content,
         }
     }
 }

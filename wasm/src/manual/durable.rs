@@ -1,5 +1,6 @@
 //! The persistent state of a server, and how its writes change it.
 
+use super::bytes::Form;
 use super::data::DurableState;
 use super::effect::{HardStateWrite, LogWrite, ServerEffect, SnapshotWrite};
 use super::read::{Wrong, read, read_effect};
@@ -28,7 +29,7 @@ impl Durable {
     /// The state that was stored; without one, that of a new server.
     #[wasm_bindgen(constructor)]
     pub fn new(
-        #[wasm_bindgen(unchecked_optional_param_type = "DurableState")] state: &JsValue,
+        #[wasm_bindgen(unchecked_optional_param_type = "AnyBytes<DurableState>")] state: &JsValue,
     ) -> Result<Self, JsValue> {
         let state = read::<Option<DurableState>>("state", state)?.unwrap_or_default();
         check_state(&state).map_err(|wrong| wrong.in_argument("state"))?;
@@ -37,7 +38,10 @@ impl Durable {
 
     /// Applies an effect whose kind begins with `persist-`, and returns its `id`. Throws
     /// `write-out-of-order` if the write cannot follow those before it.
-    pub fn apply(&mut self, write: &Ts<ServerEffect>) -> Result<f64, JsValue> {
+    pub fn apply(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "AnyBytes<ServerEffect>")] write: &Ts<ServerEffect>,
+    ) -> Result<f64, JsValue> {
         let (id, write, term) = read_write(&write.js_value())?;
         if let Some(problem) = self.problem_of(id, &write, term) {
             let why = format!("{problem}. Apply every write of one server once, in order.");
@@ -51,6 +55,17 @@ impl Durable {
     /// The state as plain data: for your storage, and for the option `durable` of a `Server`.
     pub fn state(&self) -> Result<Ts<DurableState>, JsValue> {
         to_js(&(&self.state).into())
+    }
+
+    /// The same as `state`, with the bytes of the snapshot as `Uint8Array`. That is much faster for a
+    /// large store. IndexedDB can hold it, but JSON cannot.
+    #[wasm_bindgen(unchecked_return_type = "Binary<DurableState>")]
+    pub fn binary_state(&self) -> Result<Ts<DurableState>, JsValue> {
+        let mut state = DurableState::from(&self.state);
+        if let Some(snapshot) = &mut state.snapshot {
+            snapshot.data.form = Form::Binary;
+        }
+        to_js(&state)
     }
 }
 

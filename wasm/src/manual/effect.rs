@@ -1,7 +1,8 @@
 //! What a server asks its driver to do, as plain data.
 
+use super::bytes::Form;
 use super::data::{Id, LogEntry, SnapshotState};
-use super::message::MessageEnvelope;
+use super::message::{MessageEnvelope, RaftMessage};
 use super::read::counter;
 use super::reply::ServerReply;
 use kvraft_engine::kv::{Execution, KvEffect, Op};
@@ -96,6 +97,18 @@ impl ServerEffect {
             },
             KvEffect::RaftEvent(event) => Self::Event { text: format!("{server} {event}") },
         }
+    }
+
+    /// The same effect with its bytes, if it has any, in this form.
+    pub fn in_form(mut self, form: Form) -> Self {
+        if let Self::PersistSnapshot(write) = &mut self {
+            write.snapshot.data.form = form;
+        } else if let Self::Send { envelope, .. } = &mut self
+            && let RaftMessage::InstallSnapshot { chunk, .. } = &mut envelope.message
+        {
+            chunk.form = form;
+        }
+        self
     }
 
     fn of_write(WriteId(id): WriteId, term: Term, write: &Write<Op>) -> Self {

@@ -1,5 +1,6 @@
 //! The messages between servers, as plain data.
 
+use super::bytes::Bytes;
 use super::data::{Id, LogEntry, Members};
 use super::read::counter;
 use kvraft_engine::kv::Op;
@@ -62,7 +63,8 @@ pub enum RaftMessage {
         last: Id,
         members: Members,
         offset: u64,
-        chunk: Vec<u8>,
+        #[tsify(type = "number[]")]
+        chunk: Bytes,
         done: bool,
     },
     InstallSnapshotResponse {
@@ -119,7 +121,7 @@ impl From<&Envelope<Op>> for MessageEnvelope {
                     last: (*last).into(),
                     members: (&**membership).into(),
                     offset: *offset,
-                    chunk: chunk.to_vec(),
+                    chunk: Arc::clone(chunk).into(),
                     done: *done,
                 }
             }
@@ -182,7 +184,7 @@ impl From<MessageEnvelope> for Envelope<Op> {
                     last: last.into(),
                     membership: Arc::new(members.into()),
                     offset,
-                    chunk: chunk.into(),
+                    chunk: chunk.content,
                     done,
                 }
             }

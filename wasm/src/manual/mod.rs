@@ -4,6 +4,7 @@
 //! All that crosses is plain data, which the caller can keep, copy, reorder or drop. Every argument
 //! is `read` strictly before anything changes.
 
+mod bytes;
 mod clerk;
 mod clock;
 mod data;

@@ -5,6 +5,7 @@
 //!
 //! The exception is a message from a peer, to which a later release may add a field: see `EXTENSIBLE`.
 
+use super::bytes::in_bulk;
 use crate::convert::{from_number, number};
 use crate::error::LabError;
 use js_sys::{Array, JsString, Object, Reflect, Symbol};
@@ -279,6 +280,13 @@ impl<'de> Deserializer<'de> for Reader {
         visitor.visit_string(self.text()?)
     }
 
+    fn deserialize_bytes<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
+        match in_bulk(&self.value) {
+            Some(bytes) => visitor.visit_bytes(&bytes),
+            None => self.deserialize_seq(visitor),
+        }
+    }
+
     fn deserialize_option<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, Wrong> {
         if self.value.is_undefined() || self.value.is_null() {
             return visitor.visit_none();
@@ -313,7 +321,7 @@ impl<'de> Deserializer<'de> for Reader {
     }
 
     serde::forward_to_deserialize_any! {
-        i8 i16 i32 i64 u16 f32 f64 char str bytes byte_buf unit unit_struct newtype_struct tuple
+        i8 i16 i32 i64 u16 f32 f64 char str byte_buf unit unit_struct newtype_struct tuple
         tuple_struct map identifier ignored_any
     }
 }

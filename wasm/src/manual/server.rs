@@ -1,5 +1,6 @@
 //! One server.
 
+use super::bytes::Form;
 use super::clock::Clock;
 use super::data::{ClientRequest, LogEntry, Members, check_lengths, distinct};
 use super::effect::ServerEffect;
@@ -54,7 +55,11 @@ impl Server {
     /// Starts or restarts a server with the content of `durable`. Throws `bad-snapshot` for a
     /// snapshot that cannot be decoded, and `ambiguous-log` for an entry that releases read differently.
     #[wasm_bindgen(constructor)]
-    pub fn new(options: &Ts<ServerOptions>) -> Result<Self, JsValue> {
+    pub fn new(
+        #[wasm_bindgen(unchecked_param_type = "AnyBytes<ServerOptions>")] options: &Ts<
+            ServerOptions,
+        >,
+    ) -> Result<Self, JsValue> {
         let core = read::<ServerOptions>(options::WHAT, &options.js_value())?.start()?;
         let (clock, taken_term) = (Clock::default(), core.raft().current_term());
         Ok(Self { core, clock, effects: Vec::new(), taken_write: WriteId(0), taken_term })
@@ -76,7 +81,12 @@ impl Server {
     /// says why. If the leader's snapshot cannot be decoded, the server stops for good, and this
     /// throws `bad-snapshot` from then on. After an entry that releases read differently, it throws
     /// `ambiguous-log` in the same way.
-    pub fn receive(&mut self, envelope: &Ts<MessageEnvelope>) -> Result<(), JsValue> {
+    pub fn receive(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "AnyBytes<MessageEnvelope>")] envelope: &Ts<
+            MessageEnvelope,
+        >,
+    ) -> Result<(), JsValue> {
         let envelope: MessageEnvelope = read("message", &envelope.js_value())?;
         let input = KvInput::Raft(Input::Receive(envelope.into()));
         Ok(self.core.try_step(input, &mut self.effects).map_err(stopped)?)
@@ -146,16 +156,14 @@ impl Server {
 
     /// The effects of all inputs since the last call, in order.
     pub fn take_effects(&mut self) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
-        let (id, mut term) = (self.core.raft().id(), self.taken_term);
-        let taken = list(self.effects.iter().map(|effect| {
-            if let KvEffect::Persist { write: Write::HardState { current_term, .. }, .. } = effect {
-                term = *current_term;
-            }
-            ServerEffect::of(id, term, effect)
-        }))?;
-        (self.taken_write, self.taken_term) = (self.last_write(), term);
-        self.effects.clear();
-        Ok(taken)
+        self.take(Form::Numbers)
+    }
+
+    /// The same as `take_effects`, with the bytes of snapshots as `Uint8Array`. That is much faster
+    /// for a large store, but JSON cannot hold it.
+    #[wasm_bindgen(unchecked_return_type = "Binary<ServerEffect>[]")]
+    pub fn take_binary_effects(&mut self) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
+        self.take(Form::Binary)
     }
 
     /// Its id.
@@ -235,6 +243,19 @@ impl Server {
 impl Server {
     fn step(&mut self, input: Input<Op>) {
         self.core.step(KvInput::Raft(input), &mut self.effects);
+    }
+
+    fn take(&mut self, form: Form) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
+        let (id, mut term) = (self.core.raft().id(), self.taken_term);
+        let taken = list(self.effects.iter().map(|effect| {
+            if let KvEffect::Persist { write: Write::HardState { current_term, .. }, .. } = effect {
+                term = *current_term;
+            }
+            ServerEffect::of(id, term, effect).in_form(form)
+        }))?;
+        (self.taken_write, self.taken_term) = (self.last_write(), term);
+        self.effects.clear();
+        Ok(taken)
     }
 
     /// The last write that it has asked for.

@@ -41,6 +41,7 @@ class Cluster {
   disks = new Map();
   replies = [];
   reaches = () => true;
+  take = (server) => server.take_effects();
 
   constructor(founders, options = {}) {
     Object.assign(this, { founders, options });
@@ -61,7 +62,7 @@ class Cluster {
     for (let isBusy = true; isBusy;) {
       isBusy = false;
       for (const [id, server] of this.servers) {
-        for (const effect of server.take_effects()) {
+        for (const effect of this.take(server)) {
           isBusy = true;
           const { kind, envelope } = effect;
           if (kind.startsWith('persist-')) server.persisted(this.disks.get(id).apply(effect));
@@ -457,4 +458,42 @@ test('an unknown field is refused in all that a server would store', () => {
   }
   refuses({ InstallSnapshot: { last: prev, members, offset: 0, chunk: [], done: true } });
   equal(server.take_effects(), []);
+});
+
+test('snapshots cross as arrays, or as `Uint8Array` on request', () => {
+  for (const [take, state, form] of [
+    ['take_effects', 'state', 'Array'],
+    ['take_binary_effects', 'binary_state', 'Uint8Array'],
+  ]) {
+    const [cluster, value, effects] = [new Cluster([1, 2, 3]), 'aé😀'.repeat(5000), []];
+    cluster.take = (server) => {
+      const taken = server[take]();
+      effects.push(...taken);
+      return taken;
+    };
+    cluster.reaches = ({ to }) => to !== 3;
+    cluster.call(new Clerk({ servers: [1] }), put('x', value));
+    cluster.at(1).compact();
+    cluster.reaches = () => true;
+    cluster.wait(150);
+    const durable = cluster.disks.get(3)[state]();
+    const written = effects.find(({ snapshot }) => snapshot).snapshot.data;
+    const { chunk } = effects.map(({ envelope }) => envelope?.message.InstallSnapshot).find(Boolean);
+    for (const bytes of [written, chunk, durable.snapshot.data]) equal(bytes.constructor.name, form);
+    equal(start({ id: 3, durable }).read_local('x') === value, true);
+  }
+});
+
+test('bytes are copied exactly, and a wrong byte is named', () => {
+  const rest = { last: { index: 1, term: 1 }, members: { voters: [1] } };
+  const stored = (data) => new Durable({ current_term: 1, log: [], snapshot: { ...rest, data } }).state().snapshot.data;
+  const long = Array.from({ length: 8193 }, (_, at) => (at + 7) % 256);
+  for (const data of [[], [7], long, Uint8Array.from(long).subarray(3, 9), Uint16Array.of(1, 255)]) {
+    equal(stored(data), [...data]);
+  }
+  for (const wrong of [256, -1, 1.5, NaN, 2 ** 32, '1', null, true]) {
+    throws(() => stored([...long, wrong]), '`snapshot.data[8193]` must be a whole number from 0 to 255');
+  }
+  throws(() => stored(Object.assign([1], { length: 2 })), '`snapshot.data[1]` must be');
+  throws(() => stored(JSON.parse(JSON.stringify(Uint8Array.of(1)))), '`snapshot.data` must be an array');
 });

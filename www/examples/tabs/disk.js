@@ -1,6 +1,6 @@
 // The disk of one server: its whole persistent state is one value in IndexedDB.
 
-/** @typedef {import('kvraft-wasm/server').DurableState} DurableState */
+/** @typedef {import('kvraft-wasm/server').AnyBytes<import('kvraft-wasm/server').DurableState>} DurableState */
 
 /** @param {string} name */
 export async function openDisk(name) {

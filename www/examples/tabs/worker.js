@@ -65,8 +65,8 @@ async function runServer(/** @type {number | undefined} */ id) {
   const disk = await openDisk(`${NAME}-${id}`);
   const durable = new Durable(disk.stored);
   const timing = { election_timeout_min: 500, election_timeout_max: 1000, heartbeat_interval: 100 };
-  const limits = { max_raft_state: 300, sessions_max: 100 };
-  const server = new Server({ id, servers: SERVERS, durable: durable.state(), production: true, ...timing, ...limits });
+  const options = { ...timing, production: true, max_raft_state: 300, sessions_max: 100 };
+  const server = new Server({ id, servers: SERVERS, durable: durable.binary_state(), ...options });
   const [channel, tick] = [new BroadcastChannel(NAME), clockOf(server)];
   /** The messages that wait for a write. @type {{ after: number, envelope: { to: number } }[]} */
   let held = [];
@@ -77,7 +77,7 @@ async function runServer(/** @type {number | undefined} */ id) {
   function step(input = () => {}) {
     tick();
     input();
-    for (const effect of server.take_effects()) {
+    for (const effect of server.take_binary_effects()) {
       if (effect.kind.startsWith('persist-')) written = durable.apply(effect);
       if (effect.kind === 'send') held.push(effect);
       if (effect.kind === 'reply') channel.postMessage({ reply: effect });
@@ -89,7 +89,7 @@ async function runServer(/** @type {number | undefined} */ id) {
 
   async function save() {
     saving = written;
-    await disk.save(durable.state());
+    await disk.save(durable.binary_state());
     saved = saving;
     step(() => server.persisted(saved));
   }
