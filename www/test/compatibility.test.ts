@@ -93,6 +93,13 @@ test('additions pass, and so do wider inputs and more exact results', () => {
   expect(found).toEqual([]);
 });
 
+test('an input that has become generic is compared by its constraint', () => {
+  expect(bindingsAfter(['quote(word: string)', 'quote<Word extends string>(word: Word)'])).toEqual([]);
+  expectBreaks({
+    'the parameter word of quote() was string, and is "a"': ['quote(word: string)', "quote<W extends 'a'>(word: W)"],
+  });
+});
+
 test('whatever is removed is named', () => {
   expectBreaks({
     'quote is gone': ['export function quote(word: string): string;', ''],

@@ -84,6 +84,7 @@ impl Clerk {
     }
 
     /// Starts a call. Throws `call-under-way` if the last one has not returned.
+    #[wasm_bindgen(skip_typescript)] // declared in typescript.rs
     pub fn call(&mut self, command: &Ts<Command>) -> Result<(), JsValue> {
         let command: kv::Command = read::<Command>("command", &command.js_value())?.into();
         check_lengths(&command)?;

@@ -38,10 +38,8 @@ impl Durable {
 
     /// Applies an effect whose kind begins with `persist-`, and returns its `id`. Throws
     /// `write-out-of-order` if the write cannot follow those before it.
-    pub fn apply(
-        &mut self,
-        #[wasm_bindgen(unchecked_param_type = "AnyBytes<ServerEffect>")] write: &Ts<ServerEffect>,
-    ) -> Result<f64, JsValue> {
+    #[wasm_bindgen(skip_typescript)] // declared in typescript.rs
+    pub fn apply(&mut self, write: &Ts<ServerEffect>) -> Result<f64, JsValue> {
         let (id, write, term) = read_write(&write.js_value())?;
         if let Some(problem) = self.problem_of(id, &write, term) {
             let why = format!("{problem}. Apply every write of one server once, in order.");

@@ -15,6 +15,7 @@ mod options;
 mod read;
 mod reply;
 mod server;
+mod typescript;
 
 pub use self::clerk::Clerk;
 pub use self::durable::Durable;

@@ -94,6 +94,7 @@ impl Server {
 
     /// Delivers a client's request. It is proposed to Raft if this server is leader, and refused
     /// otherwise. A key has at most 1,024 bytes, and a value at most 1 MiB.
+    #[wasm_bindgen(skip_typescript)] // declared in typescript.rs
     pub fn propose(&mut self, request: &Ts<ClientRequest>) -> Result<(), JsValue> {
         let request: Op = read::<ClientRequest>("request", &request.js_value())?.into();
         check_lengths(&request.command)?;
@@ -191,6 +192,7 @@ impl Server {
     }
 
     /// The members that it uses: those of the last change in its log, which may not be committed yet.
+    #[wasm_bindgen(unchecked_return_type = "Required<Members>")]
     pub fn members(&self) -> Result<Ts<Members>, JsValue> {
         to_js(&self.core.raft().membership().into())
     }

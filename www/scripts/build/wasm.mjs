@@ -1,5 +1,14 @@
 // Builds wasm/pkg: the core as JavaScript modules with types.
-import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
@@ -30,6 +39,19 @@ const MODULES = {
 const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
 /** For the profile `small`, these rebuild the control flow and optimise again. That saves 1 % and takes longer. */
 const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--strip-producers', '--strip-target-features'];
+
+/**
+ * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,
+ * so that each module of the package knows the errors of the other.
+ */
+const ERROR_CLASS = `
+export class LabError extends Error {
+    name = 'LabError';
+    static [Symbol.hasInstance](value) {
+        return this === LabError ? value instanceof Error && value.name === 'LabError' : super[Symbol.hasInstance](value);
+    }
+}
+`;
 
 export const wasmFile = fileOf(MODULES.page);
 export const toolsFile = fileOf(MODULES.tools);
@@ -115,6 +137,7 @@ async function buildNow(module, profile) {
   rmSync(stamp, { force: true });
   const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
+  if (module !== MODULES.page) appendFileSync(join(folder, `${name}.js`), ERROR_CLASS);
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   const manifest = join(pkg, 'package.json');
   if (!existsSync(manifest)) cpSync(join(root, 'wasm', 'package', 'package.json'), manifest);

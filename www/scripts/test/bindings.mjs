@@ -6,11 +6,17 @@ import { join } from 'node:path';
 
 import { CHROMIUM_ARGS, findHeadless } from '../browser.mjs';
 import { packBindings } from '../build/bindings.mjs';
-import { plain, run, runNode, runNpm, www } from '../run.mjs';
+import { plain, root, run, runNode, runNpm, www } from '../run.mjs';
 
 const NOT_A_STRING = `import init, { Session } from 'kvraft-wasm';
 await init();
 try { new Session({}).run(5); } catch (error) { console.log(error.message); }`;
+
+const INSTANCES = `import { LabError as OfAll } from 'kvraft-wasm';
+import init, { LabError, Server } from 'kvraft-wasm/server';
+console.log(new Error() instanceof LabError, null instanceof LabError);
+await init();
+try { new Server({}); } catch (error) { console.log(error instanceof LabError, error instanceof OfAll); }`;
 
 /** @returns {Promise<import('./outcome.mjs').Outcome>} */
 export async function tryBindings() {
@@ -43,6 +49,7 @@ async function checksIn(project) {
     ['the version', version(read('package.json')), version(readFileSync(join(www, 'package.json'), 'utf8'))],
     ['the licences', String(['MIT', 'APACHE'].every((name) => read(`LICENSE-${name}`).includes('icense'))), 'true'],
     ['the types, for ES2023', await typeErrors(project), ''],
+    ['instanceof LabError', await printedInNode(project, INSTANCES), 'false false\ntrue true\n'],
     [
       'a number in place of a string',
       await printedInNode(project, NOT_A_STRING),
@@ -75,9 +82,10 @@ function programsIn(readme) {
 
 /** @param {string} project */
 async function typeErrors(project) {
-  const lines = ['kvraft-wasm', 'kvraft-wasm/server'].map((name, at) => `export * as module${at} from '${name}';\n`);
-  writeFileSync(join(project, 'types.ts'), lines.join(''));
-  const flags = ['--noEmit', '--strict', '--lib', 'es2023,dom', '--module', 'nodenext', 'types.ts'];
+  const program = readFileSync(join(root, 'wasm', 'tests', 'types.ts'), 'utf8');
+  writeFileSync(join(project, 'server.ts'), program);
+  writeFileSync(join(project, 'all.ts'), program.replaceAll('kvraft-wasm/server', 'kvraft-wasm'));
+  const flags = ['--noEmit', '--strict', '--lib', 'es2023,dom', '--module', 'nodenext', 'server.ts', 'all.ts'];
   return (await runNode('typescript/bin/tsc', flags, { cwd: project, quiet: true })).output;
 }
 

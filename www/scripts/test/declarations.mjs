@@ -134,6 +134,10 @@ class Comparison {
     // A parameter of a generic signature is not assignable to its twin in the other file.
     if (old.flags & ts.TypeFlags.Instantiable) return text(old) === text(now) ? [] : changed;
 
+    // An input that has become generic is compared by the most that it can accept.
+    const bound = role === 'input' ? this.checker.getBaseConstraintOfType(now) : undefined;
+    if (bound !== undefined && bound !== now) return this.types(old, bound, role, place);
+
     const name = old.aliasTypeArguments === undefined ? old.aliasSymbol?.name : undefined;
     const here = name ?? place;
     const members = now.isUnion() ? now.types : [now];
