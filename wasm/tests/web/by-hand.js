@@ -1,10 +1,13 @@
 // Tests `Server`, `Clerk` and `Durable` as a JavaScript program uses them, message by message. store.rs runs them.
 
 let Server, Clerk, Durable;
+/** The JSON of a state that release 0.1.4 wrote. */
+let releasedState;
 const tests = [];
 const test = (title, run) => tests.push([title, run]);
 
-export function failuresByHand(classes) {
+export function failuresByHand(classes, sample) {
+  releasedState = sample;
   ({ Server, Clerk, Durable } = classes);
   return tests.flatMap(([title, run]) => {
     try {
@@ -444,8 +447,12 @@ test('a field of a later release is ignored in a message, a request and a reply'
 
 test('an unknown field is refused in all that a server would store', () => {
   const [server, prev] = [start(), { index: 0, term: 0 }];
-  const [request, members] = [{ client: 1, number: 1, command: put('x', '1') }, { voters: [1], later: 1 }];
-  const refuses = (message) => throws(() => server.receive({ from: 2, to: 1, term: 1, message }), 'later` is an unknown');
+  const [request, members] = [
+    { client: 1, number: 1, command: put('x', '1') },
+    { voters: [1], later: 1 },
+  ];
+  const refuses = (message) =>
+    throws(() => server.receive({ from: 2, to: 1, term: 1, message }), 'later` is an unknown');
   for (const content of [
     { later: 1 },
     { members },
@@ -496,4 +503,25 @@ test('bytes are copied exactly, and a wrong byte is named', () => {
   }
   throws(() => stored(Object.assign([1], { length: 2 })), '`snapshot.data[1]` must be');
   throws(() => stored(JSON.parse(JSON.stringify(Uint8Array.of(1)))), '`snapshot.data` must be an array');
+});
+
+test('a state of release 0.1.4 opens, with its snapshot, its sessions and its counted start', () => {
+  // It is from S3 of three servers with `sessions_max`. The snapshot has x = a, and two Clerks have appended b, c and d.
+  const state = JSON.parse(releasedState);
+  equal(new Durable(new Durable(state).binary_state()).state(), state);
+  const cluster = new Cluster([1, 2, 3], { sessions_max: 10 });
+  for (const id of [1, 2, 3]) {
+    cluster.disks.set(id, new Durable(state));
+    cluster.start(id);
+  }
+  // The count has replaced a vote for S1, so S2 gets no vote in that term.
+  cluster.at(3).receive({ from: 2, to: 3, term: 1, message: { RequestVote: { last: { index: 99, term: 1 } } } });
+  const effects = cluster.at(3).take_effects();
+  equal(effects.find(({ kind }) => kind === 'send').envelope.message, { RequestVoteResponse: { granted: false } });
+  cluster.wait(1000);
+  equal(cluster.ask(cluster.at(1).leader(), state.log.at(-1).request).outcome, 'ok');
+  cluster.call(new Clerk({ id: 9, servers: [1, 2, 3] }), { append: { key: 'x', value: 'e' } });
+  cluster.wait(100);
+  for (const server of cluster.servers.values())
+    equal([server.read_local('x'), server.read_local('颜色')], ['abcde', '蓝']);
 });

@@ -12,7 +12,7 @@ use wasm_bindgen_test::wasm_bindgen_test;
 #[wasm_bindgen(module = "/tests/web/by-hand.js")]
 extern "C" {
     #[wasm_bindgen(js_name = failuresByHand)]
-    fn failures_by_hand(classes: &Object) -> Vec<String>;
+    fn failures_by_hand(classes: &Object, released_state: &str) -> Vec<String>;
 }
 
 #[wasm_bindgen(module = "/tests/web/random-run.js")]
@@ -62,7 +62,7 @@ fn the_store_passes_the_tests_of_the_course() {
 
 #[wasm_bindgen_test]
 fn servers_and_clerks_work_by_hand_and_refuse_wrong_arguments() {
-    let failures = failures_by_hand(&classes());
+    let failures = failures_by_hand(&classes(), include_str!("durable-0.1.4.json"));
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
