@@ -586,7 +586,8 @@ fn only_rules_ask_for_bugs() {
     let mut naming = BTreeSet::new();
     for (folder, ending) in folders.chain([("www/src", "ts")]) {
         for source in sources_in(folder, ending) {
-            let is_free = ["rules.rs", "bug.rs", "tests.rs"].contains(&source.name());
+            let is_free =
+                ["rules.rs", "switches.rs", "bug.rs", "tests.rs"].contains(&source.name());
             let code = source.without_tests();
             if !is_free && source.module() != "i18n" && names.iter().any(|one| code.contains(one)) {
                 naming.insert(format!("{folder}/{}", source.path));
@@ -594,6 +595,20 @@ fn only_rules_ask_for_bugs() {
         }
     }
     assert_eq!(naming, NAME_BUGS.map(|(path, _)| path.to_owned()).into());
+}
+
+#[test]
+fn the_table_of_the_papers_rules_names_functions_that_exist() {
+    let read = |file: &str| {
+        fs::read_to_string(root().join(format!("core/engine/src/raft/{file}.rs"))).expect(file)
+    };
+    let essay = read("mod");
+    let table = essay.split("//! # ").find(|part| part.starts_with("From each rule"));
+    let names = table.expect("it is there").split('`').filter_map(|name| name.split_once("::"));
+    assert!(names.clone().count() > 30);
+    for (file, function) in names {
+        assert!(contains_word(&read(file), &format!("fn {function}")), "{file}::{function}");
+    }
 }
 
 #[test]

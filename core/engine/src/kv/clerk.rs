@@ -300,7 +300,7 @@ impl Clerk {
             },
             // A server of an earlier release does not read again by itself.
             Reply::Executed(Answer::Maybe) => {
-                self.read_again_or_finish(Some(Answer::Maybe), effects)
+                self.read_again_or_finish(Some(Answer::Maybe), effects);
             }
             Reply::Executed(Answer::WrongVersion { .. }) if call.attempts > 1 => {
                 // An earlier attempt may have been executed and have made this version. (This

@@ -9,6 +9,7 @@ use super::progress::Progress;
 use super::role::{Leader, PendingChange, Role};
 use super::rules;
 use super::server::Server;
+use super::switches;
 use crate::sorted::sort_few;
 use crate::types::{LogIndex, NodeId};
 use std::sync::Arc;
@@ -184,7 +185,7 @@ impl<C: Clone> Server<C> {
     pub(super) fn membership_committed(&mut self, effects: &mut impl Sink<C>) {
         let (index, current) = self.memberships.latest();
         let is_committed = index <= self.commit_index;
-        if !self.is_leader() || !rules::may_go_on(self.bugs, is_committed, current.is_joint()) {
+        if !self.is_leader() || !switches::may_go_on(self.bugs, is_committed, current.is_joint()) {
             return;
         }
         if current.is_joint() {

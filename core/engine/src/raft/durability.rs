@@ -5,20 +5,20 @@ use super::effects::{Effect, Sink, Write, WriteId};
 use super::log::Snapshot;
 use super::message::{Envelope, Message};
 use super::role::Role;
-use super::rules;
 use super::server::{Server, SnapshotWrite, Unsaved};
+use super::switches;
 use crate::types::{LogIndex, NodeId};
 use std::sync::Arc;
 
 impl<C: Clone> Server<C> {
     pub(super) fn persisted(&mut self, id: WriteId, effects: &mut impl Sink<C>) {
-        if !rules::counts_furthest_completion(self.bugs)
+        if !switches::counts_furthest_completion(self.bugs)
             && let Some(&(_, index)) = self.writing.iter().find(|(write, _)| *write == id)
         {
             self.durable_index = index;
         }
         while let Some(&(write, index)) = self.writing.front() {
-            if write > id || !rules::counts_furthest_completion(self.bugs) {
+            if write > id || !switches::counts_furthest_completion(self.bugs) {
                 break;
             }
             self.writing.pop_front();

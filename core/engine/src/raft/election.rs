@@ -9,13 +9,14 @@ use super::progress::Progress;
 use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
+use super::switches;
 use crate::types::{EntryId, NodeId, Term};
 use std::sync::Arc;
 
 impl<C: Clone> Server<C> {
     /// The election timer expired: no leader was heard for an election timeout.
     pub(super) fn time_out(&mut self, effects: &mut impl Sink<C>) {
-        if !rules::may_stand(self.bugs, self.memberships.may_vote(self.id, self.commit_index)) {
+        if !switches::may_stand(self.bugs, self.memberships.may_vote(self.id, self.commit_index)) {
             // Learners and removed servers wait until they hear a leader, however long that takes.
             // Until then they name none to clients.
             self.become_follower(None, effects);
@@ -123,7 +124,7 @@ impl<C: Clone> Server<C> {
             None => Event::PreVoteGranted { candidate, term },
             Some(reason) => Event::PreVoteRefused { candidate, term, reason },
         });
-        if !rules::pre_vote_leaves_timer(self.bugs) {
+        if !switches::pre_vote_leaves_timer(self.bugs) {
             self.restart_election_timer();
         }
         let granted = refusal.is_none();
@@ -174,7 +175,7 @@ impl<C: Clone> Server<C> {
         if self.is_leader() {
             return effects.event(Event::Ignored { from: leader, reason: Ignored::RivalLeader });
         }
-        if !rules::may_stand(self.bugs, self.membership().is_voter(self.id)) {
+        if !switches::may_stand(self.bugs, self.membership().is_voter(self.id)) {
             return effects.event(Event::Ignored { from: leader, reason: Ignored::NoVote });
         }
         self.start_election(Campaign::Transfer, effects);
@@ -205,7 +206,7 @@ impl<C: Clone> Server<C> {
         let (_, membership) = self.memberships.latest();
         if let Role::Candidate { votes } = &mut self.role
             && !votes.contains(&self.id)
-            && rules::counts_own_vote(self.bugs, membership, self.id)
+            && switches::counts_own_vote(self.bugs, membership, self.id)
         {
             votes.push(self.id);
             self.become_leader_if_elected(effects);
@@ -221,7 +222,7 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         let refusal = self.refusal_of(candidate, term, last);
-        if rules::vote_restarts_timer(self.bugs, refusal.is_none()) {
+        if switches::vote_restarts_timer(self.bugs, refusal.is_none()) {
             self.restart_election_timer();
         }
         match refusal {
@@ -280,7 +281,7 @@ impl<C: Clone> Server<C> {
 
     fn become_leader(&mut self, effects: &mut impl Sink<C>) {
         effects.event(Event::BecameLeader { term: self.current_term });
-        if !rules::starts_with_whole_log(self.bugs) {
+        if !switches::starts_with_whole_log(self.bugs) {
             self.truncate_from(self.commit_index.next(), effects);
         }
         let last = self.log.last_index();
@@ -288,7 +289,7 @@ impl<C: Clone> Server<C> {
         self.role = Role::Leader(Leader { progress, ..Leader::default() });
         // Once the no-op is committed, so is everything before it (paper §8, §5.4.2). It is also
         // the first heartbeat.
-        if rules::begins_with_noop(self.bugs) {
+        if switches::begins_with_noop(self.bugs) {
             self.append_own(Payload::Noop, effects);
         }
         self.send_heartbeats(effects);

@@ -16,8 +16,8 @@
 //! [`Durable`]: super::Durable
 
 use super::message::ReadId;
-use super::rules;
 use super::server::{Server, Start};
+use super::switches;
 use crate::types::{NodeId, Term};
 
 /// Ids with a start id are from here up to 2^53, so that JavaScript's numbers hold them. All other
@@ -55,7 +55,7 @@ impl<C: Clone> Server<C> {
     /// The id under which the driver's read `id` goes to the leader.
     pub(super) fn forwarded_id(&mut self, id: ReadId) -> ReadId {
         self.forwards += 1;
-        match rules::start_of_read(self.bugs, self.start_id()) {
+        match switches::start_of_read(self.bugs, self.start_id()) {
             0 if id.0 < WITH_START_ID => id,
             start => ReadId(id_of(start, self.forwards)),
         }

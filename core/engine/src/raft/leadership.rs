@@ -4,8 +4,8 @@
 use super::effects::{Event, Sink};
 use super::message::Message;
 use super::role::{Leader, Role, Transfer};
-use super::rules;
 use super::server::Server;
+use super::switches;
 use crate::types::NodeId;
 
 impl<C: Clone> Server<C> {
@@ -18,7 +18,7 @@ impl<C: Clone> Server<C> {
             transfer.age = transfer.age.saturating_add(elapsed);
             // The target may be down. Clients must not wait for it longer than for an election.
             let is_over = transfer.age >= self.config.election_timeout_max;
-            if is_over && rules::gives_up_transfer(self.bugs) {
+            if is_over && switches::gives_up_transfer(self.bugs) {
                 let to = transfer.to;
                 leader.transfer = None;
                 effects.event(Event::TransferAbandoned { to });
@@ -112,7 +112,7 @@ impl<C: Clone> Server<C> {
         index <= self.commit_index
             && !membership.is_joint()
             && !membership.is_voter(self.id)
-            && rules::leaves_when_removed(self.bugs)
+            && switches::leaves_when_removed(self.bugs)
     }
 
     /// Asks the target of a transfer to start an election, once it has the whole log and no voter
@@ -126,7 +126,7 @@ impl<C: Clone> Server<C> {
         let is_ready = progress.iter().any(|one| one.server == to && one.match_index == last);
         if is_ready {
             if let Role::Leader(leader) = &mut self.role {
-                leader.gave_up_lease = rules::gives_up_lease(self.bugs);
+                leader.gave_up_lease = switches::gives_up_lease(self.bugs);
             }
             self.send_as_leader(to, Message::TimeoutNow, effects);
         }

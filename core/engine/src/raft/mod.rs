@@ -72,6 +72,44 @@
 //! | prevLogIndex, prevLogTerm | `prev`, an [`EntryId`](crate::types::EntryId) |
 //! | lastLogIndex, lastLogTerm | `last`, an [`EntryId`](crate::types::EntryId) |
 //!
+//! # From each rule to its function
+//!
+//! `election::time_out` is the function `time_out` in `election.rs`.
+//!
+//! | in the paper | rule | function |
+//! | --- | --- | --- |
+//! | **Figure 2, State** | Write term, vote and log before responding | `durability::send` |
+//! | | Initialise nextIndex and matchIndex after an election | `election::become_leader`, `progress::new` |
+//! | **AppendEntries** 1 | Refuse an earlier term | `receive::receive_old` |
+//! | 2 | Refuse if no entry matches prevLogIndex and prevLogTerm | `replication::append_entries`, `rules::prev_matches` |
+//! | 3 | Remove a conflicting entry and all after it | `replication::append_missing`, `rules::conflicts` |
+//! | 4 | Append the new entries | `replication::append_missing` |
+//! | 5 | Advance commitIndex to leaderCommit, at most to the last new entry | `replication::append_entries`, `rules::commit_limit` |
+//! | **RequestVote** 1 | Refuse an earlier term | `election::refusal_of` |
+//! | 2 | Vote once per term, for a log that is at least as up-to-date | `election::handle_request_vote`, `rules::has_vote_for`, `rules::is_up_to_date` |
+//! | **All servers** | Apply committed entries in order | `replication::commit_up_to` |
+//! | | On a later term, adopt it and become a follower | `receive::receive`, `server::enter_term` |
+//! | **Followers** | Respond to candidates and leaders | `receive::receive` |
+//! | | On an election timeout, become a candidate | `server::tick`, `election::time_out` |
+//! | **Candidates** | Increment the term, vote for itself, restart the timer, ask for votes | `election::start_election` |
+//! | | With a majority of votes, become leader | `election::handle_request_vote_response`, `rules::has_won` |
+//! | | On AppendEntries from a new leader, become a follower | `replication::follow` |
+//! | | On an election timeout, start a new election | `election::time_out` |
+//! | **Leaders** | Send heartbeats after the election, and repeat them | `election::become_leader`, `replication::send_heartbeats` |
+//! | | Append a client's command; the service replies once it is applied | `server::propose`, `replication::append_own` |
+//! | | Send each follower the entries from its nextIndex on | `replication::replicate`, `sending::send_append` |
+//! | | On success, update nextIndex and matchIndex | `replication::handle_append_entries_response`, `progress::accepted` |
+//! | | On a mismatch, decrease nextIndex and retry | `replication::handle_append_entries_response`, `progress::refused` |
+//! | | Commit an entry of the current term that a majority has | `replication::advance_commit_index`, `rules::commits_by_counting` |
+//! | **Figure 13, InstallSnapshot** 1 | Refuse an earlier term | `receive::receive_old` |
+//! | 2 | Begin a new snapshot at the first chunk | `snapshot::handle_install_snapshot` |
+//! | 3 | Write the data at its offset | `snapshot::handle_install_snapshot` |
+//! | 4 | Respond, and wait for the next chunk | `snapshot::handle_install_snapshot` |
+//! | 5 | Save the snapshot, and discard earlier ones | `rules::is_news`, `durability::keep_snapshot` |
+//! | 6 | Keep the later entries if the log has the snapshot's last entry | `snapshot::install`, `rules::keeps_tail` |
+//! | 7 | Otherwise discard the whole log | `snapshot::install` |
+//! | 8 | Reset the state machine and the members | `snapshot::install` |
+//!
 //! # Options beyond the paper's basic form
 //!
 //! [`Config`] has switches for PreVote (diss. §9.6), CheckQuorum (§6.2), leader stickiness (§4.2.3),
@@ -82,10 +120,11 @@
 //! # Where to find what
 //!
 //! Types come first: `log`, `message`, `membership`, `progress`, `config`, `limits`, `effects`,
-//! `role`. `rules` has the conditions that decide safety, one function each. [`Server`] and its
-//! `step` are in `server`. Then there is one file per subject: `receive` (what each message
-//! means), `election`, `replication`, `leadership` (CheckQuorum, transfer), `change` (of members),
-//! `reads`, `ids` (of requests, across restarts), `snapshot`, `kept` (compacted entries for
+//! `role`. `rules` has the conditions that decide safety, and `switches` the functions that only
+//! switch a teaching bug. [`Server`] and its `step` are in `server`. Then there is one file per
+//! subject: `receive` (what each message means), `election`, `replication`, `sending` (batches of
+//! entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids` (of requests,
+//! across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted entries for
 //! followers) and `durability`.
 
 pub mod log;
@@ -97,6 +136,8 @@ mod membership;
 mod progress;
 
 mod bug;
+
+mod switches;
 
 // Public for tests and tools. A driver does not need single rules.
 #[doc(hidden)]
@@ -126,6 +167,8 @@ mod election;
 
 mod replication;
 
+mod sending;
+
 mod leadership;
 
 mod change;
@@ -135,6 +178,8 @@ mod reads;
 mod ids;
 
 mod snapshot;
+
+mod chunks;
 
 mod kept;
 

@@ -3,9 +3,9 @@
 
 use super::effects::{Event, Ignored, Sink};
 use super::message::{Campaign, Envelope, Message};
-use super::rules;
 use super::server::Server;
 use super::snapshot::Part;
+use super::switches;
 use crate::types::{NodeId, Term};
 
 impl<C: Clone> Server<C> {
@@ -34,7 +34,7 @@ impl<C: Clone> Server<C> {
                 message,
                 Message::RequestPreVote { .. } | Message::RequestPreVoteResponse { .. }
             );
-            if rules::teaches_term(self.bugs, is_pre_vote) {
+            if switches::teaches_term(self.bugs, is_pre_vote) {
                 self.enter_term(term);
                 self.become_follower(None, effects);
             }
@@ -46,7 +46,7 @@ impl<C: Clone> Server<C> {
             // A candidate asks for a vote. This server votes for it if it has not voted for another
             // one in this term, and if the candidate's log is at least as up-to-date as its own.
             Message::RequestVote { last, .. } => {
-                if !rules::votes_unasked(self.bugs, self.membership().is_voter(self.id)) {
+                if !switches::votes_unasked(self.bugs, self.membership().is_voter(self.id)) {
                     return effects.event(Event::Ignored { from, reason: Ignored::NoVote });
                 }
                 self.handle_request_vote(from, term, last, effects);
@@ -58,7 +58,7 @@ impl<C: Clone> Server<C> {
             }
             // Another server asks whether it would win an election. The response promises nothing.
             Message::RequestPreVote { last, round } => {
-                if !rules::answers_pre_votes(self.bugs, self.config.pre_vote) {
+                if !switches::answers_pre_votes(self.bugs, self.config.pre_vote) {
                     return effects.event(Event::Ignored { from, reason: Ignored::NoVote });
                 }
                 self.handle_request_pre_vote(from, term, last, round, effects);
@@ -75,17 +75,7 @@ impl<C: Clone> Server<C> {
             // entries if its log matches the leader's up to `prev`, and tells the leader how far
             // they now agree.
             Message::AppendEntries { prev, entries, leader_commit, round } => {
-                if self.follow(from, effects) {
-                    if self.snapshot_write.is_some() && round > self.answered_round {
-                        self.respond_during_snapshot_write(from, round, effects);
-                    }
-                    let outcome = self.append_entries(from, prev, &entries, leader_commit, effects);
-                    if !(outcome.is_ok() && self.is_notice(&entries, round)) {
-                        self.answered_round = self.answered_round.max(round);
-                        let answer = Message::AppendEntriesResponse { outcome, round };
-                        self.send(from, answer, effects);
-                    }
-                }
+                self.handle_append_entries(from, prev, &entries, leader_commit, round, effects);
             }
             // A follower says up to which entry its log matches this leader's, or where the two
             // disagree. The leader commits what a majority now holds, and sends the follower what
@@ -136,7 +126,7 @@ impl<C: Clone> Server<C> {
             // A former leader: its entries are refused.
             Message::AppendEntries { prev, round, .. } => {
                 let outcome = Err(self.mismatch(from, prev, effects));
-                let round = rules::round_of_old_request(self.bugs, round);
+                let round = switches::round_of_old_request(self.bugs, round);
                 self.send(from, Message::AppendEntriesResponse { outcome, round }, effects);
             }
             // A former leader: its snapshot is not installed.
@@ -149,7 +139,7 @@ impl<C: Clone> Server<C> {
                 effects.event(Event::Ignored { from, reason: Ignored::OldRequest });
             }
             // A vote of an earlier election, which does not count in this one.
-            Message::RequestVoteResponse { granted } if rules::counts_old_votes(self.bugs) => {
+            Message::RequestVoteResponse { granted } if switches::counts_old_votes(self.bugs) => {
                 self.handle_request_vote_response(from, granted, effects);
             }
             // Responses to requests of an earlier term.

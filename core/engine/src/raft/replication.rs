@@ -1,16 +1,147 @@
-//! Log replication and commitment (paper §5.3 and §5.4.2).
+//! Log replication and commitment (paper §5.3 and §5.4.2), in the order of Figure 2. How many entries
+//! go into which message is in `sending.rs`.
 
-use super::config::Config;
 use super::effects::{Event, Ignored, Sink};
-use super::log::{Batch, Entries, Entry, Log, Payload};
+use super::log::{Batch, Entries, Entry, Payload};
 use super::message::{Message, Mismatch};
-use super::progress::{Pace, Progress, Proof};
+use super::progress::{Pace, Proof};
 use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
+use super::switches;
 use crate::types::{EntryId, LogIndex, NodeId};
 
-/// The leader's side.
+/// AppendEntries RPC, receiver implementation. Rule 1 is in `receive.rs`.
+impl<C: Clone> Server<C> {
+    /// Handles entries or a heartbeat from the leader of the current term.
+    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
+    #[inline(always)]
+    pub(super) fn handle_append_entries(
+        &mut self,
+        leader: NodeId,
+        prev: EntryId,
+        entries: &Entries<C>,
+        leader_commit: LogIndex,
+        round: u64,
+        effects: &mut impl Sink<C>,
+    ) {
+        if !self.follow(leader, effects) {
+            return;
+        }
+        if self.snapshot_write.is_some() && round > self.answered_round {
+            self.respond_during_snapshot_write(leader, round, effects);
+        }
+        let outcome = self.append_entries(leader, prev, entries, leader_commit, effects);
+        if !(outcome.is_ok() && self.is_notice(entries, round)) {
+            self.answered_round = self.answered_round.max(round);
+            self.send(leader, Message::AppendEntriesResponse { outcome, round }, effects);
+        }
+    }
+
+    /// Rules 2 to 5. Returns the outcome to respond with.
+    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
+    #[inline(always)]
+    fn append_entries(
+        &mut self,
+        leader: NodeId,
+        prev: EntryId,
+        received: &Entries<C>,
+        leader_commit: LogIndex,
+        effects: &mut impl Sink<C>,
+    ) -> Result<LogIndex, Mismatch> {
+        let verified = prev.index.plus(received.len());
+        // Compacted entries are committed, and the leader has all committed entries, so the logs
+        // agree up to the base.
+        let base = self.log.base();
+        let (prev, entries) = if prev.index < base.index && switches::agrees_up_to_base(self.bugs) {
+            let known = usize::try_from(base.index.0 - prev.index.0).unwrap_or(usize::MAX);
+            (base, received.get(known..).unwrap_or_default())
+        } else {
+            (prev, &received[..])
+        };
+        if prev.index < base.index && !switches::agrees_up_to_base(self.bugs) {
+            self.truncate_from(self.log.first_index(), effects);
+        }
+        // Rule 2: refuse if the log has no entry that matches `prev`.
+        if !rules::prev_matches(self.bugs, &self.log, prev) {
+            return Err(self.mismatch(leader, prev, effects));
+        }
+        // Rules 3 and 4: remove entries that conflict, and append the new ones.
+        if !entries.is_empty() {
+            if self.log.last_index() == prev.index && entries.len() == received.len() {
+                // The usual case: the whole message continues the log, so nothing can conflict.
+                self.log.adopt(received);
+                self.batch.receive(prev.index, received);
+                self.note_appended(prev, entries, effects);
+            } else {
+                self.append_missing(prev, entries, effects);
+            }
+        }
+        // Rule 5: commit what the leader has committed, as far as this request has verified the log.
+        let last = self.log.last_index();
+        let limit = rules::commit_limit(self.bugs, leader_commit, verified, last);
+        if limit > self.commit_index {
+            self.commit_up_to(limit, effects);
+        }
+        Ok(switches::acknowledged(self.bugs, verified, last))
+    }
+
+    /// AppendEntries rules 3 and 4: skip entries that are already there, remove everything from the
+    /// first conflict on, append the rest.
+    fn append_missing(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
+        let mut known = prev;
+        for (at, entry) in entries.iter().enumerate() {
+            let index = prev.index.plus(at).next();
+            match self.log.term_at(index) {
+                Some(own) if !rules::conflicts(self.bugs, own, entry.term) => {
+                    known = EntryId::new(index, entry.term);
+                }
+                own => {
+                    if own.is_some() {
+                        self.truncate_from(index, effects);
+                    }
+                    self.log.extend(&entries[at..]);
+                    return self.note_appended(known, &entries[at..], effects);
+                }
+            }
+        }
+    }
+}
+
+/// Rules for all servers, and for followers and candidates.
+impl<C: Clone> Server<C> {
+    /// Marks the entries up to `index` as committed, and hands new ones to the state machine in
+    /// order.
+    fn commit_up_to(&mut self, index: LogIndex, effects: &mut impl Sink<C>) {
+        let from = self.commit_index;
+        self.commit_index = index;
+        effects.event(Event::Committed { from, to: index });
+        let count = index.0.saturating_sub(self.last_applied.0);
+        let count = usize::try_from(count).unwrap_or(usize::MAX);
+        for _ in 0..switches::applied_at_once(self.bugs, count) {
+            let next = self.last_applied.next();
+            let Some(entry) = self.log.entry(next) else { break };
+            self.last_applied = next;
+            effects.apply(EntryId::new(next, entry.term), &entry.payload);
+        }
+    }
+
+    /// Follows the leader of the current term, from which a message has just arrived. Returns false
+    /// if this server itself leads that term, which cannot happen without bugs.
+    #[inline]
+    pub(super) fn follow(&mut self, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
+        if self.is_leader() {
+            effects.event(Event::Ignored { from: leader, reason: Ignored::RivalLeader });
+            return false;
+        }
+        self.become_follower(Some(leader), effects);
+        self.ticks_since_leader_contact = Some(0);
+        self.restart_election_timer();
+        true
+    }
+}
+
+/// Rules for leaders.
 impl<C: Clone> Server<C> {
     /// Appends an entry of the leader's own term to its log.
     pub(super) fn append_own(
@@ -58,9 +189,9 @@ impl<C: Clone> Server<C> {
             // lost, the follower refuses.
             let may_send = progress.may_send(self.config.in_flight_max);
             let (is_busy, matched) = (progress.is_busy(), progress.match_index);
-            if self.gets_snapshot(at) && rules::repeats_chunks(self.bugs) {
+            if self.gets_snapshot(at) && switches::repeats_chunks(self.bugs) {
                 self.send_heartbeat_in_transfer(at, effects);
-            } else if is_busy && !rules::heartbeat_asks_for_last_sent(self.bugs) {
+            } else if is_busy && !switches::heartbeat_asks_for_last_sent(self.bugs) {
                 self.send_append_after(matched, at, 0, effects);
             } else {
                 let count = if may_send { self.config.batch_max } else { 0 };
@@ -68,136 +199,6 @@ impl<C: Clone> Server<C> {
             }
             at += 1;
         }
-    }
-
-    /// The heartbeat for a follower that receives a snapshot is the unanswered chunk, if that is to
-    /// be repeated. Otherwise it is an AppendEntries whose `prev` is the beginning of the log, on
-    /// which all servers agree. Chunks name no round, so reads and leases always need the latter.
-    #[inline(never)]
-    fn send_heartbeat_in_transfer(&mut self, at: usize, effects: &mut impl Sink<C>) {
-        let repeats = self.must_repeat_chunk(at);
-        if repeats {
-            self.send_chunk(at, effects);
-        }
-        let Role::Leader(leader) = &self.role else { return };
-        if repeats && leader.reads.is_empty() && self.config.lease_drift.is_none() {
-            return;
-        }
-        let (to, round) = (leader.progress[at].server, leader.round);
-        let (prev, leader_commit) = (EntryId::ZERO, self.commit_index);
-        let entries = self.batch.empty();
-        let message = Message::AppendEntries { prev, entries, leader_commit, round };
-        self.send_as_leader(to, message, effects);
-    }
-
-    /// The progress of the follower at this position. None after the last one, and none unless this
-    /// server is leader.
-    #[inline]
-    pub(super) fn follower(&self, at: usize) -> Option<&Progress> {
-        let Role::Leader(leader) = &self.role else { return None };
-        leader.progress.get(at)
-    }
-
-    #[inline]
-    fn send_new_entries(&mut self, at: usize, effects: &mut impl Sink<C>) {
-        // This runs for each response, and most of them find that everything has been sent.
-        let lacks_something = |progress: &Progress| {
-            progress.next_index <= self.log.last_index()
-                || matches!(progress.pace, Pace::Snapshot { .. })
-                || (self.config.commit_notice && progress.awaits_notice(self.commit_index))
-        };
-        if self.follower(at).is_some_and(lacks_something) {
-            self.send_lacking(at, effects);
-        }
-    }
-
-    #[inline(never)]
-    fn send_lacking(&mut self, at: usize, effects: &mut impl Sink<C>) {
-        let Config { batch_max, in_flight_max, coalesce, commit_notice, .. } = self.config;
-        let last = self.log.last_index();
-        let holds_back = |progress: &Progress| coalesce && progress.awaits_batch(last, batch_max);
-        if self.follower(at).is_none_or(holds_back) {
-            return;
-        }
-        if self.gets_snapshot(at) {
-            return self.send_chunk(at, effects);
-        }
-        while let Some(progress) = self.follower(at)
-            && progress.next_index <= last
-            && progress.may_send(in_flight_max)
-            && !holds_back(progress)
-        {
-            self.send_append(at, batch_max, effects);
-        }
-        let awaits_notice = |progress: &Progress| progress.awaits_notice(self.commit_index);
-        if commit_notice && self.follower(at).is_some_and(awaits_notice) {
-            self.send_append(at, 0, effects);
-        }
-    }
-
-    /// Whether this follower receives a snapshot, because the next entry it needs is compacted. If
-    /// so, the snapshot is started here.
-    #[inline]
-    fn gets_snapshot(&mut self, at: usize) -> bool {
-        let Some(progress) = self.follower(at) else { return false };
-        if progress.next_index <= self.log.base().index {
-            return self.offer_snapshot(at);
-        }
-        matches!(progress.pace, Pace::Snapshot { .. })
-    }
-
-    #[inline]
-    fn send_append(&mut self, at: usize, count: usize, effects: &mut impl Sink<C>) {
-        let Some(progress) = self.follower(at) else { return };
-        let prev = progress.next_index.previous();
-        self.send_append_after(prev, at, count, effects);
-    }
-
-    #[inline]
-    fn send_append_after(
-        &mut self,
-        prev: LogIndex,
-        at: usize,
-        count: usize,
-        effects: &mut impl Sink<C>,
-    ) {
-        let (prev, entries) = match self.log.id_at(prev) {
-            Some(id) if count == 0 => (id, self.batch.empty()),
-            Some(id) => {
-                let is_full = prev.plus(count) < self.log.last_index();
-                let after = rules::follows(self.bugs, prev, is_full);
-                let is_limited = self.limits.message_bytes.is_some();
-                let count = if is_limited { self.fitting(&self.log, after, count) } else { count };
-                (id, self.batch.after(&self.log, after, count))
-            }
-            None => self.entries_outside_log(prev, count),
-        };
-        let Role::Leader(leader) = &mut self.role else { return };
-        let (progress, round) = (&mut leader.progress[at], leader.round);
-        let leader_commit = rules::told_commit(self.bugs, self.commit_index, entries.is_empty());
-        progress.sent(prev.index.plus(entries.len()), leader_commit);
-        let to = progress.server;
-        let message = Message::AppendEntries { prev, entries, leader_commit, round };
-        self.send_as_leader(to, message, effects);
-    }
-
-    /// How many of the `count` entries after `prev` fit into one message. The first one always does.
-    #[inline(never)]
-    pub(super) fn fitting(&self, log: &Log<C>, prev: LogIndex, count: usize) -> usize {
-        let (most, mut bytes) = (self.limits.message_bytes.unwrap_or(usize::MAX), 0usize);
-        let fits = |entry: &&Entry<C>| {
-            bytes = bytes.saturating_add(self.size_of.entry(entry));
-            bytes <= most
-        };
-        let entries = prev.up_to(prev.plus(count)).map_while(|index| log.entry(index));
-        entries.take_while(fits).count().max(1).min(count)
-    }
-
-    /// The `prev` and the entries of a request, if the log has no entry at `prev`.
-    #[cold]
-    fn entries_outside_log(&mut self, prev: LogIndex, count: usize) -> (EntryId, Entries<C>) {
-        // The entry is kept. Only a bug truncates a leader's log, or sends no snapshot.
-        self.kept_after(prev, count).unwrap_or_else(|| (self.log.last(), self.batch.empty()))
     }
 
     /// A follower responds to an AppendEntries of this term.
@@ -261,8 +262,8 @@ impl<C: Clone> Server<C> {
             }
             Err(mismatch) => {
                 let hint = self.log.resume_after(mismatch.conflict);
-                let is_trusted = rules::trusts_hint(self.bugs, hint, mismatch.prev_index);
-                if rules::heeds_late_refusals(self.bugs) {
+                let is_trusted = switches::trusts_hint(self.bugs, hint, mismatch.prev_index);
+                if switches::heeds_late_refusals(self.bugs) {
                     one.set_back(hint);
                 } else if !(is_trusted && one.refused(mismatch, hint)) {
                     let reason = Ignored::OldAnswer;
@@ -275,43 +276,12 @@ impl<C: Clone> Server<C> {
         self.serve_reads(effects);
     }
 
-    /// Finds out whether the follower's log matches up to where the leader would continue. The
-    /// request carries entries if there are any.
-    fn try_now(&mut self, at: usize, effects: &mut impl Sink<C>) {
-        self.send_new_entries(at, effects);
-        if self.follower(at).is_some_and(|one| one.pace == Pace::Probe { waiting: false }) {
-            self.send_append(at, 0, effects);
-        }
-    }
-
-    /// Sends `follower` the entries it lacks, as far as its window allows.
-    #[inline]
-    pub(super) fn send_to(&mut self, follower: NodeId, effects: &mut impl Sink<C>) {
-        let Role::Leader(leader) = &self.role else { return };
-        if let Some(at) = leader.position(follower) {
-            self.send_new_entries(at, effects);
-        }
-    }
-
-    /// Returns how far the log of each server is known to be durable and equal to this leader's.
-    /// Fastest if servers are asked for in ascending order.
-    fn reached(&self, leader: &Leader) -> impl FnMut(NodeId) -> LogIndex {
-        let mut progress_of = leader.progress_in_turn();
-        move |server| {
-            if server == self.id {
-                let last = self.log.last_index();
-                return rules::own_reach(self.bugs, self.durable_index(), last);
-            }
-            progress_of(server).map_or(LogIndex::ZERO, |one| one.match_index)
-        }
-    }
-
     /// Commits the highest index that a majority holds, if the entry there is of the current term
     /// (Figure 2, Leaders). This server's own log counts only as far as it is durable.
     pub(super) fn advance_commit_index(&mut self, effects: &mut impl Sink<C>) {
         let Role::Leader(leader) = &self.role else { return };
         let last = self.log.last_index();
-        let membership = rules::counted_members(self.bugs, self.membership(), self.id);
+        let membership = switches::counted_members(self.bugs, self.membership(), self.id);
         // Most responses do not complete a majority, and the one that does often completes it for
         // the whole log. Neither case needs a sort.
         if !membership.has_majority_beyond(self.commit_index, self.reached(leader)) {
@@ -339,74 +309,8 @@ impl<C: Clone> Server<C> {
     }
 }
 
-/// The follower's side.
+/// What the rules above share.
 impl<C: Clone> Server<C> {
-    /// Handles entries or a heartbeat from the leader of the current term. Returns the outcome to
-    /// respond with.
-    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
-    #[inline(always)]
-    pub(super) fn append_entries(
-        &mut self,
-        leader: NodeId,
-        prev: EntryId,
-        received: &Entries<C>,
-        leader_commit: LogIndex,
-        effects: &mut impl Sink<C>,
-    ) -> Result<LogIndex, Mismatch> {
-        let verified = prev.index.plus(received.len());
-        // Compacted entries are committed, and the leader has all committed entries, so the logs
-        // agree up to the base.
-        let base = self.log.base();
-        let (prev, entries) = if prev.index < base.index && rules::agrees_up_to_base(self.bugs) {
-            let known = usize::try_from(base.index.0 - prev.index.0).unwrap_or(usize::MAX);
-            (base, received.get(known..).unwrap_or_default())
-        } else {
-            (prev, &received[..])
-        };
-        if prev.index < base.index && !rules::agrees_up_to_base(self.bugs) {
-            self.truncate_from(self.log.first_index(), effects);
-        }
-        if !rules::prev_matches(self.bugs, &self.log, prev) {
-            return Err(self.mismatch(leader, prev, effects));
-        }
-        if !entries.is_empty() {
-            if self.log.last_index() == prev.index && entries.len() == received.len() {
-                // The usual case: the whole message continues the log, so nothing can conflict.
-                self.log.adopt(received);
-                self.batch.receive(prev.index, received);
-                self.note_appended(prev, entries, effects);
-            } else {
-                self.append_missing(prev, entries, effects);
-            }
-        }
-        let last = self.log.last_index();
-        let limit = rules::commit_limit(self.bugs, leader_commit, verified, last);
-        if limit > self.commit_index {
-            self.commit_up_to(limit, effects);
-        }
-        Ok(rules::acknowledged(self.bugs, verified, last))
-    }
-
-    /// Whether an AppendEntries only announces what is committed: it has no entries, and asks for
-    /// no acknowledgement of a new round. Such a message gets no response.
-    pub(super) fn is_notice(&self, entries: &Entries<C>, round: u64) -> bool {
-        self.config.commit_notice && entries.is_empty() && round <= self.answered_round
-    }
-
-    /// Follows the leader of the current term, from which a message has just arrived. Returns false
-    /// if this server itself leads that term, which cannot happen without bugs.
-    #[inline]
-    pub(super) fn follow(&mut self, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
-        if self.is_leader() {
-            effects.event(Event::Ignored { from: leader, reason: Ignored::RivalLeader });
-            return false;
-        }
-        self.become_follower(Some(leader), effects);
-        self.ticks_since_leader_contact = Some(0);
-        self.restart_election_timer();
-        true
-    }
-
     /// The refusal of an AppendEntries whose term is too old, or whose `prev` this log does not
     /// hold.
     pub(super) fn mismatch(
@@ -420,24 +324,18 @@ impl<C: Clone> Server<C> {
         Mismatch { prev_index: prev.index, conflict }
     }
 
-    /// AppendEntries rules 3 and 4: skip entries that are already there, remove everything from the
-    /// first conflict on, append the rest.
-    fn append_missing(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
-        let mut known = prev;
-        for (at, entry) in entries.iter().enumerate() {
-            let index = prev.index.plus(at).next();
-            match self.log.term_at(index) {
-                Some(own) if !rules::conflicts(self.bugs, own, entry.term) => {
-                    known = EntryId::new(index, entry.term);
-                }
-                own => {
-                    if own.is_some() {
-                        self.truncate_from(index, effects);
-                    }
-                    self.log.extend(&entries[at..]);
-                    return self.note_appended(known, &entries[at..], effects);
-                }
+    /// Removes all entries from `from` on, if there are any.
+    pub(super) fn truncate_from(&mut self, from: LogIndex, effects: &mut impl Sink<C>) {
+        let last = self.log.last();
+        if from <= last.index {
+            self.log.truncate_from(from);
+            if switches::cuts_memberships(self.bugs) {
+                self.memberships.truncate_from(from);
             }
+            self.batch = Batch::default();
+            self.supersede_writes(from.previous());
+            self.log_changed(from);
+            effects.event(Event::Truncated { from, last });
         }
     }
 
@@ -453,34 +351,22 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    /// Removes all entries from `from` on, if there are any.
-    pub(super) fn truncate_from(&mut self, from: LogIndex, effects: &mut impl Sink<C>) {
-        let last = self.log.last();
-        if from <= last.index {
-            self.log.truncate_from(from);
-            if rules::cuts_memberships(self.bugs) {
-                self.memberships.truncate_from(from);
-            }
-            self.batch = Batch::default();
-            self.supersede_writes(from.previous());
-            self.log_changed(from);
-            effects.event(Event::Truncated { from, last });
-        }
+    /// Whether an AppendEntries only announces what is committed: it has no entries, and asks for
+    /// no acknowledgement of a new round. Such a message gets no response.
+    fn is_notice(&self, entries: &Entries<C>, round: u64) -> bool {
+        self.config.commit_notice && entries.is_empty() && round <= self.answered_round
     }
 
-    /// Marks the entries up to `index` as committed, and hands new ones to the state machine in
-    /// order.
-    fn commit_up_to(&mut self, index: LogIndex, effects: &mut impl Sink<C>) {
-        let from = self.commit_index;
-        self.commit_index = index;
-        effects.event(Event::Committed { from, to: index });
-        let count = index.0.saturating_sub(self.last_applied.0);
-        let count = usize::try_from(count).unwrap_or(usize::MAX);
-        for _ in 0..rules::applied_at_once(self.bugs, count) {
-            let next = self.last_applied.next();
-            let Some(entry) = self.log.entry(next) else { break };
-            self.last_applied = next;
-            effects.apply(EntryId::new(next, entry.term), &entry.payload);
+    /// Returns how far the log of each server is known to be durable and equal to this leader's.
+    /// Fastest if servers are asked for in ascending order.
+    fn reached(&self, leader: &Leader) -> impl FnMut(NodeId) -> LogIndex {
+        let mut progress_of = leader.progress_in_turn();
+        move |server| {
+            if server == self.id {
+                let last = self.log.last_index();
+                return switches::own_reach(self.bugs, self.durable_index(), last);
+            }
+            progress_of(server).map_or(LogIndex::ZERO, |one| one.match_index)
         }
     }
 }

@@ -8,7 +8,7 @@ use super::limits::{Limits, SizeOf};
 use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::role::{Forwarded, Leader, Role};
-use super::rules;
+use super::switches;
 use crate::rng::Rng;
 use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
@@ -390,7 +390,7 @@ impl<C: Clone> Server<C> {
     /// Enters a later term. This server has not voted in it yet.
     pub(super) fn enter_term(&mut self, term: Term) {
         self.current_term = term;
-        self.voted_for = rules::vote_in_new_term(self.bugs, self.voted_for);
+        self.voted_for = switches::vote_in_new_term(self.bugs, self.voted_for);
         self.answered_round = 0;
         self.unsaved.hard_state = true;
     }
@@ -421,7 +421,7 @@ impl<C: Clone> Server<C> {
             if was_leader || self.leader() != leader { self.take_reads() } else { Vec::new() };
         if !matches!(self.role, Role::Follower { .. }) {
             effects.event(Event::SteppedDown { term: self.current_term, was_leader });
-            if !rules::keeps_vote(self.bugs) {
+            if !switches::keeps_vote(self.bugs) {
                 self.voted_for = None;
                 self.unsaved.hard_state = true;
             }
