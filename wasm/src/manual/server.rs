@@ -8,7 +8,7 @@ use super::message::MessageEnvelope;
 use super::options::{self, ServerOptions, stopped};
 use super::read::{Wrong, read};
 use crate::convert::{list, number, to_js};
-use kvraft_engine::kv::{KvEffect, KvInput, KvServer, Op};
+use kvraft_engine::kv::{KvEffect, KvError, KvInput, KvServer, Op};
 use kvraft_engine::raft::{self, Change, Input, Payload, Write, WriteId};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use serde::Serialize;
@@ -53,7 +53,7 @@ pub struct IndexedEntry {
 #[wasm_bindgen]
 impl Server {
     /// Starts or restarts a server with the content of `durable`. Throws `bad-snapshot` for a
-    /// snapshot that cannot be decoded, and `ambiguous-log` for an entry that releases read differently.
+    /// snapshot that cannot be decoded.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "AnyBytes<ServerOptions>")] options: &Ts<
@@ -74,13 +74,13 @@ impl Server {
     ) -> Result<(), JsValue> {
         let elapsed = self.clock.advance(elapsed)?;
         self.step(Input::Tick { elapsed });
-        Ok(())
+        self.check_log()
     }
 
     /// Delivers a message. A well-formed message that makes no sense is ignored, with an event that
     /// says why. If the leader's snapshot cannot be decoded, the server stops for good, and this
     /// throws `bad-snapshot` from then on. After an entry that releases read differently, it throws
-    /// `ambiguous-log` in the same way.
+    /// `ambiguous-log` in the same way, and so do `tick` and `persisted`.
     pub fn receive(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "AnyBytes<MessageEnvelope>")] envelope: &Ts<
@@ -152,7 +152,7 @@ impl Server {
             return Err(wrong.in_argument("id of the write").into());
         }
         self.step(Input::Persisted(WriteId(id)));
-        Ok(())
+        self.check_log()
     }
 
     /// The effects of all inputs since the last call, in order.
@@ -245,6 +245,12 @@ impl Server {
 impl Server {
     fn step(&mut self, input: Input<Op>) {
         self.core.step(KvInput::Raft(input), &mut self.effects);
+    }
+
+    /// A server without peers receives no message, so other inputs must report this error too.
+    fn check_log(&self) -> Result<(), JsValue> {
+        let error = self.core.error().filter(|it| matches!(it, KvError::AmbiguousEntry { .. }));
+        error.map_or(Ok(()), |error| Err(stopped(error).into()))
     }
 
     fn take(&mut self, form: Form) -> Result<Vec<Ts<ServerEffect>>, JsValue> {

@@ -525,3 +525,17 @@ test('a state of release 0.1.4 opens, with its snapshot, its sessions and its co
   for (const server of cluster.servers.values())
     equal([server.read_local('x'), server.read_local('颜色')], ['abcde', '蓝']);
 });
+
+test('a stored request with a large number is applied, or stops the server if releases disagree about it', () => {
+  const valueAfter = (number) => {
+    const log = [{ term: 1, request: { client: 7, number, command: put('x', 'kept') } }];
+    const server = start({ servers: [1], durable: { current_term: 1, log } });
+    for (let ms = 0; ms < 400; ms++) {
+      server.tick(1);
+      for (const { kind, id } of server.take_effects()) if (kind.startsWith('persist-')) server.persisted(id);
+    }
+    return server.read_local('x');
+  };
+  equal(valueAfter(1_798_000_000_000 * 4096), 'kept');
+  throws(() => valueAfter(2 ** 52 + 1), 'take a snapshot', 'ambiguous-log');
+});
