@@ -712,3 +712,12 @@ fn the_top_of_the_repository_is_tidy() {
         assert!(known, "{top} should not stand at the top");
     }
 }
+
+/// Editors, backups and `.dockerignore` leave out folders with these names.
+#[test]
+fn no_folder_of_sources_is_named_like_build_output() {
+    for file in files(&[]) {
+        let is_output = |part| ["target", "dist", "node_modules"].contains(&part);
+        assert!(!file.split('/').any(is_output), "{file}");
+    }
+}

@@ -3,9 +3,9 @@
 use crate::command::findings::Reported;
 use crate::command::own::Saved;
 use crate::command::own::hunting::Hunted;
+use crate::command::program::{Played, Trial};
 use crate::command::skip::Skip;
 use crate::command::story::Story;
-use crate::command::target::{Played, Trial};
 use crate::command::{review, say};
 use kvraft_debugger::hunt::Fault;
 use kvraft_debugger::node::{Failure, Hunt};

@@ -3,7 +3,7 @@
 use super::hunting::Hunted;
 use super::subject::quoted;
 use crate::command::findings::{Detail, Setting, same_cause};
-use crate::command::target::Trial;
+use crate::command::program::Trial;
 use crate::command::{say, say_lines, show};
 use kvraft_debugger::hunt::search::{Conclusion, Gone, Part, Strength, Summary, UnseenBug};
 use kvraft_debugger::hunt::{Class, Fault};

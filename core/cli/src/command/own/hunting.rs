@@ -1,9 +1,9 @@
 //! Plays the orders of a search on several threads, and keeps its time.
 
 use crate::command::notes::{NotUnderstood, Notes};
+use crate::command::program::{Played, Player, Shrunk, Target, Trial};
 use crate::command::review::UNTOLD;
 use crate::command::skip::Skip;
-use crate::command::target::{Played, Player, Shrunk, Target, Trial};
 use crate::command::{FOUND, printable, say_lines};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_debugger::evidence::CauseKeys;

@@ -4,9 +4,9 @@
 use super::hunt_report::Saved;
 use super::hunting::Hunted;
 use crate::command::findings::Reported;
+use crate::command::program::Trial;
 use crate::command::say;
 use crate::command::story::Story;
-use crate::command::target::Trial;
 use kvraft_debugger::evidence::{Harm, Place};
 use kvraft_debugger::hunt::search::{CERTAIN, Part, Strength};
 use kvraft_debugger::hunt::{Fault, Faults, Verdict};

@@ -3,8 +3,8 @@
 use super::output::Output;
 use super::subject::Refusal;
 use super::testing::write;
+use crate::command::program::{Played, Player, Target};
 use crate::command::review::UNTOLD;
-use crate::command::target::{Played, Player, Target};
 use crate::command::{FOUND, say, say_lines};
 use indicatif::{ProgressBar, ProgressFinish};
 use kvraft_debugger::node::Failure;

@@ -1,9 +1,9 @@
 //! The arguments that name a program, and the ways in which `hunt`, `test` and `replay` can end.
 
+use crate::command::program::go::Tap;
+use crate::command::program::{FUEL, Module, NodeProgram, Target, WAIT};
 use crate::command::review::UNTOLD;
 use crate::command::skip::Skip;
-use crate::command::target::go::Tap;
-use crate::command::target::{FUEL, Module, NodeProgram, Target, WAIT};
 use crate::command::{USAGE, complain, say};
 use clap::value_parser;
 use serde_json::json;

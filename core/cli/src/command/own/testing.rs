@@ -4,9 +4,9 @@
 use super::hunt_report::Saved;
 use crate::command::findings::{Findings, Setting};
 use crate::command::notes::Notes;
+use crate::command::program::{Player, Target, Ticket, Trial};
 use crate::command::review::UNTOLD;
 use crate::command::skip::Skip;
-use crate::command::target::{Player, Target, Ticket, Trial};
 use crate::command::{FOUND, printable, say, say_lines, show};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_debugger::evidence::What;
