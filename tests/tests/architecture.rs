@@ -11,7 +11,7 @@ const CORE: [&str; 3] = ["core/engine/src", "core/sim/src", "core/debugger/src"]
 
 /// Each module of the engine and the simulator, with the modules that it may name. All arrows point
 /// up this list.
-const ARROWS: [(&str, &[&str]); 26] = [
+const ARROWS: [(&str, &[&str]); 27] = [
     ("types", &[]),
     ("sentence", &[]),
     ("sniff", &[]),
@@ -30,6 +30,7 @@ const ARROWS: [(&str, &[&str]); 26] = [
         &["types", "sentence", "hash", "tape", "table", "sorted", "canon", "raft", "kv", "sim"],
     ),
     ("observed", &["types", "kv", "sim", "check"]),
+    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed"]),
     ("history", &["encoding", "sorted", "kv", "check"]),
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),

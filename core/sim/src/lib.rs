@@ -22,6 +22,8 @@ pub mod sniff;
 pub mod trace;
 
 // Searches for a run that fails.
+#[cfg(feature = "course")]
+pub mod course;
 pub mod model;
 pub mod nemesis;
 pub mod shrink;

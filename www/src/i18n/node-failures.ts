@@ -1,4 +1,4 @@
-/** The failures of `core/debugger/src/course/failure.rs` in Chinese. */
+/** The failures of `core/sim/src/course/failure.rs` in Chinese. */
 export const NODE_FAILURES: Readonly<Record<string, string>> = {
   'waits': '{server} 在 {seconds} 秒内没有输出。每读一行就应输出一行并刷新缓冲区，不要等待。',
   'no-line': '{server} 的 `step` 没有输出。`.wasm` 文件应输出一行并刷新缓冲区；类应返回对象，而不是 Promise。',

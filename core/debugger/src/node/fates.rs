@@ -5,9 +5,9 @@ use super::decisions::Topic;
 use super::mix::{Mix, one_of};
 use super::network::{Cargo, Fate, Flight, RpcCall};
 use super::world::NodeWorld;
-use crate::course::cluster::Reliability;
 use crate::hunt::Fault;
 use kvraft_engine::rng::Rng;
+use kvraft_sim::course::cluster::Reliability;
 use serde_json::json;
 
 /// The longest time that a request takes on the course's network, in ms.

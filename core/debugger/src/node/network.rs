@@ -5,9 +5,9 @@ use super::failure::{self, Failure, Result, ensure};
 use super::links::Links;
 use super::message::RpcKind;
 use super::output::ClientReply;
-use crate::course::cluster::Reliability;
 use kvraft_engine::kv::Op;
 use kvraft_engine::rng::Rng;
+use kvraft_sim::course::cluster::Reliability;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 

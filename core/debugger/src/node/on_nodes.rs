@@ -6,9 +6,9 @@ use super::nodes::Nodes;
 use super::run::{Run, is_always_wrong};
 use super::world::NodeWorld;
 use crate::course::Test;
-use crate::course::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
 use crate::hunt::Fault;
 use kvraft_engine::kv::{ClerkInput, Command, Text};
+use kvraft_sim::course::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
 use serde_json::json;
 
 impl Test {
@@ -30,7 +30,7 @@ impl Test {
 
     /// Plays the script in a new world.
     pub(super) fn play_in(&self, world: &mut NodeWorld<'_>, seed: u64) -> Result {
-        world.set_network(self.network());
+        world.set_network(self.script().network());
         let every: u16 = if self.clients == 0 { 10 } else { 25 };
         world.snapshot_every = self.has_snapshots().then_some(every.into());
         world.add_clients(self.clients);
@@ -42,7 +42,7 @@ impl Test {
         // Clients rest between calls, so that a test has about as many operations as in the course.
         let call_chance = 1000 / (2 + self.clients);
         let limits = Limits { snapshots, burst: None, in_churn: 0, call_every: 10, call_chance };
-        self.play(world, limits, seed)
+        self.script().play(world, limits, seed)
     }
 
     fn run_in(&self, mut world: NodeWorld<'_>, seed: u64) -> Run {

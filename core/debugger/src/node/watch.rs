@@ -6,8 +6,8 @@ use super::message::RpcKind;
 use super::network::RpcCall;
 use super::words;
 use super::world::NodeWorld;
-use crate::course::cluster::Cluster;
 use kvraft_engine::sentence::Word;
+use kvraft_sim::course::cluster::Cluster;
 use serde_json::json;
 
 impl NodeWorld<'_> {

@@ -11,11 +11,11 @@ use super::nodes::{Lent, Nodes};
 use super::output::Shown;
 use super::trace::Trace;
 use super::witness::Witness;
-use crate::course::cluster::Traffic;
 use crate::hunt::Fault;
 use kvraft_engine::kv::{Clerk, Op, Text};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sentence::Word;
+use kvraft_sim::course::cluster::Traffic;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

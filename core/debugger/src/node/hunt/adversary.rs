@@ -2,7 +2,6 @@
 //! in `fates.rs`.
 
 use super::calm::{KEYS, LONG_KEY, WORK_MAX};
-use crate::course::cluster::Cluster;
 use crate::hunt::Fault;
 use crate::node::decisions::{SLOT, Topic};
 use crate::node::failure::Result;
@@ -11,6 +10,7 @@ use crate::node::words;
 use crate::node::world::NodeWorld;
 use kvraft_engine::kv::Command;
 use kvraft_engine::rng::Rng;
+use kvraft_sim::course::cluster::Cluster;
 use serde_json::json;
 use std::collections::BTreeMap;
 

@@ -1,10 +1,10 @@
 //! The calm after the faults. Only here does a node owe progress.
 
-use crate::course::cluster::Cluster;
 use crate::node::failure::{self, Failure, Result, ensure};
 use crate::node::world::NodeWorld;
 use kvraft_engine::kv::Command;
 use kvraft_engine::sentence::Word;
+use kvraft_sim::course::cluster::Cluster;
 
 /// The time for each demand, in ms: three times the course's. It is enough for a leader that backs
 /// up by one entry with each heartbeat.

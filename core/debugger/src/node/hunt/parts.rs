@@ -1,12 +1,12 @@
 //! Finds out which parts of the lab a node has, so that the hunt accuses none of lacking a later one.
 
 use super::calm;
-use crate::course::cluster::Cluster;
 use crate::node::disk::Saved;
 use crate::node::failure::{self, Result};
 use crate::node::mix::Mix;
 use crate::node::nodes::Nodes;
 use crate::node::world::NodeWorld;
+use kvraft_sim::course::cluster::Cluster;
 
 /// The number of entries between two snapshots of a probe.
 const EVERY: u64 = 2;

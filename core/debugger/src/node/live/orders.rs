@@ -1,13 +1,13 @@
 //! The orders after `begin`.
 
 use super::refusal::{BAD_ORDER, Done, NotDone, refuse_if, server, valid};
-use crate::course::cluster::Cluster;
 use crate::node::links::Link;
 use crate::node::member::{self, Member};
 use crate::node::message::RpcRequest;
 use crate::node::network::{Cargo, RpcCall, Stop};
 use crate::node::world::NodeWorld;
 use kvraft_engine::kv::Command;
+use kvraft_sim::course::cluster::Cluster;
 use serde_json::json;
 
 /// The number of clients of a service.

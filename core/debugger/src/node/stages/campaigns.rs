@@ -2,9 +2,9 @@
 
 use super::steering::{Exchange, PATIENCE, Steered, Steering, Treatment};
 use super::words::sentence;
-use crate::course::cluster::Cluster;
 use crate::node::message::RpcKind::{Append, PreVote, Vote};
 use kvraft_engine::types::NodeId;
+use kvraft_sim::course::cluster::Cluster;
 use std::collections::BTreeSet;
 
 pub const S0: NodeId = NodeId(0);

@@ -4,11 +4,11 @@
 use super::campaigns::listed;
 use super::steering::{Exchange, Moment, PATIENCE, Steered, Steering};
 use super::words::sentence;
-use crate::course::cluster::Cluster;
 use crate::node::disk::Saved;
 use crate::node::message::RpcKind::{Append, Snapshot, Vote};
 use crate::node::naming::Naming;
 use kvraft_engine::types::NodeId;
+use kvraft_sim::course::cluster::Cluster;
 
 /// The number of commands that are offered in place of one whose leader has stepped down.
 const ATTEMPTS: usize = 3;

@@ -5,7 +5,6 @@
 
 use super::disturbance::Disturbing;
 use super::words::sentence;
-use crate::course::cluster::Cluster;
 use crate::node::failure::{Failure, ensure};
 use crate::node::member::{self, Member};
 use crate::node::message::{RpcKind, RpcRequest, RpcResponse};
@@ -13,6 +12,7 @@ use crate::node::network::{Cargo, Flight, RpcCall, Stop};
 use crate::node::world::NodeWorld;
 use kvraft_engine::kv::Reply;
 use kvraft_engine::types::NodeId;
+use kvraft_sim::course::cluster::Cluster;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 

@@ -4,13 +4,13 @@ use super::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
 use super::failure::{Failure, Result, ensure};
 use super::kv::PATIENCE;
 use super::suite::Test;
+use crate::check::Checker;
+use crate::check::linearizability::{self, Verdict};
+use crate::sim::{Action, Event, Link, Node, Setup, Status, Summary, World};
 use kvraft_engine::kv::{Answer, Command, KvConfig, Op, Text};
 use kvraft_engine::raft::Config;
 use kvraft_engine::sentence::{Fact, Word};
 use kvraft_engine::types::{ClientId, NodeId, Tick};
-use kvraft_sim::check::Checker;
-use kvraft_sim::check::linearizability::{self, Verdict};
-use kvraft_sim::sim::{Action, Event, Link, Node, Setup, Status, Summary, World};
 use std::fmt;
 
 /// The course's `maxraftstate`: the bytes of applied commands after which the service takes a snapshot.
@@ -21,7 +21,7 @@ const TEN_ENTRIES: u64 = 180;
 /// The maximum number of configurations that the search for a linearization visits. The course's
 /// histories need a few thousand. The verdict Unknown fails a test, so a limit that is too low is
 /// noticed.
-pub const LINEARIZABILITY_STEPS: u64 = kvraft_sim::observed::LINEARIZABILITY_STEPS;
+pub const LINEARIZABILITY_STEPS: u64 = crate::observed::LINEARIZABILITY_STEPS;
 
 const VIOLATION: &Word = &Word::new("violation", "{text}");
 const HISTORY: &Word = &Word::new("history", "The history of the calls is {text}.");
@@ -57,8 +57,7 @@ pub struct Cost {
 }
 
 impl Test {
-    /// The simulation for this test. Servers send heartbeats every 100 ms and have election timeouts
-    /// of 250 to 400 ms. A disk sync takes up to 1 ms, and so does a message on the reliable network.
+    /// The simulation for this test.
     pub fn setup(&self, seed: u64) -> Setup {
         let threshold = if self.clients == 0 { TEN_ENTRIES } else { MAX_RAFT_STATE };
         Setup {
@@ -82,11 +81,7 @@ impl Test {
         }
     }
 
-    /// Runs the test in the simulation of [`Test::setup`], whose bugs and configurations may be changed.
-    ///
-    /// Beyond the script, no judge may report a violation, the replicas must become equal in the
-    /// end, and the clients' history must be linearizable. A script's failure numbers servers and
-    /// clients from 0; a judge numbers them from 1.
+    /// Runs the script under all checkers, and then compares the replicas and checks the history.
     pub fn simulate(&self, setup: Setup) -> Result<Passed> {
         let (seed, limits) = (setup.seed, self.limits(&setup));
         let mut sim = OnSim::new(setup, self.clients == 0);

@@ -149,12 +149,14 @@ impl Test {
     }
 
     /// The network at the start.
-    pub(crate) fn network(&self) -> Reliability {
+    #[doc(hidden)]
+    pub fn network(&self) -> Reliability {
         if self.is_unreliable { Reliability::Unreliable } else { Reliability::Reliable }
     }
 
     /// Runs the script on a new cluster, whose servers are connected by [`Self::network`].
-    pub(crate) fn play(&self, cluster: &mut dyn Cluster, limits: Limits, seed: u64) -> Result {
+    #[doc(hidden)]
+    pub fn play(&self, cluster: &mut dyn Cluster, limits: Limits, seed: u64) -> Result {
         let mut tester = self.tester(cluster, limits, seed);
         tester.revive_all()?;
         match self.script {

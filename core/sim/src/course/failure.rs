@@ -34,8 +34,8 @@ impl Failure {
     }
 
     /// Its facts, by their names.
-    #[cfg(feature = "json")]
-    pub(crate) fn names(&self) -> impl Iterator<Item = (&'static str, &str)> {
+    #[doc(hidden)]
+    pub fn names(&self) -> impl Iterator<Item = (&'static str, &str)> {
         let facts = self.sentence.facts.iter();
         facts.filter_map(
             |(name, fact)| if let Fact::Name(text) = fact { Some((*name, &**text)) } else { None },
@@ -57,19 +57,23 @@ impl fmt::Display for Failure {
 
 impl std::error::Error for Failure {}
 
-pub(crate) type Result<T = ()> = std::result::Result<T, Failure>;
+#[doc(hidden)]
+pub type Result<T = ()> = std::result::Result<T, Failure>;
 
-pub(crate) fn ensure(holds: bool, otherwise: impl FnOnce() -> Failure) -> Result {
+#[doc(hidden)]
+pub fn ensure(holds: bool, otherwise: impl FnOnce() -> Failure) -> Result {
     if holds { Ok(()) } else { Err(otherwise()) }
 }
 
 /// Fails with a text that names `count` and `most`, if the count is too high.
-pub(crate) fn at_most(count: usize, most: usize, text: &'static Word) -> Result {
+#[doc(hidden)]
+pub fn at_most(count: usize, most: usize, text: &'static Word) -> Result {
     ensure(count <= most, || Failure::new(text).with("count", &count).with("most", &most))
 }
 
 /// The first characters of a text.
-pub(crate) fn clipped(text: &str, most: usize) -> String {
+#[doc(hidden)]
+pub fn clipped(text: &str, most: usize) -> String {
     match text.char_indices().nth(most) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
@@ -77,7 +81,8 @@ pub(crate) fn clipped(text: &str, most: usize) -> String {
 }
 
 /// A command as a failure or a trace shows it. Long commands that differ only at their ends stay different.
-pub(crate) fn text_of(command: Option<&str>) -> Cow<'_, str> {
+#[doc(hidden)]
+pub fn text_of(command: Option<&str>) -> Cow<'_, str> {
     match command {
         None => "no-op".into(),
         Some(short) if short.len() <= 56 => short.into(),

@@ -5,8 +5,8 @@ use super::cluster::Limits;
 use super::failure::{self, Failure, Result, at_most, ensure};
 use super::raft::leader_and_followers;
 use super::tester::{ELECTION, Tester};
+use crate::check::linearizability::prefix::is_same;
 use kvraft_engine::kv::{Command, Text};
-use kvraft_sim::check::linearizability::prefix::is_same;
 
 /// The length of a round of the generic test, in ms.
 const ROUND: u64 = 5000;

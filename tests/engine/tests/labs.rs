@@ -1,8 +1,8 @@
-//! The course's tests on our servers in the simulation; their scripts are in `src/course`. Each
-//! runs with twenty seeds; `KVRAFT_SEEDS=a..b` selects others.
+//! The course's tests on our servers in the simulation; their scripts are in `core/sim/src/course`.
+//! Each runs with twenty seeds; `KVRAFT_SEEDS=a..b` selects others.
 
-use kvraft_debugger::course::Test;
 use kvraft_engine::raft::Bug;
+use kvraft_sim::course::Test;
 use std::ops::Range;
 
 fn seeds() -> Range<u64> {
