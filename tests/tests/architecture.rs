@@ -103,10 +103,10 @@ const PACKAGES: [(&str, &str); 12] = [
     // its example.
     ("core", "engine sim debugger core store"),
     ("core/cli", "engine sim debugger core store"),
-    ("core/benches/peers", "core store"),
+    ("core/benches/peers", "engine sim core store"),
     ("tests/engine", "engine sim"),
     ("tests", "core lab store engine-tests"),
-    ("wasm", "engine sim debugger core tests"),
+    ("wasm", "engine sim debugger engine-tests"),
     ("wasm/bind", ""),
 ];
 

@@ -5,11 +5,11 @@
 
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::Tick;
+use kvraft_engine_tests::JEPSEN;
 use kvraft_sim::check::linearizability::{Call, check_calls};
 use kvraft_sim::history;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::Setup;
-use kvraft_tests::JEPSEN;
 use synthetic::synthetic;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};

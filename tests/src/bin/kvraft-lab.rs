@@ -2,10 +2,6 @@
 //! also keeps `cargo run -p kvraft-tests --bin kvraft-lab` working, which was the way to start the
 //! command before it had its own package.
 
-#[cfg(not(target_family = "wasm"))]
 fn main() -> std::process::ExitCode {
     kvraft_lab::command::run()
 }
-
-#[cfg(target_family = "wasm")]
-fn main() {}

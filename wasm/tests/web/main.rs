@@ -5,7 +5,7 @@
 mod store;
 
 use js_sys::{Error, Reflect};
-use kvraft_tests::pinned::{DIGEST_V2, DIGESTS, RUNS, SEEDS_EACH};
+use kvraft_engine_tests::pinned::{DIGEST_V2, DIGESTS, RUNS, SEEDS_EACH};
 use kvraft_wasm::session::Session;
 use kvraft_wasm::view::SessionOptions;
 use tsify::{Ts, Tsify};

@@ -1,8 +1,8 @@
 //! The store in a browser: the course's tests, and `Server`s that JavaScript drives.
 
 use js_sys::{JSON, Object, Reflect};
-use kvraft_core::course::Test;
 use kvraft_sim::check::linearizability::{Verdict, check_calls};
+use kvraft_sim::course::Test;
 use kvraft_sim::history;
 use kvraft_wasm::manual::{Clerk, Durable, Server};
 use tsify::Ts;

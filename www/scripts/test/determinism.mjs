@@ -31,7 +31,7 @@ export async function compareDigests() {
 
 function pinnedDigests() {
   const [, list = ''] =
-    /const DIGESTS.*?= \[(.*?)\]/s.exec(readFileSync(join(root, 'tests/src/pinned.rs'), 'utf8')) ?? [];
+    /const DIGESTS.*?= \[(.*?)\]/s.exec(readFileSync(join(root, 'tests/engine/src/pinned.rs'), 'utf8')) ?? [];
   return (
     list
       .replaceAll('_', '')

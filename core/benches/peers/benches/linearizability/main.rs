@@ -15,7 +15,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 use synthetic::synthetic;
 
-#[path = "../../../../../tests/src/public_histories.rs"]
+#[path = "../../../../../tests/engine/src/public_histories.rs"]
 mod public_histories;
 
 mod synthetic;

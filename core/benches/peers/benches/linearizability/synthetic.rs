@@ -1,8 +1,8 @@
 //! A generated history of any length and number of clients, which an order explains.
 
-use kvraft_core::check::linearizability::{Call, Outcome};
-use kvraft_core::kv::{Answer, Command, Store, Text};
-use kvraft_core::rng::Rng;
+use kvraft_engine::kv::{Answer, Command, Store, Text};
+use kvraft_engine::rng::Rng;
+use kvraft_sim::check::linearizability::{Call, Outcome};
 
 /// Clients that make their next call as soon as they have the answer, and a store that executes
 /// each call in between. Of ten calls, four are Appends, two are Puts and four are Gets. All values

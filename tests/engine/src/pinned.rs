@@ -2,10 +2,10 @@
 //! in the browser run the same functions and must get the same numbers, which proves that a run is
 //! the same on every platform.
 
-use kvraft_core::kv::ClerkConfig;
-use kvraft_core::session::Session;
-use kvraft_core::sim::{Link, Setup, Workload};
-use kvraft_core::types::{ClientId, Tick};
+use kvraft_engine::kv::ClerkConfig;
+use kvraft_engine::types::{ClientId, Tick};
+use kvraft_sim::session::Session;
+use kvraft_sim::sim::{Link, Setup, Workload};
 
 /// A run with its trace hash.
 pub struct Pinned {
@@ -27,7 +27,7 @@ pub const RUNS: [Pinned; 3] = [
 /// The number of seeds of the explorer in one digest.
 pub const SEEDS_EACH: usize = 50;
 
-/// The digests of the first thousand seeds: see [`kvraft_core::nemesis::digest`].
+/// The digests of the first thousand seeds: see [`kvraft_sim::nemesis::digest`].
 /// `kvraft-lab digest` prints them.
 pub const DIGESTS: [u64; 20] = [
     0x69CF_202B_B7D8_B242,
@@ -53,7 +53,7 @@ pub const DIGESTS: [u64; 20] = [
 ];
 
 /// The digest of `v2:0..50`. If it changes, seeds that people have noted play other runs: a search
-/// that draws differently needs a new [`kvraft_core::nemesis::Version`].
+/// that draws differently needs a new [`kvraft_sim::nemesis::Version`].
 pub const DIGEST_V2: u64 = 0xA975_070A_EB3A_8DD2;
 
 /// Ten seconds with an election and no calls.
@@ -116,7 +116,7 @@ fn load() -> u64 {
         ..Setup::default()
     };
     let mut session = Session::new(setup.clone());
-    let mut world = kvraft_core::sim::World::new(setup);
+    let mut world = kvraft_sim::sim::World::new(setup);
     for client in (1..=10).map(ClientId) {
         let rng = world.workload_rng(client);
         let until = Some(Tick(9_000));

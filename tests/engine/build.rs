@@ -10,7 +10,7 @@ fn main() {
     println!("cargo::rerun-if-changed=build.rs");
     if env::var("CARGO_CFG_TARGET_ARCH").is_ok_and(|target| target == "wasm32") {
         println!("cargo::rerun-if-env-changed={}", public_histories::VARIABLE);
-        let folder = public_histories::folder(Path::new(".."));
+        let folder = public_histories::folder(Path::new("../.."));
         let texts =
             folder.map_or(Vec::new(), |found| public_histories::texts(&found.join("jepsen")));
         let out = env::var("OUT_DIR").expect("cargo sets it");
