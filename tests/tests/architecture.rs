@@ -663,6 +663,12 @@ fn the_replica_knows_neither_keys_nor_http() {
 }
 
 #[test]
+fn only_benchmarks_compile_other_libraries_of_consensus() {
+    let compiled = compiled_for("kvraft-peers", "");
+    assert!(["raft", "omnipaxos"].iter().all(|name| !compiled.contains(*name)));
+}
+
+#[test]
 fn only_the_module_of_the_tools_has_the_debugger() {
     let has_it = |features| compiled_for("kvraft-wasm", features).contains("kvraft-debugger");
     assert_eq!(["session", "manual", "tools"].map(has_it), [false, false, true]);

@@ -6,12 +6,14 @@
 
 #![expect(clippy::disallowed_types, reason = "numbers for people to read")]
 
+mod others;
+
 use kvraft_peers::cluster::Replica;
 use kvraft_peers::floors::{MapFloor, MessageFloor};
-use kvraft_peers::omni::Omni;
 use kvraft_peers::ours::Ours;
-use kvraft_peers::raft_rs::RaftRs;
 use kvraft_peers::workloads::{self, Prepared};
+use others::omni::Omni;
+use others::raft_rs::RaftRs;
 use stats_alloc::{INSTRUMENTED_SYSTEM, Region, StatsAlloc};
 use std::alloc::System;
 

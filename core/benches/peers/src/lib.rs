@@ -1,5 +1,5 @@
-//! This implementation of consensus and others behind one trait, for the benchmarks that compare
-//! them.
+//! This implementation of consensus behind a trait, for the benchmarks that compare it with those in
+//! `benches/others`.
 
 #![expect(missing_docs, reason = "only the benchmarks of this package use it")]
 
@@ -8,9 +8,5 @@ pub mod cluster;
 pub mod workloads;
 
 pub mod ours;
-
-pub mod raft_rs;
-
-pub mod omni;
 
 pub mod floors;

@@ -1,6 +1,6 @@
 //! TiKV's `raft`, driven like in its own example.
 
-use crate::cluster::{Network, Put, Replica};
+use kvraft_peers::cluster::{Network, Put, Replica};
 use raft::eraftpb::{ConfState, Entry, Message};
 use raft::storage::MemStorage;
 use raft::{Config, RawNode, StateRole};

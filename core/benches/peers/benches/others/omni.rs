@@ -1,6 +1,6 @@
 //! `omnipaxos`: not Raft, but a library for the same service.
 
-use crate::cluster::{Map, Network, Put, Replica};
+use kvraft_peers::cluster::{Map, Network, Put, Replica};
 use omnipaxos::messages::Message;
 use omnipaxos::storage::{Entry, NoSnapshot};
 use omnipaxos::util::LogEntry;
