@@ -7,6 +7,7 @@ import { dirname, join, relative } from 'node:path';
 
 import { installBrowser, installPackages, isDebian } from './apt.mjs';
 import { findChromedriver, findChromium, findFirefox, findHeadless, majorVersion } from './browser.mjs';
+import { checkRust } from './check-rust.mjs';
 import { ask, must, root, say, SetupError, spoken, which, www } from './run.mjs';
 
 export { SetupError };
@@ -23,6 +24,7 @@ export const FOR_PAGE = [...FOR_CORE, 'npmPackages'];
  * @property {string} takes how long, on two cores with an ordinary line
  * @property {() => boolean} present
  * @property {() => Promise<void>} install
+ * @property {() => Promise<void>} [check] throws if a person has to do something before it works
  * @property {string} [without] what is skipped if it cannot be installed; if absent, the piece is required
  */
 
@@ -31,24 +33,28 @@ export const FOR_PAGE = [...FOR_CORE, 'npmPackages'];
  * @param {(keyof typeof PIECES)[]} wanted
  */
 export async function setUp(wanted) {
-  checkByHand();
+  checkCargo();
   for (const piece of wanted.map((key) => PIECES[key])) {
-    if (piece.present()) continue;
-    say(`Set-up: ${piece.name} (${piece.takes}) …`);
-    const began = Date.now();
-    // Compilers and package managers can be silent for minutes: print a sign of life.
-    const beat = setInterval(() => say(`        … still at it, ${spoken(Date.now() - began)}`), 60_000);
-    try {
-      await piece.install();
-      if (!piece.present()) throw new SetupError(`${piece.name}: installed without an error, and still not found.`);
-    } catch (error) {
-      if (piece.without === undefined || !(error instanceof SetupError)) throw error;
-      say(`        ${error.message}\n        ${piece.without}`);
-      continue;
-    } finally {
-      clearInterval(beat);
-    }
+    if (!piece.present()) await install(piece);
+    await piece.check?.();
+  }
+}
+
+/** @param {Piece} piece */
+async function install(piece) {
+  say(`Set-up: ${piece.name} (${piece.takes}) …`);
+  const began = Date.now();
+  // Compilers and package managers can be silent for minutes: print a sign of life.
+  const beat = setInterval(() => say(`        … still at it, ${spoken(Date.now() - began)}`), 60_000);
+  try {
+    await piece.install();
+    if (!piece.present()) throw new SetupError(`${piece.name}: installed without an error, and still not found.`);
     say(`        done in ${spoken(Date.now() - began)}`);
+  } catch (error) {
+    if (piece.without === undefined || !(error instanceof SetupError)) throw error;
+    say(`        ${error.message}\n        ${piece.without}`);
+  } finally {
+    clearInterval(beat);
   }
 }
 
@@ -63,13 +69,7 @@ export async function setUpOrExit(wanted) {
   }
 }
 
-// Checks the two things that the set-up cannot install: Node and cargo.
-function checkByHand() {
-  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-  const fits = major >= 24 || (major === 22 && minor >= 13) || (major === 20 && minor >= 19);
-  if (!fits) {
-    throw new SetupError(`Node ${process.versions.node} does not fit: 20.19, 22.13 or 24 is needed (nodejs.org).`);
-  }
+function checkCargo() {
   if (!which('cargo')) {
     throw new SetupError('cargo is missing: install Rust with rustup (https://rustup.rs), open a new terminal and try again.');
   }
@@ -80,6 +80,7 @@ const PIECES = {
     name: 'the Rust toolchain of rust-toolchain.toml',
     takes: 'about a minute',
     present: () => ask('cargo', ['--version']) !== undefined,
+    check: checkRust,
     install: () => {
       const parts = ['--component', 'rustfmt', '--component', 'clippy', '--target', TARGET];
       return must('rustup', ['toolchain', 'install', 'stable', ...parts], { tries: 3 });
