@@ -54,7 +54,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: ['page,lint,journeys,e2e', 'details', 'looks,notes', 'release,tap,platforms']
+        groups: ['page,lint,journeys,tools,e2e', 'details', 'looks,notes', 'release,tap,platforms']
     runs-on: ubuntu-latest
     timeout-minutes: 45
     env:

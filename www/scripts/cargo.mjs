@@ -6,6 +6,9 @@ import { ask, root } from './run.mjs';
 /** The packages with native tests. Their dependencies have the same features as in a plain `cargo test`. */
 export const TESTED = ['--workspace', '--exclude=kvraft-peers', '--exclude=kvraft-bind', '--exclude=kvraft-wasm'];
 
+/** Those of them that compile neither the debugger nor the command. */
+export const MAIN = ['kvraft-engine', 'kvraft-sim', 'kvraft-engine-tests'].map((name) => `--package=${name}`);
+
 /** @returns {{ target_directory?: string, packages?: { name: string, targets: { name: string, kind: string[] }[] }[] }} */
 function metadata() {
   return JSON.parse(ask('cargo', ['metadata', '--no-deps', '--format-version', '1']) ?? '{}');

@@ -139,6 +139,13 @@ const PIECES = {
   },
 
   browser: {
+    name: 'Chromium, by apt-get',
+    takes: 'under a minute',
+    present: () => findChromium() !== undefined,
+    install: () => installBrowser(['chromium'], browserHelp()),
+  },
+
+  chromedriver: {
     name: 'Chromium and its driver, by apt-get',
     takes: 'under a minute',
     present: () => findChromium() !== undefined && findChromedriver() !== undefined && driverFits(),
@@ -216,7 +223,7 @@ function driverFits() {
 
 function browserHelp() {
   return [
-    `The browser tests need Chromium or Chrome (${findChromium() ?? 'not found'}) and a chromedriver of the same version (${findChromedriver() ?? 'not found'}).`,
+    `The browser tests need Chromium or Chrome (${findChromium() ?? 'not found'}). Those of --ci also need a chromedriver of the same version (${findChromedriver() ?? 'not found'}).`,
     '  Debian:          apt-get install chromium chromium-driver',
     '  Fedora:          dnf install chromium chromedriver',
     '  Arch:            pacman -S chromium',

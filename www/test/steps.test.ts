@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 
+import { MAIN } from '../scripts/cargo.mjs';
 import { chosenGroups, GROUPS, leftOut, LEVELS } from '../scripts/test/levels.mjs';
 import { sumOfTimes, timed } from '../scripts/test/processor-time.mjs';
 import { runQueue, withNeeded } from '../scripts/test/queue.mjs';
@@ -32,6 +33,12 @@ test('every project of Playwright is in one step', () => {
 test('a group brings the builds that it needs, and CI needs no release build', () => {
   expect(stepsOf(['journeys'])).toEqual(['wasm build', 'vite build', 'journeys']);
   expect(stepsOf(chosenGroups({ ci: true }))).not.toContain('release command');
+});
+
+test('the packages of the first level do not compile the debugger', () => {
+  const { stdout } = spawnSync('cargo', ['tree', '--locked', ...MAIN], { encoding: 'utf8' });
+  expect(stdout).toContain('kvraft-sim');
+  expect(stdout).not.toContain('kvraft-debugger');
 });
 
 test('a run names the groups that it leaves out, with their command', () => {
@@ -66,6 +73,7 @@ test('a step fails if it crashes, runs no test, or leaves no report', () => {
   expect(counted(false, outcome(3, 0))).toEqual(outcome(3, 1));
   expect(counted(true, outcome(0, 0))).toEqual(outcome(0, 1));
   expect(counted(true)).toEqual(outcome(0, 1));
+  expect(counted(true, { ...outcome(0, 0), skipped: 'no history' }).failed).toBe(0);
 });
 
 test.skipIf(process.platform === 'win32')('processor time includes grandchildren, and the exit code stays', () => {

@@ -30,7 +30,8 @@ export const TARGET = 'wasm32-unknown-unknown';
 const MODULES = {
   page: { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: ['page'] },
   tools: { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'] },
-  server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual'] },
+  // With the same features of the simulator as the page has, the two share its build.
+  server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual', 'kvraft-sim/_bare-schema'] },
 };
 /**
  * Options of wasm-opt: smallest download. Functions with similar names compress better side by side. Inlined functions

@@ -43,7 +43,7 @@ export function toolsBuild() {
 }
 
 /** Vite and the element's bundler refuse an import of a missing file, even one that never runs. An empty file is enough. */
-function createMissingFiles() {
+export function createMissingFiles() {
   mkdirSync(folder, { recursive: true });
   for (const name of ['kvraft_tools.js', 'kvraft_tools_bg.wasm']) appendFileSync(join(folder, name), '');
 }

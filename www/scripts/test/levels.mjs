@@ -3,7 +3,7 @@
 /** Each level with its flag, and with the groups that it adds to the level before. */
 export const LEVELS = [
   { flag: '', groups: ['unit', 'page', 'journeys'] },
-  { flag: '--ci', groups: ['lint', 'rust', 'api', 'upgrades', 'wasm', 'nodes', 'tap', 'e2e'] },
+  { flag: '--ci', groups: ['lint', 'rust', 'tools', 'api', 'upgrades', 'wasm', 'nodes', 'tap', 'e2e'] },
   {
     flag: '--all',
     groups: [
@@ -22,6 +22,14 @@ export const LEVELS = [
 ];
 
 export const GROUPS = LEVELS.flatMap(({ groups }) => groups);
+
+/**
+ * Whether a run has only groups of the first level, none of which needs the debugger.
+ * @param {string[]} chosen
+ */
+export function isFirstLevel(chosen) {
+  return chosen.every((group) => LEVELS[0]?.groups.includes(group));
+}
 
 /**
  * The groups that the options of `npm test` choose. They can be unknown ones.

@@ -4,28 +4,36 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { ask, must, SetupError } from '../run.mjs';
+import { ask, must } from '../run.mjs';
 
 /** The newest commit that counts as released. It kept all that the earlier ones had. */
 export const RELEASED = 'fa72ebe4';
+/** The commit of each release whose engine tests/upgrades links. */
+export const ENGINES = { '0.1.3': '07e2e038', '0.1.4': 'fa72ebe4' };
 
 /**
- * Unpacks those files of that commit into a folder that lasts as long as this process.
+ * Unpacks those files of the newest release into a folder that lasts as long as this process.
  * @returns {Promise<string>} the folder
  */
 export async function releasedTree() {
-  if (!hasCommit(RELEASED)) {
-    throw new SetupError(`This clone lacks the released commit ${RELEASED}. Fetch it: git fetch --unshallow`);
-  }
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-released-'));
   process.on('exit', () => rmSync(folder, { recursive: true }));
   await unpack(RELEASED, ['www/src/embed', 'www/package', 'wasm/package'], folder);
   return folder;
 }
 
-/** @param {string} commit */
-export function hasCommit(commit) {
-  return ask('git', ['cat-file', '-t', commit]) === 'commit';
+/**
+ * A step that needs the released commits. It is skipped in a shallow clone, or in a copy without the history.
+ * @param {() => import('./runners.mjs').Result} step
+ * @returns {() => import('./runners.mjs').Result}
+ */
+export function ifHasHistory(step) {
+  return async () => {
+    const commits = [RELEASED, ...Object.values(ENGINES)];
+    if (commits.every((commit) => ask('git', ['cat-file', '-t', commit]) === 'commit')) return step();
+    const skipped = 'this copy lacks the git history. In a shallow clone: git fetch --unshallow';
+    return { ok: true, outcome: { passed: 0, failed: 0, failures: [], skipped } };
+  };
 }
 
 /**

@@ -16,10 +16,11 @@ import { libtest, playwright, vitest } from './outcome.mjs';
 /**
  * @param {string[]} args
  * @param {Record<string, string>} env
+ * @param {string[]} packages
  * @returns {Result}
  */
-export async function rustTests(args, env = {}) {
-  const { ok, output } = await run('cargo', ['test', ...TESTED, '--no-fail-fast', ...args], { env });
+export async function rustTests(args, env = {}, packages = TESTED) {
+  const { ok, output } = await run('cargo', ['test', ...packages, '--no-fail-fast', ...args], { env });
   return { ok, outcome: libtest(plain(output)) };
 }
 

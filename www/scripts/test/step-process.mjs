@@ -14,10 +14,11 @@ import { STEPS } from './steps.mjs';
 /**
  * @param {import('./steps.mjs').Step} step
  * @param {string[]} groups all that were chosen
- * @param {boolean} quiet whether its output is printed at its end, instead of as it arrives
+ * @param {boolean} isVerbose whether its output is printed as it arrives. Otherwise it is printed only after a failure
  * @returns {Promise<Row>}
  */
-export async function runInProcess({ name, isAlone }, groups, quiet) {
+export async function runInProcess({ name, isAlone }, groups, isVerbose) {
+  const quiet = !isVerbose;
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-step-'));
   const [report, times] = [join(folder, 'outcome.json'), join(folder, 'times')];
   const args = [import.meta.filename, name, groups.join(), report];
@@ -26,13 +27,13 @@ export async function runInProcess({ name, isAlone }, groups, quiet) {
   const { ok, output } = await (process.platform === 'win32'
     ? run(process.execPath, args, { quiet })
     : run('sh', timed([process.execPath, ...args], times), { quiet }));
-  if (quiet) say(`\n=== ${name} ===\n${output}=== end of ${name} ===\n`);
 
   const own = existsSync(times) ? sumOfTimes(readFileSync(times, 'utf8')) : undefined;
   // A browser does not wait for all of its processes, so the shell's times lack them.
   const processor = isAlone ? machineTime() - busy : own;
   const counts = counted(ok, existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : undefined);
   if (counts.failed > 0 && counts.failures.length === 0) counts.failures.push(ending(name, plain(output)));
+  if (quiet && counts.failed > 0) say(`\n=== ${name} ===\n${output}=== end of ${name} ===\n`);
   rmSync(folder, { recursive: true });
   return { name, ...counts, took: Date.now() - began, processor };
 }

@@ -8,7 +8,8 @@ import { buildEmbed } from '../build/embed.mjs';
 import { buildExample } from '../build/example.mjs';
 import { checkSize } from '../build/size.mjs';
 import { buildBothQuickly, buildQuickly, buildServer, buildWasm } from '../build/wasm.mjs';
-import { commandFile, testPrograms } from '../cargo.mjs';
+import { commandFile, MAIN, TESTED, testPrograms } from '../cargo.mjs';
+import { createMissingFiles } from '../plugins/tools-build.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { tryBindings } from './bindings.mjs';
 import { checkBindings, checkElement } from './compatibility.mjs';
@@ -17,9 +18,11 @@ import { checkPinned, huntPlanted, plantedLabels } from './diagnosis.mjs';
 import { checkExempt } from './exempt.mjs';
 import { checkFeatures } from './features.mjs';
 import { builtCommand, goEnv, testTap } from './go.mjs';
+import { isFirstLevel } from './levels.mjs';
 import { checkFormat, checkLints, checkTypes } from './lint.mjs';
 import { checkNonsense } from './nonsense.mjs';
 import { tryCluster } from './real-cluster.mjs';
+import { ifHasHistory } from './released.mjs';
 import { browserTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkTranscripts } from './transcripts.mjs';
@@ -39,10 +42,20 @@ import { testUpgrades } from './upgrades.mjs';
  */
 
 /**
- * The test programs of the first level: the paper's tests and the course's. They need only the engine, the simulator and
- * the debugger, each compiled once. The tests inside the crates would compile each crate again, and the command with all that it needs.
+ * The test programs of the first level. They need only the engine and the simulator, each compiled once. The tests inside
+ * the crates would compile each crate again.
  */
-const FIRST_PROGRAMS = ['raft', 'driver', 'service', 'kv_server', 'labs'];
+const FIRST_PROGRAMS = ['raft', 'driver', 'service', 'kv_server', 'labs', 'search'];
+/** Their tests that wait for the second level: the course's tests of Raft alone, and the measures of the search. */
+const LATER_TESTS = ['_3a', '_3b', '_3c', '_3d', 'every_possible_situation', 'every_bug_of_the_museum'];
+/** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
+const OF_TOOLS = `addresses catalogue commitment drafts errors finding go-output growing guides host-program hunt-search
+  kept-file live markdown outcome own-account own-intake own-raft own-source own-values programs publish recipes
+  script-lines setup site stage-checks stage-mutants stages steps tap transcript watch`
+  .split(/\s+/)
+  .map((name) => `test/${name}.test.ts`);
+/** The tests of the module `kvraft-wasm/server` in Node. */
+const OF_BINDINGS = ['test/bindings.test.ts'];
 /** The tests of the checks themselves. */
 const OF_CHECKS = ['test/lint.test.ts', 'test/compatibility.test.ts'];
 /** The groups that test the optimised modules. In a run with one of them, all others do, too. */
@@ -55,10 +68,11 @@ const DOCUMENTED = ['--workspace', '--exclude=kvraft-peers', '--exclude=kvraft-b
  * @type {Step[]}
  */
 export const STEPS = [
-  { name: 'rust units', group: 'unit', locks: 'native', run: () => rustTests(named(FIRST_PROGRAMS)) },
+  { name: 'rust units', group: 'unit', locks: 'native', run: firstRustTests },
   { name: 'wasm build', locks: 'wasm', publishes: true, run: buildModules },
   { name: 'vite build', needs: ['wasm build'], publishes: true, run: buildPage },
   { name: 'command', locks: 'native', run: () => built(builtCommand) },
+  { name: 'longer units', group: 'rust', locks: 'native', run: () => rustTests([...named(FIRST_PROGRAMS), '--', ...LATER_TESTS]) },
   { name: 'rust tests', group: 'rust', locks: 'native', run: otherRustTests },
   {
     name: 'server simulation',
@@ -69,7 +83,7 @@ export const STEPS = [
   { name: 'real cluster', group: 'rust', needs: ['command'], run: () => built(() => tryCluster(commandFile())) },
   { name: 'wasm tests', group: 'wasm', locks: 'wasm', run: wasmTests },
   { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
-  { name: 'mixed releases', group: 'upgrades', run: testUpgrades },
+  { name: 'mixed releases', group: 'upgrades', run: ifHasHistory(testUpgrades) },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => slowNodes('--skip=starters::') },
   { name: 'crates API', group: 'api', locks: 'native', run: () => rustTests(['--test=api', '--', '--ignored']) },
@@ -96,13 +110,15 @@ export const STEPS = [
   },
   { name: 'sample notes', group: 'notes', needs: ['vite build'], run: () => built(buildSamples) },
   { name: 'peers', group: 'peers', locks: 'native', run: () => clippy('--package=kvraft-peers') },
+  { name: 'tools vitest', group: 'tools', needs: ['wasm build'], run: () => moduleTests(OF_TOOLS) },
   {
     name: 'vitest',
     group: 'page',
     needs: ['wasm build'],
-    run: () => moduleTests(OF_CHECKS.map((file) => `--exclude=${file}`)),
+    run: () => moduleTests([...OF_CHECKS, ...OF_TOOLS, ...OF_BINDINGS].map((file) => `--exclude=${file}`)),
   },
   { name: 'bindings build', needs: ['wasm build'], locks: 'wasm', publishes: true, run: buildBindings },
+  { name: 'bindings in Node', group: 'page', needs: ['bindings build'], run: () => moduleTests(OF_BINDINGS) },
   { name: 'archive, example', needs: ['vite build', 'bindings build'], publishes: true, run: addBindings },
   {
     name: 'bindings',
@@ -110,8 +126,8 @@ export const STEPS = [
     needs: ['bindings build'],
     run: async () => ({ ok: true, outcome: await tryBindings() }),
   },
-  { name: 'bindings API', group: 'api', needs: ['bindings build'], run: () => printed(checkBindings) },
-  { name: 'element API', group: 'api', run: () => printed(checkElement) },
+  { name: 'bindings API', group: 'api', needs: ['bindings build'], run: ifHasHistory(() => printed(checkBindings)) },
+  { name: 'element API', group: 'api', run: ifHasHistory(() => printed(checkElement)) },
   { name: 'tests of checks', group: 'lint', run: () => moduleTests(OF_CHECKS) },
   { name: 'tsc', group: 'lint', needs: ['wasm build'], run: checkPageTypes },
   { name: 'script types', group: 'lint', needs: ['bindings build'], run: () => printed(checkTypes) },
@@ -124,6 +140,7 @@ export const STEPS = [
   // It builds www/dist again: the later steps add the guides to that build, and test it.
   inBrowser('install', 'install', ['--project=install'], 'release command'),
   inBrowser('journeys', 'journeys', ['--project=journeys']),
+  inBrowser('tools journeys', 'tools', ['--project=tools']),
   inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox'], 'archive, example'),
   inBrowser('details', 'details', ['--project=details']),
   inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
@@ -153,6 +170,13 @@ function inBrowser(name, group, args, ...needs) {
 /** @param {string[]} programs */
 function named(programs) {
   return programs.map((name) => `--test=${name}`);
+}
+
+/** @param {string[]} groups */
+function firstRustTests(groups) {
+  const args = [...named(FIRST_PROGRAMS), '--', ...LATER_TESTS.map((name) => `--skip=${name}`)];
+  // Other packages switch on more features. A run that tests them compiles the engine only with those.
+  return rustTests(args, {}, isFirstLevel(groups) ? MAIN : TESTED);
 }
 
 function otherRustTests() {
@@ -190,13 +214,17 @@ async function checkPageTypes() {
 
 /** @param {string[]} groups */
 async function buildModules(groups) {
+  if (isFirstLevel(groups)) {
+    createMissingFiles();
+    return { ok: await buildQuickly('page') };
+  }
   return { ok: await (groups.some((group) => OPTIMISED.includes(group)) ? buildWasm() : buildBothQuickly()) };
 }
 
 /** @param {string[]} groups */
 async function buildBindings(groups) {
   const ok = await (groups.some((group) => OPTIMISED.includes(group)) ? buildServer() : buildQuickly('server'));
-  if (ok) layOutBindings();
+  if (ok && !isFirstLevel(groups)) layOutBindings();
   return { ok };
 }
 

@@ -1,11 +1,14 @@
-// npm --prefix www test [-- --ci | --all | --extra | --only=unit,page] [--sudo] [--build | --built]
+// npm --prefix www test [-- --ci | --all | --extra | --only=unit,page] [--verbose] [--sudo] [--build | --built]
 // Sets up the machine and runs a level of the tests. A failing step stops only those that need it; the last line is the
 // sum: "N passed, N failed".
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { allowSudo } from '../apt.mjs';
-import { options, say, spoken } from '../run.mjs';
+import { options, say, spoken, www } from '../run.mjs';
 import { setUp, SetupError } from '../setup.mjs';
 import { goEnv } from './go.mjs';
-import { chosenGroups, GROUPS, leftOut } from './levels.mjs';
+import { chosenGroups, GROUPS, isFirstLevel, leftOut } from './levels.mjs';
 import { machineTime } from './processor-time.mjs';
 import { runQueue, withNeeded } from './queue.mjs';
 import { runInProcess } from './step-process.mjs';
@@ -16,12 +19,13 @@ import { STEPS } from './steps.mjs';
 /** The number of failures repeated at the end, below the table of steps. */
 const TOLD = 5;
 
-/** @type {{ only?: string } & Partial<Record<'ci' | 'all' | 'extra' | 'sudo' | 'build' | 'built', boolean>>} */
+/** @type {{ only?: string } & Partial<Record<'ci' | 'all' | 'extra' | 'verbose' | 'sudo' | 'build' | 'built', boolean>>} */
 const given = options({
   ci: { type: 'boolean' }, // the second level
   all: { type: 'boolean' }, // the third level
   extra: { type: 'boolean' }, // only the groups that the third level adds
   only: { type: 'string' }, // only these groups
+  verbose: { type: 'boolean' }, // print the output of all steps, and not only of those that fail
   sudo: { type: 'boolean' }, // install missing Debian packages without asking
   build: { type: 'boolean' }, // only make what is published, for other machines to test
   built: { type: 'boolean' }, // test www/dist and wasm/pkg as they are
@@ -42,6 +46,7 @@ async function setUpChosen() {
   const forGroups = (names, ...pieces) => (names.some((name) => groups.includes(name)) ? pieces : []);
   const inBrowser = [
     'journeys',
+    'tools',
     'wasm',
     'tap',
     'e2e',
@@ -56,8 +61,10 @@ async function setUpChosen() {
   const forPage = [...inBrowser, 'page', 'lint', 'api'];
   await setUp(['rust', ...forGroups(['lint', 'api', 'peers'], 'rustChecks'), ...forGroups(forPage, 'wasmTarget')]);
   const ofSystem = async () => {
+    if (given.build) return;
     await setUp([
       ...forGroups(inBrowser, 'browser', 'headless', 'chineseFont'),
+      ...forGroups(['wasm', 'install'], 'chromedriver'),
       ...forGroups(['e2e', 'platforms'], 'firefox'),
       ...forGroups(['tap', 'starters'], 'compilers'),
       ...forGroups(['starters'], 'jsonLibraries'),
@@ -86,22 +93,32 @@ async function setUpRow() {
 async function stepRows() {
   /** @type {Map<string, Row>} */
   const done = new Map();
-  // One step at a time prints while it runs.
-  let isPrinting = false;
+  /** @type {Set<string>} */
+  const running = new Set();
+  // A compiler can be silent for minutes.
+  const beat = setInterval(() => say(`       … running: ${[...running].join(', ')}`), 60_000);
   await runQueue(steps, async (step) => {
     const { name, needs = [] } = step;
     const missing = needs.find((needed) => (done.get(needed)?.failed ?? 0) > 0);
-    if (missing !== undefined) {
-      const failures = [`${name}: not run, because it needs "${missing}"`];
-      done.set(name, { name, passed: 0, failed: 1, failures, took: 0, processor: 0 });
-      return;
-    }
-    const quiet = isPrinting;
-    isPrinting = true;
-    done.set(name, await runInProcess(step, groups, quiet));
-    if (!quiet) isPrinting = false;
+    running.add(name);
+    const row = missing === undefined ? await runInProcess(step, groups, given.verbose ?? false) : notRun(name, missing);
+    running.delete(name);
+    done.set(name, row);
+    sayRow(row);
+    beat.refresh();
   });
-  return steps.flatMap(({ name }) => done.get(name) ?? []);
+  clearInterval(beat);
+  return [...done.values()];
+}
+
+/**
+ * @param {string} name
+ * @param {string} missing the step that has failed
+ * @returns {Row}
+ */
+function notRun(name, missing) {
+  const failures = [`${name}: not run, because it needs "${missing}"`];
+  return { name, passed: 0, failed: 1, failures, took: 0, processor: 0 };
 }
 
 /**
@@ -109,31 +126,30 @@ async function stepRows() {
  * @param {string} name
  * @param {(string | number)[]} cells
  */
-function sayRow(mark, name, ...cells) {
+function sayCells(mark, name, ...cells) {
   say(
-    `${mark.padEnd(6)} ${name.padEnd(16)}${cells.map((cell, at) => String(cell).padStart(at < 2 ? 7 : 14)).join('')}`,
+    `${mark.padEnd(6)} ${name.padEnd(18)}${cells.map((cell, at) => String(cell).padStart(at < 2 ? 7 : 14)).join('')}`,
   );
+}
+
+/** @param {Row} row */
+function sayRow({ name, passed, failed, took, processor, skipped }) {
+  const mark = failed > 0 ? 'FAILED' : skipped === undefined ? 'ok' : 'skip';
+  sayCells(mark, name, passed, failed, spoken(took), processor === undefined ? '?' : spoken(processor));
 }
 
 const began = Date.now();
 const prepared = await setUpRow();
+sayCells('', 'step', 'passed', 'failed', 'time', 'CPU time');
+sayRow(prepared);
 const rows = [prepared, ...(prepared.failed === 0 ? await stepRows() : [])];
+// The first level builds the page without its tools. That build must not be mistaken for one that can be hosted.
+if (isFirstLevel(groups) && rows.some(({ name }) => name === 'vite build'))
+  rmSync(join(www, 'dist'), { recursive: true, force: true });
 const sum = (/** @type {'passed' | 'failed' | 'processor'} */ key) =>
   rows.reduce((total, row) => total + (row[key] ?? 0), 0);
 
-say('');
-sayRow('', 'step', 'passed', 'failed', 'time', 'processor');
-for (const { name, passed, failed, took, processor } of rows) {
-  sayRow(
-    failed === 0 ? 'ok' : 'FAILED',
-    name,
-    passed,
-    failed,
-    spoken(took),
-    processor === undefined ? '?' : spoken(processor),
-  );
-}
-sayRow('', 'all', sum('passed'), sum('failed'), spoken(Date.now() - began), spoken(sum('processor')));
+sayCells('', 'all', sum('passed'), sum('failed'), spoken(Date.now() - began), spoken(sum('processor')));
 say('');
 for (const { name, skipped } of rows) if (skipped !== undefined) say(`Skipped: ${name}, because ${skipped}`);
 for (const line of leftOut(given.build ? [] : groups)) say(line);

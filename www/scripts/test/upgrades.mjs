@@ -5,18 +5,12 @@ import { join } from 'node:path';
 import { targetFolder } from '../cargo.mjs';
 import { plain, root, run } from '../run.mjs';
 import { libtest } from './outcome.mjs';
-import { hasCommit, unpack } from './released.mjs';
+import { ENGINES, unpack } from './released.mjs';
 
-/** The commit of each release that the package's manifest names. */
-const ENGINES = { '0.1.3': '07e2e038', '0.1.4': 'fa72ebe4' };
 const PACKAGE = join(root, 'tests', 'upgrades');
 
 /** @returns {import('./runners.mjs').Result} */
 export async function testUpgrades() {
-  if (!Object.values(ENGINES).every(hasCommit)) {
-    const skipped = 'this copy lacks the git history. Fetch it: git fetch --unshallow';
-    return { ok: true, outcome: { passed: 0, failed: 0, failures: [], skipped } };
-  }
   for (const [release, commit] of Object.entries(ENGINES)) {
     const folder = join(root, 'target', 'released', release);
     mkdirSync(folder, { recursive: true });
