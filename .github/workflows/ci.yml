@@ -1,8 +1,10 @@
 # All groups of `--all`, in jobs that run side by side. Those of the page test one build, the artifact `page`;
-# publish.yml calls this workflow, and publishes that artifact.
+# release.yml calls this workflow, and publishes that artifact.
 name: CI
 
 on:
+  push:
+    branches: [main, master]
   pull_request:
   workflow_call:
 
@@ -99,7 +101,7 @@ jobs:
       - run: rustup toolchain install stable --profile minimal --no-self-update
       - run: cargo test --locked
 
-  # Each other system that gets a binary. publish.yml tries the binaries themselves in the same way.
+  # Each other system that gets a binary. release.yml tries the binaries themselves in the same way.
   servers:
     strategy:
       fail-fast: false

@@ -1,5 +1,5 @@
 // Where the project is published. No file names these addresses: the build takes them from its environment, and a build
-// without them names none. The workflow publish.yml gives the repository that it runs in.
+// without them names none. A workflow gives the repository that it runs in.
 //
 //   KVRAFT_REPOSITORY   such as https://github.com/OWNER/NAME; the site is then that repository's GitHub Pages
 //   KVRAFT_SITE         the site, if it is elsewhere

@@ -1,19 +1,13 @@
-# Tests each push to main and each tag such as v1.2.3, and adds what it has built to the branch gh-pages, which keeps
-# the whole site. A tag also becomes a release with compiled commands. pages.yml then serves that branch.
-name: Publish
+# Tests a tag such as v1.2.3 on all platforms. Then it adds the tested page to the branch gh-pages, in a folder of that
+# name, and makes a release with compiled commands. pages.yml then serves that branch.
+name: Release
 
 on:
   push:
-    branches: [main]
     tags: ['v*']
 
 permissions:
   contents: read
-
-# A push replaces a waiting run of its group. Each tag has a group of its own, so nothing replaces a release.
-concurrency:
-  group: publish-${{ github.ref }}
-  cancel-in-progress: false
 
 env:
   KVRAFT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
@@ -25,7 +19,6 @@ jobs:
     uses: ./.github/workflows/ci.yml
 
   command:
-    if: github.ref_type == 'tag'
     strategy:
       matrix:
         include: # each on a machine that can run it
@@ -55,10 +48,6 @@ jobs:
   # The only job that may write. It installs no package.
   store:
     needs: [page, command]
-    # Also after a push to main, for which `command` is skipped.
-    if: >-
-      !cancelled() && needs.page.result == 'success'
-      && (github.ref_type != 'tag' || needs.command.result == 'success')
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -74,12 +63,10 @@ jobs:
           node-version-file: .nvmrc
       - uses: actions/download-artifact@v8
         with: { name: page, path: www/dist }
-      - run: node www/scripts/build/publish.mjs ${{ github.ref_type == 'tag' && '--release' || '' }}
-      - if: github.ref_type == 'tag'
-        uses: actions/download-artifact@v8
+      - run: node www/scripts/build/publish.mjs --release
+      - uses: actions/download-artifact@v8
         with: { pattern: command-*, merge-multiple: true, path: target/prebuilt }
-      - if: github.ref_type == 'tag'
-        env:
+      - env:
           GH_TOKEN: ${{ github.token }}
           EARLY: ${{ contains(github.ref_name, '-') }}
         run: |
