@@ -21,6 +21,7 @@ test.each([
   'do this.term++\nwhile (this.term < 3) return[this.term]=[this.term]',
   'const f = (a) => (b) => ({ success: a + b }), g = () => this.term = 4; return [f(1)(2), g(), f.name]',
   'switch (2) { case 1: return 1; case 2: let a = 2; default: return h(a) }\nfunction h(a) { return`${a}` }',
+  'const f = (a) => (a++, String(a)), g = () => line.no?.(); if (g()) return(f)(1)\nreturn(f(1), line && f`2`)',
   'this.log = null; return this.log?.pop().term',
   'try { throw { a: 1 } } catch ({ a, b = this.term++ }) { return { a, b } } finally { for (const _ of []); }',
   'function* g() { return{ success: yield 1 } } return [...g(), /a/.test("a"), [, 1]]',

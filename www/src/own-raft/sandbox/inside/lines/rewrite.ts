@@ -63,6 +63,14 @@ function markOf(node: AnyNode, parent: AnyNode): [string, string] | undefined {
   return node.type.endsWith('Statement') && parent.type !== 'LabeledStatement' ? [`{${call};`, '}'] : undefined;
 }
 
+/**
+ * Whether a function returns this expression, and it may end in a call. WebKit drops the caller's frame in such a tail
+ * call, and with it the line of an error. `[(call())][0]` has the same value, and is no tail call.
+ */
+const mayBeTailCall = (node: AnyNode, parent: AnyNode): boolean =>
+  (parent.type === 'ReturnStatement' || (isFunction(parent) && parent.body === node)) &&
+  /^(Call|Chain|Conditional|Logical|Sequence|TaggedTemplate)Expression$/.test(node.type);
+
 const namesIn = (patterns: readonly AnyNode[]): string[] =>
   patterns.flatMap(leavesOf).flatMap((leaf) => (leaf.type === 'Identifier' ? [leaf.name] : []));
 
@@ -119,13 +127,14 @@ export function rewrite(text: string, program: AnyNode): string {
     // They are read outside of the body, which may declare the same names.
     const counters = saw(parent, countersOf(node, parent));
     if (node.type === 'CallExpression') for (const argument of node.arguments) callbacks.add(argument);
-    insert(node.start, (counters && `{${counters}`) + (mark?.[0] ?? '') + calls.join(''));
+    const [open, close] = mayBeTailCall(node, parent) ? ['[(', ')][0]'] : ['', ''];
+    insert(node.start, (counters && `{${counters}`) + (mark?.[0] ?? '') + open + calls.join(''));
     // The adapter knows an unwritten method by its empty body, and a loop with such a body must still be seen.
     if (node.type === 'BlockStatement' && (node.body.length > 0 ? isFunction(parent) : /^For|While/.test(parent.type)))
       insert(node.start + 1, `${RAN}(${lineOf(parent)});${entryOf(parent)}`);
     for (const child of childrenOf(node)) visit(child, node, line);
     const after = mark === undefined ? '' : saw(node, setBy(node)) + mark[1];
-    insert(node.end, ')'.repeat(calls.length) + after + (counters && '}'));
+    insert(node.end, ')'.repeat(calls.length) + close + after + (counters && '}'));
   };
   for (const statement of childrenOf(program)) visit(statement, program, 1);
   return result + text.slice(copied);
