@@ -673,6 +673,8 @@ export const ringStyles = css`
     inset: 0 auto auto 0;
     display: grid;
     min-width: 168px;
+    /* With the default, fit-content, WebKit stretches a grid to the window's height. */
+    height: auto;
     max-height: calc(100dvh - 16px);
     margin: 0;
     padding: var(--gap-1);

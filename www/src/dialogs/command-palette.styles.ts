@@ -2,6 +2,9 @@ import { css } from 'lit';
 
 export const paletteStyles = css`
   dialog {
+    bottom: auto;
+    /* With the default, fit-content, WebKit gives the list no height. */
+    height: auto;
     width: min(42.5rem, calc(100vw - 1.5rem));
     max-height: min(38.75rem, calc(100dvh - 12dvh - 0.75rem));
     margin: 10dvh auto auto;
