@@ -193,6 +193,7 @@ export const besideStyles = css`
       grid-template-rows: auto 15rem calc(var(--table) - 1.5rem);
     }
     .state::before {
+      content: attr(data-label);
       content: attr(data-label) / '';
       padding-top: var(--gap-2);
       border-top: 1px solid var(--line);

@@ -208,8 +208,8 @@ export const embedStyles = css`
   .try {
     margin: 4px 10px;
   }
-  .views:has(.past) .corner {
-    top: var(--target);
+  .views:has(.past) {
+    --corner-top: var(--target);
   }
   .try {
     flex: none;

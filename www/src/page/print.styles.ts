@@ -37,7 +37,7 @@ export const printStyles = css`
       flex: none;
       height: 100mm;
     }
-    main .switched:has(#space-time, #history) .work {
+    main .switched .work:has(#space-time, #history) {
       height: 165mm;
     }
     main .switched .middle {

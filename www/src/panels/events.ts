@@ -78,7 +78,9 @@ export class KvraftEvents extends LitElement {
         margin-block: -2.5px;
         padding-block: 2.5px;
         border-radius: var(--round-1);
-        text-decoration: underline dotted transparent;
+        text-decoration: underline;
+        text-decoration-style: dotted;
+        text-decoration-color: transparent;
         text-underline-offset: 3px;
       }
       li:hover button {

@@ -45,7 +45,9 @@ export const headlineStyles = css`
     white-space: pre;
   }
   .scenario :first-child {
-    text-decoration: underline dotted 1px;
+    text-decoration: underline;
+    text-decoration-style: dotted;
+    text-decoration-thickness: 1px;
     text-underline-offset: 0.2em;
   }
   .place {

@@ -121,7 +121,9 @@ export const inspectorStyles = css`
     color: inherit;
     text-align: inherit;
     white-space: normal;
-    text-decoration: underline dotted var(--faint);
+    text-decoration: underline;
+    text-decoration-style: dotted;
+    text-decoration-color: var(--faint);
     text-underline-offset: 3px;
   }
   .go:hover {
@@ -207,7 +209,13 @@ export const inspectorStyles = css`
       min-height: var(--target);
       justify-content: center;
     }
-    tr:has(.go) > td {
+    tr {
+      vertical-align: baseline;
+    }
+    td {
+      vertical-align: inherit;
+    }
+    tr:has(.go) {
       vertical-align: middle;
     }
   }

@@ -90,12 +90,12 @@ export const logsStyles = css`
     border: 1.5px solid var(--muted);
     border-radius: var(--round-1);
   }
-  .dims:has(.lit) .row:not(.lit) .cell:not(.meant) {
+  .dims .row:not(.lit) .cell:not(.meant) {
     --hue: var(--muted);
     border-color: var(--hatch);
     color: var(--muted);
   }
-  .dims:has(.lit) .row:not(.lit) .cell:is(.committed, .snapshot):not(.meant) {
+  .dims .row:not(.lit) .cell:is(.committed, .snapshot):not(.meant) {
     background: var(--line);
   }
   .row.quiet .slot {
@@ -187,12 +187,14 @@ export const logsStyles = css`
     text-align: start;
   }
   .command::before {
+    content: attr(data-verb);
     content: attr(data-verb) / '';
     grid-area: verb;
     overflow: hidden;
     text-overflow: ellipsis;
   }
   .command::after {
+    content: attr(data-term);
     content: attr(data-term) / '';
     grid-area: term;
     padding-left: 1px;
@@ -259,9 +261,11 @@ export const logsStyles = css`
       0 0 0 3px var(--ink);
   }
   [aria-pressed] b::before {
+    content: '☐ ';
     content: '☐ ' / '';
   }
   [aria-pressed='true'] b::before {
+    content: '☑ ';
     content: '☑ ' / '';
   }
   .tight [aria-pressed] b::before {

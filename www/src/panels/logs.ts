@@ -233,9 +233,13 @@ export class KvraftLogs extends LitElement {
     const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
     const splits = (index: number): boolean => !plan.isBars && !plain && logs.row(index).splits;
     const isSettled = box !== UNMEASURED && 0 < view.servers.length;
+    const isLit = ({ kind, index, to = index }: LogMark): boolean =>
+      kind === 'lit' && (index ?? 0) <= plan.to && plan.from <= (to ?? Infinity);
+    // Not by `:has(.lit)` in the styles: WebKit does not restyle the cells when that changes.
+    const dims = this.subject?.length && this.#rows.some(({ marks }) => marks.some(isLit));
     const ways = { place: this.place, go: this.#go, jump: this.#jump };
     return html`<div
-        class="grid scroll ${plan.size} ${plan.isBars ? 'bars' : ''} ${plan.column < 40 ? 'tight' : ''} ${isSettled ? '' : 'unsettled'} ${this.subject?.length ? 'dims' : ''}"
+        class="grid scroll ${plan.size} ${plan.isBars ? 'bars' : ''} ${plan.column < 40 ? 'tight' : ''} ${isSettled ? '' : 'unsettled'} ${dims ? 'dims' : ''}"
         role=${plain ? 'table' : 'grid'}
         tabindex=${plain ? nothing : 0}
         aria-label=${t('logs.label')}

@@ -9,13 +9,17 @@ import type { Name } from './names.ts';
 export const nameStyles = css`
   [data-name] {
     color: var(--hue, var(--ink));
-    text-decoration: underline dotted 1px;
+    text-decoration: underline;
+    text-decoration-style: dotted;
+    text-decoration-thickness: 1px;
     text-underline-offset: 0.15em;
     white-space: nowrap;
     cursor: default;
   }
   [data-pointed] {
-    text-decoration: underline 2px;
+    text-decoration: underline;
+    text-decoration-style: solid;
+    text-decoration-thickness: 2px;
   }
 `;
 

@@ -28,6 +28,7 @@ export const soFarStyles = css`
     font-size: var(--size-3);
   }
   li button::before {
+    content: attr(data-sign);
     content: attr(data-sign) / '';
     width: 1.25rem;
     color: var(--hue, var(--ink));

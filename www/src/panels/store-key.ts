@@ -17,6 +17,7 @@ export const choiceStyles = css`
     white-space: nowrap;
   }
   .choice::after {
+    content: '▾';
     content: '▾' / '';
   }
   .choice:has(:focus-visible) {

@@ -66,6 +66,8 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
     tabbed: isTabbed,
     switched: !isTabbed,
     'with-scene': scene !== undefined,
+    'with-side': some(places.side),
+    'with-step': some(shown.all.filter((panel) => panel === 'step')),
     storeless: scene !== undefined && !shown.all.some((panel) => panel === 'stores'),
     wide: isWide,
     docked: some(places.dock),

@@ -110,17 +110,17 @@ export const layoutStyles = css`
     container: aside / size;
   }
   @container aside (min-width: 38rem) or ((min-width: 32rem) and (max-height: 21.5rem)) {
-    .switched:is(.docked, :has(#step)) .pair {
+    .switched:is(.docked, .with-step) .pair {
       display: flex;
       flex: 1 0 calc(4.75rem + min(7, var(--servers)) * 1.375rem);
       gap: var(--gap-4);
       min-height: 0;
     }
-    .switched:is(.docked, :has(#step)) .pair > :is(#stores, #logs) {
+    .switched:is(.docked, .with-step) .pair > :is(#stores, #logs) {
       flex: 4 1 0px;
       min-width: 15.5rem;
     }
-    .switched:is(.docked, :has(#step)) .pair > #logs {
+    .switched:is(.docked, .with-step) .pair > #logs {
       flex-grow: 6;
     }
   }
@@ -191,10 +191,10 @@ export const layoutStyles = css`
   }
   /* Four columns do not fit, so the panels beside the cluster give way to those at the side. */
   @media (max-width: 1299px) {
-    .switched .work:has(> .guide):has(> .side > .pane) .aside {
+    .switched.with-side .guide ~ .middle .aside {
       display: none;
     }
-    .switched:not(.docked) .work:has(> .guide):has(> .side > .pane) .scene {
+    .switched:not(.docked).with-side .guide ~ .middle .scene {
       grid-column: span 2;
     }
   }

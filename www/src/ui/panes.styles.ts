@@ -63,9 +63,11 @@ export const paneStyles = css`
     padding-inline: var(--gap-1);
   }
   .promises::before {
+    content: '✓';
     content: '✓' / '';
   }
   .promises.alarm::before {
+    content: '✕';
     content: '✕' / '';
   }
   .head button.promises.alarm {
@@ -116,7 +118,7 @@ export const paneStyles = css`
     gap: 2px var(--gap-1);
   }
   @media (min-width: 1280px) {
-    .transport:has([brief]) + .switches {
+    .transport.brief + .switches {
       grid-auto-flow: column;
     }
   }

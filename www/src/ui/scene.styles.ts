@@ -23,12 +23,12 @@ export const sceneStyles = css`
   }
   .corner {
     position: absolute;
-    inset: 0 auto auto 0;
+    inset: var(--corner-top, 0) auto auto 0;
     display: flex;
     gap: var(--gap-1);
   }
   .corner.end {
-    inset: 0 0 auto auto;
+    inset: var(--corner-top, 0) 0 auto auto;
   }
   .corner > button {
     border-color: var(--line);

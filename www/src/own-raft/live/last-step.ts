@@ -51,7 +51,7 @@ export function lastStep(
           rpc: message.fields[0] ?? '',
         });
   const real = changes.filter(({ before, after, variable }) => before !== after && variable !== 'reply');
-  return html`<div class="panel source-box" data-testid="live-step">
+  return html`<div class="panel source-box ${isShown ? 'with-source' : ''}" data-testid="live-step">
     <div class="file-head">
       <p>${isShown ? html`<b>${source.file}</b>` : nothing} <span class="muted">${what} · ${recording.when(visit.record, speech)}</span></p>
       <p class="muted margin-head">${speech.say('source.margin')}</p>

@@ -155,7 +155,7 @@ function transport({ player, feed, viewer, speech }: LiveScreen): TemplateResult
       result === 'OK' ? { tick: Math.floor(returned ?? 0), event: 0, kind: 'committed' } : [],
     );
   const wordOf = (): KvraftScrubber['wordOf'] => (kind) => calmTexts(t)(`word.${kind}`);
-  return html`<div class="transport">
+  return html`<div class="transport brief">
     <kvraft-transport brief .t=${t} .playing=${playing} .backwards=${backwards} .speed=${speed} .late=${late && !player.isPaced}
       .pace=${player.isPaced ? calmTexts(t)('calm.auto') : undefined} .disabled=${viewer === undefined}>
       <kvraft-scrubber .t=${t} .disabled=${viewer === undefined} .marks=${viewer?.marks ?? NONE} .requests=${guard([feed.calls], written)} .wordOf=${guard([t], wordOf)}

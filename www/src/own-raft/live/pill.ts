@@ -43,9 +43,11 @@ export class KvraftLivePill extends LitElement {
         background: none;
       }
       .pill::before {
+        content: '●';
         content: '●' / '';
       }
       [popovertarget]::after {
+        content: '▾';
         content: '▾' / '';
       }
       .pill span {

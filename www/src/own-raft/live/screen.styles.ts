@@ -110,7 +110,7 @@ const own = css`
     margin: auto;
   }
   @container (max-width: 70rem) {
-    .transport:has([brief]) + .switches {
+    .transport.brief + .switches {
       grid-auto-flow: row;
     }
   }

@@ -63,7 +63,9 @@ export const listingStyles = css`
     border: 0;
     border-radius: calc(var(--round-1) / 2);
     background: none;
-    text-decoration: underline dotted var(--faint);
+    text-decoration: underline;
+    text-decoration-style: dotted;
+    text-decoration-color: var(--faint);
     text-underline-offset: 0.25em;
     -webkit-user-select: text;
     user-select: text;

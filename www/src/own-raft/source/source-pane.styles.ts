@@ -40,7 +40,7 @@ export const sourcePaneStyles = css`
   .margin-head {
     width: calc(var(--margin-width) - var(--gap-3));
   }
-  .source-box:has(> kvraft-source) .margin-head {
+  .source-box.with-source .margin-head {
     width: auto;
     padding-inline-end: var(--gap-2);
   }
@@ -106,6 +106,7 @@ export const sourcePaneStyles = css`
     flex: 1 1 16rem;
   }
   .run-in ul li:not(:last-child)::after {
+    content: '·';
     content: '·' / '';
     margin-inline-start: var(--gap-1);
   }

@@ -40,7 +40,7 @@ export function sourcePane(screen: Screen, button?: TemplateResult): TemplateRes
     </div>`;
   }
   const message = sight.section?.message;
-  return html`<div class="panel source-box" data-testid="own-code">
+  return html`<div class="panel source-box with-source" data-testid="own-code">
     <div class="file-head">
       <p>${fileChoice(source, screen)} <span class="muted">${litText(sight, source, screen)}</span></p>
       ${button}

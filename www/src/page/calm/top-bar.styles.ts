@@ -24,7 +24,8 @@ export const topBarStyles = css`
   }
   .bar button.plain[aria-current] {
     color: var(--ink);
-    text-decoration: underline 2px;
+    text-decoration: underline;
+    text-decoration-thickness: 2px;
     text-underline-offset: 0.4em;
   }
   .bar label {
