@@ -1,6 +1,7 @@
 import { defineConfig } from 'vitest/config';
 
 import description from './package.json' with { type: 'json' };
+import { BROWSERS } from './scripts/build/browsers.mjs';
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
@@ -31,9 +32,7 @@ export default defineConfig({
   },
   worker: { format: 'es', plugins: () => [catalogs()] },
   build: {
-    // The newest features that the page needs are `light-dark()` and popovers; index.html informs readers with older
-    // browsers.
-    target: ['chrome123', 'firefox125', 'safari17.5'],
+    target: BROWSERS.map(([name, version]) => name + version),
     sourcemap: false,
     rolldownOptions: {
       input: ['index.html', 'embed.html'],

@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 
+import { BROWSERS } from '../scripts/build/browsers.mjs';
 import { root } from '../scripts/run.mjs';
 import { checkExempt, LIST } from '../scripts/test/exempt.mjs';
-import { checkFormat, checkLints, checkTypes, format } from '../scripts/test/lint.mjs';
+import { checkFormat, checkLints, checkStyles, checkTypes, format } from '../scripts/test/lint.mjs';
 
 const SETTINGS = ['.oxfmtrc.json', '.oxlintrc.json', 'tsconfig.json', 'www/tsconfig.json', 'www/tsconfig.test.json'];
 const FLOATING = "import { rm } from 'node:fs/promises';\n\nrm('x');\n";
@@ -116,5 +117,48 @@ describe('the list of exempt files', () => {
     const clone = repository();
     clone.git('clone', '--no-local', '--depth=1', '.', 'shallow');
     expect(checkExempt({ folder: join(clone.folder, 'shallow') })).toEqual(PASSED);
+  });
+});
+
+describe('styles', () => {
+  const checked = (path: string, text: string) => {
+    const clone = repository();
+    clone.write(path, text);
+    return checkStyles(clone);
+  };
+  const inLit = (css: string) => checked('www/src/a.ts', `export const a = css\`\n${css}\n\`;\n`);
+
+  test.each([
+    ["a::after { content: 'x' / '' }", 'firefox 125 lacks properties.content.alt_text'],
+    ["a::after { content: 'x'; content: var(--x) / '' }", 'firefox 125 lacks properties.content.alt_text'],
+    ['a { text-decoration: underline 2px }', 'safari 17.5 lacks properties.text-decoration.includes_thickness'],
+    ['a { text-decoration: underline dotted }', 'safari 17.5 lacks properties.text-decoration.includes_color'],
+    ['a { user-select: none }', 'safari 17.5 lacks properties.user-select'],
+    ['a { b { backdrop-filter: none } }', 'safari 17.5 lacks properties.backdrop-filter'],
+    ['a { align-self: anchor-center }', 'edge 123 lacks properties.align-self.anchor-center'],
+    ['a { --b: rgb(from red r g b) }', 'firefox 125 lacks types.color.rgb.relative_syntax'],
+    ['a { width: 1rcap }', 'firefox 125 lacks types.length.rcap'],
+    ['a:open { top: 0 }', 'chrome 123 lacks selectors.open'],
+    ['@starting-style { a { top: 0 } }', 'firefox 125 lacks at-rules.starting-style'],
+    ['a:is(.b, :has(c)) d { top: 0 }', 'safari does not update :has()'],
+    ['a { top 0 }', ''],
+  ])('`%s` fails at its line', async (css, fault) => {
+    expect(await inLit(css)).toEqual(failed(`www/src/a.ts:2: ${fault}`));
+  });
+
+  test('a fallback, a prefix, an optional feature, an interpolation and `@supports` pass', async () => {
+    const fallbacks = "content: 'x'; content: 'x' / ''; -webkit-user-select: none; user-select: none";
+    expect(await inLit(`a { ${fallbacks}; scrollbar-width: thin; top: \${TOP}px }`)).toEqual(PASSED);
+    expect(await inLit('@supports selector(:open) { a:open { top: 0 } }')).toEqual(PASSED);
+  });
+
+  test('CSS files and style elements are checked', async () => {
+    expect(await checked('www/docs/a.css', 'a:open {}')).toEqual(failed('a.css:1'));
+    expect(await checked('www/a.html', '\n<style>a:open {}</style>')).toEqual(failed('a.html:2'));
+  });
+
+  test.each(['README.md', 'www/index.html'])('%s names the browsers that are checked', (path) => {
+    const text = readFileSync(join(root, path), 'utf8');
+    for (const [name, version] of BROWSERS) expect(text).toMatch(new RegExp(`${name}( or \\w+)?\\s${version}`, 'i'));
   });
 });

@@ -21,7 +21,7 @@ export const OURS = { folder: root };
  */
 export function checkedFiles({ folder }) {
   const exempt = new Set(listed(folder));
-  return scripts(folder).filter((path) => !exempt.has(path));
+  return filesOf(folder, SCRIPTS).filter((path) => !exempt.has(path));
 }
 
 /**
@@ -30,7 +30,7 @@ export function checkedFiles({ folder }) {
  * @returns {{ ok: boolean, output: string }}
  */
 export function checkExempt({ folder } = OURS) {
-  const present = new Set(scripts(folder));
+  const present = new Set(filesOf(folder, SCRIPTS));
   const missing = listed(folder).filter((path) => !present.has(path));
   const faults = missing.map((path) => `${LIST}: ${path} does not exist. Remove its line, or give it the new path.\n`);
   return { ok: faults.length === 0, output: faults.join('') };
@@ -41,9 +41,13 @@ function listed(folder) {
   return lines(readFileSync(join(folder, LIST), 'utf8')).filter((line) => !line.startsWith('#'));
 }
 
-/** @param {string} folder */
-function scripts(folder) {
-  const known = git(folder, 'ls-files', '--cached', '--others', '--exclude-standard', '--deduplicate', ...SCRIPTS);
+/**
+ * The paths of the files that match git's patterns, committed or not.
+ * @param {string} folder
+ * @param {string[]} patterns
+ */
+export function filesOf(folder, patterns) {
+  const known = git(folder, 'ls-files', '--cached', '--others', '--exclude-standard', '--deduplicate', ...patterns);
   return lines(known).filter((path) => existsSync(join(folder, path)));
 }
 

@@ -1,5 +1,5 @@
-// npm --prefix www run lint     checks the format, the lints and the types of all scripts that are not exempt
-// npm --prefix www run format   formats them
+// npm --prefix www run lint     checks the format, the lints and the types of all scripts that are not exempt, and all styles
+// npm --prefix www run format   formats those scripts
 import { existsSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { buildBothQuickly, buildQuickly, pkg } from '../build/wasm.mjs';
 import { options, runNode, say, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
-import { checkedFiles, checkExempt, OURS } from './exempt.mjs';
+import { checkedFiles, checkExempt, filesOf, OURS } from './exempt.mjs';
 
 /** @typedef {import('./exempt.mjs').Repository} Repository */
 /** @typedef {Promise<{ ok: boolean, output: string }>} Result */
@@ -80,6 +80,19 @@ export async function checkTypes(repository = OURS) {
 }
 
 /**
+ * Checks all styles, also those of exempt files, against the browsers that the README promises.
+ * @param {Repository} repository
+ * @returns {Result}
+ */
+export async function checkStyles({ folder } = OURS) {
+  const { styleFaults } = await import('./styles.mjs');
+  const files = filesOf(folder, ['www/*.css', 'www/*.html', 'www/src/*.ts']);
+  const faults = files.flatMap((path) => styleFaults(path, readFileSync(join(folder, path), 'utf8'))).join('');
+  const advice = 'Add a fallback. If a browser may ignore the feature, list it in www/scripts/test/styles.mjs.\n';
+  return { ok: faults === '', output: faults && faults + advice };
+}
+
+/**
  * @param {Repository} repository
  * @param {'oxfmt' | 'oxlint'} tool
  * @param {string[]} args
@@ -100,7 +113,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   if (!write && !hasTypes && !((await buildBothQuickly()) && (await buildQuickly('server')))) process.exit(1);
   const checks = write
     ? { format }
-    : { exempt: checkExempt, format: checkFormat, lints: checkLints, types: checkTypes };
+    : { exempt: checkExempt, format: checkFormat, lints: checkLints, types: checkTypes, styles: checkStyles };
   for (const [name, check] of Object.entries(checks)) {
     const { ok, output } = await check();
     say(ok ? `ok     ${name}` : `FAILED ${name}\n${output}`);
