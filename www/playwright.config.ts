@@ -27,6 +27,8 @@ const INSTALL = /install\.spec\.ts$/;
 const MANUAL = /manual\.spec\.ts$/;
 /** The tag, at the end of a title, of the main ways through the page. They need neither Go nor the command. */
 const JOURNEY = /@journey\b/;
+/** The tag, before that one, of the journeys that fetch the `.wasm` file with the tools. */
+const TOOLS = /@tools\b/;
 /** The tag of tests that measure speed or size, and so need the optimised modules. */
 const PUBLISHED = /@published\b/;
 /** The tag of tests that repeat a run of a Go module in the command, in Node and in browsers. */
@@ -58,7 +60,8 @@ export default defineConfig({
     serviceWorkers: 'block', // each test would load everything once more; offline.spec.ts allows them
   },
   projects: [
-    { name: 'journeys', grep: JOURNEY, use: { launchOptions } },
+    { name: 'journeys', grep: JOURNEY, grepInvert: TOOLS, use: { launchOptions } },
+    { name: 'tools', grep: TOOLS, use: { launchOptions } },
     { name: 'published', grep: PUBLISHED, use: { launchOptions } },
     { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, MANUAL, /firefox\.spec\.ts$/], ...untagged },
     { name: 'details', testMatch: DETAILS, ...untagged },

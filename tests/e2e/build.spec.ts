@@ -19,7 +19,11 @@ async function check(page: Page, text: string | undefined, expected: string | Re
   return verdict;
 }
 
-test('a stage leads from the starter to its success, and on to the next @journey', async ({ lab, page, troubles }) => {
+test('a stage leads from the starter to its success, and on to the next @tools @journey', async ({
+  lab,
+  page,
+  troubles,
+}) => {
   await lab.open('?lang=en');
   await page.getByRole('button', { name: 'Build a Raft', exact: true }).click();
   await expect(codeOf(page)).toContainText('class Raft extends Server');
@@ -109,7 +113,8 @@ test('the editor completes and explains the names of the starter', async ({ page
 
 test('a draft as 6809d73f kept it opens whole, and is checked', async ({ page }) => {
   const draft = JSON.stringify({ version: 1, name: 'mine.mjs', text: STARTER, time: 1_798_300_000_000 });
-  await page.addInitScript((value) => localStorage.setItem('kvraft-lab.draft.1-2', value), draft);
+  // The sandbox's frame has no storage.
+  await page.addInitScript((value) => window === top && localStorage.setItem('kvraft-lab.draft.1-2', value), draft);
   await page.goto('./?lang=en#own-raft&editor');
   await check(page, undefined, 'refused its vote');
   const [saved] = await Promise.all([page.waitForEvent('download'), codeOf(page).press('ControlOrMeta+s')]);

@@ -14,7 +14,7 @@ async function open(page: Page, trace: string, query = 'lang=en'): Promise<Locat
   return page.locator('kvraft-source .marked');
 }
 
-test('a finding opens at the line of its cause, and steps and variables move the source @journey', async ({
+test('a finding opens at the line of its cause, and steps and variables move the source @tools @journey', async ({
   page,
   troubles,
 }) => {

@@ -9,7 +9,7 @@ import { LivePage, NODE } from './live.ts';
 const FORGETFUL = NODE.replace('this.log = saved.log;', 'this.log = [];');
 const RESTARTS = [0, 1, 2, 3, 4].flatMap((server) => [`crash ${server}`, `restart ${server}`]);
 
-test('a dropped node is the five servers: a value survives its leader @journey', async ({ page, troubles }) => {
+test('a dropped node is the five servers: a value survives its leader @tools @journey', async ({ page, troubles }) => {
   const live = new LivePage(page);
   await live.open();
   await live.drop(NODE);

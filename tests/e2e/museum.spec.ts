@@ -28,7 +28,7 @@ test('switching on a bug starts a new run with it, and the page says so until th
   expect(new URL(page.url()).searchParams.has('bugs')).toBe(false);
 });
 
-test('a bug shows its effect, and its judge reports a violation @journey', async ({ lab, page }) => {
+test('a bug shows its effect, and its judge reports a violation @tools @journey', async ({ lab, page }) => {
   await lab.open();
   await lab.dialog('museum');
   await page.getByRole('button', { name: 'See it bite: Half of four' }).click();

@@ -69,7 +69,7 @@ test('a failed test has its account, whose charts move the cursor, and which goe
   await expect(page.getByText(MISTAKE)).toBeVisible();
 });
 
-test('source joins the run, no file throws it away, and a reload keeps both until they are deleted @journey', async ({
+test('source joins the run, no file throws it away, and a reload keeps both until they are deleted @tools @journey', async ({
   lab,
   page,
 }) => {

@@ -84,7 +84,7 @@ test('the header has room for the door in the narrowest window of each desktop l
   }
 });
 
-test('the answer is a sentence, a variable and a place, with its story and its rule @journey', async ({ lab }) => {
+test('the answer is a sentence, a variable and a place, with its story and its rule @tools @journey', async ({ lab }) => {
   const room = await sample(lab);
   await expect(room.getByTestId('own-headline')).toBeFocused();
   await secondVote(room);
