@@ -4,12 +4,11 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-import { expect, test } from '@playwright/test';
-
 import { hostProgram } from '../../www/scripts/build/wasm.mjs';
 import { targetFolder } from '../../www/scripts/cargo.mjs';
 import { must, root } from '../../www/scripts/run.mjs';
 import { wasmPack } from '../../www/scripts/test/programs.mjs';
+import { expect, test } from './lab.ts';
 
 const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'replica', 'store', 'lab'].map((name) => `kvraft-${name}`);
 /** It names no feature: `kvraft-lab` switches on the core's `json`. */

@@ -1,10 +1,11 @@
 /** What every browser test needs: an open page, a leader, typed commands, and a check that nothing went wrong. */
-import { expect, test as base } from '@playwright/test';
+import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import type { KvraftRing } from '../../www/src/cluster/ring.ts';
 import type { Panel } from '../../www/src/ui/tabs.ts';
+import { test as base } from './uncaught.ts';
 
 /** The page, as a person uses it. */
 export interface LabPage {
@@ -57,13 +58,12 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
     await use(context);
   },
 
-  /** Everything that the developer tools would show in red. */
+  /** What the developer tools would show in red, apart from uncaught errors: those fail every test. */
   troubles: async ({ page }, use) => {
     const troubles: string[] = [];
     page.on('console', (message) => {
       if (message.type() === 'error') troubles.push(`console: ${message.text()}`);
     });
-    page.on('pageerror', (error) => troubles.push(`uncaught: ${error.message}`));
     page.on('requestfailed', (request) => troubles.push(`failed: ${request.url()}`));
     page.on('response', (response) => {
       if (400 <= response.status()) troubles.push(`${response.status()}: ${response.url()}`);

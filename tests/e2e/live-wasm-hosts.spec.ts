@@ -1,9 +1,8 @@
 /** The live cluster in a module of the tap, under the page's host. */
-import { expect, test } from '@playwright/test';
-
 import { hasLiveCluster } from '../../www/src/engine/live-module.ts';
 import type { Compiled } from '../../www/src/engine/wasi.ts';
 import { runTest } from '../../www/src/own-raft/sandbox/inside/test-run.ts';
+import { expect, test } from './lab.ts';
 import { Cluster, linesOf, moduleOf, type Line, type Members } from './live-cluster.ts';
 import { PASSING } from './wasm-modules.ts';
 

@@ -1,4 +1,4 @@
-import { expect, test } from '@playwright/test';
+import { expect, test } from './lab.ts';
 
 // The network fails on purpose here, so these tests do not watch for failed requests.
 

@@ -3,10 +3,9 @@ import { readFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-import { expect, test as base } from '@playwright/test';
-
 import { findFirefox } from '../../www/scripts/browser.mjs';
 import { EDITOR, editorOf, expectPass, run, STARTER, starterWith } from './editor.ts';
+import { expect, test as base } from './lab.ts';
 
 const test = base.extend<{ serve: (listener: RequestListener) => Promise<{ url: string; connections(): number }> }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright asks for this form
@@ -60,9 +59,11 @@ for (const name in ways) try { await ways[name](); open.push(name); } catch {}
 throw new Error('open: [' + open + ']');
 `;
 
-test('tests, the hunt and live runs reach neither storage nor a server', async ({ page, serve }) => {
+test('tests, the hunt and live runs reach neither storage nor a server', async ({ page, serve, uncaught }) => {
   const headers = { 'access-control-allow-origin': '*', 'content-type': 'text/javascript' };
   const server = await serve((_, response) => response.writeHead(200, headers).end());
+  // Firefox reports each blocked request as an error of the page.
+  uncaught.allow(new RegExp(`(blocked|establish a connection).*${new URL(server.url).host}`));
   await page.goto(`./${EDITOR}`);
   for (const how of ['tests', 'live', 'hunt'] as const) {
     await run(page, prying(server.url).replace('open: ', `${how}: `), how);
@@ -118,13 +119,14 @@ test('a script that uses up its memory ends only its own process', async ({
   browserName,
   launchOptions,
   baseURL,
+  uncaught,
 }) => {
   test.skip(browserName === 'firefox', 'it has no switch for a small heap');
   // Chrome separates sites by itself; its headless shell must be told to.
   const args = [...(launchOptions.args ?? []), '--site-per-process', '--js-flags=--max-old-space-size=200'];
   const browser = await playwright.chromium.launch({ ...launchOptions, args });
   try {
-    const page = await browser.newPage();
+    const page = await uncaught.watch(await browser.newContext()).newPage();
     await page.goto(`${baseURL}${EDITOR}`);
     // Playwright gives up a page when one of its frames crashes. Only its title can still be read.
     await editorOf(page).evaluate(({ shadowRoot }) => {

@@ -1,9 +1,8 @@
 /** The scenarios on the small Go lab, in the command. */
 import { spawnSync } from 'node:child_process';
 
-import { expect, test } from '@playwright/test';
-
 import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
+import { expect, test } from './lab.ts';
 
 test('a Go lab reaches the scenarios, and its bug is found where it matters', async () => {
   const program = process.env['KVRAFT_LAB'] ?? (await builtCommand());

@@ -1,7 +1,6 @@
 /** Pictures for people to look at. Only a run with www/playwright.pictures.config.ts draws them. */
-import { test, type Page } from '@playwright/test';
-
 import { frames } from './frames.ts';
+import { test, type Page } from './lab.ts';
 
 /** Writes www/screenshots/`name`.png in such a run. */
 export async function screenshot(page: Page, name: string, { fullPage = false } = {}): Promise<void> {

@@ -1,5 +1,6 @@
 /** The example with a real server in each tab. */
-import { expect, test, type BrowserContext, type Page } from '@playwright/test';
+import type { BrowserContext } from '@playwright/test';
+import { expect, test, type Page } from './lab.ts';
 
 const SLOWLY = { timeout: 30_000 };
 

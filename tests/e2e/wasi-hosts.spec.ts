@@ -2,10 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 
-import { expect, test } from '@playwright/test';
-
 import { builtCommand } from '../../www/scripts/test/go.mjs';
 import { Process, compile } from '../../www/src/engine/wasi.ts';
+import { expect, test } from './lab.ts';
 
 const [EVENTS, DONE] = [512, 1000];
 const YEAR_2000 = 946_684_800_000_000_000n;

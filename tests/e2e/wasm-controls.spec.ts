@@ -1,7 +1,6 @@
 /** A reader's tests as WebAssembly in the page: controls, links and limits. */
-import { expect, test } from '@playwright/test';
-
 import { problems } from './axe.ts';
+import { expect, test } from './lab.ts';
 import { BAD, ENDLESS, give, PASSING, savedTrace } from './wasm-modules.ts';
 
 const ROOM = './?lang=en#own-raft';

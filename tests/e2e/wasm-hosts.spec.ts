@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 
-import { expect, firefox, test, type Page } from '@playwright/test';
+import { firefox } from '@playwright/test';
 
 import { findFirefox } from '../../www/scripts/browser.mjs';
 import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
@@ -10,6 +10,7 @@ import { compile } from '../../www/src/engine/wasi.ts';
 import { runTest } from '../../www/src/own-raft/sandbox/inside/test-run.ts';
 import { LIMITS, MIB } from '../../www/src/own-raft/sandbox/limits.ts';
 import { openSuite } from '../../www/src/own-raft/wasm/suite.ts';
+import { expect, test, type Page } from './lab.ts';
 import { LivePage } from './live.ts';
 import { BAD, ENDLESS, give, hunting, PANICKING, PASSING, savedTrace } from './wasm-modules.ts';
 
@@ -53,7 +54,7 @@ test('a seed gives the same trace in every host, and another seed another @platf
   expect(runs.size).toBe(SEEDS);
 });
 
-test('the same actions give the same live run in Chromium, in Firefox and in the command @platforms', async ({ page, baseURL }) => {
+test('the same actions give the same live run in Chromium, in Firefox and in the command @platforms', async ({ page, baseURL, uncaught }) => {
   const module = readFileSync(await buildModule());
   const play = async (each: Page): Promise<LivePage> => {
     const live = new LivePage(each);
@@ -76,7 +77,8 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
   if (executablePath === undefined) return;
   const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, args: [] });
   try {
-    expect(await (await play(await browser.newPage({ viewport: { width: 1440, height: 900 } }))).trace()).toBe(trace);
+    const context = uncaught.watch(await browser.newContext({ viewport: { width: 1440, height: 900 } }));
+    expect(await (await play(await context.newPage())).trace()).toBe(trace);
   } finally {
     await browser.close();
   }

@@ -3,11 +3,9 @@ import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 
-import { expect, test as base, type Locator, type Page } from '@playwright/test';
-
 import { builtCommand } from '../../www/scripts/test/go.mjs';
 import type { KvraftLive } from '../../www/src/own-raft/live/screen.ts';
-import { LEADER } from './lab.ts';
+import { LEADER, expect, test as base, type Locator, type Page } from './lab.ts';
 
 interface Cluster {
   readonly link: string;

@@ -13,8 +13,6 @@ export interface Notes {
   ready(selector?: string): Promise<void>;
   /** Whatever figures have told by `kvraft-error`: their codes. */
   errors(): Promise<readonly string[]>;
-  /** An error of the page that it has without a figure, too. */
-  forgive(message: string): void;
   /** Addresses that were fetched. */
   readonly fetched: readonly string[];
 }
@@ -29,10 +27,7 @@ function listen(): void {
 
 export const test = base.extend<{ notes: Notes }>({
   notes: async ({ page }, use) => {
-    const uncaught: string[] = [];
     const fetched: string[] = [];
-    const forgiven = new Set<string>();
-    page.on('pageerror', ({ message }) => forgiven.has(message) || uncaught.push(message));
     page.on('request', (request) => fetched.push(request.url()));
     await page.addInitScript(listen);
     const notes: Notes = {
@@ -49,11 +44,8 @@ export const test = base.extend<{ notes: Notes }>({
         );
       },
       errors: () => heardBy(page, 'errors'),
-      forgive: (message) => forgiven.add(message),
     };
     await use(notes);
-    // Whatever goes wrong in a figure, nothing is thrown at the page.
-    expect(uncaught).toEqual([]);
   },
 });
 

@@ -118,9 +118,9 @@ const MADE = {
   Vite: 'vite/index.html',
 };
 for (const [tool, path] of Object.entries(MADE)) {
-  test(tool, async ({ notes, page }) => {
+  test(tool, async ({ notes, page, uncaught }) => {
     // Jupyter Book 1 writes one of its scripts into each page twice.
-    notes.forgive("Identifier 'THEBE_JS_URL' has already been declared");
+    uncaught.allow(/^Identifier 'THEBE_JS_URL' has already been declared$/);
     await page.goto(`../samples/${path}`);
     await runs(notes, page, path.split('/')[0] ?? '');
     await tellsOwnStory(notes, page);
