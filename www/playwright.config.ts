@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 
 import { defineConfig } from '@playwright/test';
 
-import { CHROMIUM_ARGS, findFirefox, findHeadless } from './scripts/browser.mjs';
+import { CHROMIUM_ARGS, findFirefox, findHeadless, findWebKitDriver } from './scripts/browser.mjs';
 
 // scripts/test/test.mjs picks a free port; `npx playwright test` by hand uses this one.
 const port = process.env['KVRAFT_PORT'] ?? '4173';
@@ -12,6 +12,9 @@ const firefox = findFirefox();
 // Print this only once: workers read this file, too.
 if (firefox === undefined && process.env['TEST_WORKER_INDEX'] === undefined) {
   console.log('No Firefox that can be driven here (143 or newer, no snap): its tests are skipped. FIREFOX may name one.');
+}
+if (findWebKitDriver() === undefined && process.env['TEST_WORKER_INDEX'] === undefined) {
+  console.log('No WebKit that can be driven here (Linux, with webkit2gtk-driver and xvfb): its tests are skipped.');
 }
 
 /** Every state of the page in each theme, language and size, looked at by axe and by measures. */
@@ -63,7 +66,7 @@ export default defineConfig({
     { name: 'journeys', grep: JOURNEY, grepInvert: TOOLS, use: { launchOptions } },
     { name: 'tools', grep: TOOLS, use: { launchOptions } },
     { name: 'published', grep: PUBLISHED, use: { launchOptions } },
-    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, MANUAL, /firefox\.spec\.ts$/], ...untagged },
+    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, MANUAL, /(firefox|webkit)\.spec\.ts$/], ...untagged },
     { name: 'details', testMatch: DETAILS, ...untagged },
     // They compile first.
     { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, ...untagged },
@@ -83,6 +86,8 @@ export default defineConfig({
         ...(firefox === undefined ? {} : { launchOptions: { executablePath: firefox } }),
       },
     },
+    // The system's WebKitGTK, which tests/e2e/webkit.ts starts once and drives.
+    { name: 'webkit', testMatch: 'webkit.spec.ts', fullyParallel: false, timeout: 120_000 },
   ],
   webServer: {
     command: `node scripts/serve.mjs --port=${port}`,

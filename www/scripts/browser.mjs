@@ -1,4 +1,4 @@
-// Finds the browsers for the tests, and Chromium's driver. playwright.config.ts uses it, too.
+// Finds the browsers for the tests, and their drivers. playwright.config.ts uses it, too.
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 
@@ -76,6 +76,15 @@ export function findChromedriver() {
  */
 export function findFirefox() {
   return process.env.FIREFOX || usable(FIREFOX).find((path) => process.platform === 'win32' || Number(majorVersion(path)) >= FIREFOX_FROM);
+}
+
+/**
+ * The path of WebKitGTK's driver: the environment variable WEBKIT_DRIVER, or the one on the PATH. That browser has no
+ * headless mode, so the driver counts only if Xvfb is there, too.
+ * @returns {string | undefined}
+ */
+export function findWebKitDriver() {
+  return which('Xvfb') && (process.env.WEBKIT_DRIVER || which('WebKitWebDriver'));
 }
 
 function usable(names) {
