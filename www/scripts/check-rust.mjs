@@ -34,7 +34,10 @@ function checkVersion() {
 async function checkLinker() {
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-linker-'));
   const manifest = join(folder, 'Cargo.toml');
-  writeFileSync(manifest, 'package = { name = "empty", edition = "2024" }\nbin = [{ name = "empty", path = "main.rs" }]\n[workspace]');
+  writeFileSync(
+    manifest,
+    'package = { name = "empty", edition = "2024" }\nbin = [{ name = "empty", path = "main.rs" }]\n[workspace]',
+  );
   writeFileSync(join(folder, 'main.rs'), 'fn main() {}');
   const args = ['build', '--quiet', '--manifest-path', manifest, '--target-dir', folder];
   const { ok, output } = await run('cargo', args, { quiet: true });

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { dirname, join, relative } from 'node:path';
 
 import { installBrowser, installPackages, isDebian } from './apt.mjs';
-import { findChromedriver, findChromium, findFirefox, findHeadless, majorVersion } from './browser.mjs';
+import { findChromedriver, findChromium, findFirefox, findHeadless, findWebKitDriver, majorVersion } from './browser.mjs';
 import { checkRust } from './check-rust.mjs';
 import { ask, must, root, say, SetupError, spoken, which, www } from './run.mjs';
 
@@ -175,6 +175,14 @@ const PIECES = {
     present: () => findFirefox() !== undefined,
     install: () => installBrowser(['firefox-esr'], 'It cannot be installed by itself here.'),
     without: 'The tests in Firefox are skipped. Install Firefox 143 or newer (no snap), or set FIREFOX to the program.',
+  },
+
+  webkit: {
+    name: 'WebKit, by apt-get',
+    takes: 'about a minute',
+    present: () => findWebKitDriver() !== undefined,
+    install: () => installPackages(['webkit2gtk-driver', 'xvfb'], 'It cannot be installed by itself here.'),
+    without: 'The tests in WebKit are skipped. They need Linux, with webkit2gtk-driver and xvfb.',
   },
 
   compilers: {

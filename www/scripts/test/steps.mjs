@@ -19,7 +19,7 @@ import { checkExempt } from './exempt.mjs';
 import { checkFeatures } from './features.mjs';
 import { builtCommand, goEnv, testTap } from './go.mjs';
 import { isFirstLevel } from './levels.mjs';
-import { checkFormat, checkLints, checkTypes } from './lint.mjs';
+import { checkFormat, checkLints, checkStyles, checkTypes } from './lint.mjs';
 import { checkNonsense } from './nonsense.mjs';
 import { tryCluster } from './real-cluster.mjs';
 import { ifHasHistory } from './released.mjs';
@@ -72,7 +72,12 @@ export const STEPS = [
   { name: 'wasm build', locks: 'wasm', publishes: true, run: buildModules },
   { name: 'vite build', needs: ['wasm build'], publishes: true, run: buildPage },
   { name: 'command', locks: 'native', run: () => built(builtCommand) },
-  { name: 'longer units', group: 'rust', locks: 'native', run: () => rustTests([...named(FIRST_PROGRAMS), '--', ...LATER_TESTS]) },
+  {
+    name: 'longer units',
+    group: 'rust',
+    locks: 'native',
+    run: () => rustTests([...named(FIRST_PROGRAMS), '--', ...LATER_TESTS]),
+  },
   { name: 'rust tests', group: 'rust', locks: 'native', run: otherRustTests },
   {
     name: 'server simulation',
@@ -132,6 +137,7 @@ export const STEPS = [
   { name: 'tsc', group: 'lint', needs: ['wasm build'], run: checkPageTypes },
   { name: 'script types', group: 'lint', needs: ['bindings build'], run: () => printed(checkTypes) },
   { name: 'oxlint', group: 'lint', needs: ['bindings build'], run: () => printed(checkLints) },
+  { name: 'styles', group: 'lint', run: () => printed(checkStyles) },
   { name: 'oxfmt', group: 'lint', run: () => printed(checkFormat) },
   { name: 'cargo fmt', group: 'lint', run: () => run('cargo', ['fmt', '--all', '--check']) },
   { name: 'exempt files', group: 'lint', run: () => printed(async () => checkExempt()) },
@@ -141,7 +147,7 @@ export const STEPS = [
   inBrowser('install', 'install', ['--project=install'], 'release command'),
   inBrowser('journeys', 'journeys', ['--project=journeys']),
   inBrowser('tools journeys', 'tools', ['--project=tools']),
-  inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox'], 'archive, example'),
+  inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox', '--project=webkit'], 'archive, example'),
   inBrowser('details', 'details', ['--project=details']),
   inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
   // Alone, because the guides' servers have fixed ports.

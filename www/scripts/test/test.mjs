@@ -66,6 +66,7 @@ async function setUpChosen() {
       ...forGroups(inBrowser, 'browser', 'headless', 'chineseFont'),
       ...forGroups(['wasm', 'install'], 'chromedriver'),
       ...forGroups(['e2e', 'platforms'], 'firefox'),
+      ...forGroups(['e2e'], 'webkit'),
       ...forGroups(['tap', 'starters'], 'compilers'),
       ...forGroups(['starters'], 'jsonLibraries'),
     ]);
@@ -101,7 +102,8 @@ async function stepRows() {
     const { name, needs = [] } = step;
     const missing = needs.find((needed) => (done.get(needed)?.failed ?? 0) > 0);
     running.add(name);
-    const row = missing === undefined ? await runInProcess(step, groups, given.verbose ?? false) : notRun(name, missing);
+    const row =
+      missing === undefined ? await runInProcess(step, groups, given.verbose ?? false) : notRun(name, missing);
     running.delete(name);
     done.set(name, row);
     sayRow(row);
