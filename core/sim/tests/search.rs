@@ -43,6 +43,13 @@ fn seeds_that_had_findings_have_none() {
 }
 
 #[test]
+fn a_get_that_reads_again_is_not_executed_in_a_second_session() {
+    for number in [8_033_689, 8_039_218] {
+        assert_eq!(Seed::new(Version::V3, number).explore().finding, None);
+    }
+}
+
+#[test]
 fn every_possible_situation_is_reached() {
     let mut situations = Situations::default();
     for seed in seeds(3000..5000) {

@@ -282,6 +282,8 @@ impl Clerk {
                 self.prefer(from);
                 self.ask(effects);
             }
+            // A Get that reads again has the number of its first attempt, which this refuses.
+            Reply::NoSession if call.sent().command.bypasses_log() => {}
             Reply::NoSession => match self.session {
                 // The request named no session, so no copy of it is ever executed.
                 Session::Closed { last } => {
@@ -524,6 +526,16 @@ mod tests {
         assert_eq!(reply(&mut clerk, Reply::NoSession), ["gives up"]);
         call(&mut clerk);
         assert_eq!(reply(&mut clerk, Reply::NoSession), ["C1#0 open-session to S1"]);
+    }
+
+    #[test]
+    fn a_get_that_reads_again_ignores_a_late_refusal() {
+        let mut clerk = clerk(None);
+        call(&mut clerk);
+        reply(&mut clerk, Reply::NoSession);
+        reply(&mut clerk, opened(5));
+        assert_eq!(reply(&mut clerk, Reply::NoSession), ["C1#1 get x via index to S1"]);
+        assert!(reply(&mut clerk, Reply::NoSession).is_empty());
     }
 
     #[test]
