@@ -39,7 +39,7 @@ const MODULES = {
  */
 const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
 /** For the profile `small`, these rebuild the control flow and optimise again. That saves 1 % and takes longer. */
-const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--strip-producers', '--strip-target-features'];
+const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--gufa', '-O', '--strip-producers', '--strip-target-features'];
 
 /**
  * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,

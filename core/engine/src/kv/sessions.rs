@@ -6,7 +6,8 @@ use super::command::Answer;
 use super::kept::Kept;
 use crate::table::Table;
 use crate::types::{ClientId, LogIndex, RequestNumber};
-use std::collections::BTreeSet;
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 
 /// The last answer to every client.
 #[derive(Clone, Debug, Default)]
@@ -15,7 +16,7 @@ pub struct Sessions {
     /// Each session once, with the index of an entry that used it, which need not be the latest.
     /// The index is corrected only when the search for the longest unused session finds it
     /// outdated. So using a session costs nothing here.
-    by_use: BTreeSet<(LogIndex, ClientId)>,
+    by_use: BinaryHeap<Reverse<(LogIndex, ClientId)>>,
 }
 
 /// The content of `by_use` depends on earlier searches and has no visible effect, so it is not
@@ -82,7 +83,7 @@ impl Sessions {
             *known = session;
         } else {
             self.last.insert(client.0.into(), session);
-            self.by_use.insert((used, client));
+            self.by_use.push(Reverse((used, client)));
         }
     }
 
@@ -140,11 +141,11 @@ impl Sessions {
     /// Removes the sessions that have been unused for longest, until at most `most` are left.
     pub fn forget_all_but(&mut self, most: usize) {
         while self.last.len() > most
-            && let Some((used, client)) = self.by_use.pop_first()
+            && let Some(Reverse((used, client))) = self.by_use.pop()
         {
             let since = self.last_used(client);
             if since > used {
-                self.by_use.insert((since, client));
+                self.by_use.push(Reverse((since, client)));
             } else {
                 self.last.remove(client.0.into(), of(client));
             }
