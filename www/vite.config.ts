@@ -1,3 +1,5 @@
+import { availableParallelism } from 'node:os';
+
 import { defineConfig } from 'vitest/config';
 
 import description from './package.json' with { type: 'json' };
@@ -47,6 +49,8 @@ export default defineConfig({
   },
   test: {
     include: ['test/**/*.test.ts'],
+    // Vitest leaves one core free, which is half of a small machine.
+    maxWorkers: Math.max(2, availableParallelism() - 1),
     setupFiles: ['src/i18n/english.ts'],
     environment: 'node', // a test that needs a DOM says `// @vitest-environment jsdom`
     // These only end a test that hangs. Vitest's own five seconds would judge the speed of the machine.

@@ -47,13 +47,22 @@ import { testUpgrades } from './upgrades.mjs';
  */
 const FIRST_PROGRAMS = ['raft', 'driver', 'service', 'kv_server', 'labs', 'search'];
 /** Their tests that wait for the second level: the course's tests of Raft alone, and the measures of the search. */
-const LATER_TESTS = ['_3a', '_3b', '_3c', '_3d', 'every_possible_situation', 'every_bug_of_the_museum'];
+const LATER_TESTS = [
+  '_3a',
+  '_3b',
+  '_3c',
+  '_3d',
+  'every_possible_situation',
+  'every_bug_of_the_museum',
+  'only_noted_seeds',
+];
 /** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
-const OF_TOOLS = `addresses catalogue commitment drafts errors finding go-output growing guides host-program hunt-search
+const OF_TOOLS =
+  `addresses browser-tests catalogue commitment drafts errors finding go-output growing guides host-program hunt-search
   kept-file live markdown outcome own-account own-intake own-raft own-source own-values programs publish recipes
   script-lines setup site stage-checks stage-mutants stages steps tap transcript watch`
-  .split(/\s+/)
-  .map((name) => `test/${name}.test.ts`);
+    .split(/\s+/)
+    .map((name) => `test/${name}.test.ts`);
 /** The tests of the module `kvraft-wasm/server` in Node. */
 const OF_BINDINGS = ['test/bindings.test.ts'];
 /** The tests of the checks themselves. */
