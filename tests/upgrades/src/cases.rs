@@ -3,8 +3,8 @@
 use crate::cluster::Cluster;
 use crate::release::Release::{self, Today, V013, V014};
 use crate::release::{Input, Options, OwnNumbers};
-use kvraft_engine::kv::{Answer, Command, KvConfig};
-use kvraft_engine::types::{ClientId, NodeId};
+use kvraft_engine::kv::{Answer, Command, KvConfig, Request};
+use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// A number such as `Date.now() * 4096`.
 const TIME: u64 = 1_798_000_000_000 * 4096;
@@ -133,8 +133,8 @@ fn a_number_that_014_gives_to_refused_requests_stops_the_server() {
 fn a_large_number_that_014_has_refused_does_not_hide_later_writes() {
     let mut cluster = cluster(V014, None, true);
     let client = cluster.clerk(V014);
-    let number = kvraft_engine::types::RequestNumber(TIME);
-    let refused = kvraft_engine::kv::Request { client, number, command: append('m') };
+    let number = RequestNumber(TIME);
+    let refused = Request { client, number, command: append('m') };
     cluster.give(NodeId(1), Input::Request(refused.into()));
     assert_eq!(cluster.write(client, "ab"), "ab");
     cluster.assert_stops_until_snapshot(cluster.options.clone(), "ab");
@@ -163,4 +163,19 @@ fn today_new_and_start_write_the_same_log() {
     cluster.options.uses_start = true;
     cluster.upgrade(&[3, 2, 1], Today);
     cluster.assert_value("ab");
+}
+
+#[test]
+fn a_session_of_013_whose_number_looks_like_a_refusal_stops_the_server() {
+    for (before, uses_start) in [("a", false), ("", true)] {
+        let mut cluster = cluster(V013, Some(9), uses_start);
+        let client = cluster.clerk(V013);
+        let request = |number, command| {
+            Input::Request(Request { client, number: RequestNumber(number), command }.into())
+        };
+        cluster.give(NodeId(1), request(0, Command::OpenSession));
+        cluster.write(client, before);
+        cluster.give(NodeId(1), request((1 << 52) + 2, append('b')));
+        cluster.assert_stops_until_snapshot(cluster.options.clone(), &format!("{before}b"));
+    }
 }

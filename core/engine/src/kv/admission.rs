@@ -94,6 +94,22 @@ impl Admission {
         self.checks_all || number.session().is_some()
     }
 
+    /// Whether this is the usual request with `sessions_max`: it names the session that the log has
+    /// given to its client. It needs none of the functions below either.
+    #[inline]
+    pub(super) fn is_in_session(
+        &self,
+        request: &Request,
+        at: LogIndex,
+        sessions: &Sessions,
+    ) -> bool {
+        let named = request.number.session_before(at);
+        named.is_some()
+            && !request.is_opening()
+            && self.doubts.is_settled(request.client)
+            && sessions.last_number(request.client).and_then(RequestNumber::session) == named
+    }
+
     /// Whether this server treats sessions without ids as 0.1.3 does with `sessions_max`.
     pub(super) fn limits_locally(&self) -> bool {
         self.decides == Decides::EachServer && self.sessions_max.is_some()
@@ -204,8 +220,13 @@ impl Admission {
         if number.session_before(at).is_none() {
             return execute_if(!self.limits_locally() || last.is_some());
         }
-        if named.continues(last, at) || (self.limits_locally() && last == Some(RequestNumber(0))) {
+        let is_opened_without_id = last == Some(RequestNumber(0));
+        if named.continues(last, at) || (self.limits_locally() && is_opened_without_id) {
             return Verdict::Execute;
+        }
+        // 0.1.3 has executed this in the client's session, and 0.1.4 has refused it.
+        if is_opened_without_id || (self.limits_locally() && has_plain_session) {
+            return Verdict::Ambiguous;
         }
         match self.ids {
             Ids::Given => Verdict::Refuse,

@@ -52,6 +52,12 @@ pub(super) struct Doubts {
 }
 
 impl Doubts {
+    /// Whether a request in this client's session can show nothing about earlier ones.
+    #[inline]
+    pub(super) fn is_settled(&self, client: ClientId) -> bool {
+        self.latest.is_none() && (self.unopened.is_empty() || !self.unopened.contains_key(&client))
+    }
+
     pub(super) fn note_large_number(&mut self, client: ClientId, sessions: &Sessions) {
         self.large.get_or_insert(client, sessions.last_number(client).unwrap_or_default());
     }

@@ -7,11 +7,11 @@
 //!
 //! - The driver gives it, with [`Server::with_start_id`].
 //! - With a driver that gives none, the server counts its starts on the disk, in `votedFor`,
-//!   because [`Durable`] has no other place. That is safe, but it is not Figure 2.
-//!   It needs a start id only in the term in which it restarted, and only once it
-//!   follows a leader or has timed out. Then it has no use for its vote in that term. So it votes
-//!   for a server that does not exist: 2,000,000,001 after the first restart, 2,000,000,002 after
-//!   the second. The request waits for that write, like any other message.
+//!   because [`Durable`] has no other place. That is safe, but it is not Figure 2. It needs a start
+//!   id only in the term in which it restarted, and only once it follows a leader or has timed out.
+//!   Then it has no use for its vote in that term. So it votes for a server that does not exist:
+//!   2,000,000,001 after the first restart, 2,000,000,002 after the second. The request waits for
+//!   that write, like any other message.
 //!
 //! [`Durable`]: super::Durable
 
