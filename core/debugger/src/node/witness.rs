@@ -34,7 +34,7 @@ impl Witness {
     }
 
     /// The output for a line of input. Fails if the line is none that the world writes.
-    pub fn step(&mut self, line: &str) -> Result<String> {
+    pub fn step(&mut self, line: &str) -> std::result::Result<String, failure::Failure> {
         let value = member::parse(line)?;
         let line = Member::line(&value);
         let now = line.get("now").number()?;
