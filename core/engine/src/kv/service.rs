@@ -271,8 +271,12 @@ impl Service {
 
     /// Executes a request, unless it is a duplicate. `reply` is set at least if the client
     /// `asked_here`; the other servers need none.
-    #[expect(clippy::inline_always, reason = "it runs for each entry on each server")]
-    #[inline(always)]
+    // In WebAssembly, a second copy costs too many bytes.
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "it runs for each entry on each server")
+    )]
     fn execute(
         &mut self,
         request: &Request,
