@@ -42,7 +42,7 @@ async function buildNonsense() {
     cpSync(join(root, file), join(home, file), { preserveTimestamps: true });
     const pattern = file.endsWith('/breach_text.rs')
       ? IN_BREACHES
-      : file.startsWith('core/debugger/src/') && IN_DEBUGGER;
+      : /^core\/(debugger\/src|sim\/src\/course)\//.test(file) && IN_DEBUGGER;
     if (!pattern) continue;
     const source = readFileSync(join(root, file), 'utf8');
     count += [...source.matchAll(pattern)].length;
