@@ -7,6 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { createInterface } from 'node:readline';
 
 import { findWebKitDriver } from '../../www/scripts/browser.mjs';
+import { freePorts } from '../../www/scripts/test/ports.mjs';
 import { expect, test as base } from './lab.ts';
 
 /** WebDriver's codes of keys. */
@@ -58,13 +59,6 @@ async function send<T>(method: string, url: string, body?: object): Promise<T> {
 async function listen(server: Server): Promise<number> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return (server.address() as AddressInfo).port;
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer();
-  const port = await listen(server);
-  await once(server.close(), 'close');
-  return port;
 }
 
 /** One window. A selector matches within any one shadow root. */
@@ -156,7 +150,7 @@ export const test = base.extend<{ webkit: WebKit }, { driver: WebKit }>({
         stdio: ['ignore', 'pipe', 'ignore'],
       });
       const [number] = (await once(createInterface(display.stdout), 'line')) as [string];
-      const port = await freePort();
+      const [port] = await freePorts(1);
       const driver = spawn(findWebKitDriver() ?? '', [`--port=${port}`], {
         stdio: 'ignore',
         env: { ...process.env, DISPLAY: `:${number}`, GDK_BACKEND: 'x11' },

@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 
 import { buildServer, serverFile, serverScript } from '../build/wasm.mjs';
 import { say } from '../run.mjs';
+import { percentile } from './bench-page.mjs';
 
 const RUNS = 9;
 const MEGABYTES = 10;
@@ -20,7 +21,8 @@ for (const form of FORMS) {
   for (let run = 0; run < RUNS; run++) runs.push(await compactions(form, run));
   for (const which of /** @type {const} */ (['first', 'fifth'])) {
     const rows = runs.map((run) => run[which]);
-    const medians = rows[0]?.map((_, column) => median(rows.map((row) => row[column] ?? NaN)).toFixed(1));
+    const columns = rows[0]?.map((_, column) => rows.map((row) => row[column] ?? NaN));
+    const medians = columns?.map((figures) => percentile(figures, 50).toFixed(1));
     say(`| ${form[0]} | ${which} | ${medians?.join(' | ')} |`);
   }
 }
@@ -69,9 +71,4 @@ function timed(action) {
   const result = action();
   const { user, system } = process.cpuUsage(before);
   return { result, ms: (user + system) / 1000 };
-}
-
-/** @param {number[]} figures */
-function median(figures) {
-  return figures.sort((a, b) => a - b)[figures.length >> 1] ?? NaN;
 }

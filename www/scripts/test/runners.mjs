@@ -1,6 +1,5 @@
 // Starts the test runners, and reads their reports.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -9,6 +8,7 @@ import { hostProgram, TARGET } from '../build/wasm.mjs';
 import { TESTED } from '../cargo.mjs';
 import { plain, root, run, runNode } from '../run.mjs';
 import { libtest, playwright, vitest } from './outcome.mjs';
+import { freePorts } from './ports.mjs';
 
 /** @typedef {import('./outcome.mjs').Outcome} Outcome */
 /** @typedef {Promise<{ ok: boolean, outcome?: Outcome | undefined }>} Result without an outcome, it counts as one check */
@@ -79,7 +79,7 @@ export function moduleTests(args) {
  * @returns {Result}
  */
 export async function browserTests(...args) {
-  const port = String(await freePort());
+  const port = String((await freePorts(1))[0]);
   return reported(playwright, (file) =>
     runNode('@playwright/test/cli.js', ['test', '--reporter=list,json', ...args], {
       env: { KVRAFT_PORT: port, PLAYWRIGHT_JSON_OUTPUT_FILE: file },
@@ -105,17 +105,4 @@ function reported(read, start) {
 function inFolder(work) {
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-runner-'));
   return work(folder).finally(() => rmSync(folder, { recursive: true }));
-}
-
-/**
- * A free port, so that two test runs on one machine do not collide.
- * @returns {Promise<number>}
- */
-function freePort() {
-  return new Promise((resolve) => {
-    const probe = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = /** @type {import('node:net').AddressInfo} */ (probe.address());
-      probe.close(() => resolve(port));
-    });
-  });
 }

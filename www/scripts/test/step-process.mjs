@@ -23,7 +23,7 @@ export async function runInProcess({ name, isAlone }, groups, isVerbose) {
   const [report, times] = [join(folder, 'outcome.json'), join(folder, 'times')];
   const args = [import.meta.filename, name, groups.join(), report];
   const [began, busy] = [Date.now(), machineTime()];
-  if (!quiet) say(`\n=== ${name} ===`);
+  if (isVerbose) say(`\n=== ${name} ===`);
   const { ok, output } = await (process.platform === 'win32'
     ? run(process.execPath, args, { quiet })
     : run('sh', timed([process.execPath, ...args], times), { quiet }));
