@@ -1,5 +1,4 @@
-//! The declarations that cannot be derived from Rust's types. www/scripts/build/wasm.mjs adds the
-//! value `LabError` to the module's script.
+//! The declarations that cannot be derived from Rust's types.
 
 use wasm_bindgen::prelude::*;
 
@@ -49,7 +48,4 @@ export interface Durable {
         write: AnyBytes<ServerEffect> & { kind: [Extract<WriteKind, Kind>] extends [never] ? WriteKind : Kind },
     ): number;
 }
-
-/** For `error instanceof LabError`. */
-export const LabError: abstract new () => LabError;
 "#;

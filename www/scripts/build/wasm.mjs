@@ -53,6 +53,10 @@ export class LabError extends Error {
     }
 }
 `;
+const ERROR_CLASS_TYPE = `
+/** For \`error instanceof LabError\`. */
+export const LabError: abstract new () => LabError;
+`;
 
 export const wasmFile = fileOf(MODULES.page);
 export const toolsFile = fileOf(MODULES.tools);
@@ -138,7 +142,10 @@ async function buildNow(module, profile) {
   rmSync(stamp, { force: true });
   const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
-  if (module !== MODULES.page) appendFileSync(join(folder, `${name}.js`), ERROR_CLASS);
+  if (module !== MODULES.page) {
+    appendFileSync(join(folder, `${name}.js`), ERROR_CLASS);
+    appendFileSync(join(folder, `${name}.d.ts`), ERROR_CLASS_TYPE);
+  }
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   const manifest = join(pkg, 'package.json');
   if (!existsSync(manifest)) cpSync(join(root, 'wasm', 'package', 'package.json'), manifest);
