@@ -3,7 +3,7 @@
 use crate::cluster::Cluster;
 use crate::release::Release::{self, Today, V013, V014};
 use crate::release::{Input, Options, OwnNumbers};
-use kvraft_engine::kv::{Answer, Command, KvConfig, Request};
+use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode, Request, Text};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// A number such as `Date.now() * 4096`.
@@ -177,5 +177,71 @@ fn a_session_of_013_whose_number_looks_like_a_refusal_stops_the_server() {
         cluster.write(client, before);
         cluster.give(NodeId(1), request((1 << 52) + 2, append('b')));
         cluster.assert_stops_until_snapshot(cluster.options.clone(), &format!("{before}b"));
+    }
+}
+
+/// No server can stop at this log: any Clerk of 0.1.4 can begin with these entries, if the network
+/// repeats its first request. Only the snapshot that the changelog asks for tells them apart.
+#[test]
+fn a_snapshot_saves_writes_of_013_whose_log_equals_a_usual_one_of_014() {
+    let client = ClientId(0);
+    let after = |release, numbers: [u64; 3]| {
+        let mut cluster = cluster(release, Some(1), true);
+        cluster.clerk(release);
+        let commands = [append('a'), Command::OpenSession, append('a')];
+        for (number, command) in numbers.map(RequestNumber).into_iter().zip(commands) {
+            cluster.give(NodeId(1), Input::Request(Request { client, number, command }.into()));
+            cluster.run(200);
+        }
+        cluster
+    };
+    let mut own_numbers = after(V013, [2, 1, 2].map(|number| (1 << 52) + number));
+    let mut usual = after(V014, [2, 1 << 52, 2]);
+    assert_eq!(own_numbers.nodes[&NodeId(1)].disk, usual.nodes[&NodeId(1)].disk);
+
+    own_numbers.compact_all();
+    for (cluster, value) in [(&mut own_numbers, "a"), (&mut usual, "")] {
+        cluster.assert_value(value);
+        cluster.upgrade(&[3, 2, 1], Today);
+        cluster.assert_value(value);
+    }
+}
+
+/// The same log is written without `sessions_max`, where the request is acknowledged.
+#[test]
+fn a_snapshot_keeps_a_request_refused_when_new_changes_to_start() {
+    let [mut refused, mut executed] = [Some(9), None].map(|sessions_max| {
+        let mut cluster = cluster(V014, sessions_max, false);
+        let (client, number) = (cluster.clerk(V014), RequestNumber(1));
+        let request = Request { client, number, command: append('a') };
+        cluster.give(NodeId(1), Input::Request(request.into()));
+        cluster.run(200);
+        cluster
+    });
+    assert_eq!(refused.nodes[&NodeId(1)].disk, executed.nodes[&NodeId(1)].disk);
+
+    refused.compact_all();
+    for (cluster, value) in [(&mut refused, ""), (&mut executed, "a")] {
+        (cluster.options.uses_start, cluster.options.kv.sessions_max) = (true, Some(9));
+        cluster.upgrade(&[3, 2, 1], Today);
+        cluster.assert_value(value);
+    }
+}
+
+#[test]
+fn a_get_whose_value_left_the_snapshot_is_unknown_only_if_server_and_clerk_are_old() {
+    let (key, value) = (Text::from("x"), Text::from("a".repeat(300)));
+    let get = Command::Get { key: key.clone(), via: ReadMode::Log };
+    for (servers, clerk) in [(Today, V014), (V014, Today), (V013, Today), (V014, V014)] {
+        let mut cluster = cluster(Today, None, true);
+        let [writer, client] = [clerk; 2].map(|release| cluster.clerk(release));
+        cluster.call(writer, Command::Put { key: key.clone(), value: value.clone() });
+        let first_attempt = Request { client, number: RequestNumber(1), command: get.clone() };
+        cluster.give(NodeId(1), Input::Request(first_attempt.into()));
+        cluster.compact_all();
+        cluster.upgrade(&[3, 2, 1], servers);
+        let reads_again = servers == Today || clerk == Today;
+        let expected = if reads_again { Answer::Value(value.clone()) } else { Answer::Maybe };
+        assert_eq!(cluster.call(client, get.clone()), Some(expected), "{servers:?}, {clerk:?}");
     }
 }

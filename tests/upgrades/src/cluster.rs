@@ -25,7 +25,7 @@ pub struct Faults {
 pub struct Node {
     pub release: Release,
     pub server: Box<dyn Server>,
-    disk: Durable<Op>,
+    pub disk: Durable<Op>,
     starts: u64,
     /// The writes under way, each with its number and the time at which it may end.
     writes: VecDeque<(u64, u64, Write<Op>)>,

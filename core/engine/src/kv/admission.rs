@@ -9,6 +9,7 @@
 //! | names the client's session | executed |
 //! | names an id that the log cannot have given yet | an ordinary number of 0.1.3 |
 //! | names a later id than the client's session | executed, as by 0.1.3; no later release writes this |
+//! | names an id, and the client has opened a session without one | ambiguous: the server stops |
 //! | names another id, in a cluster that gives ids | refused |
 //! | names another id, in a cluster that has given none | an ordinary number of 0.1.3 |
 //! | names another id, and the cluster may have given ids | ambiguous: the server stops |
@@ -88,21 +89,17 @@ impl Admission {
         }
     }
 
-    /// Whether a request with this number needs any of the functions below.
+    /// Whether a request needs any of the functions below.
     #[inline]
-    pub(super) fn concerns(&self, number: RequestNumber) -> bool {
-        self.checks_all || number.session().is_some()
+    pub(super) fn concerns(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
+        (self.checks_all || request.number.session().is_some())
+            && !self.is_in_session(request, at, sessions)
     }
 
     /// Whether this is the usual request with `sessions_max`: it names the session that the log has
-    /// given to its client. It needs none of the functions below either.
+    /// given to its client.
     #[inline]
-    pub(super) fn is_in_session(
-        &self,
-        request: &Request,
-        at: LogIndex,
-        sessions: &Sessions,
-    ) -> bool {
+    fn is_in_session(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
         let named = request.number.session_before(at);
         named.is_some()
             && !request.is_opening()

@@ -272,7 +272,7 @@ impl Clerk {
         if call.sent().number != number {
             return;
         }
-        let is_opening = call.instead.as_ref().is_some_and(|it| it.command == Command::OpenSession);
+        let is_opening = call.instead.as_ref().is_some_and(|it| it.is_opening());
         match reply {
             Reply::Executed(answer) if is_opening => {
                 // A server of 0.1.3 gives no id. It executes the numbers after that of the opening.

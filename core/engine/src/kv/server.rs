@@ -158,9 +158,7 @@ impl KvServer {
     #[inline]
     fn propose(&mut self, request: Op, effects: &mut impl KvSink) {
         let Service { admission, sessions, .. } = &self.service;
-        if admission.concerns(request.number)
-            && !admission.is_in_session(&request, self.raft.last_applied(), sessions)
-        {
+        if admission.concerns(&request, self.raft.last_applied(), sessions) {
             return self.propose_if_admitted(request, effects);
         }
         let proposed = Some((request.client, request.number));

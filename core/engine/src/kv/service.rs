@@ -192,9 +192,7 @@ impl Service {
                 if self.config.max_raft_state.is_some() {
                     self.applied_bytes += request.size();
                 }
-                let outcome = if self.admission.concerns(request.number)
-                    && !self.admission.is_in_session(request, id.index, &self.sessions)
-                {
+                let outcome = if self.admission.concerns(request, id.index, &self.sessions) {
                     self.admit(request, id.index, waiting.is_some(), &mut reply)
                 } else {
                     self.execute(request, id.index, waiting.is_some(), &mut reply)
