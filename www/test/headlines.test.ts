@@ -1,0 +1,34 @@
+/** What the page says while each scenario plays. After a deliberate change: `npx vitest run headlines -u`. */
+import { readFileSync } from 'node:fs';
+
+import { expect, test } from 'vitest';
+
+import { inScenario } from '../src/controller/scenario-words.ts';
+import { wordsOf } from '../src/controller/situation.ts';
+import { directed } from './directed.ts';
+
+const read = (name: string): string =>
+  readFileSync(new URL(`../../core/cli/gallery/scenarios/${name}.json`, import.meta.url), 'utf8');
+/** The number of evenly spaced moments, besides those of the captions. */
+const MOMENTS = 12;
+
+test('the headlines of all scenarios', async () => {
+  const { lab, director, at } = await directed();
+  const lines: string[] = [];
+  for (const { id } of JSON.parse(read('index'))) {
+    lab.playFile(read(id), id);
+    const even = Array.from({ length: MOMENTS }, (_, i) => Math.floor(((lab.story?.until ?? 0) * (i + 1)) / MOMENTS));
+    lines.push(`# ${id}`);
+    let before = '';
+    for (const tick of [...even, ...lab.captions.list.map((each) => each.tick)].sort((a, b) => a - b)) {
+      at(tick);
+      const situation = director.situation!;
+      const usual = { ...wordsOf(situation, lab.t), next: situation.next };
+      const { title, next = '' } = inScenario(usual, lab, director.violation?.tick);
+      const line = [usual.title, usual.more, title === usual.title ? '' : title.slice(0, 24), next].join(' | ').trim();
+      if (line !== before) lines.push(`${tick} ${line}`);
+      before = line;
+    }
+  }
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('golden/headlines.txt');
+});
