@@ -2,18 +2,19 @@
 
 #![expect(missing_docs, reason = "fields are named as in Figure 2; others have their line")]
 
+use crate::action::{TuningView, tuning};
 use crate::view::{VALUE_SHOWN, cut, id};
 use kvraft_engine::kv::Execution;
 use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
 use kvraft_engine::types::NodeId;
 use kvraft_sim::session::Happened;
 use kvraft_sim::sim::{Action, Address, DiskFault, Event, Loss, MessageId, Summary};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use tsify::Tsify;
 
 /// An event of a run, for the narrator, the event list and scripts. `kind` is one of the names
 /// listed at that field; facts that do not apply are undefined.
-#[derive(Debug, Clone, Default, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Default, Serialize, Tsify)]
 pub struct EventView {
     /// Position in the run, from 0.
     pub sequence: u64,
@@ -55,6 +56,9 @@ pub struct EventView {
     pub reason: Option<String>,
     /// The whole event in the trace's text form (English; golden tests use the same).
     pub text: String,
+    /// The setting of an event of the kind `tuned`, as typed data.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub tuning: Option<TuningView>,
 }
 
 /// The event at this position in the run.
@@ -89,7 +93,10 @@ fn name_more(view: &mut EventView, event: &Event) {
             view.unheard = Some(names(to));
             names(from)
         }
-        Event::Tuned { by } => by.to_string(),
+        Event::Tuned { by } => {
+            view.tuning = Some(tuning(by));
+            by.to_string()
+        }
         Event::Called { command, .. } => command.to_string(),
         Event::Returned { answer: Some(answer), .. } => answer.to_string(),
         Event::Raft { event: raft::Event::MembershipEntered { membership, .. }, .. } => {

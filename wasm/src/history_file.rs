@@ -128,6 +128,11 @@ impl HistoryFile {
                 returned: call.returned.map(|returned| self.tick(returned)),
                 result,
                 outcome,
+                request: Some((&call.command).into()),
+                answer: match &call.outcome {
+                    Outcome::Answered(answer) => Some(answer.into()),
+                    Outcome::Refused | Outcome::Unknown => None,
+                },
             }
         }))
     }

@@ -7,9 +7,13 @@
 //! This crate only converts values and calls the core; it has no logic of its own.
 
 #[cfg(feature = "session")]
+pub mod action;
+#[cfg(feature = "session")]
 pub mod challenge;
 #[cfg(feature = "session")]
 pub mod chronicle;
+#[cfg(feature = "session")]
+pub mod command;
 mod convert;
 #[cfg(feature = "session")]
 pub mod document;

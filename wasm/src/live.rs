@@ -1,9 +1,13 @@
 //! The driver of a live run of somebody else's Raft. Times are whole ms.
 
+use crate::action::percent;
 use crate::convert::{self, from_number, to_js};
 use crate::error::LabError;
 use crate::evidence::{GrowingRun, PhraseView};
 use kvraft_debugger::live::{self, LiveError, Scenario};
+use kvraft_engine::types::NodeId;
+use kvraft_sim::console;
+use kvraft_sim::sim::Action;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -48,6 +52,26 @@ pub struct LiveActionView {
     /// Why it could not be done.
     #[tsify(optional)]
     refused: Option<PhraseView>,
+    /// The percentage of lost messages that it sets for all links; 0 for `calm`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    loss: Option<f64>,
+    /// The client that does it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    client: Option<u32>,
+}
+
+impl LiveActionView {
+    fn planned(at: u64, line: &str) -> Self {
+        // Neither the loss nor the client depends on which server is the leader.
+        let action = console::parse(line, Some(NodeId(0))).ok();
+        let loss = match action {
+            Some(Action::Loss { link: None, permille }) => Some(percent(permille)),
+            Some(Action::Calm) => Some(0.0),
+            _ => None,
+        };
+        let client = action.and_then(|action| action.client()).map(|client| client.0);
+        Self { at, line: line.to_owned(), done: false, refused: None, loss, client }
+    }
 }
 
 /// How far a scenario has come.
@@ -219,17 +243,11 @@ impl Live {
     pub fn view(&self) -> Result<Ts<LiveView>, JsValue> {
         let (live, abilities) = (&self.0, self.0.abilities());
         let done = live.actions().iter().map(|done| LiveActionView {
-            at: done.at(),
-            line: done.line().to_owned(),
             done: true,
             refused: done.refusal.as_ref().map(PhraseView::from),
+            ..LiveActionView::planned(done.at(), done.line())
         });
-        let planned = live.planned().map(|(at, line)| LiveActionView {
-            at,
-            line: line.to_owned(),
-            done: false,
-            refused: None,
-        });
+        let planned = live.planned().map(|(at, line)| LiveActionView::planned(at, line));
         to_js(&LiveView {
             now: live.now(),
             end: live.end(),

@@ -1,5 +1,7 @@
 //! The session binding: a whole cluster, with actions and views.
 
+use crate::action::{self, ActionView};
+use crate::command::CommandView;
 use crate::convert::{from_number, list, number, to_js};
 use crate::error::LabError;
 use crate::event::{self, EventView};
@@ -146,6 +148,22 @@ impl Session {
         Some(view::command(&request.command))
     }
 
+    /// The same request as typed data.
+    pub fn command(&self, client: u32) -> Result<Option<Ts<CommandView>>, JsValue> {
+        let client = self.core.world().client(ClientId(client));
+        let request = client.and_then(|client| client.clerk().request());
+        request.map(|request| to_js(&CommandView::from(&request.command))).transpose()
+    }
+
+    /// The `result` of a call as in `operations`, but never cut. It is empty while the call is under
+    /// way. None if the call has not started, or if `compact auto` has removed it.
+    pub fn result(&self, client: u32, number: f64) -> Option<String> {
+        let mut latest = self.core.world().history().iter().rev();
+        let call =
+            latest.find(|call| call.client.0 == client && call.number.0 == from_number(number))?;
+        Some(view::result(call, usize::MAX).0)
+    }
+
     /// All calls of all clients from position `since` on, in the order in which they were made.
     /// `compact auto` removes old calls, which changes the positions.
     pub fn operations(&self, since: f64) -> Result<Vec<Ts<OperationView>>, JsValue> {
@@ -214,6 +232,28 @@ impl Session {
         let lines: Vec<String> =
             lines.map(|recorded| format!("{} {}\n", recorded.tick, recorded.action)).collect();
         lines.concat()
+    }
+
+    /// The same actions as typed data.
+    pub fn actions(&self) -> Result<Vec<Ts<ActionView>>, JsValue> {
+        list(self.core.recording().iter().map(|done| action::action(done.tick, &done.action)))
+    }
+
+    /// The number of actions so far.
+    pub fn action_count(&self) -> usize {
+        self.core.recording().len()
+    }
+
+    /// The percentage of messages that are lost now, as it was last set for all links: at the start,
+    /// by `loss` or by `calm`. The loss of a single link does not count.
+    pub fn loss(&self) -> f64 {
+        action::percent(self.core.world().network().common_link().loss)
+    }
+
+    /// Whether there are clients, and all of them send requests by themselves now.
+    pub fn working(&self) -> bool {
+        let (clients, now) = (self.core.world().clients(), self.core.world().now());
+        !clients.is_empty() && clients.iter().all(|client| client.is_working(now))
     }
 
     /// The number of servers.

@@ -4,6 +4,7 @@
 
 #![expect(missing_docs, reason = "fields are named as in Figure 2; others have their line")]
 
+use crate::command::{AnswerView, CommandView};
 use crate::error::by_name;
 use crate::frame::call_of;
 use kvraft_engine::kv::{Answer, Op, Word};
@@ -12,7 +13,7 @@ use kvraft_engine::sentence::Sentence;
 use kvraft_engine::types::{LogIndex, NodeId, RequestNumber, Tick};
 use kvraft_sim::check::{self, Property, Report};
 use kvraft_sim::sim::{Client, Node, Operation, World};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 use tsify::Tsify;
 
 /// The options of a session. Missing fields have their defaults.
@@ -43,7 +44,7 @@ pub struct SessionOptions {
 }
 
 /// The status of a server.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Copy, Serialize, Tsify)]
 #[serde(rename_all = "lowercase")]
 pub enum Status {
     /// It runs.
@@ -56,7 +57,7 @@ pub enum Status {
 
 /// A server's role (Figure 4). A crashed server is shown as `follower`, the role in which it
 /// restarts.
-#[derive(Debug, Clone, Copy, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Copy, Serialize, Tsify)]
 #[serde(rename_all = "lowercase")]
 pub enum RoleName {
     Follower,
@@ -65,7 +66,7 @@ pub enum RoleName {
 }
 
 /// Everything about one server (the inspector).
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct ServerView {
     pub id: u32,
     pub status: Status,
@@ -100,7 +101,7 @@ pub struct ServerView {
     pub waiting: Vec<WaitingView>,
 }
 
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct PeerView {
     pub server: u32,
     pub next_index: u64,
@@ -110,7 +111,7 @@ pub struct PeerView {
 }
 
 /// The state that would survive a crash now.
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct DiskView {
     pub current_term: u64,
     pub voted_for: Option<u32>,
@@ -126,14 +127,17 @@ pub struct DiskView {
     pub claimed: u32,
 }
 
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct PairView {
     pub key: String,
     pub value: String,
+    /// The whole key, only if `key` is cut.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub whole_key: Option<String>,
 }
 
 /// One row of the duplicate table: a client's last applied request and its cached result.
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct SessionView {
     pub client: u32,
     pub number: u64,
@@ -141,7 +145,7 @@ pub struct SessionView {
 }
 
 /// A request waiting at (index, term).
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct WaitingView {
     pub index: u64,
     pub term: u64,
@@ -150,7 +154,7 @@ pub struct WaitingView {
 }
 
 /// A window of all servers' logs, aligned by index.
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct LogsView {
     /// The first index of the window, which includes both ends; for empty logs, `from` is 1 and
     /// `to` is 0.
@@ -159,7 +163,7 @@ pub struct LogsView {
     pub servers: Vec<LogView>,
 }
 
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct LogView {
     pub server: u32,
     pub first_index: u64,
@@ -172,7 +176,7 @@ pub struct LogView {
     pub entries: Vec<EntryView>,
 }
 
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Default, Serialize, Tsify)]
 pub struct EntryView {
     pub term: u64,
     /// The command as typed (`put x 1`), `no-op` for a leader's first entry. Cut at 60 characters.
@@ -181,10 +185,25 @@ pub struct EntryView {
     /// the log at the start.
     pub client: u32,
     pub number: u64,
+    /// The command, if the entry has one. An entry without `command` and `members` is a no-op.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub command: Option<CommandView>,
+    /// The new members, if the entry changes them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub members: Option<MembersView>,
+}
+
+/// The members of the cluster.
+#[derive(Debug, Clone, Serialize, Tsify)]
+pub struct MembersView {
+    pub voters: Vec<u32>,
+    /// The voters before the change; empty except in joint consensus.
+    pub outgoing: Vec<u32>,
+    pub learners: Vec<u32>,
 }
 
 /// A client and its requests.
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct ClientView {
     pub id: u32,
     /// The server that its Clerk asks next: the leader, as far as it knows.
@@ -199,9 +218,12 @@ pub struct ClientView {
     /// The client's last 50 operations, oldest first, as far as they are among the last 4096 of all
     /// clients.
     pub history: Vec<OperationView>,
+    /// Ticks after which it gives up a call; none if it never does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub patience: Option<u64>,
 }
 
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct OperationView {
     pub client: u32,
     pub number: u64,
@@ -212,9 +234,15 @@ pub struct OperationView {
     /// `OK`, a value, `ErrNoKey`, `ErrTimeout`, …; empty while under way.
     pub result: String,
     pub outcome: OutcomeName,
+    /// `command` as typed data. Every operation has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub request: Option<CommandView>,
+    /// `result` as typed data; none if the client has no answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer: Option<AnswerView>,
 }
 
-#[derive(Debug, Clone, Copy, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Copy, Serialize, Tsify)]
 #[serde(rename_all = "lowercase")]
 pub enum OutcomeName {
     /// The call is under way.
@@ -226,7 +254,7 @@ pub enum OutcomeName {
 }
 
 /// A judge: it checks one property all the time.
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 pub struct JudgeView {
     /// Stable id, one of `Property::ALL`: `election-safety`, `leader-append-only`, ..., `requests-finish`.
     pub id: String,
@@ -250,10 +278,21 @@ pub struct ViolationView {
     #[serde(serialize_with = "by_name")]
     #[tsify(type = "Record<string, string | string[]>")]
     pub facts: Sentence,
+    /// The servers and the clients in the sentence, each once, in its order.
+    #[tsify(optional)]
+    pub servers: Vec<u32>,
+    #[tsify(optional)]
+    pub clients: Vec<u32>,
+    /// The index of the entry that it is about, or of the first of several entries.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub index: Option<u64>,
+    /// The term of that entry, if the sentence has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub term: Option<u64>,
 }
 
 /// The result of a line at the console.
-#[derive(Debug, Clone, Serialize, Deserialize, Tsify)]
+#[derive(Debug, Clone, Serialize, Tsify)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Outcome {
     /// A request was given to a client. Its reply arrives as an event with these numbers.
@@ -283,7 +322,7 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
     let (role, votes, peers) = match raft.role() {
         Role::Follower { .. } => (RoleName::Follower, Vec::new(), Vec::new()),
         Role::PreCandidate { votes, .. } | Role::Candidate { votes } => {
-            (RoleName::Candidate, votes.iter().map(|voter| voter.0).collect(), Vec::new())
+            (RoleName::Candidate, ids(votes), Vec::new())
         }
         Role::Leader(leader) => {
             (RoleName::Leader, Vec::new(), leader.progress.iter().map(peer).collect())
@@ -323,6 +362,7 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
             .map(|(key, value)| PairView {
                 key: cut(key, VALUE_SHOWN),
                 value: cut(value, VALUE_SHOWN),
+                whole_key: key.char_indices().nth(VALUE_SHOWN).map(|_| String::from(&**key)),
             })
             .collect(),
         sessions: server
@@ -413,20 +453,25 @@ fn log(node: &Node, from: u64, to: u64) -> LogView {
 }
 
 fn entry(entry: &Entry<Op>) -> EntryView {
-    let term = entry.term.0;
-    match &entry.payload {
-        Payload::Noop => EntryView { term, text: "no-op".to_owned(), client: 0, number: 0 },
-        Payload::Membership(membership) => {
-            let text = cut(&format!("members {membership}"), COMMAND_SHOWN);
-            EntryView { term, text, client: 0, number: 0 }
+    let mut view = EntryView { term: entry.term.0, ..EntryView::default() };
+    view.text = match &entry.payload {
+        Payload::Noop => "no-op".to_owned(),
+        Payload::Membership(members) => {
+            view.members = Some(MembersView {
+                voters: ids(members.voters()),
+                outgoing: ids(members.outgoing()),
+                learners: ids(members.learners()),
+            });
+            cut(&format!("members {members}"), COMMAND_SHOWN)
         }
-        Payload::Command(request) => EntryView {
-            term,
-            text: command(&request.command),
-            client: asked(request.number).map_or(0, |_| request.client.0),
-            number: asked(request.call()).unwrap_or(0),
-        },
-    }
+        Payload::Command(request) => {
+            view.client = asked(request.number).map_or(0, |_| request.client.0);
+            view.number = asked(request.call()).unwrap_or(0);
+            view.command = Some((&request.command).into());
+            command(&request.command)
+        }
+    };
+    view
 }
 
 /// One client and its last calls.
@@ -446,16 +491,13 @@ pub fn client(world: &World, client: &Client) -> ClientView {
         attempts: clerk.attempts(),
         queued: small(client.queue().len()),
         history: latest.into_iter().map(operation).collect(),
+        patience: clerk.config().give_up_after,
     }
 }
 
 /// One call.
 pub fn operation(operation: &Operation) -> OperationView {
-    let (result, outcome) = match (&operation.answer, operation.returned) {
-        (Some(found), _) => (answer(found), OutcomeName::Done),
-        (None, Some(_)) => ("ErrTimeout".to_owned(), OutcomeName::Unknown),
-        (None, None) => (String::new(), OutcomeName::Pending),
-    };
+    let (result, outcome) = result(operation, VALUE_SHOWN);
     OperationView {
         client: operation.client.0,
         number: operation.number.0,
@@ -464,6 +506,17 @@ pub fn operation(operation: &Operation) -> OperationView {
         returned: operation.returned.map(|tick| tick.0),
         result,
         outcome,
+        request: Some((&operation.command).into()),
+        answer: operation.answer.as_ref().map(AnswerView::from),
+    }
+}
+
+/// How a call has ended. A value in the text is cut at `most` characters.
+pub(crate) fn result(operation: &Operation, most: usize) -> (String, OutcomeName) {
+    match (&operation.answer, operation.returned) {
+        (Some(found), _) => (answer_within(found, most), OutcomeName::Done),
+        (None, Some(_)) => ("ErrTimeout".to_owned(), OutcomeName::Unknown),
+        (None, None) => (String::new(), OutcomeName::Pending),
     }
 }
 
@@ -481,7 +534,22 @@ pub fn violation(violation: &check::Violation) -> ViolationView {
     let check::Violation { tick, breach } = violation;
     let facts = breach.sentence();
     let (judge, text) = (breach.property().id(), facts.to_string());
-    ViolationView { judge, tick: tick.0, text, code: breach.code(), facts }
+    let subjects = breach.subjects();
+    ViolationView {
+        judge,
+        tick: tick.0,
+        text,
+        code: breach.code(),
+        facts,
+        servers: ids(&subjects.servers),
+        clients: subjects.client.map_or(Vec::new(), |client| vec![client.0]),
+        index: subjects.index.map(|index| index.0),
+        term: subjects.term.map(|term| term.0),
+    }
+}
+
+fn ids(servers: &[NodeId]) -> Vec<u32> {
+    servers.iter().map(|server| server.0).collect()
 }
 
 pub(crate) fn id(server: Option<NodeId>) -> Option<u32> {
@@ -490,17 +558,21 @@ pub(crate) fn id(server: Option<NodeId>) -> Option<u32> {
 
 /// An answer as it is displayed: values are shown without quotes or escapes.
 pub fn answer(answer: &Answer) -> String {
+    answer_within(answer, VALUE_SHOWN)
+}
+
+fn answer_within(answer: &Answer, most: usize) -> String {
     match answer {
-        Answer::Value(value) => cut(value, VALUE_SHOWN),
+        Answer::Value(value) => cut(value, most),
         Answer::Versioned { value, version } => {
-            format!("{} (version {version})", cut(value, VALUE_SHOWN))
+            format!("{} (version {version})", cut(value, most))
         }
         Answer::Ok
         | Answer::NoKey
         | Answer::CasFailed { .. }
         | Answer::WrongVersion { .. }
         | Answer::Maybe
-        | Answer::ValueTooLong => cut(&answer.to_string(), VALUE_SHOWN),
+        | Answer::ValueTooLong => cut(&answer.to_string(), most),
     }
 }
 

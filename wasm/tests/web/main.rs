@@ -98,8 +98,10 @@ fn a_session_elects_puts_and_gets() {
     session.run("get x").expect("calls queue");
     session.advance(1000.0, 1e9);
     let operations = session.operations(0.0).expect("operations are plain data");
-    let results: Vec<String> =
-        operations.iter().map(|one| one.to_rust().expect("reads back").result).collect();
+    let results: Vec<JsValue> = operations
+        .iter()
+        .map(|one| Reflect::get(&one.js_value(), &"result".into()).expect("an object"))
+        .collect();
     assert_eq!(results, ["OK", "1"]);
     assert_eq!(session.frame()[0], 2000.0);
     assert_eq!(session.frame().len(), frame_length(&session.frame()));

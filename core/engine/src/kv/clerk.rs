@@ -185,6 +185,11 @@ impl Clerk {
         &mut self.config
     }
 
+    /// Its configuration.
+    pub fn config(&self) -> &ClerkConfig {
+        &self.config
+    }
+
     /// The client it belongs to.
     pub fn id(&self) -> ClientId {
         self.id

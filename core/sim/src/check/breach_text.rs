@@ -6,9 +6,26 @@ use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use std::fmt;
 
+/// The servers, the clients and the log entry that a violation is about.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Subjects {
+    /// The servers, each once, in the order of the sentence.
+    pub servers: Vec<NodeId>,
+    /// The client.
+    pub client: Option<ClientId>,
+    /// The index of the entry, or of the first of several entries.
+    pub index: Option<LogIndex>,
+    /// The term of that entry, if the sentence has it.
+    pub term: Option<Term>,
+}
+
 /// A value of a violation that its sentence can mention.
 trait ToFact {
     fn to_fact(&self) -> Fact;
+
+    /// Adds the servers or the client that it names.
+    fn add_to(&self, _: &mut Subjects) {}
 }
 
 macro_rules! to_fact {
@@ -25,7 +42,29 @@ macro_rules! to_fact {
         })*
     };
 }
-to_fact!(Term LogIndex Tick, NodeId ClientId RequestNumber EntryId String);
+to_fact!(Term LogIndex Tick, RequestNumber EntryId String);
+
+impl ToFact for NodeId {
+    fn to_fact(&self) -> Fact {
+        Fact::name(self)
+    }
+
+    fn add_to(&self, subjects: &mut Subjects) {
+        if !subjects.servers.contains(self) {
+            subjects.servers.push(*self);
+        }
+    }
+}
+
+impl ToFact for ClientId {
+    fn to_fact(&self) -> Fact {
+        Fact::name(self)
+    }
+
+    fn add_to(&self, subjects: &mut Subjects) {
+        subjects.client = Some(*self);
+    }
+}
 
 impl ToFact for u32 {
     fn to_fact(&self) -> Fact {
@@ -50,6 +89,12 @@ impl ToFact for Vec<NodeId> {
     fn to_fact(&self) -> Fact {
         const NOBODY: &Word = &Word::new("nobody", "nobody");
         if self.is_empty() { NOBODY.into() } else { Fact::name(&List(self)) }
+    }
+
+    fn add_to(&self, subjects: &mut Subjects) {
+        for server in self {
+            server.add_to(subjects);
+        }
     }
 }
 
@@ -90,8 +135,33 @@ impl Breach {
         self.told().1
     }
 
+    /// The servers, the clients and the log entry that its sentence names.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other breaches name no entry")]
+    pub fn subjects(&self) -> Subjects {
+        let (index, term) = match *self {
+            Self::LogsDiffer { id, .. }
+            | Self::EntriesDiffer { id, .. }
+            | Self::CommittedMissing { committed: id, .. }
+            | Self::AppliedDifferent { id, .. }
+            | Self::CommittedByTooFew { entry: id, .. }
+            | Self::CommittedDifferent { id, .. }
+            | Self::MatchUntrue { last: id, .. }
+            | Self::HopelessPreVote { candidates: id, .. } => (Some(id.index), Some(id.term)),
+            Self::LeaderRemoved { from: index, .. }
+            | Self::CommittedRemoved { from: index, .. }
+            | Self::StoresDiffer { index, .. }
+            | Self::ExecutedAgain { again: index, .. }
+            | Self::EntriesNotDurable { index, .. }
+            | Self::TwoChanges { index, .. }
+            | Self::ChangeTooEarly { index, .. }
+            | Self::StaleRead { needed: index, .. } => (Some(index), None),
+            _ => (None, None),
+        };
+        Subjects { index, term, ..self.told().2 }
+    }
+
     #[expect(clippy::too_many_lines, reason = "a few lines for each breach")]
-    fn told(&self) -> (&'static str, Sentence) {
+    fn told(&self) -> (&'static str, Sentence, Subjects) {
         let (code, template, values): (_, _, &[&dyn ToFact]) = match self {
             Self::TwoLeaders { term, first, second } => (
                 "two-leaders",
@@ -272,7 +342,11 @@ impl Breach {
                 &[client, number, since],
             ),
         };
-        (code, Sentence::new(template, facts_of(template, values)))
+        let mut subjects = Subjects::default();
+        for value in values {
+            value.add_to(&mut subjects);
+        }
+        (code, Sentence::new(template, facts_of(template, values)), subjects)
     }
 }
 

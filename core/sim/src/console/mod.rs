@@ -75,6 +75,14 @@ mod tests {
         }
     }
 
+    #[test]
+    fn the_verb_of_an_action_is_the_first_verb_in_its_line() {
+        for line in LINES {
+            let verb = line.split(' ').find(|word| VERBS.iter().any(|(verb, _)| verb == word));
+            assert_eq!(parse(line, None).ok().map(|action| action.verb()), verb, "{line}");
+        }
+    }
+
     /// One line for each form of each action.
     const LINES: &[&str] = &[
         "put x 1",

@@ -3,7 +3,7 @@
 use super::action::{Action, Shares, Work};
 use super::link::Shape;
 use super::message::{Address, Direction};
-use super::options::{OFF, OPTIONS, OptionChange, Values};
+use super::options::OptionChange;
 use kvraft_engine::kv::Word;
 use kvraft_engine::types::{ClientId, NodeId};
 use std::fmt;
@@ -90,12 +90,10 @@ impl fmt::Display for Action {
 
 impl fmt::Display for OptionChange {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let option = &OPTIONS[self.option];
-        write!(f, "option {} {} ", self.server.0, option.name)?;
-        match (option.values, self.value) {
-            (Values::Switch | Values::NumberOrOff(..), OFF) => f.write_str("off"),
-            (Values::Switch, _) => f.write_str("on"),
-            (Values::Number(..) | Values::NumberOrOff(..), value) => value.fmt(f),
+        write!(f, "option {} {} ", self.server.0, self.name())?;
+        match self.word() {
+            Some(word) => f.write_str(word),
+            None => self.value.fmt(f),
         }
     }
 }

@@ -45,8 +45,12 @@ impl Client {
 
     /// Whether it has no call under way, no command waiting, and no further one from its workload.
     pub fn is_done(&self, now: Tick) -> bool {
-        let more = self.workload.as_ref().is_some_and(|workload| workload.has_more(now));
-        self.clerk.request().is_none() && self.queue.is_empty() && !more
+        self.clerk.request().is_none() && self.queue.is_empty() && !self.is_working(now)
+    }
+
+    /// Whether its workload generates further commands.
+    pub fn is_working(&self, now: Tick) -> bool {
+        self.workload.as_ref().is_some_and(|workload| workload.has_more(now))
     }
 }
 

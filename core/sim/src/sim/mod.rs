@@ -22,6 +22,8 @@ mod action;
 
 mod action_error;
 
+mod action_parts;
+
 mod action_text;
 
 mod event;

@@ -95,6 +95,12 @@ impl Network {
         self.at(from, to).map(|at| self.links[at])
     }
 
+    /// The settings that were last given to all links. Single links may differ from them.
+    pub fn common_link(&self) -> Link {
+        // The first link leads from S1 to itself, so no action can name it.
+        self.links.first().copied().unwrap_or_default()
+    }
+
     /// Whether any link may be cut.
     pub(super) fn has_cuts(&self) -> bool {
         self.has_cuts

@@ -99,11 +99,27 @@ pub(crate) const OPTIONS: [ServerOption; 19] = [
 
 /// An action that changes an option of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct OptionChange {
+pub struct OptionChange {
     pub server: NodeId,
     /// Its position in [`OPTIONS`].
     pub option: usize,
     pub value: u64,
+}
+
+impl OptionChange {
+    /// The name of the option.
+    pub fn name(&self) -> &'static str {
+        OPTIONS[self.option].name
+    }
+
+    /// The value as `on` or `off`; none if it is a number.
+    pub fn word(&self) -> Option<&'static str> {
+        match (OPTIONS[self.option].values, self.value) {
+            (Values::Switch | Values::NumberOrOff(..), OFF) => Some("off"),
+            (Values::Switch, _) => Some("on"),
+            (Values::Number(..) | Values::NumberOrOff(..), _) => None,
+        }
+    }
 }
 
 impl From<OptionChange> for Action {
@@ -115,7 +131,8 @@ impl From<OptionChange> for Action {
 }
 
 impl Action {
-    pub(crate) fn option_change(&self) -> Option<OptionChange> {
+    #[doc(hidden)]
+    pub fn option_change(&self) -> Option<OptionChange> {
         let Self::DiskLatency { server: Some(NodeId(id)), min, max: value } = *self else {
             return None;
         };
