@@ -8,7 +8,8 @@ import { Pair, corrected } from '../src/dialogs/paired-runs.ts';
 import { marksOf } from '../src/dialogs/lost-entry.ts';
 import { momentsOf } from '../src/dialogs/pair-moments.ts';
 import { beside } from '../src/i18n/en/beside.ts';
-import { catalog, translator } from '../src/i18n/translate.ts';
+import { texts } from '../src/i18n/texts.ts';
+import { translator } from '../src/i18n/translate.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { GROUPS } from '../src/dialogs/bug-catalog.ts';
 
@@ -28,7 +29,7 @@ const INSIDE: readonly string[] = [
 const files = exhibitFiles();
 const play = (json: string): Engine => new Engine(Session.play(json));
 
-const toldOf = (pair: Pair) => momentsOf(pair, catalog<typeof beside>('en', beside).say, translator('en'));
+const toldOf = (pair: Pair) => momentsOf(pair, texts(beside, beside)({ language: 'en' }), translator('en'));
 
 function pairOf(bug: string): Pair {
   const json = files.get(`${bug}.json`) ?? '';

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { texts } from '../src/i18n/texts.ts';
 import { parsePageCommand } from '../src/simulation/console-commands.ts';
 import {
   paletteEntries,
@@ -20,7 +21,6 @@ import { Engine } from '../src/engine/engine.ts';
 import { LabError } from '../src/engine/errors.ts';
 import { bestFit, fit } from '../src/ui/fuzzy-match.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
-import { catalog } from '../src/i18n/catalog.ts';
 import { palette as english } from '../src/i18n/en/palette.ts';
 import { palette as chinese } from '../src/i18n/zh-cn/palette.ts';
 import { COMMANDS, referenceIn } from '../src/simulation/command-reference.ts';
@@ -50,8 +50,7 @@ const MATERIAL: Material = {
   commands: COMMANDS.map(([syntax, meaning]) => [syntax, [referenceIn(translator('en'))(meaning)]]),
 };
 const voice = (language: 'en' | 'zh-CN'): Translations => {
-  const texts = language === 'en' ? english : chinese;
-  return { t: translator(language), say: catalog<typeof english>(language, texts).say };
+  return { t: translator(language), say: texts(english, chinese)({ language }) };
 };
 
 /** A cluster with a leader, a waiting client, and messages in flight. */

@@ -538,5 +538,5 @@ describe('exported files', () => {
 });
 
 test('the views use the language of the page', () => {
-  expect(sayIn('zh-CN')('st.label')).toBe('时空图');
+  expect(sayIn({ language: 'zh-CN' })('st.label')).toBe('时空图');
 });

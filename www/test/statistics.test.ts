@@ -4,15 +4,15 @@ import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { Engine } from '../src/engine/engine.ts';
+import { texts } from '../src/i18n/texts.ts';
 import { translator } from '../src/i18n/translate.ts';
-import { catalog } from '../src/i18n/catalog.ts';
 import { statistics as en } from '../src/i18n/en/statistics.ts';
 import { sourceOf } from '../src/diagrams/run-reader.ts';
 import { KIND, RECORD } from '../src/diagrams/event-store.ts';
 import { Counter, Tally, histogramOf, percentile, spreadOf, underWay, type Statistics } from '../src/dialogs/statistics-counter.ts';
 import { csvOf, tablesOf, textOf, type SayStatistics } from '../src/dialogs/statistics-report.ts';
 
-const say: SayStatistics = catalog<typeof en>('en', en).say;
+const say: SayStatistics = texts(en, en)({ language: 'en' });
 
 /** Hand-written events: tick, kind, lane, peer, message, and term, index, more. */
 type Row = readonly [number, keyof typeof KIND, number, number?, number?, number?, number?, number?];

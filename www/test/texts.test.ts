@@ -8,10 +8,10 @@ import { expect, test, vi } from 'vitest';
 import { catalogs, compile } from '../scripts/plugins/catalogs.mjs';
 import { grouped, timeText, translator } from '../src/i18n/translate.ts';
 import { preferredLanguage } from '../src/i18n/language.ts';
-import { catalog } from '../src/i18n/catalog.ts';
+import { texts as table } from '../src/i18n/texts.ts';
 import { en } from '../src/i18n/en.ts';
 import { why } from '../src/i18n/en/why.ts';
-import { partsOf, type Compiled, type Params, type Say, type Texts } from '../src/i18n/message.ts';
+import { partsOf, type Compiled, type Params, type Texts } from '../src/i18n/message.ts';
 import { zhCN } from '../src/i18n/zh-cn.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
 
@@ -63,7 +63,7 @@ test.each(FILES)('%s: both languages have the same keys, and fill in the same fa
 test.each(FILES)('%s: every text is a message, and says what is written', async (file) => {
   for (const folder of ['en', 'zh-cn'] as const) {
     const [texts, sources] = [await read(`${folder}/${file}`), await written(`${folder}/${file}`)];
-    const { say } = catalog<Texts>(folder, texts);
+    const say = table(texts, texts)({ language: folder === 'en' ? 'en' : 'zh-CN' });
     expect(Object.keys(texts)).toEqual(Object.keys(sources));
     for (const [key, source] of Object.entries(sources)) {
       const compiled = compile(source) as Compiled;
@@ -90,10 +90,8 @@ test('no two catalogs share a key, and Chinese has all keys', async () => {
     return (await Promise.all(paths.map(async (path) => Object.keys(await read(path))))).flat();
   };
   const first = await keysOf(/^import \{.*'\.\/(en\/.*)'/gm);
-  const later = await keysOf(/^import type \{.*'\.\/(en\/.*)'/gm);
-  expect(later.length).toBeGreaterThan(200);
   expect([...first].sort()).toEqual(Object.keys(en).sort());
-  expect([...first, ...later].sort()).toEqual(Object.keys(zhCN).sort());
+  expect([...first].sort()).toEqual(Object.keys(zhCN).sort());
 });
 
 test('every sentence of the narrator has a rule, and every rule has a sentence', () => {
@@ -176,7 +174,8 @@ test('plurals need no number formatter, because a browser takes long to create i
   const formatter = vi.spyOn(Intl, 'NumberFormat');
   const texts = { keys: '{count, plural, one {a key} other {{count} keys}}' } as const;
   for (const language of ['en', 'zh-CN'] as const) {
-    const { say } = catalog<typeof texts>(language, { keys: compile(texts.keys) as string });
+    const compiled = { keys: compile(texts.keys) } as typeof texts;
+    const say = table(compiled, compiled)({ language });
     expect(say('keys', { count: 1 })).toBe(language === 'en' ? 'a key' : '1 keys');
   }
   expect(formatter).not.toHaveBeenCalled();
@@ -185,7 +184,8 @@ test('plurals need no number formatter, because a browser takes long to create i
 
 test('the value that selects the plural may differ from the one shown', () => {
   const texts = { keys: '{count, plural, one {{shown} key of {s}} other {{shown} keys of {s}}}, {shown}' } as const;
-  const { say } = catalog<typeof texts>('en', { keys: compile(texts.keys) as string });
+  const compiled = { keys: compile(texts.keys) } as typeof texts;
+  const say = table(compiled, compiled)({ language: 'en' });
   const said = (count: number): string => say('keys', { count, shown: timeText(count), s: 'S1' });
   expect([0, 1, 2, 21, 1000].map(said)).toEqual([
     '0 ms keys of S1, 0 ms',
@@ -198,11 +198,9 @@ test('the value that selects the plural may differ from the one shown', () => {
   say('keys', { count: '1', shown: 1, s: 'S1' });
 });
 
-test('texts can be added later', () => {
-  const first = catalog<{ a: string }>('en', { a: 'a' });
-  const say = first.say as Say<{ a: string; b: string }>;
-  first.add({ a: 'a', b: 'b' });
-  expect([say('a'), say('b'), first.say === say]).toEqual(['a', 'b', true]);
+test('a text that the Chinese lacks is taken from the English', () => {
+  const say = table<Texts>({ a: 'a', b: 'b' }, { a: '甲' })({ language: 'zh-CN' });
+  expect([say('a'), say('b')]).toEqual(['甲', 'b']);
 });
 
 test('the first supported language is chosen', () => {

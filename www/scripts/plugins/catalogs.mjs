@@ -1,6 +1,6 @@
 // Compiles the text catalogs (src/i18n/en, src/i18n/zh-cn) at build time: the texts are ICU messages, and a parser for
 // them is larger than the page's own code. A text without placeholders stays a string; any other becomes a list of
-// parts, which src/i18n/catalog.ts joins: ['term ', ['term']].
+// parts, which src/i18n/texts.ts joins: ['term ', ['term']].
 import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 
 /** Except the sentences of errors and violations, which src/i18n/teller.ts selects and fills. */
@@ -37,7 +37,7 @@ export function catalogs() {
  * @returns {string | unknown[]} the text itself if it has no placeholder, else its parts; throws if it is invalid
  */
 export function compile(text) {
-  // The types in src/i18n/catalog.ts read the source texts, and do not understand quoting.
+  // The types in src/i18n/message.ts read the source texts, and do not understand quoting.
   if (/'[{}]|''/.test(text)) throw new Error("' before a brace, or '', quotes: write ’, or other words");
   const message = compileMessageOrThrow(text);
   if (message.every((part) => typeof part === 'string')) return text;
@@ -45,7 +45,7 @@ export function compile(text) {
   return JSON.parse(JSON.stringify(message.map(chosen))); // removes undefined values
 }
 
-/** A part of a message, without the fields that catalog.ts ignores. */
+/** A part of a message, without the fields that texts.ts ignores. */
 function chosen(part) {
   if (typeof part === 'string' || part.length === 1) return part;
   const [name, kind, { one, other }] = part;
@@ -54,7 +54,7 @@ function chosen(part) {
 
 const formed = (text) => (typeof text === 'string' ? text : text.map(chosen));
 
-/** Refuses what catalog.ts does not support: it knows names, and plurals with `one` and `other`. */
+/** Refuses what texts.ts does not support: it knows names, and plurals with `one` and `other`. */
 function check(message) {
   for (const part of message) {
     if (part === '#') throw new Error('# writes numbers as no other text does: name what is shown');

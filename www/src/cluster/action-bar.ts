@@ -1,8 +1,8 @@
 /** The four large buttons below the cluster. */
 import { html, nothing, type TemplateResult } from 'lit';
 
-import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 import type { Translate } from '../i18n/translate.ts';
+import type { Step } from '../run/step.ts';
 
 const ACTIONS = [
   ['crash', 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6'],
@@ -31,7 +31,7 @@ export function actionBar({ pending, isLossy, has, isOff, act }: ActionBar, t: T
       ?disabled=${isOff(step)}
       @click=${(event: MouseEvent) => event.detail < 2 && act(step)}
     >
-      <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${icon}></path></svg>${calmTexts(t)(`step.${step}`)}
+      <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${icon}></path></svg>${t(`step.${step}`)}
     </button>`;
   return html`<div class="actions">${ACTIONS.filter(([step]) => has(step)).map(button)}</div>`;
 }

@@ -40,7 +40,6 @@ export function clusterPanel(
       return html`
         ${load.kind === 'ready' ? nothing : html`<p class="waiting muted" role="status">${t('load.waiting')}</p>`}
         <kvraft-ring
-          .t=${t}
           .selection=${state.selection}
           .allows=${state.allows}
           .inspects=${state.offersInspector ? ['server', 'client', 'message'] : []}

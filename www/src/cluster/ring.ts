@@ -3,13 +3,13 @@
  * painted on a canvas while time runs. When time is paused they are SVG elements, which can be hovered, printed and
  * saved.
  */
-import { LitElement, html, nothing, type PropertyValues } from 'lit';
+import { html, nothing, type PropertyValues } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { EMPTY_VIEW, type ClusterView, type MessageInFlight, type Party } from '../engine/frame.ts';
+import { Translated } from '../ui/translated.ts';
 import { around, beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
 import { WORDY, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
-import { translator, type Translate } from '../i18n/translate.ts';
 import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
 import { tallyOf, type Tally } from '../simulation/majority.ts';
@@ -51,9 +51,8 @@ const ELSEWHERE = ['pointerdown', 'scroll', 'wheel'];
 /** Virtual ms during which a change stays highlighted. */
 const FRESH = 40;
 
-export class KvraftRing extends LitElement {
+export class KvraftRing extends Translated {
   static override properties = {
-    t: { attribute: false },
     selection: { attribute: false },
     calls: { attribute: false },
     accused: { attribute: false, hasChanged: differs },
@@ -74,7 +73,6 @@ export class KvraftRing extends LitElement {
   };
   static override styles = [shared, ringStyles];
 
-  declare t: Translate;
   declare selection: Selection | undefined;
   /** The latest call of each client. */
   declare calls: readonly (Call | undefined)[];
@@ -160,7 +158,6 @@ export class KvraftRing extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
     this.calls = [];
     this.accused = [];
     this.hides = [];

@@ -1,7 +1,7 @@
 /** The commands behind the four actions and the suggested next steps. No DOM. */
 import type { Engine } from '../engine/engine.ts';
 import { leaderOf, numberOf } from '../engine/frame.ts';
-import type { Step } from '../i18n/calm-texts.ts';
+import type { Step } from '../run/step.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { canAgree, inRole, reachesMajority } from '../simulation/majority.ts';
 import { wordsIn } from '../simulation/values.ts';

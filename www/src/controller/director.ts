@@ -1,10 +1,10 @@
 /** Directs the run of the page or of a figure: its introduction, its pace, its headline, and actions that wait. No DOM. */
 import { FLOWS_FROM } from '../cluster/message-flows.ts';
+import type { Step } from '../run/step.ts';
 import type { ValueReader } from './value-reader.ts';
 import type { Engine, ViolationView } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
-import type { Step } from '../i18n/calm-texts.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { runLine, runLines, type LineResult } from '../simulation/command-runner.ts';
 import type { Lab } from '../simulation/lab.ts';

@@ -1,9 +1,9 @@
 /** The introduction: a real run in which a leader is elected, a value is written, and the leader crashes. No DOM. */
 import { leaderOf } from '../engine/frame.ts';
+import type { TextKey } from '../i18n/en.ts';
 import { runLine } from '../simulation/command-runner.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Situation, SituationName } from './situation.ts';
-import { calmTexts, type CalmKey } from '../i18n/calm-texts.ts';
 
 /** With this seed each election has one candidate. A test checks the ticks below against the core. */
 export const OVERTURE_SEED = '12';
@@ -16,7 +16,7 @@ interface Beat {
   /** A headline in place of the usual one. */
   readonly says?: SituationName;
   /** A second line that explains a word in the picture. */
-  readonly explains?: CalmKey;
+  readonly explains?: TextKey;
 }
 
 /** page/first-picture.css plays the first beat, too. */
@@ -85,7 +85,7 @@ export class Overture {
 
   retell(usual: Situation): Situation {
     const { says: name, explains } = BEATS[this.#beat] ?? {};
-    const more = explains && calmTexts(this.#lab.t)(explains);
+    const more = explains && this.#lab.t(explains);
     const told = name === undefined ? { ...usual, more } : { ...usual, name, more, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
     return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'learn' };
   }

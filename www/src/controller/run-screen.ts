@@ -1,13 +1,13 @@
 /** The part of the screen that page and figure share: a run's headline, its pace, the marks of its time line, and its store. */
 import { FLOWS_FROM } from '../cluster/message-flows.ts';
 import type { KvraftRing } from '../cluster/ring.ts';
-import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 import { namedIn } from '../narration/violation-text.ts';
 import type { Headline, KvraftHeadline } from '../panels/headline.ts';
 import '../panels/headline.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { namesIn, type Pictured } from '../panels/names.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
+import type { Step } from '../run/step.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Moment } from '../simulation/playback.ts';
 import { NO_VALUES } from '../simulation/values.ts';
@@ -131,7 +131,7 @@ export class RunScreen {
   #aboutAction(): string | undefined {
     const { pending, isRefused } = this.director;
     const step = pending.at(-1);
-    const say = calmTexts(this.#lab.t);
+    const say = this.#lab.t;
     if (step === undefined) return isRefused ? say('calm.refused') : undefined;
     return say(`calm.waits.${step.startsWith('write') ? 'write' : step.startsWith('cut') ? 'cut' : 'crash'}`);
   }
@@ -145,7 +145,7 @@ export class RunScreen {
       this.#branched = { branches: travel.branches, acted, timeJumpCount, until: isNew ? realTime + BRANCH_NEWS : 0 };
     }
     const { until } = this.#branched;
-    return 0 < until && (!playing || realTime < until) ? calmTexts(t)('calm.branch') : undefined;
+    return 0 < until && (!playing || realTime < until) ? t('calm.branch') : undefined;
   }
 
   /** Gives the time line its words, and the marks of requests. */
@@ -155,7 +155,7 @@ export class RunScreen {
     const marked = `${lab.timeJumpCount} ${lab.view.clientVersion} ${situation.name}`;
     if (scrubber === null || (scrubber.wordOf !== undefined && marked === this.#marked)) return;
     this.#marked = marked;
-    scrubber.wordOf ??= (kind) => calmTexts(lab.t)(`word.${kind}`);
+    scrubber.wordOf ??= (kind) => lab.t(`word.${kind}`);
     const requests = requestMarks(lab, situation);
     if (0 < requests.length + scrubber.requests.length) scrubber.requests = requests;
   }

@@ -3,23 +3,21 @@ import { firstSentence } from '../simulation/captions.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Headline } from '../panels/headline.ts';
-import { calmTexts } from '../i18n/calm-texts.ts';
 
 /** `usual` is the headline without a scenario; `brokenAt` is the tick of the violation that it reports, if it does. */
 export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefined): Headline {
   const { story, captions, language, t } = lab;
   // The sentences of a challenge are its goals, which its panel shows.
   if (story === undefined || lab.guide !== undefined) return usual;
-  const say = calmTexts(t);
   const name = textIn(story.title, language) || t('story.unnamed');
   const about = `${textIn(story.caption, language)} ${story.source}`.trim();
   const { list, index } = captions;
   if (list.length === 0)
-    return { ...usual, scenario: { name, about, note: lab.touched ? say('scenario.changed') : about } };
+    return { ...usual, scenario: { name, about, note: lab.touched ? t('scenario.changed') : about } };
 
   const caption = list[index];
   const { ways } = captions;
-  const note = caption === undefined ? story.source : say('scenario.place', { number: index + 1, all: list.length });
+  const note = caption === undefined ? story.source : t('scenario.place', { number: index + 1, all: list.length });
   const scenario = { name, about, note, ways };
   const text = textIn(caption?.say ?? story.caption, language);
   const [title, more] = firstSentence(text);

@@ -5,16 +5,18 @@
 import type { ServerView, ViolationView } from '../engine/engine.ts';
 import { traitsOf } from '../engine/event-codes.ts';
 import { leaderOf, type ClientNode, type ClusterView, type ServerNode } from '../engine/frame.ts';
+import type { TextKey } from '../i18n/en.ts';
+import type { KeyPart } from '../i18n/message.ts';
 import type { Params, Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
 import { breachText, promiseName } from '../narration/violation-text.ts';
+import type { Step } from '../run/step.ts';
 import type { Happening } from '../simulation/event-feed.ts';
 import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../simulation/majority.ts';
-import { calmTexts, type CalmKey, type Named, type Step } from '../i18n/calm-texts.ts';
 import { commandOf, isCommitted, isMissing, listedKey, quotedIfNeeded, shortened, valueIn, wordsIn, type Values } from '../simulation/values.ts';
 import type { Wipes } from './dare.ts';
 
-export type SituationName = Named<CalmKey, 'now.', '.more'>;
+export type SituationName = KeyPart<TextKey, 'now.', '.more'>;
 
 export interface Situation {
   readonly name: SituationName;
@@ -57,8 +59,7 @@ export function situationOf(facts: Facts, t: Translate): Situation {
 }
 
 export function wordsOf({ name, params, more }: Situation, t: Translate): { readonly title: string; readonly more: string } {
-  const say = calmTexts(t);
-  return { title: say(`now.${name}`, params), more: more ?? say(`now.${name}.more`, params) };
+  return { title: t(`now.${name}`, params), more: more ?? t(`now.${name}.more`, params) };
 }
 
 const VIOLATIONS: Readonly<Record<string, SituationName>> = {
@@ -108,7 +109,7 @@ function doubled({ servers, logs }: Values, t: Translate): Pick<Situation, 'name
     if (isLast && write.text === `${pair.key} += "${added}"` && pair.value.endsWith(added)) {
       return { name: 'broken.append', params: { ...params, correct: pair.value.slice(0, -added.length) } };
     }
-    return { name: 'broken.twice', params: { text: calmTexts(t)('calm.twice', params) } };
+    return { name: 'broken.twice', params: { text: t('calm.twice', params) } };
   }
   return undefined;
 }
@@ -200,8 +201,8 @@ function answered(news: Happening | undefined, { view, values }: Facts, t: Trans
   if (behind === undefined) return told;
   const old = valueIn(behind, key);
   const p = `S${behind.id}`;
-  const lag = typeof old === 'string' ? calmTexts(t)('calm.lag.old', { p, old: shortened(old) }) : calmTexts(t)('calm.lag.none', { p });
-  const cause = calmTexts(t)(behind.status === 'paused' ? 'calm.lag.frozen' : 'calm.lag.cut', { p });
+  const lag = typeof old === 'string' ? t('calm.lag.old', { p, old: shortened(old) }) : t('calm.lag.none', { p });
+  const cause = t(behind.status === 'paused' ? 'calm.lag.frozen' : 'calm.lag.cut', { p });
   return { ...told, name: isWritten ? 'committed.lag' : 'read.lag', params: { ...params, lag, cause } };
 }
 
@@ -213,7 +214,7 @@ function latest(all: Facts, t: Translate): Situation {
   const news = newsOf(all);
   const mend = repair(view);
   if (news === undefined) {
-    const text = calmTexts(t)('calm.reach', { have: 0, all: 0, ...facts });
+    const text = t('calm.reach', { have: 0, all: 0, ...facts });
     return { name: 'leads', params: { ...facts, text }, why: 'quiet', next: mend ?? 'write-now' };
   }
   const { event, context } = news;

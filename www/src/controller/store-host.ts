@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { LabError } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
-import { errorText, type Translate } from '../i18n/translate.ts';
+import { errorText } from '../i18n/translate.ts';
 import { VERBS, type KvraftStoreForm, type StoreRequest, type Verb } from '../panels/store-form.ts';
 import type { KvraftKeyChoice } from '../panels/store-key.ts';
 import type { KvraftStores } from '../panels/stores.ts';
@@ -31,20 +31,20 @@ export class StoreHost {
     this.#director = director;
   }
 
-  form(t: Translate): TemplateResult | typeof nothing {
+  form(): TemplateResult | typeof nothing {
     const { clients } = this.#lab.start;
     const challenge = this.#place.challenge?.();
     const allows = challenge && ((verb: Verb) => challenge.allows(verb === 'get' ? 'get x' : `${verb} x 1`));
     if (clients === 0 || (allows !== undefined && !VERBS.some(allows))) return nothing;
-    return html`<kvraft-store-form .t=${t} .clients=${clients} .allows=${allows} .send=${this.#send} .choose=${this.#choose}></kvraft-store-form>`;
+    return html`<kvraft-store-form .clients=${clients} .allows=${allows} .send=${this.#send} .choose=${this.#choose}></kvraft-store-form>`;
   }
 
-  table(t: Translate): TemplateResult {
-    return html`<kvraft-stores .t=${t} .choose=${this.#choose}></kvraft-stores>`;
+  table(): TemplateResult {
+    return html`<kvraft-stores .choose=${this.#choose}></kvraft-stores>`;
   }
 
-  keyChoice(t: Translate): TemplateResult {
-    return html`<kvraft-key-choice class="corner" .t=${t} .choose=${this.#choose}></kvraft-key-choice>`;
+  keyChoice(): TemplateResult {
+    return html`<kvraft-key-choice class="corner" .choose=${this.#choose}></kvraft-key-choice>`;
   }
 
   /** Brings the three up to date; it takes its turn with the lists. */

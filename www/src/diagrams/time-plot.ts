@@ -2,11 +2,12 @@
  * A picture of events along time on a canvas, with panning, zooming, a cursor for the current time, and export. The
  * base class of the space-time diagram and the history. Only visible things are drawn.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { download } from '../ui/download.ts';
 import type { Engine, MarkView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
-import { timeText, translator, type Language, type Translate } from '../i18n/translate.ts';
+import { timeText } from '../i18n/translate.ts';
+import { Translated } from '../ui/translated.ts';
 import { Folding } from './fold-state.ts';
 import { Ruler } from './folded-scale.ts';
 import type { AxisClock, Plot } from './lanes.ts';
@@ -67,10 +68,8 @@ const RACING_PICTURE = 200;
 /** The icon for folding: two arrows, and a torn edge between them. */
 const FOLD_SIGN = 'M1 8h3.5M3 6l2 2l-2 2M15 8h-3.5M13 6l-2 2l2 2M8 1.5l-1.2 2.2l2.4 2.2l-2.4 2.2l2.4 2.2l-2.4 2.2l1.2 2.2';
 
-export abstract class TimePlot extends LitElement {
+export abstract class TimePlot extends Translated {
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     theme: { attribute: false },
     wide: { attribute: false },
     modest: { attribute: false },
@@ -82,8 +81,6 @@ export abstract class TimePlot extends LitElement {
     pointed: { state: true },
   };
 
-  declare t: Translate;
-  declare language: Language;
   declare theme: string;
   /** Whether the diagram also takes the place of the cluster. */
   declare wide: boolean;
@@ -142,8 +139,6 @@ export abstract class TimePlot extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
-    this.language = 'en';
     this.theme = 'auto';
     this.wide = false;
     this.modest = false;
@@ -156,7 +151,7 @@ export abstract class TimePlot extends LitElement {
   }
 
   protected get say(): Say {
-    return sayIn(this.language);
+    return sayIn(this);
   }
 
   // The parts that differ between the diagrams.
@@ -672,7 +667,7 @@ export abstract class TimePlot extends LitElement {
   }
 
   protected override updated(changed: PropertyValues): void {
-    if (changed.has('theme') || changed.has('language')) this.restyle();
+    if (changed.has('theme') || changed.has('t')) this.restyle();
     if (changed.get('wide') !== undefined) this.#measure();
     const tip = this.pointed === undefined ? null : this.renderRoot.querySelector<HTMLElement>('.tip');
     if (tip !== null && this.pointed !== undefined) this.placeTip(tip, this.pointed.x, this.pointed.y, 8, 8);

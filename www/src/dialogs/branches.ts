@@ -1,9 +1,11 @@
 /** The sheet of branches: a small tree that shows where they part. Branches can be opened, named and compared. */
 import { html, nothing, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
+import { texts } from '../i18n/texts.ts';
 import { compared, longestOf, treeOf, type Branch, type Twig } from './branch-tree.ts';
 import type { DifferenceView, EventView } from '../engine/engine.ts';
-import { grouped, timeText, withTexts, type Say } from '../i18n/translate.ts';
+import { grouped, timeText, type Say } from '../i18n/translate.ts';
 import { futures } from '../i18n/en/futures.ts';
+import { futures as chinese } from '../i18n/zh-cn/futures.ts';
 import { narrate } from '../narration/event-text.ts';
 import { futuresStyles } from './branches.styles.ts';
 import { Sheet } from '../ui/sheet.ts';
@@ -20,7 +22,7 @@ export interface FuturesActions {
   readonly go?: (branch: number, event: number) => void;
 }
 
-const texts = withTexts(futures);
+const sayIn = texts(futures, chinese);
 
 /** The height of a row in pixels: enough for a finger, and the same as in the style sheet. */
 const ROW = 44;
@@ -32,7 +34,6 @@ const LOOK = 500;
 export class KvraftFutures extends Sheet {
   static override styles = [...Sheet.styles, futuresStyles];
   static override properties = {
-    t: { attribute: false },
     act: { attribute: false },
     /** Changes when there is something new to show. */
     version: { attribute: false },
@@ -71,7 +72,7 @@ export class KvraftFutures extends Sheet {
   }
 
   get #say(): Say<typeof futures> {
-    return texts(this.t);
+    return sayIn(this.t);
   }
 
   override render(): TemplateResult {

@@ -1,7 +1,9 @@
 /**
  * The palette: a search for everything that can be done on the page, as a field and a list (ARIA's combobox pattern).
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { texts } from '../i18n/texts.ts';
+import { Translated } from '../ui/translated.ts';
 import {
   isGeneral,
   paletteEntries,
@@ -17,13 +19,7 @@ import { fetchLibrary } from './library-files.ts';
 import { Library } from './library-search.ts';
 import { paletteResults, topicEntry } from './palette-results.ts';
 import { fetchGallery } from '../simulation/scenario-files.ts';
-import {
-  catalog,
-  loadLanguage,
-  translator,
-  type Language,
-  type Translate,
-} from '../i18n/translate.ts';
+import { loadLanguage, translator, type Language } from '../i18n/translate.ts';
 import { palette as english } from '../i18n/en/palette.ts';
 import { settings as englishSettings } from '../i18n/en/settings.ts';
 import { palette as chinese } from '../i18n/zh-cn/palette.ts';
@@ -69,10 +65,8 @@ const PAGE = 8;
 const NOTHING_TYPED: Typed = { text: '', entered: false, left: false };
 const NOTHING: Pick<Material, 'stories' | 'exhibits'> = { stories: [], exhibits: new Map() };
 
-export class KvraftPalette extends LitElement {
+export class KvraftPalette extends Translated {
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     host: { attribute: false },
     typed: { state: true },
     at: { state: true },
@@ -80,8 +74,6 @@ export class KvraftPalette extends LitElement {
   };
   static override styles = [shared, dialogStyles, paletteStyles];
 
-  declare t: Translate;
-  declare language: Language;
   declare host: PaletteHost;
   declare typed: string;
   /** The index of the entry that Enter chooses. */
@@ -97,8 +89,6 @@ export class KvraftPalette extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
-    this.language = 'en';
     this.typed = '';
     this.at = 0;
     this.entries = [];
@@ -412,11 +402,10 @@ export class KvraftPalette extends LitElement {
   }
 }
 
-const inEnglish = catalog<typeof english>('en', english);
-const inChinese = catalog<typeof english>('zh-CN', chinese);
+const sayIn = texts(english, chinese);
 
 function translationsOf(language: Language): Translations {
-  return { t: translator(language), say: (language === 'en' ? inEnglish : inChinese).say };
+  return { t: translator(language), say: sayIn({ language }) };
 }
 
 customElements.define('kvraft-palette', KvraftPalette);

@@ -1,11 +1,13 @@
 /** Shows a scenario with a bug beside the same scenario without it: two clusters, one clock. Fetched on demand. */
-import { LitElement, html, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { callsOf } from '../cluster/client-node.ts';
 import '../cluster/ring.ts';
 import type { KvraftRing } from '../cluster/ring.ts';
 import { loadCore, type Engine } from '../engine/engine.ts';
 import { beside as english } from '../i18n/en/beside.ts';
-import { isTextKey, timeText, type Language, type Say, type Translate } from '../i18n/translate.ts';
+import { texts } from '../i18n/texts.ts';
+import { beside as chinese } from '../i18n/zh-cn/beside.ts';
+import { isTextKey, timeText, type Language, type Say } from '../i18n/translate.ts';
 import { namedIn } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { LogMark } from '../panels/logs.ts';
@@ -16,9 +18,9 @@ import { storyOf, textIn } from '../simulation/scenario.ts';
 import { NO_VALUES, readValues, type Values } from '../simulation/values.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { FitText } from '../ui/fit-text.ts';
-import { OwnTexts } from '../ui/lazy-texts.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { briefOf } from '../panels/log-command.ts';
+import { Translated } from '../ui/translated.ts';
 import { signal } from '../ui/view-events.ts';
 import { storyId } from './bug-catalog.ts';
 import { besideStyles } from './compare-runs.styles.ts';
@@ -28,7 +30,7 @@ import { Pair, corrected } from './paired-runs.ts';
 
 type Key = keyof typeof english;
 
-const texts = new OwnTexts(english, async () => (await import('../i18n/zh-cn/beside.ts')).beside);
+const sayIn = texts(english, chinese);
 
 const SIDES = ['broken', 'correct'] as const;
 
@@ -42,7 +44,6 @@ const SPEEDS = [1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 4, 1, 4] as const;
 export interface BesideWish {
   readonly bug: string;
   readonly name: string;
-  readonly t: Translate;
   readonly language: Language;
   /** The tick at which it opens, paused. Without one it plays from the start. */
   readonly at: number | undefined;
@@ -57,7 +58,6 @@ export async function showBeside(root: ParentNode & Node, wish: BesideWish): Pro
   const [core, json] = await Promise.all([
     loadCore(),
     fetchScenario(storyId(bug)),
-    texts.speak(language),
   ]);
   const broken = core.play(json);
   const story = storyOf(broken);
@@ -70,7 +70,7 @@ export async function showBeside(root: ParentNode & Node, wish: BesideWish): Pro
   return view;
 }
 
-export class KvraftBeside extends LitElement {
+export class KvraftBeside extends Translated {
   static override properties = {
     ready: { state: true },
     version: { state: true },
@@ -142,7 +142,7 @@ export class KvraftBeside extends LitElement {
       this.#timer = setTimeout(() => this.#prepare());
       return;
     }
-    this.#moments = momentsOf(this.pair, this.#say, this.#wish.t);
+    this.#moments = momentsOf(this.pair, this.#say, this.t);
     this.ready = true;
     this.#go(this.#wish.at ?? 0);
     void this.updateComplete.then(() => {
@@ -162,7 +162,7 @@ export class KvraftBeside extends LitElement {
   }
 
   get #say(): Say<typeof english> {
-    return texts.say;
+    return sayIn(this);
   }
 
   /** Goes to a tick, and continues from there. */
@@ -287,7 +287,7 @@ export class KvraftBeside extends LitElement {
   }
 
   #side(i: 0 | 1, run: Engine, marks: readonly LogMark[]): TemplateResult {
-    const { t } = this.#wish;
+    const { t } = this;
     const side = SIDES[i];
     const view = run.view();
     const judge = run.violations()[0]?.judge;
@@ -301,10 +301,10 @@ export class KvraftBeside extends LitElement {
         <span class="verdict ${judge === undefined ? '' : 'broken'}" data-testid=${`verdict-${side}`}>${verdict}</span>
       </div>
       <div class="state" data-label=${this.#say(side)}>
-        <kvraft-ring .t=${t} .acts=${false}></kvraft-ring>
-        <kvraft-stores .t=${t} .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
+        <kvraft-ring .acts=${false}></kvraft-ring>
+        <kvraft-stores .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
       </div>
-      <kvraft-logs plain .t=${t} .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)} .timeJumpCount=${this.#timeJumpCount}
+      <kvraft-logs plain .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)} .timeJumpCount=${this.#timeJumpCount}
         .read=${(from: number, to: number) => (this.isConnected ? run.logs(from, to) : undefined)}></kvraft-logs>
     </section>`;
   }

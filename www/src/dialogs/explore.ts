@@ -3,12 +3,14 @@
  */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { compileTools } from '../engine/tools-module.ts';
+import { texts } from '../i18n/texts.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { loadTools, type FindingView } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import { Explorer, LATEST, numberOf, pageThread, VERSION, worker, type Report } from './explore-workers.ts';
-import { errorText, grouped, isTextKey, timeText, withTexts, type Language, type Say } from '../i18n/translate.ts';
+import { errorText, grouped, isTextKey, timeText, type Say } from '../i18n/translate.ts';
 import { explore } from '../i18n/en/explore.ts';
+import { explore as chinese } from '../i18n/zh-cn/explore.ts';
 import { parseSeed } from '../simulation/url-options.ts';
 import { Sheet } from '../ui/sheet.ts';
 
@@ -22,7 +24,7 @@ export interface ExploreActions {
   readonly failing: () => string | undefined;
 }
 
-const texts = withTexts(explore);
+const sayIn = texts(explore, chinese);
 const isOwn = (key: string): key is keyof typeof explore => Object.hasOwn(explore, key);
 
 /** Opens a finding this many virtual ms earlier, so that the reader sees it happen. */
@@ -72,14 +74,11 @@ export class KvraftExplorer extends Sheet {
     `,
   ];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     act: { attribute: false },
     trouble: { state: true },
     shrinking: { state: true },
   };
 
-  declare language: Language;
   declare act: ExploreActions;
   declare trouble: string;
   declare shrinking: Shrinking | undefined;
@@ -92,7 +91,6 @@ export class KvraftExplorer extends Sheet {
 
   constructor() {
     super();
-    this.language = 'en';
     this.trouble = '';
     this.shrinking = undefined;
     this.#explorer.onchange = () => this.requestUpdate();
@@ -116,7 +114,7 @@ export class KvraftExplorer extends Sheet {
   }
 
   get #say(): Say<typeof explore> {
-    return texts(this.t);
+    return sayIn(this.t);
   }
 
   override render(): TemplateResult {

@@ -19,7 +19,7 @@ const styles = css`
 `;
 
 /** Servers of this size show no words. */
-const wordless: Translate = () => '';
+const wordless: Translate = Object.assign(() => '', { language: 'en' as const });
 
 function server(facts: Partial<ServerNode>): TemplateResult {
   const servers = [1, 2, 3].map((id) => ({ ...PLAIN_SERVER, id, term: 1 }));

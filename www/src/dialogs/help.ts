@@ -1,8 +1,8 @@
 /** The help sheet: the five things that people need first, the guides, and then every sign, key and command. */
-import { LitElement, html, type TemplateResult } from 'lit';
-import { translator, type Translate } from '../i18n/translate.ts';
+import { html, type TemplateResult } from 'lit';
 import { reference } from '../i18n/en/reference.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
+import { Translated } from '../ui/translated.ts';
 import { helpStyles } from './help.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn, type ReferenceKey } from '../simulation/command-reference.ts';
@@ -65,16 +65,8 @@ function guideOf(name: string): string {
   return `./docs/${folder}/${name}.html`;
 }
 
-export class KvraftHelp extends LitElement {
-  static override properties = { t: { attribute: false } };
+export class KvraftHelp extends Translated {
   static override styles = [shared, dialogStyles, helpStyles, SIGNS.styles];
-
-  declare t: Translate;
-
-  constructor() {
-    super();
-    this.t = translator('en');
-  }
 
   get open(): boolean {
     return this.renderRoot?.querySelector('dialog')?.open ?? false;

@@ -3,6 +3,7 @@
  */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
+import { texts } from '../i18n/texts.ts';
 import { isTextKey } from '../i18n/translate.ts';
 import { museum as english } from '../i18n/en/museum.ts';
 import { museum as chinese } from '../i18n/zh-cn/museum.ts';
@@ -17,7 +18,6 @@ import {
   type Group,
 } from './bug-catalog.ts';
 import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
-import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
 import { listStyles, longSheetStyles } from '../ui/sheet.styles.ts';
@@ -33,7 +33,7 @@ export interface MuseumActions {
   readonly hunt: () => void;
 }
 
-const own = new OwnTexts(english, () => Promise.resolve(chinese));
+const sayIn = texts(english, chinese);
 
 type Section = readonly [name: Group | 'famous' | 'found', bugs: readonly BugId[]];
 
@@ -49,7 +49,7 @@ function isFamous(bug: BugId): bug is (typeof FAMOUS)[number] {
   return FAMOUS.some((each) => each === bug);
 }
 
-export class KvraftMuseum extends readIn(own, Sheet) {
+export class KvraftMuseum extends Sheet {
   static override styles = [
     ...Sheet.styles,
     longSheetStyles,
@@ -193,8 +193,6 @@ export class KvraftMuseum extends readIn(own, Sheet) {
     `,
   ];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     bugs: { attribute: false },
     act: { attribute: false },
     exhibits: { state: true },
@@ -216,7 +214,6 @@ export class KvraftMuseum extends readIn(own, Sheet) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.bugs = [];
     this.exhibits = undefined;
     this.typed = '';
@@ -240,16 +237,16 @@ export class KvraftMuseum extends readIn(own, Sheet) {
     const shown = found === undefined ? SECTIONS : matches;
     return html`
       <div class="head">
-        <h2>${own.say('label')}</h2>
-        <button data-testid="museum-hunt" title=${own.say('hunt.label')} @click=${() => this.act.hunt()}>${own.say('hunt')}</button>
+        <h2>${sayIn(this)('label')}</h2>
+        <button data-testid="museum-hunt" title=${sayIn(this)('hunt.label')} @click=${() => this.act.hunt()}>${sayIn(this)('hunt')}</button>
       </div>
-      <p class="muted">${own.say('note')}</p>
+      <p class="muted">${sayIn(this)('note')}</p>
       <div class="top">
         <div class="row">
           <input
             type="search"
-            aria-label=${own.say('search')}
-            placeholder=${own.say('search.hint')}
+            aria-label=${sayIn(this)('search')}
+            placeholder=${sayIn(this)('search.hint')}
             autocomplete="off"
             spellcheck="false"
             data-testid="museum-search"
@@ -258,27 +255,27 @@ export class KvraftMuseum extends readIn(own, Sheet) {
             @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)}
           />
           <span class="muted" role="status" data-testid="museum-found"
-            >${count === 0 ? own.say('found.none') : own.say('found', { count, all })}</span
+            >${count === 0 ? sayIn(this)('found.none') : sayIn(this)('found', { count, all })}</span
           >
           ${
             this.bugs.length === 0
               ? nothing
               : html`<button data-testid="museum-off" @click=${() => void this.#break([], undefined)}>
-                  ${own.say('switch.off')}
+                  ${sayIn(this)('switch.off')}
                 </button>`
           }
         </div>
         <p class="said" role="status" data-testid="museum-said">${this.said}</p>
         <div role="alert">
           ${this.trouble === undefined ? nothing : troubleText(this.trouble, this.language, this.t)}
-          ${exhibits?.size === 0 ? html`<p>${own.say('unreachable')}</p>` : nothing}
+          ${exhibits?.size === 0 ? html`<p>${sayIn(this)('unreachable')}</p>` : nothing}
         </div>
       </div>
       ${answerCard(found?.answer, this.language)}
       ${shown.map(
         ([group, bugs]) =>
           html`<section aria-labelledby=${`group-${group}`}>
-            <h3 id=${`group-${group}`}>${own.say(`group.${group}`)}</h3>
+            <h3 id=${`group-${group}`}>${sayIn(this)(`group.${group}`)}</h3>
             <ul>
               ${bugs.map((bug) => this.#bug(bug, group === 'famous'))}
             </ul>
@@ -305,29 +302,29 @@ export class KvraftMuseum extends readIn(own, Sheet) {
     return html`<li class=${on ? 'on' : ''} data-bug=${bug}>
       <h4>${name}</h4>
       <label class="switch">
-        <span class="state" aria-hidden="true">${own.say(on ? 'on' : 'off')}</span>
+        <span class="state" aria-hidden="true">${sayIn(this)(on ? 'on' : 'off')}</span>
         <input
           type="checkbox"
           role="switch"
-          aria-label=${own.say('switch', { name })}
+          aria-label=${sayIn(this)('switch', { name })}
           .checked=${on}
           @change=${toggle}
         />
       </label>
-      <p>${own.say(brief && isFamous(bug) ? `famous.${bug}` : `bug.${bug}`)}</p>
+      <p>${sayIn(this)(brief && isFamous(bug) ? `famous.${bug}` : `bug.${bug}`)}</p>
       ${
         exhibit === undefined
           ? nothing
           : html`<p class="caption" ?hidden=${brief}>
-                ${own.say('story')} ${exhibit.caption[language] ?? exhibit.caption['en']}
+                ${sayIn(this)('story')} ${exhibit.caption[language] ?? exhibit.caption['en']}
               </p>
               <dl>
                 <div>
-                  <dt>${own.say('source')}:</dt>
+                  <dt>${sayIn(this)('source')}:</dt>
                   <dd>${exhibit.source}</dd>
                 </div>
                 <div>
-                  <dt>${own.say('judge')}:</dt>
+                  <dt>${sayIn(this)('judge')}:</dt>
                   <dd>${this.#judge(exhibit.judge)}</dd>
                 </div>
               </dl>`
@@ -336,13 +333,13 @@ export class KvraftMuseum extends readIn(own, Sheet) {
         <button
           class=${brief ? 'primary' : ''}
           data-testid=${`beside-${bug}`}
-          aria-label=${own.say('beside.label', { name })}
+          aria-label=${sayIn(this)('beside.label', { name })}
           @click=${() => void this.#beside(bug, name)}
         >
-          ${own.say('beside')}
+          ${sayIn(this)('beside')}
         </button>
-        <button class="plain bite" aria-label=${own.say('bite.label', { name })} @click=${() => void this.#bite(bug, name)}>
-          ${own.say('bite')}
+        <button class="plain bite" aria-label=${sayIn(this)('bite.label', { name })} @click=${() => void this.#bite(bug, name)}>
+          ${sayIn(this)('bite')}
         </button>
       </div>
     </li>`;
@@ -353,7 +350,7 @@ export class KvraftMuseum extends readIn(own, Sheet) {
     const error = await this.act.breakOn(bugs);
     this.trouble = error === undefined ? undefined : { name: name ?? '', error };
     const key = bugs.length === 0 ? 'started.none' : more ? 'started.on' : 'started.off';
-    this.said = error === undefined ? own.say(key, { name: name ?? '' }) : '';
+    this.said = error === undefined ? sayIn(this)(key, { name: name ?? '' }) : '';
     // Resets a switch whose change was refused.
     this.requestUpdate();
   }

@@ -1,10 +1,11 @@
 /** The list of everything that can be done on the page, for the palette's search. Pure. */
+import type { Filling } from '../i18n/message.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import { PAGE_WORDS } from '../simulation/console-commands.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { bestFit } from '../ui/fuzzy-match.ts';
 import type { GalleryEntry } from '../simulation/scenario-files.ts';
-import { timeText, type EnglishTexts, type Filling, type Language, type Say, type TextKey, type Translate } from '../i18n/translate.ts';
+import { timeText, type EnglishTexts, type Language, type Say, type TextKey, type Translate } from '../i18n/translate.ts';
 import type { palette as english } from '../i18n/en/palette.ts';
 import { RANDOM_REQUESTS, linkItems, menuItems, messageItems, teachingPartition } from '../cluster/menu-items.ts';
 import { describe } from '../narration/message-text.ts';

@@ -4,13 +4,14 @@
  */
 import { css, html, nothing, svg, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
+import { texts } from '../i18n/texts.ts';
 import { fetchGallery, fetchStrips, type GalleryEntry, type Strip } from '../simulation/scenario-files.ts';
 import type { Say } from '../i18n/translate.ts';
 import { gallery as english } from '../i18n/en/gallery.ts';
+import { gallery as chinese } from '../i18n/zh-cn/gallery.ts';
 import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { textIn, type Story } from '../simulation/scenario.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
 import { addressOfNamed, copyButton, copyText } from '../ui/copy.ts';
@@ -24,9 +25,9 @@ export interface StoryActions {
   readonly leave: () => void;
 }
 
-const own = new OwnTexts(english, () => import('../i18n/zh-cn/gallery.ts').then(({ gallery }) => gallery));
+const sayIn = texts(english, chinese);
 
-export class KvraftStories extends readIn(own, Sheet) {
+export class KvraftStories extends Sheet {
   static override styles = [
     ...Sheet.styles,
     longSheetStyles,
@@ -110,8 +111,6 @@ export class KvraftStories extends readIn(own, Sheet) {
     `,
   ];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     story: { attribute: false },
     act: { attribute: false },
     gallery: { state: true },
@@ -133,7 +132,6 @@ export class KvraftStories extends readIn(own, Sheet) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.gallery = undefined;
     this.strips = new Map();
     this.typed = '';
@@ -150,7 +148,7 @@ export class KvraftStories extends readIn(own, Sheet) {
 
   override render(): TemplateResult {
     const { t, story, gallery } = this;
-    const say = own.say;
+    const say = sayIn(this);
     const found = this.#search.find(this.typed, gallery ?? []);
     const shown = found?.items.map((each) => ({ ...each, group: 'found' })) ?? gallery ?? [];
     const facts = { count: shown.length, all: gallery?.length ?? 0 };
@@ -221,7 +219,7 @@ export class KvraftStories extends readIn(own, Sheet) {
       <p>${textIn(story.caption, language)} <span class="muted">${story.source}</span></p>
       <div class="row">
         <button data-testid="story-restart" @click=${restart}>${t('story.restart')}</button>
-        <button data-testid="story-leave" @click=${leave}>${own.say('story.leave')}</button>
+        <button data-testid="story-leave" @click=${leave}>${sayIn(this)('story.leave')}</button>
       </div>
     </section>`;
   }
@@ -231,7 +229,7 @@ export class KvraftStories extends readIn(own, Sheet) {
     return html`${groups.map(
       (group) =>
         html`<section>
-          <h3>${groupName(group, own.say)}</h3>
+          <h3>${groupName(group, sayIn(this))}</h3>
           <ul data-testid="gallery">
             ${shown.filter((each) => each.group === group).map((each) => this.#entry(each))}
           </ul>
@@ -244,7 +242,7 @@ export class KvraftStories extends readIn(own, Sheet) {
     const name = title[language] ?? title['en'] ?? id;
     const strip = this.strips.get(id);
     const about = strip?.caption[language] ?? strip?.caption['en'];
-    const copy = own.say('copy', { name });
+    const copy = sayIn(this)('copy', { name });
     return html`<li>
       <button
         class="plain"
@@ -252,7 +250,7 @@ export class KvraftStories extends readIn(own, Sheet) {
         aria-current=${this.story?.id === id ? 'true' : nothing}
         @click=${() => void this.#try(this.act.openId(id), name)}
       >
-        ${strip === undefined ? html`<span class="strip"></span>` : drawn(strip, own.say('broken'))}
+        ${strip === undefined ? html`<span class="strip"></span>` : drawn(strip, sayIn(this)('broken'))}
         <span>
           <span class="name">${name}</span>
           ${about === undefined ? nothing : html`<span class="about">${about}</span>`}
@@ -265,7 +263,7 @@ export class KvraftStories extends readIn(own, Sheet) {
   async #copy(id: string): Promise<void> {
     const address = addressOfNamed('scenario', id);
     // If copying fails, the address is shown so that it can be copied by hand.
-    this.said = (await copyText(address)) ? own.say('copied', { address }) : address;
+    this.said = (await copyText(address)) ? sayIn(this)('copied', { address }) : address;
   }
 
   get #file(): HTMLInputElement | null {
@@ -286,7 +284,7 @@ export class KvraftStories extends readIn(own, Sheet) {
       field?.focus();
       return;
     }
-    const name = own.say('story.pasted');
+    const name = sayIn(this)('story.pasted');
     void this.#try(this.act.openText(field.value, name), name).then((opened) => {
       if (opened) field.value = '';
     });

@@ -1,8 +1,10 @@
 /** The sheet of settings: presets, and every setting with its effect. Fetched when it first opens. */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { LabError } from '../engine/errors.ts';
+import { texts } from '../i18n/texts.ts';
 import { errorText, grouped } from '../i18n/translate.ts';
 import { settings as english } from '../i18n/en/settings.ts';
+import { settings as chinese } from '../i18n/zh-cn/settings.ts';
 import { CLIENTS_MAX, SERVERS_MAX } from '../simulation/url-options.ts';
 import {
   PRESETS,
@@ -19,7 +21,6 @@ import {
   type Settings,
   type Value,
 } from '../engine/settings.ts';
-import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface Size {
@@ -44,9 +45,9 @@ const SIZES: readonly Setting[] = [
 /** The fields for errors that do not name one. */
 const PLACES: Readonly<Record<string, string>> = { 'bad-servers': 'servers', 'bad-clients': 'clients' };
 
-const own = new OwnTexts(english, () => import('../i18n/zh-cn/settings.ts').then(({ settings }) => settings));
+const sayIn = texts(english, chinese);
 
-export class KvraftSettings extends readIn(own, Sheet) {
+export class KvraftSettings extends Sheet {
   static override styles = [
     ...Sheet.styles,
     css`
@@ -173,8 +174,6 @@ export class KvraftSettings extends readIn(own, Sheet) {
     `,
   ];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     settings: { attribute: false },
     size: { attribute: false },
     seed: { attribute: false },
@@ -199,7 +198,6 @@ export class KvraftSettings extends readIn(own, Sheet) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.settings = {};
     this.size = { servers: 5, clients: 2 };
     this.seed = '';
@@ -249,31 +247,31 @@ export class KvraftSettings extends readIn(own, Sheet) {
     const changed = this.#fields.filter((setting) => this.#isChanged(setting)).length;
     const groups = [...new Set(this.#fields.map(({ group }) => group))];
     return html`
-      <h2>${own.say('label')}</h2>
-      <p class="muted">${own.say(this.story ? 'note.story' : 'note')}</p>
+      <h2>${sayIn(this)('label')}</h2>
+      <p class="muted">${sayIn(this)(this.story ? 'note.story' : 'note')}</p>
       ${this.#presets()}
       ${groups.map(
         (group) =>
           html`<fieldset>
-            <legend>${own.say(`group.${group}`)}</legend>
+            <legend>${sayIn(this)(`group.${group}`)}</legend>
             ${this.#fields.filter((each) => each.group === group).map((each) => this.#field(each))}
           </fieldset>`,
       )}
-      ${bugsOf(this.settings).length === 0 ? nothing : html`<p class="muted">${own.say('bugs')}</p>`}
+      ${bugsOf(this.settings).length === 0 ? nothing : html`<p class="muted">${sayIn(this)('bugs')}</p>`}
       <section>
-        <p class="muted">${own.say('kept')}</p>
-        <button data-testid="forget" @click=${this.#forget}>${own.say('kept.forget')}</button>
+        <p class="muted">${sayIn(this)('kept')}</p>
+        <button data-testid="forget" @click=${this.#forget}>${sayIn(this)('kept.forget')}</button>
       </section>
       <div class="foot">
         <button class="primary" data-testid="apply" ?disabled=${changed === 0} @click=${this.#apply}>
-          ${own.say('apply')}
+          ${sayIn(this)('apply')}
         </button>
         <span class="muted" role="status" data-testid="settings-said"
           >${
             0 < changed
-              ? own.say('changed', { count: changed })
+              ? sayIn(this)('changed', { count: changed })
               : this.said === ''
-                ? own.say('same')
+                ? sayIn(this)('same')
                 : this.said
           }</span
         >
@@ -285,7 +283,7 @@ export class KvraftSettings extends readIn(own, Sheet) {
     const names = Object.keys(PRESETS) as Preset[];
     const current = presetOf(this.#wanted);
     return html`<fieldset>
-      <legend>${own.say('preset')}</legend>
+      <legend>${sayIn(this)('preset')}</legend>
       <div class="presets">
         ${names.map(
           (name) =>
@@ -294,12 +292,12 @@ export class KvraftSettings extends readIn(own, Sheet) {
               data-preset=${name}
               @click=${() => this.#take(name)}
             >
-              ${own.say(`preset.${name}`)}
+              ${sayIn(this)(`preset.${name}`)}
             </button>`,
         )}
       </div>
       <p class="muted" data-testid="preset-note">
-        ${own.say(current === undefined ? 'preset.own' : `preset.${current}.note`)}
+        ${sayIn(this)(current === undefined ? 'preset.own' : `preset.${current}.note`)}
       </p>
     </fieldset>`;
   }
@@ -319,8 +317,8 @@ export class KvraftSettings extends readIn(own, Sheet) {
     const { key } = setting;
     const wrong = this.error !== undefined && placeOf(this.error) === key ? this.error : undefined;
     return html`<div class="field ${this.#isChanged(setting) ? 'changed' : ''}" data-setting=${key}>
-      <label for=${key}>${own.say(key as Key)}</label>
-      <p id=${`${key}-note`}>${own.say(`${key}.note` as Key)}</p>
+      <label for=${key}>${sayIn(this)(key as Key)}</label>
+      <p id=${`${key}-note`}>${sayIn(this)(`${key}.note` as Key)}</p>
       <div class="control">
         <span>${this.#control(setting, wrong !== undefined)}${this.#unit(setting)}</span>
         <small id=${`${key}-hint`}>${this.#hint(setting)}</small>
@@ -337,7 +335,7 @@ export class KvraftSettings extends readIn(own, Sheet) {
 
   #unit({ kind, unit }: Setting): TemplateResult | typeof nothing {
     if (unit === undefined || kind === 'switch') return nothing;
-    return html`<span class="muted">${own.say(`unit.${unit}`)}</span>`;
+    return html`<span class="muted">${sayIn(this)(`unit.${unit}`)}</span>`;
   }
 
   /** The allowed values of a setting, and its default. */
@@ -346,15 +344,15 @@ export class KvraftSettings extends readIn(own, Sheet) {
     const bounds =
       limits === undefined
         ? undefined
-        : own.say('range', { least: grouped(limits[0]), greatest: grouped(limits[1]) });
-    const none = kind === 'count-or-none' ? own.say('none') : undefined;
-    const usual = own.say('usual', { value: this.#shown(setting, setting.usual) });
+        : sayIn(this)('range', { least: grouped(limits[0]), greatest: grouped(limits[1]) });
+    const none = kind === 'count-or-none' ? sayIn(this)('none') : undefined;
+    const usual = sayIn(this)('usual', { value: this.#shown(setting, setting.usual) });
     return [bounds, none, usual].filter((each) => each !== undefined).join(' · ');
   }
 
   #shown({ key, kind }: Setting, value: Value): string {
-    if (value === null) return own.say('none');
-    if (kind === 'word') return own.say(`${key}.${String(value)}` as Key);
+    if (value === null) return sayIn(this)('none');
+    if (kind === 'word') return sayIn(this)(`${key}.${String(value)}` as Key);
     if (kind === 'switch') return this.t(value === true ? 'switch.on' : 'switch.off');
     return Array.isArray(value) ? value.join('–') : valueText(value);
   }
@@ -383,7 +381,7 @@ export class KvraftSettings extends readIn(own, Sheet) {
         ${words.map(
           (word) =>
             html`<option value=${word} ?selected=${word === value}>
-              ${own.say(`${key}.${word}` as Key)}
+              ${sayIn(this)(`${key}.${word}` as Key)}
             </option>`,
         )}
       </select>`;
@@ -395,7 +393,7 @@ export class KvraftSettings extends readIn(own, Sheet) {
       spellcheck="false"
       aria-describedby=${described}
       aria-invalid=${isWrong}
-      placeholder=${kind === 'count-or-none' ? own.say('none') : ''}
+      placeholder=${kind === 'count-or-none' ? sayIn(this)('none') : ''}
       .value=${value === 'none' ? '' : value}
       @input=${typed}
       @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && this.#apply()}
@@ -404,7 +402,7 @@ export class KvraftSettings extends readIn(own, Sheet) {
 
   readonly #forget = (): void => {
     this.act.forget();
-    this.said = own.say('kept.forgotten');
+    this.said = sayIn(this)('kept.forgotten');
   };
 
   readonly #apply = async (): Promise<void> => {
@@ -416,7 +414,7 @@ export class KvraftSettings extends readIn(own, Sheet) {
         : noNumber(odd);
     if (this.error === undefined) {
       this.draft = {};
-      this.said = own.say('applied', { seed: this.seed });
+      this.said = sayIn(this)('applied', { seed: this.seed });
       return;
     }
     await this.updateComplete;

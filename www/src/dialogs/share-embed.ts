@@ -1,15 +1,17 @@
 /** More ways to share a run: a figure as a file or a code, a QR code, pictures and a film. Fetched when it is shown. */
-import { LitElement, css, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
+import { css, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
+import { texts } from '../i18n/texts.ts';
 import { pageAddress } from '../simulation/run-address.ts';
 import { download } from '../ui/download.ts';
+import { Translated } from '../ui/translated.ts';
 import { fileCode, frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';
 import { canFilm, film } from './record-video.ts';
 import { grouped, type Say } from '../i18n/translate.ts';
 import { share as english } from '../i18n/en/share.ts';
+import { share as chinese } from '../i18n/zh-cn/share.ts';
 import { groundOf, paint, standing, type Drawing } from '../cluster/export-picture.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { sheetStyles } from '../ui/sheet.styles.ts';
-import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { copyText } from '../ui/copy.ts';
 import { signal } from '../ui/view-events.ts';
 
@@ -41,11 +43,10 @@ const FILM_MOST = 60;
 /** The white margin that QR readers need, in modules. */
 const QUIET = 4;
 
-const texts = new OwnTexts(english, async () => (await import('../i18n/zh-cn/share.ts')).share);
+const sayIn = texts(english, chinese);
 
-export class KvraftShareMore extends readIn(texts, LitElement) {
+export class KvraftShareMore extends Translated {
   static override properties = {
-    language: { attribute: false },
     act: { attribute: false },
     embedding: { attribute: false },
     form: { state: true },
@@ -181,7 +182,6 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
     this.seconds = 10;
     this.left = undefined;
     this.saved = '';
-    this.language = 'en';
     this.form = 'tag';
     this.filed = '';
     this.qr = undefined;
@@ -394,7 +394,7 @@ export class KvraftShareMore extends readIn(texts, LitElement) {
   }
 
   get #say(): Say<typeof english> {
-    return texts.say;
+    return sayIn(this);
   }
 
   #code(): string {

@@ -1,9 +1,11 @@
 /** The sheet that shares a run. */
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { texts } from '../i18n/texts.ts';
 import { download } from '../ui/download.ts';
 import type { TraceFormat } from '../engine/engine.ts';
-import { grouped, timeText, withTexts, type Language, type Say } from '../i18n/translate.ts';
+import { grouped, timeText, type Say } from '../i18n/translate.ts';
 import { sharing } from '../i18n/en/sharing.ts';
+import { sharing as chinese } from '../i18n/zh-cn/sharing.ts';
 import type { Embedding } from './embed-codes.ts';
 import { embeddingOf, type SeenRun } from './run-as-figure.ts';
 import type { ShareMoreActions } from './share-embed.ts';
@@ -12,7 +14,7 @@ import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { signal } from '../ui/view-events.ts';
 
-const texts = withTexts(sharing);
+const sayIn = texts(sharing, chinese);
 
 export interface ShareActions {
   readonly seen: () => SeenRun;
@@ -43,8 +45,6 @@ export class KvraftShare extends Sheet {
     `,
   ];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     act: { attribute: false },
     shared: { state: true },
     copied: { state: true },
@@ -52,7 +52,6 @@ export class KvraftShare extends Sheet {
     tracing: { state: true },
   };
 
-  declare language: Language;
   declare act: ShareActions;
   /** The run as it was when the sheet opened. A film moves time, but changes nothing here. */
   declare shared: { readonly now: number; readonly link: string; readonly embedding: Embedding } | undefined;
@@ -68,7 +67,6 @@ export class KvraftShare extends Sheet {
 
   constructor() {
     super();
-    this.language = 'en';
     this.copied = '';
     this.said = '';
     this.tracing = false;
@@ -100,7 +98,7 @@ export class KvraftShare extends Sheet {
   }
 
   get #say(): Say<typeof sharing> {
-    return texts(this.t);
+    return sayIn(this.t);
   }
 
   override render(): TemplateResult {
@@ -124,7 +122,7 @@ export class KvraftShare extends Sheet {
         ${this.#moment()}
         <span class="said" role="status" data-testid="link-said">${this.copied}</span>
       </div>
-      <kvraft-share-more .language=${this.language} .act=${this.act.more} .embedding=${this.shared?.embedding}></kvraft-share-more>
+      <kvraft-share-more .act=${this.act.more} .embedding=${this.shared?.embedding}></kvraft-share-more>
       <section aria-label=${this.#say('share.tools')}>
         <h3>${this.#say('share.tools')}</h3>
         <p class="muted">${this.#say('share.trace-note')}</p>

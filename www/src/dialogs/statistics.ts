@@ -2,14 +2,15 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
 import type { ClusterView } from '../engine/frame.ts';
+import { texts } from '../i18n/texts.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
 import { statistics as english } from '../i18n/en/statistics.ts';
+import { statistics as chinese } from '../i18n/zh-cn/statistics.ts';
 import { sourceOf, type OwnedSource } from '../diagrams/run-reader.ts';
 import { Counter } from './statistics-counter.ts';
 import { csvOf, tablesOf, textOf, type SayStatistics, type Table, type Value } from './statistics-report.ts';
 import { longSheetStyles } from '../ui/sheet.styles.ts';
 import { copyText } from '../ui/copy.ts';
-import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface StatisticsActions {
@@ -17,7 +18,7 @@ export interface StatisticsActions {
   readonly view: () => ClusterView;
 }
 
-const texts = new OwnTexts(english, async () => (await import('../i18n/zh-cn/statistics.ts')).statistics);
+const sayIn = texts(english, chinese);
 
 /** Real ms for counting at a time, and between updates while the run continues. */
 const SPENT = 8;
@@ -25,10 +26,8 @@ const REST = 400;
 /** The most leaders in the table; the copied text has all of them. */
 const REIGNS = 12;
 
-export class KvraftStatistics extends readIn(texts, Sheet) {
+export class KvraftStatistics extends Sheet {
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     act: { attribute: false },
     span: { state: true },
     said: { state: true },
@@ -158,7 +157,6 @@ export class KvraftStatistics extends readIn(texts, Sheet) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.span = 'moment';
     this.said = '';
     this.text = '';
@@ -214,7 +212,7 @@ export class KvraftStatistics extends readIn(texts, Sheet) {
   }
 
   get #say(): SayStatistics {
-    return texts.say;
+    return sayIn(this);
   }
 
   #tables(): readonly Table[] {

@@ -1,13 +1,16 @@
 /** Explains why a figure does not run, by a stable code, in the reader's language, with what to do. Pure. */
+import { texts } from '../i18n/texts.ts';
 import type { Language } from '../i18n/translate.ts';
 import { embed as en } from '../i18n/en/embed.ts';
-import { joined, type Params } from '../i18n/message.ts';
+import type { Params } from '../i18n/message.ts';
 import { embed as zhCN } from '../i18n/zh-cn/embed.ts';
 
 export type EmbedKey = keyof typeof en;
 
+const sayIn = texts(en, zhCN);
+
 export function say(language: Language, key: EmbedKey, params: Params = {}): string {
-  return joined((language === 'zh-CN' ? zhCN : en)[key], params);
+  return sayIn({ language })(key, params);
 }
 
 /** A failure as reported by the part that noticed it. */

@@ -2,8 +2,10 @@
  * A loaded figure: its run, its views, and the reader's controls. Fetched when the first figure comes near the window,
  * once for all figures of a page.
  */
+import { ContextProvider } from '@lit/context';
 import { html, nothing, render, type TemplateResult } from 'lit';
 
+import type { Step } from '../run/step.ts';
 import { addressOf, scenarioAddress } from '../simulation/run-address.ts';
 import '../i18n/english.ts';
 import { loadCore, type Engine } from '../engine/engine.ts';
@@ -11,7 +13,6 @@ import { mistake, toLabError } from '../engine/errors.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { followViews, lookOf, timeActions } from '../controller/view-handlers.ts';
 import { loadLanguage, timeText, translator, type Language, type Translate } from '../i18n/translate.ts';
-import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 import { isPossible } from '../cluster/steps.ts';
 import { RunScreen } from '../controller/run-screen.ts';
 import { repair } from '../controller/situation.ts';
@@ -23,6 +24,7 @@ import { SPEED_DEFAULT, type Moment } from '../simulation/playback.ts';
 import { Presenter, partsOf } from '../controller/presenter.ts';
 import { keepRun, recalledRun } from '../simulation/browser-storage.ts';
 import { textIn } from '../simulation/scenario.ts';
+import { textsContext } from '../ui/translated.ts';
 import { embedStyles } from './figure.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -90,6 +92,7 @@ export class Figure {
   readonly #place: FigurePlace;
   /** A separate element, so that no event listener outlives the figure. */
   readonly #mount = document.createElement('div');
+  readonly #provider = new ContextProvider(this.#mount, { context: textsContext });
   readonly #lab = new Lab();
   readonly #presenter: Presenter;
   readonly #screen: RunScreen;
@@ -506,6 +509,7 @@ export class Figure {
     const mount = this.#mount;
     this.#presenter.selection = this.#selection;
     const view = this.#views();
+    this.#provider.setValue(this.#lab.t);
     render(this.#template({ ...options, view }, this.#lab.t), mount, { host: this });
     showPicture(mount, this.#picture, this.#lab);
     if (this.#picture !== undefined) this.#presenter.refill();
@@ -528,11 +532,11 @@ export class Figure {
         </div>
         ${this.#problems.length === 0 ? nothing : this.#notice()} ${this.#broken(t)}
         <div class="says" part="narrator">
-          <kvraft-headline role="group" aria-label=${t('narrator.label')} .t=${t} .act=${this.#screen.act} @keydown=${this.#captionKey}></kvraft-headline>
+          <kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#screen.act} @keydown=${this.#captionKey}></kvraft-headline>
         </div>
         <div class="hidden-text" role="status">${this.#announced}</div>
         <div class="stage"><div class="views ${this.#picture !== undefined && view.length === 1 ? 'alone' : ''}" part="stage">
-          ${inRows(view).map((each) => this.#panel(each, view, t, language))}
+          ${inRows(view).map((each) => this.#panel(each, view, t))}
           ${controls === 'full' ? this.#presenter.pastNotice() : nothing}
           ${controls === 'none' ? this.#stop(language) : nothing}
         </div><kvraft-labels></kvraft-labels></div>
@@ -548,7 +552,7 @@ export class Figure {
       this.#hasAllPanels = !this.#hasAllPanels;
       this.#update();
     };
-    return html`<button class="plain" data-testid="all-panels" aria-pressed=${this.#hasAllPanels} @click=${toggle}>${calmTexts(t)('view.panels')}</button>`;
+    return html`<button class="plain" data-testid="all-panels" aria-pressed=${this.#hasAllPanels} @click=${toggle}>${t('view.panels')}</button>`;
   }
 
   #title(): string {
@@ -615,7 +619,7 @@ export class Figure {
     </p>`;
   }
 
-  #panel(view: KvraftView, all: readonly KvraftView[], t: Translate, language: Language): TemplateResult {
+  #panel(view: KvraftView, all: readonly KvraftView[], t: Translate): TemplateResult {
     const place = sideBySide(all).indexOf(view);
     const side = place < 0 ? '' : place === 0 ? 'left' : 'right';
     const panel = (label: string, content: TemplateResult): TemplateResult =>
@@ -625,18 +629,18 @@ export class Figure {
         return panel(
           t('ring.label'),
           html`<div class="scene">
-            <kvraft-ring .t=${t} .selection=${this.#selection} .acts=${this.#options?.controls === 'full'}></kvraft-ring>
+            <kvraft-ring .selection=${this.#selection} .acts=${this.#options?.controls === 'full'}></kvraft-ring>
             ${this.#corners(t)}
           </div>`,
         );
       case 'stores':
-        return panel(t('tab.stores'), html`<p><b>${t('tab.stores')}</b> ${t('stores.about')}</p>${this.#screen.store.table(t)}`);
+        return panel(t('tab.stores'), html`<p><b>${t('tab.stores')}</b> ${t('stores.about')}</p>${this.#screen.store.table()}`);
       case 'form':
-        return html`<div class="form" part="form">${this.#screen.store.form(t)}</div>`;
+        return html`<div class="form" part="form">${this.#screen.store.form()}</div>`;
       case 'log':
         return panel(
           t('logs.label'),
-          html`<kvraft-logs .t=${t} .selection=${this.#selection}></kvraft-logs>`,
+          html`<kvraft-logs .selection=${this.#selection}></kvraft-logs>`,
         );
       case 'inspector':
         return panel(
@@ -646,15 +650,12 @@ export class Figure {
             tabindex="0"
             role="group"
             aria-label=${t('inspect.label')}
-            .t=${t}
           ></kvraft-inspector>`,
         );
       case 'spacetime':
         return panel(
           t('tab.space-time'),
           html`<kvraft-spacetime
-            .t=${t}
-            .language=${language}
             .theme=${this.#scheme}
             .modest=${true}
           ></kvraft-spacetime>`,
@@ -663,8 +664,6 @@ export class Figure {
         return panel(
           t('tab.history'),
           html`<kvraft-history
-            .t=${t}
-            .language=${language}
             .theme=${this.#scheme}
             .modest=${true}
           ></kvraft-history>`,
@@ -672,7 +671,7 @@ export class Figure {
       case 'console':
         return panel(
           t('console.label'),
-          html`<kvraft-console .t=${t} .language=${language}></kvraft-console>`,
+          html`<kvraft-console></kvraft-console>`,
         );
       default:
         return view satisfies never;
@@ -683,9 +682,9 @@ export class Figure {
   #corners(t: Translate): TemplateResult | typeof nothing {
     const { view, loss } = this.#lab;
     if (this.#options?.controls !== 'full') return nothing;
-    return html`${this.#screen.store.keyChoice(t)}
+    return html`${this.#screen.store.keyChoice()}
       <div class="corner end" ?hidden=${repair(view) === undefined && loss === 0}>
-        <button data-testid="act-repair" @click=${() => this.#screen.act('repair')}>${calmTexts(t)('step.repair')}</button>
+        <button data-testid="act-repair" @click=${() => this.#screen.act('repair')}>${t('step.repair')}</button>
       </div>`;
   }
 
@@ -698,15 +697,15 @@ export class Figure {
   }
 
   #bar(t: Translate): TemplateResult {
-    const label = calmTexts(t)('view.controls');
-    const pace = this.#screen.director.isPaced ? calmTexts(t)('calm.auto') : undefined;
+    const label = t('view.controls');
+    const pace = this.#screen.director.isPaced ? t('calm.auto') : undefined;
     const toggle = (): void => {
       this.#isBrief = !this.#isBrief;
       this.#update();
     };
     return html`<div class="bar" part="controls">
-      <kvraft-transport ?brief=${this.#isBrief} .t=${t} .pace=${pace}>
-        <kvraft-scrubber .t=${t}></kvraft-scrubber>
+      <kvraft-transport ?brief=${this.#isBrief} .pace=${pace}>
+        <kvraft-scrubber></kvraft-scrubber>
         <button class="plain" data-testid="level" ?hidden=${this.#isBrief} aria-pressed=${this.#presenter.level === 'expert'}
           title=${t('narrator.expert.label')} @click=${this.#switchLevel}>${t('narrator.expert')}</button>
       </kvraft-transport>
@@ -794,7 +793,6 @@ export class Figure {
     const stage = document.createElement('div');
     stage.className = 'offstage';
     plot.t = this.#lab.t;
-    plot.language = this.#language;
     plot.theme = this.#scheme;
     stage.append(plot);
     this.#place.root.append(stage);

@@ -1,6 +1,6 @@
 /** Limits the steps in a headline to those that a figure's controls allow. Pure. */
-import type { Step } from '../i18n/calm-texts.ts';
 import type { Headline } from '../panels/headline.ts';
+import type { Step } from '../run/step.ts';
 import type { KvraftControls } from './api.ts';
 
 const IN_TIME: readonly Step[] = ['play', 'moment'];

@@ -1,6 +1,5 @@
-/** Importing this module makes the English texts available. */
+/** Importing this module makes the English texts of `t` available. */
 import { en } from './en.ts';
-import { calm } from './en/calm.ts';
-import { english, firstTexts } from './loaded-texts.ts';
+import { addTexts } from './translate.ts';
 
-english.add(Object.assign(firstTexts, en, calm));
+addTexts('en', en);

@@ -59,9 +59,5 @@ export function partsOf(text: string): readonly Part[] {
   return typeof compiled === 'string' ? [compiled] : compiled;
 }
 
-/** Fills in a text without plurals. The element uses it before its catalogs are loaded. */
-export function joined(text: string, params: Params): string {
-  return partsOf(text)
-    .map((part) => (typeof part === 'string' ? part : (params[part[0]] ?? `{${part[0]}}`)))
-    .join('');
-}
+/** The middle parts of the keys that have this beginning and this end. */
+export type KeyPart<Key, Before extends string, After extends string = ''> = Key extends `${Before}${infer Name}${After}` ? Name : never;

@@ -1,75 +1,65 @@
-/** Texts in the reader's language, with type-checked keys and values. */
+/** `t`, the table of texts that all views share. It is filled on demand, so that a first visit fetches one language. */
 import type { en, TextKey } from './en.ts';
 import type { Language } from './language.ts';
-import { catalog, type Catalog } from './catalog.ts';
-import { english, firstTexts } from './loaded-texts.ts';
-import type { Filling, Params, Say, Texts } from './message.ts';
-import type { Tell, Told } from './teller.ts';
+import type { Params, Say, Texts } from './message.ts';
+import type { Told } from './teller.ts';
+import { texts } from './texts.ts';
 
-export { catalog };
-export type { Filling, Language, Params, Say, TextKey };
+export type { Language, Params, Say, TextKey };
 
 export type EnglishTexts = typeof en;
-export type Translate = Say<EnglishTexts>;
+export type Translate = Say<EnglishTexts> & { readonly language: Language };
 
-const loaded = new Map<Language, Catalog<EnglishTexts>>([['en', english]]);
+const loaded = { en: {} as typeof en, 'zh-CN': {} as Texts<TextKey> };
+const translators: Partial<Record<Language, Translate>> = {};
+/** Has the errors and violations in Chinese. The English sentences come from the core. */
+let chinese: typeof import('./zh-cn.ts') | undefined;
 
-/** The errors and violations of each language except English, whose sentences come from the core. */
-const tellers = new Map<Language, Tell>();
-const tellersOfBreaches = new Map<Translate, Tell>();
-
-/** Loads only the texts of the first screen; `loadLanguage` adds the others. */
-export async function loadFirstTexts(language: Language): Promise<void> {
-  const fetched = language === 'en' ? undefined : await import('./zh-cn-first.ts').catch(() => undefined);
-  if (fetched === undefined) return loadLanguage('en');
-  if (loaded.has(language)) return;
-  Object.assign(firstTexts, fetched.first);
-  loaded.set(language, catalog<EnglishTexts>(language, fetched.first, english));
-}
-
-/** Loads all of a language, and English. The page stays as it is if the texts cannot be fetched. */
-export async function loadLanguage(language: Language): Promise<void> {
-  await Promise.allSettled([import('./english.ts'), language === 'zh-CN' && loadChinese()]);
-}
-
-async function loadChinese(): Promise<void> {
-  const { zhCN, tell, tellBreach } = await import('./zh-cn.ts');
-  if (tellers.has('zh-CN')) return;
-  const chinese = catalog<EnglishTexts>('zh-CN', zhCN);
-  loaded.set('zh-CN', chinese);
-  tellers.set('zh-CN', tell);
-  tellersOfBreaches.set(chinese.say, tellBreach);
+export function addTexts(language: Language, more: Texts): void {
+  Object.assign(loaded[language], more);
+  delete translators[language];
 }
 
 /** Returns the same function until more of the language is loaded, so a different function tells a view to render again. */
 export function translator(language: Language): Translate {
-  return (loaded.get(language) ?? english).say;
+  return (translators[language] ??= Object.assign(texts(loaded.en, loaded['zh-CN'])({ language }), { language }));
 }
 
-/**
- * Adds English texts that are fetched later; `loadLanguage` has those of other languages. Returns a function that
- * accepts their keys.
- */
-export function withTexts<Later extends Texts>(texts: Later): (t: Translate) => Say<Later> {
-  english.add(texts);
-  return (t) => t as unknown as Say<Later>;
+/** Loads only the texts of the first screen; `loadLanguage` adds the others. */
+export async function loadFirstTexts(language: Language): Promise<void> {
+  const fetched = language === 'en' ? undefined : await import('./zh-cn-first.ts').catch(() => undefined);
+  if (fetched === undefined) await loadLanguage('en');
+  else addTexts(language, fetched.first);
+}
+
+/** Loads all of a language, and English. The page stays as it is if the texts cannot be fetched. */
+export async function loadLanguage(language: Language): Promise<void> {
+  await Promise.allSettled([import('./english.ts'), ...(language === 'zh-CN' ? [loadChinese()] : [])]);
+}
+
+async function loadChinese(): Promise<void> {
+  const fetched = await import('./zh-cn.ts');
+  if (chinese === undefined) addTexts('zh-CN', fetched.zhCN);
+  chinese = fetched;
 }
 
 /** Whether a key has a text: events and errors may contain words that this page does not know yet. */
 export function isTextKey(key: string): key is TextKey {
-  return Object.hasOwn(firstTexts, key);
+  return Object.hasOwn(loaded.en, key) || Object.hasOwn(loaded['zh-CN'], key);
 }
 
 /** The text of an error in the reader's language, without its place in a file. */
 export function errorText(error: Told & { readonly message: string }, language: Language): string {
   const { message, path } = error;
   const isPlaced = path !== undefined && message.startsWith(`${path}: `);
-  return tellers.get(language)?.(error) ?? (isPlaced ? message.slice(path.length + 2) : message);
+  return (
+    (language === 'en' ? undefined : chinese?.tell(error)) ?? (isPlaced ? message.slice(path.length + 2) : message)
+  );
 }
 
-/** The text of a violation in the language of `t`; undefined if the core's English sentence is used. */
-export function breachTold(told: Told, t: Translate): string | undefined {
-  return tellersOfBreaches.get(t)?.(told);
+/** The text of a violation; undefined if the core's English sentence is used. */
+export function breachTold(told: Told, { language }: Translate): string | undefined {
+  return language === 'en' ? undefined : chinese?.tellBreach(told);
 }
 
 /** After an hour, milliseconds are too many to read. */

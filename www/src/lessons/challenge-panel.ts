@@ -1,8 +1,9 @@
 /** The panel of a challenge: goals, allowed actions, hints, and the proof of a solution. Fetched on demand. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { download } from '../ui/download.ts';
 import { toLabError } from '../engine/errors.ts';
 import { errorText, timeText } from '../i18n/translate.ts';
+import { Translated } from '../ui/translated.ts';
 import type { ChallengeSession } from './challenge-session.ts';
 import { guideStyles } from './lessons.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -11,8 +12,7 @@ import { fetchChallenges, type ChallengeEntry } from './lesson-list.ts';
 import type { GuideActions } from './lesson-panel.ts';
 import { isSolved } from './saved-progress.ts';
 import { inline } from './markdown.ts';
-import { own } from './learn-texts.ts';
-import { readIn } from '../ui/lazy-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { copyText } from '../ui/copy.ts';
 
 export interface ChallengeActions extends GuideActions {
@@ -20,10 +20,9 @@ export interface ChallengeActions extends GuideActions {
   readonly file: () => string;
 }
 
-export class KvraftChallenge extends readIn(own, LitElement) {
+export class KvraftChallenge extends Translated {
   static override styles = [shared, guideStyles];
   static override properties = {
-    language: { attribute: false },
     session: { attribute: false },
     story: { attribute: false },
     act: { attribute: false },
@@ -41,7 +40,6 @@ export class KvraftChallenge extends readIn(own, LitElement) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.said = '';
     this.others = [];
     void fetchChallenges().then((others) => (this.others = others));
@@ -63,7 +61,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
   override render(): TemplateResult {
     const { session, story, language } = this;
     const { view } = session;
-    const say = own.say;
+    const say = sayIn(this);
     const text = (texts: Texts): string => textIn(texts, language);
     const level = (['level.1', 'level.2', 'level.3'] as const)[view.level - 1] ?? 'level.1';
     const title = story === undefined ? view.id : text(story.title);
@@ -110,7 +108,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
 
   #never(text: (texts: Texts) => string): TemplateResult {
     const { session } = this;
-    const say = own.say;
+    const say = sayIn(this);
     return html`<h3 id="never">${say('never')}</h3>
       <ul class="goals" aria-labelledby="never">
         ${session.view.never.map((never, at) => {
@@ -125,7 +123,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
 
   #outcome(): TemplateResult | typeof nothing {
     const { session } = this;
-    const say = own.say;
+    const say = sayIn(this);
     if (session.spoiled !== undefined) return html`<p class="verdict">${say('undo.note')}</p>`;
     const { attempt } = session;
     if (attempt === undefined) return nothing;
@@ -155,13 +153,13 @@ export class KvraftChallenge extends readIn(own, LitElement) {
     const next = [...others.slice(at + 1), ...others].find(({ id }) => id !== session.id && !isSolved(id));
     if (next === undefined) return nothing;
     return html`<button class="primary" data-testid="challenge-next" @click=${() => this.act.open('challenge', next.id)}>
-      ${own.say('challenge.next', { title: next.title[language] ?? next.id })}
+      ${sayIn(this)('challenge.next', { title: next.title[language] ?? next.id })}
     </button>`;
   }
 
   #hints(text: (texts: Texts) => string): TemplateResult | typeof nothing {
     const { session } = this;
-    const say = own.say;
+    const say = sayIn(this);
     const all = session.view.hints.length;
     if (all === 0) return nothing;
     return html`<div aria-live="polite">
@@ -186,7 +184,7 @@ export class KvraftChallenge extends readIn(own, LitElement) {
 
   async #copy(): Promise<void> {
     const copied = await copyText(this.act.link());
-    this.said = own.say(copied ? 'solved.copied' : 'solved.by-hand');
+    this.said = sayIn(this)(copied ? 'solved.copied' : 'solved.by-hand');
   }
 
   #save(): void {

@@ -1,5 +1,6 @@
 /** The texts shared by the list of lessons and challenges and by their panels. */
 import { learn as english } from '../i18n/en/learn.ts';
-import { OwnTexts } from '../ui/lazy-texts.ts';
+import { texts } from '../i18n/texts.ts';
+import { learn as chinese } from '../i18n/zh-cn/learn.ts';
 
-export const own = new OwnTexts(english, () => import('../i18n/zh-cn/learn.ts').then(({ learn }) => learn));
+export const sayIn = texts(english, chinese);

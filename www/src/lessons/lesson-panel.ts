@@ -1,18 +1,18 @@
 /** A lesson on the whole page: the question with its answers, and the picture beside them. Fetched on demand. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { KvraftRing } from '../cluster/ring.ts';
-import { timeText, type Language, type Translate } from '../i18n/translate.ts';
+import { timeText, type Language } from '../i18n/translate.ts';
 import { NamePointer, nameStyles } from '../panels/name-pointer.ts';
 import { namesIn } from '../panels/names.ts';
 import '../slides/labels.ts';
 import '../slides/slide.ts';
 import type { KvraftSlide } from '../slides/slide.ts';
-import { readIn } from '../ui/lazy-texts.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
+import { Translated } from '../ui/translated.ts';
 import { onSignal, type Named } from '../ui/view-events.ts';
-import { own } from './learn-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { answerRow } from './lesson-answers.ts';
 import { marksOf } from './lesson-file.ts';
 import { fetchLessons, type LessonEntry } from './lesson-list.ts';
@@ -48,18 +48,15 @@ const ONLY_FIRST_CLICKS = {
   handleEvent: (event: MouseEvent) => 1 < event.detail && event.stopPropagation(),
 };
 
-export class KvraftLesson extends readIn(own, LitElement) {
+export class KvraftLesson extends Translated {
   static override styles = [shared, nameStyles, lessonStyles, sceneStyles];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     session: { attribute: false },
     act: { attribute: false },
     lit: { state: true },
     others: { state: true },
   };
 
-  declare t: Translate;
   declare session: LessonSession;
   declare act: LessonActions;
   declare lit: Named | undefined;
@@ -77,7 +74,6 @@ export class KvraftLesson extends readIn(own, LitElement) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.others = [];
     onSignal(this, 'lab-point', ({ named }) => (this.lit = named));
     void fetchLessons().then((others) => (this.others = others));
@@ -143,8 +139,8 @@ export class KvraftLesson extends readIn(own, LitElement) {
     const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
     const { t, act } = this;
     const { parts, title } = session.lesson;
-    const top = { list: t('learn.label'), title, close: own.say('close'), step: session.step, steps: parts.length };
-    return html`<kvraft-slide .t=${t} .top=${top} .act=${{ ...act, go: (step: number) => session.go(step) }}>
+    const top = { list: t('learn.label'), title, close: sayIn(this)('close'), step: session.step, steps: parts.length };
+    return html`<kvraft-slide .top=${top} .act=${{ ...act, go: (step: number) => session.go(step) }}>
       <div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
         <div id="premise" class="text">${premise}</div>
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline, plain)}</h2>
@@ -152,7 +148,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
       </div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
         ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
-        <kvraft-labels .t=${t} .labels=${explained(scene).labels}></kvraft-labels>
+        <kvraft-labels .labels=${explained(scene).labels}></kvraft-labels>
       </div>
       <div class="reply" @click=${ONLY_FIRST_CLICKS}>
         <div class="answers">${answerRow(scene)}</div>
@@ -166,7 +162,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
   #ways(): readonly (TemplateResult | typeof nothing)[] {
     const { session, act, others } = this;
     const { block } = session;
-    const say = own.say;
+    const say = sayIn(this);
     const button = (id: string, look: string, text: string, run: () => void): TemplateResult =>
       html`<button class=${look} data-testid="lesson-${id}" @click=${run}>${text}</button>`;
     const back = session.step === 0 ? nothing : button('back', 'plain', say('back'), () => session.back());
@@ -191,7 +187,7 @@ export class KvraftLesson extends readIn(own, LitElement) {
   #time({ session, shot, time, phase }: Scene): TemplateResult {
     const { film } = session;
     const projector = this.#projector;
-    const say = own.say;
+    const say = sayIn(this);
     const known = session.block?.kind === 'order' && phase === 'open' ? session.placed : shot.marks.length;
     const now = timeText(Math.floor(time));
     return html`<div class="time">

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Token, Tokens } from 'marked';
 import { errorText, type Language } from '../i18n/translate.ts';
 import type { Pictured } from '../panels/names.ts';
-import { own } from './learn-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { marksOf } from './lesson-file.ts';
 import type { LessonSession } from './lesson-session.ts';
 import { inline, markdown, type Plain } from './markdown.ts';
@@ -46,7 +46,7 @@ export function cards({ session }: Scene): TemplateResult | undefined {
  */
 export function wordsOf({ session, phase }: Scene, language: Language, recalled: string | undefined, plain: Plain): readonly [string, unknown, unknown?] {
   const { block, take, lesson } = session;
-  const say = own.say;
+  const say = sayIn({ language });
   if (session.broken !== undefined) {
     return [say('without.title'), phase === 'told' ? html`<p>${inline(block?.broken ?? '', plain)}</p>` : nothing];
   }
@@ -76,10 +76,10 @@ function hintOf(session: LessonSession, language: Language): string | undefined 
   if (refusal !== undefined) return errorText(refusal, language);
   if (misplaced !== undefined) {
     const [before = '', mark = ''] = marksOf(lesson.parts).slice(misplaced - 1);
-    return own.say('order.later', { mark, before });
+    return sayIn({ language })('order.later', { mark, before });
   }
-  if (0 < session.acts.length) return own.say('task.open');
-  if (session.undoneIn === session.step - 1) return own.say('task.undone');
-  if (block?.pick !== undefined) return own.say('pick');
-  return asksForParty(session) ? own.say('click') : undefined;
+  if (0 < session.acts.length) return sayIn({ language })('task.open');
+  if (session.undoneIn === session.step - 1) return sayIn({ language })('task.undone');
+  if (block?.pick !== undefined) return sayIn({ language })('pick');
+  return asksForParty(session) ? sayIn({ language })('click') : undefined;
 }

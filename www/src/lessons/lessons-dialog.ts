@@ -5,8 +5,7 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import { fetchChallenges, fetchLessons, type ChallengeEntry, type LessonEntry } from './lesson-list.ts';
 import { isSolved, recalledLesson } from './saved-progress.ts';
-import { own } from './learn-texts.ts';
-import { readIn } from '../ui/lazy-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { listStyles } from '../ui/sheet.styles.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
@@ -17,7 +16,7 @@ export interface LearnActions {
   readonly open: (place: 'lesson' | 'challenge', id: string) => Promise<LabError | undefined>;
 }
 
-export class KvraftLearn extends readIn(own, Sheet) {
+export class KvraftLearn extends Sheet {
   static override styles = [
     ...Sheet.styles,
     listStyles,
@@ -91,8 +90,6 @@ export class KvraftLearn extends readIn(own, Sheet) {
     `,
   ];
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     act: { attribute: false },
     current: { attribute: false },
     lessons: { state: true },
@@ -111,7 +108,6 @@ export class KvraftLearn extends readIn(own, Sheet) {
 
   constructor() {
     super();
-    this.language = 'en';
     this.current = undefined;
     this.lessons = undefined;
     this.challenges = undefined;
@@ -132,7 +128,7 @@ export class KvraftLearn extends readIn(own, Sheet) {
 
   override render(): TemplateResult {
     const { lessons, challenges } = this;
-    const say = own.say;
+    const say = sayIn(this);
     const none = lessons === undefined ? say('loading') : say('unreachable');
     return html`
       <nav aria-label=${this.t('learn.label')}>
@@ -176,13 +172,13 @@ export class KvraftLearn extends readIn(own, Sheet) {
     const entries = (this.lessons ?? []).filter(({ track }) => (track === 'lab') === ofLab);
     return entries.map((entry, at) => {
       const kept = recalledLesson(entry.id);
-      const state = kept === undefined ? '' : own.say(kept.finished ? 'lesson.done' : 'lesson.begun');
+      const state = kept === undefined ? '' : sayIn(this)(kept.finished ? 'lesson.done' : 'lesson.begun');
       return this.#entry('lesson', entry, String(at + 1), state, entry.about[this.language] ?? entry.about['en']);
     });
   }
 
   #level(level: 1 | 2 | 3, challenges: readonly ChallengeEntry[]): TemplateResult | typeof nothing {
-    const say = own.say;
+    const say = sayIn(this);
     const entries = challenges.filter((each) => each.level === level);
     if (entries.length === 0) return nothing;
     return html`<h3 class="level">${say(`level.${level}`)}</h3>
@@ -198,7 +194,7 @@ export class KvraftLearn extends readIn(own, Sheet) {
     state: string,
     about: string | undefined,
   ): TemplateResult {
-    const say = own.say;
+    const say = sayIn(this);
     const name = title[this.language] ?? title['en'] ?? id;
     const done = state === say('lesson.done') || state === say('challenge.solved');
     return html`<li>
@@ -226,7 +222,7 @@ export class KvraftLearn extends readIn(own, Sheet) {
   async #copy(place: 'lesson' | 'challenge', id: string): Promise<void> {
     const address = addressOfNamed(place, id);
     // If copying fails, the address is shown so that it can be copied by hand.
-    this.said = (await copyText(address)) ? own.say('copied') : address;
+    this.said = (await copyText(address)) ? sayIn(this)('copied') : address;
   }
 }
 

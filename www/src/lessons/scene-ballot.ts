@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { entryAt, isCommitted } from '../simulation/values.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { own } from './learn-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { requestIn, type Scene } from './scene.ts';
 
 type Row = 'term' | 'vote' | 'log';
@@ -11,13 +11,13 @@ type Row = 'term' | 'vote' | 'log';
 const DECIDES: Readonly<Record<string, Row>> = { 'old-term': 'term', 'already-voted': 'vote' };
 
 /** Undefined if the step has no ballot, or no request is on its way to the voter. */
-export function ballot({ session, phase, lit }: Scene): TemplateResult | undefined {
+export function ballot({ session, phase, lit, t }: Scene): TemplateResult | undefined {
   const id = session.block?.ballot ?? 0;
   const { before, after, votes } = session.broken ?? session.take;
   const request = requestIn(session);
   const [was, is] = [before.view.servers[id - 1], (phase === 'told' ? after : before).view.servers[id - 1]];
   if (request === undefined || was === undefined || is === undefined) return undefined;
-  const say = own.say;
+  const say = sayIn(t);
   const vote = phase === 'told' ? votes.find(({ server }) => server === id) : undefined;
   const voteText = (server: number): string => (server === 0 ? say('ballot.free') : `S${server}`);
   const change = (old: unknown, now: unknown): TemplateResult => html`${old === now ? nothing : html`<del>${old}</del>`} <b>${now}</b>`;

@@ -1,14 +1,14 @@
 /** Goroutines side by side: where each one is, which mutex it holds, and whether it is blocked. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { isBlocked, type Goroutine } from './goroutines.ts';
-import { own } from './learn-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import type { Scene } from './scene.ts';
 
 /** Undefined if the step has no goroutines. */
-export function goroutines({ session, shot: { program: state } }: Scene): TemplateResult | undefined {
+export function goroutines({ session, shot: { program: state }, t }: Scene): TemplateResult | undefined {
   const program = session.block?.goroutines ?? [];
   if (program.length === 0) return undefined;
-  const say = own.say;
+  const say = sayIn(t);
   const card = ({ name, code }: Goroutine, who: number): TemplateResult => {
     const next = state?.next[who] ?? -1;
     const blocked = state !== undefined && isBlocked(program, state, who);

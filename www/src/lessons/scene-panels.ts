@@ -2,11 +2,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { leaderOf, serversOf } from '../engine/frame.ts';
+import type { Translate } from '../i18n/translate.ts';
 import { breachText } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { LogMark } from '../panels/logs.ts';
 import '../panels/stores.ts';
-import { own } from './learn-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { coveredIn, explained, type Scene } from './scene.ts';
 
 /** The least and the greatest number of indexes in the logs. */
@@ -27,11 +28,11 @@ export function sidePanels(scene: Scene): TemplateResult {
     ${hasStores ? stores(scene) : nothing}
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
-    ${panels.has('sessions') && leader !== undefined ? sessions(leader) : nothing}
+    ${panels.has('sessions') && leader !== undefined ? sessions(leader, scene.t) : nothing}
     ${
       violation === undefined
         ? nothing
-        : html`<p class="violation" data-testid="lesson-violation"><strong>${own.say('violation')}</strong> ${breachText(violation, t)}</p>`
+        : html`<p class="violation" data-testid="lesson-violation"><strong>${sayIn(t)('violation')}</strong> ${breachText(violation, t)}</p>`
     }
   </div>`;
 }
@@ -40,7 +41,7 @@ function stores(scene: Scene): TemplateResult {
   const { shot, t } = scene;
   return html`<div class="stores">
     <h3>${t('tab.stores')}</h3>
-    <kvraft-stores .t=${t} .view=${shot.view} .servers=${shot.servers} .lit=${scene.lit} .covered=${coveredIn(scene)}></kvraft-stores>
+    <kvraft-stores .view=${shot.view} .servers=${shot.servers} .lit=${scene.lit} .covered=${coveredIn(scene)}></kvraft-stores>
   </div>`;
 }
 
@@ -61,7 +62,6 @@ function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
     <h3>${t('logs.label')}</h3>
     <kvraft-logs
       plain
-      .t=${t}
       .view=${shot.view}
       .read=${() => shot.values.window}
       .range=${{ from: Math.max(1, to + 1 - COLUMNS.most), to }}
@@ -92,13 +92,13 @@ function marksOf({ session: { block, picked }, shot, phase }: Scene): readonly L
 }
 
 /** The voters of the leader; without one, those of the running server with the longest log. */
-function members({ shot: { view } }: Scene): TemplateResult | typeof nothing {
+function members({ shot: { view }, t }: Scene): TemplateResult | typeof nothing {
   const server =
     leaderOf(view) ?? view.servers.filter(({ status }) => status === 'up').sort((a, b) => b.lastIndex - a.lastIndex)[0];
   if (server === undefined) return nothing;
   const sets = [...server.majorities].sort((a, b) => a - b);
   return html`<div class="members">
-    <h3>${own.say('members', { s: `S${server.id}` })}</h3>
+    <h3>${sayIn(t)('members', { s: `S${server.id}` })}</h3>
     ${sets.map(
       (set) =>
         html`<p>${serversOf(set)
@@ -108,7 +108,7 @@ function members({ shot: { view } }: Scene): TemplateResult | typeof nothing {
   </div>`;
 }
 
-function calls({ shot }: Scene): TemplateResult {
+function calls({ shot, t }: Scene): TemplateResult {
   const latest = shot.clients
     .flatMap(({ history }) => history)
     .sort((a, b) => a.call - b.call)
@@ -116,14 +116,14 @@ function calls({ shot }: Scene): TemplateResult {
   const rows = latest.map(
     ({ client, command, outcome, result }) => [client, command, outcome === 'pending' ? '…' : result] as const,
   );
-  return list(own.say('calls'), rows);
+  return list(sayIn(t)('calls'), rows);
 }
 
-function sessions({ id, sessions: table }: ServerView): TemplateResult {
+function sessions({ id, sessions: table }: ServerView, t: Translate): TemplateResult {
   const rows = table.map(
-    ({ client, number, result }) => [client, own.say('sessions.row', { number }), result] as const,
+    ({ client, number, result }) => [client, sayIn(t)('sessions.row', { number }), result] as const,
   );
-  return list(own.say('sessions', { s: `S${id}` }), rows);
+  return list(sayIn(t)('sessions', { s: `S${id}` }), rows);
 }
 
 function list(title: string, rows: readonly (readonly [number, string, string])[]): TemplateResult {

@@ -8,11 +8,11 @@ import { namedIn } from '../narration/violation-text.ts';
 import { countOf, type Tally } from '../simulation/majority.ts';
 import { entryAt } from '../simulation/values.ts';
 import type { Selection } from '../ui/view-events.ts';
-import { own } from './learn-texts.ts';
+import { sayIn } from './learn-texts.ts';
 import { asksForParty, coveredIn, explained, isMeant, type Scene } from './scene.ts';
 
 export function ring(scene: Scene): TemplateResult {
-  const { session, shot, t } = scene;
+  const { session, shot } = scene;
   const { panels } = session;
   const { servers, clients } = shot.view;
   const parties = [...servers.map(({ id }) => id), ...clients.map(({ id }) => -id)];
@@ -33,7 +33,6 @@ export function ring(scene: Scene): TemplateResult {
     if (selection?.kind === 'client') offerOf(scene, -selection.id)?.take();
   };
   return html`<kvraft-ring
-    .t=${t}
     .acts=${false}
     .values=${shot.values}
     .calls=${shot.clients.map(({ history }) => history.at(-1))}
@@ -51,7 +50,7 @@ export function ring(scene: Scene): TemplateResult {
  * The view to paint. All timers are on one scale, so that the shortest arc is the first to run out. Entries without a
  * value name their indexes, because their number would read as a term.
  */
-export function viewOf({ session, shot: { view } }: Scene): ClusterView {
+export function viewOf({ session, shot: { view }, t }: Scene): ClusterView {
   const { config } = JSON.parse(session.lesson.setup) as {
     readonly config?: { readonly election_timeout?: number | number[] };
   };
@@ -61,18 +60,18 @@ export function viewOf({ session, shot: { view } }: Scene): ClusterView {
     const { kind, a: count, b: previous } = each;
     if (kind !== 'append-entries' || count === 0) return each;
     const index = count === 1 ? previous + 1 : `${previous + 1}–${previous + count}`;
-    return { ...each, value: own.say('carries', { index }) };
+    return { ...each, value: sayIn(t)('carries', { index }) };
   });
   return { ...view, servers, messages };
 }
 
 /** What a click on a party does, and the tag that says so. An answer needs no tag. */
-function offerOf({ session, phase, shot }: Scene, party: Party): { tag: string; take: () => void } | undefined {
+function offerOf({ session, phase, shot, t }: Scene, party: Party): { tag: string; take: () => void } | undefined {
   const { block } = session;
   if (phase !== 'open' || block === undefined) return undefined;
   if (block.kind === 'try' && 0 < party) {
     const verb = shot.servers[party - 1]?.status === 'crashed' ? 'restart' : 'crash';
-    return { tag: own.say(`task.${verb}`), take: () => session.act(`${verb} ${party}`) };
+    return { tag: sayIn(t)(`task.${verb}`), take: () => session.act(`${verb} ${party}`) };
   }
   const answer = asksForParty(session) ? block.answers.findIndex(({ text }) => text === partyName(party)) : -1;
   return answer < 0 ? undefined : { tag: '', take: () => session.choose(answer) };

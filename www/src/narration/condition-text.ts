@@ -1,8 +1,10 @@
 /** Conditions of scenarios, lessons and `until` in the reader’s language; fetched with the first one. Pure. */
-import { isTextKey, timeText, withTexts, type Translate } from '../i18n/translate.ts';
+import { texts } from '../i18n/texts.ts';
+import { isTextKey, timeText, type Translate } from '../i18n/translate.ts';
 import { conditions } from '../i18n/en/conditions.ts';
+import { conditions as chinese } from '../i18n/zh-cn/conditions.ts';
 
-const sayer = withTexts(conditions);
+const sayIn = texts(conditions, chinese);
 
 /** `{ by: 2000, that: { leader: 'any' } }`, `{ never: { violation: 'any' } }`, … */
 export type Expectation = Readonly<Record<string, unknown>>;
@@ -13,7 +15,7 @@ const DEADLINES = ['at', 'by', 'always', 'never', 'end'] as const;
 
 /** `by 2 000 ms: some server leads`. */
 export function expectationText(expectation: Expectation, t: Translate): string {
-  const say = sayer(t);
+  const say = sayIn(t);
   const when = DEADLINES.find((key) => key in expectation);
   if (when === undefined) return JSON.stringify(expectation);
   const timed = when === 'at' || when === 'by';
@@ -24,7 +26,7 @@ export function expectationText(expectation: Expectation, t: Translate): string 
 
 /** A condition on a run. An unknown one is shown as in the file. */
 export function conditionText(it: Facts, t: Translate): string {
-  const say = sayer(t);
+  const say = sayIn(t);
   const word = (key: string): string => String(it[key] ?? '');
   const given = (key: string): boolean => it[key] !== undefined && it[key] !== null;
   const list = (key: string): readonly string[] =>
@@ -100,7 +102,7 @@ export function conditionText(it: Facts, t: Translate): string {
 }
 
 function returnedText(it: Facts, t: Translate): string {
-  const say = sayer(t);
+  const say = sayIn(t);
   const client = String(it['returned']);
   const number = it['number'] == null ? '' : ` #${String(it['number'])}`;
   return it['answer'] == null

@@ -1,8 +1,8 @@
 /** The room for the reader's own Raft: its door, or the result of a file. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
-import type { Language } from '../i18n/language.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
 import { ADDRESS, NO_SOLUTIONS, showInAddress } from './address.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './intake/door.ts';
@@ -30,14 +30,12 @@ type WithPicker = Window & {
   showOpenFilePicker?(options: { multiple: true }): Promise<readonly FileSystemFileHandle[]>;
 };
 
-export class KvraftOwnRaft extends LitElement {
+export class KvraftOwnRaft extends Translated {
   static override properties = {
-    language: { attribute: false },
     theme: { attribute: false },
   };
   static override styles = [shared, commonStyles, roomStyles, noticeStyles];
 
-  declare language: Language;
   declare theme: string;
   /** They lead back to the laboratory: with a scenario at a time, or with a file that is for it. */
   declare play: (scenario: string, at: number) => void;
@@ -273,8 +271,7 @@ export class KvraftOwnRaft extends LitElement {
   };
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    if (changed.has('language')) this.#speech = speechIn(this.language);
-    if (this.#intake.program !== undefined) this.#intake.program.controls.language = this.language;
+    if (changed.has('t')) this.#speech = speechIn(this.language);
     const live = this.#live;
     live.follow();
     const exits = this.#intake.program === undefined ? this.#exits : this.#programExits;

@@ -6,7 +6,8 @@ import { tellDebugger } from '../i18n/debugger-words.ts';
 import { ownAccount as accountEn } from '../i18n/en/own-account.ts';
 import { ownFinding as findingEn } from '../i18n/en/own-finding.ts';
 import { ownRaft as roomEn } from '../i18n/en/own-raft.ts';
-import { catalog, errorText, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
+import { texts } from '../i18n/texts.ts';
+import { errorText, translator, type Language, type Say, type Translate } from '../i18n/translate.ts';
 import { tell as tellError } from '../i18n/zh-cn/errors.ts';
 import { ownAccount as accountZh } from '../i18n/zh-cn/own-account.ts';
 import { ownFinding as findingZh } from '../i18n/zh-cn/own-finding.ts';
@@ -15,6 +16,8 @@ import { promiseName } from '../narration/violation-text.ts';
 
 const en = { ...roomEn, ...accountEn, ...findingEn };
 const zhCN = { ...roomZh, ...accountZh, ...findingZh };
+
+const sayIn = texts(en, zhCN);
 
 export interface Speech {
   readonly language: Language;
@@ -31,7 +34,7 @@ export interface Speech {
 
 export function speechIn(language: Language): Speech {
   const t = translator(language);
-  const { say } = catalog<typeof en>(language, language === 'en' ? en : zhCN);
+  const say = sayIn({ language });
   return {
     language,
     t,

@@ -1,3 +1,4 @@
+import { ContextProvider } from '@lit/context';
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { ClusterView } from '../engine/frame.ts';
 import { choicesFor } from '../simulation/run-address.ts';
@@ -18,6 +19,7 @@ import { paintInWorker } from '../cluster/painter-thread.ts';
 import { Presenter, partsOf } from '../controller/presenter.ts';
 import { recalledLanguage, recalledLevel, recalledTheme, reflect } from '../simulation/browser-storage.ts';
 import { textIn } from '../simulation/scenario.ts';
+import { textsContext } from '../ui/translated.ts';
 import type { OpenedHistory } from './history-file.ts';
 import { appStyles } from './app.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
@@ -51,7 +53,6 @@ import { menuStyles } from '../ui/menu.styles.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
 import { CalmScreen } from './calm/screen.ts';
-import { calmTexts } from '../i18n/calm-texts.ts';
 import { topBar } from './calm/top-bar.ts';
 import { topBarStyles } from './calm/top-bar.styles.ts';
 import { withKey } from '../ui/actions.ts';
@@ -117,6 +118,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   readonly ready: Promise<void>;
 
+  readonly #provider = new ContextProvider(this, { context: textsContext });
   readonly #lab = new Lab();
   readonly #part = partsOf(() => this.renderRoot);
   readonly #presenter = new Presenter(this.#lab, this.#part, (text) => {
@@ -311,6 +313,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.#presenter.selection = this.selection;
     this.#presenter.historyFile = this.historyFile;
     const t = translator(this.language);
+    this.#provider.setValue(t);
     lab.t = t;
     lab.language = this.language;
     const isLesson = !this.#screen.isShown;
@@ -331,8 +334,8 @@ export class KvraftApp extends LitElement implements PageState {
   /** All that opens above the page. */
   #above(t: Translate): TemplateResult {
     return html`
-      <kvraft-help .t=${t}></kvraft-help>
-      <kvraft-palette .t=${t} .language=${this.language} .host=${this.#actions.palette}></kvraft-palette>
+      <kvraft-help></kvraft-help>
+      <kvraft-palette .host=${this.#actions.palette}></kvraft-palette>
       ${dialogs(this, this.#lab, this.#dialogActions, this.#dialogs.onToggle, t)}
       ${this.#ownRaft.render()}
       ${this.#drop.hovers ? html`<div class="drop" aria-hidden="true">${t('story.drop-here')}</div>` : nothing}
@@ -347,7 +350,7 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   #slide(t: Translate): TemplateResult | undefined {
-    const headline = html`<kvraft-headline bare role="region" aria-label=${t('narrator.label')} .t=${t}></kvraft-headline>`;
+    const headline = html`<kvraft-headline bare role="region" aria-label=${t('narrator.label')}></kvraft-headline>`;
     return this.#screen.slide?.render(headline, () => void this.#actions.switchLanguage(), t);
   }
 
@@ -369,7 +372,7 @@ export class KvraftApp extends LitElement implements PageState {
       caption: html`<p class="figure-caption" data-testid="figure-caption">
         ${this.#presenter.told()} <span>${this.#figure(t)}</span>
       </p>`,
-      time: html`<kvraft-scrubber .t=${t}></kvraft-scrubber>
+      time: html`<kvraft-scrubber></kvraft-scrubber>
         <button
           class="plain"
           popovertarget="futures"
@@ -385,34 +388,33 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   #panels(t: Translate): Contents['panels'] {
-    const { language, theme, wide, selection } = this;
+    const { theme, wide, selection } = this;
     const loaded = (view: TemplateResult): TemplateResult | typeof nothing => (this.panelsLoaded ? view : nothing);
-    const search = html`<kvraft-search .t=${t} .language=${language} .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
+    const search = html`<kvraft-search .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
     return {
-      stores: { view: this.#screen.store.table(t), beside: html`<span class="about">${t('stores.about')}</span>` },
+      stores: { view: this.#screen.store.table(), beside: html`<span class="about">${t('stores.about')}</span>` },
       logs: {
-        view: loaded(html`<kvraft-logs .t=${t} .selection=${selection}></kvraft-logs>`),
-        beside: html`<span class="about">${calmTexts(t)('calm.logs.about')}</span>`,
+        view: loaded(html`<kvraft-logs .selection=${selection}></kvraft-logs>`),
+        beside: html`<span class="about">${t('calm.logs.about')}</span>`,
       },
       'so-far': { view: html`<kvraft-so-far></kvraft-so-far>`, beside: this.#promises(t) },
       inspect: {
-        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${!this.#screen.choices.has('inspect')} .t=${t}></kvraft-inspector>`),
+        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${!this.#screen.choices.has('inspect')}></kvraft-inspector>`),
       },
-      'space-time': { view: html`<kvraft-spacetime .t=${t} .language=${language} .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>` },
-      history: { view: html`${this.#fileBar(t)}<kvraft-history .t=${t} .language=${language} .theme=${theme} .wide=${wide}></kvraft-history>` },
-      events: { view: html`${this.searching ? search : nothing} ${loaded(html`<kvraft-events .t=${t}></kvraft-events>`)}`, beside: this.#eventTools(t) },
-      console: { view: loaded(html`<kvraft-console .t=${t} .language=${language}></kvraft-console>`) },
-      judges: { view: loaded(html`<kvraft-judges class="more" .t=${t} .language=${language} .act=${this.#actions.judges}></kvraft-judges>`) },
+      'space-time': { view: html`<kvraft-spacetime .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>` },
+      history: { view: html`${this.#fileBar(t)}<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },
+      events: { view: html`${this.searching ? search : nothing} ${loaded(html`<kvraft-events></kvraft-events>`)}`, beside: this.#eventTools(t) },
+      console: { view: loaded(html`<kvraft-console></kvraft-console>`) },
+      judges: { view: loaded(html`<kvraft-judges class="more" .act=${this.#actions.judges}></kvraft-judges>`) },
     };
   }
 
   /** Whether all promises hold; the button shows their judges. */
   #promises(t: Translate): TemplateResult {
-    const say = calmTexts(t);
     const { promises: { all, broken }, shown } = this.#screen;
     return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')}
       ?hidden=${all === 0} @click=${() => (shown.isTabbed && !shown.has('judges') ? shown.call('judges') : shown.toggle('judges'))}>
-      ${broken === 0 ? say('calm.promises', { all }) : say('calm.promises.broken', { broken, all })}
+      ${broken === 0 ? t('calm.promises', { all }) : t('calm.promises.broken', { broken, all })}
     </button>`;
   }
 

@@ -3,7 +3,7 @@ import type { ReactiveController } from 'lit';
 import { bugName, fetchExhibits } from '../dialogs/bug-catalog.ts';
 import type { KvraftBeside } from '../dialogs/compare-runs.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
-import { loadLanguage, translator } from '../i18n/translate.ts';
+import { loadLanguage } from '../i18n/translate.ts';
 import { readOptions, type RunChoices } from '../simulation/url-options.ts';
 import type { PageState } from './page-state.ts';
 
@@ -47,7 +47,6 @@ export class BesideHost implements ReactiveController {
         bug,
         name,
         at,
-        t: translator(language),
         language,
         onrest,
         onclosed: this.#onClosed,

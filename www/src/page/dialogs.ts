@@ -116,7 +116,7 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, bes
 
 /** `onToggle` is called whenever a dialog opens or closes. */
 export function dialogs(
-  { language, guide }: PageState,
+  { guide }: PageState,
   lab: Lab,
   act: DialogActions,
   onToggle: (event: Event) => void,
@@ -128,8 +128,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('story.label')}
-      .t=${t}
-      .language=${language}
       .story=${lab.story}
       .act=${act.stories}
       @beforetoggle=${onToggle}
@@ -139,8 +137,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('learn.label')}
-      .t=${t}
-      .language=${language}
       .current=${guide?.id}
       .act=${act.learn}
       @beforetoggle=${onToggle}
@@ -150,8 +146,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('share.label')}
-      .t=${t}
-      .language=${language}
       .act=${act.share}
       @beforetoggle=${onToggle}
     ></kvraft-share>
@@ -160,8 +154,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('events.statistics')}
-      .t=${t}
-      .language=${language}
       .act=${act.statistics}
       @beforetoggle=${onToggle}
     ></kvraft-statistics>
@@ -170,7 +162,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('futures.label')}
-      .t=${t}
       .act=${act.futures}
       .version=${`${lab.travel.branch} ${lab.travel.branches}`}
       @beforetoggle=${onToggle}
@@ -180,8 +171,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('settings.label')}
-      .t=${t}
-      .language=${language}
       .settings=${lab.settings}
       .size=${lab.start}
       .seed=${lab.start.seed}
@@ -194,8 +183,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('museum.label')}
-      .t=${t}
-      .language=${language}
       .bugs=${lab.bugs}
       .act=${act.museum}
       @beforetoggle=${onToggle}
@@ -205,8 +192,6 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('explore.label')}
-      .t=${t}
-      .language=${language}
       .act=${act.explorer}
       @beforetoggle=${onToggle}
     ></kvraft-explorer>

@@ -115,13 +115,13 @@ export class LessonHost {
   }
 
   render(t: Translate): TemplateResult | typeof nothing {
-    const { guide, language } = this.#page;
+    const { guide } = this.#page;
     if (guide === undefined) return nothing;
     return html`<section class=${guide.kind === 'lesson' ? 'lesson' : 'guide'} aria-label=${t(`guide.${guide.kind}`)} id="guide">
       ${
         guide.kind === 'lesson'
-          ? html`<kvraft-lesson .t=${t} .language=${language} .session=${guide} .act=${this.#actions}></kvraft-lesson>`
-          : html`<kvraft-challenge .language=${language} .session=${guide} .story=${this.#lab.story} .act=${this.#actions}></kvraft-challenge>`
+          ? html`<kvraft-lesson .session=${guide} .act=${this.#actions}></kvraft-lesson>`
+          : html`<kvraft-challenge .session=${guide} .story=${this.#lab.story} .act=${this.#actions}></kvraft-challenge>`
       }
     </section>`;
   }

@@ -174,7 +174,7 @@ export class OwnRaftHost {
   /** The room keeps its file while it is hidden. */
   render(): TemplateResult | typeof nothing {
     if (!this.#isFetched) return nothing;
-    const { own, language, theme } = this.#page;
-    return html`<kvraft-own-raft ?hidden=${!own} .language=${language} .theme=${theme} .play=${this.#play} .pass=${this.#pass} .moved=${this.#moved}></kvraft-own-raft>`;
+    const { own, theme } = this.#page;
+    return html`<kvraft-own-raft ?hidden=${!own} .theme=${theme} .play=${this.#play} .pass=${this.#pass} .moved=${this.#moved}></kvraft-own-raft>`;
   }
 }

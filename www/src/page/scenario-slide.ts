@@ -3,7 +3,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { Director } from '../controller/director.ts';
 import type { StoreHost } from '../controller/store-host.ts';
-import { calmTexts } from '../i18n/calm-texts.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { captionWays } from '../panels/headline.ts';
 import '../panels/logs.ts';
@@ -55,11 +54,10 @@ export class ScenarioSlide {
 
   render(headline: unknown, switchLanguage: () => void, t: Translate): TemplateResult {
     const { captions, story, language, playback } = this.#lab;
-    const say = calmTexts(t);
     const top = {
       list: t('story.label'),
       title: textIn(story?.title ?? new Map(), language) || t('story.unnamed'),
-      close: say('scenario.leave'),
+      close: t('scenario.leave'),
       step: captions.index,
       steps: captions.list.length,
     };
@@ -70,15 +68,15 @@ export class ScenarioSlide {
       close: () => this.#lab.leaveStory(),
     };
     const play = t(playback.playing ? 'transport.pause' : 'transport.play');
-    return html`<kvraft-slide class="slide" .t=${t} .top=${top} .act=${act}>
+    return html`<kvraft-slide class="slide" .top=${top} .act=${act}>
       <button slot="tools" class="plain" popovertarget="share">${t('share.label')}</button>
       <div class="sheet" data-testid="slide">${headline} ${this.#stage(t)}</div>
       <div class="ways">
         <button class="play" data-testid="play" aria-label=${play} title=${withKey(play, 'play')} @click=${() => (playback.playing ? playback.pause() : playback.play())}>
           <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>
         </button>
-        <button class="plain" data-testid="all-panels" aria-pressed=${this.#hasAllPanels} @click=${this.#togglePanels}>${say('view.panels')}</button>
-        <button class="plain" data-testid="take-over" title=${say('scenario.take-over.note')} @click=${this.#screen.takeOver}>${say('scenario.take-over')}</button>
+        <button class="plain" data-testid="all-panels" aria-pressed=${this.#hasAllPanels} @click=${this.#togglePanels}>${t('view.panels')}</button>
+        <button class="plain" data-testid="take-over" title=${t('scenario.take-over.note')} @click=${this.#screen.takeOver}>${t('scenario.take-over')}</button>
         ${captionWays(captions.ways, t)}
       </div>
     </kvraft-slide>`;
@@ -92,10 +90,10 @@ export class ScenarioSlide {
     // A click on a server must not open the inspector in front of an audience.
     return html`<div class="stage" @lab-select=${(event: Event) => event.stopPropagation()}>
       <div class="views">
-        ${hasRing ? html`<kvraft-ring .t=${t} .acts=${false}></kvraft-ring>` : nothing}
+        ${hasRing ? html`<kvraft-ring .acts=${false}></kvraft-ring>` : nothing}
         <div class="tables" ?hidden=${!hasLogs && !hasStores}>
-          ${hasLogs ? html`<kvraft-logs .t=${t}></kvraft-logs>` : nothing}
-          ${hasStores ? html`<h3>${t('tab.stores')}</h3>${this.#screen.store.table(t)}` : nothing}
+          ${hasLogs ? html`<kvraft-logs></kvraft-logs>` : nothing}
+          ${hasStores ? html`<h3>${t('tab.stores')}</h3>${this.#screen.store.table()}` : nothing}
         </div>
       </div>
       <kvraft-labels></kvraft-labels>

@@ -1,15 +1,9 @@
 /** The console: accepts commands and shows their results as selectable text. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { pageWords } from '../simulation/console-commands.ts';
-import {
-  errorText,
-  grouped,
-  timeText,
-  translator,
-  type Language,
-  type Translate,
-} from '../i18n/translate.ts';
+import { errorText, grouped, timeText } from '../i18n/translate.ts';
+import { Translated } from '../ui/translated.ts';
 import { consoleStyles } from './console.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { excerpt, type Entry } from '../simulation/console-transcript.ts';
@@ -20,10 +14,8 @@ export type Complete = (line: string, cursor: number) => readonly string[];
 /** Fetched when help is requested. */
 let commands: typeof import('../simulation/command-reference.ts') | undefined;
 
-export class KvraftConsole extends LitElement {
+export class KvraftConsole extends Translated {
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     entries: { attribute: false },
     complete: { attribute: false },
     listed: { attribute: false },
@@ -31,8 +23,6 @@ export class KvraftConsole extends LitElement {
   };
   static override styles = [shared, consoleStyles];
 
-  declare t: Translate;
-  declare language: Language;
   declare entries: readonly Entry[];
   declare complete: Complete;
   /** A command as the help lists it; undefined leaves it out. */
@@ -46,8 +36,6 @@ export class KvraftConsole extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
-    this.language = 'en';
     this.entries = [];
     this.complete = () => [];
     this.ghost = '';

@@ -1,16 +1,18 @@
 /** Searches the events of a run: a field, and the hits in place of the event list. Enter goes from hit to hit. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
+import { texts } from '../i18n/texts.ts';
+import { Translated } from '../ui/translated.ts';
 import { Finder, MOST_HITS, type Hit } from './event-finder.ts';
-import { grouped, timeText, translator, type Say, type Translate } from '../i18n/translate.ts';
+import { grouped, timeText, type Say } from '../i18n/translate.ts';
 import { search as english } from '../i18n/en/search.ts';
+import { search as chinese } from '../i18n/zh-cn/search.ts';
 import type { Level } from '../narration/event-text.ts';
 import { hitFrom, isMistake, isShownBy, marksIn, readQuery, type Cast, type Mistake, type Query } from './event-query.ts';
 import { eventRowStyles } from '../ui/event-rows.styles.ts';
 import { searchStyles } from './event-search.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Ahead } from '../ui/type-ahead.ts';
-import { OwnTexts, readIn } from '../ui/lazy-texts.ts';
 import { signal } from '../ui/view-events.ts';
 
 /** What the page provides. */
@@ -24,8 +26,7 @@ export interface SearchHost {
   readonly close: () => void;
 }
 
-
-const texts = new OwnTexts(english, async () => (await import('../i18n/zh-cn/search.ts')).search);
+const sayIn = texts(english, chinese);
 
 /** The rows rendered on either side of the current hit. */
 const AROUND = 60;
@@ -39,10 +40,8 @@ const UP = 'M3.5 10L8 5.5L12.5 10';
 const DOWN = 'M3.5 6L8 10.5L12.5 6';
 const CROSS = 'M4 4l8 8M12 4l-8 8';
 
-export class KvraftSearch extends readIn(texts, LitElement) {
+export class KvraftSearch extends Translated {
   static override properties = {
-    t: { attribute: false },
-    language: { attribute: false },
     level: { attribute: false },
     all: { attribute: false },
     host: { attribute: false },
@@ -53,7 +52,6 @@ export class KvraftSearch extends readIn(texts, LitElement) {
   };
   static override styles = [shared, eventRowStyles, searchStyles];
 
-  declare t: Translate;
   declare level: Level;
   declare all: boolean;
   declare host: SearchHost;
@@ -80,8 +78,6 @@ export class KvraftSearch extends readIn(texts, LitElement) {
 
   constructor() {
     super();
-    this.t = translator('en');
-    this.language = 'en';
     this.level = 'newcomer';
     this.all = false;
     this.active = false;
@@ -123,7 +119,7 @@ export class KvraftSearch extends readIn(texts, LitElement) {
   }
 
   get #say(): Say<typeof english> {
-    return texts.say;
+    return sayIn(this);
   }
 
   #typing(event: Event): void {

@@ -1,8 +1,9 @@
 /** The list of the latest events, newest first; a click on a line goes to its moment. */
-import { LitElement, css, html, type TemplateResult } from 'lit';
+import { css, html, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Happening } from '../simulation/event-feed.ts';
-import { timeText, translator, type Translate } from '../i18n/translate.ts';
+import { timeText } from '../i18n/translate.ts';
+import { Translated } from '../ui/translated.ts';
 import { renamed, type Named } from '../ui/virtual-rows.ts';
 import { eventRowStyles } from '../ui/event-rows.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -17,9 +18,8 @@ const LINE = 18;
 /** A few lines beyond the edge, so that scrolling can begin. */
 const SPARE = 4;
 
-export class KvraftEvents extends LitElement {
+export class KvraftEvents extends Translated {
   static override properties = {
-    t: { attribute: false },
     happenings: { attribute: false },
     tell: { attribute: false },
     newest: { state: true },
@@ -92,7 +92,6 @@ export class KvraftEvents extends LitElement {
     `,
   ];
 
-  declare t: Translate;
   /** Newest first. */
   declare happenings: readonly Happening[];
   declare tell: (happening: Happening) => string;
@@ -106,7 +105,6 @@ export class KvraftEvents extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
     this.happenings = [];
     this.tell = ({ event }) => event.text;
     this.newest = true;

@@ -1,14 +1,15 @@
 /** The headline of a run, with one next step, or a scenario's Back and Next. Its height never depends on its text. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
+import type { Step } from '../run/step.ts';
 import { withKey } from '../ui/actions.ts';
 import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
 import { differs, signal } from '../ui/view-events.ts';
 import { headlineStyles } from './headline.styles.ts';
 import { NamePointer, nameStyles } from './name-pointer.ts';
 import type { Name } from './names.ts';
-import { calmTexts, type Step } from '../i18n/calm-texts.ts';
 
 export interface Headline {
   readonly title: string;
@@ -35,22 +36,20 @@ export interface Headline {
 /** Back and Next. At the end of its way each keeps its place and the focus. */
 export function captionWays({ back, next }: { readonly back: boolean; readonly next: boolean }, t: Translate): TemplateResult[] {
   return ([['previous-caption', -1, back], ['next-caption', 1, next]] as const).map(([name, way, isOpen]) => {
-    const text = calmTexts(t)(`scenario.${name}`);
+    const text = t(`scenario.${name}`);
     return html`<button class="${name} ${isOpen && way === 1 ? 'primary' : ''}" data-testid=${name} aria-disabled=${!isOpen} title=${withKey(text, name)}
       @click=${({ target }: Event) => isOpen && signal(target as Element, 'lab-next-caption', { way })}>${text}</button>`;
   });
 }
 
-export class KvraftHeadline extends LitElement {
+export class KvraftHeadline extends Translated {
   static override properties = {
-    t: { attribute: false },
     said: { attribute: false, hasChanged: differs },
     held: { state: true },
     rule: { state: true },
   };
   static override styles = [shared, nameStyles, headlineStyles];
 
-  declare t: Translate;
   declare said: Headline | undefined;
   declare act: (step: Step) => void;
   /** The step under the pointer, which stays until it is chosen or the pointer leaves. */
@@ -114,7 +113,7 @@ export class KvraftHeadline extends LitElement {
                 @pointerleave=${() => (this.held = undefined)}
                 @click=${choose}
               >
-                ${calmTexts(t)(`step.${step}`)}
+                ${t(`step.${step}`)}
               </button>`
         }
         <slot></slot>

@@ -1,10 +1,11 @@
 /** Shows everything about one server, client, entry or message. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { ClientView, ServerView, MessageStory } from '../engine/engine.ts';
 import type { MessageInFlight, Party } from '../engine/frame.ts';
-import { grouped, isTextKey, timeText, translator, type Translate } from '../i18n/translate.ts';
+import { grouped, isTextKey, timeText } from '../i18n/translate.ts';
 import { messageItems } from '../cluster/menu-items.ts';
 import { describe, fieldsOf, messageName, partyName } from '../narration/message-text.ts';
+import { Translated } from '../ui/translated.ts';
 import { inspectorStyles } from './inspector.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
@@ -33,16 +34,14 @@ const FRESH = 60;
 /** `value` is compared as text to detect changes; `shown` may be a link instead. */
 type Row = readonly [label: string, value: string | TemplateResult, shown?: TemplateResult | string];
 
-export class KvraftInspector extends LitElement {
+export class KvraftInspector extends Translated {
   static override properties = {
-    t: { attribute: false },
     subject: { attribute: false },
     flight: { attribute: false },
     now: { attribute: false },
   };
   static override styles = [shared, inspectorStyles];
 
-  declare t: Translate;
   declare subject: Subject;
   /** The messages in flight, as text for readers who do not see the ring. */
   declare flight: readonly MessageInFlight[];
@@ -55,7 +54,6 @@ export class KvraftInspector extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
     this.subject = { kind: 'none' };
     this.flight = [];
     this.now = 0;

@@ -1,9 +1,10 @@
 /** The judges: the properties that they check at every step, and the hash of the trace. */
-import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
+import { html, nothing, svg, type TemplateResult } from 'lit';
 import { breachText, namedIn } from '../narration/violation-text.ts';
 import type { ExpectationView, JudgeView, Trouble, ViolationView } from '../engine/engine.ts';
-import { type Language, errorText, grouped, isTextKey, timeText, translator, type Translate } from '../i18n/translate.ts';
+import { errorText, grouped, isTextKey, timeText } from '../i18n/translate.ts';
 import type { Expectation } from '../narration/condition-text.ts';
+import { Translated } from '../ui/translated.ts';
 import { judgesStyles } from './judges.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 
@@ -51,22 +52,19 @@ let stakes: typeof import('../narration/why-it-matters.ts') | undefined;
 /** The texts of expectations; fetched with the first one. */
 let conditions: typeof import('../narration/condition-text.ts') | undefined;
 
-export class KvraftJudges extends LitElement {
+export class KvraftJudges extends Translated {
   static override properties = {
-    t: { attribute: false },
     judges: { attribute: false },
     violations: { attribute: false },
     hash: { attribute: false },
     expect: { attribute: false },
     verdicts: { attribute: false },
     troubles: { attribute: false },
-    language: { attribute: false },
     act: { attribute: false },
     open: { state: true },
   };
   static override styles = [shared, judgesStyles];
 
-  declare t: Translate;
   declare judges: readonly JudgeView[];
   declare violations: readonly ViolationView[];
   declare hash: string;
@@ -74,21 +72,18 @@ export class KvraftJudges extends LitElement {
   declare expect: readonly Expectation[];
   declare verdicts: readonly ExpectationView[];
   declare troubles: readonly Trouble[];
-  declare language: Language;
   declare act: JudgeActions;
   /** The judge whose description is open. */
   declare open: string | undefined;
 
   constructor() {
     super();
-    this.t = translator('en');
     this.judges = [];
     this.violations = [];
     this.hash = '';
     this.expect = [];
     this.verdicts = [];
     this.troubles = [];
-    this.language = 'en';
   }
 
   protected override willUpdate(): void {

@@ -2,12 +2,12 @@
  * The logs of all servers: a row for each server, a column for each index. It fills the box that it
  * is given, and reads only the indexes that it shows.
  */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
-import { translator, type Translate } from '../i18n/translate.ts';
 import { fateOf } from '../simulation/entry-fate.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
 import { differs, signal, type Named, type Selection } from '../ui/view-events.ts';
 import { entryCard } from './entry-card.ts';
 import { wordsOf, type PartialLogs } from './log-cell.ts';
@@ -39,9 +39,8 @@ const DRAG = 8;
 const CARD = 72;
 const UNMEASURED = { width: 520, height: 220, unit: 1 };
 
-export class KvraftLogs extends LitElement {
+export class KvraftLogs extends Translated {
   static override properties = {
-    t: { attribute: false },
     read: { attribute: false },
     view: { attribute: false },
     leader: { attribute: false },
@@ -65,7 +64,6 @@ export class KvraftLogs extends LitElement {
   };
   static override styles = [shared, logsStyles];
 
-  declare t: Translate;
   declare read: ReadLogs;
   /** The cluster at the last change of a log, a commit index or an applied index. */
   declare view: ClusterView;
@@ -118,7 +116,6 @@ export class KvraftLogs extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
     this.read = () => undefined;
     this.view = EMPTY_VIEW;
     this.marks = [];

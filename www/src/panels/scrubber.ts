@@ -1,9 +1,10 @@
 /** The time line: everything simulated in this branch, with its terms, crashes, partitions and violations. */
-import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
+import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import type { Caption } from '../simulation/captions.ts';
 import type { MarkView } from '../engine/engine.ts';
-import { timeText, translator, type Translate } from '../i18n/translate.ts';
+import { timeText } from '../i18n/translate.ts';
+import { Translated } from '../ui/translated.ts';
 import { scrubberStyles } from './scrubber.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { captionsOf, lengthFor, placesOf, reignsOf, signsOf, widthOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
@@ -40,9 +41,8 @@ const SLACK = 5;
 const ROOM_FOR_TERM = 0.022;
 const SECOND = 1000;
 
-export class KvraftScrubber extends LitElement {
+export class KvraftScrubber extends Translated {
   static override properties = {
-    t: { attribute: false },
     marks: { attribute: false },
     bookmarks: { attribute: false },
     captions: { attribute: false },
@@ -58,7 +58,6 @@ export class KvraftScrubber extends LitElement {
   };
   static override styles = [shared, scrubberStyles];
 
-  declare t: Translate;
   declare marks: readonly MarkView[];
   declare bookmarks: readonly Bookmark[];
   /** The captions of a scenario, and the place of the current one among them. */
@@ -92,7 +91,6 @@ export class KvraftScrubber extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
     this.marks = [];
     this.bookmarks = [];
     this.captions = [];

@@ -11,7 +11,6 @@ import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { signal, stayAt } from '../ui/view-events.ts';
 import { soFarStyles } from './so-far.styles.ts';
-import { calmTexts } from '../i18n/calm-texts.ts';
 
 /** The number of turning points in the list. */
 const TURNS = 12;
@@ -73,12 +72,11 @@ export class KvraftSoFar extends LitElement {
   }
 
   #draw({ marks: all, calls, captions }: Past, t: Translate): TemplateResult {
-    const say = calmTexts(t);
     const replies = calls.flatMap(({ client, command, returned: tick, result, outcome }): Turn[] => {
       if (tick == null || outcome !== 'done') return [];
       const { key, text: value } = commandOf(command);
       const isWritten = key !== undefined && result === 'OK';
-      return [{ tick, sign: '✓', text: isWritten ? say('so-far.committed', { c: `C${client}`, value }) : `${value} → ${quotedIfNeeded(result)}` }];
+      return [{ tick, sign: '✓', text: isWritten ? t('so-far.committed', { c: `C${client}`, value }) : `${value} → ${quotedIfNeeded(result)}` }];
     });
     const marks = all.slice(-TURNS);
     // Each cut link has a mark of its own.
@@ -105,7 +103,7 @@ const SIGNS = { leader: '★', crashed: '✕', restarted: '↻', cut: '╱', hea
 function turnOf({ tick, kind, server, term, property = '' }: MarkView, t: Translate): Turn | undefined {
   if (!Object.hasOwn(SIGNS, kind)) return undefined;
   const name = kind as keyof typeof SIGNS;
-  const text = calmTexts(t)(`so-far.${name}`, { s: `S${server}`, term: term ?? 0, promise: promiseName(property, t) });
+  const text = t(`so-far.${name}`, { s: `S${server}`, term: term ?? 0, promise: promiseName(property, t) });
   return { tick, sign: SIGNS[name], text, ...(term === undefined ? {} : { term }) };
 }
 

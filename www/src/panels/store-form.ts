@@ -1,7 +1,7 @@
 /** The form with which a client puts, appends or gets. It only collects the request; its host sends it. */
-import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import type { Translate } from '../i18n/translate.ts';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
 import { storeFormStyles } from './store-form.styles.ts';
 
 export const VERBS = ['put', 'append', 'get'] as const;
@@ -19,9 +19,8 @@ const SIDE_BY_SIDE = 2;
 /** The code of a key press that belongs to an input method. Safari sends it after the composition has ended. */
 const COMPOSING = 229;
 
-export class KvraftStoreForm extends LitElement {
+export class KvraftStoreForm extends Translated {
   static override properties = {
-    t: { attribute: false },
     clients: { attribute: false },
     key: { attribute: false },
     note: { attribute: false },
@@ -30,7 +29,6 @@ export class KvraftStoreForm extends LitElement {
   };
   static override styles = [shared, storeFormStyles];
 
-  declare t: Translate;
   /** The number of clients. */
   declare clients: number;
   /** A key that was chosen elsewhere; it replaces the typed one when it changes. */

@@ -1,9 +1,10 @@
 /** The choice of the key that the servers show. */
-import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Translate } from '../i18n/translate.ts';
 import { keysIn, type Store, type Values } from '../simulation/values.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
 
 /** A label of the class `choice` shows a text of its own, and its `select` lies invisibly on top. */
 export const choiceStyles = css`
@@ -52,8 +53,8 @@ export function keySelect(
   </select>`;
 }
 
-export class KvraftKeyChoice extends LitElement {
-  static override properties = { t: { attribute: false }, values: { attribute: false } };
+export class KvraftKeyChoice extends Translated {
+  static override properties = { values: { attribute: false } };
   static override styles = [
     shared,
     choiceStyles,
@@ -83,7 +84,6 @@ export class KvraftKeyChoice extends LitElement {
     `,
   ];
 
-  declare t: Translate;
   declare values: Values | undefined;
   declare choose: (key: string) => void;
 

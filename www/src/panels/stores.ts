@@ -1,13 +1,13 @@
 /** The stores of all servers as a table: servers are rows, and keys are columns. It takes plain data and a box. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
-import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { keysIn, valueIn, valueText } from '../simulation/values.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
+import { Translated } from '../ui/translated.ts';
 import { differs, type Named } from '../ui/view-events.ts';
 import { MARKS, marksOf } from './server-marks.ts';
 import { columnsOf, lagOf } from './store-columns.ts';
@@ -20,9 +20,8 @@ const COLUMN = 56;
 /** The last letters of a long value stay in view, because Append changes them. */
 const TAIL = 3;
 
-export class KvraftStores extends LitElement {
+export class KvraftStores extends Translated {
   static override properties = {
-    t: { attribute: false },
     view: { attribute: false },
     servers: { attribute: false },
     other: { attribute: false },
@@ -34,7 +33,6 @@ export class KvraftStores extends LitElement {
   };
   static override styles = [shared, storesStyles];
 
-  declare t: Translate;
   declare view: ClusterView | undefined;
   declare servers: readonly ServerView[] | undefined;
   /** The servers of another run. Values that differ from theirs are marked. */

@@ -1,8 +1,9 @@
 /** The controls for time: play, steps, jumps, restart and speed; and the clock. */
-import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
+import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { TextKey } from '../i18n/translate.ts';
-import { timeText, translator, type Translate } from '../i18n/translate.ts';
+import { timeText } from '../i18n/translate.ts';
 import { positionOf, speedAt, speedText } from '../simulation/playback.ts';
+import { Translated } from '../ui/translated.ts';
 import { transportStyles } from './transport.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
@@ -16,9 +17,8 @@ const RESET = svg`<path d="M8 3a5 5 0 1 1 -4.9 6h1.7a3.4 3.4 0 1 0 3.2 -4.4v2.2l
 /** The sign of branches, as lines. */
 export const FORK = 'M3.5 14V2.5M3.5 10.5c0 -4 8 -1.5 8 -8M8.7 5L11.5 2.2L14.3 5';
 
-export class KvraftTransport extends LitElement {
+export class KvraftTransport extends Translated {
   static override properties = {
-    t: { attribute: false },
     playing: { attribute: false },
     backwards: { attribute: false },
     speed: { attribute: false },
@@ -28,7 +28,6 @@ export class KvraftTransport extends LitElement {
   };
   static override styles = [shared, transportStyles];
 
-  declare t: Translate;
   declare playing: boolean;
   declare backwards: boolean;
   declare speed: number;
@@ -42,7 +41,6 @@ export class KvraftTransport extends LitElement {
 
   constructor() {
     super();
-    this.t = translator('en');
     this.playing = false;
     this.backwards = false;
     this.speed = 1;

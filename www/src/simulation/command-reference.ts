@@ -1,11 +1,12 @@
 /** The commands in the help: their syntax, and their description in the reader's language. */
-import { withTexts } from '../i18n/translate.ts';
+import { texts } from '../i18n/texts.ts';
 import { reference } from '../i18n/en/reference.ts';
+import { reference as chinese } from '../i18n/zh-cn/reference.ts';
 
 export type ReferenceKey = keyof typeof reference;
 
 /** The texts of the help. */
-export const referenceIn = withTexts(reference);
+export const referenceIn = texts(reference, chinese);
 
 export const COMMANDS: readonly (readonly [syntax: string, meaning: ReferenceKey])[] = [
   ['put KEY VALUE', 'help.put'],

@@ -2,12 +2,12 @@
  * The labels of a step. Put it last into the positioned element that has the views. Each label stands beside its thing,
  * with a line to it. A label for which there is no room is listed below the views, with the name of its thing.
  */
-import { LitElement, css, html, svg, type PropertyValues, type TemplateResult } from 'lit';
+import { css, html, svg, type PropertyValues, type TemplateResult } from 'lit';
 
 import type { Box, Point } from '../cluster/geometry.ts';
-import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { firstSentence } from '../simulation/captions.ts';
+import { Translated } from '../ui/translated.ts';
 import { differs } from '../ui/view-events.ts';
 import { VIEWS, linesIn, solidIn, thingIn } from './drawn-things.ts';
 import { lineTo, placeLabel, pointsBetween } from './label-place.ts';
@@ -19,9 +19,8 @@ const NARROWER = 60;
 /** A label stays listed after this many misses. One is not enough: a view may not have its size yet. */
 const MISSES_MAX = 3;
 
-export class KvraftLabels extends LitElement {
+export class KvraftLabels extends Translated {
   static override properties = {
-    t: { attribute: false },
     labels: { attribute: false, hasChanged: differs },
   };
   static override styles = css`
@@ -77,7 +76,6 @@ export class KvraftLabels extends LitElement {
     }
   `;
 
-  declare t: Translate;
   declare labels: readonly Label[];
 
   readonly #sizes = new ResizeObserver(() => this.#placeSoon());

@@ -1,9 +1,8 @@
 /** The frame of a step of a lesson or a scenario: a bar with its title and its steps, above the host's words and picture. */
-import { LitElement, html, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 
-import { calmTexts } from '../i18n/calm-texts.ts';
-import type { Translate } from '../i18n/translate.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
 import { slideStyles } from './slide.styles.ts';
 
 export interface SlideTop {
@@ -23,18 +22,17 @@ export interface SlideActions {
   readonly close: () => void;
 }
 
-export class KvraftSlide extends LitElement {
-  static override properties = { t: { attribute: false }, top: { attribute: false }, act: { attribute: false } };
+export class KvraftSlide extends Translated {
+  static override properties = { top: { attribute: false }, act: { attribute: false } };
   static override styles = [shared, slideStyles];
 
-  declare t: Translate;
   declare top: SlideTop;
   declare act: SlideActions;
 
   override render(): TemplateResult {
     const { t, act } = this;
     const { list, title, close, step, steps } = this.top;
-    const place = calmTexts(t)('scenario.place', { number: step + 1, all: steps });
+    const place = t('scenario.place', { number: step + 1, all: steps });
     // One slider instead of a button for each step, so that it is one stop for the keyboard and wide enough for a finger.
     return html`<div class="top">
         <b class="brand">${t('title')}</b>
@@ -43,7 +41,7 @@ export class KvraftSlide extends LitElement {
         <span class="steps">
           ${Array.from({ length: steps }, (_, at) => html`<i class=${at < step ? 'past' : at === step ? 'now' : ''}></i>`)}
           <input type="range" data-testid="slide-step" min="1" max=${steps} .value=${String(step + 1)}
-            aria-label=${calmTexts(t)('scenario.steps')} aria-valuetext=${place} @input=${this.#slide} />
+            aria-label=${t('scenario.steps')} aria-valuetext=${place} @input=${this.#slide} />
         </span>
         <span class="place" data-testid="slide-place" aria-hidden="true">${place}</span>
         <slot name="tools"></slot>

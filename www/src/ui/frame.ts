@@ -2,7 +2,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 
-import { calmTexts } from '../i18n/calm-texts.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from './panes.ts';
 import type { ShownPanels } from './shown-panels.ts';
@@ -56,7 +55,7 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
   const texts: PaneTexts<Panel> = {
     all: t('tab.label'),
     name,
-    close: (panel) => calmTexts(t)('calm.close', { panel }),
+    close: (panel) => t('calm.close', { panel }),
   };
   const panes = (panels: readonly Panel[] = []): unknown =>
     panels.map((panel) => (shown.has(panel) ? pane(panel, parts(panel), shown, texts) : nothing));

@@ -1,19 +1,11 @@
 /** The base class of all sheets. */
-import { LitElement } from 'lit';
-import { translator, type Translate } from '../i18n/translate.ts';
 import { shared } from './shared.styles.ts';
 import { sheetStyles } from './sheet.styles.ts';
+import { Translated } from './translated.ts';
 
 /** A popover that closes itself after its action. */
-export abstract class Sheet extends LitElement {
+export abstract class Sheet extends Translated {
   static override styles = [shared, sheetStyles];
-
-  declare t: Translate;
-
-  constructor() {
-    super();
-    this.t = translator('en');
-  }
 
   override connectedCallback(): void {
     super.connectedCallback();

@@ -51,7 +51,7 @@ function markOf(check: Check, checking: Checking | undefined): keyof typeof MARK
 }
 
 function checkList({ stage, checking, speech: { language } }: Shown): TemplateResult {
-  const say = sayIn(language);
+  const say = sayIn({ language });
   const row = (mark: keyof typeof MARKS, text: string, share?: number): TemplateResult =>
     html`<li class=${mark}>
       <span role="img" aria-label=${say(`check.is.${mark}`)}>${MARKS[mark]}</span>${text}
@@ -76,7 +76,7 @@ export function ruleList(stage: Stage, { language }: Speech): TemplateResult {
 
 function rules(shown: Shown, act: CheckActions, isBrief: boolean): TemplateResult {
   const { stage, speech, hasRaft } = shown;
-  const say = sayIn(speech.language);
+  const say = sayIn(speech);
   const link = (text: string, click: () => void): TemplateResult =>
     html`<button class="link" @click=${click}>${text}</button>`;
   return html`<section class="about scroll ${isBrief ? 'brief' : ''}" tabindex="0" aria-label=${say('stage.rules')}>
@@ -90,7 +90,7 @@ function rules(shown: Shown, act: CheckActions, isBrief: boolean): TemplateResul
 /** The sentence of a result, and what follows it. */
 function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown] | undefined {
   const { stage, checking, failure, unwritten, speech } = shown;
-  const say = sayIn(speech.language);
+  const say = sayIn(speech);
   const outcome = checking?.outcome;
   if (checking === undefined || outcome === undefined || outcome.kind === 'stopped') return undefined;
   if (outcome.kind === 'trouble') {
@@ -136,7 +136,7 @@ function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown]
 }
 
 function figures({ checking, speech: { language } }: Shown): TemplateResult | typeof nothing {
-  const [say, { own, ours } = { own: undefined, ours: undefined }] = [sayIn(language), checking?.figures];
+  const [say, { own, ours } = { own: undefined, ours: undefined }] = [sayIn({ language }), checking?.figures];
   const kinds = (['messages', 'failover'] as const).filter((kind) => own?.[kind] !== undefined);
   if (kinds.length === 0) return nothing;
   const row = (kind: (typeof kinds)[number]): TemplateResult => {
@@ -151,7 +151,7 @@ function figures({ checking, speech: { language } }: Shown): TemplateResult | ty
 }
 
 function notes({ checking, speech }: Shown): TemplateResult[] {
-  const say = sayIn(speech.language);
+  const say = sayIn(speech);
   return [...(checking?.notes.values() ?? [])].map(
     (note) => html`<p data-testid="check-note">${withCode(say('check.note', { note: speech.tell(note) }))}</p>`,
   );
@@ -159,7 +159,7 @@ function notes({ checking, speech }: Shown): TemplateResult[] {
 
 export function checksPane(shown: Shown, act: CheckActions): TemplateResult {
   const { stage, checking, failure, unwritten, speech } = shown;
-  const say = sayIn(speech.language);
+  const say = sayIn(speech);
   const [verdict, next] = [verdictOf(shown, act), STAGES[numberOf(stage)]];
   const hasPassed = checking?.outcome?.kind === 'passed';
   const earlier = failure === undefined || stageOf(failure.check) === stage ? undefined : stageOf(failure.check);

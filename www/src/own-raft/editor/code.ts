@@ -82,7 +82,7 @@ export class Code {
   }
 
   speak(language: Language): void {
-    const say = sayIn(language);
+    const say = sayIn({ language });
     const phrases = Object.entries(CODEMIRROR_PHRASES).map(([phrase, key]) => [phrase, say(key)] as const);
     this.#words = [
       apiHelp(language),
@@ -100,7 +100,7 @@ export class Code {
   }
 
   warn(language: Language): void {
-    const say = sayIn(language);
+    const say = sayIn({ language });
     const all = warningsOf(this.view.state).map(({ at, kind, name }) => ({
       at,
       text: say(`editor.warning.${kind}`, { name }),

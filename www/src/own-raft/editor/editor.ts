@@ -242,7 +242,7 @@ export class KvraftEditor extends LitElement {
       this.#failure,
     ];
     const { language } = speech;
-    const say = sayIn(language);
+    const say = sayIn({ language });
     const hasRaft = !usesClasses(sheet.draft.text) || /\bclass\s+Raft\b/.test(sheet.draft.text);
     const isRunning = checking !== undefined && checking.outcome === undefined && stage.part === 'hunt';
     const link = (address: string, text: string): TemplateResult =>
@@ -277,7 +277,7 @@ export class KvraftEditor extends LitElement {
 
   /** What a run cannot do yet, and the way back. */
   #runNote(hasRaft: boolean): TemplateResult {
-    const say = sayIn(this.speech.language);
+    const say = sayIn(this.speech);
     const isGrowing = hasRaft && usesClasses(this.#sheet.draft.text);
     const lacks = (id: string): boolean =>
       isGrowing && STAGES.slice(STAGES.findIndex((it) => it.id === id)).every((it) => passed(it.id) === undefined);
@@ -304,7 +304,7 @@ export class KvraftEditor extends LitElement {
       this.#hints.set(check, number);
       this.requestUpdate();
     };
-    const say = sayIn(this.speech.language);
+    const say = sayIn(this.speech);
     return html`<button data-testid="editor-hint" @click=${click}>${isOpen && shown === count ? say('editor.hint.hide') : say('editor.hint', { number, count })}</button>`;
   }
 
@@ -313,7 +313,7 @@ export class KvraftEditor extends LitElement {
     this.#ours?.destroy();
     this.#ours = undefined;
     if (side === 'ours') {
-      const label = sayIn(this.speech.language)('ours.title');
+      const label = sayIn(this.speech)('ours.title');
       this.#ours = listing(this.renderRoot as ShadowRoot, ourMethods(this.#stage, starter('en')), label);
     }
     this.toggleAttribute('covers', side !== undefined);
@@ -325,7 +325,7 @@ export class KvraftEditor extends LitElement {
   #beside(): TemplateResult | typeof nothing {
     if (this.#side === undefined) return nothing;
     const { language } = this.speech;
-    const say = sayIn(language);
+    const say = sayIn({ language });
     const name = this.#side === 'api' ? this.#nameOf('api') : say('ours.title');
     const close = (): void => {
       this.#showSide(undefined);
@@ -340,7 +340,7 @@ export class KvraftEditor extends LitElement {
 
   /** The ways on after the last hint. */
   #help(): TemplateResult {
-    const say = sayIn(this.speech.language);
+    const say = sayIn(this.speech);
     const earlier = STAGES[STAGES.indexOf(this.#stage) - 1];
     const goOn = (stage: Stage): void => {
       this.#sheet.openText(`after-${stage.id}.mjs`, ourSolution(stage));
@@ -364,7 +364,7 @@ export class KvraftEditor extends LitElement {
 
   #nameOf(pane: Exclude<Pane, 'hints'> | 'api'): string {
     const isProtocol = pane === 'api' && !usesClasses(this.#sheet.draft.text);
-    return sayIn(this.speech.language)(isProtocol ? 'editor.protocol' : `editor.${pane}`);
+    return sayIn(this.speech)(isProtocol ? 'editor.protocol' : `editor.${pane}`);
   }
 
   /** Its frame is always there, so that a screen reader says each new hint. */
@@ -382,7 +382,7 @@ export class KvraftEditor extends LitElement {
     if (pane === undefined || pane === 'hints') return nothing;
     const name = this.#nameOf(pane);
     if (pane === 'console') {
-      const printed = this.#sheet.printed || sayIn(language)('editor.console.empty');
+      const printed = this.#sheet.printed || sayIn({ language })('editor.console.empty');
       return html`<pre class="pane panel scroll mono" role="region" tabindex="0" aria-label=${name}>${printed}</pre>`;
     }
     return html`<div class="pane panel scroll" role="group" tabindex="0" aria-label=${name}>${ruleList(this.#stage, this.speech)}</div>`;

@@ -76,7 +76,7 @@ export class Failure {
 
   render(speech: Speech, go: (position: number) => void): TemplateResult {
     const { steps, first, headline } = this.checked;
-    const say = sayIn(speech.language);
+    const say = sayIn(speech);
     const told = (text: Checked['steps'][number]['text']): string =>
       headline !== undefined && speech.tell(text) === speech.tell(headline) ? say('check.here') : speech.tell(text);
     const row = ({ text }: Checked['steps'][number], at: number): TemplateResult =>
@@ -100,8 +100,8 @@ export class Failure {
     const marks = culprit === undefined ? [] : removedBetween(recording, before, step.record, culprit, nameOf);
     const notes = marks[0] && new Map([[marks[0].server, speech.say('logs.removed')]]);
     const hasEntries = recording.core.moment(recording.last).servers.some(({ reach = 0 }) => reach > 0);
-    return html`<kvraft-ring .t=${speech.t} .acts=${false} .accused=${culprit === undefined ? [] : [`S${culprit}`]}></kvraft-ring>
-      ${hasEntries || marks.length > 0 ? html`<kvraft-logs style="--servers: ${recording.run.servers}" .t=${speech.t} .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes} .timeJumpCount=${step.record}></kvraft-logs>` : nothing}`;
+    return html`<kvraft-ring .acts=${false} .accused=${culprit === undefined ? [] : [`S${culprit}`]}></kvraft-ring>
+      ${hasEntries || marks.length > 0 ? html`<kvraft-logs style="--servers: ${recording.run.servers}" .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes} .timeJumpCount=${step.record}></kvraft-logs>` : nothing}`;
   }
 
   /** Call it after each update. */

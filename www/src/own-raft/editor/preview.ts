@@ -103,9 +103,9 @@ class KvraftPreview extends LitElement {
   protected override render(): TemplateResult | typeof nothing {
     const playback = this.#run?.player.playback;
     if (playback === undefined || this.#picture === undefined) return nothing;
-    const say = sayIn(this.speech.language);
+    const say = sayIn(this.speech);
     const toggle = (): void => (playback.playing ? playback.pause() : playback.play());
-    return html`<kvraft-ring .t=${this.speech.t} .acts=${false}></kvraft-ring>
+    return html`<kvraft-ring .acts=${false}></kvraft-ring>
       <p class="muted">${say('preview.about')} <button class="link" @click=${toggle}>${say(playback.playing ? 'preview.pause' : 'preview.play')}</button></p>`;
   }
 }

@@ -17,7 +17,7 @@ const row = (name: string, text: string): TemplateResult =>
   html`<dt><code>${name}</code></dt><dd>${withCode(text)}</dd>`;
 
 export function protocol(language: Language): TemplateResult {
-  const say = sayIn(language);
+  const say = sayIn({ language });
   return html`<p>${withCode(say('protocol.in'))}</p>
     <dl>${INPUTS.map((name) => row(name, say(`protocol.in.${name}`)))}</dl>
     <p>${say('protocol.out')}</p>

@@ -54,7 +54,7 @@ export class Sheet {
   }
 
   get #say(): Say {
-    return sayIn(this.#host.language());
+    return sayIn({ language: this.#host.language() });
   }
 
   #newDraft(): Draft {

@@ -13,7 +13,7 @@ export function stageBar(
   open: (stage: Stage) => void,
   language: Language,
 ): TemplateResult {
-  const say = sayIn(language);
+  const say = sayIn({ language });
   const item = (stage: Stage, at: number): TemplateResult => {
     const hasPassed = stage !== failing && passed(stage.id) !== undefined;
     const isFirst = stage.part !== STAGES[at - 1]?.part;

@@ -1,11 +1,12 @@
 /** The editor's texts in the reader's language. */
 import { editor as en } from '../../i18n/en/editor.ts';
-import { catalog, type Language, type Say as SayOf } from '../../i18n/translate.ts';
+import { texts } from '../../i18n/texts.ts';
+import type { Say as SayOf } from '../../i18n/translate.ts';
 import { editor as zhCN } from '../../i18n/zh-cn/editor.ts';
 
 export type Say = SayOf<typeof en>;
 
-export const sayIn = (language: Language): Say => catalog<typeof en>(language, language === 'en' ? en : zhCN).say;
+export const sayIn = texts(en, zhCN);
 
 /** CodeMirror knows its own texts by their English. */
 export const CODEMIRROR_PHRASES = {

@@ -4,7 +4,8 @@ import { html, LitElement, nothing, type TemplateResult } from 'lit';
 import { loadHuntTools } from '../../engine/hunt-tools.ts';
 import { compileTools } from '../../engine/tools-module.ts';
 import { hunt as en } from '../../i18n/en/hunt.ts';
-import { catalog, grouped, type Say } from '../../i18n/translate.ts';
+import { texts } from '../../i18n/texts.ts';
+import { grouped, type Say } from '../../i18n/translate.ts';
 import { hunt as zhCN } from '../../i18n/zh-cn/hunt.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { commonStyles } from '../common.styles.ts';
@@ -21,6 +22,8 @@ import { hashOf } from '../wasm/ticket.ts';
 import { keepFindings, keptFindings } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Group } from './search.ts';
+
+const sayIn = texts(en, zhCN);
 
 /** The length of a search, in seconds. */
 const SECONDS = 30;
@@ -58,8 +61,7 @@ export class HuntPanel extends LitElement {
   }
 
   get #say(): Say<typeof en> {
-    const { language } = this.speech;
-    return catalog<typeof en>(language, language === 'en' ? en : zhCN).say;
+    return sayIn(this.speech);
   }
 
   readonly #toggle = (): void => {

@@ -1,8 +1,8 @@
 /** The words above a live run: its trouble, its broken promise, its scenario, or else its situation. Pure. */
 import type { MarkView } from '../../engine/engine.ts';
-import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 import type { Params } from '../../i18n/translate.ts';
 import type { Headline } from '../../panels/headline.ts';
+import type { Step } from '../../run/step.ts';
 import { firstSentence } from '../../simulation/captions.ts';
 import { plain, type Speech } from '../speech.ts';
 import type { Feed, Steering } from './feed.ts';
@@ -67,7 +67,7 @@ export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: read
     return { title, more: `${measured} ${trouble ?? ''}`.trim(), why };
   }
   const waits = pending.at(-1);
-  const about = waits && calmTexts(speech.t)(`calm.waits.${waits === 'write' || waits === 'cut' ? waits : 'crash'}`);
+  const about = waits && speech.t(`calm.waits.${waits === 'write' || waits === 'cut' ? waits : 'crash'}`);
   return { title, more: trouble ?? about ?? (isAtEnd ? remark : undefined) ?? say(`live.more.${kind}`), why };
 }
 
@@ -81,8 +81,7 @@ function inScenario(scenario: Scenario, now: number, speech: Speech): Headline {
   // An ending is a verdict, a colon, and its grounds.
   const [, verdict, grounds] = (isOver ? /^(.+?(?:: |：))(.+)$/s.exec(text) : null) ?? [];
   const [first, rest] = verdict === undefined ? firstSentence(text) : [verdict.trim(), grounds ?? ''];
-  const note =
-    at < 0 ? '' : calmTexts(speech.t)('scenario.place', { number: at + 1, all: Math.max(scenario.stages, at + 1) });
+  const note = at < 0 ? '' : speech.t('scenario.place', { number: at + 1, all: Math.max(scenario.stages, at + 1) });
   return {
     title: first,
     more: rest,

@@ -10,7 +10,6 @@ import type { KvraftRing } from '../../cluster/ring.ts';
 import { linesOf } from '../../cluster/steps.ts';
 import '../../dialogs/branches.ts';
 import type { FuturesActions } from '../../dialogs/branches.ts';
-import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 import '../../panels/headline.ts';
 import type { Headline } from '../../panels/headline.ts';
 import '../../panels/scrubber.ts';
@@ -18,6 +17,7 @@ import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import '../../panels/store-form.ts';
 import '../../panels/store-key.ts';
 import { FORK, type KvraftTransport } from '../../panels/transport.ts';
+import type { Step } from '../../run/step.ts';
 import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { Selection } from '../../ui/view-events.ts';
 import type { Steering } from './feed.ts';
@@ -63,7 +63,7 @@ export function liveLayout(screen: LiveScreen): TemplateResult {
       parts: (panel) => partsOf(panel, screen, exits.finding),
       servers: viewer?.recording.run.servers ?? 5,
       isBusy: progress !== undefined,
-      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${feed.steering?.scenario !== undefined} .t=${t} .said=${screen.said} .act=${exits.scenarios}>
+      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${feed.steering?.scenario !== undefined} .said=${screen.said} .act=${exits.scenarios}>
           ${exitButtons(screen)}
         </kvraft-headline>
         <div class="hidden-text" role="status">${screen.announced}</div>`,
@@ -124,12 +124,12 @@ function scene(screen: LiveScreen): Scene {
   const allows = (line: string): boolean => feed.allows(line);
   const canRepair = !isOff && feed.allows('heal') && (linesOf('repair', acted) ?? []).length > 0;
   return {
-    picture: html`<kvraft-ring .t=${t} .selection=${screen.selection} .acts=${feed.steering !== undefined} .allows=${guard([feed], () => allows)} .paintInWorker=${paintInWorker}
+    picture: html`<kvraft-ring .selection=${screen.selection} .acts=${feed.steering !== undefined} .allows=${guard([feed], () => allows)} .paintInWorker=${paintInWorker}
         .calls=${guard([latest.map((call) => `${call?.call} ${call?.returned}`).join()], calls)} .accused=${isAccused ? [`S${broken.server}`] : NONE}
         .hides=${picture?.hasStores === false ? ['values'] : NONE} .inspects=${shown.has('inspect') ? NONE : ['server']}></kvraft-ring>
-      ${picture?.hasStores === true ? html`<kvraft-key-choice class="corner" .t=${t} .values=${picture.values} .choose=${screen.choose}></kvraft-key-choice>` : nothing}
+      ${picture?.hasStores === true ? html`<kvraft-key-choice class="corner" .values=${picture.values} .choose=${screen.choose}></kvraft-key-choice>` : nothing}
       <div class="corner end">
-        <button data-testid="act-repair" ?hidden=${!canRepair} @click=${() => actor.step('repair')}>${calmTexts(t)('step.repair')}</button>
+        <button data-testid="act-repair" ?hidden=${!canRepair} @click=${() => actor.step('repair')}>${t('step.repair')}</button>
       </div>`,
     past: pastNotice(screen),
     form: form(screen),
@@ -140,8 +140,8 @@ function scene(screen: LiveScreen): Scene {
   };
 }
 
-function form({ feed, actor, speech, choose }: LiveScreen): TemplateResult {
-  return html`<kvraft-store-form .t=${speech.t} .clients=${feed.clients} .key=${actor.key} .note=${actor.note} .send=${actor.send} .choose=${choose}></kvraft-store-form>`;
+function form({ feed, actor, choose }: LiveScreen): TemplateResult {
+  return html`<kvraft-store-form .clients=${feed.clients} .key=${actor.key} .note=${actor.note} .send=${actor.send} .choose=${choose}></kvraft-store-form>`;
 }
 
 function transport({ player, feed, viewer, speech }: LiveScreen): TemplateResult {
@@ -154,11 +154,11 @@ function transport({ player, feed, viewer, speech }: LiveScreen): TemplateResult
     feed.calls.flatMap(({ returned, result }) =>
       result === 'OK' ? { tick: Math.floor(returned ?? 0), event: 0, kind: 'committed' } : [],
     );
-  const wordOf = (): KvraftScrubber['wordOf'] => (kind) => calmTexts(t)(`word.${kind}`);
+  const wordOf = (): KvraftScrubber['wordOf'] => (kind) => t(`word.${kind}`);
   return html`<div class="transport brief">
-    <kvraft-transport brief .t=${t} .playing=${playing} .backwards=${backwards} .speed=${speed} .late=${late && !player.isPaced}
-      .pace=${player.isPaced ? calmTexts(t)('calm.auto') : undefined} .disabled=${viewer === undefined}>
-      <kvraft-scrubber .t=${t} .disabled=${viewer === undefined} .marks=${viewer?.marks ?? NONE} .requests=${guard([feed.calls], written)} .wordOf=${guard([t], wordOf)}
+    <kvraft-transport brief .playing=${playing} .backwards=${backwards} .speed=${speed} .late=${late && !player.isPaced}
+      .pace=${player.isPaced ? t('calm.auto') : undefined} .disabled=${viewer === undefined}>
+      <kvraft-scrubber .disabled=${viewer === undefined} .marks=${viewer?.marks ?? NONE} .requests=${guard([feed.calls], written)} .wordOf=${guard([t], wordOf)}
         .captions=${guard([told.length], captions)} .caption=${scenario === undefined ? -1 : captionAt(scenario, player.now)}></kvraft-scrubber>
       <button class="plain" popovertarget="futures" data-testid="futures-button" aria-label=${t('futures.button', { count: all.length })} title=${t('futures.label')} ?hidden=${all.length < 2}>
         <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${FORK}></path></svg>${all.length}
@@ -178,7 +178,7 @@ function branches(steering: Steering, { player, speech: { t } }: LiveScreen): Te
       void steering.switchTo(id);
     },
   });
-  return html`<kvraft-futures id="futures" popover role="dialog" aria-label=${t('futures.label')} .t=${t} .act=${guard([steering], actions)}
+  return html`<kvraft-futures id="futures" popover role="dialog" aria-label=${t('futures.label')} .act=${guard([steering], actions)}
     .version=${`${steering.branch} ${steering.branches.length}`}></kvraft-futures>`;
 }
 

@@ -54,11 +54,11 @@ export function operationOf({ client, command, returned, result }: FeedCall): Pa
 
 export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): PaneParts {
   const { viewer, speech, actor, player, shown, feed, theme } = screen;
-  const { t, language } = speech;
+  const { t } = speech;
   if (panel === 'console') {
     const complete = (line: string): readonly string[] => feed.steering?.complete(line) ?? [];
     return {
-      view: html`<kvraft-console .t=${t} .language=${language} .entries=${actor.transcript.entries} .listed=${actor.listed} .complete=${guard([feed], () => complete)}></kvraft-console>`,
+      view: html`<kvraft-console .entries=${actor.transcript.entries} .listed=${actor.listed} .complete=${guard([feed], () => complete)}></kvraft-console>`,
     };
   }
   if (viewer === undefined) return { view: nothing };
@@ -77,7 +77,7 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
     case 'stores':
       return {
         view: picture.hasStores
-          ? html`<kvraft-stores .t=${t} .servers=${picture.values.servers} .view=${picture.view} .key=${actor.key} .choose=${screen.choose}></kvraft-stores>
+          ? html`<kvraft-stores .servers=${picture.values.servers} .view=${picture.view} .key=${actor.key} .choose=${screen.choose}></kvraft-stores>
               ${feed.hasService === true ? html`<p class="muted none">${sayLive(speech)(picture.hasOwnStores ? 'live.stores.own' : 'live.stores.derived')}</p>` : nothing}`
           : html`<p class="muted none">${sayLive(speech)('live.stores.unknown')}</p>`,
       };
@@ -98,7 +98,7 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
         beside: html`<span class="about">${speech.say('diagram.order')}</span>`,
         view: keyed(
           viewer,
-          html`<kvraft-recorded-diagram .recording=${recording} .order=${visit.order} .speech=${speech} .t=${t} .language=${language} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>`,
+          html`<kvraft-recorded-diagram .recording=${recording} .order=${visit.order} .speech=${speech} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>`,
         ),
       };
     case 'events': {
@@ -128,7 +128,7 @@ function logs({ picture, recording }: Viewer, { speech, player }: Panels): unkno
     [version, recording, player.jumps, speech],
     () =>
       now &&
-      html`<kvraft-logs .t=${speech.t} .read=${now.read} .view=${now.view} .leader=${now.leader} .partial=${now.partial} .timeJumpCount=${player.jumps}></kvraft-logs>`,
+      html`<kvraft-logs .read=${now.read} .view=${now.view} .leader=${now.leader} .partial=${now.partial} .timeJumpCount=${player.jumps}></kvraft-logs>`,
   );
 }
 

@@ -3,7 +3,6 @@ import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
 
 import type { PhraseView } from '../../engine/evidence.ts';
 import { loadLiveTools } from '../../engine/live-tools.ts';
-import { calmTexts } from '../../i18n/calm-texts.ts';
 import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
 import { menuStyles } from '../../ui/menu.styles.ts';
@@ -142,7 +141,7 @@ export class KvraftLivePill extends LitElement {
       ${act.edit && this.#item('edit', act.edit)} ${this.#item('build', act.choose)}
       <hr />
       ${this.#item('again', () => host.begin({ kind: 'fresh', seed: feed.seed || seed() }))} ${this.#item('seed', () => host.begin({ kind: 'fresh', seed: seed() }))}
-      <label><input type="checkbox" .checked=${player?.isPaced ?? true} @change=${() => player?.togglePace()} />${calmTexts(speech.t)('view.pace')}</label>
+      <label><input type="checkbox" .checked=${player?.isPaced ?? true} @change=${() => player?.togglePace()} />${speech.t('view.pace')}</label>
       <hr />
       <button class="plain" data-testid="live-menu-link" ?disabled=${live === undefined} @click=${() => this.#copy(live?.link() ?? '')}>${say('live.menu.link')}</button>
       <p role="status">${copied}</p>

@@ -1,8 +1,8 @@
 /** Chooses the headline of a live run. It tells what the trace shows, and never what a correct Raft would do. Pure. */
 import type { MarkView } from '../../engine/engine.ts';
 import { leaderOf, type ClusterView, type ServerNode } from '../../engine/frame.ts';
-import type { Named } from '../../i18n/calm-texts.ts';
 import type { live } from '../../i18n/en/live.ts';
+import type { KeyPart } from '../../i18n/message.ts';
 import { timeText, type Params } from '../../i18n/translate.ts';
 import { partyName } from '../../narration/message-text.ts';
 import { canAgree, countOf, inRole, reachOf, reachesMajority } from '../../simulation/majority.ts';
@@ -11,7 +11,7 @@ import type { Failover } from './failovers.ts';
 import type { FeedCall } from './feed.ts';
 
 export interface Situation {
-  readonly name: Named<keyof typeof live, 'live.now.'>;
+  readonly name: KeyPart<keyof typeof live, 'live.now.'>;
   /** The server that the sentence begins with. */
   readonly subject?: string;
   readonly params?: Params;

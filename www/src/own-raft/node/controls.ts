@@ -1,13 +1,16 @@
 /** The controls for a reader's own node: tests, seeds, and the company of our servers. */
-import { html, LitElement, nothing, type TemplateResult } from 'lit';
+import { Task, TaskStatus } from '@lit/task';
+import { html, nothing, type TemplateResult } from 'lit';
 
 import { loadNodeTools } from '../../engine/node-tools.ts';
 import { compileTools } from '../../engine/tools-module.ts';
 import { nodes as en } from '../../i18n/en/nodes.ts';
-import { catalog, type Language, type Say } from '../../i18n/translate.ts';
+import { texts } from '../../i18n/texts.ts';
+import type { Say } from '../../i18n/translate.ts';
 import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { Translated } from '../../ui/translated.ts';
 import { HUNT } from '../hunt/name.ts';
 import '../hunt/panel.ts';
 import type { Example } from '../hunt/search.ts';
@@ -21,28 +24,26 @@ import { speechIn, withCode } from '../speech.ts';
 import { styles } from './controls.styles.ts';
 import { search, type Outcome, type Position } from './search.ts';
 
+const sayIn = texts(en, zhCN);
+
 const GROUPS = ['Raft', 'KV', '3A', '3B', '3C', '3D', '4B', '4C'];
 
 /** The choices of the last search. They stay when the reader drops the next version of the file. */
 let chosen = { test: 'Hello', seed: 0, seeds: 1, amongOurs: false };
 
-class NodeControls extends LitElement {
-  static override properties = { language: {} };
+class NodeControls extends Translated {
   static override styles = [shared, sourceStyles, styles];
 
-  declare language: Language;
   readonly #program: Program;
   readonly #host: SourceHost;
   /** The course's tests; empty until the tools are loaded. */
   #tests: readonly string[] = [];
-  /** Stops the search that is under way; undefined between searches. */
-  #running: AbortController | undefined;
   #at: Position | undefined;
-  #outcome: Outcome | undefined;
+  /** A search, or else an outcome that is known already. */
+  readonly #task = new Task<[Outcome?], Outcome>(this, { autoRun: false, task: ([known], { signal }) => known ?? this.#search(signal) });
 
   constructor(program: Program, host: SourceHost) {
     super();
-    this.language = 'en';
     this.#program = program;
     this.#host = host;
     void this.#listTests();
@@ -50,7 +51,7 @@ class NodeControls extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#running?.abort();
+    this.#task.abort();
   }
 
   program(): Program {
@@ -58,35 +59,40 @@ class NodeControls extends LitElement {
   }
 
   test(): void {
-    void this.#search();
+    void this.#task.run([]);
   }
 
   showHunted({ seed, only, played }: Example): void {
-    this.#running?.abort();
-    this.#running = undefined;
-    const at = { passed: 0, test: HUNT, seed };
-    this.#outcome = { kind: 'ended', at, run: played, isClean: false, kinds: 0 };
-    this.#tellAuthor(this.#outcome);
+    const outcome: Outcome = { kind: 'ended', at: { passed: 0, test: HUNT, seed }, run: played, isClean: false, kinds: 0 };
+    this.#tellAuthor(outcome);
+    void this.#task.run([outcome]);
     void this.#host.show(new Blob([played.trace]), { test: HUNT, seed, ...(only && { only: only.map(String) }) });
-    this.requestUpdate();
+  }
+
+  get #isRunning(): boolean {
+    return this.#task.status === TaskStatus.PENDING;
+  }
+
+  get #outcome(): Outcome | undefined {
+    return this.#isRunning ? undefined : this.#task.value;
   }
 
   get #say(): Say<typeof en> {
-    return catalog<typeof en>(this.language, this.language === 'en' ? en : zhCN).say;
+    return sayIn(this);
   }
 
   async #listTests(): Promise<void> {
     const tests = await testsNamed('all');
-    if (tests === undefined) this.#outcome = trouble('worker');
+    if (tests === undefined) void this.#task.run([trouble('worker')]);
     else this.#tests = tests.slice(1);
     this.requestUpdate();
   }
 
   #submit(event: SubmitEvent): void {
     event.preventDefault();
-    if (this.#running !== undefined) return this.#running.abort();
+    if (this.#isRunning) return this.#task.abort();
     this.#choose(event);
-    if (authors.get(this.#program)?.runsNewer('tests') !== true) void this.#search();
+    if (authors.get(this.#program)?.runsNewer('tests') !== true) void this.#task.run([]);
   }
 
   #choose(event: Event): void {
@@ -95,26 +101,22 @@ class NodeControls extends LitElement {
     chosen = { test: String(form.get('test')), seed: Number(form.get('seed')), seeds: Number(form.get('seeds')), amongOurs: form.has('among') };
   }
 
-  async #search(): Promise<void> {
-    this.#running?.abort();
-    const running = (this.#running = new AbortController());
-    this.#at = this.#outcome = undefined;
-    this.requestUpdate();
+  async #search(signal: AbortSignal): Promise<Outcome> {
+    this.#at = undefined;
     const wanted = { ...chosen, program: this.#program };
     const tests = await testsNamed(wanted.test);
     const progress = (at: Position): void => {
       this.#at = at;
       this.requestUpdate();
     };
-    const outcome = tests === undefined ? trouble('worker') : await search({ ...wanted, tests }, running.signal, progress);
-    if (this.#running !== running) return;
+    const outcome = tests === undefined ? trouble('worker') : await search({ ...wanted, tests }, signal, progress);
+    if (signal.aborted) return outcome;
     this.#tellAuthor(outcome);
     if (outcome.kind === 'ended') {
       const isRepeatable = !wanted.amongOurs && outcome.kinds === 0;
       await this.#host.show(new Blob([outcome.run.trace]), isRepeatable ? { test: outcome.at.test, seed: outcome.at.seed } : undefined);
     }
-    [this.#running, this.#outcome] = [undefined, outcome];
-    this.requestUpdate();
+    return outcome;
   }
 
   #tellAuthor(outcome: Outcome): void {
@@ -125,17 +127,17 @@ class NodeControls extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const at = this.#running && this.#at;
+    const at = this.#isRunning ? this.#at : undefined;
     // The progress changes too often to be read aloud, so it is outside the status.
     return html`${this.#form()}
       <p role="status" class="muted">${this.#status()}</p>
       ${at === undefined ? nothing : html`<p class="muted">${this.#say('node.progress', factsOf(at))}</p>`}
       ${this.#warning()} ${this.#details()}
-      ${(this.#running ?? this.#outcome) === undefined ? html`<p class="welcome">${this.#say('node.welcome')}</p>` : nothing}`;
+      ${this.#task.status === TaskStatus.INITIAL ? html`<p class="welcome">${this.#say('node.welcome')}</p>` : nothing}`;
   }
 
   #form(): TemplateResult {
-    const [say, isRunning] = [this.#say, this.#running !== undefined];
+    const [say, isRunning] = [this.#say, this.#isRunning];
     const trace = this.#outcome?.kind === 'ended' ? this.#outcome.run.trace : undefined;
     const option = (name: string, label = name): TemplateResult => html`<option value=${name} ?selected=${name === chosen.test}>${label}</option>`;
     return html`<form ?novalidate=${isRunning} @submit=${this.#submit} @change=${this.#choose}>
@@ -159,7 +161,7 @@ class NodeControls extends LitElement {
 
   #status(): string {
     const [say, outcome] = [this.#say, this.#outcome];
-    if (this.#running !== undefined) return say('node.running');
+    if (this.#isRunning) return say('node.running');
     if (outcome === undefined) return say('node.ready', { name: this.#program.name });
     if (outcome.kind === 'trouble') return '';
     if (outcome.kind === 'stopped') return say('node.stopped', { passed: this.#at?.passed ?? 0 });

@@ -1,5 +1,4 @@
 /** A source of runs: it takes a program that was dropped, runs it, and gives the room its trace. */
-import type { Language } from '../../i18n/language.ts';
 import type { Example } from '../hunt/search.ts';
 import type { Program } from './program.ts';
 import type { Ticket } from '../wasm/ticket.ts';
@@ -18,10 +17,9 @@ export interface SourceHost {
 
 /**
  * The controls of a source: one wrapping row below the room's header, which also shows the source's progress and
- * errors. The room sets `language`, and removes the element when another file is opened.
+ * errors. The room removes the element when another file is opened.
  */
 export interface SourceControls extends HTMLElement {
-  language: Language;
   /** Runs the test that is chosen. */
   test(): void;
   /** The program for a hunt; `none` if it has no hunt, and undefined if the controls show why it cannot run at all. */

@@ -111,7 +111,7 @@ function partsOf(panel: Panel, screen: Screen, contents: Contents): PaneParts {
       return diagramPane(screen);
     case 'history':
       return {
-        view: html`<kvraft-history .t=${speech.t} .language=${speech.language} .theme=${theme} .modest=${true}></kvraft-history>`,
+        view: html`<kvraft-history .theme=${theme} .modest=${true}></kvraft-history>`,
       };
     case 'lines':
       return { view: linesPane(screen) };

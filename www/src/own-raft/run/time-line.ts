@@ -53,7 +53,7 @@ export class Player {
 
 export function timeLine({ visit, speech, end, isPlaying, togglePlay }: Screen): TemplateResult {
   const { recording, explanation, steps, step } = visit;
-  const { say, t } = speech;
+  const { say } = speech;
   const text = (time: number): string =>
     recording.run.clock === 'exact' ? timeText(time) : recording.when(recording.recordAt(time), speech);
   const button = (name: keyof typeof ICONS, label: string, act: () => void): TemplateResult =>
@@ -73,7 +73,7 @@ export function timeLine({ visit, speech, end, isPlaying, togglePlay }: Screen):
     <p class="clock">
       ${step < 0 ? html`<b>${clock}</b>` : html`<b data-testid="own-count">${say('story.count', { step: step + 1, steps: steps.length })}</b> ${clock}`}
     </p>
-    <kvraft-scrubber .t=${t} .timeText=${text} .marks=${guard([recording, explanation], marks)} .cause=${explanation?.class === 'broken-promise' ? visit.firstStep : undefined}
+    <kvraft-scrubber .timeText=${text} .marks=${guard([recording, explanation], marks)} .cause=${explanation?.class === 'broken-promise' ? visit.firstStep : undefined}
       .captions=${guard([steps], captions)} .caption=${step}
       .end=${end} .until=${end} .disabled=${false}></kvraft-scrubber>
   </div>`;

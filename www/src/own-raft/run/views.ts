@@ -24,7 +24,7 @@ import type { Screen } from './screen.ts';
 import { shardStrip } from './shard-strip.ts';
 import { stallPicture } from '../finding/stall.ts';
 
-export function ring({ visit, speech, shown, inspect }: Screen): TemplateResult {
+export function ring({ visit, shown, inspect }: Screen): TemplateResult {
   const { recording, explanation } = visit;
   const selected = ({ detail: { selection } }: CustomEvent<Signals['lab-select']>): void => {
     if (selection?.kind === 'server') inspect(selection.id + recording.run.first - 1);
@@ -33,14 +33,14 @@ export function ring({ visit, speech, shown, inspect }: Screen): TemplateResult 
   const selection = shown.has('inspect') ? { kind: 'server', id: recording.idOf(visit.server) } : undefined;
   const culprit = visit.steps[visit.firstStep]?.server ?? explanation?.finding.server;
   const isAccused = explanation?.class === 'broken-promise' && culprit !== undefined && visit.firstStep <= visit.step;
-  return html`<kvraft-ring class="yours" .t=${speech.t} .acts=${false} .selection=${selection} .accused=${isAccused ? [`S${culprit}`] : []}
+  return html`<kvraft-ring class="yours" .acts=${false} .selection=${selection} .accused=${isAccused ? [`S${culprit}`] : []}
     .inspects=${shown.has('inspect') ? [] : ['server']} @lab-select=${selected}></kvraft-ring>`;
 }
 
 export function logs({ visit, speech }: Screen): TemplateResult {
   const { read, view, leader, partial } = visit.recording.logs(visit.record, speech);
   const { marks, notes } = logMarks(visit, speech);
-  return html`<kvraft-logs class="yours" .t=${speech.t} .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes}
+  return html`<kvraft-logs class="yours" .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes}
     .timeJumpCount=${visit.record}></kvraft-logs>`;
 }
 
@@ -74,11 +74,11 @@ export function clusterPane(screen: Screen): PaneParts {
 
 export function diagramPane(screen: Screen): PaneParts {
   const { visit, speech, theme } = screen;
-  const { t, say, language } = speech;
+  const { say } = speech;
   return {
     beside: html`<span class="about">${say('diagram.order')}</span>`,
     view: html`<div class="lanes">
-      <kvraft-recorded-diagram .recording=${visit.recording} .order=${visit.order} .speech=${speech} .t=${t} .language=${language} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>
+      <kvraft-recorded-diagram .recording=${visit.recording} .order=${visit.order} .speech=${speech} .theme=${theme} .modest=${true}></kvraft-recorded-diagram>
       <div class="beside-lanes">
         ${factsTable(screen)}
         <p class="muted"><span class="unknown"></span> ${say('unknown')}</p>
@@ -98,7 +98,7 @@ export function inspectorPane(screen: Screen): TemplateResult {
 
 export function besidePane(screen: Screen): TemplateResult | typeof nothing {
   const { visit, speech, correct } = screen;
-  const { say, t } = speech;
+  const { say } = speech;
   if (correct === undefined) return nothing;
   if (correct === null) return html`<p class="muted">${say('same.none')}</p>`;
   const view = correct.viewAt(visit.time, speech);
@@ -108,9 +108,9 @@ export function besidePane(screen: Screen): TemplateResult | typeof nothing {
     ${sameOnCorrect(correct, screen)}
     <div class="correct-cluster">
       <p data-testid="own-correct"><b>${say('correct')}</b> ${text}</p>
-      <kvraft-ring class="correct" .t=${t} .acts=${false}></kvraft-ring>
+      <kvraft-ring class="correct" .acts=${false}></kvraft-ring>
     </div>
-    <kvraft-logs .t=${t} .read=${correct.logsAt(visit.time)} .view=${view} .timeJumpCount=${visit.time}></kvraft-logs>
+    <kvraft-logs .read=${correct.logsAt(visit.time)} .view=${view} .timeJumpCount=${visit.time}></kvraft-logs>
   </div>`;
 }
 

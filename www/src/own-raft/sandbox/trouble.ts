@@ -1,9 +1,12 @@
 /** Why the reader's code has no result, and the sentence for it. */
 import { sandbox as en } from '../../i18n/en/sandbox.ts';
-import { catalog, type Language } from '../../i18n/translate.ts';
+import { texts } from '../../i18n/texts.ts';
+import type { Language } from '../../i18n/translate.ts';
 import { sandbox as zhCN } from '../../i18n/zh-cn/sandbox.ts';
 import { LIMITS } from './limits.ts';
 import type { Stop } from './reports.ts';
+
+const sayIn = texts(en, zhCN);
 
 export interface Reason {
   readonly why: Stop['why'] | 'large' | 'tests' | 'blocked' | 'stuck' | 'crashed' | 'time' | 'garbled' | 'stopped';
@@ -22,7 +25,7 @@ export const trouble = (why: Reason['why'], detail = ''): Trouble => ({ kind: 't
 
 /** `name` is that of the program's file. */
 export function explain({ why, detail = '', line }: Reason, name: string, language: Language): string {
-  const { say } = catalog<typeof en>(language, language === 'en' ? en : zhCN);
+  const say = sayIn({ language });
   const sentence = say(`sandbox.${why}`, { ...LIMITS, name, detail: detail.slice(0, 300) });
   return line === undefined ? sentence : say('sandbox.line', { sentence, line: String(line) });
 }

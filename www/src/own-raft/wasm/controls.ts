@@ -1,9 +1,10 @@
 /** The controls for `raft.test.wasm`: a test, a seed, and the ways to pass a run on. */
-import { css, html, LitElement, nothing, type TemplateResult } from 'lit';
-import type { Language } from '../../i18n/language.ts';
+import { Task, TaskStatus } from '@lit/task';
+import { css, html, nothing, type TemplateResult } from 'lit';
 import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
+import { Translated } from '../../ui/translated.ts';
 import { HUNT } from '../hunt/name.ts';
 import '../hunt/panel.ts';
 import type { Example } from '../hunt/search.ts';
@@ -12,13 +13,12 @@ import { sourceStyles } from '../program/source.styles.ts';
 import { showInAddress } from '../address.ts';
 import type { Program } from '../program/program.ts';
 import type { RunSource, SourceHost } from '../program/source.ts';
-import { runInSandbox } from './runner.ts';
+import { runInSandbox, type Ended } from './runner.ts';
 import { openSuite, type Suite } from './suite.ts';
 import { sayIn } from './texts.ts';
 import { ticketIn, ticketText, type Ticket } from './ticket.ts';
 
-class WasmControls extends LitElement {
-  static override properties = { language: {} };
+class WasmControls extends Translated {
   static override styles = [
     shared,
     sourceStyles,
@@ -40,7 +40,6 @@ class WasmControls extends LitElement {
     `,
   ];
 
-  declare language: Language;
   readonly #program: Program;
   readonly #host: SourceHost;
   /** Undefined if the file is no module of tests. */
@@ -48,9 +47,18 @@ class WasmControls extends LitElement {
   /** It ends when there is a ticket, unless the controls have left the page. */
   readonly #opening: Promise<void>;
   #ticket: Ticket | undefined;
-  /** Stops the run that is under way; undefined between runs. */
-  #running: AbortController | undefined;
-  #trace: Blob | undefined;
+  readonly #task = new Task<[Ticket, Blob | undefined], Ended>(this, {
+    autoRun: false,
+    task: async ([ticket, known], { signal }) => {
+      const ended = known ? { trace: known, trouble: undefined } : await runInSandbox(this.#program, ticket, signal);
+      // A run that the reader has stopped is shown as far as it came.
+      if (ticket === this.#ticket && this.isConnected && ended.trace.size > 0) {
+        this.#hasShown = true;
+        await this.#host.show(ended.trace, ticket);
+      }
+      return ended;
+    },
+  });
   #hasShown = false;
   #trouble: Reason | undefined;
   /** The module that the link names, if this is another one. */
@@ -59,7 +67,6 @@ class WasmControls extends LitElement {
 
   constructor(program: Program, host: SourceHost) {
     super();
-    this.language = 'en';
     this.#program = program;
     this.#host = host;
     const suite = openSuite(program.bytes);
@@ -70,8 +77,7 @@ class WasmControls extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    this.#running?.abort();
-    this.#running = undefined;
+    this.#task.abort();
   }
 
   program(): Program | 'none' | undefined {
@@ -80,19 +86,14 @@ class WasmControls extends LitElement {
 
   test(): void {
     const suite = this.#suite;
-    if (suite === undefined || this.#running !== undefined) return;
+    if (suite === undefined || this.#isRunning) return;
     if (this.#ticket === undefined) void this.#opening.then(() => this.#ticket && this.test());
-    else void this.#run(this.#ticket, this.#wanted);
+    else this.#run(this.#ticket, this.#wanted);
   }
 
   showHunted({ seed, only, played }: Example): void {
     if (this.#suite === undefined) return;
-    this.#running?.abort();
-    this.#running = this.#wanted = this.#trouble = this.#isCopied = undefined;
-    this.#ticket = { test: HUNT, seed, module: this.#suite.hash, ...(only && { only: only.map(String) }) };
-    [this.#trace, this.#hasShown] = [new Blob([played.trace]), true];
-    void this.#host.show(this.#trace, this.#ticket);
-    this.requestUpdate();
+    this.#run({ test: HUNT, seed, module: this.#suite.hash, ...(only && { only: only.map(String) }) }, undefined, new Blob([played.trace]));
   }
 
   /** Only the run that the page's address names begins by itself. */
@@ -107,22 +108,21 @@ class WasmControls extends LitElement {
       return this.requestUpdate();
     }
     const ticket = suite.tests.includes(linked.test) ? { ...linked, module: suite.hash } : first;
-    void this.#run(ticket, linked.module === suite.hash ? undefined : linked.module);
+    this.#run(ticket, linked.module === suite.hash ? undefined : linked.module);
   }
 
-  async #run(ticket: Ticket, wanted?: string): Promise<void> {
-    if (this.#suite === undefined) return;
-    this.#running?.abort();
-    const running = new AbortController();
-    [this.#running, this.#ticket, this.#wanted] = [running, ticket, wanted];
-    this.#trace = this.#trouble = this.#isCopied = undefined;
-    this.requestUpdate();
-    const { trace, trouble } = await runInSandbox(this.#program, ticket, running.signal);
-    if (this.#running === running && trace.size > 0) await this.#host.show(trace, ticket);
-    if (this.#running !== running) return;
-    if (trace.size > 0) [this.#trace, this.#hasShown] = [trace, true];
-    [this.#running, this.#trouble] = [undefined, trouble];
-    this.requestUpdate();
+  /** `known` is the trace, if the run has been made already. */
+  #run(ticket: Ticket, wanted?: string, known?: Blob): void {
+    [this.#ticket, this.#wanted, this.#isCopied] = [ticket, wanted, undefined];
+    void this.#task.run([ticket, known]);
+  }
+
+  get #isRunning(): boolean {
+    return this.#task.status === TaskStatus.PENDING;
+  }
+
+  get #trace(): Blob | undefined {
+    return this.#isRunning || this.#task.value?.trace.size === 0 ? undefined : this.#task.value?.trace;
   }
 
   async #copy(ticket: Ticket): Promise<void> {
@@ -141,18 +141,18 @@ class WasmControls extends LitElement {
   }
 
   #form(ticket: Ticket): TemplateResult {
-    const say = sayIn(this.language);
+    const say = sayIn(this);
     const { test, seed, module } = ticket;
-    const [running, trace] = [this.#running, this.#trace];
+    const trace = this.#trace;
     // The faults of a shrunk run belong to its test and seed alone.
-    const choose = (change: Partial<Ticket>): void => void this.#run({ test, seed, module, ...change });
+    const choose = (change: Partial<Ticket>): void => this.#run({ test, seed, module, ...change });
     const chooseTest = (event: Event): void => choose({ test: (event.target as HTMLSelectElement).value });
     const submit = (event: Event): void => {
       event.preventDefault();
       const typed = this.renderRoot.querySelector('input')?.valueAsNumber ?? seed;
       if (typed !== seed) choose({ seed: typed });
-      else if (running === undefined) void this.#run(ticket);
-      else running.abort();
+      else if (!this.#isRunning) this.#run(ticket);
+      else this.#task.abort();
     };
     const step = (label: string, sign: string, to: number): TemplateResult =>
       html`<button type="button" aria-label=${label} title=${label} ?disabled=${to < 0 || !Number.isSafeInteger(to)} @click=${() => choose({ seed: to })}>${sign}</button>`;
@@ -169,7 +169,7 @@ class WasmControls extends LitElement {
           <input type="number" required min="0" max=${Number.MAX_SAFE_INTEGER} .value=${String(seed)} />
         </label>
         ${step(say('wasm.previous'), '−', seed - 1)} ${step(say('wasm.next'), '+', seed + 1)}
-        <button class="run">${say(running === undefined ? 'wasm.run' : 'wasm.stop')}</button>
+        <button class="run">${say(this.#isRunning ? 'wasm.stop' : 'wasm.run')}</button>
       </div>
       <div class="together">
         <button type="button" @click=${() => this.#copy(ticket)}>${say('wasm.copy')}</button>
@@ -181,15 +181,15 @@ class WasmControls extends LitElement {
   }
 
   #status({ seed: number, module, only }: Ticket): string {
-    const [say, seed] = [sayIn(this.language), String(number)];
+    const [say, seed] = [sayIn(this), String(number)];
     if (this.#isCopied !== undefined) return this.#isCopied ? say('wasm.copied', { name: this.#program.name }) : say('wasm.uncopied');
-    if (this.#running !== undefined) return say('wasm.running', { seed });
+    if (this.#isRunning) return say('wasm.running', { seed });
     if (this.#trace === undefined) return this.#hasShown ? say('wasm.earlier') : '';
     return say(only === undefined ? 'wasm.done' : 'wasm.shrunk', { seed, module });
   }
 
   #warning(): string | undefined {
-    const [say, trouble, wanted] = [sayIn(this.language), this.#trouble, this.#wanted];
+    const [say, trouble, wanted] = [sayIn(this), this.#isRunning ? undefined : (this.#task.value?.trouble ?? this.#trouble), this.#wanted];
     if (trouble !== undefined) return explain(trouble, this.#program.name, this.language);
     return wanted === undefined ? undefined : say('wasm.link.other', { wanted });
   }

@@ -3,7 +3,7 @@ import { toLabError } from '../../engine/errors.ts';
 import { newGrowingRun, type GrowingRun } from '../../engine/evidence.ts';
 import { watch as en } from '../../i18n/en/watch.ts';
 import type { Params } from '../../i18n/message.ts';
-import { catalog } from '../../i18n/translate.ts';
+import { texts } from '../../i18n/texts.ts';
 import { watch as zhCN } from '../../i18n/zh-cn/watch.ts';
 import { listed, type Saying } from '../intake/joining.ts';
 import type { Feed, FeedCall } from '../live/feed.ts';
@@ -12,13 +12,15 @@ import { Connection, type Progress } from './connection.ts';
 import { forgetLink, takeLink, type Link } from './link.ts';
 import { CLIENTS, isRequest, notWatching, requestOf, type Request } from './request.ts';
 
+const sayIn = texts(en, zhCN);
+
 /** The most calls that are kept. */
 const CALLS_MAX = 200;
 
 const saying =
   (key: keyof typeof en, params: Params = {}): Saying =>
   ({ language }) =>
-    catalog<typeof en>(language, language === 'en' ? en : zhCN).say(key, params);
+    sayIn({ language })(key, params);
 
 const naming =
   (key: keyof typeof en, ids: readonly number[]): Saying =>

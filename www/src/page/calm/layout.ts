@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { actionBar } from '../../cluster/action-bar.ts';
 import { ringKey } from '../../cluster/ring-key.ts';
 import type { Translate } from '../../i18n/translate.ts';
+import type { Step } from '../../run/step.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { PaneParts } from '../../ui/panes.ts';
@@ -11,7 +12,6 @@ import type { PageState } from '../page-state.ts';
 import type { CalmScreen } from './screen.ts';
 import { repair } from '../../controller/situation.ts';
 import { areWorking, isPossible } from '../../cluster/steps.ts';
-import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 
 /** The parts that the page gives to the layout. */
 export interface Contents {
@@ -50,12 +50,12 @@ export function calmLayout(
       parts: (panel) => contents.panels[panel],
       servers: lab.start.servers,
       isWide: page.wide && shown.stage !== 'logs',
-      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .t=${t} .act=${screen.act}></kvraft-headline>`,
+      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .act=${screen.act}></kvraft-headline>`,
       hasSwitchMenu: true,
       before: contents.guide,
       scene: scene(lab, screen, contents, t),
       after: contents.caption,
-      transport: html`<div class="transport"><kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? calmTexts(t)('calm.auto') : undefined} .t=${t}>${contents.time}</kvraft-transport></div>`,
+      transport: html`<div class="transport"><kvraft-transport ?brief=${!choices.has('controls')} .pace=${director.isPaced ? t('calm.auto') : undefined}>${contents.time}</kvraft-transport></div>`,
     },
     t,
   );
@@ -63,7 +63,6 @@ export function calmLayout(
 
 /** The cluster, with what the reader can do to it. */
 function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): Scene {
-  const say = calmTexts(t);
   const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab) || !screen.allows(step);
   // A double click is one action.
   const press = (step: Step) => (event: MouseEvent) => event.detail < 2 && screen.act(step);
@@ -72,16 +71,16 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
   // The form writes.
   const has = (step: Step): boolean => screen.allows(step) && step !== 'write';
   return {
-    picture: html`${contents.cluster} ${screen.store.keyChoice(t)}
+    picture: html`${contents.cluster} ${screen.store.keyChoice()}
       <div class="corner end">
         <button class="plain" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
-          ${say('step.work')}
+          ${t('step.work')}
         </button>
-        <button data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${say('step.repair')}</button>
+        <button data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${t('step.repair')}</button>
       </div>`,
     past: contents.past,
     legend: screen.choices.has('signs') ? ringKey(t) : nothing,
-    form: screen.store.form(t),
+    form: screen.store.form(),
     actions: actionBar({ ...bar, has }, t),
   };
 }

@@ -1,6 +1,7 @@
 /** Connects the calm screen with the page: passes each frame to its views, and executes its steps. */
 import type { ReactiveController } from 'lit';
 import type { Presenter } from '../../controller/presenter.ts';
+import type { Step } from '../../run/step.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { Moment } from '../../simulation/playback.ts';
 import type { ActionRuns } from '../../ui/actions.ts';
@@ -14,7 +15,6 @@ import { SimulatedPanels } from './shown-panels.ts';
 import { linesOf } from '../../cluster/steps.ts';
 import type { StoreHost } from '../../controller/store-host.ts';
 import type { Headline } from '../../panels/headline.ts';
-import { calmTexts, type Step } from '../../i18n/calm-texts.ts';
 import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
@@ -112,7 +112,7 @@ export class CalmScreen implements ReactiveController {
   #adapt(said: Headline): Headline {
     const { guide } = this.#page;
     if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
-      return { title: calmTexts(this.#lab.t)('calm.solved'), more: said.title, why: said.why, explained: said.title };
+      return { title: this.#lab.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
     }
     if (this.isSlide) return { ...said, scenario: undefined, next: undefined };
     if (said.scenario?.ways !== undefined && said.next !== 'beside' && said.next !== 'scenarios')

@@ -4,7 +4,6 @@ import type { Translate } from '../../i18n/translate.ts';
 import { switchBar } from '../../ui/panes.ts';
 import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
 import type { CalmScreen } from './screen.ts';
-import { calmTexts } from '../../i18n/calm-texts.ts';
 
 export interface BarState extends HeaderState {
   readonly names: boolean;
@@ -15,10 +14,9 @@ export interface BarState extends HeaderState {
 }
 
 export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, t: Translate): TemplateResult {
-  const say = calmTexts(t);
   const { choices, director, diagrams } = screen;
   const { leave } = state;
-  const search = say(leave ? 'calm.find' : 'calm.search');
+  const search = t(leave ? 'calm.find' : 'calm.search');
   const opens = (sheet: string, text: string, look = ''): TemplateResult =>
     html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
   const runs = (id: 'own-raft' | 'build' | 'help') => (event: Event) => {
@@ -32,7 +30,7 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
   const option = (text: string, isOn: boolean, toggle: () => unknown): TemplateResult =>
     html`<label><input type="checkbox" .checked=${isOn} @change=${toggle} />${text}</label>`;
   return html`<header class="bar">
-    <h1>${leave ? html`<button class="plain" data-testid="own-leave" title=${say('calm.leave')} @click=${leave}>${t('title')}</button>` : t('title')}</h1>
+    <h1>${leave ? html`<button class="plain" data-testid="own-leave" title=${t('calm.leave')} @click=${leave}>${t('title')}</button>` : t('title')}</h1>
     ${opens('learn', t('learn.label'))} ${places('roomy')}
     <button class="seek" data-testid="palette-button" aria-label=${search} aria-haspopup="dialog"
       aria-keyshortcuts="Control+K Meta+K" @click=${() => act.run('palette')}>
@@ -40,27 +38,27 @@ export function topBar(state: BarState, screen: CalmScreen, act: HeaderActions, 
     </button>
     ${leave ? nothing : opens('share', t('share.label'), 'roomy')}
     <button class="plain roomy" @click=${runs('help')}>${t('header.help')}</button>
-    <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${say('view.label')}</button>
-    <div class="choices" id="view-menu" popover role="group" aria-label=${say('view.label')}>
+    <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${t('view.label')}</button>
+    <div class="choices" id="view-menu" popover role="group" aria-label=${t('view.label')}>
       ${screen.shown.isTabbed ? nothing : html`${switchBar(screen.shown, { all: t('tab.label'), name: (panel) => t(`tab.${panel}`) })}
-        ${option(say('view.panels'), choices.hasAllPanels, choices.toggleAllPanels)}<hr />`}
-      ${option(say('view.names'), state.names, () => act.run('names'))}
-      ${(['signs', 'controls'] as const).map((each) => option(say(`view.${each}`), choices.has(each), () => choices.set(each)))}
-      ${option(say('view.pace'), director.isPaced, director.togglePace)}
-      ${option(say('view.expert'), state.isExpert, () => act.run('level'))}
+        ${option(t('view.panels'), choices.hasAllPanels, choices.toggleAllPanels)}<hr />`}
+      ${option(t('view.names'), state.names, () => act.run('names'))}
+      ${(['signs', 'controls'] as const).map((each) => option(t(`view.${each}`), choices.has(each), () => choices.set(each)))}
+      ${option(t('view.pace'), director.isPaced, director.togglePace)}
+      ${option(t('view.expert'), state.isExpert, () => act.run('level'))}
       <hr />
-      ${option(say('view.fold'), choices.has('fold'), diagrams.toggleFold)}
-      <button class="plain" popovertarget="view-menu" popovertargetaction="hide" @click=${diagrams.showLanes}>${say('view.lanes')}</button>
+      ${option(t('view.fold'), choices.has('fold'), diagrams.toggleFold)}
+      <button class="plain" popovertarget="view-menu" popovertargetaction="hide" @click=${diagrams.showLanes}>${t('view.lanes')}</button>
     </div>
-    <button class="plain" data-testid="more" popovertarget="more-menu">${say('calm.more')}</button>
-    <div class="choices" id="more-menu" popover role="group" aria-label=${say('calm.more')}>
+    <button class="plain" data-testid="more" popovertarget="more-menu">${t('calm.more')}</button>
+    <div class="choices" id="more-menu" popover role="group" aria-label=${t('calm.more')}>
       ${places('narrow')}
       ${
         leave
-          ? html`<button class="plain" popovertarget="more-menu" @click=${leave}>${say('calm.leave')}</button>`
-          : [opens('share', t('share.label'), 'narrow'), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', say('calm.hunt'))]
+          ? html`<button class="plain" popovertarget="more-menu" @click=${leave}>${t('calm.leave')}</button>`
+          : [opens('share', t('share.label'), 'narrow'), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', t('calm.hunt'))]
       }
-      ${act.saveOffline && html`<button class="plain" popovertarget="more-menu" @click=${act.saveOffline}>${say('calm.offline')}</button>`}
+      ${act.saveOffline && html`<button class="plain" popovertarget="more-menu" @click=${act.saveOffline}>${t('calm.offline')}</button>`}
       <button class="plain narrow" @click=${runs('help')}>${t('header.help')}</button>
       ${leave ? nothing : html`<hr /><div class="row">${sizeAndSeed(state, act, t)}</div>`}
       <hr />
