@@ -90,6 +90,12 @@ const PAGE_ARROWS: [(&str, &str); 16] = [
     ("main.ts", "engine page"),
 ];
 
+/// The folders and files of `www/src/own-raft`, from the bottom. Each imports only earlier ones.
+const OWN_RAFT_LAYERS: &str = "address.ts speech.ts command-line.ts common.styles.ts \
+    program sandbox controls trace feed watch \
+    failed-test finding source recorded hunt node wasm intake result live editor \
+    room.styles.ts room.ts";
+
 /// Each package of the workspace, with the packages that it may depend on. Dependencies of its
 /// tests count, too.
 const PACKAGES: [(&str, &str); 12] = [
@@ -516,6 +522,21 @@ fn folders_of_the_page_import_only_those_they_may() {
                 }
             };
             assert!(ok, "www/src/{path} imports {imported}; {folder} may import {allowed}");
+        }
+    }
+}
+
+#[test]
+fn the_folders_of_own_raft_form_layers() {
+    let layer = |path: &str| {
+        let name = path.strip_prefix("own-raft/")?.split('/').next()?;
+        let found = OWN_RAFT_LAYERS.split(' ').position(|known| known == name);
+        Some(found.unwrap_or_else(|| panic!("www/src/{path}: {name} is not in the table")))
+    };
+    for source in sources_in("www/src", "ts").iter().filter(|it| it.module() == "own-raft") {
+        for imported in imports(source) {
+            let path = &source.path;
+            assert!(layer(&imported) <= layer(path), "www/src/{path} imports {imported}");
         }
     }
 }

@@ -8,7 +8,7 @@ import type { LineView } from '../src/engine/evidence.ts';
 import { DEBUGGER_WORDS, tellDebugger } from '../src/i18n/debugger-words.ts';
 import { breaches } from '../src/i18n/zh-cn/breaches.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
-import { lineWords } from '../src/own-raft/run/line-text.ts';
+import { lineWords } from '../src/own-raft/trace/line-text.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 
 const [all, fill] = [await catalogue(), await tableFiller()];

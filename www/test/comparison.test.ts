@@ -4,8 +4,8 @@ import { expect, test, vi } from 'vitest';
 
 import { EMPTY_VIEW } from '../src/engine/frame.ts';
 import { sameOnCorrect } from '../src/own-raft/finding/comparison.ts';
-import type { CorrectRun } from '../src/own-raft/finding/correct-run.ts';
-import type { Screen } from '../src/own-raft/run/screen.ts';
+import type { CorrectRun } from '../src/own-raft/trace/correct-run.ts';
+import type { Screen } from '../src/own-raft/trace/screen.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 
 test('a correct Raft is compared once for each finding, not at each moment', () => {

@@ -6,7 +6,7 @@ import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadTools } from '../src/engine/engine.ts';
 import { toLabError } from '../src/engine/errors.ts';
 import { newGrowingRun, readEvidence, type JudgedRun } from '../src/engine/evidence.ts';
-import { Recording } from '../src/own-raft/run/recording.ts';
+import { Recording } from '../src/own-raft/trace/recording.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 
 const path = (name: string): URL => new URL(`../../${name}`, import.meta.url);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 
 import { loadHuntTools } from '../src/engine/hunt-tools.ts';
-import { Search, type Player } from '../src/own-raft/hunt/search.ts';
+import { Search, type Player } from '../src/own-raft/sandbox/hunt-search.ts';
 import type { RunName } from '../src/own-raft/sandbox/orders.ts';
 import type { Played } from '../src/own-raft/sandbox/reports.ts';
 import type { Unfinished } from '../src/own-raft/sandbox/trouble.ts';

@@ -7,9 +7,9 @@ import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadTools } from '../src/engine/engine.ts';
 import { readEvidence, type JudgedRun } from '../src/engine/evidence.ts';
 import { labelled, placeOf, stairs, ticksOf, valueAt } from '../src/own-raft/failed-test/chart-scale.ts';
-import { sorted } from '../src/own-raft/intake/dropped.ts';
+import { sorted } from '../src/own-raft/program/dropped.ts';
 import { KEPT_MIB_MAX, filesIn, keepFile, keepShown, keptFiles, recalledShown } from '../src/own-raft/intake/kept.ts';
-import { Recording } from '../src/own-raft/run/recording.ts';
+import { Recording } from '../src/own-raft/trace/recording.ts';
 import { accountText, excerptLines, fileNameOf, findingText } from '../src/own-raft/finding/send-text.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 

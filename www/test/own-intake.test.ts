@@ -9,7 +9,7 @@ import { loadTools } from '../src/engine/engine.ts';
 import { Intake } from '../src/own-raft/intake/intake.ts';
 import { keptFiles, type KeptFile } from '../src/own-raft/intake/kept.ts';
 import { SAMPLES } from '../src/own-raft/intake/samples.ts';
-import type { SourceControls, SourceHost } from '../src/own-raft/program/source.ts';
+import type { SourceControls, SourceHost } from '../src/own-raft/controls/source.ts';
 import { stubIndexedDb, type StoredRuns } from './stored-runs.ts';
 
 const bytes = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url));

@@ -7,13 +7,13 @@ import { KIND, Store } from '../src/diagrams/event-store.ts';
 import { loadTools } from '../src/engine/engine.ts';
 import { toLabError } from '../src/engine/errors.ts';
 import { readEvidence, type JudgedRun } from '../src/engine/evidence.ts';
-import { CorrectRun, leadersText } from '../src/own-raft/finding/correct-run.ts';
-import { EventOrder } from '../src/own-raft/run/event-order.ts';
+import { CorrectRun, leadersText } from '../src/own-raft/trace/correct-run.ts';
+import { EventOrder } from '../src/own-raft/trace/event-order.ts';
 import { watchFile } from '../src/own-raft/intake/file-watch.ts';
-import { Recording } from '../src/own-raft/run/recording.ts';
+import { Recording } from '../src/own-raft/trace/recording.ts';
 import { RULES } from '../src/own-raft/finding/rules.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
-import { commandFor, mostUrgent, totals } from '../src/own-raft/result/summary.ts';
+import { commandFor, mostUrgent, totals } from '../src/own-raft/trace/summary.ts';
 
 const path = (name: string): URL => new URL(`../../${name}`, import.meta.url);
 const trace = (name: string): string => readFileSync(path(`tests/traces/${name}.jsonl`), 'utf8');

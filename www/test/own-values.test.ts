@@ -2,7 +2,7 @@ import { runInThisContext } from 'node:vm';
 
 import { expect, test } from 'vitest';
 
-import { ownStores } from '../src/own-raft/live/own-stores.ts';
+import { ownStores } from '../src/own-raft/feed/own-stores.ts';
 import { wrongRead } from '../src/own-raft/live/wrong-read.ts';
 import { record } from '../src/own-raft/sandbox/inside/lines/recorder.ts';
 import { Values } from '../src/own-raft/sandbox/inside/lines/values.ts';

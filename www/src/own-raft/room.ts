@@ -6,7 +6,7 @@ import { Translated } from '../ui/translated.ts';
 import { ADDRESS, NO_SOLUTIONS, showInAddress } from './address.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './intake/door.ts';
-import { isScript } from './intake/dropped.ts';
+import { isScript } from './program/dropped.ts';
 import type { KvraftEditor } from './editor/editor.ts';
 import type { HuntPanel } from './hunt/panel.ts';
 import { Intake, programOf, type Handles } from './intake/intake.ts';
@@ -14,16 +14,16 @@ import { recalledShown, type Spot } from './intake/kept.ts';
 import { LiveHost } from './live/host.ts';
 import './live/pill.ts';
 import type { KvraftLivePill, PillActions } from './live/pill.ts';
-import { sayLive } from './live/texts.ts';
+import { sayLive } from './feed/texts.ts';
 import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from './intake/notices.ts';
 import { sayingOf, type Pass } from './intake/opened.ts';
 import type { Program } from './program/program.ts';
 import { idsText, readingCard, readingText, type CardActions } from './intake/reading-card.ts';
 import './result/result.ts';
 import { roomStyles } from './room.styles.ts';
-import type { EditorHost } from './program/source.ts';
+import type { EditorHost } from './controls/source.ts';
 import { speechIn } from './speech.ts';
-import { ticketIn } from './wasm/ticket.ts';
+import { ticketIn } from './program/ticket.ts';
 
 /** Chromium's dialog, whose files can be read again after they have changed. */
 type WithPicker = Window & {

@@ -8,7 +8,7 @@ import { shared } from '../../ui/shared.styles.ts';
 import { hasSolutions } from '../address.ts';
 import { commonStyles } from '../common.styles.ts';
 import type { Program } from '../program/program.ts';
-import type { EditorHost } from '../program/source.ts';
+import type { EditorHost } from '../controls/source.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { apiList } from './api.ts';
 import { Checking } from './checking.ts';

@@ -5,7 +5,7 @@ import type { AccountView, CurveView, ShareView } from '../../engine/evidence.ts
 import { hueOf } from '../../ui/tokens.ts';
 import { depthOf, percent, placeOf, secondsText, type Period } from './chart-scale.ts';
 import { TEXT_HEIGHT, curve, endLabel, type Row } from './chart.ts';
-import { listed } from '../intake/joining.ts';
+import { listed } from '../trace/joining.ts';
 import { withCode, type Speech } from '../speech.ts';
 
 /** The number of a share's stretches that a screen reader hears. */

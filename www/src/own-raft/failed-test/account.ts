@@ -8,8 +8,8 @@ import { accountStyles } from './account.styles.ts';
 import { tickText } from './chart-scale.ts';
 import type { Row } from './chart.ts';
 import { commonStyles } from '../common.styles.ts';
-import { placeLink, withPlaces, type OpenPlace } from '../source/place-link.ts';
-import type { Recording } from '../run/recording.ts';
+import { placeLink, withPlaces, type OpenPlace } from '../trace/place-link.ts';
+import type { Recording } from '../trace/recording.ts';
 import { momentText } from './run-overview.ts';
 import { plain, type Speech } from '../speech.ts';
 

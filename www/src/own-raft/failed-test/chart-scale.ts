@@ -1,5 +1,5 @@
 /** The arithmetic of charts over time. Times are in ms, and places are fractions of a chart. Pure. */
-import { lastUpTo } from '../run/recording.ts';
+import { lastUpTo } from '../trace/recording.ts';
 
 export interface Period {
   readonly from: number;

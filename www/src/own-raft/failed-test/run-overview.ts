@@ -6,7 +6,7 @@ import { grouped } from '../../i18n/translate.ts';
 import { hueOf } from '../../ui/tokens.ts';
 import { depthOf, labelled, percent, placeOf, secondsText, tickText, valueAt, type Period } from './chart-scale.ts';
 import { TEXT_HEIGHT, curve, endLabel, type Row } from './chart.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from '../trace/recording.ts';
 import type { Speech } from '../speech.ts';
 
 const UNKNOWN = '–';

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { ExplanationView } from '../../engine/evidence.ts';
 import { stakesText } from '../../narration/why-it-matters.ts';
 import { addressOfNamed } from '../../ui/copy.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from '../trace/recording.ts';
 import { RULES, WITHOUT_GO } from './rules.ts';
 import { withCode, type Speech } from '../speech.ts';
 

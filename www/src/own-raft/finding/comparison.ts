@@ -6,9 +6,9 @@ import type { ServerNode } from '../../engine/frame.ts';
 import { timeText } from '../../i18n/translate.ts';
 import { partyName } from '../../narration/message-text.ts';
 import { hueOf } from '../../ui/tokens.ts';
-import { leadersText, type CorrectRun } from './correct-run.ts';
+import { leadersText, type CorrectRun } from '../trace/correct-run.ts';
 import { OF_ELECTIONS } from './rules.ts';
-import type { Screen } from '../run/screen.ts';
+import type { Screen } from '../trace/screen.ts';
 
 /** The two Rafts are compared this many ms after a finding, when the messages of that moment have arrived. */
 const SETTLED = 10;

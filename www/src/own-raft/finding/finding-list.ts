@@ -3,13 +3,13 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { Evidence, JudgedRun, PromiseView } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
-import type { Recording } from '../run/recording.ts';
-import type { Found, Screen } from '../run/screen.ts';
+import type { Recording } from '../trace/recording.ts';
+import type { Found, Screen } from '../trace/screen.ts';
 import { withCode } from '../speech.ts';
-import { groups, standing } from '../result/summary.ts';
-import { sign, whyUntold } from '../result/test-list.ts';
+import { groups, standing } from '../trace/summary.ts';
+import { sign, whyUntold } from './test-list.ts';
 import { headlineOf } from './verdict.ts';
-import { ACCOUNT } from '../run/visit.ts';
+import { ACCOUNT } from '../trace/visit.ts';
 
 const CLASSES = ['broken-promise', 'stall', 'wrong-step', 'note'] as const;
 

@@ -1,9 +1,9 @@
 /** What the logs mark for a finding: the entries that its cause removes, or else the entry that it is about. No DOM. */
 import type { LogMark } from '../../panels/logs.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from '../trace/recording.ts';
 import type { Speech } from '../speech.ts';
-import { entryOf } from '../result/summary.ts';
-import type { Visit } from '../run/visit.ts';
+import { entryOf } from '../trace/summary.ts';
+import type { Visit } from '../trace/visit.ts';
 
 /** The last entries of a log among which removed ones are looked for. The logs show no more as cells. */
 const LOOKED_AT = 64;

@@ -3,9 +3,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { Evidence, JudgedRun } from '../../engine/evidence.ts';
 import { commandLine, installLink } from '../command-line.ts';
-import { HUNT } from '../hunt/name.ts';
+import { HUNT } from '../program/hunt-name.ts';
 import type { Speech } from '../speech.ts';
-import { commandFor, longest, mostUrgent, TEST_COMMAND } from '../result/summary.ts';
+import { commandFor, longest, mostUrgent, TEST_COMMAND } from '../trace/summary.ts';
 
 /** How the next run arrives: by another drop, by itself, or from a program in the page. */
 export type Origin = 'file' | 'watched' | 'program';

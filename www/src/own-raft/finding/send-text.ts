@@ -1,7 +1,7 @@
 /** A finding or the account of a failed test as plain text, for a mail or a forum. Pure. */
 import type { AccountView, ExcerptView, ExplanationView, PhraseView } from '../../engine/evidence.ts';
 import { lengthText } from '../failed-test/account-shares.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from '../trace/recording.ts';
 import { plain, type Speech } from '../speech.ts';
 import { headlineOf } from './verdict.ts';
 

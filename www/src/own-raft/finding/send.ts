@@ -7,8 +7,8 @@ import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { CONFIRMED } from '../command-line.ts';
 import { commonStyles } from '../common.styles.ts';
-import { listed, type Saying } from '../intake/joining.ts';
-import type { Recording } from '../run/recording.ts';
+import { listed, type Saying } from '../trace/joining.ts';
+import type { Recording } from '../trace/recording.ts';
 import { accountText, fileNameOf, findingText } from './send-text.ts';
 import { withCode, type Speech } from '../speech.ts';
 

@@ -2,10 +2,10 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 
 import type { DiagnosisView, JudgedRun, WaitView } from '../../engine/evidence.ts';
-import { serverName } from '../run/groups.ts';
-import { placeLink, type OpenPlace } from '../source/place-link.ts';
+import { serverName } from '../trace/groups.ts';
+import { placeLink, type OpenPlace } from '../trace/place-link.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { groups } from '../result/summary.ts';
+import { groups } from '../trace/summary.ts';
 
 /** The most places that are drawn, in the cycle and beside it. */
 const PLACES_MAX = 12;

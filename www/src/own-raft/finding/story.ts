@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 
 import type { ExplainedStepView, ExplanationView } from '../../engine/evidence.ts';
-import type { Screen } from '../run/screen.ts';
+import type { Screen } from '../trace/screen.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { headlineOf } from './verdict.ts';
 

@@ -4,10 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { AccountView, DiagnosisView, ExplanationView, JudgedRun } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
 import { accountHeadline, accountSummary } from '../failed-test/account.ts';
-import { placeLink, placesIn, withPlaces, type OpenPlace } from '../source/place-link.ts';
-import type { Recording } from '../run/recording.ts';
+import { placeLink, placesIn, withPlaces, type OpenPlace } from '../trace/place-link.ts';
+import type { Recording } from '../trace/recording.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { entryOf, standing, supposesOneCluster, totals } from '../result/summary.ts';
+import { entryOf, standing, supposesOneCluster, totals } from '../trace/summary.ts';
 
 /** A headline with more letters is set smaller. A Chinese character counts as two. */
 const LONG = 64;

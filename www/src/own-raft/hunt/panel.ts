@@ -16,12 +16,12 @@ import type { RunName } from '../sandbox/orders.ts';
 import { played as shape, type Played } from '../sandbox/reports.ts';
 import { kindOf, Sandbox } from '../sandbox/sandbox.ts';
 import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
-import type { SourceControls } from '../program/source.ts';
+import type { SourceControls } from '../controls/source.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { hashOf } from '../wasm/ticket.ts';
+import { hashOf } from '../program/ticket.ts';
 import { keepFindings, keptFindings } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
-import { Search, type Group } from './search.ts';
+import { Search, type Group } from '../sandbox/hunt-search.ts';
 
 const sayIn = texts(en, zhCN);
 

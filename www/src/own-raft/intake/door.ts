@@ -1,10 +1,10 @@
 /** The room without a run: how to get a trace, and where to put it. */
 import { html, type TemplateResult } from 'lit';
 import { commandLine, installLink } from '../command-line.ts';
-import { sayLive } from '../live/texts.ts';
+import { sayLive } from '../feed/texts.ts';
 import { SAMPLES } from './samples.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { HUNT_COMMAND, TEST_COMMAND } from '../result/summary.ts';
+import { HUNT_COMMAND, TEST_COMMAND } from '../trace/summary.ts';
 import { linkNotice } from '../wasm/texts.ts';
 
 export interface DoorActions {

@@ -4,9 +4,9 @@
  */
 import type { ReactiveControllerHost } from 'lit';
 
-import { isLog, isProgram, isScript, sorted } from './dropped.ts';
+import { isLog, isProgram, isScript, sorted } from '../program/dropped.ts';
 import { watchFile } from './file-watch.ts';
-import { copyOf, excerpted, join, lacks, listed, withNewer, type Saying } from './joining.ts';
+import { copyOf, excerpted, join, lacks, listed, withNewer, type Saying } from '../trace/joining.ts';
 import { Keeper } from './keeper.ts';
 import type { KeptFile, Spot } from './kept.ts';
 import {
@@ -24,8 +24,8 @@ import {
 import type { Program } from '../program/program.ts';
 import { authors } from '../sandbox/author.ts';
 import { hasRun } from './reading-card.ts';
-import type { RunOfProgram, SourceControls, SourceHost } from '../program/source.ts';
-import { SOURCES } from '../program/sources.ts';
+import type { RunOfProgram, SourceControls, SourceHost } from '../controls/source.ts';
+import { SOURCES } from './sources.ts';
 import { together } from './together.ts';
 
 /** Chromium's way to read a file again, for each of some files. */

@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 
 import type { Intake } from './intake.ts';
-import { listed } from './joining.ts';
+import { listed } from '../trace/joining.ts';
 import type { Keeper } from './keeper.ts';
 import { KEPT_MAX, KEPT_MIB_MAX, type KeptFile } from './kept.ts';
 import { withCode, type Speech } from '../speech.ts';

@@ -2,7 +2,7 @@
 import { toLabError, type LabError } from '../../engine/errors.ts';
 import { readEvidence, type Evidence } from '../../engine/evidence.ts';
 import { MIB_MAX, unpacked } from '../../engine/unpack.ts';
-import { excerpted, join, type Saying } from './joining.ts';
+import { excerpted, join, type Saying } from '../trace/joining.ts';
 import { KEPT_MIB_MAX, type KeptFile } from './kept.ts';
 import { hasRun } from './reading-card.ts';
 

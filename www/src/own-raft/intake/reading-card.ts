@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Evidence } from '../../engine/evidence.ts';
 import type { Speech } from '../speech.ts';
-import { firstFinding, mostUrgent, standing, supposesOneCluster, totals } from '../result/summary.ts';
+import { firstFinding, mostUrgent, standing, supposesOneCluster, totals } from '../trace/summary.ts';
 import { headline } from '../finding/verdict.ts';
 
 /** The number of lines that are quoted from a text without a run. */

@@ -1,6 +1,6 @@
 /** The files of single servers that are dropped together. */
 import { joinParts } from '../../engine/parts.ts';
-import { isProgram, type Sorted } from './dropped.ts';
+import { isProgram, type Sorted } from '../program/dropped.ts';
 import { Unfit } from './opened.ts';
 
 /** The files of a drop as one; undefined unless each has one server. */

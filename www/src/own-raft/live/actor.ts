@@ -13,9 +13,9 @@ import { speedText } from '../../simulation/playback.ts';
 import { lossAfter } from '../../simulation/recording.ts';
 import { quotedIfNeeded } from '../../simulation/values.ts';
 import type { Speech } from '../speech.ts';
-import type { Feed, FeedCall } from './feed.ts';
-import type { Player } from './player.ts';
-import { sayLive } from './texts.ts';
+import type { Feed, FeedCall } from '../feed/feed.ts';
+import type { Player } from '../feed/playhead.ts';
+import { sayLive } from '../feed/texts.ts';
 
 /** What the actor needs of the screen. */
 export interface Stage {

@@ -1,8 +1,8 @@
 /** Directs the time of a live run: its pace, its stops at captions and at a broken promise. No DOM. */
-import type { Feed } from './feed.ts';
+import type { Feed } from '../feed/feed.ts';
 import { captionAt } from './headline.ts';
 import { paceOf } from './pace.ts';
-import type { Player } from './player.ts';
+import type { Player } from '../feed/playhead.ts';
 import type { Viewer } from './viewer.ts';
 
 /** The real ms for which a caption is shown before time goes on, and the further ms for each of its letters. */

@@ -1,7 +1,7 @@
 /** The failovers of a run that grows: a leader crashes or freezes, and another server is elected. No DOM. */
 import type { HappeningView } from '../../engine/evidence.ts';
-import type { Recording } from '../run/recording.ts';
-import type { Stretch } from './player.ts';
+import type { Recording } from '../trace/recording.ts';
+import type { Stretch } from '../feed/playhead.ts';
 
 export interface Failover {
   /** The numbers in the names of the two leaders. */

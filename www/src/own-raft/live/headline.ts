@@ -5,9 +5,9 @@ import type { Headline } from '../../panels/headline.ts';
 import type { Step } from '../../run/step.ts';
 import { firstSentence } from '../../simulation/captions.ts';
 import { plain, type Speech } from '../speech.ts';
-import type { Feed, Steering } from './feed.ts';
+import type { Feed, Steering } from '../feed/feed.ts';
 import { situationOf } from './situation.ts';
-import { sayLive } from './texts.ts';
+import { sayLive } from '../feed/texts.ts';
 import type { Viewer } from './viewer.ts';
 import { wrongRead } from './wrong-read.ts';
 

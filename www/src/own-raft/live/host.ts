@@ -6,14 +6,14 @@ import { loadLiveTools } from '../../engine/live-tools.ts';
 import { timeText } from '../../i18n/translate.ts';
 import { showInAddress } from '../address.ts';
 import type { Intake, Loaded } from '../intake/intake.ts';
-import type { Saying } from '../intake/joining.ts';
+import type { Saying } from '../trace/joining.ts';
 import { textOf } from '../sandbox/file-text.ts';
-import { hashOf, ticketIn, ticketOfTrace, type Ticket } from '../wasm/ticket.ts';
-import type { Feed } from './feed.ts';
-import { ProgramFeed } from './program-feed.ts';
+import { hashOf, ticketIn, ticketOfTrace, type Ticket } from '../program/ticket.ts';
+import type { Feed } from '../feed/feed.ts';
+import { ProgramFeed } from '../feed/program-feed.ts';
 import { KvraftLive } from './screen.ts';
-import { driverOf, FRESH, startIn, type Start } from './start.ts';
-import { sayLive } from './texts.ts';
+import { driverOf, FRESH, startIn, type Start } from '../feed/start.ts';
+import { sayLive } from '../feed/texts.ts';
 
 /** The most bytes of a file of actions. */
 const FILE_MAX = 32 << 20;

@@ -2,15 +2,15 @@
 import { html, nothing, type TemplateResult } from 'lit';
 
 import type { Variable } from '../../engine/evidence.ts';
-import { changeText } from '../run/line-text.ts';
-import type { Recording } from '../run/recording.ts';
+import { changeText } from '../trace/line-text.ts';
+import type { Recording } from '../trace/recording.ts';
 import '../source/source-listing.ts';
 import { marksOf } from '../source/source-pane.ts';
 import { sightOf, splitPlace } from '../source/source-sight.ts';
-import { hasLine } from '../source/source-text.ts';
+import { hasLine } from '../trace/source-text.ts';
 import type { Speech } from '../speech.ts';
-import type { Visit } from '../run/visit.ts';
-import { sayLive } from './texts.ts';
+import type { Visit } from '../trace/visit.ts';
+import { sayLive } from '../feed/texts.ts';
 
 /** The most records that one search for a step looks at. */
 const SEARCHED = 3000;

@@ -20,10 +20,10 @@ import { FORK, type KvraftTransport } from '../../panels/transport.ts';
 import type { Step } from '../../run/step.ts';
 import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { Selection } from '../../ui/view-events.ts';
-import type { Steering } from './feed.ts';
+import type { Steering } from '../feed/feed.ts';
 import { captionAt } from './headline.ts';
 import { failoverButton, fillPanels, operationOf, partsOf, type Panel, type Panels } from './panels.ts';
-import { sayLive } from './texts.ts';
+import { sayLive } from '../feed/texts.ts';
 
 /** The ways from the live screen to the other views of the room. */
 export interface Exits {

@@ -11,20 +11,20 @@ import type { KvraftSoFar, Past } from '../../panels/so-far.ts';
 import '../../panels/stores.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import type { ShownPanels } from '../../ui/shown-panels.ts';
-import '../run/diagram.ts';
-import type { KvraftRecordedDiagram } from '../run/diagram.ts';
-import { inspector } from '../run/facts.ts';
+import '../recorded/diagram.ts';
+import type { KvraftRecordedDiagram } from '../recorded/diagram.ts';
+import { inspector } from '../recorded/facts.ts';
 import { judgeList } from '../finding/finding-list.ts';
-import '../run/lines.ts';
+import '../recorded/lines.ts';
 import { plain, type Speech } from '../speech.ts';
-import { standing } from '../result/summary.ts';
+import { standing } from '../trace/summary.ts';
 import type { Actor } from './actor.ts';
 import { slowMotionOf } from './failovers.ts';
-import type { Feed, FeedCall } from './feed.ts';
+import type { Feed, FeedCall } from '../feed/feed.ts';
 import { captionAt, marksUpTo } from './headline.ts';
 import { lastStep } from './last-step.ts';
-import type { Player } from './player.ts';
-import { sayLive } from './texts.ts';
+import type { Player } from '../feed/playhead.ts';
+import { sayLive } from '../feed/texts.ts';
 import type { Viewer } from './viewer.ts';
 
 export const PANELS = {

@@ -9,8 +9,8 @@ import { menuStyles } from '../../ui/menu.styles.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import type { Speech } from '../speech.ts';
 import type { LiveHost } from './host.ts';
-import { ProgramFeed } from './program-feed.ts';
-import { sayLive } from './texts.ts';
+import { ProgramFeed } from '../feed/program-feed.ts';
+import { sayLive } from '../feed/texts.ts';
 
 /** What the room does for the menu. */
 export interface PillActions {

@@ -6,7 +6,7 @@ import { pastStyles } from '../../ui/past-notice.styles.ts';
 import { sceneStyles } from '../../ui/scene.styles.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { commonStyles } from '../common.styles.ts';
-import { inspectorStyles } from '../run/inspector.styles.ts';
+import { inspectorStyles } from '../recorded/inspector.styles.ts';
 import { listStyles } from '../result/lists.styles.ts';
 import { sourcePaneStyles } from '../source/source-pane.styles.ts';
 

@@ -14,12 +14,12 @@ import { onSignal, type Selection, type Signals } from '../../ui/view-events.ts'
 import type { Speech } from '../speech.ts';
 import { Actor, type Stage } from './actor.ts';
 import { Director } from './director.ts';
-import { entryNamer } from './entry-names.ts';
-import type { Feed } from './feed.ts';
+import { entryNamer } from '../feed/entry-names.ts';
+import type { Feed } from '../feed/feed.ts';
 import { headlineOf } from './headline.ts';
 import { liveLayout, paintPanels, type Exits, type LiveScreen } from './layout.ts';
 import { PANELS, type Panel } from './panels.ts';
-import { Player } from './player.ts';
+import { Player } from '../feed/playhead.ts';
 import { liveStyles } from './screen.styles.ts';
 import { Viewer } from './viewer.ts';
 

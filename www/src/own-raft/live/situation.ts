@@ -8,7 +8,7 @@ import { partyName } from '../../narration/message-text.ts';
 import { canAgree, countOf, inRole, reachOf, reachesMajority } from '../../simulation/majority.ts';
 import { commandOf, entryAt, latestWrite, shortened, wordsIn, type Values } from '../../simulation/values.ts';
 import type { Failover } from './failovers.ts';
-import type { FeedCall } from './feed.ts';
+import type { FeedCall } from '../feed/feed.ts';
 
 export interface Situation {
   readonly name: KeyPart<keyof typeof live, 'live.now.'>;

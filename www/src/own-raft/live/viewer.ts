@@ -1,14 +1,14 @@
 /** What the live screen knows of one recording at the player's moment. No DOM. */
 import type { MarkView } from '../../engine/engine.ts';
 import type { DiagnosisView } from '../../engine/evidence.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from '../trace/recording.ts';
 import type { Speech } from '../speech.ts';
-import { Visit } from '../run/visit.ts';
+import { Visit } from '../trace/visit.ts';
 import { Failovers } from './failovers.ts';
-import type { Feed, FeedCall } from './feed.ts';
+import type { Feed, FeedCall } from '../feed/feed.ts';
 import { stepBetween } from './last-step.ts';
-import { callsAt, Picture } from './picture.ts';
-import type { Player } from './player.ts';
+import { callsAt, Picture } from '../feed/picture.ts';
+import type { Player } from '../feed/playhead.ts';
 import { Turns } from './turns.ts';
 
 export class Viewer {

@@ -1,7 +1,7 @@
 /** The read with which a history has stopped being linearizable. Pure. */
 import { wordsIn } from '../../simulation/values.ts';
-import { KEPT } from './calls.ts';
-import type { FeedCall } from './feed.ts';
+import { KEPT } from '../feed/calls.ts';
+import type { FeedCall } from '../feed/feed.ts';
 
 export interface WrongRead {
   readonly client: number;

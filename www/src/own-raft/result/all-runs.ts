@@ -6,7 +6,7 @@ import { commandLine } from '../command-line.ts';
 import { again, nextCommand, type Origin } from '../finding/next-command.ts';
 import { overview } from './overview.ts';
 import type { Speech } from '../speech.ts';
-import { longest } from './summary.ts';
+import { longest } from '../trace/summary.ts';
 import { balance, testName } from '../finding/verdict.ts';
 
 export interface AllRuns {

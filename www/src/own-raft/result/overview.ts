@@ -3,8 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { groups, standing, totals } from './summary.ts';
-import { sign, whyUntold } from './test-list.ts';
+import { groups, standing, totals } from '../trace/summary.ts';
+import { sign, whyUntold } from '../finding/test-list.ts';
 import { testName } from '../finding/verdict.ts';
 
 export function overview(runs: readonly JudgedRun[], open: (run: JudgedRun, note: DiagnosisView) => void, speech: Speech): TemplateResult {

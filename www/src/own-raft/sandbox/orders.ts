@@ -1,5 +1,5 @@
 /** What the page tells the sandbox. */
-import type { Ticket } from '../wasm/ticket.ts';
+import type { Ticket } from '../program/ticket.ts';
 import type { Position } from './reports.ts';
 
 /** A node is a JavaScript class or a module with `step`; a module has a lab's Go tests. */

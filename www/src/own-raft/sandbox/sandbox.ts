@@ -8,7 +8,7 @@ import * as v from 'valibot';
 import { toolsGate } from '../../engine/tools-gate.ts';
 import { fetchTools } from '../../engine/tools-module.ts';
 import { exportsName } from '../../engine/wasm-sections.ts';
-import { isScript } from '../intake/dropped.ts';
+import { isScript } from '../program/dropped.ts';
 import type { Program } from '../program/program.ts';
 import { authors } from './author.ts';
 import { openFrame, type Frame } from './frame.ts';

@@ -7,7 +7,7 @@ import { grouped } from '../../i18n/translate.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { extentOf, renamed, type Named } from '../../ui/virtual-rows.ts';
 import { listingStyles } from './source-listing.styles.ts';
-import { functionAt, piecesOf, rowsOf, type Piece, type Row } from './source-text.ts';
+import { functionAt, piecesOf, rowsOf, type Piece, type Row } from '../trace/source-text.ts';
 import type { Speech } from '../speech.ts';
 
 export interface Marks {

@@ -3,14 +3,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { ChangeView, SourceView, Variable } from '../../engine/evidence.ts';
 import { rule, suspects } from '../finding/advice.ts';
-import { serverName } from '../run/groups.ts';
-import { changeText } from '../run/line-text.ts';
-import { placeLink, withPlaces } from './place-link.ts';
-import type { Screen } from '../run/screen.ts';
+import { serverName } from '../trace/groups.ts';
+import { changeText } from '../trace/line-text.ts';
+import { placeLink, withPlaces } from '../trace/place-link.ts';
+import type { Screen } from '../trace/screen.ts';
 import './source-listing.ts';
 import type { Marks } from './source-listing.ts';
 import { recentPlace, sightOf, splitPlace, type Sight } from './source-sight.ts';
-import { functionAt, hasLine } from './source-text.ts';
+import { functionAt, hasLine } from '../trace/source-text.ts';
 import { withCode } from '../speech.ts';
 
 /** `button` goes into its upper corner. */

@@ -1,8 +1,8 @@
 /** What the source shows at the current moment: a line, the lines that ran with it, and what they wrote. No DOM. */
 import type { ChangeView, SectionView, SuspectPlaceView } from '../../engine/evidence.ts';
-import { placesIn } from './place-link.ts';
-import type { Recording } from '../run/recording.ts';
-import type { Visit } from '../run/visit.ts';
+import { placesIn } from '../trace/place-link.ts';
+import type { Recording } from '../trace/recording.ts';
+import type { Visit } from '../trace/visit.ts';
 
 /** The records before a moment among which a place is looked for. */
 const RECENT = 30;

@@ -5,18 +5,18 @@ import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { Translated } from '../../ui/translated.ts';
-import { HUNT } from '../hunt/name.ts';
+import { HUNT } from '../program/hunt-name.ts';
 import '../hunt/panel.ts';
-import type { Example } from '../hunt/search.ts';
+import type { Example } from '../sandbox/hunt-search.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
-import { sourceStyles } from '../program/source.styles.ts';
+import { sourceStyles } from '../controls/source.styles.ts';
 import { showInAddress } from '../address.ts';
 import type { Program } from '../program/program.ts';
-import type { RunSource, SourceHost } from '../program/source.ts';
+import type { RunSource, SourceHost } from '../controls/source.ts';
 import { runInSandbox, type Ended } from './runner.ts';
 import { openSuite, type Suite } from './suite.ts';
 import { sayIn } from './texts.ts';
-import { ticketIn, ticketText, type Ticket } from './ticket.ts';
+import { ticketIn, ticketText, type Ticket } from '../program/ticket.ts';
 
 class WasmControls extends Translated {
   static override styles = [

@@ -3,7 +3,7 @@ import type { Program } from '../program/program.ts';
 import { moduleTested } from '../sandbox/reports.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 import type { Reason } from '../sandbox/trouble.ts';
-import type { Ticket } from './ticket.ts';
+import type { Ticket } from '../program/ticket.ts';
 
 export interface Ended {
   /** The trace as far as it came. */

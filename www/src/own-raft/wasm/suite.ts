@@ -1,9 +1,9 @@
 /** Reads what a module of tests that the tap has built says of itself. Only the sandbox compiles it. */
 import { customSection } from '../../engine/wasm-sections.ts';
-import { HUNT } from '../hunt/name.ts';
+import { HUNT } from '../program/hunt-name.ts';
 import { LIMITS, MIB } from '../sandbox/limits.ts';
 import type { Reason } from '../sandbox/trouble.ts';
-import { hashOf, isTest } from './ticket.ts';
+import { hashOf, isTest } from '../program/ticket.ts';
 
 export interface Suite {
   readonly hash: string;

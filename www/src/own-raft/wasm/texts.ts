@@ -3,7 +3,7 @@ import { wasmTests as en } from '../../i18n/en/wasm-tests.ts';
 import { texts } from '../../i18n/texts.ts';
 import type { Language } from '../../i18n/translate.ts';
 import { wasmTests as zhCN } from '../../i18n/zh-cn/wasm-tests.ts';
-import { ticketIn } from './ticket.ts';
+import { ticketIn } from '../program/ticket.ts';
 
 export const sayIn = texts(en, zhCN);
 

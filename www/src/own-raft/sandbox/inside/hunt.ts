@@ -1,7 +1,7 @@
 /** Plays and judges one run of a hunt, of nodes or of a module of tests. */
 import { loadHuntTools, wide, type HuntTools, type NodeHunt, type PhraseView } from '../../../engine/hunt-tools.ts';
-import { HUNT } from '../../hunt/name.ts';
-import { hashOf } from '../../wasm/ticket.ts';
+import { HUNT } from '../../program/hunt-name.ts';
+import { hashOf } from '../../program/ticket.ts';
 import type { RunName } from '../orders.ts';
 import type { Played, Position } from '../reports.ts';
 import { report } from './channel.ts';

@@ -1,8 +1,8 @@
 /** One run of a module of tests. `core/cli/src/command/wasm/suite.rs` writes the same trace, to the byte. */
 import { panicLines } from '../../../engine/live-module.ts';
 import { Process, type Compiled, type Stop } from '../../../engine/wasi.ts';
-import { HUNT } from '../../hunt/name.ts';
-import { ticketText, type Ticket } from '../../wasm/ticket.ts';
+import { HUNT } from '../../program/hunt-name.ts';
+import { ticketText, type Ticket } from '../../program/ticket.ts';
 import { LIMITS, MIB } from '../limits.ts';
 
 /** The number of characters after which the trace so far is handed on. A run that is stopped from outside loses the rest. */

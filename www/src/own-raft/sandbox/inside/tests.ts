@@ -1,6 +1,6 @@
 /** One of the course's tests on nodes, or one of a module's own. */
 import { loadNodeTools } from '../../../engine/node-tools.ts';
-import type { Ticket } from '../../wasm/ticket.ts';
+import type { Ticket } from '../../program/ticket.ts';
 import type { NodeTest } from '../orders.ts';
 import type { ModuleTested, Position, Tested } from '../reports.ts';
 import { report } from './channel.ts';

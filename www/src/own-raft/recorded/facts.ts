@@ -4,9 +4,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { KnownServerView, Variable } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
 import { hueOf } from '../../ui/tokens.ts';
-import { roleText } from './recording.ts';
+import { roleText } from '../trace/recording.ts';
 import { OF_ELECTIONS } from '../finding/rules.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from '../trace/screen.ts';
 import type { Speech } from '../speech.ts';
 
 /** A fact in words, with its record. */

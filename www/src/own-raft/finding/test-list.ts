@@ -1,10 +1,10 @@
 /** The tests of a file, and the signs of promises. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { JudgedRun, PromiseView } from '../../engine/evidence.ts';
-import { withPlaces, type OpenPlace } from '../source/place-link.ts';
+import { withPlaces, type OpenPlace } from '../trace/place-link.ts';
 import { withCode, type Speech } from '../speech.ts';
-import { groups, hasFailed, isBroken, mostUrgent, standing } from './summary.ts';
-import { testName } from '../finding/verdict.ts';
+import { groups, hasFailed, isBroken, mostUrgent, standing } from '../trace/summary.ts';
+import { testName } from './verdict.ts';
 
 const SIGNS = { broken: '✗', holds: '✓', untold: '?' } as const;
 

@@ -2,9 +2,9 @@
 import type { ExplanationView, JudgedRun, MomentView, Variable } from '../../engine/evidence.ts';
 import type { ClusterView } from '../../engine/frame.ts';
 import type { ShownPanels } from '../../ui/shown-panels.ts';
-import type { CorrectRun } from '../finding/correct-run.ts';
+import type { CorrectRun } from './correct-run.ts';
 import type { Panel } from './panels.ts';
-import type { OpenPlace } from '../source/place-link.ts';
+import type { OpenPlace } from './place-link.ts';
 import type { Speech } from '../speech.ts';
 import type { Visit } from './visit.ts';
 

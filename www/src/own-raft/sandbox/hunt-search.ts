@@ -6,9 +6,9 @@ import type {
   HuntSummaryView,
   PhraseView,
 } from '../../engine/hunt-tools.ts';
-import type { RunName } from '../sandbox/orders.ts';
-import type { Played } from '../sandbox/reports.ts';
-import type { Reason, Trouble, Unfinished } from '../sandbox/trouble.ts';
+import type { RunName } from './orders.ts';
+import type { Played } from './reports.ts';
+import type { Reason, Trouble, Unfinished } from './trouble.ts';
 
 /** Plays one run at a time. */
 export interface Player {

@@ -13,14 +13,14 @@ import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import type { Signals } from '../../ui/view-events.ts';
 import { sameOnCorrect } from '../finding/comparison.ts';
-import { leadersText } from '../finding/correct-run.ts';
+import { leadersText } from '../trace/correct-run.ts';
 import './diagram.ts';
 import type { KvraftRecordedDiagram } from './diagram.ts';
 import { factsTable, inspector } from './facts.ts';
-import { hasStrip, isOfService } from './groups.ts';
+import { hasStrip, isOfService } from '../trace/groups.ts';
 import './lines.ts';
 import { logMarks } from '../finding/log-marks.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from '../trace/screen.ts';
 import { shardStrip } from './shard-strip.ts';
 import { stallPicture } from '../finding/stall.ts';
 

@@ -12,7 +12,7 @@ import {
   type ServerNode,
 } from '../../engine/frame.ts';
 import { NO_VALUES, readValues, type Values } from '../../simulation/values.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from '../trace/recording.ts';
 import type { StoreChange } from '../sandbox/reports.ts';
 import type { Speech } from '../speech.ts';
 import type { FeedCall } from './feed.ts';

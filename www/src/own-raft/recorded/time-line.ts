@@ -4,7 +4,7 @@ import { guard } from 'lit/directives/guard.js';
 
 import { timeText } from '../../i18n/translate.ts';
 import '../../panels/scrubber.ts';
-import type { Screen } from './screen.ts';
+import type { Screen } from '../trace/screen.ts';
 
 /** Recorded ms per real ms, and the most real ms that one frame counts for. */
 const SPEED = 0.25;

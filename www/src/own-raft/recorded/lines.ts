@@ -7,10 +7,10 @@ import { shared } from '../../ui/shared.styles.ts';
 import { signal } from '../../ui/view-events.ts';
 import { extentOf, rowAt, topOf, type Scroll } from '../../ui/virtual-rows.ts';
 import { commonStyles } from '../common.styles.ts';
-import { serverName } from './groups.ts';
+import { serverName } from '../trace/groups.ts';
 import { linesStyles } from './lines.styles.ts';
-import { aroundPlaces, placeLink, placesIn, type OpenPlace } from '../source/place-link.ts';
-import { lastUpTo, type Recording } from './recording.ts';
+import { aroundPlaces, placeLink, placesIn, type OpenPlace } from '../trace/place-link.ts';
+import { lastUpTo, type Recording } from '../trace/recording.ts';
 import type { Speech } from '../speech.ts';
 
 /** The height of a row in rem, as in the styles, and the rows rendered beyond the edges. */

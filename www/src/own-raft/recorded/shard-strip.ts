@@ -3,8 +3,8 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 
 import type { ConfigView, JudgedRun } from '../../engine/evidence.ts';
 import { timeText } from '../../i18n/translate.ts';
-import { family, staysOf, type Stay } from './groups.ts';
-import type { Screen } from './screen.ts';
+import { family, staysOf, type Stay } from '../trace/groups.ts';
+import type { Screen } from '../trace/screen.ts';
 
 /** The colours of terms serve for groups. */
 const COLOURS = 8;

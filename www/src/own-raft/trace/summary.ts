@@ -1,6 +1,6 @@
 /** What the runs of a file add up to. Pure. */
 import type { DiagnosisView, JudgedRun, PromiseView } from '../../engine/evidence.ts';
-import { HUNT } from '../hunt/name.ts';
+import { HUNT } from '../program/hunt-name.ts';
 
 export const isBroken = (run: JudgedRun): boolean => run.promises.some(({ standing }) => standing === 'broken');
 export const isStall = (finding: DiagnosisView): boolean => finding.waiting !== undefined;

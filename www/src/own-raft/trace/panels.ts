@@ -3,7 +3,7 @@ import type { JudgedRun } from '../../engine/evidence.ts';
 import type { Places } from '../../ui/frame.ts';
 import type { ShownPanels } from '../../ui/shown-panels.ts';
 import { isOfService } from './groups.ts';
-import { HUNT } from '../hunt/name.ts';
+import { HUNT } from '../program/hunt-name.ts';
 import type { Visit } from './visit.ts';
 
 const UPPER = ['account', 'story', 'cluster', 'source'] as const;

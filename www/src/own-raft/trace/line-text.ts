@@ -1,6 +1,6 @@
 /** A line of a trace in a few words. The reader's own lines stay as they are. Pure. */
 import type { ChangeView, LineView, PhraseView } from '../../engine/evidence.ts';
-import { HUNT } from '../hunt/name.ts';
+import { HUNT } from '../program/hunt-name.ts';
 import { plain, type Speech } from '../speech.ts';
 
 export interface LineWords {

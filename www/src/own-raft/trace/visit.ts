@@ -2,7 +2,7 @@
 import type { AccountView, ExplanationView, ReportView, Variable } from '../../engine/evidence.ts';
 import { EventOrder } from './event-order.ts';
 import type { Recording } from './recording.ts';
-import { supposesOneCluster } from '../result/summary.ts';
+import { supposesOneCluster } from './summary.ts';
 
 /** The subject that is no explanation, but the account of a failed test. */
 export const ACCOUNT = -1;

@@ -2,7 +2,7 @@
 import { LabError } from '../../engine/errors.ts';
 import type { GrowingRun } from '../../engine/evidence.ts';
 import type { Live, LiveView } from '../../engine/live-tools.ts';
-import { Recording } from '../run/recording.ts';
+import { Recording } from '../trace/recording.ts';
 import type { Cluster } from '../sandbox/cluster.ts';
 import { Calls } from './calls.ts';
 

@@ -14,8 +14,8 @@ import { lengthOf, type Span } from '../../diagrams/viewport.ts';
 import type { ExplanationView } from '../../engine/evidence.ts';
 import type { ClusterView } from '../../engine/frame.ts';
 import { signal } from '../../ui/view-events.ts';
-import type { EventOrder } from './event-order.ts';
-import type { Recording } from './recording.ts';
+import type { EventOrder } from '../trace/event-order.ts';
+import type { Recording } from '../trace/recording.ts';
 import { plain, type Speech } from '../speech.ts';
 import { headlineOf } from '../finding/verdict.ts';
 

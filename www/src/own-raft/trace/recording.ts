@@ -11,7 +11,7 @@ import type { KvraftLogs } from '../../panels/logs.ts';
 import { ForgottenCommits } from './forgotten-commits.ts';
 import { serverName } from './groups.ts';
 import { lineWords, spelled, type LineWords } from './line-text.ts';
-import { variablesOf } from '../source/source-text.ts';
+import { variablesOf } from './source-text.ts';
 import type { Speech } from '../speech.ts';
 
 const UNKNOWN = '–';

@@ -1,7 +1,7 @@
 /** A source of runs: it takes a program that was dropped, runs it, and gives the room its trace. */
-import type { Example } from '../hunt/search.ts';
-import type { Program } from './program.ts';
-import type { Ticket } from '../wasm/ticket.ts';
+import type { Example } from '../sandbox/hunt-search.ts';
+import type { Program } from '../program/program.ts';
+import type { Ticket } from '../program/ticket.ts';
 
 /** What repeats a run of a program. */
 export type RunOfProgram = Omit<Ticket, 'module'>;

@@ -1,6 +1,6 @@
 /** Ties the entries of a reader's own service, such as `{Put sky rain 7 1}`, to the calls that made them. Pure. */
 import { wordsIn } from '../../simulation/values.ts';
-import { spelled } from '../run/line-text.ts';
+import { spelled } from '../trace/line-text.ts';
 import type { FeedCall } from './feed.ts';
 
 const VERBS = ['put', 'append', 'get'];

@@ -1,8 +1,8 @@
 /** What the live screen shows: a run that grows, and the way to act on it. Times are the run's, in ms. */
 import type { Branch } from '../../dialogs/branch-tree.ts';
 import type { LiveView } from '../../engine/live-tools.ts';
-import type { Saying } from '../intake/joining.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Saying } from '../trace/joining.ts';
+import type { Recording } from '../trace/recording.ts';
 import type { StoreChange } from '../sandbox/reports.ts';
 
 /** A request of a client. */

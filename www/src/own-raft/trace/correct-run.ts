@@ -2,7 +2,7 @@
 import { loadCore, type Engine, type LogsView } from '../../engine/engine.ts';
 import type { ClusterView } from '../../engine/frame.ts';
 import { partyName } from '../../narration/message-text.ts';
-import type { Recording } from '../run/recording.ts';
+import type { Recording } from './recording.ts';
 import type { Speech } from '../speech.ts';
 
 export class CorrectRun {

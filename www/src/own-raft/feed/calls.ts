@@ -2,7 +2,7 @@
 import { quoted } from '../../cluster/menu-items.ts';
 import type { GrowingRun, HappeningView } from '../../engine/evidence.ts';
 import { wordsIn } from '../../simulation/values.ts';
-import { spelled } from '../run/line-text.ts';
+import { spelled } from '../trace/line-text.ts';
 import type { FeedCall } from './feed.ts';
 
 /** The most calls that are kept. */

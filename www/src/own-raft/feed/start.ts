@@ -1,8 +1,8 @@
 /** The ways in which a live run of a program begins. */
 import type { Live, LiveView } from '../../engine/live-tools.ts';
 import { timeText } from '../../i18n/translate.ts';
-import type { Saying } from '../intake/joining.ts';
-import type { RunOfProgram } from '../program/source.ts';
+import type { Saying } from '../trace/joining.ts';
+import type { RunOfProgram } from '../controls/source.ts';
 import { sayLive } from './texts.ts';
 
 export type Start =
