@@ -1,61 +1,29 @@
-//! kvraft-core for JavaScript. It has two levels, each behind a feature of its name:
+//! kvraft-core for JavaScript. Each folder is behind the feature of its name:
 //!
 //! - `session`: a whole cluster in virtual time, with actions and views;
 //! - `manual`: one server or Clerk, driven completely by hand. The caller delivers, drops or delays
-//!   each message.
+//!   each message;
+//! - `tools`: exploring, shrinking and the debugger.
 //!
 //! This crate only converts values and calls the core; it has no logic of its own.
 
-#[cfg(feature = "session")]
-pub mod action;
-#[cfg(feature = "session")]
-pub mod challenge;
-#[cfg(feature = "session")]
-pub mod chronicle;
-#[cfg(feature = "session")]
-pub mod command;
 mod convert;
-#[cfg(feature = "session")]
-pub mod document;
 pub mod error;
-#[cfg(feature = "session")]
-pub mod event;
-#[cfg(feature = "tools")]
-pub mod evidence;
-#[cfg(feature = "tools")]
-pub mod explore;
-#[cfg(feature = "session")]
-mod frame;
-#[cfg(feature = "session")]
-pub mod history;
-#[cfg(feature = "tools")]
-pub mod history_file;
-#[cfg(feature = "tools")]
-pub mod hunt;
-#[cfg(feature = "session")]
-pub mod life;
-#[cfg(feature = "tools")]
-pub mod live;
 #[cfg(feature = "manual")]
 pub mod manual;
-#[cfg(feature = "tools")]
-pub mod node;
-#[cfg(feature = "session")]
-mod options;
-#[cfg(feature = "tools")]
-pub mod search;
 #[cfg(feature = "session")]
 pub mod session;
 #[cfg(feature = "tools")]
-pub mod shrink;
+pub mod tools;
+
+#[cfg(feature = "session")]
+pub use crate::session::{
+    challenge, chronicle,
+    console::{quote, typed_lines},
+    document, event, history, life, time, trace, view,
+};
 #[cfg(feature = "tools")]
-pub mod stages;
-#[cfg(feature = "session")]
-pub mod time;
-#[cfg(feature = "session")]
-pub mod trace;
-#[cfg(feature = "session")]
-pub mod view;
+pub use crate::tools::{evidence, explore, history_file, hunt, live, node, search, shrink, stages};
 
 use wasm_bindgen::prelude::*;
 
@@ -74,19 +42,4 @@ pub fn random_seed() -> Result<String, JsValue> {
         Ok(bits) => Ok((bits >> 16).to_string()),
         Err(error) => Err(error::LabError::said("no-randomness", &error).into()),
     }
-}
-
-/// Splits a text that was typed or pasted into lines. A line of the action language is returned in
-/// its plain form: `Put(x, 1)` becomes `put x 1`.
-#[cfg(feature = "session")]
-#[wasm_bindgen]
-pub fn typed_lines(text: &str) -> Vec<String> {
-    kvraft_sim::console::typed(text)
-}
-
-/// A key or value as one word of the action language, with quotes if it needs them.
-#[cfg(feature = "session")]
-#[wasm_bindgen]
-pub fn quote(word: &str) -> String {
-    kvraft_sim::sim::quoted(word)
 }

@@ -53,8 +53,10 @@ impl Action {
 
     /// The one server that it names; none for a link or a list of servers.
     pub fn server(&self) -> Option<NodeId> {
+        if matches!(*self, Self::COMPACT_AUTO) {
+            return None;
+        }
         match *self {
-            Self::COMPACT_AUTO => None,
             Self::Crash(server)
             | Self::CrashAfter { server, .. }
             | Self::Restart(server)

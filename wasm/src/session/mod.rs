@@ -1,19 +1,27 @@
 //! The session binding: a whole cluster, with actions and views.
 
-use crate::action::{self, ActionView};
-use crate::command::CommandView;
+use crate::session::view::{
+    ActionView, ClientView, CommandView, JudgeView, LogsView, OperationView, Outcome, ServerView,
+    SessionOptions, ViolationView,
+};
+pub mod challenge;
+pub mod chronicle;
+pub mod console;
+pub mod document;
+pub mod event;
+pub(crate) mod frame;
+pub mod history;
+pub mod life;
+pub(crate) mod options;
+pub mod time;
+pub mod trace;
+pub mod view;
+
 use crate::convert::{from_number, list, number, to_js};
 use crate::error::LabError;
-use crate::event::{self, EventView};
-use crate::frame;
-use crate::options;
-use crate::view::{
-    self, ClientView, JudgeView, LogsView, OperationView, Outcome, ServerView, SessionOptions,
-    ViolationView,
-};
+use crate::session::event::EventView;
 use kvraft_engine::types::{ClientId, LogIndex, NodeId};
 use kvraft_sim::check::Property;
-use kvraft_sim::console;
 use kvraft_sim::session::Session as Core;
 use kvraft_sim::sim::{self, Node};
 use tsify::Ts;
@@ -236,7 +244,7 @@ impl Session {
 
     /// The same actions as typed data.
     pub fn actions(&self) -> Result<Vec<Ts<ActionView>>, JsValue> {
-        list(self.core.recording().iter().map(|done| action::action(done.tick, &done.action)))
+        list(self.core.recording().iter().map(|done| view::action(done.tick, &done.action)))
     }
 
     /// The number of actions so far.
@@ -247,7 +255,7 @@ impl Session {
     /// The percentage of messages that are lost now, as it was last set for all links: at the start,
     /// by `loss` or by `calm`. The loss of a single link does not count.
     pub fn loss(&self) -> f64 {
-        action::percent(self.core.world().network().common_link().loss)
+        view::percent(self.core.world().network().common_link().loss)
     }
 
     /// Whether there are clients, and all of them send requests by themselves now.
@@ -274,7 +282,7 @@ impl Session {
     /// The words that can be inserted at the cursor, for completion.
     pub fn complete(&self, line: &str, cursor: u32) -> Vec<String> {
         let before: String = line.chars().take(cursor as usize).collect();
-        console::complete(&before, self.servers(), self.clients())
+        kvraft_sim::console::complete(&before, self.servers(), self.clients())
     }
 }
 

@@ -2,8 +2,8 @@
 
 use crate::convert::{self, to_js};
 use crate::error::LabError;
-use crate::evidence::PhraseView;
-use crate::node::nodes_of;
+use crate::tools::evidence::PhraseView;
+use crate::tools::node::nodes_of;
 use js_sys::Function;
 use kvraft_debugger::node::stages::{Check, Checked, Measures, Step};
 use serde::Serialize;

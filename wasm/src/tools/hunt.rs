@@ -2,7 +2,7 @@
 
 use crate::convert::to_js;
 use crate::error::LabError;
-use crate::evidence::CatchView;
+use crate::tools::evidence::CatchView;
 use kvraft_debugger::hunt::{Finding, Shrinker, Verdict};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;

@@ -3,7 +3,7 @@
 use crate::convert::{number, to_js};
 use crate::error::{LabError, LabErrorFacts};
 use crate::session::Session;
-use crate::time::each_by_language;
+use crate::session::time::each_by_language;
 use kvraft_engine::types::NodeId;
 use kvraft_sim::challenge::judge;
 use kvraft_sim::console;

@@ -10,7 +10,7 @@ use super::source::{
 };
 use super::{diagram, milliseconds};
 use crate::convert::{list, to_js};
-use crate::history_file::HistoryFile;
+use crate::tools::history_file::HistoryFile;
 use kvraft_debugger::evidence::picture::{Picture, Replay};
 use kvraft_debugger::evidence::{
     Change, Evidence, GrowingRun, TestRun, Variable, same_on_correct_raft,

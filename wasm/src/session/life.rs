@@ -1,9 +1,9 @@
 //! The history of an entry, and the content, cause and effects of a message, for the inspector.
 
 use crate::convert::{from_number, list, number};
-use crate::event::{self, EventView};
 use crate::session::Session;
-use crate::view::{VALUE_SHOWN, command, cut};
+use crate::session::event::{self, EventView};
+use crate::session::view::{VALUE_SHOWN, command, cut};
 use kvraft_engine::kv::Op;
 use kvraft_engine::raft::{Entry, Envelope, Message, Payload, without_start_id};
 use kvraft_engine::types::{EntryId, LogIndex, Term, Tick};

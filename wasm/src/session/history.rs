@@ -1,8 +1,8 @@
 //! The calls of clients, and whether some order explains them, in the form that the page draws.
 
 use crate::convert::{from_number, list, number};
+use crate::session::view::{self, OperationView};
 use crate::session::{Session, performance};
-use crate::view::{self, OperationView};
 use kvraft_engine::kv::Command;
 use kvraft_sim::check::linearizability::{Counterexample, Ledger, Ruling};
 use kvraft_sim::session::{BranchId, CallWindow, Place};

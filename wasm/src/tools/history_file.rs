@@ -1,9 +1,9 @@
-//! A client history from a file, drawn like that of a run: the same columns as [`crate::history`].
+//! A client history from a file, drawn like that of a run: the same columns as [`crate::session::history`].
 
 use crate::convert::{from_number, list, number};
 use crate::error::LabError;
-use crate::history::what;
-use crate::view::{self, OperationView, OutcomeName};
+use crate::session::history::what;
+use crate::session::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
 use kvraft_sim::check::linearizability::{

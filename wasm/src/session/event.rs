@@ -2,8 +2,7 @@
 
 #![expect(missing_docs, reason = "fields are named as in Figure 2; others have their line")]
 
-use crate::action::{TuningView, tuning};
-use crate::view::{VALUE_SHOWN, cut, id};
+use crate::session::view::{TuningView, VALUE_SHOWN, cut, id, tuning};
 use kvraft_engine::kv::Execution;
 use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
 use kvraft_engine::types::NodeId;

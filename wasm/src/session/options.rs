@@ -2,7 +2,7 @@
 
 use crate::convert::{from_number, seed};
 use crate::error::LabError;
-use crate::view::SessionOptions;
+use crate::session::view::SessionOptions;
 use js_sys::Reflect;
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
 use kvraft_engine::raft::Config;

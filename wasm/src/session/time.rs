@@ -2,8 +2,8 @@
 
 use crate::convert::{from_number, list, number, to_js};
 use crate::error::{LabError, LabErrorFacts};
-use crate::event::{self, EventView};
 use crate::session::Session;
+use crate::session::event::{self, EventView};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use kvraft_sim::scenario::{Deadline, Scenario, Step, Texts, Verdict};

@@ -2,8 +2,8 @@
 
 use crate::convert::{self, to_js};
 use crate::error::{LabError, by_name};
-use crate::evidence::PhraseView;
-use crate::search::HuntScopeView;
+use crate::tools::evidence::PhraseView;
+use crate::tools::search::HuntScopeView;
 use js_sys::{Function, Reflect};
 use kvraft_debugger::evidence;
 use kvraft_debugger::hunt::{Faults, search};

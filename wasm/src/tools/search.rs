@@ -2,7 +2,7 @@
 
 use crate::convert::to_js;
 use crate::error::LabError;
-use crate::evidence::PhraseView;
+use crate::tools::evidence::PhraseView;
 use kvraft_debugger::evidence::Duty;
 use kvraft_debugger::hunt::search::{
     Coverage, Gone, Group, Kept, Next, Order, Outcome, Part, Plan, Scope, Search, Sighting,

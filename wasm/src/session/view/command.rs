@@ -1,7 +1,7 @@
 //! Commands and answers as typed data. A program reads these, and only shows the texts beside them.
 
+use super::text::{VALUE_SHOWN, cut};
 use crate::convert::number;
-use crate::view::{VALUE_SHOWN, cut};
 use kvraft_engine::kv::{Answer, Command, ReadMode};
 use serde::Serialize;
 use tsify::Tsify;

@@ -1,12 +1,22 @@
 //! Actions and settings as typed data.
 
-use crate::command::CommandView;
+use super::command::CommandView;
+use super::numbers::id;
 use crate::convert::number;
-use crate::view::id;
 use kvraft_engine::types::Tick;
 use kvraft_sim::sim::{Action, Address, Work};
 use serde::Serialize;
 use tsify::Tsify;
+
+/// The result of a line at the console.
+#[derive(Debug, Clone, Serialize, Tsify)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub enum Outcome {
+    /// A request was given to a client. Its reply arrives as an event with these numbers.
+    Submitted { client: u32, number: u64 },
+    /// A fault or setting took effect. `line` is the action as recorded (`crash leader` → `crash 3`).
+    Done { line: String },
+}
 
 /// An action that was done in a run.
 #[derive(Debug, Clone, Serialize, Tsify)]
@@ -94,10 +104,10 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
         | Action::Late { permille, .. }
         | Action::Reorder { permille, .. } => view.value = Some(percent(permille)),
         Action::Patience { ticks: Some(ticks), .. } | Action::Retry { ticks, .. } => {
-            view.value = Some(number(ticks))
+            view.value = Some(number(ticks));
         }
         Action::Bandwidth { bytes: Some(value), .. } | Action::Clock { percent: value, .. } => {
-            view.value = Some(value.into())
+            view.value = Some(value.into());
         }
         Action::Patience { ticks: None, .. } => view.word = Some("forever"),
         Action::Bandwidth { bytes: None, .. } => view.word = Some("unlimited"),

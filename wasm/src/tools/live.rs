@@ -1,9 +1,9 @@
 //! The driver of a live run of somebody else's Raft. Times are whole ms.
 
-use crate::action::percent;
 use crate::convert::{self, from_number, to_js};
 use crate::error::LabError;
-use crate::evidence::{GrowingRun, PhraseView};
+use crate::session::view::percent;
+use crate::tools::evidence::{GrowingRun, PhraseView};
 use kvraft_debugger::live::{self, LiveError, Scenario};
 use kvraft_engine::types::NodeId;
 use kvraft_sim::console;
