@@ -1,6 +1,6 @@
 //! The conversions between Rust and JavaScript that all bindings share.
 
-use crate::error::LabError;
+use crate::error::{LabError, code};
 use kvraft_engine::sentence::{Fact, Sentence};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -24,7 +24,7 @@ pub(crate) fn list<T: Tsify + Serialize>(
 }
 
 pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
-    value.into_ts().map_err(|error| LabError::said("internal", &error).into())
+    value.into_ts().map_err(|error| LabError::said(code::INTERNAL, &error).into())
 }
 
 /// Reads a seed: a decimal unsigned 64-bit integer.
@@ -34,6 +34,6 @@ pub(crate) fn seed(text: &str) -> Result<u64, LabError> {
         let shown = text.chars().take(40).collect();
         let facts = vec![("found", Fact::Name(shown)), ("greatest", Fact::Number(u64::MAX))];
         let template = "`{found}` is not a seed; write a whole number from 0 to {greatest}.";
-        LabError::new("bad-seed", Sentence::new(template, facts))
+        LabError::new(code::BAD_SEED, Sentence::new(template, facts))
     })
 }

@@ -11,6 +11,22 @@ use std::sync::Arc;
 use tsify::Tsify;
 use wasm_bindgen::prelude::*;
 
+/// The codes of the errors that the bindings add to those of the core. `manual` and `evidence` have more.
+pub(crate) mod code {
+    kvraft_engine::sentence::listed!(
+        pub const ALL: &[&str];
+
+        pub const BAD_CLIENTS: &str = "bad-clients";
+        pub const BAD_OPTIONS: &str = "bad-options";
+        pub const BAD_SEED: &str = "bad-seed";
+        pub const BAD_SERVERS: &str = "bad-servers";
+        pub const INTERNAL: &str = "internal";
+        pub const NO_RANDOMNESS: &str = "no-randomness";
+        pub const NO_SUCH_BRANCH: &str = "no-such-branch";
+        pub const NO_VIOLATION: &str = "no-violation";
+    );
+}
+
 /// The facts about an error, which are enough to translate it. Every error thrown by this module
 /// has them; the object is also an `Error` named `LabError`.
 #[derive(Debug, Serialize, Tsify)]
@@ -92,7 +108,7 @@ impl LabError {
     /// An error for a value from JavaScript that is not valid.
     pub fn invalid(what: &str, error: &dyn std::fmt::Display) -> Self {
         let facts = vec![("what", Fact::name(&what)), ("reason", Fact::Said(error.to_string()))];
-        Self::new("bad-options", Sentence::new("The {what} cannot be read: {reason}.", facts))
+        Self::new(code::BAD_OPTIONS, Sentence::new("The {what} cannot be read: {reason}.", facts))
     }
 
     /// The same error, about the field at `path` of an argument.

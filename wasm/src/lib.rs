@@ -40,6 +40,6 @@ pub fn random_seed() -> Result<String, JsValue> {
     // 2^48 different seeds are enough, and they are short enough to read aloud.
     match getrandom::u64() {
         Ok(bits) => Ok((bits >> 16).to_string()),
-        Err(error) => Err(error::LabError::said("no-randomness", &error).into()),
+        Err(error) => Err(error::LabError::said(error::code::NO_RANDOMNESS, &error).into()),
     }
 }

@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
 import { beforeAll, describe, expect, test } from 'vitest';
 
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync, type ViolationView } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { breachText, namedIn, type Found } from '../src/narration/violation-text.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
@@ -12,6 +13,7 @@ import { errors } from '../src/i18n/zh-cn/errors.ts';
 beforeAll(async () => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
   initSync({ module: readFileSync(wasm) });
+  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
   await loadLanguage('zh-CN');
 });
 
@@ -69,6 +71,11 @@ test('violations in the museum are explained in both languages', () => {
       const chinese = breachText(found, zh);
       expect(chinese).not.toBe(found.text);
       expect(chinese).not.toMatch(/[a-z]{4}|\{/);
+      const named = [...new Set(found.text.replace(/ members .*/, '').match(/\b[SC]\d+\b/g))];
+      const ids = (letter: string) => named.filter((one) => one.startsWith(letter)).map((one) => Number(one.slice(1)));
+      expect([found.servers, found.clients], found.text).toEqual([ids('S'), ids('C')]);
+      const place = found.facts['entry'] ?? found.facts['from'] ?? found.facts['index'] ?? found.facts['needed'];
+      expect(found.term === undefined ? found.index?.toString() : `${found.index}@${found.term}`, found.text).toBe(place);
       told += 1;
     }
     session.free();
@@ -96,11 +103,7 @@ test('a key with the name of a server is not a server', () => {
 });
 
 test('every rule of the random search has a Chinese sentence with the same facts', () => {
-  const folder = new URL('../../core/sim/src/nemesis/', import.meta.url);
-  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
-  const source = files.map((name) => readFileSync(new URL(name, folder), 'utf8')).join('');
   const facts = (text: string) => [...new Set(text.match(/\{\w+\}/g))].sort();
-  const rules = [...source.matchAll(/: Rule =\s*\(\s*Kind::\w+,\s*"([^"]+)",\s*"([^"]+)"/g)];
-  const english = Object.fromEntries(rules.map(([, code = '', text = '']) => [code, facts(text)]));
+  const english = Object.fromEntries(catalogue_of_simulator().rules.map(([code, text]) => [code, facts(text)]));
   expect(Object.fromEntries(Object.entries(searchRules).map(([code, text]) => [code, facts(text)]))).toEqual(english);
 });

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 
 import { Challenge, Session, initSync, random_seed, recognize } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { HistoryFile, Shrinker, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
+import { HistoryFile, Shrinker, catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { parsePageCommand } from '../src/simulation/console-commands.ts';
 import { LabError, mistake, toLabError } from '../src/engine/errors.ts';
 import { decodeFrame } from '../src/engine/frame.ts';
@@ -295,11 +295,10 @@ test.each(cases)('%s (%i) is told whole, in both languages', (code, _, make) => 
   expect([chinese, strangeWords(error, chinese)]).toEqual([chinese, []]);
 });
 
-/** The error codes in a source file: codes thrown by name, and in the core `Self::Name => "code"`. */
+/** The error codes that a source file of the page throws. */
 function codesOf(path: string): readonly string[] {
-  const named = /(?:LabError::(?:new|said)\(|mistake\(|wrong\(|code: |#wrong\()\s*['"]([a-z-]+)['"]/g;
-  const listed = /=>\s*\{?\s*"([a-z]+(?:-[a-z]+)*)"/g;
-  return [...read(path).matchAll(path.startsWith('core') ? listed : named)].map(([, code = '']) => code);
+  const named = /(?:mistake\(|wrong\(|code: )\s*['"]([a-z-]+)['"]/g;
+  return [...read(path).matchAll(named)].map(([, code = '']) => code);
 }
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
@@ -309,14 +308,9 @@ const filesIn = (folder: string, kind: string): readonly string[] =>
     .map((name) => `${folder}/${name}`);
 
 test('every code has a text, and an example here', () => {
-  const core = ['sim/action_error.rs', 'console/error.rs', 'scenario/json/error.rs', 'scenario/json/link.rs', 'challenge.rs'];
-  const sources = [
-    ...core.map((path) => `core/sim/src/${path}`),
-    // The errors of traces are tested in own-raft.test.ts. The page uses nothing of `manual`.
-    ...filesIn('wasm/src', '.rs').filter((path) => !path.includes('/evidence/') && !path.includes('/manual/')),
-    ...filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/')),
-  ];
-  const codes = new Set(sources.flatMap(codesOf));
+  const sources = filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/'));
+  // The errors of traces are tested in own-raft.test.ts. The page uses nothing of `manual`.
+  const codes = new Set([...catalogue_of_simulator().errors, ...sources.flatMap(codesOf)]);
   expect(codes.size).toBeGreaterThan(60);
   expect([...codes].filter((code) => errors.sentences[code] === undefined)).toEqual([]);
   expect([...codes].filter((code) => (CORPUS[code] ?? []).length === 0)).toEqual([]);
@@ -324,9 +318,7 @@ test('every code has a text, and an example here', () => {
 });
 
 test("every word in the core's errors has a text, and no text is unused", () => {
-  // The page does not run the course's tests on the simulation.
-  const sources = [...['engine', 'sim', 'debugger'].flatMap((name) => filesIn(`core/${name}/src`, '.rs')).filter((path) => !/\/(sentence\.rs$|course\/)/.test(path)), 'wasm/src/options.rs', 'wasm/src/history_file.rs'];
-  const words = sources.flatMap((path) => [...read(path).matchAll(/&Word::new\(\s*"([a-z-]+)"/g)].map(([, code = '']) => code));
+  const { words } = catalogue_of_simulator();
   expect(words.length).toBeGreaterThan(60);
   expect(words.filter((word) => errors.words[word] === undefined)).toEqual([]);
   const own = Object.keys(errors.words).filter((word) => /^[a-z-]+$/.test(word));

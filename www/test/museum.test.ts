@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { isTextKey } from '../src/i18n/translate.ts';
 import { museum as en } from '../src/i18n/en/museum.ts';
 import { museum as zhCN } from '../src/i18n/zh-cn/museum.ts';
@@ -12,18 +13,11 @@ import { GROUPS, bugName, type Exhibit } from '../src/dialogs/bug-catalog.ts';
 beforeAll(() => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
   initSync({ module: readFileSync(wasm) });
+  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
 });
 
 /** The core's own list: each bug and its judge. */
-function catalogue(): ReadonlyMap<string, string> {
-  const source = readFileSync(new URL('../../core/engine/src/raft/bug.rs', import.meta.url), 'utf8');
-  const inside = source.match(/^catalogue! \{$.*?^\}\n\}$/gms)?.join('\n') ?? '';
-  const bugs = new Map<string, string>();
-  for (const [, doc = '', id = ''] of inside.matchAll(/((?: +\/\/\/.*\n)+) +\w+ = "([a-z-]+)",/g)) {
-    bugs.set(id, /Judge:[\s/]*`([a-z-]+)`/.exec(doc)?.[1] ?? '');
-  }
-  return bugs;
-}
+const catalogue = () => new Map(catalogue_of_simulator().bugs);
 
 const list = JSON.parse(exhibitFiles().get('index.json') ?? '[]') as readonly Exhibit[];
 

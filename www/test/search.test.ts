@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { Engine, type EventView } from '../src/engine/engine.ts';
 import { EVENT_KINDS } from '../src/engine/event-codes.ts';
 import { Finder, type Telling } from '../src/panels/event-finder.ts';
@@ -84,6 +85,7 @@ test('Enter goes on from the current moment, from hit to hit, and wraps around',
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
+  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
 });
 
 /** A put, a crash of the leader, an election; 3 s. */
@@ -153,10 +155,7 @@ test('each call respects its time budget', () => {
 });
 
 test('every kind of event in the core can be searched for', () => {
-  const source = readFileSync(new URL('../../wasm/src/event.rs', import.meta.url), 'utf8');
-  const tuples = [...source.matchAll(/\(\s*"([a-z-]+)", (?:None|Some)/g)];
-  const plain = [...source.slice(source.indexOf('fn kind_of('), source.indexOf('fn describe_raft(')).matchAll(/=> "([a-z-]+)",/g)];
-  const kinds = [...tuples, ...plain].map(([, kind]) => kind).filter((kind) => kind !== 'raft');
+  const kinds = catalogue_of_simulator().events;
   expect(kinds.length).toBeGreaterThan(40);
   expect(kinds.filter((kind) => !EVENT_KINDS.some((known) => known === kind))).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { scenario_schema, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { toLabError, type LabError } from '../src/engine/errors.ts';
 import { readOptions, writeOptions } from '../src/simulation/url-options.ts';
 import {
@@ -25,6 +26,7 @@ import {
 beforeAll(() => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
   initSync({ module: readFileSync(wasm) });
+  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
 });
 
 const start = { servers: 31, clients: 2, seed: '7' };
@@ -88,23 +90,9 @@ test('the defaults here equal those of the core', () => {
 });
 
 test("every setting in the core's schema exists here", () => {
-  const source = (name: string): string =>
-    readFileSync(new URL(`../../core/sim/src/scenario/json/${name}.rs`, import.meta.url), 'utf8');
-  const names = (text: string, pattern: RegExp): string[] =>
-    [...text.matchAll(pattern)].map(([, name]) => name ?? '');
-  const part = (name: string, record: string): string[] => {
-    const inside = new RegExp(`static ${record}: Shape =\\s*Shape::Record\\(&\\[(.*?)\\]\\);`, 's');
-    const text = inside.exec(source('format'))?.[1] ?? '';
-    return names(text, /field\(\s*"(\w+)"/g).map((key) => `${name}.${key}`);
-  };
-  const known = [
-    ...names(source('shape'), /Setting::new\(\s*"(\w+)"/g).map((key) => `config.${key}`),
-    ...part('service', 'SERVICE'),
-    ...part('clerk', 'CLERK'),
-    ...part('network', 'NETWORK'),
-    ...part('disks', 'DISKS'),
-    'members',
-  ];
+  const { properties } = JSON.parse(scenario_schema()) as { properties: Record<string, { properties: object }> };
+  const keysOf = (part: string) => Object.keys(properties[part]?.properties ?? {}).map((key) => `${part}.${key}`);
+  const known = [...['config', 'service', 'clerk', 'network', 'disks'].flatMap(keysOf), 'members'];
   expect(SETTINGS.map(({ key }) => key).sort()).toEqual(known.sort());
 });
 

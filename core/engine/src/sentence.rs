@@ -53,6 +53,30 @@ impl Word {
     }
 }
 
+/// What the errors of one module consist of, for the tests of translations.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Vocabulary {
+    /// The lists of the errors' codes.
+    pub codes: &'static [&'static [&'static str]],
+    /// The lists of the words in their sentences.
+    pub words: &'static [&'static [&'static Word]],
+}
+
+/// Declares constants, and a list of them all. The tests of translations read such lists, so every
+/// word of an error is declared in this way.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! listed {
+    ($shown:vis const $all:ident: $list:ty; $($(#[$doc:meta])* $vis:vis const $name:ident: $kind:ty = $value:expr;)*) => {
+        $($(#[$doc])* $vis const $name: $kind = $value;)*
+        #[allow(dead_code, reason = "only some builds export the lists")]
+        $shown const $all: $list = &[$($name),*];
+    };
+}
+#[doc(hidden)]
+pub use listed;
+
 impl Sentence {
     /// A sentence with facts.
     pub fn new(template: &'static str, facts: Facts) -> Self {

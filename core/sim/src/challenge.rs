@@ -5,7 +5,7 @@
 use crate::scenario::{Challenge, Scenario, Verdict, verb_of};
 use crate::session::Session;
 use crate::sim::{Action, ActionError};
-use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_engine::sentence::{Fact, Sentence, Vocabulary};
 use kvraft_engine::types::Tick;
 use std::fmt;
 use std::sync::Arc;
@@ -67,15 +67,20 @@ pub enum Refusal {
     },
 }
 
+/// The codes that `code` defines.
+const CODES: &[&str] = &["other-start", "forbidden", "too-many-moves", "impossible"];
+
 impl Refusal {
     /// The stable code of the reason, for translations and programs.
     pub fn code(&self) -> &'static str {
-        match self {
+        let code = match self {
             Self::OtherStart { .. } => "other-start",
             Self::Forbidden { .. } => "forbidden",
             Self::TooManyMoves { .. } => "too-many-moves",
             Self::Impossible { .. } => "impossible",
-        }
+        };
+        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
+        code
     }
 }
 
@@ -195,3 +200,6 @@ fn other_key(one: &Scenario, other: &Scenario) -> Option<String> {
     let key = keys.find(|key| one.get(key) != other.get(key));
     Some(key.map_or("start".to_owned(), ToString::to_string))
 }
+
+#[doc(hidden)]
+pub const VOCABULARY: Vocabulary = Vocabulary { codes: &[CODES], words: &[] };

@@ -2,6 +2,7 @@
 
 #![expect(missing_docs, reason = "fields are named as in Figure 2; others have their line")]
 
+use crate::session::event_kind as kind;
 use crate::session::view::{TuningView, VALUE_SHOWN, cut, id, tuning};
 use kvraft_engine::kv::Execution;
 use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
@@ -129,7 +130,7 @@ fn describe(view: &mut EventView, event: &Event) -> (&'static str, Option<&'stat
     match event {
         Event::Sent { from, to, summary, .. } => {
             set_ends(view, *from, *to);
-            return ("sent", Some(name(summary)));
+            return (kind::SENT, Some(name(summary)));
         }
         Event::Delivered { from, to, .. } => set_ends(view, *to, *from),
         Event::Dropped { from, to, loss, .. } => {
@@ -141,7 +142,7 @@ fn describe(view: &mut EventView, event: &Event) -> (&'static str, Option<&'stat
                 Loss::Full => "full",
                 Loss::Hand => "hand",
             };
-            return ("dropped", Some(reason));
+            return (kind::DROPPED, Some(reason));
         }
         Event::Raft { server, event } => {
             view.server = Some(server.0);
@@ -153,8 +154,8 @@ fn describe(view: &mut EventView, event: &Event) -> (&'static str, Option<&'stat
             view.term = Some(applied.id.term.0);
             view.client = applied.request.as_ref().map(|request| request.client.0);
             return match applied.outcome {
-                Execution::Nothing | Execution::Executed => ("applied", None),
-                Execution::Duplicate => ("skipped", None),
+                Execution::Nothing | Execution::Executed => (kind::APPLIED, None),
+                Execution::Duplicate => (kind::SKIPPED, None),
             };
         }
         Event::Cut { from, to } | Event::Mended { from, to } => {
@@ -164,7 +165,7 @@ fn describe(view: &mut EventView, event: &Event) -> (&'static str, Option<&'stat
         Event::Held { from, to, .. } | Event::Released { from, to, .. } => {
             set_ends(view, *from, *to);
         }
-        Event::Tuned { by } => return ("tuned", Some(setting(view, by))),
+        Event::Tuned { by } => return (kind::TUNED, Some(setting(view, by))),
         Event::Restored { server, last, .. } => {
             view.server = Some(server.0);
             view.index = Some(last.index.0);
@@ -197,34 +198,34 @@ fn describe(view: &mut EventView, event: &Event) -> (&'static str, Option<&'stat
 /// The kind of an event that needs no reason.
 fn kind_of(event: &Event) -> &'static str {
     match event {
-        Event::Sent { .. } => "sent",
-        Event::Duplicated { .. } => "duplicated",
-        Event::Delivered { .. } => "delivered",
-        Event::Dropped { .. } => "dropped",
+        Event::Sent { .. } => kind::SENT,
+        Event::Duplicated { .. } => kind::DUPLICATED,
+        Event::Delivered { .. } => kind::DELIVERED,
+        Event::Dropped { .. } => kind::DROPPED,
         Event::Raft { .. } => "raft",
-        Event::Applied { .. } => "applied",
-        Event::Restored { .. } => "restored",
-        Event::Persisted { .. } => "persisted",
-        Event::Crashed { .. } => "crashed",
-        Event::Restarted { .. } => "restarted",
-        Event::Paused { .. } => "paused",
-        Event::Resumed { .. } => "resumed",
-        Event::Cut { .. } => "cut",
-        Event::Mended { .. } => "mended",
-        Event::Partitioned { .. } => "partitioned",
-        Event::Healed => "healed",
-        Event::Bridged { .. } => "bridged",
-        Event::CutOneWay { .. } => "cut-one-way",
-        Event::Calmed => "calmed",
-        Event::Held { .. } => "held",
-        Event::Released { .. } => "released",
-        Event::Written { .. } => "written",
-        Event::DiskFull { .. } => "disk-full",
-        Event::WritesLost { .. } => "writes-lost",
-        Event::Tuned { .. } => "tuned",
-        Event::Called { .. } => "called",
-        Event::Returned { answer: Some(_), .. } => "returned",
-        Event::Returned { answer: None, .. } => "gave-up",
+        Event::Applied { .. } => kind::APPLIED,
+        Event::Restored { .. } => kind::RESTORED,
+        Event::Persisted { .. } => kind::PERSISTED,
+        Event::Crashed { .. } => kind::CRASHED,
+        Event::Restarted { .. } => kind::RESTARTED,
+        Event::Paused { .. } => kind::PAUSED,
+        Event::Resumed { .. } => kind::RESUMED,
+        Event::Cut { .. } => kind::CUT,
+        Event::Mended { .. } => kind::MENDED,
+        Event::Partitioned { .. } => kind::PARTITIONED,
+        Event::Healed => kind::HEALED,
+        Event::Bridged { .. } => kind::BRIDGED,
+        Event::CutOneWay { .. } => kind::CUT_ONE_WAY,
+        Event::Calmed => kind::CALMED,
+        Event::Held { .. } => kind::HELD,
+        Event::Released { .. } => kind::RELEASED,
+        Event::Written { .. } => kind::WRITTEN,
+        Event::DiskFull { .. } => kind::DISK_FULL,
+        Event::WritesLost { .. } => kind::WRITES_LOST,
+        Event::Tuned { .. } => kind::TUNED,
+        Event::Called { .. } => kind::CALLED,
+        Event::Returned { answer: Some(_), .. } => kind::RETURNED,
+        Event::Returned { answer: None, .. } => kind::GAVE_UP,
     }
 }
 
@@ -235,82 +236,85 @@ fn describe_raft(
     match *event {
         raft::Event::ElectionStarted { term } => {
             view.term = Some(term.0);
-            ("election-started", None)
+            (kind::ELECTION_STARTED, None)
         }
         raft::Event::PreVoteStarted { term } => {
             view.term = Some(term.0);
-            ("pre-vote-started", None)
+            (kind::PRE_VOTE_STARTED, None)
         }
         raft::Event::PreVoteGranted { candidate, term } => {
             view.peer = Some(candidate.0);
             view.term = Some(term.0);
-            ("pre-vote-granted", None)
+            (kind::PRE_VOTE_GRANTED, None)
         }
         raft::Event::PreVoteRefused { candidate, term, reason } => {
             view.peer = Some(candidate.0);
             view.term = Some(term.0);
-            ("pre-vote-refused", Some(refusal(reason)))
+            (kind::PRE_VOTE_REFUSED, Some(refusal(reason)))
         }
         raft::Event::TransferStarted { to } => {
             view.peer = Some(to.0);
-            ("transfer-started", None)
+            (kind::TRANSFER_STARTED, None)
         }
         raft::Event::TransferAbandoned { to } => {
             view.peer = Some(to.0);
-            ("transfer-abandoned", None)
+            (kind::TRANSFER_ABANDONED, None)
         }
         raft::Event::MembershipEntered { index, ref membership } => {
             view.index = Some(index.0);
-            ("membership-entered", membership.is_joint().then_some("joint"))
+            (kind::MEMBERSHIP_ENTERED, membership.is_joint().then_some("joint"))
         }
-        raft::Event::ChangeAbandoned => ("change-abandoned", None),
+        raft::Event::ChangeAbandoned => (kind::CHANGE_ABANDONED, None),
         raft::Event::Compacted { last } => {
             view.index = Some(last.index.0);
-            ("compacted", None)
+            (kind::COMPACTED, None)
         }
         raft::Event::SnapshotInstalled { last } => {
             view.index = Some(last.index.0);
-            ("snapshot-installed", None)
+            (kind::SNAPSHOT_INSTALLED, None)
         }
         raft::Event::QuorumLost { term } => {
             view.term = Some(term.0);
-            ("quorum-lost", None)
+            (kind::QUORUM_LOST, None)
         }
         raft::Event::VoteGranted { candidate, term } => {
             view.peer = Some(candidate.0);
             view.term = Some(term.0);
-            ("vote-granted", None)
+            (kind::VOTE_GRANTED, None)
         }
         raft::Event::VoteRefused { candidate, term, reason } => {
             view.peer = Some(candidate.0);
             view.term = Some(term.0);
-            ("vote-refused", Some(refusal(reason)))
+            (kind::VOTE_REFUSED, Some(refusal(reason)))
         }
         raft::Event::BecameLeader { term } => {
             view.term = Some(term.0);
-            ("became-leader", None)
+            (kind::BECAME_LEADER, None)
         }
         raft::Event::SteppedDown { term, was_leader } => {
             view.term = Some(term.0);
-            ("stepped-down", Some(if was_leader { "leader" } else { "candidate" }))
+            (kind::STEPPED_DOWN, Some(if was_leader { "leader" } else { "candidate" }))
         }
         raft::Event::Appended { last, .. } => {
             view.index = Some(last.index.0);
             view.term = Some(last.term.0);
-            ("appended", None)
+            (kind::APPENDED, None)
         }
         raft::Event::Truncated { from, .. } => {
             view.index = Some(from.0);
-            ("truncated", None)
+            (kind::TRUNCATED, None)
         }
         raft::Event::AppendRefused { leader, prev, conflict: Conflict { term, .. } } => {
             view.peer = Some(leader.0);
             view.index = Some(prev.index.0);
-            ("append-refused", Some(if term.is_some() { "prev-conflict" } else { "prev-missing" }))
+            (
+                kind::APPEND_REFUSED,
+                Some(if term.is_some() { "prev-conflict" } else { "prev-missing" }),
+            )
         }
         raft::Event::Committed { to, .. } => {
             view.index = Some(to.0);
-            ("committed", None)
+            (kind::COMMITTED, None)
         }
         raft::Event::Ignored { from, reason } => {
             view.peer = Some(from.0);
@@ -324,7 +328,7 @@ fn describe_raft(
                 Ignored::RivalLeader => "rival-leader",
                 Ignored::Impossible => "impossible",
             };
-            ("ignored", Some(reason))
+            (kind::IGNORED, Some(reason))
         }
     }
 }

@@ -9,6 +9,7 @@ pub mod chronicle;
 pub mod console;
 pub mod document;
 pub mod event;
+pub(crate) mod event_kind;
 pub(crate) mod frame;
 pub mod history;
 pub mod life;

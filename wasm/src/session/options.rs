@@ -1,12 +1,12 @@
 //! Converts the options of a session from JavaScript, and checks every number.
 
 use crate::convert::{from_number, seed};
-use crate::error::LabError;
+use crate::error::{LabError, code};
 use crate::session::view::SessionOptions;
 use js_sys::Reflect;
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
 use kvraft_engine::raft::Config;
-use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_sim::sim::Setup;
 use wasm_bindgen::{JsCast, JsValue};
 
@@ -20,20 +20,24 @@ const TIMEOUT: std::ops::RangeInclusive<u32> = 1..=3_600_000;
 const NAMES: [&str; 7] =
     ["servers", "clients", "seed", "request_timeout", "members", "production", "max_raft_state"];
 
-const NO_OBJECT: &Word = &Word::new("no-object", "they are no object");
-const STRANGE: &Word = &Word::new("strange-option", "`{found}` is none of {known}");
-const WRONG: &Word = &Word::new("wrong-option", "`{key}` must be {expected}");
-const WHOLE: &Word = &Word::new("between", "a whole number from {least} to {greatest}");
-const TEXT: &Word = &Word::new("some-text", "a text");
-const SWITCH: &Word = &Word::new("switch", "true or false");
-const SERVER_COUNT: &Word = &Word::new("server-count", "number of servers");
-const CLIENT_COUNT: &Word = &Word::new("client-count", "number of clients");
-const MEMBER_COUNT: &Word = &Word::new("member-count", "number of members");
-const TIMEOUT_IN_MS: &Word = &Word::new("timeout", "request timeout in ms");
+listed!(
+    pub(crate) const WORDS: &[&Word];
+
+    const NO_OBJECT: &Word = &Word::new("no-object", "they are no object");
+    const STRANGE: &Word = &Word::new("strange-option", "`{found}` is none of {known}");
+    const WRONG: &Word = &Word::new("wrong-option", "`{key}` must be {expected}");
+    const WHOLE: &Word = &Word::new("between", "a whole number from {least} to {greatest}");
+    const TEXT: &Word = &Word::new("some-text", "a text");
+    const SWITCH: &Word = &Word::new("switch", "true or false");
+    const SERVER_COUNT: &Word = &Word::new("server-count", "number of servers");
+    const CLIENT_COUNT: &Word = &Word::new("client-count", "number of clients");
+    const MEMBER_COUNT: &Word = &Word::new("member-count", "number of members");
+    const TIMEOUT_IN_MS: &Word = &Word::new("timeout", "request timeout in ms");
+);
 
 fn unreadable(reason: &'static Word, mut facts: Facts) -> LabError {
     facts.push(("reason", reason.into()));
-    LabError::new("bad-options", Sentence::new("The options cannot be read: {reason}.", facts))
+    LabError::new(code::BAD_OPTIONS, Sentence::new("The options cannot be read: {reason}.", facts))
 }
 
 /// Reads the options field by field instead of with serde. This is the only record that the page
@@ -94,13 +98,13 @@ fn whole(value: &JsValue) -> Option<u32> {
 pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
     let default = Setup::default();
     let servers = options.servers.unwrap_or(default.servers);
-    check("bad-servers", SERVER_COUNT, servers, SERVERS)?;
+    check(code::BAD_SERVERS, SERVER_COUNT, servers, SERVERS)?;
     let clients = options.clients.unwrap_or(default.clients);
-    check("bad-clients", CLIENT_COUNT, clients, CLIENTS)?;
+    check(code::BAD_CLIENTS, CLIENT_COUNT, clients, CLIENTS)?;
     let timeout = options.request_timeout.unwrap_or(8000);
-    check("bad-options", TIMEOUT_IN_MS, timeout, TIMEOUT)?;
+    check(code::BAD_OPTIONS, TIMEOUT_IN_MS, timeout, TIMEOUT)?;
     let members = options.members.unwrap_or(servers);
-    check("bad-servers", MEMBER_COUNT, members, 1..=servers)?;
+    check(code::BAD_SERVERS, MEMBER_COUNT, members, 1..=servers)?;
     let raft = if options.production.unwrap_or(false) {
         Config::production()
     } else {

@@ -1,7 +1,7 @@
 //! Moving in time, branches, and scenarios in and out.
 
 use crate::convert::{from_number, list, number, to_js};
-use crate::error::{LabError, LabErrorFacts};
+use crate::error::{LabError, LabErrorFacts, code};
 use crate::session::Session;
 use crate::session::event::{self, EventView};
 use kvraft_engine::sentence::{Fact, Sentence};
@@ -294,7 +294,7 @@ impl Session {
         if one as usize >= count || other as usize >= count {
             let facts = vec![("max", Fact::Number(count as u64 - 1))];
             let sentence = Sentence::new("There are branches 0 to {max}.", facts);
-            return Err(LabError::new("no-such-branch", sentence).into());
+            return Err(LabError::new(code::NO_SUCH_BRANCH, sentence).into());
         }
         let difference = self.core.compare(BranchId(one), BranchId(other));
         difference.map(|difference| to_js(&difference_view(difference))).transpose()

@@ -5,7 +5,7 @@ use crate::error::LabError;
 use crate::session::history::what;
 use crate::session::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
-use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_sim::check::linearizability::{
     Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics, judge_keys_as,
 };
@@ -252,23 +252,31 @@ impl From<&LineError> for LabError {
     }
 }
 
-const FORMAT: &Word =
-    &Word::new("history-format", "neither JSON Lines, a Jepsen log nor a Porcupine log begins so");
-const EXPECTED: &Word = &Word::new("history-expected", "expected {expected}");
-const JSON: &Word = &Word::new("history-json", "expected a JSON object: {detail}");
-const UNKNOWN: &Word = &Word::new("history-unknown", "unknown field `{found}`");
-const OPERATION: &Word =
-    &Word::new("history-operation", "unknown operation `{found}`; expected one of {known}");
-const MEMBER: &Word = &Word::new("history-member", "`{key}` must be {expected}");
-const BACKWARDS: &Word = &Word::new("history-backwards", "it returns before it is called");
-const OVERLAP: &Word = &Word::new(
-    "history-overlap",
-    "process {process} has not returned yet from its call of line {since}",
+listed!(
+    pub(crate) const WORDS: &[&Word];
+
+    const FORMAT: &Word = &Word::new(
+        "history-format",
+        "neither JSON Lines, a Jepsen log nor a Porcupine log begins so",
+    );
+    const EXPECTED: &Word = &Word::new("history-expected", "expected {expected}");
+    const JSON: &Word = &Word::new("history-json", "expected a JSON object: {detail}");
+    const UNKNOWN: &Word = &Word::new("history-unknown", "unknown field `{found}`");
+    const OPERATION: &Word =
+        &Word::new("history-operation", "unknown operation `{found}`; expected one of {known}");
+    const MEMBER: &Word = &Word::new("history-member", "`{key}` must be {expected}");
+    const BACKWARDS: &Word = &Word::new("history-backwards", "it returns before it is called");
+    const OVERLAP: &Word = &Word::new(
+        "history-overlap",
+        "process {process} has not returned yet from its call of line {since}",
+    );
+    const GAP: &Word = &Word::new(
+        "history-gap",
+        "client {process}'s operation {missing} is missing before this one",
+    );
+    const RETURN: &Word = &Word::new("history-return", "process {process} has not called this");
+    const TOO_LONG: &Word = &Word::new("history-too-long", "the history is too long to be held");
 );
-const GAP: &Word =
-    &Word::new("history-gap", "client {process}'s operation {missing} is missing before this one");
-const RETURN: &Word = &Word::new("history-return", "process {process} has not called this");
-const TOO_LONG: &Word = &Word::new("history-too-long", "the history is too long to be held");
 
 /// The reason for an error in a line, with separate facts.
 fn reason(wrong: &Wrong) -> (&'static Word, Facts) {

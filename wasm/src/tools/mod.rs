@@ -1,6 +1,7 @@
 //! The bindings that few visits need: exploring, shrinking, histories from files and the debugger.
 //! The page fetches their module on demand.
 
+pub mod catalogue;
 pub mod evidence;
 pub mod explore;
 pub mod history_file;

@@ -1,7 +1,7 @@
 //! Shrinks a failing run in slices, on the page's own thread or in a worker.
 
 use crate::convert::{number, to_js};
-use crate::error::LabError;
+use crate::error::{LabError, code};
 use crate::session::performance;
 use kvraft_sim::scenario::Scenario;
 use kvraft_sim::shrink::Shrinker as Core;
@@ -38,7 +38,8 @@ impl Shrinker {
     #[wasm_bindgen(constructor)]
     pub fn new(json: &str) -> Result<Self, JsValue> {
         let scenario = Scenario::from_json(json).map_err(LabError::from)?;
-        let core = Core::new(&scenario).map_err(|error| LabError::said("no-violation", &error))?;
+        let core =
+            Core::new(&scenario).map_err(|error| LabError::said(code::NO_VIOLATION, &error))?;
         Ok(Self { core })
     }
 

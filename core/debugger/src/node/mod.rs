@@ -86,3 +86,5 @@ pub use nodes::{LINE_MAX, Nodes};
 pub use run::Run;
 pub use witness::{AmongOurs, Witness, Witnesses};
 pub use words::HUNT_WORDS;
+#[doc(hidden)]
+pub use world::HANDED_OVER;

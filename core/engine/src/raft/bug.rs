@@ -34,15 +34,26 @@ macro_rules! bug_enum {
 
 /// Declares [`BugId`] with all bugs, and an enum for each part of the catalogue.
 macro_rules! catalogue {
-    ($($(#[$about:meta])* $part:ident { $($(#[$doc:meta])* $name:ident = $id:literal,)* })*) => {
+    ($($(#[$about:meta])* $part:ident { $($(#[doc = $doc:literal])* $name:ident = $id:literal,)* })*) => {
         bug_enum! {
             /// One bug of the catalogue. The documentation of each variant says which rule it
             /// breaks and which judge reports it.
             #[non_exhaustive]
-            BugId { $($($(#[$doc])* $name = $id,)*)* }
+            BugId { $($($(#[doc = $doc])* $name = $id,)*)* }
+        }
+
+        impl BugId {
+            /// The id of the checker that its documentation names, for the tests of the museum.
+            #[doc(hidden)]
+            pub fn documented_judge(self) -> Option<&'static str> {
+                let documentation = match self {
+                    $($(Self::$name => concat!($($doc),*),)*)*
+                };
+                documentation.split_once("Judge:")?.1.split('`').nth(1)
+            }
         }
         $(
-            bug_enum! { $(#[$about])* $part { $($(#[$doc])* $name = $id,)* } }
+            bug_enum! { $(#[$about])* $part { $($(#[doc = $doc])* $name = $id,)* } }
 
             impl From<$part> for BugId {
                 fn from(bug: $part) -> Self {

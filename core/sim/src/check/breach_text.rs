@@ -2,7 +2,7 @@
 
 use super::breach::Breach;
 use kvraft_engine::kv::{self, Text};
-use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use std::fmt;
 
@@ -84,10 +84,15 @@ impl ToFact for Text {
     }
 }
 
+listed!(
+    pub(super) const WORDS: &[&Word];
+
+    const NOBODY: &Word = &Word::new("nobody", "nobody");
+);
+
 /// Several servers, or "nobody".
 impl ToFact for Vec<NodeId> {
     fn to_fact(&self) -> Fact {
-        const NOBODY: &Word = &Word::new("nobody", "nobody");
         if self.is_empty() { NOBODY.into() } else { Fact::name(&List(self)) }
     }
 

@@ -112,6 +112,7 @@ use honest_pre_vote::HonestPreVote;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::{Applied, Command};
 use kvraft_engine::raft;
+use kvraft_engine::sentence::Vocabulary;
 use kvraft_engine::tape::Tape;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 use leader_append_only::LeaderAppendOnly;
@@ -516,3 +517,6 @@ fn crashed_mid_step(events: &[Event]) -> Option<NodeId> {
 fn bit(server: NodeId) -> u64 {
     1 << (server.0 & 63)
 }
+
+#[doc(hidden)]
+pub const VOCABULARY: Vocabulary = Vocabulary { codes: &[], words: &[breach_text::WORDS] };

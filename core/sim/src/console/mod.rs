@@ -38,6 +38,7 @@ mod verbs;
 mod words;
 
 use crate::sim::Action;
+use kvraft_engine::sentence::Vocabulary;
 use kvraft_engine::types::NodeId;
 use reader::strict;
 
@@ -62,6 +63,9 @@ pub fn parse(line: &str, leader: Option<NodeId>) -> Result<Action, ParseError> {
         meant.iter().find_map(|line| strict(line, leader).ok()).ok_or(error)
     })
 }
+
+#[doc(hidden)]
+pub const VOCABULARY: Vocabulary = Vocabulary { codes: &[error::CODES], words: &[expected::WORDS] };
 
 #[cfg(test)]
 mod tests {

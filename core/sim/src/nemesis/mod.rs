@@ -351,3 +351,10 @@ impl Nemesis {
         self.session.world().node(server).expect("the servers are the world's").status()
     }
 }
+
+/// The code and the sentence of each rule that only the search checks, for the tests of translations.
+#[doc(hidden)]
+pub fn rules() -> Vec<(&'static str, &'static str)> {
+    let rules = swarm::RULES.into_iter().chain(play::RULES).flatten();
+    rules.map(|&(_, code, sentence)| (code, sentence)).collect()
+}

@@ -4,7 +4,7 @@ use super::action_text::Percent;
 use super::message::{Address, MessageId};
 use kvraft_engine::kv::{KEY_MAX, VALUE_MAX};
 use kvraft_engine::raft::ChangeRefused;
-use kvraft_engine::sentence::{Fact, Facts, Sentence, Word};
+use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_engine::types::{ClientId, NodeId};
 use std::fmt;
 
@@ -47,10 +47,44 @@ pub enum ActionError {
     NotHeld(MessageId),
 }
 
+/// The codes that `code` defines.
+pub(super) const CODES: &[&str] = &[
+    "no-such-server",
+    "no-such-client",
+    "already-crashed",
+    "not-crashed",
+    "already-paused",
+    "not-paused",
+    "not-running",
+    "is-leader",
+    "leads-already",
+    "not-leading",
+    "not-calling",
+    "no-leader",
+    "change-refused",
+    "same-server",
+    "no-link",
+    "repeated-server",
+    "no-bridge",
+    "empty-group",
+    "out-of-range",
+    "reversed-range",
+    "key-empty",
+    "key-too-long",
+    "value-too-long",
+    "queue-full",
+    "bad-shares",
+    "disk-full",
+    "no-such-message",
+    "not-on-its-way",
+    "already-held",
+    "not-held",
+];
+
 impl ActionError {
     /// A stable code, for translations and programs.
     pub fn code(&self) -> &'static str {
-        match self {
+        let code = match self {
             Self::NoSuchServer { .. } => "no-such-server",
             Self::NoSuchClient { .. } => "no-such-client",
             Self::AlreadyCrashed(_) => "already-crashed",
@@ -83,7 +117,9 @@ impl ActionError {
             Self::NotOnItsWay(_) => "not-on-its-way",
             Self::AlreadyHeld(_) => "already-held",
             Self::NotHeld(_) => "not-held",
-        }
+        };
+        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
+        code
     }
 }
 
@@ -268,26 +304,45 @@ impl std::error::Error for ActionError {}
 
 /// The quantities that can be too large or too small.
 pub(super) mod quantity {
-    use kvraft_engine::sentence::Word;
+    use kvraft_engine::sentence::{Word, listed};
 
-    pub const LOSS: &Word = &Word::new("loss", "loss");
-    pub const DUPLICATION: &Word = &Word::new("duplication", "duplication");
-    pub const HELD_UP: &Word = &Word::new("held-up", "share held up");
-    pub const HELD_BACK: &Word = &Word::new("held-back", "share held back");
-    pub const BANDWIDTH: &Word = &Word::new("bandwidth", "bandwidth");
-    pub const CLOCK_SPEED: &Word = &Word::new("clock-speed", "clock's speed in percent");
-    pub const PATIENCE: &Word = &Word::new("patience", "patience");
-    pub const WAIT: &Word = &Word::new("wait", "wait for a reply");
-    pub const KEYS: &Word = &Word::new("keys", "number of keys");
-    pub const DELAY: &Word = &Word::new("delay", "delay");
-    pub const DISK_LATENCY: &Word = &Word::new("disk-latency", "disk latency");
-    pub const OPTION: &Word = &Word::new("option-value", "option's value");
-    pub const PAUSE: &Word = &Word::new("pause", "pause between calls");
+    listed!(
+        pub const WORDS: &[&Word];
+
+        pub const LOSS: &Word = &Word::new("loss", "loss");
+        pub const DUPLICATION: &Word = &Word::new("duplication", "duplication");
+        pub const HELD_UP: &Word = &Word::new("held-up", "share held up");
+        pub const HELD_BACK: &Word = &Word::new("held-back", "share held back");
+        pub const BANDWIDTH: &Word = &Word::new("bandwidth", "bandwidth");
+        pub const CLOCK_SPEED: &Word = &Word::new("clock-speed", "clock's speed in percent");
+        pub const PATIENCE: &Word = &Word::new("patience", "patience");
+        pub const WAIT: &Word = &Word::new("wait", "wait for a reply");
+        pub const KEYS: &Word = &Word::new("keys", "number of keys");
+        pub const DELAY: &Word = &Word::new("delay", "delay");
+        pub const DISK_LATENCY: &Word = &Word::new("disk-latency", "disk latency");
+        pub const OPTION: &Word = &Word::new("option-value", "option's value");
+        pub const PAUSE: &Word = &Word::new("pause", "pause between calls");
+    );
 }
 
-const ON_TWO_SIDES: &Word = &Word::new("on-two-sides", "cannot be on two sides");
+listed!(
+    pub(super) const WORDS: &[&Word];
 
-const TWICE_ON_ONE_SIDE: &Word = &Word::new("twice-on-one-side", "stands twice on one side");
+    const ON_TWO_SIDES: &Word = &Word::new("on-two-sides", "cannot be on two sides");
+    const TWICE_ON_ONE_SIDE: &Word = &Word::new("twice-on-one-side", "stands twice on one side");
+    const NOT_LEADER: &Word = &Word::new("not-leader", "The server asked does not lead.");
+    const NO_VOTERS: &Word = &Word::new("no-voters", "A cluster needs at least one voter.");
+    const UNDER_WAY: &Word =
+        &Word::new("change-under-way", "A change of members is under way; let it finish.");
+    const NOTHING_COMMITTED: &Word = &Word::new(
+        "nothing-committed-yet",
+        "The leader has not committed an entry of its own term yet; try again soon.",
+    );
+    const TOO_MUCH: &Word = &Word::new(
+        "too-much-at-once",
+        "Without joint consensus only one voter may come or go at a time.",
+    );
+);
 
 type Named = (&'static str, u64);
 
@@ -306,18 +361,6 @@ fn repeated(server: NodeId, how: &'static Word) -> Facts {
 }
 
 fn refusal(refused: ChangeRefused) -> &'static Word {
-    const NOT_LEADER: &Word = &Word::new("not-leader", "The server asked does not lead.");
-    const NO_VOTERS: &Word = &Word::new("no-voters", "A cluster needs at least one voter.");
-    const UNDER_WAY: &Word =
-        &Word::new("change-under-way", "A change of members is under way; let it finish.");
-    const NOTHING_COMMITTED: &Word = &Word::new(
-        "nothing-committed-yet",
-        "The leader has not committed an entry of its own term yet; try again soon.",
-    );
-    const TOO_MUCH: &Word = &Word::new(
-        "too-much-at-once",
-        "Without joint consensus only one voter may come or go at a time.",
-    );
     match refused {
         ChangeRefused::NotLeader => NOT_LEADER,
         ChangeRefused::NoVoters => NO_VOTERS,

@@ -62,6 +62,8 @@ mod size;
 
 mod canonical;
 
+use kvraft_engine::sentence::Vocabulary;
+
 pub use act_faults::DELAY_MAX;
 pub use action::{Action, DiskFault, MessageAction, Outcome, Shares, Work};
 pub use action_error::ActionError;
@@ -82,3 +84,9 @@ pub use message::Packet as Parcel;
 
 /// Deprecated: the earlier name of [`MessageAction`].
 pub use action::MessageAction as Deed;
+
+#[doc(hidden)]
+pub const VOCABULARY: Vocabulary = Vocabulary {
+    codes: &[action_error::CODES],
+    words: &[action_error::WORDS, action_error::quantity::WORDS],
+};

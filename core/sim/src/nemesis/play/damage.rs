@@ -11,14 +11,18 @@ use kvraft_engine::raft::{
     BugSet, Config, Durable, Envelope, Input, Membership, Message, Server, Snapshot,
 };
 use kvraft_engine::rng::Rng;
-use kvraft_engine::sentence::Fact;
+use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::NodeId;
 use std::sync::Arc;
 
-const ACCEPTED: Rule = (
-    Kind::Diverged,
-    "damaged-snapshot-accepted",
-    "A server accepts {bytes} bytes as a snapshot that has {whole} bytes.",
+listed!(
+    pub(super) const RULES: &[Rule];
+
+    const ACCEPTED: Rule = (
+        Kind::Diverged,
+        "damaged-snapshot-accepted",
+        "A server accepts {bytes} bytes as a snapshot that has {whole} bytes.",
+    );
 );
 
 impl Nemesis {

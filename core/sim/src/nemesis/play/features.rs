@@ -7,13 +7,17 @@ use crate::nemesis::{Fault, Finding, Kind, Nemesis};
 use crate::sim::{Action, Address, MessageAction, Node, Status, Summary, World};
 use kvraft_engine::kv::{Command, Op, ReadMode};
 use kvraft_engine::raft::{Config, Membership, Payload, Role, Server};
-use kvraft_engine::sentence::Fact;
+use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::{ClientId, NodeId, Term};
 
-const BROKEN: Rule = (
-    Kind::Refused,
-    "feature-does-not-work",
-    "In a cluster without faults, `{feature}` does not do what the reference says.",
+listed!(
+    pub(super) const RULES: &[Rule];
+
+    const BROKEN: Rule = (
+        Kind::Refused,
+        "feature-does-not-work",
+        "In a cluster without faults, `{feature}` does not do what the reference says.",
+    );
 );
 
 const CALLER: ClientId = ClientId(1);

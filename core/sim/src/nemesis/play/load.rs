@@ -12,18 +12,22 @@ use crate::sim::{Action, DELAY_MAX, Node, Status, Work, World};
 use kvraft_engine::kv::Command;
 use kvraft_engine::raft::{Limits, Membership};
 use kvraft_engine::rng::Rng;
-use kvraft_engine::sentence::Fact;
+use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, Tick};
 
-const NO_REPLY: Rule = (
-    Kind::NoAnswer,
-    "no-reply-under-load",
-    "A majority has worked for {patience} ms, and no call of {client} has been answered.",
-);
-const BEHIND: Rule = (
-    Kind::Diverged,
-    "behind-under-load",
-    "A majority has worked for {patience} ms, and {server} has not caught up with the leader.",
+listed!(
+    pub(super) const RULES: &[Rule];
+
+    const NO_REPLY: Rule = (
+        Kind::NoAnswer,
+        "no-reply-under-load",
+        "A majority has worked for {patience} ms, and no call of {client} has been answered.",
+    );
+    const BEHIND: Rule = (
+        Kind::Diverged,
+        "behind-under-load",
+        "A majority has worked for {patience} ms, and {server} has not caught up with the leader.",
+    );
 );
 
 /// The number of longest election timeouts in which a leader is elected, and a client finds it.

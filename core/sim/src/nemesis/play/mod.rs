@@ -87,3 +87,5 @@ impl Nemesis {
         self.swarm.as_mut().expect("only version 2 comes here")
     }
 }
+
+pub const RULES: [&[super::swarm::rule::Rule]; 3] = [damage::RULES, features::RULES, load::RULES];

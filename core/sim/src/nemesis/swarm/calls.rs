@@ -4,20 +4,24 @@ use super::rule::{Breach, Rule};
 use crate::nemesis::finding::Kind;
 use crate::sim::{Node, Setup, World};
 use kvraft_engine::kv::{Answer, Command, ReadMode};
-use kvraft_engine::sentence::Fact;
+use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 
-const ANSWER: Rule = (
-    Kind::NotLinearizable,
-    "answer-of-wrong-kind",
-    "{client} gets the answer {answer}, which its call cannot have.",
-);
-const SESSIONS: Rule =
-    (Kind::Diverged, "too-many-sessions", "{server} has more sessions than `sessions_max`.");
-const UNASKED: Rule = (
-    Kind::NoAnswer,
-    "server-never-asked",
-    "{client} has retried a call {retries} times, and has never asked one of the servers.",
+listed!(
+    pub(super) const RULES: &[Rule];
+
+    const ANSWER: Rule = (
+        Kind::NotLinearizable,
+        "answer-of-wrong-kind",
+        "{client} gets the answer {answer}, which its call cannot have.",
+    );
+    const SESSIONS: Rule =
+        (Kind::Diverged, "too-many-sessions", "{server} has more sessions than `sessions_max`.");
+    const UNASKED: Rule = (
+        Kind::NoAnswer,
+        "server-never-asked",
+        "{client} has retried a call {retries} times, and has never asked one of the servers.",
+    );
 );
 
 /// The call that a client is making.

@@ -9,44 +9,54 @@ use crate::nemesis::finding::{Finding, Kind};
 use crate::sim::{Address, Event, MessageId, Node, Packet, Setup, Status, Summary, World};
 use kvraft_engine::kv::Op;
 use kvraft_engine::raft::{self, Campaign, Conflict, Envelope, Message, Payload};
-use kvraft_engine::sentence::{Fact, Facts};
+use kvraft_engine::sentence::{Fact, Facts, listed};
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{ClientId, EntryId, NodeId, Term};
 
 /// The bytes that an entry counts for besides its command, see `Limits::message_bytes`.
 const ENTRY_BYTES: u64 = 32;
 
-const PRE_VOTE: Rule = (
-    Kind::Restless,
-    "election-without-pre-votes",
-    "{server} starts an election, but no majority has granted its latest pre-vote.",
+listed!(
+    pub(super) const RULES: &[Rule];
+
+    const PRE_VOTE: Rule = (
+        Kind::Restless,
+        "election-without-pre-votes",
+        "{server} starts an election, but no majority has granted its latest pre-vote.",
+    );
+    const SIZE: Rule = (
+        Kind::Chatter,
+        "message-too-large",
+        "{server} sends the message {message}, which is larger than its options allow.",
+    );
+    const MISFIT: Rule = (
+        Kind::Diverged,
+        "write-outside-log",
+        "{server} writes entries that begin outside its log.",
+    );
+    const STOPPED: Rule = (
+        Kind::Diverged,
+        "snapshot-undecodable",
+        "{server} cannot decode a snapshot, and has stopped.",
+    );
+    const MEMBERS: Rule = (
+        Kind::Diverged,
+        "members-not-restored",
+        "{server} installs a snapshot, but does not take its members.",
+    );
+    const HINT: Rule = (
+        Kind::Chatter,
+        "wrong-conflict-hint",
+        "{server} refuses entries, and names the wrong index at which its log differs.",
+    );
+    const TRANSFER: Rule = (
+        Kind::Restless,
+        "transfer-too-early",
+        "{server} asks {target} to start an election before {target} has its log.",
+    );
+    const RUN_AWAY: Rule =
+        (Kind::Chatter, "events-without-end", "The run has {events} events, and does not end.");
 );
-const SIZE: Rule = (
-    Kind::Chatter,
-    "message-too-large",
-    "{server} sends the message {message}, which is larger than its options allow.",
-);
-const MISFIT: Rule =
-    (Kind::Diverged, "write-outside-log", "{server} writes entries that begin outside its log.");
-const STOPPED: Rule =
-    (Kind::Diverged, "snapshot-undecodable", "{server} cannot decode a snapshot, and has stopped.");
-const MEMBERS: Rule = (
-    Kind::Diverged,
-    "members-not-restored",
-    "{server} installs a snapshot, but does not take its members.",
-);
-const HINT: Rule = (
-    Kind::Chatter,
-    "wrong-conflict-hint",
-    "{server} refuses entries, and names the wrong index at which its log differs.",
-);
-const TRANSFER: Rule = (
-    Kind::Restless,
-    "transfer-too-early",
-    "{server} asks {target} to start an election before {target} has its log.",
-);
-const RUN_AWAY: Rule =
-    (Kind::Chatter, "events-without-end", "The run has {events} events, and does not end.");
 
 /// A message that a rule waits for.
 #[derive(Clone, Copy, Debug)]

@@ -87,3 +87,5 @@ impl Swarm {
         Ok(())
     }
 }
+
+pub const RULES: [&[rule::Rule]; 3] = [calls::RULES, contract::RULES, reads::RULES];

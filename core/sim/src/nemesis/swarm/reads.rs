@@ -6,20 +6,24 @@ use super::situations::Kind as Message;
 use crate::nemesis::finding::Kind;
 use crate::sim::{MessageId, Node, Status, World};
 use kvraft_engine::kv::ReadMode;
-use kvraft_engine::sentence::Fact;
+use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber, Term, Tick};
 
-const LEFT_WAITING: Rule = (
-    Kind::NoAnswer,
-    "read-left-waiting",
-    "{server} has neither answered nor refused a read of {client}.",
-);
-const UNCONFIRMED: Rule = (
-    Kind::NotLinearizable,
-    "read-not-confirmed",
-    "{server} answers a read of {client} without proof that its leader still leads, so the value \
-     can be stale.",
+listed!(
+    pub(super) const RULES: &[Rule];
+
+    const LEFT_WAITING: Rule = (
+        Kind::NoAnswer,
+        "read-left-waiting",
+        "{server} has neither answered nor refused a read of {client}.",
+    );
+    const UNCONFIRMED: Rule = (
+        Kind::NotLinearizable,
+        "read-not-confirmed",
+        "{server} answers a read of {client} without proof that its leader still leads, so the value \
+         can be stale.",
+    );
 );
 
 /// A read is answered or refused within five election timeouts. The slowest clock needs 2.5 times

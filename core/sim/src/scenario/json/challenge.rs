@@ -5,11 +5,15 @@ use super::error::{FormatError, Problem};
 use super::read;
 use crate::console;
 use crate::scenario::{Challenge, Condition, Goal};
-use kvraft_engine::sentence::Word;
+use kvraft_engine::sentence::{Word, listed};
 use serde_json::Value;
 
-const NO_GOAL: &Word = &Word::new("no-goal", "A challenge needs a goal.");
-const NOTHING: &Word = &Word::new("says-nothing", "This says nothing.");
+listed!(
+    pub(super) const WORDS: &[&Word];
+
+    const NO_GOAL: &Word = &Word::new("no-goal", "A challenge needs a goal.");
+    const NOTHING: &Word = &Word::new("says-nothing", "This says nothing.");
+);
 
 impl Challenge {
     /// Reads a file, as strictly as for scenarios.

@@ -3,7 +3,7 @@
 use super::error::{FormatError, Problem};
 use super::shape::{Field, Kind, Setting, Shape, Variant};
 use crate::console;
-use kvraft_engine::sentence::{Fact, Facts, Word};
+use kvraft_engine::sentence::{Fact, Facts, Word, listed};
 use kvraft_engine::types::NodeId;
 use serde_json::{Map, Value};
 
@@ -129,36 +129,41 @@ impl Wanted {
     }
 }
 
-const SHALLOWER: &Word = &Word::new("shallower", "fewer conditions inside each other");
-const FROM_ON: &Word = &Word::new("from-on", "a whole number from {least} on");
-const BETWEEN: &Word = &Word::new("between", "a whole number from {least} to {greatest}");
-const SWITCH: &Word = &Word::new("switch", "true or false");
-const YES: &Word = &Word::new("yes", "true");
-const TEXT: &Word = &Word::new("text", "a text of at most {max} bytes");
-const ID: &Word =
-    &Word::new("id", "a name of lower-case letters, digits and hyphens, at most {max}");
-const ONE_OF: &Word = &Word::new("one-of", "one of: {known}");
-const RANGE: &Word =
-    &Word::new("range", "[least, greatest], both whole numbers up to {max}, the smaller first");
-const PERCENTAGE: &Word =
-    &Word::new("percentage-to-100", "a percentage from 0 to 100 with at most one decimal");
-const SERVER: &Word =
-    &Word::new("some-server", "a server: 1 to {servers}, or \"S1\" to \"S{servers}\"");
-const ANY: &Word = &Word::new("any", "\"any\"");
-const NO_CLIENT: &Word = &Word::new("no-client", "no client, for there are none");
-const CLIENT: &Word =
-    &Word::new("some-client", "a client: 1 to {clients}, or \"C1\" to \"C{clients}\"");
-const END: &Word = &Word::new("end", "a server such as \"S1\" or a client such as \"C1\"");
-const LINE: &Word = &Word::new("line", "a line of the action language");
-const ENTRIES: &Word = &Word::new("entries", "entries such as \"S1:2\" or \"S1:2-4\"");
-const TEXTS: &Word =
-    &Word::new("texts", "a text, or texts by language such as {\"en\": …, \"zh-CN\": …}");
-const NULL: &Word = &Word::new("null", "null");
-const OBJECT: &Word = &Word::new("object", "an object");
-const LIST: &Word = &Word::new("list", "a list");
-const LIST_OF_SUCH: &Word = &Word::new("list-of-such", "a list of such");
-const PER_SERVER: &Word = &Word::new("per-server", "an object with servers such as \"S1\" as keys");
-const FOUND_KEY: &Word = &Word::new("found-key", "the key `{key}`");
+listed!(
+    pub(super) const WORDS: &[&Word];
+
+    const SHALLOWER: &Word = &Word::new("shallower", "fewer conditions inside each other");
+    const FROM_ON: &Word = &Word::new("from-on", "a whole number from {least} on");
+    const BETWEEN: &Word = &Word::new("between", "a whole number from {least} to {greatest}");
+    const SWITCH: &Word = &Word::new("switch", "true or false");
+    const YES: &Word = &Word::new("yes", "true");
+    const TEXT: &Word = &Word::new("text", "a text of at most {max} bytes");
+    const ID: &Word =
+        &Word::new("id", "a name of lower-case letters, digits and hyphens, at most {max}");
+    const ONE_OF: &Word = &Word::new("one-of", "one of: {known}");
+    const RANGE: &Word =
+        &Word::new("range", "[least, greatest], both whole numbers up to {max}, the smaller first");
+    const PERCENTAGE: &Word =
+        &Word::new("percentage-to-100", "a percentage from 0 to 100 with at most one decimal");
+    const SERVER: &Word =
+        &Word::new("some-server", "a server: 1 to {servers}, or \"S1\" to \"S{servers}\"");
+    const ANY: &Word = &Word::new("any", "\"any\"");
+    const NO_CLIENT: &Word = &Word::new("no-client", "no client, for there are none");
+    const CLIENT: &Word =
+        &Word::new("some-client", "a client: 1 to {clients}, or \"C1\" to \"C{clients}\"");
+    const END: &Word = &Word::new("end", "a server such as \"S1\" or a client such as \"C1\"");
+    const LINE: &Word = &Word::new("line", "a line of the action language");
+    const ENTRIES: &Word = &Word::new("entries", "entries such as \"S1:2\" or \"S1:2-4\"");
+    const TEXTS: &Word =
+        &Word::new("texts", "a text, or texts by language such as {\"en\": …, \"zh-CN\": …}");
+    const NULL: &Word = &Word::new("null", "null");
+    const OBJECT: &Word = &Word::new("object", "an object");
+    const LIST: &Word = &Word::new("list", "a list");
+    const LIST_OF_SUCH: &Word = &Word::new("list-of-such", "a list of such");
+    const PER_SERVER: &Word =
+        &Word::new("per-server", "an object with servers such as \"S1\" as keys");
+    const FOUND_KEY: &Word = &Word::new("found-key", "the key `{key}`");
+);
 
 /// What to call a shape in an error message.
 fn wanted(shape: &Shape, limits: Limits) -> Wanted {

@@ -59,6 +59,20 @@ pub enum Problem {
 
 const EXPECTED: &str = "Expected {expected}, found {found}.";
 
+/// The codes that `code` defines.
+pub(super) const CODES: &[&str] = &[
+    "not-json",
+    "too-long",
+    "unknown-key",
+    "unknown-word",
+    "missing-key",
+    "wrong-type",
+    "no-choice",
+    "two-choices",
+    "contradiction",
+    "other-version",
+];
+
 impl FormatError {
     pub(super) fn new(path: &str, problem: Problem) -> Self {
         Self { path: path.to_owned(), problem }
@@ -66,7 +80,7 @@ impl FormatError {
 
     /// A stable code, for translations and programs.
     pub fn code(&self) -> &'static str {
-        match &self.problem {
+        let code = match &self.problem {
             Problem::NotJson { .. } => "not-json",
             Problem::TooLong { .. } => "too-long",
             Problem::UnknownKey { .. } => "unknown-key",
@@ -75,11 +89,13 @@ impl FormatError {
             Problem::Expected(_) => "wrong-type",
             Problem::NoChoice { .. } => "no-choice",
             Problem::TwoChoices { .. } => "two-choices",
-            Problem::Line(error) => error.kind.code(),
-            Problem::Action(error) => error.code(),
+            Problem::Line(error) => return error.kind.code(),
+            Problem::Action(error) => return error.code(),
             Problem::Contradiction(_) => "contradiction",
             Problem::OtherVersion { .. } => "other-version",
-        }
+        };
+        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
+        code
     }
 }
 

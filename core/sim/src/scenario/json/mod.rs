@@ -34,6 +34,7 @@ pub use link::LinkError;
 pub use link::{pack, unpack};
 
 use super::Scenario;
+use kvraft_engine::sentence::Vocabulary;
 use serde_json::Value;
 
 impl Scenario {
@@ -67,3 +68,9 @@ pub fn challenge_schema() -> Value {
 pub fn schema() -> Value {
     schema::schema()
 }
+
+#[doc(hidden)]
+pub const VOCABULARY: Vocabulary = Vocabulary {
+    codes: &[error::CODES, link::CODES],
+    words: &[challenge::WORDS, check::WORDS, read::WORDS],
+};

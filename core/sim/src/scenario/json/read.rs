@@ -11,7 +11,7 @@ use crate::scenario::{
 use crate::sim::{self, Address, Setup, World};
 use kvraft_engine::kv::{Command, Op, Request};
 use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload};
-use kvraft_engine::sentence::Word;
+use kvraft_engine::sentence::{Word, listed};
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use serde_json::Value;
 use std::sync::Arc;
@@ -19,11 +19,25 @@ use std::sync::Arc;
 /// Maximum length of a file: 4 MiB.
 const BYTES_MAX: usize = 4 << 20;
 
-const MEMBERS_BEYOND_SERVERS: &Word =
-    &Word::new("members-beyond-servers", "There cannot be more members than servers.");
-const SHOW_WITHOUT_SAY: &Word = &Word::new("show-without-say", "`show` needs `say`.");
-const AFTER_WITHOUT_AT: &Word =
-    &Word::new("after-without-at", "`after` counts within the tick that `at` names.");
+listed!(
+    pub(super) const WORDS: &[&Word];
+
+    const MEMBERS_BEYOND_SERVERS: &Word =
+        &Word::new("members-beyond-servers", "There cannot be more members than servers.");
+    const SHOW_WITHOUT_SAY: &Word = &Word::new("show-without-say", "`show` needs `say`.");
+    const AFTER_WITHOUT_AT: &Word =
+        &Word::new("after-without-at", "`after` counts within the tick that `at` names.");
+    const NO_ELECTION_TIMEOUT: &Word = &Word::new(
+        "no-election-timeout",
+        "An election timeout of 0 would leave no time for anything else.",
+    );
+    const TERMS_OF_LOG: &Word =
+        &Word::new("terms-of-log", "The terms of a log begin with 1 or more and never decrease.");
+    const TERM_OF_SERVER: &Word = &Word::new(
+        "term-of-server",
+        "A server's term cannot be smaller than that of its last entry.",
+    );
+);
 
 /// How often a rule may run by default.
 const TIMES: u32 = 1000;
@@ -181,11 +195,7 @@ fn config(mut config: Config, values: Option<&Value>, path: &str) -> Result<Conf
     }
     // The shapes of the settings exclude every other error.
     if config.validate_values().is_err() {
-        const REASON: &Word = &Word::new(
-            "no-election-timeout",
-            "An election timeout of 0 would leave no time for anything else.",
-        );
-        return Err(contradiction(&join(path, "election_timeout"), REASON));
+        return Err(contradiction(&join(path, "election_timeout"), NO_ELECTION_TIMEOUT));
     }
     Ok(config)
 }
@@ -211,20 +221,12 @@ fn durable(value: &Value, path: &str) -> Result<Durable<Op>, FormatError> {
     }
     let terms = log.iter().map(|entry| entry.term);
     if !terms.clone().is_sorted() || terms.clone().next() == Some(Term(0)) {
-        const REASON: &Word = &Word::new(
-            "terms-of-log",
-            "The terms of a log begin with 1 or more and never decrease.",
-        );
-        return Err(contradiction(&join(path, "entries"), REASON));
+        return Err(contradiction(&join(path, "entries"), TERMS_OF_LOG));
     }
     let last = log.last().map_or(Term(0), |entry| entry.term);
     let current_term = number(value, "term").map_or(last, Term);
     if current_term < last {
-        const REASON: &Word = &Word::new(
-            "term-of-server",
-            "A server's term cannot be smaller than that of its last entry.",
-        );
-        return Err(contradiction(&join(path, "term"), REASON));
+        return Err(contradiction(&join(path, "term"), TERM_OF_SERVER));
     }
     let voted_for = value.get("voted_for").and_then(|value| numbered(value, 'S')).map(NodeId);
     Ok(Durable { current_term, voted_for, snapshot: None, log: log.into() })

@@ -1,0 +1,54 @@
+//! The kinds of events.
+
+kvraft_engine::sentence::listed!(
+    pub const ALL: &[&str];
+
+    pub const APPEND_REFUSED: &str = "append-refused";
+    pub const APPENDED: &str = "appended";
+    pub const APPLIED: &str = "applied";
+    pub const BECAME_LEADER: &str = "became-leader";
+    pub const BRIDGED: &str = "bridged";
+    pub const CALLED: &str = "called";
+    pub const CALMED: &str = "calmed";
+    pub const CHANGE_ABANDONED: &str = "change-abandoned";
+    pub const COMMITTED: &str = "committed";
+    pub const COMPACTED: &str = "compacted";
+    pub const CRASHED: &str = "crashed";
+    pub const CUT: &str = "cut";
+    pub const CUT_ONE_WAY: &str = "cut-one-way";
+    pub const DELIVERED: &str = "delivered";
+    pub const DISK_FULL: &str = "disk-full";
+    pub const DROPPED: &str = "dropped";
+    pub const DUPLICATED: &str = "duplicated";
+    pub const ELECTION_STARTED: &str = "election-started";
+    pub const GAVE_UP: &str = "gave-up";
+    pub const HEALED: &str = "healed";
+    pub const HELD: &str = "held";
+    pub const IGNORED: &str = "ignored";
+    pub const MEMBERSHIP_ENTERED: &str = "membership-entered";
+    pub const MENDED: &str = "mended";
+    pub const PARTITIONED: &str = "partitioned";
+    pub const PAUSED: &str = "paused";
+    pub const PERSISTED: &str = "persisted";
+    pub const PRE_VOTE_GRANTED: &str = "pre-vote-granted";
+    pub const PRE_VOTE_REFUSED: &str = "pre-vote-refused";
+    pub const PRE_VOTE_STARTED: &str = "pre-vote-started";
+    pub const QUORUM_LOST: &str = "quorum-lost";
+    pub const RELEASED: &str = "released";
+    pub const RESTARTED: &str = "restarted";
+    pub const RESTORED: &str = "restored";
+    pub const RESUMED: &str = "resumed";
+    pub const RETURNED: &str = "returned";
+    pub const SENT: &str = "sent";
+    pub const SKIPPED: &str = "skipped";
+    pub const SNAPSHOT_INSTALLED: &str = "snapshot-installed";
+    pub const STEPPED_DOWN: &str = "stepped-down";
+    pub const TRANSFER_ABANDONED: &str = "transfer-abandoned";
+    pub const TRANSFER_STARTED: &str = "transfer-started";
+    pub const TRUNCATED: &str = "truncated";
+    pub const TUNED: &str = "tuned";
+    pub const VOTE_GRANTED: &str = "vote-granted";
+    pub const VOTE_REFUSED: &str = "vote-refused";
+    pub const WRITES_LOST: &str = "writes-lost";
+    pub const WRITTEN: &str = "written";
+);

@@ -1,0 +1,53 @@
+//! The simulator's tables, against which the page tests its own tables and its translations.
+
+use crate::convert::to_js;
+use crate::error::code;
+use crate::session::{event_kind, options};
+use crate::tools::history_file;
+use kvraft_debugger::node::HANDED_OVER;
+use kvraft_engine::raft::BugId;
+use kvraft_engine::sentence::Vocabulary;
+use kvraft_sim::{challenge, check, console, nemesis, scenario, sim};
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+const VOCABULARIES: &[Vocabulary] = &[
+    sim::VOCABULARY,
+    check::VOCABULARY,
+    console::VOCABULARY,
+    scenario::VOCABULARY,
+    challenge::VOCABULARY,
+    Vocabulary {
+        codes: &[code::ALL],
+        words: &[options::WORDS, history_file::WORDS, &[HANDED_OVER]],
+    },
+];
+
+/// The simulator's tables. They are internal, and their shape may change.
+#[derive(Debug, Serialize, Tsify)]
+pub struct SimulatorCatalogue {
+    /// The codes of errors.
+    errors: Vec<&'static str>,
+    /// The codes of the words in errors.
+    words: Vec<&'static str>,
+    /// The kinds of events.
+    events: Vec<&'static str>,
+    /// The id of each bug, and of the checker that reports it.
+    bugs: Vec<(&'static str, Option<&'static str>)>,
+    /// The code and the sentence of each rule that only exploring checks.
+    rules: Vec<(&'static str, &'static str)>,
+}
+
+/// The simulator's tables, for tests.
+#[wasm_bindgen]
+pub fn catalogue_of_simulator() -> Result<Ts<SimulatorCatalogue>, JsValue> {
+    let words = VOCABULARIES.iter().flat_map(|one| one.words.concat());
+    to_js(&SimulatorCatalogue {
+        errors: VOCABULARIES.iter().flat_map(|one| one.codes.concat()).collect(),
+        words: words.map(|word| word.code).collect(),
+        events: event_kind::ALL.to_vec(),
+        bugs: BugId::ALL.iter().map(|bug| (bug.id(), bug.documented_judge())).collect(),
+        rules: nemesis::rules(),
+    })
+}
