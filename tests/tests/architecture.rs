@@ -59,32 +59,34 @@ const DEBUGGER: &str = "course statement run finding read check released diagnos
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 16] = [
+const PAGE_ARROWS: [(&str, &str); 18] = [
     ("i18n", ""),
     ("engine", "i18n"),
     ("narration", "i18n engine"),
-    ("simulation", "i18n engine narration"),
-    ("ui", "i18n engine narration"),
-    ("cluster", "i18n engine narration simulation ui"),
-    ("diagrams", "i18n engine narration simulation ui"),
-    ("panels", "i18n engine narration simulation ui cluster"),
-    ("slides", "i18n engine narration simulation ui cluster panels"),
-    ("lessons", "i18n engine narration simulation ui cluster panels slides"),
-    ("controller", "i18n engine narration simulation ui cluster diagrams panels"),
-    ("embed", "i18n engine narration simulation ui cluster diagrams panels slides controller"),
+    ("run", "i18n engine narration"),
+    ("player", "i18n engine narration run"),
+    ("simulation", "i18n engine narration run player"),
+    ("ui", "i18n engine narration run player"),
+    ("cluster", "i18n engine narration run player simulation ui"),
+    ("diagrams", "i18n engine narration run player simulation ui"),
+    ("panels", "i18n engine narration run player simulation ui cluster"),
+    ("slides", "i18n engine narration run player simulation ui cluster panels"),
+    ("lessons", "i18n engine narration run player simulation ui cluster panels slides"),
+    ("controller", "i18n engine narration run player simulation ui cluster diagrams panels"),
+    ("embed", "i18n engine narration run player simulation ui cluster diagrams panels slides controller"),
     (
         "dialogs",
-        "i18n engine narration simulation ui cluster diagrams lessons panels controller \
+        "i18n engine narration run player simulation ui cluster diagrams lessons panels controller \
          embed/api.ts embed/reserved-height.ts",
     ),
     (
         "own-raft",
-        "i18n engine narration simulation ui cluster diagrams panels controller/keyboard.ts \
+        "i18n engine narration run player simulation ui cluster diagrams panels controller/keyboard.ts \
          dialogs/branches.ts dialogs/branch-tree.ts",
     ),
     (
         "page",
-        "i18n engine narration simulation ui cluster diagrams lessons panels slides controller embed \
+        "i18n engine narration run player simulation ui cluster diagrams lessons panels slides controller embed \
          dialogs own-raft",
     ),
     ("main.ts", "engine page"),

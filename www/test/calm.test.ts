@@ -5,9 +5,10 @@ import { expect, test } from 'vitest';
 import { fitted } from '../src/cluster/message-glyphs.ts';
 import { ChallengeSession } from '../src/lessons/challenge-session.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
-import { tallyOf } from '../src/simulation/majority.ts';
-import { areWorking } from '../src/cluster/steps.ts';
-import { carriedBy, commandOf, isCommitted, storedOn } from '../src/simulation/values.ts';
+import { commandIn } from '../src/own-raft/trace/commands.ts';
+import { commandText } from '../src/run/command.ts';
+import { tallyOf } from '../src/run/majority.ts';
+import { carriedBy, isCommitted, storedOn } from '../src/run/values.ts';
 import { directed } from './directed.ts';
 
 test.each([16, 100])('the introduction tells its story in 25 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
@@ -172,9 +173,9 @@ test('busy clients can be switched on and off, with words for every moment', asy
     director.act(step);
     watch(20, 100);
   }
-  expect(areWorking(lab.engine?.recording() ?? '')).toBe(true);
+  expect(lab.engine?.working()).toBe(true);
   director.act('work');
-  expect(areWorking(lab.engine?.recording() ?? '')).toBe(false);
+  expect(lab.engine?.working()).toBe(false);
   expect(lab.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
   expect([lab.loss, lab.view.cuts]).toEqual([0, []]);
 });
@@ -258,9 +259,9 @@ test('a message that overtakes another is no news, but stays among all events', 
 });
 
 test('quoted and long values stay readable', () => {
-  expect(commandOf('append "a b" "c d"')).toEqual({ key: 'a b', text: 'a b += "c d"' });
+  expect(commandText({ verb: 'append', key: 'a b', value: 'c d' })).toBe('a b += "c d"');
   const lines = ['append x 1', 'put x ""', 'put x "a \\"b\\""', 'put x "cut in the mid…', 'put a_very_long_k…', 'put "a very long k…'];
-  expect(lines.map((line) => commandOf(line).text)).toEqual([
+  expect(lines.map((line) => commandText(commandIn(line)!))).toEqual([
     'x += "1"',
     'x = ""',
     'x = "a "b""',
@@ -268,6 +269,6 @@ test('quoted and long values stay readable', () => {
     'a_very_long_k… = …',
     'a very long k… = …',
   ]);
-  expect(commandOf('get x')).toEqual({ key: undefined, text: 'get x' });
+  expect(commandText({ verb: 'get', key: 'x' })).toBe('get x');
   expect(fitted('键 = 很长很长的值', 10).text).toBe('键 = 很长…');
 });

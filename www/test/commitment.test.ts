@@ -10,8 +10,8 @@ import { newGrowingRun, readEvidence, type JudgedRun } from '../src/engine/evide
 import { Picture } from '../src/own-raft/feed/picture.ts';
 import { Recording } from '../src/own-raft/trace/recording.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
-import { rowOf } from '../src/simulation/entry-fate.ts';
-import { endsCommitted, readValues } from '../src/simulation/values.ts';
+import { rowOf } from '../src/run/entry-fate.ts';
+import { endsCommitted, readValues } from '../src/run/values.ts';
 
 const built = (name: string) => readFileSync(new URL(`../../wasm/pkg/${name}_bg.wasm`, import.meta.url));
 const speech = speechIn('en');

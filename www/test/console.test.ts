@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 
+import { teachingPartition } from '../src/player/steps.ts';
 import { pageWords, parsePageCommand } from '../src/simulation/console-commands.ts';
 import type { ClientView } from '../src/engine/engine.ts';
 import { LabError, toLabError } from '../src/engine/errors.ts';
-import { menuItems, teachingPartition } from '../src/cluster/menu-items.ts';
+import { menuItems } from '../src/cluster/menu-items.ts';
 import { excerpt, quotedOffer, Transcript } from '../src/simulation/console-transcript.ts';
 import { aCluster, aServer } from './views.ts';
 
@@ -121,13 +122,12 @@ test('a megabyte is shown in part', () => {
 });
 
 test('for a value with spaces the error suggests quotes', () => {
-  const quote = (word: string): string => JSON.stringify(word);
-  expect(quotedOffer('put x hello world', 'extra-argument', quote)).toBe('put x "hello world"');
-  expect(quotedOffer('c2 append x "hello world', 'unclosed-quote', quote)).toBe(
+  expect(quotedOffer('put x hello world', 'extra-argument')).toBe('put x "hello world"');
+  expect(quotedOffer('c2 append x "hello world', 'unclosed-quote')).toBe(
     'c2 append x "hello world"',
   );
-  expect(quotedOffer('crash 1 2', 'extra-argument', quote)).toBeUndefined();
-  expect(quotedOffer('put x', 'missing-argument', quote)).toBeUndefined();
+  expect(quotedOffer('crash 1 2', 'extra-argument')).toBeUndefined();
+  expect(quotedOffer('put x', 'missing-argument')).toBeUndefined();
 });
 
 test('the menu offers only what the state of a server allows', () => {

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync, quote } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { Engine } from '../src/engine/engine.ts';
-import { fateOf, rowOf } from '../src/simulation/entry-fate.ts';
+import { fateOf, rowOf } from '../src/run/entry-fate.ts';
 import { leaderOf } from '../src/engine/frame.ts';
 import { isTextKey, translator } from '../src/i18n/translate.ts';
 import { narrate } from '../src/narration/event-text.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { entryLookOf, fateOf, rowOf, type LogView } from '../src/simulation/entry-fate.ts';
+import { entryLookOf, fateOf, rowOf, type LogView } from '../src/run/entry-fate.ts';
 
 /** A log, given the terms of its entries; `facts` overrides the rest. */
 function aLog(server: number, terms: readonly number[], facts: Partial<LogView> = {}): LogView {

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 import type { HappeningView } from '../src/engine/evidence.ts';
 import { EMPTY_VIEW, fractionOf } from '../src/engine/frame.ts';
 import { loadLiveTools, type LiveNodes } from '../src/engine/live-tools.ts';
-import { spelled } from '../src/own-raft/trace/line-text.ts';
+import { spelled, wordsIn } from '../src/own-raft/trace/commands.ts';
 import { Actor } from '../src/own-raft/live/actor.ts';
 import { headlineOf } from '../src/own-raft/live/headline.ts';
 import { Viewer } from '../src/own-raft/live/viewer.ts';
@@ -20,7 +20,7 @@ import { Turns } from '../src/own-raft/live/turns.ts';
 import type { Recording } from '../src/own-raft/trace/recording.ts';
 import { openCluster, type Cluster } from '../src/own-raft/sandbox/cluster.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
-import { wordsIn } from '../src/simulation/values.ts';
+import { answerText } from '../src/run/command.ts';
 
 vi.mock('../src/own-raft/sandbox/cluster.ts', () => ({ openCluster: vi.fn<typeof openCluster>() }));
 
@@ -146,7 +146,7 @@ test.each([
   ['{9 {x 12 0}}', '{9 {x 12 0}}'],
 ])('the entry %s of a service is shown as %s', (text, name) => {
   const commands = ['put x 1', 'put x 2', 'put x 2', 'append x 1', 'get x', 'put sky "get wet"'];
-  expect(entryNamer(commands.map((command) => ({ command })))(text)).toBe(name);
+  expect(entryNamer(commands)(text)).toBe(name);
 });
 
 const ENGLISH = speechIn('en');
@@ -351,7 +351,12 @@ test('the calls of a waiting client are sent in turn, and the note ends with the
   await actor.type('put sky rain\nappend sky bow\nget sky');
   expect(actor.note).toContain('waits its turn');
   await feed.skipTo(2000);
-  expect([actor.note, ...feed.calls.map(({ result }) => result)]).toEqual([undefined, 'OK', 'OK', 'rainbow']);
+  expect([actor.note, ...feed.calls.map(({ answer }) => answerText(answer!))]).toEqual([
+    undefined,
+    'OK',
+    'OK',
+    'rainbow',
+  ]);
   expect(await (await feedOf(feed.again)).trace().text()).toBe(await feed.trace().text());
 });
 

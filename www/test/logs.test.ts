@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 
 import type { LogsView } from '../src/engine/engine.ts';
 import { EMPTY_VIEW, type ServerNode } from '../src/engine/frame.ts';
+import { entryIn } from '../src/own-raft/trace/commands.ts';
 import { briefOf, fitted } from '../src/panels/log-command.ts';
 import { differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
 import { NEWEST, planOf, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
@@ -27,7 +28,7 @@ function logsOf(all: readonly Log[], { text = 'put x 1', isPartial = false } = {
       const start = Math.max(from, first);
       for (let index = start; index <= Math.min(to, lastIndex); index++) {
         const [term] = terms.find(([, last]) => index <= last)!;
-        if (term !== 0) entries[index - start] = { term, text, client: 0, number: 0 };
+        if (term !== 0) entries[index - start] = entryIn(term, text);
       }
       const ends = { first_index: first, last_index: lastIndex, durable_index: lastIndex };
       return { server: id, ...ends, commit_index: commitIndex, last_applied: 0, entries };
@@ -67,7 +68,7 @@ test.each([
 
 test('columns are as wide as their commands need, and a narrow one keeps the value', () => {
   const cell = (last: number, text: string): string =>
-    fitted(briefOf(text), planOf(logsOf([even(last)], { text }), BOX).column);
+    fitted(entryIn(1, text), planOf(logsOf([even(last)], { text }), BOX).column);
   expect([1, 4, 6, 40].map((last) => cell(last, 'put color blue'))).toEqual([
     'color=blue',
     'color=blue',
@@ -236,14 +237,14 @@ test.each([
   ['no-op', 'no-op', '', true],
   ['constructor 9595', '', 'constructor 9595', false],
 ])('a cell tells %s from other commands', (line, verb, text, isIdle) => {
-  expect(briefOf(line)).toEqual({ verb, text, isIdle });
+  expect(briefOf(entryIn(1, line))).toEqual({ verb, text, isIdle });
 });
 
 test.each([
   ['S1 S2 S3 → S3 S4 S5', 'S1–3→S3–5'],
   ['S1 S3 S9 S10 learners S11', 'S1 S3 S9–10 learners S11'],
 ])('a narrow cell writes the members %s with ranges', (members, text) => {
-  expect(fitted(briefOf(`members ${members}`), 80)).toBe(text);
+  expect(fitted(entryIn(1, `members ${members}`), 80)).toBe(text);
 });
 
 test('a server is marked as leader, as down, or as cut off from a majority', () => {

@@ -7,6 +7,7 @@ import { wrongRead } from '../src/own-raft/live/wrong-read.ts';
 import { record } from '../src/own-raft/sandbox/inside/lines/recorder.ts';
 import { Values } from '../src/own-raft/sandbox/inside/lines/values.ts';
 import { OwnData } from '../src/own-raft/sandbox/inside/own-data.ts';
+import { commandIn } from '../src/own-raft/trace/commands.ts';
 
 /** The members begin in line 2. */
 function valuesOf(members: string): Record<number, string> {
@@ -64,8 +65,14 @@ test('a store shows its own data at each time, or nothing if that cannot be read
 });
 
 test('a wrong read has an expected value unless a write overlaps it', () => {
-  const write = { client: 2, command: 'append x hello', call: 1, returned: 2, result: 'OK' };
-  const read = { client: 1, command: 'get x', call: 3, returned: 5, result: 'undefinedhello' };
+  const write = { client: 2, command: commandIn('append x hello'), call: 1, returned: 2, answer: { kind: 'ok' } };
+  const read = {
+    client: 1,
+    command: commandIn('get x'),
+    call: 3,
+    returned: 5,
+    answer: { kind: 'value', value: 'undefinedhello' },
+  };
   expect(wrongRead([write, read], 5)).toEqual({ client: 1, read: 'undefinedhello', expected: 'hello' });
   expect(wrongRead([{ ...write, returned: 4 }, read], 5)).toMatchObject({ expected: undefined });
 });

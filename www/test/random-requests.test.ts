@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { linesOf } from '../src/cluster/steps.ts';
+import { EMPTY_VIEW } from '../src/engine/frame.ts';
+import { linesOf } from '../src/player/steps.ts';
 import { loadCore } from '../src/engine/engine.ts';
 
 initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -12,7 +13,7 @@ const core = await loadCore();
 test('random requests write short words, which a link repeats; a number of keys brings the unique values back', () => {
   const engine = core.start({ seed: '42', servers: 5, clients: 2 });
   const commands = () => engine.operations().map(({ command }) => command);
-  engine.run(linesOf('work', { engine, view: engine.view(), loss: 0, quote: String })![0]!);
+  engine.run(linesOf('work', { view: EMPTY_VIEW, loss: 0, isWorking: false, commands: [] })![0]!);
   engine.seek(1500);
   engine.run('all work 10 20');
   engine.seek(3000);

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 
 import { clientItems } from '../src/cluster/menu-items.ts';
 import { wordsOf } from '../src/controller/situation.ts';
-import { requestLine } from '../src/cluster/steps.ts';
+import { requestLine } from '../src/player/steps.ts';
 import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
 import { undoAction } from '../src/simulation/command-runner.ts';
-import { storedOn, valueIn } from '../src/simulation/values.ts';
+import { storedOn, valueIn } from '../src/run/values.ts';
 import { directed } from './directed.ts';
 
 /** The run after the introduction: S3 leads, and x is 1. */
@@ -47,9 +47,12 @@ const TEXTS = [
 test('any text is stored as it was typed, is read back, and survives a link', async () => {
   const { lab, director, after, words } = await introduced();
   for (const text of TEXTS) {
-    after(requestLine(lab, 2, 'put', [text, text]), requestLine(lab, 2, 'append', [text, text]));
+    after(
+      requestLine(lab.view, 2, { verb: 'put', key: text, value: text }),
+      requestLine(lab.view, 2, { verb: 'append', key: text, value: text }),
+    );
     expect([director.key, valueIn(director.values.servers[0]!, text)]).toEqual([text, text + text]);
-    after(requestLine(lab, 2, 'put', [text, text]));
+    after(requestLine(lab.view, 2, { verb: 'put', key: text, value: text }));
     const [, get] = clientItems(lab.view.clients[0]!, text);
     after(...(get?.kind === 'action' ? get.lines : []));
     expect(words().title).toBe(`C1 reads “${text}”.`);

@@ -11,10 +11,8 @@ import { toLabError } from '../src/engine/errors.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { linkIn, writeOptions } from '../src/simulation/url-options.ts';
 import { choicesFor } from '../src/simulation/run-address.ts';
-import { patienceOf } from '../src/engine/settings.ts';
 import { storyOf, textIn, withSeed } from '../src/simulation/scenario.ts';
 import { lengthFor, reignsOf, signsOf } from '../src/panels/scrubber-marks.ts';
-import { lossAfter, patienceAfter } from '../src/simulation/recording.ts';
 import { Travel, markFrom } from '../src/simulation/time-travel.ts';
 
 beforeAll(async () => {
@@ -89,10 +87,10 @@ test('marks are found before and after the current time', () => {
   expect(markFrom(marks, 200, -1)).toBeUndefined();
 });
 
-test('the loss of messages is read from the actions', () => {
-  expect(lossAfter('')).toBe(0);
-  expect(lossAfter('1 loss 20\n5 loss 5 on 1 2\n9 put loss 3\n')).toBe(20);
-  expect(lossAfter('1 loss 20\n5 calm\n')).toBe(0);
+test('the loss of messages is that of all links', () => {
+  const engine = begin();
+  const after = (line: string): number => (engine.run(line), engine.loss());
+  expect(['put loss 3', 'loss 20', 'loss 5 on 1 2', 'calm'].map(after)).toEqual([0, 20, 20, 0]);
 });
 
 test('going back and forth gives the same run, and acting in the past starts a branch', () => {
@@ -310,13 +308,8 @@ test('the address names a scenario, and its seed only if it differs', () => {
 });
 
 test('a client keeps trying for as long as the latest action says', () => {
-  const recording = '0 seed 42\n10 c1 patience 500\n20 all patience 900\n30 c2 patience forever\n40 c11 patience 7\n';
-  expect([1, 2, 3, 11].map((client) => patienceAfter(recording, client, 8000))).toEqual([900, undefined, 900, 7]);
-  expect(patienceAfter('', 1, 8000)).toBe(8000);
-  expect(patienceAfter('', 1, undefined)).toBeUndefined();
-  expect([patienceOf({}), patienceOf({ 'clerk.give_up_after': 300 }), patienceOf({ 'clerk.give_up_after': null })]).toEqual([
-    8000,
-    300,
-    undefined,
-  ]);
+  const engine = begin();
+  expect(engine.client(1).patience).toBe(8000);
+  for (const line of ['c1 patience 500', 'all patience 900', 'c2 patience forever']) engine.run(line);
+  expect([1, 2].map((client) => engine.client(client).patience)).toEqual([900, undefined]);
 });

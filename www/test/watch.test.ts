@@ -4,6 +4,7 @@ import { Connection, type Progress } from '../src/own-raft/watch/connection.ts';
 import { forgetLink, linkOf, takeLink } from '../src/own-raft/watch/link.ts';
 import { openWatch } from '../src/own-raft/watch/open.ts';
 import { requestOf } from '../src/own-raft/watch/request.ts';
+import { lineOf } from '../src/run/command.ts';
 
 // No trace is read here.
 vi.mock('../src/engine/evidence.ts', () => ({ newGrowingRun: () => new Promise(() => undefined) }));
@@ -47,7 +48,11 @@ test('a request is read as the action language has it', () => {
     client: 2,
     words: ['put', 'a key', 'say "你好"\n'],
   });
-  expect(requestOf('  cas x "" 1 ')).toEqual({ client: 1, words: ['cas', 'x', '', '1'], command: 'cas x "" 1' });
+  expect(requestOf('  cas x "" 1 ')).toEqual({
+    client: 1,
+    words: ['cas', 'x', '', '1'],
+    command: { verb: 'cas', key: 'x', expected: '', value: '1' },
+  });
 });
 
 test.each([
@@ -87,7 +92,7 @@ test('each client sends one request at a time', async () => {
   vi.stubGlobal('history', { replaceState: () => undefined });
   vi.stubGlobal('fetch', () => new Promise((resolve) => void replies.push(resolve)));
   const feed = openWatch(`#own-raft&watch=7300.${LINK.secret}`);
-  const sent = (): string[] => feed.calls.map(({ command }) => command);
+  const sent = (): string[] => feed.calls.map(({ command }) => lineOf(command));
   await feed.act(['put x 1', 'append x 2', 'get x', 'c2 get y']);
   expect(sent()).toEqual(['put x 1', 'get y']);
   replies[0]?.(Response.json({ result: 'OK' }));

@@ -1,8 +1,9 @@
 /** One client of the ring: an SVG button with its name and, where there is room, what it asks or got. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
-import type { Engine, OperationView } from '../engine/engine.ts';
+import type { Engine } from '../engine/engine.ts';
 import type { ClientNode, ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
+import { callsIn, answerText, lineOf, type Call } from '../run/command.ts';
 import { serverBoxes, type Place } from './geometry.ts';
 import { fitted } from './message-glyphs.ts';
 import { halo, markSigns, markedName } from './party-marks.ts';
@@ -10,28 +11,27 @@ import type { Scene } from './ring-layout.ts';
 import { isCrowded } from './seating.ts';
 import { hasLabel, type PartyState } from './server-node.ts';
 
-export type Call = Pick<OperationView, 'command' | 'result' | 'outcome'>;
-
 /** The size of the text below a client. */
 const FONT = 12;
 
 /** The latest call of each client. A crowd has no room for answers, so its histories are not read. */
 export function callsOf(engine: Engine, { clients }: ClusterView): readonly (Call | undefined)[] {
-  return clients.map(({ id, waiting, number }) => {
-    if (waiting) return { command: engine.request(id) ?? '', result: '', outcome: 'pending' };
-    return number === 0 || isCrowded(clients.length) ? undefined : engine.client(id).history.at(-1);
+  return clients.map(({ id, waiting, number, since }) => {
+    const command = waiting ? engine.command(id) : undefined;
+    if (command !== undefined) return { client: id, command, call: since };
+    return number === 0 || isCrowded(clients.length) ? undefined : callsIn(engine.client(id).history).at(-1);
   });
 }
 
 /** What a client asks, or what it got; and the same for less room. */
 function textsOf(call: Call | undefined, t: Translate): readonly [string, string?] {
   if (call === undefined) return [t('ring.client')];
-  const { command, result, outcome } = call;
-  if (outcome === 'pending') return [`${command} …`];
-  if (outcome === 'unknown') return [t('ring.client.gave-up')];
-  const answer = result.replace(/ \(version \d+\)$/, '');
-  const isValue = command.startsWith('get ') && answer !== 'ErrNoKey';
-  return isValue ? [t('ring.client.read', { answer }), `“${answer}”`] : [t('ring.client.got', { answer }), answer];
+  if (call.returned === undefined) return [`${lineOf(call.command)} …`];
+  if (call.answer === undefined) return [t('ring.client.gave-up')];
+  const answer = answerText(call.answer);
+  return call.answer.kind === 'value'
+    ? [t('ring.client.read', { answer }), `“${answer}”`]
+    : [t('ring.client.got', { answer }), answer];
 }
 
 export function clientNode(

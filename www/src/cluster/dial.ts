@@ -2,7 +2,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import { hasBit, type ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import type { Tally } from '../simulation/majority.ts';
+import type { Tally } from '../run/majority.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { DialPlace } from './dial-place.ts';
 

@@ -1,6 +1,8 @@
 /** The actions on a server, a link, a client or a message, as lines of the action language. Pure. */
 import { leaderOf, numberOf, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import type { Params, TextKey } from '../i18n/translate.ts';
+import { RANDOM_REQUESTS } from '../player/steps.ts';
+import { quoted } from '../run/command.ts';
 
 export type MenuItem =
   | {
@@ -13,9 +15,6 @@ export type MenuItem =
   | { readonly kind: 'page'; readonly label: TextKey; readonly page: MenuPage };
 
 export type MenuPage = 'main' | 'cuts';
-
-/** It has few Appends, so that a Put replaces a value before that has grown long. */
-export const RANDOM_REQUESTS = 'work 20 50 keys words gets 40 puts 50 appends 10';
 
 /** Its ends are named as in commands. */
 function isCutFrom(view: ClusterView, from: number, to: number): boolean {
@@ -56,11 +55,6 @@ export function linkItems(view: ClusterView, one: number, other: number): readon
     }),
     { kind: 'action', label: 'menu.link-calm', lines: ['calm'] },
   ];
-}
-
-/** A key or a value as one word of a command. */
-export function quoted(word: string): string {
-  return /^\w+$/.test(word) ? word : `"${word.replace(/["\\]/g, '\\$&')}"`;
 }
 
 /** The actions on a client. It writes and reads the key that the servers show. */
@@ -147,19 +141,6 @@ function cutItems(view: ClusterView, id: number): readonly MenuItem[] {
     }
   }
   return items;
-}
-
-/** An instructive partition for a newcomer: the leader with a minority on one side. */
-export function teachingPartition(view: ClusterView, leader: number | undefined): string {
-  const ids = view.servers.map((server) => numberOf(server.id, view));
-  const first = numberOf(leader ?? 1, view);
-  const minority = Math.max(1, Math.floor((ids.length - 1) / 2));
-  const side = Array.from(
-    { length: minority },
-    (_, i) => ids[(ids.indexOf(first) + i) % ids.length] ?? first,
-  );
-  const rest = ids.filter((id) => !side.includes(id));
-  return `partition ${side.join(' ')} | ${rest.join(' ')}`;
 }
 
 /** Whether a command may be offered. */

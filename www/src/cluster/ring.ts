@@ -6,14 +6,15 @@
 import { html, nothing, type PropertyValues } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { EMPTY_VIEW, type ClusterView, type MessageInFlight, type Party } from '../engine/frame.ts';
+import type { Call } from '../run/command.ts';
 import { Translated } from '../ui/translated.ts';
 import { around, beside, roomFor, type Sight } from './menu-placement.ts';
 import { FLOWS_FROM, Flows, type Flow } from './message-flows.ts';
 import { WORDY, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
 import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
-import { tallyOf, type Tally } from '../simulation/majority.ts';
-import { carriedBy, endsCommitted, storedOn, type Values } from '../simulation/values.ts';
+import { tallyOf, type Tally } from '../run/majority.ts';
+import { carriedBy, endsCommitted, storedOn, type Values } from '../run/values.ts';
 import { dial } from './dial.ts';
 import type { Detail, Mark } from './party-marks.ts';
 import { cutHint, cutLines, wallLines } from './wall-lines.ts';
@@ -22,7 +23,7 @@ import { shared } from '../ui/shared.styles.ts';
 import type { Drawing } from './export-picture.ts';
 import { messageUnder, nearest, type Target } from './hit-test.ts';
 import { lineOf } from './partition-gesture.ts';
-import { clientNode, type Call } from './client-node.ts';
+import { clientNode } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { gestureDrawing, gestureText, wishOf } from './gesture-preview.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
@@ -309,7 +310,7 @@ export class KvraftRing extends Translated {
         this.#changed.set(s.id, { key, tick: before === undefined ? -FRESH : view.now });
       }
       parts.push(key, this.#fresh(s.id) ? '!' : '');
-      if (values) parts.push(`${s.lastApplied} ${s.storeKeys} ${storedOn(values, s.id)?.text} ${values.logs[s.id - 1]?.at(-1)?.text}`);
+      if (values) parts.push(`${s.lastApplied} ${s.storeKeys} ${storedOn(values, s.id)?.text} ${values.logs[s.id - 1]?.at(-1)?.term}`);
     }
     for (const c of view.clients) parts.push(`${c.waiting} ${c.attempts} ${c.target}`);
     if (view.servers.some((s) => s.role === 'candidate')) {

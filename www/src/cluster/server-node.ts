@@ -12,7 +12,7 @@ import {
 import type { TextKey, Translate } from '../i18n/translate.ts';
 import { ROOMY, WORDY, labelLine, scaleOf, type Place } from './geometry.ts';
 import { partyName } from '../narration/message-text.ts';
-import { storedOn, type Values } from '../simulation/values.ts';
+import { storedOn, type Values } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { fitted } from './message-glyphs.ts';
 import { halo, markSigns, markedName, type Detail, type Mark } from './party-marks.ts';

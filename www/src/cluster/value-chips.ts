@@ -2,15 +2,8 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import {
-  isCommitted,
-  latestWrite,
-  storedOn,
-  valueIn,
-  type Entry,
-  type Stored,
-  type Values,
-} from '../simulation/values.ts';
+import { commandText } from '../run/command.ts';
+import { isCommitted, latestWrite, storedOn, valueIn, type Entry, type Stored, type Values } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { fitted } from './message-glyphs.ts';
 
@@ -58,8 +51,9 @@ function briefly(stored: Stored, room: number): Stored {
 }
 
 /** A write without the spaces around its sign, if it does not fit with them. */
-function tightly(write: Entry, room: number): Entry {
-  return fits(write.text, room) ? write : { ...write, text: write.text.replace(/ (\+?=) /, '$1') };
+function tightly({ command, term }: Entry, room: number): { readonly text: string; readonly term: number } {
+  const [wide = '', tight = ''] = [' ', ''].map((space) => command && commandText(command, space));
+  return { text: fits(wide, room) ? wide : tight, term };
 }
 
 /** A value in a box at most `room` wide. A long one gets smaller letters before it is cut. */

@@ -1,7 +1,8 @@
 /** Referees the dare of the introduction: "Can you make them forget x?" It reads only the run, so time travel is safe. */
 import type { Engine, OperationView, ServerView } from '../engine/engine.ts';
+import { isWrite } from '../run/command.ts';
 import type { Lab } from '../simulation/lab.ts';
-import { commandOf, isMissing, valueIn, wordsIn, type Values } from '../simulation/values.ts';
+import { valueIn, type Values } from '../run/values.ts';
 
 const KEY = 'x';
 /** The most entries of a log that are searched. A longer rest may contain the key. */
@@ -26,34 +27,31 @@ export class Dare {
   /** Undefined without a wipe, and in a scenario or with a bug, where a loss has other causes. */
   judge({ engine, view, story, guide, bugs, timeJumpCount, acted }: Lab, values: Values): Wipes | undefined {
     if (engine === undefined || guide !== undefined || 0 < (story?.title.size ?? 0) + bugs.length) return undefined;
-    const recording = engine.recording();
-    if (!/^\d+ wipe /m.test(recording)) return undefined;
-    const wiped = [...new Set([...recording.matchAll(/^\d+ wipe (\d+)/gm)].map(([, id]) => Number(id)))];
-    const last = /(?:^|\n)\d+ wipe (\d+)\n?$/.exec(recording)?.[1];
-    const server = last === undefined ? undefined : Number(last);
+    const actions = engine.actions();
+    const wipes = actions.map(({ verb, server }) => (verb === 'wipe' ? server : undefined));
+    const [server, wiped] = [wipes.at(-1), [...new Set(wipes.filter((id) => id !== undefined))]];
+    if (wiped.length === 0) return undefined;
     // Only the reader's actions use x, so the calls are not read again once all of those have returned.
     const version = `${timeJumpCount} ${acted}`;
     if (version !== this.#calls.version || !this.#calls.isComplete) {
       const list = engine
         .operations()
-        .filter(({ command }) => wordsIn(command)[1] === KEY)
+        .filter(({ request }) => request?.key === KEY)
         .reverse();
-      const asked = recording.match(/^\d+ (?:c\d+ )?\w+ x(?: |$)/gm)?.length ?? 0;
+      const asked = actions.filter(({ command }) => command?.key === KEY).length;
       const isIdle = view.clients.every(({ waiting }) => !waiting);
       const isComplete = isIdle || asked <= list.filter(({ outcome }) => outcome !== 'pending').length;
       this.#calls = { version, isComplete, list };
     }
     const calls = (...verbs: readonly string[]): readonly OperationView[] =>
-      this.#calls.list.filter(({ command }) => verbs.includes(wordsIn(command)[0] ?? ''));
-    const write = calls('put', 'append').find(({ result }) => result === 'OK');
+      this.#calls.list.filter(({ request }) => verbs.includes(request?.verb ?? ''));
+    const write = calls('put', 'append').find(({ answer }) => answer?.kind === 'ok');
     // A delete that got no reply may take effect at any time.
     const isDeleted = calls('delete').some(
       ({ outcome, returned }) => outcome !== 'done' || (write?.call ?? 0) <= (returned ?? 0),
     );
     if (write === undefined || isDeleted) return { server, wiped };
-    const read = calls('get').find(
-      ({ call, result }) => (write.returned ?? 0) <= call && isMissing(result, KEY, values),
-    );
+    const read = calls('get').find(({ call, answer }) => (write.returned ?? 0) <= call && answer?.kind === 'no-key');
     return {
       server,
       wiped,
@@ -68,5 +66,5 @@ function mayHaveKey(server: ServerView, engine: Engine): boolean {
   const { id, last_applied: applied, last_index: last } = server;
   if (valueIn(server, KEY) !== undefined || applied + SEARCHED < last) return true;
   const entries = applied < last ? engine.logs(applied + 1, last).servers[id - 1]?.entries : [];
-  return entries?.some(({ text }) => commandOf(text).key === KEY) ?? true;
+  return entries?.some(({ command }) => command?.key === KEY && isWrite(command)) ?? true;
 }

@@ -9,13 +9,13 @@ import { glyphOf } from '../narration/message-text.ts';
 import { runLine, runLines, type LineResult } from '../simulation/command-runner.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { SPEED_DEFAULT, type Moment } from '../simulation/playback.ts';
-import { canAgree, reachesMajority } from '../simulation/majority.ts';
+import { canAgree, reachesMajority } from '../run/majority.ts';
 import { Dare } from './dare.ts';
 import { Overture } from './overture.ts';
 import { ScenarioPace } from './scenario-pace.ts';
 import { situationOf, type Situation, type SituationName } from './situation.ts';
-import { isPossible, lastKey, linesOf } from '../cluster/steps.ts';
-import { carriedBy, listedKey, type Values } from '../simulation/values.ts';
+import { isPossible, linesOf } from '../player/steps.ts';
+import { carriedBy, type Values } from '../run/values.ts';
 
 /** The least real ms for which a headline stays while time runs, and the same for two leaders. */
 const DWELL = 1400;
@@ -117,7 +117,7 @@ export class Director {
   /** Chooses the key that the servers show. */
   choose(key: string | undefined): void {
     this.key = key;
-    this.#reader.values = { ...this.values, key: key === undefined ? undefined : listedKey(key) };
+    this.#reader.values = { ...this.values, key };
     this.#lab.playback.invalidate();
   }
 
@@ -127,7 +127,7 @@ export class Director {
     if (engine === before.engine && acted === before.acted) return;
     this.#keyed = { engine, acted };
     if (before.engine !== undefined && engine !== before.engine) this.choose(undefined);
-    else if (this.#overture?.isInterrupted !== false && 0 < acted) this.choose(lastKey(engine?.recording() ?? '') ?? this.key);
+    else if (this.#overture?.isInterrupted !== false && 0 < acted) this.choose(engine?.actions().at(-1)?.command?.key ?? this.key);
   }
 
   /** The virtual ms that pass in `elapsed` real ms; undefined at a constant speed. */
@@ -220,6 +220,6 @@ export class Director {
     // In a challenge any other step would give the solution away, or be forbidden.
     if (this.#isChallenge || 0 < this.pending.length) return undefined;
     if (story?.until !== undefined && 0 < story.title.size && !isScripted && !lab.touched) return 'scenarios';
-    return usual !== undefined && !isScripted && isPossible(usual, lab) ? usual : undefined;
+    return usual !== undefined && !isScripted && isPossible(usual, lab.view) ? usual : undefined;
   }
 }

@@ -2,7 +2,6 @@
 import type { MarkView } from '../engine/engine.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Situation } from './situation.ts';
-import { commandOf } from '../simulation/values.ts';
 
 /** With more requests than this, their marks would hide the crashes and cuts. */
 const MOST = 12;
@@ -11,9 +10,9 @@ const MOST = 12;
 export function requestMarks({ engine, view }: Lab, { name, params }: Situation): readonly MarkView[] {
   if (engine === undefined || 0 < view.violations || MOST < view.clients.reduce((sum, { number }) => sum + number, 0)) return [];
   return view.clients.flatMap(({ id, number }) =>
-    (number === 0 ? [] : engine.client(id).history).flatMap(({ command, call, returned, result }) => {
+    (number === 0 ? [] : engine.client(id).history).flatMap(({ call, returned, answer }) => {
       if (returned == null) return name.startsWith('stuck') && params?.['c'] === `C${id}` ? [{ kind: 'stuck', tick: call, event: 0 }] : [];
-      return result === 'OK' && commandOf(command).key !== undefined ? [{ kind: 'committed', tick: returned, event: 0 }] : [];
+      return answer?.kind === 'ok' ? [{ kind: 'committed', tick: returned, event: 0 }] : [];
     }),
   );
 }

@@ -10,7 +10,7 @@ import type { KvraftScrubber } from '../panels/scrubber.ts';
 import type { Step } from '../run/step.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Moment } from '../simulation/playback.ts';
-import { NO_VALUES } from '../simulation/values.ts';
+import { NO_VALUES } from '../run/values.ts';
 import type { ActionRuns } from '../ui/actions.ts';
 import { Director } from './director.ts';
 import type { Presenter } from './presenter.ts';
@@ -106,7 +106,7 @@ export class RunScreen {
     if (ring !== null)
       Object.assign(ring, {
         hints: name === 'turn',
-        accused: this.director.hasWipes ? [] : namedIn(violation?.facts ?? {}),
+        accused: this.director.hasWipes ? [] : namedIn(violation),
       });
     return `${said.title} ${said.more}`;
   };

@@ -10,10 +10,12 @@ import type { KeyPart } from '../i18n/message.ts';
 import type { Params, Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
 import { breachText, promiseName } from '../narration/violation-text.ts';
+import { repair } from '../player/steps.ts';
+import { commandText, isWrite, answerText, quotedIfNeeded, shortened } from '../run/command.ts';
 import type { Step } from '../run/step.ts';
 import type { Happening } from '../simulation/event-feed.ts';
-import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../simulation/majority.ts';
-import { commandOf, isCommitted, isMissing, listedKey, quotedIfNeeded, shortened, valueIn, wordsIn, type Values } from '../simulation/values.ts';
+import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../run/majority.ts';
+import { isCommitted, valueIn, type Values } from '../run/values.ts';
 import type { Wipes } from './dare.ts';
 
 export type SituationName = KeyPart<TextKey, 'now.', '.more'>;
@@ -101,12 +103,12 @@ function doubled({ servers, logs }: Values, t: Translate): Pick<Situation, 'name
     const again = writes.filter((a) => writes.some((b) => b.index < a.index && b.client === a.client && b.number === a.number));
     const [write] = again;
     const pair = store.find(({ key }) => key === write?.key);
-    if (again.length !== 1 || write === undefined || pair === undefined) continue;
-    const params = { c: `C${write.client}`, command: write.text, s: `S${id}`, ...pair };
+    if (again.length !== 1 || write?.command === undefined || pair === undefined) continue;
+    const params = { c: `C${write.client}`, command: commandText(write.command), s: `S${id}`, ...pair };
     // The correct value is known only while the second append is the last write of its key.
-    const added = write.text.slice(`${pair.key} += "`.length, -1);
+    const { verb, value: added = '' } = write.command;
     const isLast = write === writes.filter(({ key }) => key === pair.key).at(-1);
-    if (isLast && write.text === `${pair.key} += "${added}"` && pair.value.endsWith(added)) {
+    if (isLast && verb === 'append' && added !== '' && !pair.value.endsWith('…') && pair.value.endsWith(added)) {
       return { name: 'broken.append', params: { ...params, correct: pair.value.slice(0, -added.length) } };
     }
     return { name: 'broken.twice', params: { text: t('calm.twice', params) } };
@@ -150,13 +152,14 @@ function leaderless({ view, events }: Facts, t: Translate): Situation | undefine
 function request(client: ClientNode, { view, values, loss }: Facts): Situation {
   const { id, target, number, attempts } = client;
   const command = values.requests[id - 1];
-  const params = { c: `C${id}`, s: `S${target}`, value: command?.text ?? '', attempts };
+  const params = { c: `C${id}`, s: `S${target}`, value: command ? commandText(command) : '', attempts };
   const asked = view.servers[target - 1];
-  const isDone = command?.key !== undefined && values.logs.flat().some((each) => each.client === id && each.number === number && isCommitted(values, each));
+  const writes = command !== undefined && isWrite(command);
+  const isDone = writes && values.logs.flat().some((each) => each.client === id && each.number === number && isCommitted(values, each));
   if (isAnswered(client, view)) return { name: isDone ? 'committed' : 'asks', params, why: isDone ? 'committed' : 'called' };
   if (asked?.status !== 'up' || isCut(view, -id, target)) return { name: 'silent', params, why: 'called' };
   if (view.servers.length < attempts || (0 < loss && 2 < attempts)) return { name: 'retries', params, why: 'called' };
-  if (command?.key === undefined) return { name: 'asks', params, why: 'called' };
+  if (!writes) return { name: 'asks', params, why: 'called' };
   if (asked.role !== 'leader') return { name: 'seeks', params, why: 'called' };
   return { name: isDone ? 'committed' : 'writes', params, why: 'committed' };
 }
@@ -175,21 +178,19 @@ function newsOf({ events }: Facts): Happening | undefined {
 /** A fresh reply about the reader's key, unless the reader has acted since. */
 function ownReply({ events, view, values, actedAt = Infinity }: Facts): Happening | undefined {
   const since = Math.max(actedAt, view.now - FRESH);
-  return events.find(({ event, context }) => event.kind === 'returned' && since < event.tick && wordsIn(context.command ?? '')[1] === values.key);
+  return events.find(({ event, context }) => event.kind === 'returned' && since < event.tick && context.call?.request?.key === values.key);
 }
 
 /** The reply that a client has got, and a server that still has another value. */
 function answered(news: Happening | undefined, { view, values }: Facts, t: Translate): Situation | undefined {
-  const { command = '', result } = news?.context ?? {};
-  if (news?.event.kind !== 'returned' || result === undefined) return undefined;
-  const [verb, whole = ''] = wordsIn(command);
-  const key = listedKey(whole);
-  const write = commandOf(command);
-  const params = { c: `C${news.event.client}`, key: shortened(key), value: write.text, result: shortened(result) };
+  const { request: command, answer } = news?.context.call ?? {};
+  if (news?.event.kind !== 'returned' || command === undefined || answer === undefined) return undefined;
+  const [{ verb, key }, result] = [command, answerText(answer)];
+  const params = { c: `C${news.event.client}`, key: shortened(key), value: commandText(command), result: shortened(result) };
   const mend = repair(view);
   const read = { params, why: 'returned', next: mend ?? 'diagram' };
-  if (verb === 'get' && isMissing(result, key, values)) return { ...read, name: 'read.none' };
-  const isWritten = write.key !== undefined && result === 'OK';
+  if (verb === 'get' && answer.kind === 'no-key') return { ...read, name: 'read.none' };
+  const isWritten = answer.kind === 'ok';
   if (verb !== 'get' && !isWritten) return { ...read, name: 'reply', params: { ...params, result: quotedIfNeeded(params.result) } };
   const told: Situation = isWritten ? { name: 'committed', params, why: 'committed', next: mend ?? 'read' } : { ...read, name: 'read' };
   const leader = values.servers[(leaderOf(view)?.id ?? 0) - 1];
@@ -228,11 +229,6 @@ function latest(all: Facts, t: Translate): Situation {
   if (event.kind === 'healed') return say('healed', mend ?? 'bug');
   if (event.kind === 'tuned' && 0 < loss) return say('lossy', 'write-now');
   return say(mend === undefined ? 'leads' : 'reduced', 'write-now');
-}
-
-export function repair(view: ClusterView): Step | undefined {
-  if (0 < view.cuts.length) return 'heal';
-  return view.servers.some(({ status }) => status !== 'up') ? 'restart' : undefined;
 }
 
 function reachFacts(server: ServerNode, view: ClusterView): Params {

@@ -9,7 +9,7 @@ import type { KvraftStores } from '../panels/stores.ts';
 import '../panels/stores.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Director } from './director.ts';
-import { requestLine } from '../cluster/steps.ts';
+import { requestLine } from '../player/steps.ts';
 
 export interface StorePlace {
   /** The element that contains the views. */
@@ -81,7 +81,7 @@ export class StoreHost {
     const challenge = this.#place.challenge?.();
     if (key === '') return () => lab.t('form.no-key');
     if (lab.engine === undefined) return () => (lab.engine === undefined ? lab.t('console.not-ready') : undefined);
-    const line = requestLine(lab, client, verb, verb === 'get' ? [key] : [key, value]);
+    const line = requestLine(lab.view, client, verb === 'get' ? { verb, key } : { verb, key, value });
     if (challenge?.allows(line) === false) return () => lab.t('form.forbidden');
     const result = this.#director.request(line);
     if (result instanceof LabError) return () => errorText(result, lab.language);

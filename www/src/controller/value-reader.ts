@@ -2,7 +2,7 @@
 import { FLOWS_FROM } from '../cluster/message-flows.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Moment } from '../simulation/playback.ts';
-import { NO_VALUES, readValues } from '../simulation/values.ts';
+import { NO_VALUES, readValues } from '../run/values.ts';
 
 /** Real ms between readings at high speed. */
 const REREAD = 480;

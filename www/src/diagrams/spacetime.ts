@@ -488,7 +488,7 @@ export class KvraftSpacetime extends TimePlot {
     const event = this.#lookUp(at + store.first);
     if (event === undefined) return '';
     const leads = lane <= 0 ? false : store.stretches(lane)[firstIn(store.stretches(lane), store.tick[at] ?? 0)]?.doing === 'leader';
-    return narrate(event, { leads, command: undefined, result: undefined }, t).text;
+    return narrate(event, { leads }, t).text;
   }
 
   #lookUp(position: number): EventView | undefined {

@@ -244,7 +244,7 @@ export class KvraftFutures extends Sheet {
 
   #side(branch: Branch | undefined, event: EventView | undefined): TemplateResult {
     const { t } = this;
-    const context = { leads: true, command: undefined, result: undefined };
+    const context = { leads: true };
     const text =
       event === undefined
         ? this.#say('futures.not-so-far')

@@ -15,7 +15,7 @@ import '../panels/stores.ts';
 import { Playback, speedText, type Moment } from '../simulation/playback.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { storyOf, textIn } from '../simulation/scenario.ts';
-import { NO_VALUES, readValues, type Values } from '../simulation/values.ts';
+import { NO_VALUES, readValues, type Values } from '../run/values.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -221,7 +221,7 @@ export class KvraftBeside extends Translated {
       ring.calm = this.#calm.matches;
       ring.arrive(this.#timeJumpCount);
       ring.values = this.#values[i] ?? NO_VALUES;
-      if (due) Object.assign(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]?.facts ?? {}) });
+      if (due) Object.assign(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]) });
       ring.paint(view, view.now + (pair.now < pair.until ? fraction : 0), playing ? this.#playback.speed : 0, realTime, due);
     }
     const rest = playing ? undefined : pair.now;
@@ -311,7 +311,7 @@ export class KvraftBeside extends Translated {
 
   #notesOf(marks: readonly LogMark[]): ReadonlyMap<number, string> {
     const lacking = marks.filter(({ kind }) => kind === 'lacks');
-    return new Map(lacking.map(({ server, entry }) => [server, this.#say('lacks', { command: briefOf(entry?.text ?? '').text || (entry?.text ?? '') })]));
+    return new Map(lacking.map(({ server, entry }) => [server, this.#say('lacks', { command: entry ? briefOf(entry).text || entry.text : '' })]));
   }
 
   #bar(current: PairMoment | undefined): TemplateResult {

@@ -1,8 +1,7 @@
 /** The entries that a violation is about, as marks in the logs. No DOM. */
 import type { Engine, ViolationView } from '../engine/engine.ts';
-import { namedIn } from '../narration/violation-text.ts';
 import type { LogMark } from '../panels/log-row.ts';
-import { isCommittedIn, type EntryView } from '../simulation/entry-fate.ts';
+import { isCommittedIn, type EntryView } from '../run/entry-fate.ts';
 
 /** The codes of violations in which a log lacks an entry that it must have. */
 const LOSSES: ReadonlySet<string> = new Set(['committed-missing', 'committed-removed', 'leader-removed']);
@@ -26,8 +25,8 @@ export function lostEntryOf(broken: Engine, correct: Engine): LostEntry | undefi
   const losses = broken.violations().filter(({ code }) => LOSSES.has(code));
   const [missed] = losses;
   if (missed === undefined) return undefined;
-  const { index: from = 0, term } = placeOf(missed);
-  const [culprit = 1] = serversIn(missed);
+  const { index: from = 0, term } = missed;
+  const [culprit = 1] = missed.servers ?? [];
   const termsAt = (tick: number): readonly number[] => {
     broken.seek(tick);
     return (
@@ -51,7 +50,7 @@ export function lostEntryOf(broken: Engine, correct: Engine): LostEntry | undefi
   const isSafe = isCommittedIn(logs, { index, term: entry.term });
   return {
     missed,
-    removed: losses.find((each) => each.code !== 'committed-missing' && placeOf(each).index === from),
+    removed: losses.find((each) => each.code !== 'committed-missing' && each.index === from),
     index,
     entry,
     servers: held.flatMap((each, i) => (each?.term === entry.term || i + 1 === culprit ? [i + 1] : [])),
@@ -76,23 +75,11 @@ export function marksOf(run: Engine, violation: ViolationView | undefined, lost:
     });
   }
   if (violation === undefined || run.now() < violation.tick) return [];
-  const { index } = placeOf(violation);
+  const { index } = violation;
   if (index === undefined || 'candidate' in violation.facts) return [];
   const holders = entriesAt(run, index).flatMap((entry, i) => (entry === undefined ? [] : [i + 1]));
-  const named = holders.filter((server) => serversIn(violation).includes(server));
+  const named = holders.filter((server) => (violation.servers ?? []).includes(server));
   return (named.length === 0 ? holders : named).map((server) => ({ kind: 'broken', server, index }));
-}
-
-/** The entry that a violation names. The core writes it as `2@1`, or gives only its index. */
-function placeOf({ facts }: ViolationView): { readonly index?: number; readonly term?: number } {
-  const fact = facts['entry'] ?? facts['from'] ?? facts['index'] ?? facts['needed'];
-  if (typeof fact !== 'string') return {};
-  const [index = 0, term] = fact.split('@').map(Number);
-  return term === undefined ? { index } : { index, term };
-}
-
-function serversIn({ facts }: ViolationView): readonly number[] {
-  return namedIn(facts).flatMap((name) => (name.startsWith('S') ? [Number(name.slice(1))] : []));
 }
 
 function entriesAt(run: Engine, index: number): readonly (EntryView | undefined)[] {

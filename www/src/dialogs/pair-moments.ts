@@ -5,7 +5,7 @@ import { beside as english } from '../i18n/en/beside.ts';
 import type { Say, Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
 import { breachText } from '../narration/violation-text.ts';
-import { commandOf } from '../simulation/values.ts';
+import { commandText } from '../run/command.ts';
 import type { Pair, Parting } from './paired-runs.ts';
 
 export interface PairMoment {
@@ -35,7 +35,10 @@ export function momentsOf({ parting, violation, lost }: Pair, say: Say<typeof en
     more: `${plain(violation)} ${lost?.missed.tick === violation.tick ? otherwise : ''}`,
   });
   if (lost?.removed !== undefined && violation.tick < lost.removed.tick) {
-    const title = say('loss', { index: lost.index, command: commandOf(lost.entry.text).text });
+    const title = say('loss', {
+      index: lost.index,
+      command: lost.entry.command ? commandText(lost.entry.command) : lost.entry.text,
+    });
     moments.push({ name: 'loss', tick: lost.removed.tick, title, more: `${plain(lost.removed)} ${otherwise}` });
   }
   return moments;
@@ -47,7 +50,7 @@ function partingWords(parting: Parting, say: Say<typeof english>, t: Translate):
   // If one run decides something, the messages of the other explain nothing. Nor do the numbers of messages.
   const [broken, correct] = events.map((event) => {
     if (event === undefined || (!isDecision(event) && events.some(isDecision))) return undefined;
-    const { text } = narrate(event, { leads: false, command: undefined, result: undefined }, t);
+    const { text } = narrate(event, { leads: false }, t);
     return text.replace(/\s*[(（]m\d+[)）]/, '').replace(/\bm\d+/, say('message'));
   });
   const more = say('parting.first');

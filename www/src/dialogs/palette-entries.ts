@@ -1,5 +1,6 @@
 /** The list of everything that can be done on the page, for the palette's search. Pure. */
 import type { Filling } from '../i18n/message.ts';
+import { RANDOM_REQUESTS, teachingPartition } from '../player/steps.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import { PAGE_WORDS } from '../simulation/console-commands.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
@@ -7,7 +8,7 @@ import { bestFit } from '../ui/fuzzy-match.ts';
 import type { GalleryEntry } from '../simulation/scenario-files.ts';
 import { timeText, type EnglishTexts, type Language, type Say, type TextKey, type Translate } from '../i18n/translate.ts';
 import type { palette as english } from '../i18n/en/palette.ts';
-import { RANDOM_REQUESTS, linkItems, menuItems, messageItems, teachingPartition } from '../cluster/menu-items.ts';
+import { linkItems, menuItems, messageItems } from '../cluster/menu-items.ts';
 import { describe } from '../narration/message-text.ts';
 import { bugName, type Exhibit } from './bug-catalog.ts';
 import { SERVERS_MAX, parseSeed, parseSpeed, type Theme } from '../simulation/url-options.ts';

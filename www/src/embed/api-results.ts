@@ -86,7 +86,7 @@ export async function answerTo(lab: Lab, command: string): Promise<KvraftResult>
     if (found !== undefined && found.outcome !== 'pending') {
       const took = (found.returned ?? found.call) - found.call;
       const known = found.outcome === 'done';
-      return Object.freeze({ client, number, result: found.result, known, took, attempts });
+      return Object.freeze({ client, number, result: engine.result(client, number) ?? found.result, known, took, attempts });
     }
     // A client that sends requests by itself remembers only its latest calls.
     if (found === undefined && number < facts.number) throw abandoned();

@@ -13,9 +13,8 @@ import { mistake, toLabError } from '../engine/errors.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { followViews, lookOf, timeActions } from '../controller/view-handlers.ts';
 import { loadLanguage, timeText, translator, type Language, type Translate } from '../i18n/translate.ts';
-import { isPossible } from '../cluster/steps.ts';
+import { isPossible, repair } from '../player/steps.ts';
 import { RunScreen } from '../controller/run-screen.ts';
-import { repair } from '../controller/situation.ts';
 import { isTyping, onPageKey } from '../controller/keyboard.ts';
 import { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
@@ -232,7 +231,7 @@ export class Figure {
     if (!back && at !== undefined) await lab.reach(at);
     else if (!back) this.#getReady();
     // A link has its author's actions, and the headline tells the reply to the last one first.
-    if (source.kind === 'link') lab.actedAt = lastActionAt(lab.engine?.recording() ?? '');
+    if (source.kind === 'link') lab.actedAt = lab.engine?.actions().at(-1)?.tick;
     this.chooseKey();
     this.#running = true;
     this.#eager = options.autoplay && !this.#calm.matches;
@@ -691,7 +690,7 @@ export class Figure {
   #actions(t: Translate): TemplateResult {
     const lab = this.#lab;
     const { director, act } = this.#screen;
-    const has = (step: Step): boolean => isPossible(step, lab) && (step !== 'write' || !this.#views().includes('form'));
+    const has = (step: Step): boolean => isPossible(step, lab.view) && (step !== 'write' || !this.#views().includes('form'));
     const bar = { pending: director.pending, isLossy: 0 < lab.loss, has, isOff: () => false, act };
     return html`<div class="scene try" data-testid="try">${actionBar(bar, t)}</div>`;
   }
@@ -819,11 +818,6 @@ const SEEK_MAX = 3_600_000;
 async function loadView(view: KvraftView): Promise<void> {
   if (view === 'spacetime') await loadStage('space-time');
   if (view === 'history') await loadStage('history');
-}
-
-function lastActionAt(recording: string): number | undefined {
-  const tick = recording.match(/^\d+/gm)?.at(-1);
-  return tick === undefined ? undefined : Number(tick);
 }
 
 /** Identifies a stored run: it is restored only for the same request. */

@@ -3,12 +3,15 @@
  * turns every error into a `LabError`.
  */
 import type {
+  ActionView,
+  AnswerView,
   BranchView,
   Chronicle,
   AttemptView,
   Challenge,
   ChallengeView,
   ClientView,
+  CommandView,
   DifferenceView,
   DocumentView,
   EventView,
@@ -33,10 +36,13 @@ import { LabError, toLabError } from './errors.ts';
 import { toolsGate } from './tools-gate.ts';
 
 export type {
+  ActionView,
+  AnswerView,
   AttemptView,
   BranchView,
   ChallengeView,
   ClientView,
+  CommandView,
   DifferenceView,
   DocumentView,
   EventView,
@@ -98,8 +104,6 @@ export interface Core {
   recognize(bytes: Uint8Array): DocumentView;
   /** A fresh seed, decimal. */
   randomSeed(): string;
-  /** Quotes a word for the action language, if it needs it. */
-  quote(word: string): string;
   /** Typed or pasted text, line by line and in plain words. */
   typedLines(text: string): readonly string[];
   /** Reads a challenge. Throws a `LabError` that names the place in it. */
@@ -138,7 +142,6 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
     openLink: (link) => guard(() => new Engine(lasting(wasm.Session.open_link(link)))),
     recognize: (bytes) => guard(() => wasm.recognize(bytes)),
     randomSeed: () => wasm.random_seed(),
-    quote: (word) => wasm.quote(word),
     typedLines: (text) => guard(() => wasm.typed_lines(text)),
     challenge: (json) => guard(() => new wasm.Challenge(json)),
   };
@@ -222,7 +225,9 @@ export class Engine {
     return decodeFrame(this.#session.frame(), this.#session.majorities());
   }
   inspect(server: number): ServerView {
-    return guard(() => this.#session.inspect(server));
+    const view = guard(() => this.#session.inspect(server));
+    for (const pair of view.store) pair.key = pair.whole_key ?? pair.key;
+    return view;
   }
   logs(from: number, to: number): LogsView {
     const logs = this.#session.logs(from, to);
@@ -262,8 +267,24 @@ export class Engine {
     return this.#session.operations(0);
   }
   /** A client's current request, without the cost of its history. */
-  request(client: number): string | undefined {
-    return this.#session.request(client);
+  command(client: number): CommandView | undefined {
+    return this.#session.command(client);
+  }
+  /** The result of a call, with its whole value. */
+  result(client: number, number: number): string | undefined {
+    return this.#session.result(client, number);
+  }
+  /** The percentage of messages that the network loses. */
+  loss(): number {
+    return this.#session.loss();
+  }
+  /** Whether all clients send requests by themselves. */
+  working(): boolean {
+    return this.#session.working();
+  }
+  /** All actions up to this moment. */
+  actions(): readonly ActionView[] {
+    return this.#session.actions();
   }
   /** The events from position `from` up to, but not including, `to`, whatever moment is shown. */
   events(from: number, to: number): readonly EventView[] {
@@ -298,7 +319,7 @@ export class Engine {
   seed(): string {
     return this.#session.seed();
   }
-  /** All actions up to this moment, `TICK ACTION` in each line. */
+  /** The actions as a file, `TICK ACTION` in each line. */
   recording(): string {
     return this.#session.recording();
   }

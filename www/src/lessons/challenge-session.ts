@@ -75,8 +75,7 @@ export class ChallengeSession {
   };
 
   #count(): number {
-    const lines = this.#lab.engine?.recording().split('\n').length ?? 1;
-    return lines - 1 - this.#own;
+    return (this.#lab.engine?.actions().length ?? 0) - this.#own;
   }
 
   /** Updates the progress if there are new events. */

@@ -20,17 +20,17 @@ const RETRY_AFTER = 2000;
 /** Time enough for an election with several split votes, in ms. */
 const ELECTION = 20_000;
 /** Faults that Raft does not claim to survive. */
-const UNSOUND = /^(lie|clock|disorder) /;
+const UNSOUND = ['lie', 'clock', 'disorder'];
 
 /** The only bug that stays is the one that the reader has switched on with `script.without`. */
-export function experimentAt(script: Script, { recording, tick }: Moment): Experiment {
+export function experimentAt(script: Script, { actions, tick }: Moment): Experiment {
   const engine = script.play(
     scenarioOf({ ...script, lesson: { ...script.lesson, setup: sound(script.lesson.setup) } }),
   );
   try {
-    for (const [, at, line = ''] of recording.matchAll(/^(\d+) (.*)$/gm)) {
-      engine.advance(Number(at) - engine.now(), Infinity);
-      if (!UNSOUND.test(line)) attempt(engine, line);
+    for (const { tick: at, verb, line } of actions) {
+      engine.advance(at - engine.now(), Infinity);
+      if (!UNSOUND.includes(verb)) attempt(engine, line);
     }
     engine.advance(tick - engine.now(), Infinity);
     const link = engine.link();

@@ -2,7 +2,7 @@
 import type { ClientView, ServerView, ViolationView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import { glyphOf } from '../narration/message-text.ts';
-import type { Values } from '../simulation/values.ts';
+import type { Values } from '../run/values.ts';
 import type { ProgramState } from './goroutines.ts';
 
 /** Everything that a lesson can show of one moment. */

@@ -2,9 +2,9 @@
  * Plays a lesson in the core up to one of its steps, and records that step. Runs are deterministic and short, so each
  * recording starts from the beginning, and no run is kept between them. No DOM.
  */
-import type { Engine } from '../engine/engine.ts';
+import type { Engine, ActionView } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
-import { readValues } from '../simulation/values.ts';
+import { readValues } from '../run/values.ts';
 import { Film, type Shot, type Shots } from './film.ts';
 import { worstSchedule } from './goroutines.ts';
 import type { Block, Course } from './lesson-block.ts';
@@ -30,7 +30,7 @@ export interface Script {
 
 /** A moment of a run, by the actions that led to it. */
 export interface Moment {
-  readonly recording: string;
+  readonly actions: readonly ActionView[];
   readonly tick: number;
 }
 
@@ -131,7 +131,7 @@ class Recorder {
   }
 
   #moment(): Moment {
-    return { recording: this.#engine.recording(), tick: this.#engine.now() };
+    return { actions: this.#engine.actions(), tick: this.#engine.now() };
   }
 
   #act(line: string): void {

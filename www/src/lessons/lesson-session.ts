@@ -3,6 +3,7 @@ import { loadCore } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Language } from '../i18n/language.ts';
 import type { Lab } from '../simulation/lab.ts';
+import { differs } from '../ui/view-events.ts';
 import { experimentAt, type Experiment } from './experiment.ts';
 import type { Film } from './film.ts';
 import type { Block, Panel } from './lesson-block.ts';
@@ -96,7 +97,7 @@ export class LessonSession {
       // The following texts explain the lesson's own run, so that one continues.
       const theirs = this.take.moments[1];
       [this.acts, this.take] = [[], this.#record()];
-      this.undoneIn = theirs.recording === this.take.moments[1].recording ? undefined : this.step;
+      this.undoneIn = differs(theirs.actions, this.take.moments[1].actions) ? this.step : undefined;
     }
     this.#chosen[this.step] = answer;
     this.#changed();

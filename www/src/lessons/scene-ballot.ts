@@ -1,6 +1,6 @@
 /** A request for a vote as its receiver sees it: its own state, and the three numbers in the request. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { entryAt, isCommitted } from '../simulation/values.ts';
+import { entryAt, isCommitted } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { sayIn } from './learn-texts.ts';
 import { requestIn, type Scene } from './scene.ts';

@@ -5,8 +5,9 @@ import '../cluster/ring.ts';
 import { bitsOf, leaderOf, type ClusterView, type Party } from '../engine/frame.ts';
 import { partyName } from '../narration/message-text.ts';
 import { namedIn } from '../narration/violation-text.ts';
-import { countOf, type Tally } from '../simulation/majority.ts';
-import { entryAt } from '../simulation/values.ts';
+import { callsIn } from '../run/command.ts';
+import { countOf, type Tally } from '../run/majority.ts';
+import { entryAt } from '../run/values.ts';
 import type { Selection } from '../ui/view-events.ts';
 import { sayIn } from './learn-texts.ts';
 import { asksForParty, coveredIn, explained, isMeant, type Scene } from './scene.ts';
@@ -35,8 +36,8 @@ export function ring(scene: Scene): TemplateResult {
   return html`<kvraft-ring
     .acts=${false}
     .values=${shot.values}
-    .calls=${shot.clients.map(({ history }) => history.at(-1))}
-    .accused=${shot.violation === undefined ? [] : namedIn(shot.violation.facts)}
+    .calls=${shot.clients.map(({ history }) => callsIn(history).at(-1))}
+    .accused=${namedIn(shot.violation)}
     .marks=${new Map(parties.map((party) => [party, markOf(scene, party)]))}
     .hides=${Object.entries(shown).flatMap(([detail, isShown]) => (isShown ? [] : [detail]))}
     .lit=${scene.lit}

@@ -1,7 +1,7 @@
 /** The sentence for an event, and the rule behind it. Pure. */
 import { tuningText } from './tuning-text.ts';
 import { breachText } from './violation-text.ts';
-import type { EventView, ViolationView } from '../engine/engine.ts';
+import type { EventView, ViolationView, OperationView } from '../engine/engine.ts';
 import { EVENT_KINDS, traitsOf, type Weight } from '../engine/event-codes.ts';
 import { isTextKey, type Params, type TextKey, type Translate } from '../i18n/translate.ts';
 
@@ -32,8 +32,10 @@ export function kindsBelow(least: Weight): readonly string[] {
 export interface Context {
   /** Whether the server is the leader; a commit is news only there. */
   readonly leads: boolean;
-  readonly command: string | undefined;
-  readonly result: string | undefined;
+  /** The call that began or returned: its texts, and its data if they are still known. */
+  readonly command?: string | undefined;
+  readonly result?: string | undefined;
+  readonly call?: OperationView | undefined;
   /** The violation, if a judge reported one. It is not an event of the run, but is told like one. */
   readonly found?: ViolationView;
 }

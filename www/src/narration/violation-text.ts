@@ -1,4 +1,5 @@
 /** Violations in the reader's language. The core reports each one as a code with facts, and in English. Pure. */
+import type { ViolationView } from '../engine/engine.ts';
 import { breachTold, isTextKey, type Translate } from '../i18n/translate.ts';
 import type { Told } from '../i18n/teller.ts';
 
@@ -11,9 +12,6 @@ export interface Found {
   readonly facts: Told['facts'];
 }
 
-/** The facts that contain servers or clients. */
-const WHO: readonly string[] = ['server', 'leader', 'first', 'second', 'candidate', 'client', 'voters', 'holders'];
-
 /** The sentence in the reader's language; the English one if there is no translation. */
 export function breachText({ text, code, facts }: Found, t: Translate): string {
   return (code === undefined ? undefined : breachTold({ code, facts }, t)) ?? text;
@@ -24,10 +22,7 @@ export function promiseName(judge: string, t: Translate): string {
   return isTextKey(key) ? t(key) : judge;
 }
 
-/** The servers and clients named in the facts, each once. */
-export function namedIn(facts: Told['facts']): readonly string[] {
-  const names = Object.entries(facts).flatMap(([name, fact]) =>
-    WHO.includes(name) && typeof fact === 'string' ? fact.split(', ') : [],
-  );
-  return [...new Set(names)];
+/** The names of the servers and clients in a violation. */
+export function namedIn({ servers = [], clients = [] }: Pick<ViolationView, 'servers' | 'clients'> = {}): readonly string[] {
+  return [...servers.map((id) => `S${id}`), ...clients.map((id) => `C${id}`)];
 }

@@ -1,7 +1,7 @@
 /** A summary of an entry: its content, its origin, and its fate. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
-import { changesMembers, type EntryRef, type EntryView, type Fate } from '../simulation/entry-fate.ts';
+import { changesMembers, isNoOp, type EntryRef, type EntryView, type Fate } from '../run/entry-fate.ts';
 import { timeText, type TextKey, type Translate } from '../i18n/translate.ts';
 import { hueOf } from '../ui/tokens.ts';
 
@@ -28,7 +28,7 @@ export function entryCard(
 export function originOf(entry: EntryView, t: Translate): string {
   const { client, number } = entry;
   if (0 < client) return t('entry.asked', { client, number });
-  if (entry.text === 'no-op') return t('entry.noop');
+  if (isNoOp(entry)) return t('entry.noop');
   return t(changesMembers(entry) ? 'entry.members' : 'entry.given');
 }
 

@@ -1,7 +1,7 @@
 /** The inspector's page for an entry: its content, the reason for its state, and its life at each server. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
-import type { EntryRef, Fate } from '../simulation/entry-fate.ts';
+import type { EntryRef, Fate } from '../run/entry-fate.ts';
 import { bitsOf, majoritiesOf, serversOf, type ServerNode } from '../engine/frame.ts';
 import { timeText, type TextKey, type Translate } from '../i18n/translate.ts';
 import { proposal, type LifeMoment, type Station } from '../engine/entry-moments.ts';

@@ -119,7 +119,7 @@ export class Finder {
       if (told !== undefined) this.#calls.set(call, told);
       return { leads, command: told, result: undefined };
     }
-    if (kind !== 'returned') return { leads, command: undefined, result: undefined };
+    if (kind !== 'returned') return { leads };
     const command = this.#calls.get(call);
     this.#calls.delete(call);
     return { leads, command, result: told };

@@ -3,7 +3,7 @@
  * run again.
  */
 import type { EntryLife, Engine, ServerView, MessageStory } from '../engine/engine.ts';
-import { fateOf, rowOf } from '../simulation/entry-fate.ts';
+import { fateOf, rowOf } from '../run/entry-fate.ts';
 import { leaderOf, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { decodeMoments, isOver, stationsOf, type LifeMoment } from '../engine/entry-moments.ts';
 import type { Subject } from './inspector.ts';

@@ -136,7 +136,7 @@ export class KvraftJudges extends Translated {
       <dl>
         <div>
           <dt>${t('judges.where')}</dt>
-          <dd>${[timeText(found.tick), ...namedIn(found.facts)].join(' · ')}</dd>
+          <dd>${[timeText(found.tick), ...namedIn(found)].join(' · ')}</dd>
         </div>
         <div>
           <dt>${t('judges.why')}</dt>

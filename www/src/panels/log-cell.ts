@@ -1,7 +1,7 @@
 /** One piece of a row of the logs: its look, and its words for screen readers. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
-import { changesMembers, type LogView } from '../simulation/entry-fate.ts';
+import { changesMembers, type LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { briefOf, fitted } from './log-command.ts';
 import type { Piece } from './log-pieces.ts';
@@ -42,8 +42,8 @@ export function cellOf(
   } else if (plan.label === 'term' || entry === undefined) {
     if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {
-    const brief = briefOf(entry.text);
-    [verb, text] = [brief.verb, fitted(brief, plan.size === 'large' ? width / LARGE : width)];
+    const brief = briefOf(entry);
+    [verb, text] = [brief.verb, fitted(entry, plan.size === 'large' ? width / LARGE : width)];
     corner = plan.label === 'command' ? String(term) : '';
     look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
   }

@@ -1,5 +1,6 @@
 /** The text of a command in a cell of the logs, and its width. Pure. */
-import { wordsIn } from '../simulation/values.ts';
+import { isWrite, type Command } from '../run/command.ts';
+import type { EntryView } from '../run/entry-fate.ts';
 
 /** A command in a cell: its verb, and below it what it does. */
 export interface Brief {
@@ -9,23 +10,24 @@ export interface Brief {
   readonly isIdle: boolean;
 }
 
-export function briefOf(line: string): Brief {
-  const [verb = '', ...rest] = wordsIn(line).map((word) => word || '""');
-  const [key = '', value = '…', next = '…'] = rest;
-  const texts: Readonly<Record<string, string>> = {
+export function briefOf({ command, members, isOpaque, text: own }: EntryView): Brief {
+  if (members !== undefined) return { verb: 'members', text: membersText(members, false), isIdle: false };
+  if (command === undefined)
+    return isOpaque ? { verb: '', text: own, isIdle: false } : { verb: 'no-op', text: '', isIdle: true };
+  return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
+}
+
+function signsOf(command: Command): string {
+  const [key, value, expected] = [command.key, command.value, command.expected].map((word) => word || '""');
+  const texts = {
     put: `${key}=${value}`,
     append: `${key}+=${value}`,
     get: `${key}?`,
     delete: `−${key}`,
-    cas: `${key}=${value}→${next}`,
-    members: rest.join(' '),
-    'no-op': '',
+    cas: `${key}=${expected}→${value}`,
     'open-session': '',
   };
-  // The commands of a recorded run can be anything.
-  if (!Object.hasOwn(texts, verb)) return { verb: '', text: line, isIdle: false };
-  const text = texts[verb] ?? '';
-  return { verb, text, isIdle: verb === 'get' || text === '' };
+  return texts[command.verb];
 }
 
 /** In pixels: a bold letter, and what a column needs besides its text for the term, the borders and the gap. */
@@ -42,24 +44,24 @@ export function columnFor(text: string): number {
   return AROUND + LETTER * lettersIn(text);
 }
 
-/** Writes consecutive servers as a range: `S1 S2 S3 → S1 S4` becomes `S1–3→S1 S4`. */
-function withRanges(members: string): string {
-  const follows = (name = '', before = ''): boolean =>
-    /^S\d+$/.test(before) && name === `S${Number(before.slice(1)) + 1}`;
-  const words = members.split(' ').map((name, i, all) => {
-    if (!follows(name, all[i - 1])) return ` ${name}`;
-    return follows(all[i + 1], name) ? '' : `–${name.slice(1)}`;
-  });
-  return words.join('').trim().replace(' → ', '→');
+/** `S1 S2 S3 → S1 S4`; a short text has ranges: `S1–3→S1 S4`. */
+function membersText({ voters, outgoing, learners }: NonNullable<EntryView['members']>, isShort: boolean): string {
+  const name = (id: number, at: number, ids: readonly number[]): string => {
+    if (!isShort || ids[at - 1] !== id - 1) return ` S${id}`;
+    return ids[at + 1] === id + 1 ? '' : `–${id}`;
+  };
+  const [before, after, others] = [outgoing, voters, learners].map((ids) => ids.map(name).join('').trim());
+  return `${before && before + (isShort ? '→' : ' → ')}${after}${others && ` learners ${others}`}`;
 }
 
 /** Shortens a text that is too long for its column. Of a write it shortens the key, because the value tells writes apart. */
-export function fitted({ verb, text }: Brief, column: number): string {
-  if (verb === 'members' && column < columnFor(text)) return withRanges(text);
-  const [, key, rest] = /^([^=+]{4,})([=+].*)$/su.exec(text) ?? [];
-  if (verb === '' || key === undefined || columnFor(text) <= column) return text;
-  const letters = Array.from(key).slice(0, Math.ceil(column / LETTER));
-  const short = (): string => `${letters.join('')}…${rest}`;
+export function fitted(entry: EntryView, column: number): string {
+  const [{ command, members }, { text }] = [entry, briefOf(entry)];
+  if (columnFor(text) <= column) return text;
+  if (members !== undefined) return membersText(members, true);
+  if (command?.value === undefined || command.key.length < 4) return text;
+  const letters = Array.from(command.key).slice(0, Math.ceil(column / LETTER));
+  const short = (): string => signsOf({ ...command, key: `${letters.join('')}…` });
   while (letters.length > 1 && column < columnFor(short()) + LETTER) letters.pop();
   return short();
 }

@@ -18,7 +18,7 @@ export function logLegend(rows: readonly LogRow[], { plan, partial, view, isPlai
   const hasUnknown = rows.some(({ pieces }) => pieces.some(({ kind }) => kind === 'unknown'));
   const hasCopy = rows.some(({ log, node }) => log.durable_index === 0 && 0 < node.lastIndex);
   const isIdle = ({ kind, entry }: Piece): boolean =>
-    kind === 'committed' && entry !== undefined && briefOf(entry.text).isIdle;
+    kind === 'committed' && entry !== undefined && briefOf(entry).isIdle;
   const hasIdle = plan.label !== 'term' && rows.some(({ pieces }) => pieces.some(isIdle));
   const hasCommit = rows.some(({ log }) => 0 < log.commit_index);
   const peers = rows.flatMap(({ peer, showsPeer }) => (showsPeer ? (peer ?? []) : []));

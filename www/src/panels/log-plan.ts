@@ -1,4 +1,5 @@
 /** Chooses what the logs show in a box: the indexes, the label of a cell, and all sizes. Pure. */
+import { isNoOp } from '../run/entry-fate.ts';
 import { briefOf, columnFor } from './log-command.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
@@ -143,14 +144,17 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
 
 /** The width of a column for the longest of the clients' newest commands. */
 function widestOf({ newest }: LogReader): number {
-  const texts = new Set(newest.servers.flatMap(({ entries }) => entries.map(({ text }) => text)));
-  const commands = [...texts].map(briefOf).filter(({ verb }) => verb !== 'members');
+  const commands = newest.servers
+    .flatMap(({ entries }) => entries.map(briefOf))
+    .filter(({ verb }) => verb !== 'members');
   return Math.max(COMMAND.usual, ...commands.map(({ text }) => columnFor(text)));
 }
 
 /** Terms are the subject if no entry has a command, and either no client could add one or the logs part. */
 function isAboutTerms({ newest, view }: LogReader, part: number | undefined): boolean {
-  const hasCommands = newest.servers.some(({ entries }) => entries.some(({ text }) => text !== '' && text !== 'no-op'));
+  const hasCommands = newest.servers.some(({ entries }) =>
+    entries.some((entry) => entry.text !== '' && !isNoOp(entry)),
+  );
   return !hasCommands && (view.clients.length === 0 || part !== undefined);
 }
 

@@ -1,7 +1,7 @@
 /** The logs of one moment, read as little as possible: a million entries cost as much as fifty. Pure. */
 import type { LogsView } from '../engine/engine.ts';
 import type { ClusterView } from '../engine/frame.ts';
-import { rowOf, type LogView, type Row } from '../simulation/entry-fate.ts';
+import { rowOf, type LogView, type Row } from '../run/entry-fate.ts';
 
 /** Reads the logs from index `from` to `to`; undefined before a run has begun. */
 export type ReadLogs = (from: number, to: number) => LogsView | undefined;

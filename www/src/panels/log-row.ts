@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import type { ClusterView, ServerNode } from '../engine/frame.ts';
-import type { EntryView, LogView } from '../simulation/entry-fate.ts';
+import type { EntryView, LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { Named, Selection } from '../ui/view-events.ts';
 import { cellOf, wordsOf, type Drawing } from './log-cell.ts';

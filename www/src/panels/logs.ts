@@ -5,7 +5,7 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
-import { fateOf } from '../simulation/entry-fate.ts';
+import { fateOf } from '../run/entry-fate.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
 import { differs, signal, type Named, type Selection } from '../ui/view-events.ts';

@@ -72,6 +72,6 @@ function line(event: EventView, t: Translate, own?: number): TemplateResult {
     <button class="go" title=${t('life.go', { time: timeText(event.tick) })} @click=${go}>
       ${timeText(event.tick)}
     </button>
-    <span>${narrate(event, { leads: true, command: undefined, result: undefined }, t).text}</span>
+    <span>${narrate(event, { leads: true }, t).text}</span>
   </p>`;
 }

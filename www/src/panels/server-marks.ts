@@ -1,6 +1,6 @@
 /** The marks beside a server's name in a table. Pure. */
 import { bitsOf, type ClusterView, type ServerNode } from '../engine/frame.ts';
-import { countOf, isCut, reachOf } from '../simulation/majority.ts';
+import { countOf, isCut, reachOf } from '../run/majority.ts';
 
 export const MARKS = { crashed: '✕', leader: '★', isolated: '/' } as const;
 

@@ -1,12 +1,12 @@
 /** The turning points of the run so far, newest first. It has one tab stop; arrow keys go from line to line. */
 import { LitElement, html, nothing, type TemplateResult } from 'lit';
-import type { MarkView, OperationView } from '../engine/engine.ts';
+import type { MarkView } from '../engine/engine.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import { promiseName } from '../narration/violation-text.ts';
+import { callsIn, commandText, hasWritten, answerText, quotedIfNeeded, type Call } from '../run/command.ts';
 import { firstSentence } from '../simulation/captions.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { textIn } from '../simulation/scenario.ts';
-import { commandOf, quotedIfNeeded } from '../simulation/values.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { signal, stayAt } from '../ui/view-events.ts';
@@ -28,7 +28,7 @@ interface Turn {
 /** What has happened up to the current moment, oldest first. */
 export interface Past {
   readonly marks: readonly MarkView[];
-  readonly calls: readonly Pick<OperationView, 'client' | 'command' | 'returned' | 'result' | 'outcome'>[];
+  readonly calls: readonly Call[];
   readonly captions: readonly { readonly tick: number; readonly text: string }[];
 }
 
@@ -42,7 +42,7 @@ export class KvraftSoFar extends LitElement {
     const marks = travel.marks.filter(({ tick }) => tick <= view.now);
     this.showPast(`${lab.timeJumpCount} ${language} ${captions.index} ${marks.length} ${view.clientVersion}`, t, () => ({
       marks,
-      calls: view.clients.flatMap(({ id, number }) => (number === 0 ? [] : (engine?.client(id).history.slice(-TURNS) ?? []))),
+      calls: view.clients.flatMap(({ id, number }) => (number === 0 ? [] : callsIn(engine?.client(id).history.slice(-TURNS) ?? []))),
       captions: captions.list.slice(0, captions.index + 1).map(({ tick, say }) => ({ tick, text: textIn(say, language) })),
     }));
   }
@@ -72,11 +72,12 @@ export class KvraftSoFar extends LitElement {
   }
 
   #draw({ marks: all, calls, captions }: Past, t: Translate): TemplateResult {
-    const replies = calls.flatMap(({ client, command, returned: tick, result, outcome }): Turn[] => {
-      if (tick == null || outcome !== 'done') return [];
-      const { key, text: value } = commandOf(command);
-      const isWritten = key !== undefined && result === 'OK';
-      return [{ tick, sign: '✓', text: isWritten ? t('so-far.committed', { c: `C${client}`, value }) : `${value} → ${quotedIfNeeded(result)}` }];
+    const replies = calls.flatMap((call): Turn[] => {
+      const { client, returned, answer } = call;
+      if (returned === undefined || answer === undefined) return [];
+      const value = commandText(call.command);
+      const text = hasWritten(call) ? t('so-far.committed', { c: `C${client}`, value }) : `${value} → ${quotedIfNeeded(answerText(answer))}`;
+      return [{ tick: Math.floor(returned), sign: '✓', text }];
     });
     const marks = all.slice(-TURNS);
     // Each cut link has a mark of its own.

@@ -1,6 +1,6 @@
 /** Chooses the keys that the table of stores has room for, and finds the servers that lag. Pure. */
 import type { ServerView } from '../engine/engine.ts';
-import { keysIn, valueIn } from '../simulation/values.ts';
+import { keysIn, valueIn } from '../run/values.ts';
 
 /** At most `room` keys, sorted: the chosen one, then those whose values differ in another run. */
 export function columnsOf(

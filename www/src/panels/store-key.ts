@@ -2,7 +2,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import type { Translate } from '../i18n/translate.ts';
-import { keysIn, type Store, type Values } from '../simulation/values.ts';
+import { keysIn, type Store, type Values } from '../run/values.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
 

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { partyName } from '../narration/message-text.ts';
-import { keysIn, valueIn, valueText } from '../simulation/values.ts';
+import { keysIn, valueIn, valueText } from '../run/values.ts';
 import { Sized } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';

@@ -5,13 +5,11 @@
 import type { Outcome } from '../engine/engine.ts';
 import { LabError, mistake, toLabError } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
-import { patienceOf } from '../engine/settings.ts';
 import { timeText } from '../i18n/translate.ts';
 import { parsePageCommand, type PageCommand } from './console-commands.ts';
 import { quotedOffer } from './console-transcript.ts';
 import type { Lab } from './lab.ts';
 import { speedText } from './playback.ts';
-import { patienceAfter } from './recording.ts';
 
 /** The result of a command: the core's outcome or an error; undefined for the page's own commands. */
 export type LineResult = Outcome | LabError | undefined;
@@ -30,7 +28,7 @@ export function runLine(lab: Lab, line: string): LineResult {
     return undefined;
   } catch (caught) {
     const error = toLabError(caught);
-    const offer = quotedOffer(line, error.code, (word) => lab.quote(word));
+    const offer = quotedOffer(line, error.code);
     transcript.add({ kind: 'error', line, error, offer });
     return error;
   } finally {
@@ -97,13 +95,12 @@ function runInCore(lab: Lab, line: string): Outcome | undefined {
     transcript.add({ kind: 'info', text: t('console.branch', { time: left }) });
   }
   if (outcome.kind === 'done') {
-    lab.loss = Number(/^loss ([\d.]+)$/.exec(outcome.line)?.[1] ?? lab.loss);
     transcript.add({ kind: 'done', line: outcome.line });
     return outcome;
   }
   const waits = lab.playback.playing ? undefined : 'paused';
   const { client, number } = outcome;
-  const patience = patienceAfter(engine.recording(), client, patienceOf(lab.settings));
+  const { patience } = engine.client(client);
   transcript.add({
     kind: 'request',
     client,

@@ -2,6 +2,7 @@
 import type { ClientView } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { ClusterView } from '../engine/frame.ts';
+import { quoted } from '../run/command.ts';
 
 export type Entry = { readonly id: number } & (
   | { readonly kind: 'input'; readonly line: string }
@@ -135,16 +136,12 @@ export function excerpt(
 }
 
 /** A corrected command for a value with spaces or a stray quote: `put x hello world` becomes `put x "hello world"`. */
-export function quotedOffer(
-  line: string,
-  code: string,
-  quote: (word: string) => string,
-): string | undefined {
+export function quotedOffer(line: string, code: string): string | undefined {
   if (code !== 'extra-argument' && code !== 'unclosed-quote' && code !== 'bad-escape')
     return undefined;
   const match = /^\s*((?:c\d+\s+)?(?:put|append))\s+(\S+)\s+(.+?)\s*$/is.exec(line);
   const [, command, key, value] = match ?? [];
   if (command === undefined || key === undefined || value === undefined) return undefined;
   if (200 < value.length || key.includes('"')) return undefined;
-  return `${command} ${key} ${quote(value.replace(/^"|"$/g, ''))}`;
+  return `${command} ${key} ${quoted(value.replace(/^"|"$/g, ''))}`;
 }

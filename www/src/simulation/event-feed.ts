@@ -1,5 +1,5 @@
 /** Reads events in portions for the event list and the narrator. */
-import type { EventView, ViolationView } from '../engine/engine.ts';
+import type { EventView, ViolationView, ClientView } from '../engine/engine.ts';
 import { traitsOf, type Weight } from '../engine/event-codes.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { kindsBelow, weightOf, type Context } from '../narration/event-text.ts';
@@ -17,13 +17,7 @@ export interface EventSource {
   latestExcept(kinds: readonly string[], since: number, limit: number): readonly EventView[] | undefined;
   /** All events from one position up to, but not including, another. */
   events(from: number, to: number): readonly EventView[];
-  client(id: number): {
-    readonly history: readonly {
-      readonly number: number;
-      readonly command: string;
-      readonly result: string;
-    }[];
-  };
+  client(id: number): Pick<ClientView, 'history'>;
 }
 
 /**
@@ -165,7 +159,7 @@ export class Feed {
     if (told.event.kind === 'quiet' || realTime - this.#toldAt < QUIET) return false;
     const { leader, tick } = this.#calm;
     const event = { ...NO_FACTS, sequence: -1, tick, text: '', kind: 'quiet', server: leader };
-    const context = { leads: true, command: undefined, result: undefined };
+    const context = { leads: true };
     this.told = { event, context, weight: weightOf(event) };
     this.#toldAt = realTime;
     return true;
@@ -185,7 +179,7 @@ const NO_FACTS = {
 function alarm(found: ViolationView, at: number): Happening {
   const { tick, text } = found;
   const event = { ...NO_FACTS, sequence: -1 - at, tick, text, kind: 'violation' };
-  return { event, context: { leads: false, command: undefined, result: undefined, found }, weight: weightOf(event) };
+  return { event, context: { leads: false, found }, weight: weightOf(event) };
 }
 
 /** Merges two lists, both newest first. A violation comes after all events of its tick. */
@@ -225,7 +219,7 @@ function teller(source: EventSource, view: ClusterView): (event: EventView) => H
     // `index` is the request's number.
     const isCall = client != null && (kind === 'called' || kind === 'returned');
     const call = isCall ? historyOf(client).find(({ number }) => number === index) : undefined;
-    const context = { leads, command: call?.command, result: call?.result };
+    const context = { leads, call, command: call?.command, result: call?.result };
     return { event, weight: weightOf(event, leads), context };
   };
 }

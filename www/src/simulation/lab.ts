@@ -2,6 +2,7 @@
  * A run with everything that belongs to it: its source, its engine, its time, and its narration. `command-runner.ts`
  * executes commands on it. No DOM; the page displays this state and calls these methods.
  */
+import type { Command } from '../run/command.ts';
 import { Bookmarks, type Bookmark } from './bookmarks.ts';
 import { Captions } from './captions.ts';
 import { readLink, writeLink } from './run-link.ts';
@@ -16,7 +17,6 @@ import { Playback, SPEED_DEFAULT, type Moment } from './playback.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { KeptRun } from './browser-storage.ts';
 import { storyOf, withSeed, type Story } from './scenario.ts';
-import { lossAfter } from './recording.ts';
 import { Transcript } from './console-transcript.ts';
 import { Travel } from './time-travel.ts';
 
@@ -77,8 +77,6 @@ export class Lab {
   load: LoadState = { kind: 'loading' };
   engine: Engine | undefined;
   view: ClusterView = EMPTY_VIEW;
-  /** The percentage of lost messages, as last set for all links. */
-  loss = 0;
   t: Translate = translator('en');
   language: Language = 'en';
   readonly travel = new Travel(this);
@@ -139,8 +137,14 @@ export class Lab {
     return this.#start;
   }
 
-  quote(word: string): string {
-    return this.#core?.quote(word) ?? word;
+  get loss(): number {
+    return this.engine?.loss() ?? 0;
+  }
+  get isWorking(): boolean {
+    return this.engine?.working() ?? false;
+  }
+  get commands(): readonly Command[] {
+    return this.engine?.actions().flatMap(({ command }) => command ?? []) ?? [];
   }
 
   /**
@@ -316,7 +320,7 @@ export class Lab {
       this.#begin(engine, origin.kind === 'options' ? origin : file, this.#settings);
     }
     // The actions are in the link, not in the options.
-    if (this.origin.kind === 'options') this.touched = this.engine.recording() !== '';
+    if (this.origin.kind === 'options') this.touched = 0 < this.engine.actions().length;
     this.#arrived(this.engine, new Feed(true));
     this.playback.moved();
     this.onchange();
@@ -485,7 +489,6 @@ export class Lab {
   /** Everything must be read again after a jump in time. */
   #arrived(engine: Engine, feed: Feed): void {
     this.feed = feed;
-    this.loss = lossAfter(engine.recording());
     this.view = engine.view();
     this.timeJumpCount += 1;
   }

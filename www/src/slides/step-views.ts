@@ -3,7 +3,7 @@ import type { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import type { KvraftStores } from '../panels/stores.ts';
 import type { Lab } from '../simulation/lab.ts';
-import type { Values } from '../simulation/values.ts';
+import type { Values } from '../run/values.ts';
 import './labels.ts';
 import type { KvraftLabels } from './labels.ts';
 import { pictureOf, type StepPanel, type StepPicture } from './step-picture.ts';

@@ -16,7 +16,7 @@ import { stageOf, STAGES, type Check } from './stages.ts';
 import { sayIn } from './texts.ts';
 
 /** The adapter writes a request as `{put x a 0 7 1}`. */
-const nameOf = (text: string): string => entryNamer([{ command: text.slice(1).replace(/ +\d+ \d+ \d+\}$/, '') }])(text);
+const nameOf = (text: string): string => entryNamer([text.slice(1).replace(/ +\d+ \d+ \d+\}$/, '')])(text);
 
 export class Failure {
   readonly check: Check;

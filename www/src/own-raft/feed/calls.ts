@@ -1,17 +1,15 @@
 /** The requests in a live run of a program, as its trace tells them. Only new records are read. */
-import { quoted } from '../../cluster/menu-items.ts';
 import type { GrowingRun, HappeningView } from '../../engine/evidence.ts';
-import { wordsIn } from '../../simulation/values.ts';
-import { spelled } from '../trace/line-text.ts';
-import type { FeedCall } from './feed.ts';
+import { quoted, type Answer, type Call } from '../../run/command.ts';
+import { commandIn, answerIn, spelled } from '../trace/commands.ts';
 
 /** The most calls that are kept. */
 export const KEPT = 200;
 
 export class Calls {
-  all: readonly FeedCall[] = [];
-  /** The commands that `Start` has accepted and no server has applied, with their indexes. */
-  readonly #open = new Map<FeedCall, number | undefined>();
+  all: readonly Call[] = [];
+  /** The commands that `Start` has accepted and no server has applied, with their entries. */
+  readonly #open = new Map<Call, Pick<HappeningView, 'index' | 'text'>>();
   #read = { edition: 0, records: 0, time: -1 };
 
   /** A service has clients of its own. Without one, a request is a command, and its end is when a server applies it. */
@@ -33,34 +31,36 @@ export class Calls {
     for (const { client, op, key, value = '', begun_at, ended_at, answer } of run.scene(last).calls) {
       const known = this.all.find((each) => each.client === client && each.call === begun_at);
       if (known !== undefined && known.returned === ended_at) continue;
-      const command = [op, ...(op === 'get' ? [key] : [key, value]).map(quoted)].join(' ');
-      const result = ended_at === undefined ? undefined : op === 'get' ? answer : answer || 'OK';
-      this.#put(known, { client, command, call: begun_at, returned: ended_at, result });
+      const command = commandIn([op, quoted(key), quoted(value)].join(' '));
+      const result = ended_at === undefined ? undefined : op === 'get' ? answer : (answer ?? '');
+      const typed = result === undefined ? undefined : answerIn(result, op === 'get');
+      if (command) this.#put(known, { client, command, call: begun_at, returned: ended_at, answer: typed });
     }
   }
 
   #begin({ text = '', time, index }: HappeningView): void {
-    const call = { client: 1, command: spelled(text), call: time };
-    if (!/^(put|append|get) /.test(text)) return;
-    this.#open.set(call, index);
+    const command = commandIn(spelled(text));
+    if (command === undefined) return;
+    const call = { client: 1, command, call: time };
+    this.#open.set(call, { index, text });
     this.#put(undefined, call);
   }
 
   #end({ text = '', time, index, record, server = 0 }: HappeningView, run: GrowingRun, first: number): void {
-    for (const [call] of [...this.#open].filter(([, at]) => at === index)) {
-      const [verb, key] = wordsIn(call.command);
-      let result = spelled(text) === call.command ? 'OK' : undefined;
-      if (result !== undefined && verb === 'get') {
+    for (const [call, proposed] of [...this.#open].filter(([, entry]) => entry.index === index)) {
+      let answer: Answer | undefined = text === proposed.text ? { kind: 'ok' } : undefined;
+      if (answer !== undefined && call.command.verb === 'get') {
         const store = run.scene(record).stores[server - first];
-        result =
-          store?.values.find(([name]) => name === key)?.[1] ?? (store?.is_whole === true ? 'ErrNoKey' : undefined);
+        const value = store?.values.find(([name]) => name === call.command.key)?.[1];
+        if (value !== undefined) answer = { kind: 'value', value };
+        else answer = store?.is_whole === true ? { kind: 'no-key' } : undefined;
       }
       this.#open.delete(call);
-      this.#put(call, { ...call, returned: time, result });
+      this.#put(call, { ...call, returned: time, answer });
     }
   }
 
-  #put(old: FeedCall | undefined, call: FeedCall): void {
+  #put(old: Call | undefined, call: Call): void {
     this.all =
       old === undefined ? [...this.all, call].slice(-KEPT) : this.all.map((each) => (each === old ? call : each));
   }

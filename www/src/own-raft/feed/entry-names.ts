@@ -1,7 +1,5 @@
 /** Ties the entries of a reader's own service, such as `{Put sky rain 7 1}`, to the calls that made them. Pure. */
-import { wordsIn } from '../../simulation/values.ts';
-import { spelled } from '../trace/line-text.ts';
-import type { FeedCall } from './feed.ts';
+import { wordsIn, spelled } from '../trace/commands.ts';
 
 const VERBS = ['put', 'append', 'get'];
 
@@ -19,8 +17,8 @@ function fits(text: string, command: string): boolean {
 }
 
 /** Gives an entry as a line of the action language. It keeps its own text unless exactly one command fits. */
-export function entryNamer(calls: readonly Pick<FeedCall, 'command'>[]): (text: string) => string {
-  const commands = [...new Set(calls.map(({ command }) => command))];
+export function entryNamer(lines: readonly string[]): (text: string) => string {
+  const commands = [...new Set(lines)];
   const names = new Map<string, string>();
   return (text) => {
     if (!text.startsWith('{')) return spelled(text);

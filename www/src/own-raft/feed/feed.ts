@@ -1,22 +1,10 @@
 /** What the live screen shows: a run that grows, and the way to act on it. Times are the run's, in ms. */
 import type { Branch } from '../../dialogs/branch-tree.ts';
 import type { LiveView } from '../../engine/live-tools.ts';
+import type { Call } from '../../run/command.ts';
 import type { Saying } from '../trace/joining.ts';
 import type { Recording } from '../trace/recording.ts';
 import type { StoreChange } from '../sandbox/reports.ts';
-
-/** A request of a client. */
-export interface FeedCall {
-  /** Counted from 1. */
-  readonly client: number;
-  /** As in the action language, without the client: `put x 1`. */
-  readonly command: string;
-  readonly call: number;
-  /** When it ended; undefined while it waits. */
-  readonly returned?: number | undefined;
-  /** `OK`, a value or an error's name; undefined after its end if nobody knows whether it took effect. */
-  readonly result?: string | undefined;
-}
 
 /** What only a feed can do whose time is virtual. */
 export interface Steering {
@@ -41,7 +29,7 @@ export interface Steering {
   /** Begins again without actions, with the same seed unless another is given. */
   restart(seed?: string): Promise<void>;
   /** The reader's actions in this branch, oldest first. */
-  readonly actions: readonly { readonly at: number; readonly line: string }[];
+  readonly actions: LiveView['actions'];
   /** The scenario that directs the run, until the reader acts. */
   readonly scenario: LiveView['scenario'];
   /** How the run came to its moment, until the next action. */
@@ -65,7 +53,7 @@ export interface Feed {
   /** The changes of `data` in the reader's own stores, oldest first. */
   readonly stores?: readonly StoreChange[] | undefined;
   /** The requests that the reader has made, oldest first. Another array after each change. */
-  readonly calls: readonly FeedCall[];
+  readonly calls: readonly Call[];
   /** The requests that wait until their client has the reply to an earlier one, oldest first. */
   readonly queued: readonly { readonly client: number }[];
   /** Whether the run gets no more lines. `trouble` then says why. */

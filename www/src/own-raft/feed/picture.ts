@@ -11,11 +11,11 @@ import {
   type MessageInFlight,
   type ServerNode,
 } from '../../engine/frame.ts';
-import { NO_VALUES, readValues, type Values } from '../../simulation/values.ts';
+import type { Command, Call } from '../../run/command.ts';
+import { NO_VALUES, readValues, type Values } from '../../run/values.ts';
 import type { Recording } from '../trace/recording.ts';
 import type { StoreChange } from '../sandbox/reports.ts';
 import type { Speech } from '../speech.ts';
-import type { FeedCall } from './feed.ts';
 import { ownStores } from './own-stores.ts';
 
 type Flight = SceneView['messages'][number];
@@ -24,7 +24,7 @@ type Flight = SceneView['messages'][number];
 const UNTOLD = 10;
 
 /** The calls that have begun at a time, as they were then. */
-export function callsAt(calls: readonly FeedCall[], now: number): readonly FeedCall[] {
+export function callsAt(calls: readonly Call[], now: number): readonly Call[] {
   const begun = calls.filter(({ call }) => Math.floor(call) <= now);
   return begun.map((each) =>
     Math.floor(each.returned ?? 0) <= now ? each : { client: each.client, command: each.command, call: each.call },
@@ -44,7 +44,7 @@ export class Picture {
   moment: MomentView | undefined;
   logs: ReturnType<Recording['logs']> | undefined;
   /** The latest call of each client. */
-  latest: readonly (FeedCall | undefined)[] = [];
+  latest: readonly (Call | undefined)[] = [];
   /** Whether the trace tells what is in the stores. That of a reader's own service does not. */
   hasStores = true;
   /** Whether the stores are the `data` of the reader's own class. */
@@ -65,7 +65,7 @@ export class Picture {
   follow(
     record: number,
     time: number,
-    latest: readonly (FeedCall | undefined)[],
+    latest: readonly (Call | undefined)[],
     speech: Speech,
     changes?: readonly StoreChange[],
   ): void {
@@ -109,8 +109,8 @@ export class Picture {
     const inspect = (id: number): ServerView =>
       serverView(view.servers[id - 1], stores[id - 1], logs.leader?.id === id ? logs.leader.peers : []);
     const read = (from: number, to: number) => logs.read(from, to) ?? NO_VALUES.window;
-    const request = (id: number): string | undefined => this.latest[id - 1]?.command;
-    this.values = { ...readValues({ logs: read, inspect, request }, view), key };
+    const command = (id: number): Command | undefined => this.latest[id - 1]?.command;
+    this.values = { ...readValues({ logs: read, inspect, command }, view), key };
   }
 
   #server(node: ServerNode, { servers }: ClusterView, moment: MomentView, scene: SceneView): ServerNode {
@@ -168,7 +168,7 @@ export class Picture {
   }
 }
 
-function clientOf(id: number, call: FeedCall | undefined, messages: readonly MessageInFlight[]): ClientNode {
+function clientOf(id: number, call: Call | undefined, messages: readonly MessageInFlight[]): ClientNode {
   const waiting = call !== undefined && call.returned === undefined;
   const way = messages.find(({ from, to }) => from === -id || to === -id);
   const target = way === undefined ? 0 : Math.max(way.from, way.to);

@@ -33,9 +33,8 @@ export class Track {
 
   /** Executes or queues a line, and returns it as it was understood. Throws a `LabError` if it is refused. */
   async act(typed: string): Promise<string> {
-    const { refused, line = typed } = (await this.#attempt(typed)) ?? {};
-    if (refused?.code === BUSY)
-      this.queued = [...this.queued, { client: Number(/^c(\d+)/.exec(line)?.[1] ?? 1), line }];
+    const { refused, line = typed, client = 1 } = (await this.#attempt(typed)) ?? {};
+    if (refused?.code === BUSY) this.queued = [...this.queued, { client, line }];
     else if (refused !== undefined) throw new LabError(refused, refused.text);
     else await this.#sendQueued();
     return line;

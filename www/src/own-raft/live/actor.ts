@@ -1,19 +1,17 @@
 /** Executes what the reader types, clicks or sends in a live run, and writes it into the console. No DOM. */
-import { quoted } from '../../cluster/menu-items.ts';
-import { linesOf, type Acted } from '../../cluster/steps.ts';
+import { linesOf, type Acted } from '../../player/steps.ts';
 import { LabError, toLabError } from '../../engine/errors.ts';
 import { leaderOf, type ClusterView } from '../../engine/frame.ts';
 import { grouped, timeText } from '../../i18n/translate.ts';
 import type { StoreRequest } from '../../panels/store-form.ts';
+import { lineOf, answerText, quoted, quotedIfNeeded, type Call } from '../../run/command.ts';
 import type { Step } from '../../run/step.ts';
 import { parsePageCommand, type PageCommand } from '../../simulation/console-commands.ts';
 import { quotedOffer, Transcript } from '../../simulation/console-transcript.ts';
-import { canAgree } from '../../simulation/majority.ts';
+import { canAgree } from '../../run/majority.ts';
 import { speedText } from '../../simulation/playback.ts';
-import { lossAfter } from '../../simulation/recording.ts';
-import { quotedIfNeeded } from '../../simulation/values.ts';
 import type { Speech } from '../speech.ts';
-import type { Feed, FeedCall } from '../feed/feed.ts';
+import type { Feed } from '../feed/feed.ts';
 import type { Player } from '../feed/playhead.ts';
 import { sayLive } from '../feed/texts.ts';
 
@@ -44,7 +42,7 @@ export class Actor {
   #refusal: { readonly text: string; readonly circumstances: string } | undefined;
   /** The time of the first request whose reply the console still owes. */
   #owed = Number.POSITIVE_INFINITY;
-  readonly #answered = new WeakSet<FeedCall>();
+  readonly #answered = new WeakSet<Call>();
 
   constructor(stage: Stage) {
     this.#stage = stage;
@@ -65,10 +63,14 @@ export class Actor {
   /** The run up to the picture's moment, from which the lines of the large buttons are made. */
   get acted(): Acted {
     const { feed, view, player } = this.#stage;
-    const actions = feed.steering?.actions ?? feed.calls.map(({ call, command }) => ({ at: call, line: command }));
-    const done = actions.filter(({ at }) => !player.isBack || Math.floor(at) <= player.now);
-    const recording = done.map(({ at, line }) => `${Math.floor(at)} ${line}\n`).join('');
-    return { view, loss: lossAfter(recording), quote: quoted, engine: { recording: () => recording } };
+    const isDone = (time: number): boolean => !player.isBack || Math.floor(time) <= player.now;
+    const loss = feed.steering?.actions.filter((each) => isDone(each.at) && each.loss !== undefined).at(-1)?.loss ?? 0;
+    return {
+      view,
+      loss,
+      isWorking: false,
+      commands: feed.calls.flatMap(({ call, command }) => (isDone(call) ? command : [])),
+    };
   }
 
   /** A command of the console's help, if it works here. A program's five servers count from 0. */
@@ -131,16 +133,16 @@ export class Actor {
   }
 
   /** Executes the actions that are due, and tells the replies that have come. `calls` are those of the picture. */
-  follow(calls: readonly FeedCall[]): void {
+  follow(calls: readonly Call[]): void {
     const { speech, view, feed } = this.#stage;
     if (this.#refusal?.circumstances !== this.#circumstances) this.#refusal = undefined;
     for (const call of calls) {
       if (call.call < this.#owed || call.returned === undefined || this.#answered.has(call)) continue;
       this.#answered.add(call);
-      const facts = { c: `C${call.client}`, command: call.command, ms: grouped(call.returned - call.call) };
-      const result = quotedIfNeeded(call.result ?? '');
+      const facts = { c: `C${call.client}`, command: lineOf(call.command), ms: grouped(call.returned - call.call) };
+      const result = quotedIfNeeded(call.answer ? answerText(call.answer) : '');
       this.#say(
-        sayLive(speech)(call.result === undefined ? 'live.console.unknown' : 'live.console.reply', {
+        sayLive(speech)(call.answer === undefined ? 'live.console.unknown' : 'live.console.reply', {
           ...facts,
           result,
         }),
@@ -182,7 +184,7 @@ export class Actor {
 
   #refuse(line: string, error: LabError): LabError {
     const told = new LabError({ code: error.code, facts: error.facts }, this.#stage.speech.error(error), error.column);
-    this.transcript.add({ kind: 'error', line, error: told, offer: quotedOffer(line, error.code, quoted) });
+    this.transcript.add({ kind: 'error', line, error: told, offer: quotedOffer(line, error.code) });
     return told;
   }
 

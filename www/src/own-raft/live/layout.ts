@@ -3,11 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 
 import { actionBar } from '../../cluster/action-bar.ts';
-import type { Call } from '../../cluster/client-node.ts';
 import { paintInWorker } from '../../cluster/painter-thread.ts';
 import '../../cluster/ring.ts';
 import type { KvraftRing } from '../../cluster/ring.ts';
-import { linesOf } from '../../cluster/steps.ts';
+import { linesOf } from '../../player/steps.ts';
 import '../../dialogs/branches.ts';
 import type { FuturesActions } from '../../dialogs/branches.ts';
 import '../../panels/headline.ts';
@@ -17,12 +16,13 @@ import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import '../../panels/store-form.ts';
 import '../../panels/store-key.ts';
 import { FORK, type KvraftTransport } from '../../panels/transport.ts';
+import type { Call } from '../../run/command.ts';
 import type { Step } from '../../run/step.ts';
 import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { Selection } from '../../ui/view-events.ts';
 import type { Steering } from '../feed/feed.ts';
 import { captionAt } from './headline.ts';
-import { failoverButton, fillPanels, operationOf, partsOf, type Panel, type Panels } from './panels.ts';
+import { failoverButton, fillPanels, partsOf, type Panel, type Panels } from './panels.ts';
 import { sayLive } from '../feed/texts.ts';
 
 /** The ways from the live screen to the other views of the room. */
@@ -120,7 +120,7 @@ function scene(screen: LiveScreen): Scene {
     viewer === undefined ? feed.steering !== undefined : feed.allows(SAMPLES[step] ?? '');
   const isAccused = broken?.server !== undefined && broken.record <= (visit?.record ?? 0);
   const latest = picture?.latest ?? NONE;
-  const calls = (): readonly (Call | undefined)[] => latest.map((call) => call && operationOf(call));
+  const calls = (): readonly (Call | undefined)[] => latest;
   const allows = (line: string): boolean => feed.allows(line);
   const canRepair = !isOff && feed.allows('heal') && (linesOf('repair', acted) ?? []).length > 0;
   return {
@@ -151,8 +151,8 @@ function transport({ player, feed, viewer, speech }: LiveScreen): TemplateResult
   const told = scenario?.captions ?? NONE;
   const captions = () => told.map(({ at }) => ({ tick: at, say: {}, part: undefined }));
   const written = () =>
-    feed.calls.flatMap(({ returned, result }) =>
-      result === 'OK' ? { tick: Math.floor(returned ?? 0), event: 0, kind: 'committed' } : [],
+    feed.calls.flatMap(({ returned, answer }) =>
+      answer?.kind === 'ok' ? { tick: Math.floor(returned ?? 0), event: 0, kind: 'committed' } : [],
     );
   const wordOf = (): KvraftScrubber['wordOf'] => (kind) => t(`word.${kind}`);
   return html`<div class="transport brief">

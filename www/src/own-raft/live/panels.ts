@@ -7,7 +7,7 @@ import type { Variable } from '../../engine/evidence.ts';
 import '../../panels/console.ts';
 import '../../panels/logs.ts';
 import '../../panels/so-far.ts';
-import type { KvraftSoFar, Past } from '../../panels/so-far.ts';
+import type { KvraftSoFar } from '../../panels/so-far.ts';
 import '../../panels/stores.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import type { ShownPanels } from '../../ui/shown-panels.ts';
@@ -20,7 +20,7 @@ import { plain, type Speech } from '../speech.ts';
 import { standing } from '../trace/summary.ts';
 import type { Actor } from './actor.ts';
 import { slowMotionOf } from './failovers.ts';
-import type { Feed, FeedCall } from '../feed/feed.ts';
+import type { Feed } from '../feed/feed.ts';
 import { captionAt, marksUpTo } from './headline.ts';
 import { lastStep } from './last-step.ts';
 import type { Player } from '../feed/playhead.ts';
@@ -45,11 +45,6 @@ export interface Panels {
   readonly isDragged: boolean;
   /** Chooses the key that the servers show. */
   readonly choose: (key: string) => void;
-}
-
-export function operationOf({ client, command, returned, result }: FeedCall): Past['calls'][number] {
-  const outcome = returned === undefined ? 'pending' : result === undefined ? 'unknown' : 'done';
-  return { client, command, returned: returned && Math.floor(returned), result: result ?? '', outcome };
 }
 
 export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): PaneParts {
@@ -188,7 +183,7 @@ export function fillPanels(root: ParentNode, { viewer, speech, feed, player }: P
   ].join();
   root.querySelector<KvraftSoFar>('kvraft-so-far')?.showPast(key, speech.t, () => ({
     marks,
-    calls: replies.map(operationOf),
+    calls: replies,
     captions: told.map(({ at, text }) => ({ tick: at, text: plain(speech.tell(text)) })),
   }));
   const diagram = root.querySelector<KvraftRecordedDiagram>('kvraft-recorded-diagram');

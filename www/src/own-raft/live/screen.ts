@@ -7,6 +7,7 @@ import { onPageKey } from '../../controller/keyboard.ts';
 import { EMPTY_VIEW, type ClusterView } from '../../engine/frame.ts';
 import type { KvraftConsole } from '../../panels/console.ts';
 import type { Headline } from '../../panels/headline.ts';
+import { lineOf } from '../../run/command.ts';
 import type { Moment } from '../../simulation/playback.ts';
 import type { ActionRuns } from '../../ui/actions.ts';
 import { ShownPanels } from '../../ui/shown-panels.ts';
@@ -252,7 +253,7 @@ export class KvraftLive extends LitElement implements LiveScreen, Stage {
     if (read === this.#read) return;
     this.#read = read;
     viewer.judge();
-    picture.read(this.actor.key, this.speech, entryNamer(calls));
+    picture.read(this.actor.key, this.speech, entryNamer(calls.map(({ command }) => lineOf(command))));
   }
 
   #paint({ picture }: Viewer, time: number, speed: number, realTime: number, isDue: boolean): void {

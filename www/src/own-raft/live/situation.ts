@@ -5,10 +5,10 @@ import type { live } from '../../i18n/en/live.ts';
 import type { KeyPart } from '../../i18n/message.ts';
 import { timeText, type Params } from '../../i18n/translate.ts';
 import { partyName } from '../../narration/message-text.ts';
-import { canAgree, countOf, inRole, reachOf, reachesMajority } from '../../simulation/majority.ts';
-import { commandOf, entryAt, latestWrite, shortened, wordsIn, type Values } from '../../simulation/values.ts';
+import { commandText, answerText, shortened, type Call } from '../../run/command.ts';
+import { canAgree, countOf, inRole, reachOf, reachesMajority } from '../../run/majority.ts';
+import { entryAt, latestWrite, type Values } from '../../run/values.ts';
 import type { Failover } from './failovers.ts';
-import type { FeedCall } from '../feed/feed.ts';
 
 export interface Situation {
   readonly name: KeyPart<keyof typeof live, 'live.now.'>;
@@ -24,7 +24,7 @@ export interface Facts {
   readonly values: Values;
   /** Both up to the moment, oldest first. */
   readonly marks: readonly MarkView[];
-  readonly calls: readonly FeedCall[];
+  readonly calls: readonly Call[];
   /** The failover in which the latest leader was elected, if it is to be reported. */
   readonly failover?: Failover | undefined;
 }
@@ -39,7 +39,7 @@ export function situationOf(facts: Facts): Situation {
   const [leader, old] = inRole(view, 'leader');
   const failover = tookOver(leader, facts);
   if (failover !== undefined && view.now < (facts.failover?.to ?? 0) + FAILOVER_STAYS) return failover;
-  const reply = calls.reduce<FeedCall | undefined>(
+  const reply = calls.reduce<Call | undefined>(
     (last, call) => (call.returned !== undefined && (last?.returned ?? 0) <= call.returned ? call : last),
     undefined,
   );
@@ -59,7 +59,7 @@ export function situationOf(facts: Facts): Situation {
     return { ...about, name: 'two-leaders', params: { old: partyName(old.id, view.first) }, why: 'partitioned' };
   }
   if (waiting !== undefined && isNews(waiting.call)) {
-    const params = { c: `C${waiting.client}`, value: commandOf(waiting.command).text };
+    const params = { c: `C${waiting.client}`, value: commandText(waiting.command) };
     return { name: 'waits', params, why: 'called' };
   }
   if (failover !== undefined && isNews(facts.failover?.to)) return failover;
@@ -85,12 +85,12 @@ function tookOver(leader: ServerNode | undefined, { view, calls, failover }: Fac
   };
 }
 
-function replied({ client, command, result }: FeedCall): Situation {
-  const { key, text: value } = commandOf(command);
-  const params = { c: `C${client}`, value, result: shortened(result ?? ''), key: shortened(wordsIn(command)[1] ?? '') };
-  if (result === undefined) return { name: 'unanswered', params, why: 'gave-up' };
-  if (key !== undefined && result === 'OK') return { name: 'committed', params, why: 'committed' };
-  return { name: command.startsWith('get ') && result !== 'ErrNoKey' ? 'read' : 'reply', params, why: 'returned' };
+function replied({ client, command, answer }: Call): Situation {
+  const result = shortened(answer ? answerText(answer) : '');
+  const params = { c: `C${client}`, value: commandText(command), result, key: shortened(command.key) };
+  if (answer === undefined) return { name: 'unanswered', params, why: 'gave-up' };
+  if (answer.kind === 'ok') return { name: 'committed', params, why: 'committed' };
+  return { name: answer.kind === 'value' ? 'read' : 'reply', params, why: 'returned' };
 }
 
 function leaderless({ view, marks }: Facts): Situation {
@@ -109,12 +109,12 @@ function leaderless({ view, marks }: Facts): Situation {
 /** The way of the leader's latest write to a majority. */
 function copied(leader: ServerNode, { view, values }: Facts): Situation | undefined {
   const write = latestWrite(values, leader.id, leader.commitIndex, leader.lastIndex);
-  if (write?.term !== leader.term) return undefined;
+  if (write?.command === undefined || write.term !== leader.term) return undefined;
   const others = view.servers.filter(
     ({ id }) => id !== leader.id && entryAt(values, id, write.index)?.term === write.term,
   );
   const missing = countOf(leader, 0).needed - 1 - others.length;
   const name = missing <= 0 ? 'stored' : others.length === 0 ? 'takes' : 'stores';
   const subject = partyName((others.at(-1) ?? leader).id, view.first);
-  return { name, subject, params: { value: write.text, missing }, why: 'committed' };
+  return { name, subject, params: { value: commandText(write.command), missing }, why: 'committed' };
 }

@@ -1,11 +1,12 @@
 /** What the live screen knows of one recording at the player's moment. No DOM. */
 import type { MarkView } from '../../engine/engine.ts';
 import type { DiagnosisView } from '../../engine/evidence.ts';
+import type { Call } from '../../run/command.ts';
 import type { Recording } from '../trace/recording.ts';
 import type { Speech } from '../speech.ts';
 import { Visit } from '../trace/visit.ts';
 import { Failovers } from './failovers.ts';
-import type { Feed, FeedCall } from '../feed/feed.ts';
+import type { Feed } from '../feed/feed.ts';
 import { stepBetween } from './last-step.ts';
 import { callsAt, Picture } from '../feed/picture.ts';
 import type { Player } from '../feed/playhead.ts';
@@ -25,7 +26,7 @@ export class Viewer {
   broken: DiagnosisView | undefined;
   readonly failovers = new Failovers();
   /** The calls as they were at the picture's moment. */
-  calls: readonly FeedCall[] = [];
+  calls: readonly Call[] = [];
 
   readonly #turns = new Turns();
   #marked: readonly unknown[] = [];

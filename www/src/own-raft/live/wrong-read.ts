@@ -1,7 +1,6 @@
 /** The read with which a history has stopped being linearizable. Pure. */
-import { wordsIn } from '../../simulation/values.ts';
+import { answerText, type Call } from '../../run/command.ts';
 import { KEPT } from '../feed/calls.ts';
-import type { FeedCall } from '../feed/feed.ts';
 
 export interface WrongRead {
   readonly client: number;
@@ -11,18 +10,18 @@ export interface WrongRead {
 }
 
 /** `time` is that of the finding. */
-export function wrongRead(calls: readonly FeedCall[], time: number): WrongRead | undefined {
+export function wrongRead(calls: readonly Call[], time: number): WrongRead | undefined {
   const [last, other] = calls.filter(
-    ({ command, returned = -1 }) => command.startsWith('get ') && Math.floor(returned) === Math.floor(time),
+    ({ command, returned = -1 }) => command.verb === 'get' && Math.floor(returned) === Math.floor(time),
   );
-  if (last?.result === undefined || other !== undefined) return undefined;
-  const [, key] = wordsIn(last.command);
+  if (last?.answer === undefined || other !== undefined) return undefined;
+  const read = answerText(last.answer);
   let [value, free, isSure] = ['', 0, calls.length < KEPT];
   for (const { command, call, returned = Infinity } of [...calls].sort((a, b) => a.call - b.call)) {
-    const [verb, name, written = ''] = wordsIn(command);
-    if (name !== key || verb === 'get' || time < call) continue;
+    const { verb, key, value: written = '' } = command;
+    if (key !== last.command.key || verb === 'get' || time < call) continue;
     isSure &&= free <= call && returned <= last.call;
     [value, free] = [verb === 'append' ? value + written : written, returned];
   }
-  return { client: last.client, read: last.result, expected: isSure && value !== last.result ? value : undefined };
+  return { client: last.client, read, expected: isSure && value !== read ? value : undefined };
 }

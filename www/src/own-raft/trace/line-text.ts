@@ -34,10 +34,6 @@ export function lineWords(
   return { line, who, what, whole: `${who} ${what}`.trim() };
 }
 
-/** The text of a command in a live run, `put x=1`, as a line of the action language. */
-export const spelled = (text: string): string =>
-  text.replace(/^((?:put|append) (?:"(?:\\.|[^"\\])*"|[^\s="]+))=/, '$1 ');
-
 /** What a record does to a variable: `follower → leader`. */
 export function changeText({ variable, before = '', after }: ChangeView, { say, t }: Speech): string {
   const text = (value: string): string => {

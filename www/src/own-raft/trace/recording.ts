@@ -8,9 +8,10 @@ import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type
 import { termsOf } from '../../engine/past-commit.ts';
 import { grouped, timeText } from '../../i18n/translate.ts';
 import type { KvraftLogs } from '../../panels/logs.ts';
+import { entryIn, spelled } from './commands.ts';
 import { ForgottenCommits } from './forgotten-commits.ts';
 import { serverName } from './groups.ts';
-import { lineWords, spelled, type LineWords } from './line-text.ts';
+import { lineWords, type LineWords } from './line-text.ts';
 import { variablesOf } from './source-text.ts';
 import type { Speech } from '../speech.ts';
 
@@ -300,7 +301,7 @@ export class Recording {
         };
         // Unknown entries stay holes in the list.
         for (const [at, entry] of entries.slice(Math.max(0, begin - from)).entries()) {
-          if (entry !== undefined) log.entries[at] = { term: entry[0], text: name(entry[1]), client: 0, number: 0 };
+          if (entry !== undefined) log.entries[at] = entryIn(entry[0], name(entry[1]));
         }
         return log;
       });

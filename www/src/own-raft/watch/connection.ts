@@ -1,4 +1,6 @@
 /** The page's connection to `kvraft-lab cluster` on this machine. */
+import type { Answer } from '../../run/command.ts';
+import { answerIn } from '../trace/commands.ts';
 import type { Link } from './link.ts';
 
 /** The line after each piece of the trace. */
@@ -45,13 +47,18 @@ export class Connection {
   }
 
   /** The result of a request; undefined if nobody knows whether it took effect. */
-  async call(words: readonly string[]): Promise<string | undefined> {
+  async call(words: readonly string[]): Promise<Answer | undefined> {
     try {
       const response = await this.#fetch('call', { method: 'POST', body: JSON.stringify(words) });
       // Only a request that was never passed on to the servers is refused.
-      if (!response.ok) return 'ErrRefused';
-      const { result } = (await response.json()) as { readonly result?: unknown };
-      return typeof result === 'string' ? result : undefined;
+      if (!response.ok) return { kind: 'error', value: 'ErrRefused' };
+      const { result, is_value: isValue } = (await response.json()) as {
+        readonly result?: unknown;
+        readonly is_value?: boolean;
+      };
+      if (typeof result !== 'string') return undefined;
+      // Before 0.1.5, the command did not say whether a result is a value.
+      return answerIn(result, isValue ?? (words[0] === 'get' && !/^Err(NoKey|NoLeader|Refused)$/.test(result)));
     } catch {
       return undefined;
     }

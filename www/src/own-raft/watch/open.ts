@@ -5,8 +5,9 @@ import { watch as en } from '../../i18n/en/watch.ts';
 import type { Params } from '../../i18n/message.ts';
 import { texts } from '../../i18n/texts.ts';
 import { watch as zhCN } from '../../i18n/zh-cn/watch.ts';
+import { lineOf, type Call } from '../../run/command.ts';
 import { listed, type Saying } from '../trace/joining.ts';
-import type { Feed, FeedCall } from '../feed/feed.ts';
+import type { Feed } from '../feed/feed.ts';
 import { Recording } from '../trace/recording.ts';
 import { Connection, type Progress } from './connection.ts';
 import { forgetLink, takeLink, type Link } from './link.ts';
@@ -37,7 +38,7 @@ class WatchFeed implements Feed {
   readonly steering = undefined;
   readonly clients = CLIENTS;
   recording: Recording | undefined;
-  calls: readonly FeedCall[] = [];
+  calls: readonly Call[] = [];
   queued: readonly Request[] = [];
   onchange = (): void => {};
 
@@ -82,7 +83,7 @@ class WatchFeed implements Feed {
     if (this.#connection === undefined) throw notWatching();
     this.queued = [...this.queued, ...requests];
     this.#sendQueued();
-    return requests.map(({ client, command }) => `c${client} ${command}`);
+    return requests.map(({ client, command }) => `c${client} ${lineOf(command)}`);
   }
 
   trace(): Blob {
@@ -140,11 +141,11 @@ class WatchFeed implements Feed {
     const [call, begun] = [{ client, command, call: this.end }, performance.now()];
     this.calls = [...this.calls, call].slice(-CALLS_MAX);
     this.onchange();
-    const result = await connection.call(words);
+    const answer = await connection.call(words);
     const took = performance.now() - begun;
     // A run that has ended never reaches a later time.
     const returned = this.#connection === undefined ? this.end : call.call + took;
-    this.calls = this.calls.map((each) => (each === call ? { ...call, returned, result } : each));
+    this.calls = this.calls.map((each) => (each === call ? { ...call, returned, answer } : each));
     this.#sendQueued();
     this.onchange();
   }

@@ -1,15 +1,14 @@
 /** The lines of the action language that real servers take: the requests of clients. */
-import { quoted } from '../../cluster/menu-items.ts';
 import { mistake, type LabError } from '../../engine/errors.ts';
-import { wordsIn } from '../../simulation/values.ts';
+import type { Command } from '../../run/command.ts';
+import { commandIn, wordsIn } from '../trace/commands.ts';
 
 export interface Request {
   /** Counted from 1. */
   readonly client: number;
   /** The verb, the key and the values. */
   readonly words: readonly string[];
-  /** The words as a line. */
-  readonly command: string;
+  readonly command: Command;
 }
 
 /** The number of clients that the form offers. */
@@ -48,8 +47,14 @@ export function requestOf(line: string): Request {
     });
   }
   const words = [verb, ...wordsIn(rest)];
-  if (rest.replace(WORD, '').trim() !== '' || words.length !== usage.split(' ').length || words[1] === '') {
+  const command = commandIn(verb + rest);
+  if (
+    command === undefined ||
+    rest.replace(WORD, '').trim() !== '' ||
+    words.length !== usage.split(' ').length ||
+    words[1] === ''
+  ) {
     throw mistake('bad-request', 'Expected {usage}. A word with spaces needs double quotes.', { usage });
   }
-  return { client: Number(client), words, command: [verb, ...words.slice(1).map(quoted)].join(' ') };
+  return { client: Number(client), words, command };
 }

@@ -10,8 +10,7 @@ import type { PaneParts } from '../../ui/panes.ts';
 import type { Panel } from '../../ui/tabs.ts';
 import type { PageState } from '../page-state.ts';
 import type { CalmScreen } from './screen.ts';
-import { repair } from '../../controller/situation.ts';
-import { areWorking, isPossible } from '../../cluster/steps.ts';
+import { isPossible, repair } from '../../player/steps.ts';
 
 /** The parts that the page gives to the layout. */
 export interface Contents {
@@ -63,7 +62,8 @@ export function calmLayout(
 
 /** The cluster, with what the reader can do to it. */
 function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): Scene {
-  const isOff = (step: Step): boolean => lab.load.kind !== 'ready' || !isPossible(step, lab) || !screen.allows(step);
+  const isOff = (step: Step): boolean =>
+    lab.load.kind !== 'ready' || !isPossible(step, lab.view) || !screen.allows(step);
   // A double click is one action.
   const press = (step: Step) => (event: MouseEvent) => event.detail < 2 && screen.act(step);
   const isWhole = repair(lab.view) === undefined && lab.loss === 0;
@@ -73,7 +73,7 @@ function scene(lab: Lab, screen: CalmScreen, contents: Contents, t: Translate): 
   return {
     picture: html`${contents.cluster} ${screen.store.keyChoice()}
       <div class="corner end">
-        <button class="plain" data-testid="act-work" aria-pressed=${areWorking(lab.engine?.recording() ?? '')} ?hidden=${isOff('work')} @click=${press('work')}>
+        <button class="plain" data-testid="act-work" aria-pressed=${lab.isWorking} ?hidden=${isOff('work')} @click=${press('work')}>
           ${t('step.work')}
         </button>
         <button data-testid="act-repair" ?hidden=${isWhole || isOff('repair')} @click=${press('repair')}>${t('step.repair')}</button>

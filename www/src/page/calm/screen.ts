@@ -12,7 +12,7 @@ import type { KvraftSoFar } from '../../panels/so-far.ts';
 import type { Director } from '../../controller/director.ts';
 import { RunScreen } from '../../controller/run-screen.ts';
 import { SimulatedPanels } from './shown-panels.ts';
-import { linesOf } from '../../cluster/steps.ts';
+import { linesOf } from '../../player/steps.ts';
 import type { StoreHost } from '../../controller/store-host.ts';
 import type { Headline } from '../../panels/headline.ts';
 import { ViewChoices } from './view-choices.ts';

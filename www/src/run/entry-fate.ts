@@ -2,7 +2,8 @@
 import type { LogsView } from '../engine/engine.ts';
 
 export type LogView = LogsView['servers'][number];
-export type EntryView = LogView['entries'][number];
+/** `isOpaque`: a reader's program has written it, and only its text is known. */
+export type EntryView = LogView['entries'][number] & { readonly isOpaque?: boolean };
 
 /** Identifies an entry: different logs may have entries of different terms at the same index. */
 export interface EntryRef {
@@ -124,5 +125,9 @@ export function fateOf(logs: LogsView, row: Row, term: number): Fate | undefined
 
 /** Whether the entry changes the membership. The leader creates such entries; they belong to no client. */
 export function changesMembers(entry: EntryView): boolean {
-  return entry.client === 0 && entry.text.startsWith('members ');
+  return entry.members !== undefined;
+}
+
+export function isNoOp({ command, members, isOpaque }: EntryView): boolean {
+  return !command && !members && !isOpaque;
 }

@@ -1,19 +1,16 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { Engine, LogsView, ServerView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
+import { isWrite, commandText, type Command } from './command.ts';
 import { isCommittedIn, type EntryView } from './entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
 const WINDOW = 16;
 
-export interface Command {
-  /** `x = 1` for a put, `x += "1"` for an append, otherwise the command itself. */
-  readonly text: string;
+export interface Entry {
+  readonly command: Command | undefined;
   /** The key that it writes, if any. */
   readonly key: string | undefined;
-}
-
-export interface Entry extends Command {
   readonly index: number;
   readonly term: number;
   /** 0 for an entry of Raft itself, such as a no-op. */
@@ -36,48 +33,14 @@ export interface Values {
 /** A store, and the number of its keys. The core lists only the first 200. */
 export type Store = Pick<ServerView, 'store' | 'store_keys'>;
 
-/** The core cuts keys and values after this many characters. */
-const LISTED = 200;
-
 export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to: 0, servers: [] }, requests: [] };
 
-/** The words of a line, without quotes and escapes. A long line may end anywhere, because the core cuts it. */
-export function wordsIn(line: string): readonly string[] {
-  const unescaped = (_: string, code: string | undefined, sign = ''): string =>
-    code === undefined ? ({ n: '\n', t: '\t' }[sign] ?? sign) : String.fromCodePoint(Number.parseInt(code, 16));
-  return [...line.matchAll(/"((?:\\.|[^"\\])*)"?|\S+/g)].map(([word, inner]) => inner?.replace(/\\(?:u\{([\da-f]{1,5})\}|(.))/g, unescaped) ?? word);
-}
-
-export function commandOf(line: string): Command {
-  const [verb, key, value = '…'] = wordsIn(line);
-  if (verb === 'get' && key !== undefined && line.endsWith('"')) return { key: undefined, text: `get "${key}"` };
-  if (verb === 'put') return { key, text: `${key} = ${quotedIfNeeded(value)}` };
-  // Without quotes, readers expect 1 += 1 to be 2.
-  if (verb === 'append') return { key, text: `${key} += "${value}"` };
-  return { key: verb === 'cas' || verb === 'delete' ? key : undefined, text: line };
-}
-
-/** Quotes show where a value with spaces ends in a sentence. */
-export function quotedIfNeeded(value: string): string {
-  return /^\S+$/.test(value) ? value : `"${value}"`;
-}
-
-/** A value for a sentence. A long one loses its middle, because Append changes its end. */
-export function shortened(value: string): string {
-  const letters = Array.from(value);
-  return letters.length <= 20 ? value : [...letters.slice(0, 11), '…', ...letters.slice(-8)].join('');
-}
-
-export function readValues(engine: Pick<Engine, 'logs' | 'inspect' | 'request'>, view: ClusterView): Values {
+export function readValues(engine: Pick<Engine, 'logs' | 'inspect' | 'command'>, view: ClusterView): Values {
   const last = Math.max(1, ...view.servers.map(({ lastIndex }) => lastIndex));
   const window = engine.logs(Math.max(1, last - WINDOW + 1), last);
   const { from, servers } = window;
-  // Most entries are in every log.
-  const commands = new Map<string, Command>();
-  const entryOf = ({ text: line, term, client, number }: EntryView, index: number): Entry => {
-    const command = commands.get(line) ?? commandOf(line);
-    commands.set(line, command);
-    return { text: command.text, key: command.key, index, term, client, number };
+  const entryOf = ({ command, term, client, number }: EntryView, index: number): Entry => {
+    return { command, key: command && isWrite(command) ? command.key : undefined, index, term, client, number };
   };
   return {
     window,
@@ -86,7 +49,7 @@ export function readValues(engine: Pick<Engine, 'logs' | 'inspect' | 'request'>,
       // The unknown entries of a recorded run are holes in the list.
       entries.flatMap((entry, i) => entryOf(entry, Math.max(from, first) + i)),
     ),
-    requests: view.clients.map(({ id, waiting }) => (waiting ? commandOf(engine.request(id) ?? '') : undefined)),
+    requests: view.clients.map(({ id, waiting }) => (waiting ? engine.command(id) : undefined)),
   };
 }
 
@@ -109,12 +72,6 @@ export function latestWrite({ logs }: Values, server: number, after: number, las
   return logs[server - 1]?.filter(({ key, index }) => key !== undefined && after < index && index <= last).at(-1);
 }
 
-/** A key as the core lists it. */
-export function listedKey(key: string): string {
-  const letters = Array.from(key);
-  return letters.length <= LISTED ? key : `${letters.slice(0, LISTED).join('')}…`;
-}
-
 /** The value of a key; undefined if the store has none, and null if it may be among the keys that are not listed. */
 export function valueIn({ store, store_keys: count }: Store, key: string): string | undefined | null {
   return store.find((pair) => pair.key === key)?.value ?? (store.length < count ? null : undefined);
@@ -123,11 +80,6 @@ export function valueIn({ store, store_keys: count }: Store, key: string): strin
 /** A result of `valueIn` as it is shown. */
 export function valueText(value: string | undefined | null): string {
   return value === null ? '?' : value === '' ? '""' : (value ?? '–');
-}
-
-/** Whether the result of a Get says that its key is missing. A stored value may have the same text. */
-export function isMissing(result: string, key: string, { servers }: Values): boolean {
-  return result === 'ErrNoKey' && servers.every((server) => valueIn(server, key) !== result);
 }
 
 /** The keys of any of these stores, sorted. */
@@ -151,7 +103,8 @@ export function storedOn(values: Values, id: number): Stored | undefined {
   const server = values.servers[id - 1];
   const first = server?.store[0];
   if (server === undefined || first === undefined) return undefined;
-  const writes = values.logs[id - 1]?.filter(({ key, index }) => key !== undefined && index <= server.last_applied) ?? [];
+  const writes =
+    values.logs[id - 1]?.filter(({ key, index }) => key !== undefined && index <= server.last_applied) ?? [];
   const key = values.key ?? server.store.find((pair) => pair.key === writes.at(-1)?.key)?.key ?? first.key;
   const value = valueText(valueIn(server, key));
   const term = writes.filter((write) => write.key === key).at(-1)?.term ?? 0;
@@ -160,9 +113,15 @@ export function storedOn(values: Values, id: number): Stored | undefined {
 }
 
 /** The value that a message carries. */
-export function carriedBy({ kind, from, term, a, b }: MessageInFlight, view: ClusterView, values: Values): string | undefined {
-  if (kind === 'client-request') return view.clients[-from - 1]?.number === a ? values.requests[-from - 1]?.text : undefined;
+export function carriedBy(
+  { kind, from, term, a, b }: MessageInFlight,
+  view: ClusterView,
+  values: Values,
+): string | undefined {
+  const textOf = (command: Command | undefined): string | undefined => command && commandText(command);
+  if (kind === 'client-request')
+    return view.clients[-from - 1]?.number === a ? textOf(values.requests[-from - 1]) : undefined;
   // The sender's log may have changed in a later term.
   if (kind !== 'append-entries' || view.servers[from - 1]?.term !== term) return undefined;
-  return latestWrite(values, from, b, b + a)?.text;
+  return textOf(latestWrite(values, from, b, b + a)?.command);
 }

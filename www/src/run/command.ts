@@ -1,0 +1,69 @@
+/** Commands, answers and calls as data, and their texts for display. Nothing reads these texts again. */
+import type { AnswerView, CommandView, OperationView } from '../engine/engine.ts';
+
+export type Command = CommandView;
+/** A reader's own service, or a real server, may name other errors. */
+export type Answer = AnswerView | { readonly kind: 'error'; readonly value: string };
+
+export interface Call {
+  /** Counted from 1. */
+  readonly client: number;
+  readonly command: Command;
+  /** The times of its start and of its end. */
+  readonly call: number;
+  readonly returned?: number | undefined;
+  /** Undefined while it waits, and after its end if nobody knows whether it took effect. */
+  readonly answer?: Answer | undefined;
+}
+
+export function callsIn(operations: readonly OperationView[]): readonly Call[] {
+  return operations.flatMap(({ client, request: command, call, returned, answer }) =>
+    command ? { client, command, call, returned, answer } : [],
+  );
+}
+
+export const isWrite = ({ verb }: Command): boolean => verb !== 'get' && verb !== 'open-session';
+
+export const hasWritten = ({ command, answer }: Call): boolean => isWrite(command) && answer?.kind === 'ok';
+
+/** A key or a value as one word of the action language. */
+export function quoted(word: string): string {
+  if (/^[^\s\p{Cc}"\\|#@][^\s\p{Cc}"\\|#]*$/u.test(word)) return word;
+  return `"${word.replace(/["\\]/g, '\\$&').replace(/\p{Cc}/gu, (sign) => `\\u{${sign.charCodeAt(0).toString(16)}}`)}"`;
+}
+
+/** A command in the action language: `put x 1`. */
+export function lineOf({ verb, key, expected, value, version, via }: Command, word = quoted): string {
+  if (verb === 'open-session') return verb;
+  const words = [key, expected, value].flatMap((each) => (each === undefined ? [] : word(each)));
+  return [verb, ...words, ...(version === undefined ? [] : ['at', version]), ...(via ? ['via', via] : [])].join(' ');
+}
+
+/** A command for a sentence: `x = 1` for a put, `x += "1"` for an append, otherwise its line. */
+export function commandText(command: Command, space = ' '): string {
+  const { verb, key, value = '…' } = command;
+  if (verb === 'put') return `${shortened(key)}${space}=${space}${quotedIfNeeded(shortened(value, 40))}`;
+  // Without quotes, readers expect 1 += 1 to be 2.
+  if (verb === 'append') return `${shortened(key)}${space}+=${space}"${shortened(value, 40)}"`;
+  return lineOf(command, (word) => quotedIfNeeded(shortened(word)));
+}
+
+/** The value, or else the course's name for the answer. */
+export function answerText(answer: Answer): string {
+  const { kind, value = '' } = answer;
+  if (kind === 'value' || kind === 'error') return value;
+  if (kind === 'cas-failed') return `ErrCasFailed(${quoted(value)})`;
+  if (kind === 'wrong-version') return `ErrVersion(${answer.version})`;
+  return { ok: 'OK', 'no-key': 'ErrNoKey', maybe: 'ErrMaybe', 'too-long': 'ErrValueTooLong' }[kind];
+}
+
+/** Quotes show where a value with spaces ends in a sentence. */
+export function quotedIfNeeded(value: string): string {
+  return /^\S+$/.test(value) ? value : `"${value}"`;
+}
+
+/** A value for a sentence. A long one loses its middle, because Append changes its end. */
+export function shortened(value: string, most = 20): string {
+  const letters = Array.from(value);
+  return letters.length <= most ? value : [...letters.slice(0, most - 9), '…', ...letters.slice(-8)].join('');
+}
