@@ -20,7 +20,12 @@ pub(crate) fn from_number(number: f64) -> u64 {
 pub(crate) fn list<T: Tsify + Serialize>(
     items: impl Iterator<Item = T>,
 ) -> Result<Vec<Ts<T>>, JsValue> {
-    items.map(|item| to_js(&item)).collect()
+    // `collect` into a `Result` compiles to much more code for each type.
+    let mut all = Vec::with_capacity(items.size_hint().0);
+    for item in items {
+        all.push(to_js(&item)?);
+    }
+    Ok(all)
 }
 
 pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {

@@ -6,7 +6,8 @@ use super::server::{Server, Unsaved};
 
 impl<C: Clone> Server<C> {
     /// Whether a tick of `elapsed` is certain to change nothing but the server's timers.
-    #[inline]
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "it runs for most messages")]
     #[doc(hidden)]
     pub fn is_quiet_for(&self, elapsed: u64) -> bool {
         if elapsed >= self.timer || self.unsaved != Unsaved::default() {

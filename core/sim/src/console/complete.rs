@@ -10,26 +10,41 @@ pub fn complete(line: &str, servers: u32, clients: u32) -> Vec<String> {
     let before: Vec<&str> = line[..line.len() - typed.len()].split_whitespace().collect();
     let is_caller = |word: &str| client_of(word).is_some() || word == "all";
     let verb = before.iter().position(|word| !is_caller(word));
-    let callers = (1..=clients).map(|id| format!("c{id}"));
-    let mut words: Vec<String> = match verb {
-        None => {
-            let verbs = VERBS.iter().map(|(verb, _)| (*verb).to_owned());
-            let callers = callers.chain(["all".to_owned()]);
-            verbs.chain(callers.filter(|_| before.is_empty() && !typed.is_empty())).collect()
-        }
-        Some(at) => {
-            let servers = (1..=servers).map(|id| id.to_string()).chain(["leader".to_owned()]);
-            match expected(before[at], &before[at + 1..]) {
-                Expected::Servers => servers.collect(),
-                Expected::Ends => servers.chain(callers).collect(),
-                Expected::Members => servers.chain(["learners".to_owned()]).collect(),
-                Expected::Options => OPTIONS.iter().map(|option| option.name.to_owned()).collect(),
-                Expected::Words(words) => words.iter().map(|&word| word.to_owned()).collect(),
-            }
+    let mut words = Vec::new();
+    let mut offer = |word: &str| {
+        if word.starts_with(typed) && word != typed {
+            words.push(word.to_owned());
         }
     };
-    words.retain(|word| word.starts_with(typed) && word != typed);
+    match verb.map(|at| expected(before[at], &before[at + 1..])) {
+        None => {
+            for (verb, _) in VERBS {
+                offer(verb);
+            }
+            if before.is_empty() && !typed.is_empty() {
+                offer_ids("c", clients, &mut offer);
+                offer("all");
+            }
+        }
+        Some(kind @ (Expected::Servers | Expected::Ends | Expected::Members)) => {
+            offer_ids("", servers, &mut offer);
+            offer("leader");
+            if matches!(kind, Expected::Ends) {
+                offer_ids("c", clients, &mut offer);
+            } else if matches!(kind, Expected::Members) {
+                offer("learners");
+            }
+        }
+        Some(Expected::Options) => OPTIONS.iter().map(|option| option.name).for_each(offer),
+        Some(Expected::Words(known)) => known.iter().copied().for_each(offer),
+    }
     words
+}
+
+fn offer_ids(prefix: &str, last: u32, offer: &mut dyn FnMut(&str)) {
+    for id in 1..=last {
+        offer(&format!("{prefix}{id}"));
+    }
 }
 
 /// The argument that a verb expects next.

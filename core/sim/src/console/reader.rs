@@ -1,5 +1,7 @@
 //! Parses the words of a line into an action.
 
+#![expect(clippy::unnecessary_box_returns, reason = "see `Parsed`")]
+
 use super::complete::nearest;
 use super::error::{ParseError, ParseErrorKind};
 use super::expected;
@@ -17,8 +19,11 @@ use kvraft_engine::types::{ClientId, NodeId};
 pub(super) fn strict(line: &str, leader: Option<NodeId>) -> Result<Action, ParseError> {
     let words = split(line)?;
     let end = line.trim_end().chars().count() + 1;
-    Reader::new(&words, end, leader).action()
+    Reader::new(&words, end, leader).action().map_err(|error| *error)
 }
+
+/// The error is boxed, because each `?` would otherwise have code that copies it.
+type Parsed<T> = Result<T, Box<ParseError>>;
 
 /// The parser for the words of one line.
 pub(super) struct Reader<'a> {
@@ -55,10 +60,10 @@ impl<'a> Reader<'a> {
         Self { words, at: 0, end, leader, usage: String::new() }
     }
 
-    pub(super) fn action(mut self) -> Result<Action, ParseError> {
+    pub(super) fn action(mut self) -> Parsed<Action> {
         let caller = self.caller();
         let Some(verb) = self.words.get(self.at) else {
-            return Err(ParseError { kind: ParseErrorKind::Empty, column: 1 });
+            return Err(error(ParseErrorKind::Empty, 1));
         };
         self.at += 1;
         let name = verb.text.to_ascii_lowercase();
@@ -68,7 +73,7 @@ impl<'a> Reader<'a> {
                 suggestion: verb_for(&name)
                     .or_else(|| nearest(&name, VERBS.iter().map(|(verb, _)| verb))),
             };
-            return Err(ParseError { kind, column: verb.column });
+            return Err(error(kind, verb.column));
         };
         format!("{name} {arguments}").trim_end().clone_into(&mut self.usage);
         let action = match *name {
@@ -96,7 +101,7 @@ impl<'a> Reader<'a> {
             Some(word) => {
                 let kind =
                     ParseErrorKind::Extra { found: shortened(&word.text), usage: self.usage };
-                Err(ParseError { kind, column: word.column })
+                Err(error(kind, word.column))
             }
         }
     }
@@ -115,7 +120,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses an action on one server; for `members`, on the leader.
-    fn server_action(&mut self, verb: &str) -> Result<Action, ParseError> {
+    fn server_action(&mut self, verb: &str) -> Parsed<Action> {
         if verb == "members" {
             return self.members();
         }
@@ -143,7 +148,7 @@ impl<'a> Reader<'a> {
         })
     }
 
-    fn option(&mut self, server: NodeId) -> Result<Action, ParseError> {
+    fn option(&mut self, server: NodeId) -> Parsed<Action> {
         let names: Vec<_> = OPTIONS.iter().map(|option| option.name).zip(0..).collect();
         let option = self.one_of(expected::OPTION, &names)?;
         let value = match OPTIONS[option].values {
@@ -154,7 +159,7 @@ impl<'a> Reader<'a> {
         Ok(OptionChange { server, option, value }.into())
     }
 
-    fn crash(&mut self, server: NodeId) -> Result<Action, ParseError> {
+    fn crash(&mut self, server: NodeId) -> Parsed<Action> {
         if !self.takes("after") {
             return Ok(Action::Crash(server));
         }
@@ -162,7 +167,7 @@ impl<'a> Reader<'a> {
         Ok(Action::CrashAfter { server, effects })
     }
 
-    fn members(&mut self) -> Result<Action, ParseError> {
+    fn members(&mut self) -> Parsed<Action> {
         let mut voters = vec![self.server()?];
         let mut learners = Vec::new();
         while self.at < self.words.len() {
@@ -177,7 +182,7 @@ impl<'a> Reader<'a> {
         Ok(Action::Members { voters, learners })
     }
 
-    fn submit(&mut self, verb: &str, caller: Caller) -> Result<Action, ParseError> {
+    fn submit(&mut self, verb: &str, caller: Caller) -> Parsed<Action> {
         let client = self.one_client(caller)?;
         let key = self.text(expected::KEY)?;
         let command = match verb {
@@ -201,16 +206,16 @@ impl<'a> Reader<'a> {
         Ok(Action::Submit { client, command, first: self.asked_server()? })
     }
 
-    fn one_client(&self, caller: Caller) -> Result<ClientId, ParseError> {
+    fn one_client(&self, caller: Caller) -> Parsed<ClientId> {
         caller.chosen().ok_or_else(|| {
             let (found, expected) = (self.words[0].text.clone(), expected::ONE_CLIENT);
             let kind = ParseErrorKind::Unexpected { found, expected };
-            ParseError { kind, column: self.words[0].column }
+            error(kind, self.words[0].column)
         })
     }
 
     /// Parses the server that a client should ask, if there is one: `@3`.
-    fn asked_server(&mut self) -> Result<Option<NodeId>, ParseError> {
+    fn asked_server(&mut self) -> Parsed<Option<NodeId>> {
         match self.words.get(self.at) {
             Some(word) if !word.quoted && word.text.starts_with('@') => {
                 self.at += 1;
@@ -220,7 +225,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn read_mode(&mut self) -> Result<Option<ReadMode>, ParseError> {
+    fn read_mode(&mut self) -> Parsed<Option<ReadMode>> {
         if !self.takes("via") {
             return Ok(None);
         }
@@ -231,7 +236,7 @@ impl<'a> Reader<'a> {
 
 /// Actions of clients.
 impl Reader<'_> {
-    fn client(&mut self, verb: &str, client: Option<ClientId>) -> Result<Action, ParseError> {
+    fn client(&mut self, verb: &str, client: Option<ClientId>) -> Parsed<Action> {
         Ok(match verb {
             "attach" => Action::Reach { client, server: self.server()?, reachable: true },
             "detach" => Action::Reach { client, server: self.server()?, reachable: false },
@@ -243,7 +248,7 @@ impl Reader<'_> {
         })
     }
 
-    fn work(&mut self) -> Result<Work, ParseError> {
+    fn work(&mut self) -> Parsed<Work> {
         let mut work = Work { think: (self.ticks()?, self.ticks()?), ..Work::default() };
         loop {
             if self.takes("keys") {
@@ -262,7 +267,7 @@ impl Reader<'_> {
         }
     }
 
-    fn keys(&mut self) -> Result<u32, ParseError> {
+    fn keys(&mut self) -> Parsed<u32> {
         if self.takes("words") {
             return Ok(Work::WORDS);
         }
@@ -273,7 +278,7 @@ impl Reader<'_> {
 
 /// Actions on the network, the disks and the clocks.
 impl Reader<'_> {
-    fn network(&mut self, verb: &str) -> Result<Action, ParseError> {
+    fn network(&mut self, verb: &str) -> Parsed<Action> {
         Ok(match verb {
             "cut" => Action::Cut(self.link_end()?, self.link_end()?),
             "mend" => Action::Mend(self.link_end()?, self.link_end()?),
@@ -289,7 +294,7 @@ impl Reader<'_> {
         })
     }
 
-    fn sides(&mut self) -> Result<Vec<Vec<NodeId>>, ParseError> {
+    fn sides(&mut self) -> Parsed<Vec<Vec<NodeId>>> {
         let mut sides = vec![self.servers_until("|")?];
         while self.takes("|") {
             sides.push(self.servers_until("|")?);
@@ -298,7 +303,7 @@ impl Reader<'_> {
     }
 
     /// Parses servers, at least one, up to the end or up to the word `end`.
-    fn servers_until(&mut self, end: &str) -> Result<Vec<NodeId>, ParseError> {
+    fn servers_until(&mut self, end: &str) -> Parsed<Vec<NodeId>> {
         let mut servers = vec![self.server()?];
         while self.words.get(self.at).is_some_and(|word| word.quoted || word.text != end) {
             servers.push(self.server()?);
@@ -306,7 +311,7 @@ impl Reader<'_> {
         Ok(servers)
     }
 
-    fn tuning(&mut self, verb: &str) -> Result<Action, ParseError> {
+    fn tuning(&mut self, verb: &str) -> Parsed<Action> {
         Ok(match verb {
             "delay" => {
                 let (min, max) = (self.ticks()?, self.ticks()?);
@@ -338,14 +343,14 @@ impl Reader<'_> {
         })
     }
 
-    fn link(&mut self) -> Result<Direction, ParseError> {
+    fn link(&mut self) -> Parsed<Direction> {
         if !self.takes("on") {
             return Ok(None);
         }
         Ok(Some((self.link_end()?, self.link_end()?)))
     }
 
-    fn link_end(&mut self) -> Result<Address, ParseError> {
+    fn link_end(&mut self) -> Parsed<Address> {
         let word = self.word(expected::LINK_END)?;
         match client_of(&word.text).filter(|_| !word.quoted) {
             Some(client) => Ok(client.into()),
@@ -353,17 +358,17 @@ impl Reader<'_> {
         }
     }
 
-    fn disk(&mut self) -> Result<Action, ParseError> {
+    fn disk(&mut self) -> Parsed<Action> {
         let (min, max) = (self.ticks()?, self.ticks()?);
         let server = if self.takes("on") { Some(self.server()?) } else { None };
         Ok(Action::DiskLatency { server, min, max })
     }
 
-    fn percent_of_time(&mut self) -> Result<u32, ParseError> {
+    fn percent_of_time(&mut self) -> Parsed<u32> {
         self.small(expected::PERCENT_OF_TIME)
     }
 
-    fn message(&mut self, verb: &str) -> Result<Action, ParseError> {
+    fn message(&mut self, verb: &str) -> Parsed<Action> {
         let deed = MessageAction::ALL
             .into_iter()
             .find(|deed| deed.word() == verb)
@@ -384,16 +389,16 @@ impl<'a> Reader<'a> {
         stands
     }
 
-    fn must_take(&mut self, sign: &str, expected: &'static Word) -> Result<(), ParseError> {
+    fn must_take(&mut self, sign: &str, expected: &'static Word) -> Parsed<()> {
         if self.takes(sign) { Ok(()) } else { Err(self.missing(expected)) }
     }
 
-    fn missing(&self, expected: &'static Word) -> ParseError {
+    fn missing(&self, expected: &'static Word) -> Box<ParseError> {
         let column = self.words.get(self.at).map_or(self.end, |word| word.column);
-        ParseError { kind: ParseErrorKind::Missing { expected, usage: self.usage.clone() }, column }
+        error(ParseErrorKind::Missing { expected, usage: self.usage.clone() }, column)
     }
 
-    fn word(&mut self, expected: &'static Word) -> Result<&'a Token, ParseError> {
+    fn word(&mut self, expected: &'static Word) -> Parsed<&'a Token> {
         match self.words.get(self.at) {
             Some(word) if word.quoted || !["|", ">"].contains(&word.text.as_str()) => {
                 self.at += 1;
@@ -404,7 +409,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Parses any word, because a key may have any form.
-    fn text(&mut self, expected: &'static Word) -> Result<Text, ParseError> {
+    fn text(&mut self, expected: &'static Word) -> Parsed<Text> {
         match self.words.get(self.at) {
             Some(word) if word.quoted || word.text != "|" => {
                 self.at += 1;
@@ -414,51 +419,47 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn one_of<T: Copy>(
-        &mut self,
-        expected: &'static Word,
-        choices: &[(&str, T)],
-    ) -> Result<T, ParseError> {
+    fn one_of<T: Copy>(&mut self, expected: &'static Word, choices: &[(&str, T)]) -> Parsed<T> {
         let word = self.word(expected)?;
         choices.iter().find(|(name, _)| *name == word.text).map(|&(_, choice)| choice).ok_or_else(
             || {
                 let kind = ParseErrorKind::Unexpected { found: shortened(&word.text), expected };
-                ParseError { kind, column: word.column }
+                error(kind, word.column)
             },
         )
     }
 
-    fn server(&mut self) -> Result<NodeId, ParseError> {
+    fn server(&mut self) -> Parsed<NodeId> {
         let word = self.word(expected::SERVER)?;
         self.server_named(&word.text, word.column)
     }
 
-    fn server_named(&self, name: &str, column: usize) -> Result<NodeId, ParseError> {
+    fn server_named(&self, name: &str, column: usize) -> Parsed<NodeId> {
         if name.eq_ignore_ascii_case("leader") {
-            return self.leader.ok_or(ParseError { kind: ParseErrorKind::NoLeader, column });
+            return self.leader.ok_or_else(|| error(ParseErrorKind::NoLeader, column));
         }
         let digits = name.strip_prefix(['s', 'S']).unwrap_or(name);
         let expected = expected::SERVER_NAME;
         small(number(digits, name, expected, column)?, name, expected, column).map(NodeId)
     }
 
-    fn ticks(&mut self) -> Result<u64, ParseError> {
+    fn ticks(&mut self) -> Parsed<u64> {
         self.number(expected::MS)
     }
 
-    fn number(&mut self, expected: &'static Word) -> Result<u64, ParseError> {
+    fn number(&mut self, expected: &'static Word) -> Parsed<u64> {
         let word = self.word(expected)?;
         number(&word.text, &word.text, expected, word.column)
     }
 
-    fn small(&mut self, expected: &'static Word) -> Result<u32, ParseError> {
+    fn small(&mut self, expected: &'static Word) -> Parsed<u32> {
         let word = self.word(expected)?;
         let value = number(&word.text, &word.text, expected, word.column)?;
         small(value, &word.text, expected, word.column)
     }
 
     /// A percentage with at most one decimal, as permille.
-    fn permille(&mut self) -> Result<u32, ParseError> {
+    fn permille(&mut self) -> Parsed<u32> {
         let word = self.word(expected::SHARE)?;
         let text = word.text.strip_suffix('%').unwrap_or(&word.text);
         let (whole, tenths) = text.split_once('.').unwrap_or((text, "0"));
@@ -468,7 +469,7 @@ impl<'a> Reader<'a> {
             tenths @ 0..=9 if text.split_once('.').is_none_or(|(_, t)| t.len() == 1) => tenths,
             _ => {
                 let kind = ParseErrorKind::NotANumber { found: shortened(&word.text), expected };
-                return Err(ParseError { kind, column: word.column });
+                return Err(error(kind, word.column));
             }
         };
         let permille = whole.saturating_mul(10).saturating_add(tenths);
@@ -476,28 +477,22 @@ impl<'a> Reader<'a> {
     }
 }
 
-fn number(
-    digits: &str,
-    found: &str,
-    expected: &'static Word,
-    column: usize,
-) -> Result<u64, ParseError> {
+fn error(kind: ParseErrorKind, column: usize) -> Box<ParseError> {
+    Box::new(ParseError { kind, column })
+}
+
+fn number(digits: &str, found: &str, expected: &'static Word, column: usize) -> Parsed<u64> {
     let plain = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
     digits.parse().ok().filter(|_| plain).ok_or_else(|| {
         let kind = ParseErrorKind::NotANumber { found: shortened(found), expected };
-        ParseError { kind, column }
+        error(kind, column)
     })
 }
 
-fn small(
-    value: u64,
-    found: &str,
-    expected: &'static Word,
-    column: usize,
-) -> Result<u32, ParseError> {
+fn small(value: u64, found: &str, expected: &'static Word, column: usize) -> Parsed<u32> {
     u32::try_from(value).map_err(|_| {
         let kind = ParseErrorKind::NotANumber { found: shortened(found), expected };
-        ParseError { kind, column }
+        error(kind, column)
     })
 }
 

@@ -160,7 +160,7 @@ fn tidied(line: &str) -> String {
     }
     let chars: Vec<char> = line.chars().collect();
     let next = |at: usize| chars.get(at + 1).copied();
-    rewritten(&line, |at, c| {
+    rewritten(&line, &|at, c| {
         let rest = || chars[at + 1..].iter().find(|c| !c.is_whitespace());
         match c {
             ',' | '，' | '、' if next(at).is_some_and(char::is_whitespace) && rest().is_some() => {
@@ -183,7 +183,7 @@ fn is_within_number(chars: &[char], at: usize) -> bool {
 }
 
 /// The line, in which `change` keeps, replaces or removes each sign outside double quotes.
-fn rewritten(line: &str, change: impl Fn(usize, char) -> Option<char>) -> String {
+fn rewritten(line: &str, change: &dyn Fn(usize, char) -> Option<char>) -> String {
     let (mut is_quoted, mut is_escaped) = (false, false);
     let signs = line.chars().enumerate().filter_map(|(at, c)| {
         is_quoted ^= c == '"' && !is_escaped;
@@ -249,7 +249,7 @@ fn without_call(line: &str) -> Option<String> {
     let receiver = if is_client { receiver } else { "" };
     let chars: Vec<char> = arguments.chars().collect();
     let is_spaced = |at: usize| chars.get(at + 1).is_some_and(|c| c.is_whitespace());
-    let arguments = rewritten(arguments, |at, c| match c {
+    let arguments = rewritten(arguments, &|at, c| match c {
         c if is_comma(c) => (!is_spaced(at)).then_some(' '),
         c => Some(c),
     });
@@ -265,16 +265,16 @@ fn is_comma(c: char) -> bool {
 fn guesses(tidy: &str) -> Vec<String> {
     let tidy = tidy.trim_end_matches([',', '.', '。', '，', ' ']);
     let chars: Vec<char> = tidy.chars().collect();
-    let digits = rewritten(tidy, |at, c| match c {
+    let digits = rewritten(tidy, &|at, c| match c {
         ',' | '\'' | '_' if is_within_number(&chars, at) => None,
         c => Some(c),
     });
-    let decimal = rewritten(tidy, |_, c| Some(if c == ',' { '.' } else { c }));
+    let decimal = rewritten(tidy, &|_, c| Some(if c == ',' { '.' } else { c }));
     let is_between = |at: usize| {
         let next = chars[at + 1..].iter().find(|&&c| !(c.is_whitespace() || is_comma(c)));
         next.is_some_and(|&c| c != '|')
     };
-    let groups = rewritten(tidy, |at, c| match c {
+    let groups = rewritten(tidy, &|at, c| match c {
         ']' | '}' | ')' if is_between(at) => Some('|'),
         c if is_comma(c) || "[{()}]=:\\".contains(c) => Some(' '),
         '-' | '–' if at > 0 && chars[at - 1].is_ascii_digit() => Some(' '),

@@ -68,13 +68,5 @@ impl Challenge {
 
 /// The verb of the line that an action prints as, without the client in front of it.
 pub fn verb_of(action: &Action) -> String {
-    let line = action.to_string();
-    let mut words = line.split(' ');
-    let first = words.next().unwrap_or_default();
-    let is_caller = first == "all"
-        || first
-            .strip_prefix('c')
-            .is_some_and(|id| !id.is_empty() && id.bytes().all(|byte| byte.is_ascii_digit()));
-    let verb = if is_caller { words.next().unwrap_or_default() } else { first };
-    verb.to_owned()
+    action.verb().to_owned()
 }

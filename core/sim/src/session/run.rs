@@ -189,14 +189,15 @@ impl Run {
                 break;
             }
             if kept > 0 {
-                for event in self.world.drain_events() {
+                self.world.drain_events(|event| {
                     if latest.len() >= kept {
                         latest.pop_front();
                     }
                     latest.push_back(Happened { tick, event });
-                }
+                });
+            } else {
+                self.world.clear_events();
             }
-            self.world.clear_events();
         }
         debug_assert!(self.fresh.is_empty(), "the session has taken the earlier events");
         self.fresh = self.world.take_events();

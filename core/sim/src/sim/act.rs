@@ -80,7 +80,7 @@ impl World {
             Action::Reorder { link, permille } => {
                 self.set_share(quantity::HELD_BACK, *permille, *link, |link| &mut link.reorder)?;
             }
-            Action::Order { link, order } => self.tune(*link, |link| link.order = *order)?,
+            Action::Order { link, order } => self.tune(*link, &|link| link.order = *order)?,
             Action::Bandwidth { link, bytes } => self.set_bandwidth(*link, *bytes)?,
             Action::DiskLatency { server, min, max } => match action.option_change() {
                 Some(change) => self.set_option(change)?,

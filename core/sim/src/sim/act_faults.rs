@@ -148,7 +148,7 @@ impl World {
         shape: Shape,
     ) -> Result<(), ActionError> {
         check_range(quantity::DELAY, min, max)?;
-        self.tune(link, |link| (link.delay_min, link.delay_max, link.shape) = (min, max, shape))
+        self.tune(link, &|link| (link.delay_min, link.delay_max, link.shape) = (min, max, shape))
     }
 
     pub(super) fn set_share(
@@ -156,12 +156,12 @@ impl World {
         what: &'static Word,
         permille: u32,
         link: Direction,
-        field: impl Fn(&mut Link) -> &mut u32,
+        field: fn(&mut Link) -> &mut u32,
     ) -> Result<(), ActionError> {
         if permille > 1000 {
             return Err(ActionError::MoreThanAll { what });
         }
-        self.tune(link, |link| *field(link) = permille)
+        self.tune(link, &|link| *field(link) = permille)
     }
 
     pub(super) fn set_bandwidth(
@@ -172,13 +172,13 @@ impl World {
         if bytes == Some(0) {
             return Err(ActionError::TooSmall { what: quantity::BANDWIDTH, value: 0, min: 1 });
         }
-        self.tune(link, |link| link.bandwidth = bytes)
+        self.tune(link, &|link| link.bandwidth = bytes)
     }
 
     pub(super) fn tune(
         &mut self,
         link: Direction,
-        change: impl Fn(&mut Link),
+        change: &dyn Fn(&mut Link),
     ) -> Result<(), ActionError> {
         if let Some((from, to)) = link {
             self.check_link(from, to)?;

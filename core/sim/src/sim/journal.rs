@@ -147,13 +147,21 @@ impl Journal {
             self.events.clear();
         } else {
             // Nothing is to be freed, so no event needs to be looked at.
-            self.events.drain(..).for_each(mem::forget);
+            while let Some(event) = self.events.pop() {
+                mem::forget(event);
+            }
         }
         (self.has_owner, self.has_news) = (false, false);
     }
 
-    pub(super) fn drain(&mut self) -> impl Iterator<Item = Event> {
-        self.events.drain(..)
+    /// Moves each event to `take`. In a build for size, `Vec::drain` costs calls in every step.
+    pub(super) fn drain(&mut self, mut take: impl FnMut(Event)) {
+        for event in &mut self.events {
+            take(mem::replace(event, Event::Healed));
+        }
+        // The placeholders own no memory.
+        self.has_owner = false;
+        self.clear();
     }
 
     pub(super) fn take(&mut self) -> Vec<Event> {

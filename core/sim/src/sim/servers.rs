@@ -46,7 +46,7 @@ impl World {
     }
 
     /// Tells the server's clock the time, which may make its timer expire.
-    #[inline]
+    #[inline(always)]
     pub(super) fn sync_clock(&mut self, at: usize) {
         let node = &mut self.nodes[at];
         let elapsed = node.tick_to(self.now);

@@ -230,9 +230,9 @@ impl World {
         !self.journal.has_news && !self.compaction.has_round_ended
     }
 
-    /// Removes and returns the events, and keeps their memory.
-    pub(crate) fn drain_events(&mut self) -> impl Iterator<Item = Event> {
-        self.journal.drain()
+    /// Moves each event to `take`, and keeps the memory of their list.
+    pub(crate) fn drain_events(&mut self, take: impl FnMut(Event)) {
+        self.journal.drain(take);
     }
 
     /// Discards the events.

@@ -325,7 +325,7 @@ impl Reader<'_> {
             for _ in 0..self.number()? {
                 lines.push(self.line()?);
             }
-            let mut step = json!({ "at": tick, "do": lines });
+            let mut step = super::write::object([("at", tick.into()), ("do", lines.into())]);
             if let Some(after) = after {
                 step.as_object_mut()?.insert("after".to_owned(), json!(after));
             }

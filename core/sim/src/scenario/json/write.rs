@@ -7,6 +7,7 @@ use kvraft_engine::kv::{Command, Op};
 use kvraft_engine::raft::{Config, Durable, Payload};
 use kvraft_engine::types::{ClientId, RequestNumber};
 use serde_json::{Map, Value, json};
+use std::fmt;
 
 pub(super) fn write(scenario: &Scenario) -> Value {
     let mut file = Map::new();
@@ -77,7 +78,7 @@ fn write_surroundings(setup: &Setup, default: &Setup, file: &mut Map<String, Val
     let (link, base) = (&setup.link, &default.link);
     let delay = (link.delay_min, link.delay_max);
     let differs = delay != (base.delay_min, base.delay_max);
-    put_if(&mut network, "delay", differs, || json!([delay.0, delay.1]));
+    put_if(&mut network, "delay", differs, || range(delay.0, delay.1));
     put_if(&mut network, "loss", link.loss != base.loss, || share(link.loss));
     let differs = link.duplicate != base.duplicate;
     put_if(&mut network, "duplicate", differs, || share(link.duplicate));
@@ -89,7 +90,7 @@ fn write_surroundings(setup: &Setup, default: &Setup, file: &mut Map<String, Val
     put_if(&mut network, "bandwidth", link.bandwidth != base.bandwidth, || json!(link.bandwidth));
     put_if(file, "network", !network.is_empty(), || Value::Object(network));
     let disk = setup.disk;
-    put_if(file, "disks", disk != default.disk, || json!({ "sync": [disk.0, disk.1] }));
+    put_if(file, "disks", disk != default.disk, || object([("sync", range(disk.0, disk.1))]));
 }
 
 /// The settings in which `config` differs from `base`.
@@ -112,7 +113,7 @@ pub(super) fn value_of(kind: &Kind, config: &Config) -> Value {
         },
         Kind::Range { places, .. } => {
             let (min, max) = places(&mut config);
-            json!([*min, *max])
+            range(*min, *max)
         }
         Kind::Switch(place) => json!(*place(&mut config)),
         Kind::Optional { place, .. } => json!(*place(&mut config)),
@@ -122,14 +123,18 @@ pub(super) fn value_of(kind: &Kind, config: &Config) -> Value {
 fn log(durable: &Durable<Op>) -> Value {
     let entries = durable.log.iter().map(|entry| match &entry.payload {
         Payload::Command(request) if let Command::PutAt { key, value, .. } = &request.command => {
-            json!({ "term": entry.term.0, "key": &**key, "value": &**value })
+            object([
+                ("term", json!(entry.term.0)),
+                ("key", json!(&**key)),
+                ("value", json!(&**value)),
+            ])
         }
         Payload::Command(_) | Payload::Noop | Payload::Membership(_) => json!(entry.term.0),
     });
     let mut log = Map::new();
     put(&mut log, "term", json!(durable.current_term.0));
     if let Some(server) = durable.voted_for {
-        put(&mut log, "voted_for", json!(server.to_string()));
+        put(&mut log, "voted_for", name(&server));
     }
     put(&mut log, "entries", entries.collect());
     Value::Object(log)
@@ -157,21 +162,21 @@ fn step(step: &Step) -> Value {
 }
 
 fn rule(rule: &Rule) -> Value {
-    json!({
-        "whenever": condition(&rule.whenever),
-        "do": lines(&rule.lines),
-        "times": rule.times,
-    })
+    object([
+        ("whenever", condition(&rule.whenever)),
+        ("do", lines(&rule.lines)),
+        ("times", json!(rule.times)),
+    ])
 }
 
 fn expectation(expectation: &Expectation) -> Value {
     let that = condition(&expectation.that);
     match expectation.deadline {
-        Deadline::At(tick) => json!({ "at": tick.0, "that": that }),
-        Deadline::By(tick) => json!({ "by": tick.0, "that": that }),
-        Deadline::Always => json!({ "always": that }),
-        Deadline::Never => json!({ "never": that }),
-        Deadline::End => json!({ "end": that }),
+        Deadline::At(tick) => object([("at", json!(tick.0)), ("that", that)]),
+        Deadline::By(tick) => object([("by", json!(tick.0)), ("that", that)]),
+        Deadline::Always => object([("always", that)]),
+        Deadline::Never => object([("never", that)]),
+        Deadline::End => object([("end", that)]),
     }
 }
 
@@ -187,13 +192,13 @@ fn condition(it: &Condition) -> Value {
         }
         Condition::Role { server, role } => {
             set("role", json!(role.word()));
-            set("server", json!(server.to_string()));
+            set("server", name(&server));
         }
         Condition::Truncated(server) => {
             set("truncated", json!(server.map_or("any".to_owned(), |server| server.to_string())));
         }
         Condition::Waiting { client, ticks } => {
-            set("waiting", json!(client.to_string()));
+            set("waiting", name(&client));
             set("for", json!(ticks));
         }
         Condition::Term(term) => set("term", json!(term.0)),
@@ -204,17 +209,17 @@ fn condition(it: &Condition) -> Value {
         | Condition::Committed { .. }
         | Condition::Applied { .. } => counted(it, &mut set),
         Condition::Running { server, running } => {
-            set(if *running { "up" } else { "down" }, json!(server.to_string()));
+            set(if *running { "up" } else { "down" }, name(&server));
         }
         Condition::Log { server, terms } => {
             set("log", terms.iter().map(|term| term.0).collect());
-            set("server", json!(server.to_string()));
+            set("server", name(&server));
         }
         Condition::Store { server, key, value } => {
             set("store", json!(key));
             set("value", json!(value));
             if let Some(server) = server {
-                set("server", json!(server.to_string()));
+                set("server", name(&server));
             }
         }
         Condition::Converged => set("converged", json!(true)),
@@ -281,7 +286,7 @@ fn returned(
     answer: Option<&str>,
     set: &mut impl FnMut(&str, Value),
 ) {
-    set("returned", json!(client.to_string()));
+    set("returned", name(&client));
     if let Some(number) = number {
         set("number", json!(number.0));
     }
@@ -293,7 +298,7 @@ fn returned(
 fn ends(from: Option<Address>, to: Option<Address>, set: &mut impl FnMut(&str, Value)) {
     for (key, end) in [("from", from), ("to", to)] {
         if let Some(end) = end {
-            set(key, json!(end.to_string()));
+            set(key, name(&end));
         }
     }
 }
@@ -306,7 +311,11 @@ fn lines(lines: &[String]) -> Value {
 }
 
 fn texts(texts: &Texts) -> Value {
-    texts.iter().map(|(tag, text)| (tag.clone(), json!(text))).collect::<Map<_, _>>().into()
+    let mut map = Map::new();
+    for (tag, text) in texts {
+        put(&mut map, tag, json!(text));
+    }
+    Value::Object(map)
 }
 
 /// Converts permille to a percentage. It has at most one decimal place.
@@ -321,11 +330,28 @@ fn share(permille: u32) -> Value {
 
 /// JavaScript reads numbers exactly only up to 2^53.
 fn seed(seed: u64) -> Value {
-    if seed < 1 << 53 { json!(seed) } else { json!(seed.to_string()) }
+    if seed < 1 << 53 { json!(seed) } else { name(&seed) }
 }
 
 fn list<T>(items: &[T], write: impl Fn(&T) -> Value) -> Value {
     items.iter().map(write).collect()
+}
+
+fn range(min: u64, max: u64) -> Value {
+    Value::Array(vec![min.into(), max.into()])
+}
+
+fn name(named: &dyn fmt::Display) -> Value {
+    Value::String(named.to_string())
+}
+
+/// Unlike `json!`, this moves the values instead of copying them.
+pub(super) fn object<const N: usize>(fields: [(&str, Value); N]) -> Value {
+    let mut map = Map::new();
+    for (key, value) in fields {
+        put(&mut map, key, value);
+    }
+    Value::Object(map)
 }
 
 fn put(map: &mut Map<String, Value>, key: &str, value: Value) {
