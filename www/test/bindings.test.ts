@@ -31,7 +31,11 @@ test.each([
   ['get y via index', { verb: 'get', key: 'y', via: 'index' }, { kind: 'no-key' }],
   ['get x via version', { verb: 'get', key: 'x', via: 'version' }, { kind: 'value', value: 'ErrNoKey', version: 1 }],
   ['cas x 1 2', { verb: 'cas', key: 'x', expected: '1', value: '2' }, { kind: 'cas-failed', value: 'ErrNoKey' }],
-  [`put x 1 at ${2n ** 60n}`, { verb: 'put', key: 'x', value: '1', version: 2 ** 60 }, { kind: 'wrong-version', version: 1 }],
+  [
+    `put x 1 at ${2n ** 60n}`,
+    { verb: 'put', key: 'x', value: '1', version: 2 ** 60 },
+    { kind: 'wrong-version', version: 1 },
+  ],
 ])('%s and its answer are typed', (line, request, answer) => {
   const operation = after('put x ErrNoKey', line).operations(1)[0];
   expect([operation?.request, operation?.answer]).toEqual([request, answer]);
@@ -44,12 +48,19 @@ test('keys and results are available whole', () => {
   expect(session.inspect(1).store.map((pair) => pair.whole_key)).toEqual([undefined, key]);
   expect([session.result(1, 2), session.result(2, 2)]).toEqual([value, undefined]);
   session.run(`delete ${key}`);
-  expect([session.command(1), session.command(2), session.result(1, 4)]).toEqual([{ verb: 'delete', key }, undefined, '']);
+  expect([session.command(1), session.command(2), session.result(1, 4)]).toEqual([
+    { verb: 'delete', key },
+    undefined,
+    '',
+  ]);
 });
 
 test('an entry has a command, members, or neither', () => {
   const entries = after('put x 1', 'members 1 2 learners 3').logs(0, 0).servers[0]?.entries ?? [];
-  expect(entries.slice(0, 2).map((entry) => entry.command ?? entry.members)).toEqual([undefined, { verb: 'put', key: 'x', value: '1' }]);
+  expect(entries.slice(0, 2).map((entry) => entry.command ?? entry.members)).toEqual([
+    undefined,
+    { verb: 'put', key: 'x', value: '1' },
+  ]);
   expect(entries.findLast((entry) => entry.members)?.members).toEqual({ voters: [1, 2], outgoing: [], learners: [3] });
 });
 
@@ -66,7 +77,11 @@ test('actions name their verb, server and client', () => {
 test('the loss is the one of all links, and calm restores the initial one', () => {
   const session = Session.play(JSON.stringify({ format: 1, network: { loss: 10 } }));
   expect(session.loss()).toBe(10);
-  for (const [line, loss] of [['loss 2.5', 2.5], ['loss 50 on 1 2', 2.5], ['calm', 10]] as const) {
+  for (const [line, loss] of [
+    ['loss 2.5', 2.5],
+    ['loss 50 on 1 2', 2.5],
+    ['calm', 10],
+  ] as const) {
     session.run(line);
     expect(session.loss(), line).toBe(loss);
   }
@@ -74,7 +89,12 @@ test('the loss is the one of all links, and calm restores the initial one', () =
 });
 
 test('clients report their work and their patience', () => {
-  const runs = [after('c1 work 0 50'), after('all work 0 50'), after('all work 0 50', 'c2 rest'), new Session({ clients: 0 })];
+  const runs = [
+    after('c1 work 0 50'),
+    after('all work 0 50'),
+    after('all work 0 50', 'c2 rest'),
+    new Session({ clients: 0 }),
+  ];
   expect(runs.map((run) => run.working())).toEqual([false, true, false, false]);
   const session = after('c1 patience forever');
   expect([session.client(1).patience, session.client(2).patience]).toEqual([undefined, 8000]);
@@ -88,5 +108,9 @@ test.each([
   ['option 2 pre_vote off', { verb: 'option', server: 2, option: 'pre_vote', word: 'off' }],
   ['option 2 batch_max 4', { verb: 'option', server: 2, option: 'batch_max', value: 4 }],
 ])('the event of %s is typed', (line, tuning) => {
-  expect(after(line).events(0, 10_000).flatMap((event) => event.tuning ?? [])).toEqual([tuning]);
+  expect(
+    after(line)
+      .events(0, 10_000)
+      .flatMap((event) => event.tuning ?? []),
+  ).toEqual([tuning]);
 });

@@ -5,7 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync, type ViolationView } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
-import { breachText, namedIn, type Found } from '../src/narration/violation-text.ts';
+import { breachText, type Found } from '../src/narration/violation-text.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
@@ -52,11 +52,6 @@ describe.each(CORE.map((breach) => [breach.code, breach] as const))('%s', (code,
       expect(chinese).toContain(told);
     }
   });
-
-  test('names the servers and clients involved', () => {
-    const named = text.replace(/ members .*/, '').match(/\b[SC]\d+\b/g) ?? [];
-    expect(namedIn(facts)).toEqual([...new Set(named)]);
-  });
 });
 
 test('violations in the museum are explained in both languages', () => {
@@ -96,10 +91,6 @@ test('an empty list of names has a word in each language, and several names beco
     breachText({ text: '', code: 'elected-by-too-few', facts: { leader: 'S1', term: '2', voters } }, translator('zh-CN'));
   expect(told(['nobody'])).toBe('S1 成为任期 2 的领导者，投票给它的服务器：无；不是多数派。');
   expect(told('S1, S3')).toBe('S1 成为任期 2 的领导者，投票给它的服务器：S1、S3；不是多数派。');
-});
-
-test('a key with the name of a server is not a server', () => {
-  expect(namedIn({ key: 'S1' })).toEqual([]);
 });
 
 test('every rule of the random search has a Chinese sentence with the same facts', () => {

@@ -361,3 +361,13 @@ impl fmt::Display for Breach {
         self.sentence().fmt(f)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_with_the_name_of_a_server_is_not_a_server() {
+        assert_eq!(Breach::NotLinearizable { key: "S1".into() }.subjects(), Subjects::default());
+    }
+}
