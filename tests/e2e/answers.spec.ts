@@ -1,5 +1,5 @@
 import { problems } from './axe.ts';
-import { eventful, expect, still, test } from './lab.ts';
+import { eventful, expect, still, test, seek } from './lab.ts';
 
 test('the name of a failing test gets an answer, and Enter opens its lesson', async ({ lab, page }) => {
   await still(lab);
@@ -22,7 +22,7 @@ test('Scenarios and Bugs give the same answer, and the bug shows 11 beside 1', a
   await page.getByTestId('museum-search').fill('applied twice');
   await expect(page.locator('#museum').getByTestId('answer')).toContainText('the client retried');
   await page.locator('[data-bug]').first().getByRole('button').first().click();
-  await page.getByTestId('beside-range').fill('2000');
+  await page.locator('kvraft-beside kvraft-scrubber').evaluate(seek, 2000);
   await expect(page.locator('[data-side=broken] mark')).toHaveText(['11', '11', '11']);
   await expect(page.locator('[data-side=correct] mark')).toHaveText(['1', '1', '1']);
   expect(await problems(page)).toEqual([]);

@@ -2,12 +2,12 @@ import type { Page } from '@playwright/test';
 
 import type { KvraftBeside } from '../../www/src/dialogs/compare-runs.ts';
 import { problems } from './axe.ts';
-import { expect, test, type LabPage } from './lab.ts';
+import { expect, seek, test, type LabPage } from './lab.ts';
 import { screenshot } from './screenshot.ts';
 
 async function open(lab: LabPage, page: Page, bug: string, query = '?seed=42&lang=en'): Promise<void> {
   await lab.open(`${query}&beside=${bug}`);
-  await expect(page.getByTestId('beside-play')).toBeVisible();
+  await expect(page.getByTestId('beside').getByTestId('play')).toBeVisible();
 }
 
 /** The virtual times of the two runs. */
@@ -15,7 +15,7 @@ const times = (page: Page): Promise<readonly number[]> =>
   page.locator('kvraft-beside').evaluate((element) => (element as KvraftBeside).pair.runs.map((run) => run.now()));
 
 async function stop(page: Page): Promise<void> {
-  const button = page.getByTestId('beside-play');
+  const button = page.getByTestId('beside').getByTestId('play');
   if ((await button.getAttribute('aria-label')) === 'Pause') await button.click();
   await expect(button).toHaveAttribute('aria-label', 'Play');
 }
@@ -32,7 +32,7 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   await stop(page);
   // The page's own run is paused meanwhile.
   expect(await lab.ask((app) => app.playing)).toBe(false);
-  await page.getByTestId('beside-start').click();
+  await page.getByTestId('beside').getByTestId('reset').click();
   await expect(page.getByTestId('verdict-broken')).toHaveText('No property is violated');
   await expect(page.getByTestId('beside-says')).toHaveText('So far both runs are the same.');
   await page.getByTestId('go-parting').click();
@@ -70,7 +70,7 @@ test('Figure 8 has both logs with the lost entry marked, and an address that Bac
   await expect(page.getByTestId('beside')).toHaveCount(0);
   await expect(page).toHaveURL(/\?seed=42&lang=en$/);
   await page.goForward();
-  await expect(page.getByTestId('beside-time')).toHaveText('390 ms');
+  await expect(page.getByTestId('beside').getByTestId('clock')).toHaveText('390 ms');
 });
 
 test('an address with an unknown bug is explained, and the page runs', async ({ lab, page }) => {
@@ -83,22 +83,22 @@ test('an address with an unknown bug is explained, and the page runs', async ({ 
 test('its clock runs, pauses, steps and goes to any moment', async ({ lab, page }) => {
   await open(lab, page, 'vote-twice');
   await stop(page);
-  await page.getByTestId('beside-start').click();
-  await expect(page.getByTestId('beside-time')).toHaveText('0 ms');
-  await page.getByTestId('beside-speed').selectOption({ label: '1×' });
-  await page.getByTestId('beside-play').click();
+  await page.getByTestId('beside').getByTestId('reset').click();
+  await expect(page.getByTestId('beside').getByTestId('clock')).toHaveText('0 ms');
+  await page.getByTestId('beside').getByTestId('speed').fill('0.5');
+  await page.getByTestId('beside').getByTestId('play').click();
   await expect.poll(async () => (await times(page))[0] ?? 0).toBeGreaterThan(20);
   await stop(page);
   const [at = 0, other] = await times(page);
   expect(at).toBe(other);
-  await page.getByTestId('beside-time').click();
-  await page.getByTestId('beside-step').click();
+  await page.getByTestId('beside').getByTestId('clock').click();
+  await page.getByTestId('beside').getByTestId('step').click();
   await expect.poll(async () => (await times(page))[0] ?? 0).toBeGreaterThan(at);
-  await page.getByTestId('beside-back').click();
-  await page.getByTestId('beside-back').click();
+  await page.getByTestId('beside').getByTestId('back').click();
+  await page.getByTestId('beside').getByTestId('back').click();
   await expect.poll(async () => (await times(page))[1] ?? 0).toBeLessThanOrEqual(at);
-  await page.getByTestId('beside-range').fill('15');
-  await expect(page.getByTestId('beside-time')).toHaveText('15 ms');
+  await page.locator('kvraft-beside kvraft-scrubber').evaluate(seek, 15);
+  await expect(page.getByTestId('beside').getByTestId('clock')).toHaveText('15 ms');
   expect(await times(page)).toEqual([15, 15]);
   // The dialog handles its own keys: the page behind does not react to them.
   await page.getByTestId('beside-close').focus();
@@ -110,7 +110,7 @@ test('its clock runs, pauses, steps and goes to any moment', async ({ lab, page 
 test('with reduced motion it waits for the reader to start it', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(lab, page, 'vote-twice');
-  await expect(page.getByTestId('beside-play')).toHaveAttribute('aria-label', 'Play');
+  await expect(page.getByTestId('beside').getByTestId('play')).toHaveAttribute('aria-label', 'Play');
   expect(await times(page)).toEqual([0, 0]);
 });
 

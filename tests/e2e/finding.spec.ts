@@ -19,7 +19,7 @@ test('a finding opens at the line of its cause, and steps and variables move the
   troubles,
 }) => {
   const marked = await open(page, clearedVote());
-  const [source, time] = [page.locator('kvraft-source'), page.getByTestId('own-time')];
+  const [source, time] = [page.locator('kvraft-source'), page.locator('kvraft-own-result').getByTestId('clock')];
   await expect(marked).toHaveAttribute('data-line', String(lineOf('votedFor = -1')));
   await expect(marked.getByRole('img', { name: 'The last write' })).toBeInViewport();
   await expect(marked.locator('.margin')).toHaveText('1 → -1');
@@ -94,6 +94,6 @@ test('on a phone, a place opens the tab of the source, whose excerpts show their
   // Only at the end of the page does the time line cover no button.
   await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
   expect(await problems(page)).toEqual([]);
-  await page.getByTestId('own-next').click();
+  await page.locator('kvraft-own-result').getByTestId('next-caption').click();
   await expect(page.getByTestId('own-drop')).toContainText('摘录里没有第');
 });

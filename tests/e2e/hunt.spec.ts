@@ -44,11 +44,11 @@ test('a trace shows its damage, its class and its steps, each of which goes to i
   await expect(page.getByTestId('own-kind')).toContainText('violated property · A server never catches up');
   await expect(page.getByTestId('own-class')).toContainText(/This run needs a late request.*Look at your Raft first/s);
   await expect(page.locator('kvraft-own-result').getByText(/\bfail/i)).toHaveCount(0);
-  await expect(page.getByTestId('own-time')).toHaveText('900 ms');
+  await expect(page.locator('kvraft-own-result').getByTestId('clock')).toHaveText('900 ms');
   const steps = page.getByTestId('own-story').getByRole('button');
   await expect(steps).toHaveText([/1\s+S1 crashes, and is down until 0.650\ss/, /2\s+The AppendEntries/, /3\s+S2 has/]);
   await steps.first().press('Enter');
-  await expect(page.getByTestId('own-time')).toHaveText('400 ms');
+  await expect(page.locator('kvraft-own-result').getByTestId('clock')).toHaveText('400 ms');
   await expect(steps.first()).toHaveAttribute('aria-current', 'step');
   // The third is the diagnosis, which every lack of progress has.
   await page.getByRole('button', { name: 'Findings: 3' }).click();

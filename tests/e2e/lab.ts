@@ -177,6 +177,11 @@ export async function eventful(lab: LabPage): Promise<void> {
   });
 }
 
+/** Runs in the page: moves a time line to an exact tick, which a pointer cannot hit. */
+export function seek(line: Element, tick: number): void {
+  for (const name of ['lab-pause', 'lab-seek']) line.dispatchEvent(new CustomEvent(name, { detail: { tick }, bubbles: true }));
+}
+
 type Rectangle = Readonly<Record<'x' | 'y' | 'width' | 'height', number>>;
 
 export function overlap(a: Rectangle, b: Rectangle): boolean {

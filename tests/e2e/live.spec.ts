@@ -169,7 +169,7 @@ test('the reader plays on from a step of the hunt’s finding', async ({ page })
   await expect(hunt.getByRole('status')).toContainText('stopped');
   const steps = page.getByTestId('own-story').getByRole('button');
   await steps.filter({ hasText: 'crashes' }).first().click();
-  const time = await page.getByTestId('own-time').innerText();
+  const time = await page.locator('kvraft-own-result').getByTestId('clock').innerText();
   await page.getByTestId('own-play-on').click();
   await expect(live.subline).toContainText('From here on the faults are yours');
   await expect(live.screen.getByTestId('clock')).toHaveText(time);

@@ -127,7 +127,7 @@ test('the leader’s nextIndex walks back along a log that conflicts', async ({ 
   await frames(page, DRAWN);
   // The next six events include the refusals, and change no log.
   const version = await lab.ask((app) => app.view.logsVersion);
-  for (let i = 0; i < 6; i++) await page.locator('kvraft-logs').dispatchEvent('lab-step');
+  for (let i = 0; i < 6; i++) await lab.ask((app) => app.step());
   await frames(page, DRAWN);
   expect(await lab.ask((app) => app.view.logsVersion)).toBe(version);
   await expect.poll(next).toBeLessThan((await cell(page, 7, 10).boundingBox())!.x);

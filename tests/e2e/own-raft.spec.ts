@@ -127,12 +127,12 @@ test('a correct Raft runs beside it on one clock, and opens in the laboratory', 
   await room.getByTestId('own-story').getByRole('button').last().click();
   await show(room, 'beside');
   await expect(room.getByTestId('own-same').locator('dd')).toContainText(['S2 and S1 won term 4', 'S2 won term 4']);
-  const found = Number((await room.getByTestId('own-time').innerText()).replaceAll(/\D/g, ''));
+  const found = Number((await room.locator('kvraft-own-result').getByTestId('clock').innerText()).replaceAll(/\D/g, ''));
   await room.getByTestId('own-beside').click();
   await expect(room.getByTestId('own-correct')).toContainText('S2 leads term 4');
   await room.getByRole('slider').press('Home');
   for (const side of ['own-yours', 'own-correct']) await expect(room.getByTestId(side)).toContainText('no leader');
-  await room.getByTestId('own-play').click();
+  await room.locator('kvraft-own-result').getByTestId('play').click();
   await expect(room.getByTestId('own-correct')).toContainText('leads term');
   await room.getByTestId('own-scenario').click();
   await expect(page.getByTestId('story')).toContainText('ReElection3A on a correct Raft');

@@ -72,21 +72,21 @@ const PAGE_ARROWS: [(&str, &str); 18] = [
     ("panels", "i18n engine narration run player simulation ui cluster"),
     ("slides", "i18n engine narration run player simulation ui cluster panels"),
     ("lessons", "i18n engine narration run player simulation ui cluster panels slides"),
-    ("controller", "i18n engine narration run player simulation ui cluster diagrams panels"),
-    ("embed", "i18n engine narration run player simulation ui cluster diagrams panels slides controller"),
+    ("screen", "i18n engine narration run player simulation ui cluster diagrams panels"),
+    ("embed", "i18n engine narration run player simulation ui cluster diagrams panels slides screen"),
     (
         "dialogs",
-        "i18n engine narration run player simulation ui cluster diagrams lessons panels controller \
+        "i18n engine narration run player simulation ui cluster diagrams lessons panels screen \
          embed/api.ts embed/reserved-height.ts",
     ),
     (
         "own-raft",
-        "i18n engine narration run player simulation ui cluster diagrams panels controller/keyboard.ts \
+        "i18n engine narration run player simulation ui cluster diagrams panels screen \
          dialogs/branches.ts dialogs/branch-tree.ts",
     ),
     (
         "page",
-        "i18n engine narration run player simulation ui cluster diagrams lessons panels slides controller embed \
+        "i18n engine narration run player simulation ui cluster diagrams lessons panels slides screen embed \
          dialogs own-raft",
     ),
     ("main.ts", "engine page"),
@@ -127,7 +127,7 @@ const NAME_BUGS: [(&str, &str); 7] = [
     ("www/src/dialogs/bug-catalog.ts", "sorts them into groups"),
     ("www/src/engine/past-commit.ts", "without no-ops, an entry on every disk proves no commit"),
     ("www/src/engine/settings.ts", "shows the bug `no-noop` as a setting"),
-    ("www/src/page/calm/screen.ts", "offers a first bug to try"),
+    ("www/src/page/layout/page-layout.ts", "offers a first bug to try"),
 ];
 
 /// The only file of `raft` that may use random numbers: it chooses the election timeouts.

@@ -13,7 +13,7 @@ import { directed } from './directed.ts';
 
 test.each([16, 100])('the introduction tells its story in 25 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
   const played = await directed();
-  played.director.introduce(false);
+  played.narrator.introduce(false);
   played.watch(25, gap);
   expect(played.titles).toEqual([
     'This is Raft: five servers keep one store.',
@@ -27,102 +27,102 @@ test.each([16, 100])('the introduction tells its story in 25 s, with frames of %
     'Your turn. Can you make them forget x?',
   ]);
   const skipped = await directed();
-  skipped.director.introduce(true);
+  skipped.narrator.introduce(true);
   skipped.at(played.lab.view.now);
   expect(skipped.lab.engine?.hash()).toBe(played.lab.engine?.hash());
-  expect([1, 2, 3, 4, 5].map((id) => storedOn(skipped.director.values, id)?.text)).toEqual(Array(5).fill('x = 1'));
+  expect([1, 2, 3, 4, 5].map((id) => storedOn(skipped.run.values, id)?.text)).toEqual(Array(5).fill('x = 1'));
 });
 
 test('the sentence that says what this is stays for six seconds', async () => {
-  const { director, titles, watch } = await directed();
-  director.introduce(false);
+  const { narrator, titles, watch } = await directed();
+  narrator.introduce(false);
   watch(6);
   expect(titles).toEqual(['This is Raft: five servers keep one store.']);
 });
 
 test('an action ends the introduction, and waits for a leader if it needs one', async () => {
-  const { lab, director, watch } = await directed();
-  director.introduce(false);
-  director.act('crash');
-  expect(director.pending).toEqual(['crash']);
+  const { lab, player, narrator, watch } = await directed();
+  narrator.introduce(false);
+  player.act('crash');
+  expect(player.pending).toEqual(['crash']);
   watch(30);
   expect(lab.engine?.recording().trim()).toMatch(/^\d+ crash 1$/);
 });
 
 test('a first write waits for the leader and goes straight to it, and no waiting action is lost', async () => {
-  const { lab, director, titles, watch } = await directed();
-  director.act('write');
+  const { lab, player, titles, watch } = await directed();
+  player.act('write');
   watch(9);
   expect(titles).toEqual(['No leader yet.', 'S1 asks for votes.', 'C1 writes x = 1.', 'x = 1 is committed.']);
   lab.restart({});
-  for (const step of ['write', 'crash', 'cut'] as const) director.act(step);
+  for (const step of ['write', 'crash', 'cut'] as const) player.act(step);
   watch(20);
   expect(lab.engine?.recording().match(/put|crash|partition/g)).toEqual(['put', 'crash', 'partition']);
 });
 
 test('a next step that waits is not offered again', async () => {
-  const { director, watch, at } = await directed();
+  const { player, narrator, watch, at } = await directed();
   at(300, 'crash leader');
   watch(0.2);
-  expect(director.situation?.next).toBe('write-now');
-  director.act('write-now');
+  expect(narrator.situation?.next).toBe('write-now');
+  player.act('write-now');
   watch(0.2);
-  expect([director.pending, director.situation?.next]).toEqual([['write-now'], undefined]);
+  expect([player.pending, narrator.situation?.next]).toEqual([['write-now'], undefined]);
 });
 
 test('a second cut waits for the new leader, and an action that can never happen is refused', async () => {
-  const { lab, director, watch, at } = await directed();
+  const { lab, player, watch, at } = await directed();
   at(300);
-  director.act('cut');
-  director.act('cut');
+  player.act('cut');
+  player.act('cut');
   watch(10);
   expect(new Set(lab.engine?.recording().match(/partition.*/g)).size).toBe(2);
   at(lab.view.now, 'heal', 'crash 1', 'crash 2', 'crash 3', 'crash 4', 'crash 5');
-  director.act('crash');
+  player.act('crash');
   watch(1);
-  expect([director.isRefused, director.pending]).toEqual([true, []]);
-  director.act('repair');
-  expect(director.isRefused).toBe(false);
+  expect([player.remark, player.pending]).toEqual([lab.t('calm.refused'), []]);
+  player.act('repair');
+  expect(player.remark).toBeUndefined();
 });
 
 test('a waiting action does not reach into another run', async () => {
-  const { lab, director, watch } = await directed();
-  director.act('cut');
+  const { lab, player, watch } = await directed();
+  player.act('cut');
   lab.restart({});
   watch(15);
   expect(lab.engine?.recording()).toBe('');
 });
 
 test('a value travels, is counted, and reaches a store only when it is applied', async () => {
-  const { lab, director, at } = await directed();
-  const carried = () => lab.view.messages.flatMap((each) => carriedBy(each, lab.view, director.values) ?? []);
+  const { lab, run, at } = await directed();
+  const carried = () => lab.view.messages.flatMap((each) => carriedBy(each, lab.view, run.values) ?? []);
   at(225, 'put x 1');
   expect(carried()).toEqual(['x = 1']);
   at(245);
   expect(carried()).toHaveLength(4);
-  expect(tallyOf(lab.view, director.values)).toMatchObject({ kind: 'copies', have: 1, needed: 3, all: 5 });
+  expect(tallyOf(lab.view, run.values)).toMatchObject({ kind: 'copies', have: 1, needed: 3, all: 5 });
   at(265);
-  expect(tallyOf(lab.view, director.values)?.kind).toBe('committed');
-  expect([1, 2].map((id) => storedOn(director.values, id)?.text)).toEqual(['1', undefined]);
+  expect(tallyOf(lab.view, run.values)?.kind).toBe('committed');
+  expect([1, 2].map((id) => storedOn(run.values, id)?.text)).toEqual(['1', undefined]);
 });
 
 test('neither the headline nor the narrator reassures while a request hangs', async () => {
-  const { lab, director, titles, watch, at } = await directed();
+  const { lab, player, narrator, titles, watch, at } = await directed();
   at(300, 'crash 2', 'crash 3', 'crash 4', 'put z 9');
   watch(40);
   expect(titles).toEqual(['C1 is stuck: S1 reaches only 2 of 5.']);
   expect(lab.feed.told?.event.kind).not.toBe('quiet');
-  expect(director.situation?.next).toBe('restart');
-  director.act('restart');
+  expect(narrator.situation?.next).toBe('restart');
+  player.act('restart');
   watch(30);
   expect(titles.at(-1)).toBe('z = 9 is committed.');
 });
 
 test('a request without any leader is stuck, and "Why?" explains majorities', async () => {
-  const { lab, director, titles, at } = await directed();
+  const { lab, narrator, titles, at } = await directed();
   at(300, 'crash 1', 'crash 2', 'crash 3', 'put z 9');
   expect(titles.at(-1)).toBe('C1 is stuck: no leader can be elected.');
-  expect(ruleText(director.situation?.why ?? '', lab.t)).toContain('any two majorities share a server');
+  expect(ruleText(narrator.situation?.why ?? '', lab.t)).toContain('any two majorities share a server');
 });
 
 test.each([[['crash 1', 'crash 2', 'crash 3']], [['partition 1 | 2 3 4 5']]])('a request is not stuck while its result travels: %j', async (lines) => {
@@ -141,14 +141,14 @@ test('a leader that crashes before anybody has heard of it is told as lost', asy
 });
 
 test('after a cut the next steps lead to the old leader, and back', async () => {
-  const { director, titles, watch, at } = await directed();
+  const { player, narrator, titles, watch, at } = await directed();
   at(300);
-  director.act('cut');
+  player.act('cut');
   watch(20);
-  expect([titles.at(-1), director.situation?.next]).toEqual(['Two leaders!', 'ask-old']);
-  director.act('ask-old');
+  expect([titles.at(-1), narrator.situation?.next]).toEqual(['Two leaders!', 'ask-old']);
+  player.act('ask-old');
   watch(1);
-  expect([titles.at(-1), director.situation?.next]).toEqual(['C1 is stuck: S1 reaches only 2 of 5.', 'heal']);
+  expect([titles.at(-1), narrator.situation?.next]).toEqual(['C1 is stuck: S1 reaches only 2 of 5.', 'heal']);
   // The old leader's follower only sends the client back to it.
   watch(8);
   expect(titles.at(-2)).toBe('Two leaders!');
@@ -168,16 +168,16 @@ test('candidates of different terms are named in the order of their ids', async 
 });
 
 test('busy clients can be switched on and off, with words for every moment', async () => {
-  const { lab, director, watch } = await directed();
+  const { lab, player, watch } = await directed();
   for (const step of ['work', 'lose', 'cut', 'crash', 'repair'] as const) {
-    director.act(step);
+    player.act(step);
     watch(20, 100);
   }
   expect(lab.engine?.working()).toBe(true);
-  director.act('work');
+  player.act('work');
   expect(lab.engine?.working()).toBe(false);
   expect(lab.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
-  expect([lab.loss, lab.view.cuts]).toEqual([0, []]);
+  expect([lab.engine?.loss(), lab.view.cuts]).toEqual([0, []]);
 });
 
 test('at high speed the headline still names the request', async () => {
@@ -196,19 +196,19 @@ test.each([
   ['two-leaders', 'after an action', 4],
   ['figure-8', 'after an action', 1], // only the reader starts its elections
 ])('in the challenge %s, %s, time runs at %i times its speed', async (id, when, factor) => {
-  const { lab, director, at } = await directed();
+  const { lab, at } = await directed();
   const file = readFileSync(new URL(`../../core/cli/gallery/challenges/${id}.json`, import.meta.url), 'utf8');
   new ChallengeSession(lab, lab.challenge(file)).begin();
   at(100, ...(when === 'untouched' ? [] : ['cut 1 2']));
-  expect(director.span(100, 0)).toBeCloseTo(100 * lab.playback.speed * factor);
+  expect(lab.playback.pacer?.(100, 0)).toBeCloseTo(100 * lab.playback.speed * factor);
 });
 
 test('Figure 8 stops at each picture of the paper, and ends with a next step', async () => {
-  const { lab, director, watch } = await directed();
+  const { lab, run, narrator, watch } = await directed();
   lab.playFile(scenario('figure-8'), 'figure-8');
   const stops = [1, 2, 3, 4].map(() => {
     watch(75, 100);
-    return [lab.playback.playing, director.situation?.next, director.values.logs.map((log) => log.map(({ term }) => term).join('')).join(' ')];
+    return [lab.playback.playing, narrator.situation?.next, run.values.logs.map((log) => log.map(({ term }) => term).join('')).join(' ')];
   });
   expect(stops).toEqual([
     [false, 'play', '12 12 1 1 1'],
@@ -219,8 +219,8 @@ test('Figure 8 stops at each picture of the paper, and ends with a next step', a
 });
 
 test('in a figure, Figure 8 plays through its parts', async () => {
-  const { lab, director, watch } = await directed();
-  director.scenario.stopsAtParts = false;
+  const { lab, run, watch } = await directed();
+  run.pace.stopsAtParts = false;
   lab.playFile(scenario('figure-8'), 'figure-8');
   watch(300, 100);
   expect(lab.view.now).toBe(lab.story?.until);
@@ -239,10 +239,10 @@ test.each([
   ['figure-8', 12_000, true],
   ['bugs/no-noop', 1000, false],
 ])('in %s at %i ms, entry 1 is drawn as committed: %s', async (id, tick, expected) => {
-  const { lab, director, at } = await directed();
+  const { lab, run, at } = await directed();
   lab.playFile(scenario(id), id);
   at(tick);
-  expect(isCommitted(director.values, director.values.logs[0]![0]!)).toBe(expected);
+  expect(isCommitted(run.values, run.values.logs[0]![0]!)).toBe(expected);
 });
 
 test('a message that overtakes another is no news, but stays among all events', async () => {

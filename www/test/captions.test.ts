@@ -3,11 +3,12 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { inScenario } from '../src/controller/scenario-words.ts';
+import { inScenario } from '../src/simulation/scenario-words.ts';
 import { placesOf } from '../src/panels/scrubber-marks.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
-import { runLine } from '../src/simulation/command-runner.ts';
+import { runLine } from '../src/player/console.ts';
 import { Lab } from '../src/simulation/lab.ts';
+import { SimulatedRun } from '../src/simulation/simulated-run.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -18,8 +19,7 @@ const fileOf = (id: string): string =>
   readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
 const USUAL = { title: 'Usual.', more: 'Usual reason.' };
 
-async function playing(id: string): Promise<Lab> {
-  const lab = new Lab();
+async function playing(id: string, { lab } = new SimulatedRun()): Promise<Lab> {
   await lab.open({ servers: 5, clients: 2 }, '1');
   lab.playFile(fileOf(id), id);
   return lab;
@@ -43,12 +43,13 @@ test('all captions are known from the start, and each is reached in both directi
 });
 
 test('a caption replaces both lines of the headline, until the reader acts', async () => {
-  const lab = await playing('figure-7');
+  const run = new SimulatedRun();
+  const lab = await playing('figure-7', run);
   lab.captions.go(1);
   const told = inScenario(USUAL, lab, undefined);
   expect(told).toMatchObject({ title: 'S1 starts an election in term 8.', scenario: { note: '2 of 8' } });
   expect(told.more).toMatch(/^S4 and S5 refuse/);
-  runLine(lab, 'crash 1');
+  await runLine(run, 'crash 1');
   expect(inScenario(USUAL, lab, undefined)).toMatchObject({
     ...USUAL,
     scenario: { name: 'Figure 7: repairing the logs' },

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 
 import { teachingPartition } from '../src/player/steps.ts';
-import { pageWords, parsePageCommand } from '../src/simulation/console-commands.ts';
+import { pageWords, parsePageCommand } from '../src/player/console-commands.ts';
 import type { ClientView } from '../src/engine/engine.ts';
 import { LabError, toLabError } from '../src/engine/errors.ts';
 import { menuItems } from '../src/cluster/menu-items.ts';
-import { excerpt, quotedOffer, Transcript } from '../src/simulation/console-transcript.ts';
+import { excerpt, quotedOffer, Transcript } from '../src/run/transcript.ts';
 import { aCluster, aServer } from './views.ts';
 
 const failure = (call: () => unknown): LabError => {

@@ -1,15 +1,14 @@
-/** The page's director over the real core, without a browser. */
+/** The player over the real core, without a browser. */
 import { readFileSync } from 'node:fs';
 
 import { beforeAll, expect, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { ValueReader } from '../src/controller/value-reader.ts';
-import { Director } from '../src/controller/director.ts';
-import { OVERTURE_SEED } from '../src/controller/overture.ts';
-import { wordsOf } from '../src/controller/situation.ts';
-import { runLines } from '../src/simulation/command-runner.ts';
-import { Lab } from '../src/simulation/lab.ts';
+import { ClusterPlayer } from '../src/player/cluster-player.ts';
+import { INTRODUCTION_SEED } from '../src/simulation/introduction.ts';
+import { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { wordsOf } from '../src/simulation/situation.ts';
+import { runLines } from '../src/player/console.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -26,20 +25,15 @@ beforeAll(() => {
   vi.spyOn(Date, 'now').mockReturnValue(0);
 });
 
-/** The real core under a director, with frames at simulated times. */
+/** The player on the real core, with frames at simulated times. */
 export async function directed() {
-  const lab = new Lab();
-  await lab.open({ servers: 5, clients: 2 }, OVERTURE_SEED);
-  const reader = new ValueReader(lab);
-  const director = new Director(lab, reader);
+  const run = new SimulatedRun();
+  const [{ lab, narrator }, player] = [run, new ClusterPlayer(run)];
+  await lab.open({ servers: 5, clients: 2 }, INTRODUCTION_SEED);
   const titles: string[] = [];
-  lab.playback.pacer = director.span;
-  lab.onframe = (moment) => {
-    director.follow();
-    reader.read(moment);
-    if (lab.engine !== undefined) lab.feed.read(lab.engine, lab.view);
-    lab.feed.tell(moment.realTime, moment.playing);
-    const { title, more } = wordsOf(director.tell(moment), lab.t);
+  player.onframe = (moment) => {
+    run.headline(moment, player);
+    const { title, more } = wordsOf(narrator.situation!, lab.t);
     expect(title + more).not.toMatch(/[{}]|undefined/);
     if (title !== titles.at(-1)) titles.push(title);
   };
@@ -50,8 +44,8 @@ export async function directed() {
   };
   const at = (tick: number, ...lines: string[]): void => {
     lab.moved((engine) => engine.seek(tick));
-    runLines(lab, lines);
+    void runLines(run, lines);
     frame?.(time);
   };
-  return { lab, director, titles, watch, at };
+  return { run, lab, player, narrator, titles, watch, at };
 }

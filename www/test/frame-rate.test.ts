@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { Engine } from '../src/engine/engine.ts';
-import { Playback, type Clock } from '../src/simulation/playback.ts';
+import { Playback, type Clock } from '../src/run/playback.ts';
 
 // Uses the real core and its budget of real time: the timing of frames must not influence the run.
 

@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-import { inScenario } from '../src/controller/scenario-words.ts';
-import { wordsOf } from '../src/controller/situation.ts';
+import { inScenario } from '../src/simulation/scenario-words.ts';
+import { wordsOf } from '../src/simulation/situation.ts';
 import { directed } from './directed.ts';
 
 const read = (name: string): string =>
@@ -13,7 +13,7 @@ const read = (name: string): string =>
 const MOMENTS = 12;
 
 test('the headlines of all scenarios', async () => {
-  const { lab, director, at } = await directed();
+  const { lab, narrator, at } = await directed();
   const lines: string[] = [];
   for (const { id } of JSON.parse(read('index'))) {
     lab.playFile(read(id), id);
@@ -22,9 +22,9 @@ test('the headlines of all scenarios', async () => {
     let before = '';
     for (const tick of [...even, ...lab.captions.list.map((each) => each.tick)].sort((a, b) => a - b)) {
       at(tick);
-      const situation = director.situation!;
+      const situation = narrator.situation!;
       const usual = { ...wordsOf(situation, lab.t), next: situation.next };
-      const { title, next = '' } = inScenario(usual, lab, director.violation?.tick);
+      const { title, next = '' } = inScenario(usual, lab, narrator.violation?.tick);
       const line = [usual.title, usual.more, title === usual.title ? '' : title.slice(0, 24), next].join(' | ').trim();
       if (line !== before) lines.push(`${tick} ${line}`);
       before = line;

@@ -1,25 +1,22 @@
-import { readFileSync } from 'node:fs';
-
 import { expect, test, vi } from 'vitest';
 
 import type { HappeningView } from '../src/engine/evidence.ts';
 import { EMPTY_VIEW, fractionOf } from '../src/engine/frame.ts';
-import { loadLiveTools, type LiveNodes } from '../src/engine/live-tools.ts';
+import { LiveRun } from '../src/own-raft/live/live-run.ts';
 import { spelled, wordsIn } from '../src/own-raft/trace/commands.ts';
-import { Actor } from '../src/own-raft/live/actor.ts';
-import { headlineOf } from '../src/own-raft/live/headline.ts';
-import { Viewer } from '../src/own-raft/live/viewer.ts';
 import { entryNamer } from '../src/own-raft/feed/entry-names.ts';
 import { Failovers } from '../src/own-raft/live/failovers.ts';
 import type { Feed } from '../src/own-raft/feed/feed.ts';
 import { Picture } from '../src/own-raft/feed/picture.ts';
-import { Player } from '../src/own-raft/feed/playhead.ts';
-import { ProgramFeed } from '../src/own-raft/feed/program-feed.ts';
+import { Playhead } from '../src/own-raft/feed/playhead.ts';
 import { FRESH } from '../src/own-raft/feed/start.ts';
 import { Turns } from '../src/own-raft/live/turns.ts';
 import type { Recording } from '../src/own-raft/trace/recording.ts';
 import { openCluster, type Cluster } from '../src/own-raft/sandbox/cluster.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
+import { feedOf } from './feeds.ts';
+import { ClusterPlayer } from '../src/player/cluster-player.ts';
+import { runLine, runTyped } from '../src/player/console.ts';
 import { answerText } from '../src/run/command.ts';
 
 vi.mock('../src/own-raft/sandbox/cluster.ts', () => ({ openCluster: vi.fn<typeof openCluster>() }));
@@ -37,9 +34,9 @@ function played(isSteered = true) {
     next = callback;
     return 1;
   };
-  const player = new Player(state as unknown as Feed, { now: () => 0, request, cancel: () => undefined });
+  const player = new Playhead(state as unknown as Feed, { now: () => 0, request, cancel: () => undefined });
   player.playback.onframe = () => player.follow();
-  player.setSpeed(1);
+  player.playback.speed = 1;
   const frames = (count: number): void => {
     for (let left = count; left > 0; left--) {
       player.playback.invalidate();
@@ -51,7 +48,7 @@ function played(isSteered = true) {
 
 test('the picture waits for the feed, which is asked to stay a little ahead', () => {
   const { player, state, asked, frames } = played();
-  player.setSpeed(0.5);
+  player.playback.speed = 0.5;
   player.playback.play();
   frames(10);
   expect([player.now, asked.at(-1)]).toEqual([0, 26]);
@@ -67,7 +64,7 @@ test('the picture waits for the feed, which is asked to stay a little ahead', ()
 test('a held message stays in its place while time runs', () => {
   const flight = { m: 1, kind: 0, from: 0, to: 1, sent_at: 100, due_at: 110, held_at: 104 };
   const picture = new Picture({
-    core: { moment: () => ({}) },
+    core: { moment: () => ({ servers: [] }) },
     growing: { scene: () => ({ messages: [flight] }) },
     view: () => EMPTY_VIEW,
     words: () => undefined,
@@ -150,38 +147,12 @@ test.each([
 });
 
 const ENGLISH = speechIn('en');
-const TOOLS = new WebAssembly.Module(
-  readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)),
-);
-const { default: Raft } = (await import(new URL('../../tests/programs/raft.mjs', import.meta.url).href)) as {
-  default: new (init: object) => { step(input: object): object };
-};
-
-/** The feed of a whole Raft, without a sandbox. `instead` may give another output for an input. */
-async function feedOf(start = FRESH, instead?: (input: { timer?: unknown }, server: number) => object | undefined) {
-  const tools = await loadLiveTools(TOOLS);
-  const servers: InstanceType<typeof Raft>[] = [];
-  const exchange = (server: number, line: string): string => {
-    const input = JSON.parse(line) as { line: number; init?: object; timer?: unknown };
-    if (input.init !== undefined) servers[server] = new Raft(input.init);
-    return JSON.stringify({ line: input.line, ...(instead?.(input, server) ?? servers[server]?.step(input)) });
-  };
-  let nodes: LiveNodes | undefined;
-  const order = (text: string): Promise<string> => {
-    if (nodes === undefined || text.includes('"do":"begin"')) nodes = new tools.LiveNodes();
-    return Promise.resolve(nodes.order(text, exchange));
-  };
-  vi.mocked(openCluster).mockResolvedValue({ order, trouble: undefined, close: () => undefined });
-  const feed = new ProgramFeed({ name: 'raft.mjs', bytes: new Uint8Array() }, start);
-  await feed.ready;
-  return feed;
-}
 
 /** A feed in which the reader has put a value. */
 async function feedWithAction() {
   const feed = await feedOf();
   await feed.skipTo(1000);
-  await feed.act(['put x 1']);
+  await feed.act('put x 1');
   await feed.skipTo(1100);
   return feed;
 }
@@ -199,7 +170,7 @@ test('actions that do not fit one build are kept for the next, until the reader 
   const leaderless = await feedOf((await feedWithAction()).again, ({ timer }) => (timer ? {} : undefined));
   expect(leaderless.remark?.(ENGLISH)).toContain('1 did not fit');
   expect((await feedOf(leaderless.again)).actions.map(({ line }) => line)).toEqual([expect.stringContaining('put x')]);
-  await leaderless.act(['crash 1']);
+  await leaderless.act('crash 1');
   expect((await feedOf(leaderless.again)).actions.map(({ line }) => line)).toEqual(['crash 1']);
 });
 
@@ -219,12 +190,12 @@ test.each([
 
 test('each line that can be done makes a branch in the past, and no other does', async () => {
   const feed = await feedWithAction();
-  await expect(feed.act(['crash banana'], 500)).rejects.toThrow('banana');
+  await expect(feed.act('crash banana', 500)).rejects.toThrow('banana');
   expect([feed.branches.length, feed.end]).toEqual([1, 1100]);
-  await expect(feed.act(['restart 1'], 500)).rejects.toThrow('is running');
+  await expect(feed.act('restart 1', 500)).rejects.toThrow('is running');
   expect([feed.branches.length, feed.end, feed.actions.length]).toEqual([1, 1100, 1]);
-  await feed.act(['> crash 1'], 500);
-  await feed.act(['ｃｒａｓｈ ２'], 400);
+  await feed.act('> crash 1', 500);
+  await feed.act('ｃｒａｓｈ ２', 400);
   expect(feed.branches).toHaveLength(3);
   expect(feed.actions).toMatchObject([{ at: 400, line: 'crash 2' }]);
 });
@@ -233,7 +204,7 @@ test('a branch runs on after a start that has failed', async () => {
   const feed = await feedWithAction();
   await feed.begin({ kind: 'saved', text: '{"live":1' });
   expect(feed.trouble).toBeDefined();
-  await feed.act(['crash 1'], 500);
+  await feed.act('crash 1', 500);
   feed.reach(600, false);
   await feed.settled();
   expect([feed.trouble, feed.end]).toEqual([undefined, 600]);
@@ -241,50 +212,50 @@ test('a branch runs on after a start that has failed', async () => {
 
 /** The parts of the screen, without a DOM. `look` draws a frame, and returns its headline. */
 function staged(feed: Feed) {
-  const player = new Player(feed, { now: () => 0, request: () => 1, cancel: () => undefined });
-  const viewer = new Viewer(feed.recording as Recording, () => undefined);
-  const stage = { feed, player, speech: ENGLISH, view: EMPTY_VIEW, changed: () => undefined };
-  const actor = new Actor(stage);
+  vi.stubGlobal('requestAnimationFrame', () => 1);
+  const run = new LiveRun(feed);
+  const player = new ClusterPlayer(run);
   const look = (): string => {
-    player.follow();
-    viewer.follow(feed, player, player.now, ENGLISH);
-    viewer.judge();
-    viewer.look(player.record);
-    stage.view = viewer.picture.view;
-    actor.follow(viewer.calls);
-    return headlineOf(feed, viewer, [], ENGLISH).title;
+    const moment = { fraction: 0, realTime: 0, playing: false };
+    run.playback.pause();
+    run.playback.onframe(moment);
+    return run.headline(moment, player).title;
   };
-  return { player, actor, look };
+  // A run begins to play by itself, and asks the feed for more.
+  vi.spyOn(run.playback, 'play').mockReturnValue();
+  look();
+  return { run, player, look };
 }
 
 test('a refusal ends with its reason', async () => {
   const feed = await feedOf();
-  const { actor, look } = staged(feed);
-  actor.send({ client: 1, verb: 'put', key: 'sky', value: 'rain' });
-  await expect.poll(() => actor.note).toContain('leader');
+  const { player, look } = staged(feed);
+  await player.send(1, { verb: 'put', key: 'sky', value: 'rain' });
+  expect(player.note).toContain('leader');
   look();
-  expect(actor.note).toContain('leader');
+  expect(player.note).toContain('leader');
   await feed.skipTo(1000);
   look();
-  expect(actor.note).toBeUndefined();
+  expect(player.note).toBeUndefined();
 });
 
 test('another run does not show the key of the one before', async () => {
-  const { actor } = staged(await feedOf());
-  actor.key = 'sky';
-  actor.forget();
-  expect(actor.key).toBeUndefined();
+  const { run, player, look } = staged(await feedOf());
+  player.choose('sky');
+  await runLine(run, 'reset');
+  look();
+  expect(run.key).toBeUndefined();
 });
 
 test('the headline says “No leader yet” only before the first', async () => {
   const feed = await feedWithAction();
-  await feed.act([0, 1, 2, 3, 4].flatMap((server) => [`crash ${server}`, `restart ${server}`]));
+  for (const server of [0, 1, 2, 3, 4]) for (const verb of ['crash', 'restart']) await feed.act(`${verb} ${server}`);
   expect(staged(feed).look()).toBe('There is no leader now.');
 });
 
 test('a failover of real servers has its duration, and stays in the headline until it is read', async () => {
   const feed = await feedWithAction();
-  await feed.act(['crash leader']);
+  await feed.act('crash leader');
   await feed.skipTo(3000);
   const happenings = feed.recording?.growing?.happenings(0) ?? [];
   const [old, next] = happenings.filter(({ kind }) => kind === 'elected');
@@ -296,7 +267,7 @@ test('a failover of real servers has its duration, and stays in the headline unt
   const title = `S${next?.server} took over from S${old?.server} in ${Math.round((next?.time ?? 0) - (last?.t ?? 0))} ms.`;
   const { look } = staged(Object.assign(feed as Feed, { kind: 'servers' }));
   expect(look().replace(/\s/g, ' ')).toBe(title);
-  await feed.act([`restart ${old?.server}`]);
+  await feed.act(`restart ${old?.server}`);
   expect(look()).toContain('took over');
   await feed.skipTo(11_000);
   expect(look()).toContain('is the leader');
@@ -334,7 +305,7 @@ test('a replay has a pace for each stretch; its end or a jump brings real time b
   expect([player.now, playback.playing, playback.speed]).toEqual([135, false, 1]);
   player.replay(100, stretches);
   player.toEnd();
-  expect([player.now, playback.speed, player.isPaced]).toEqual([5000, 1, false]);
+  expect([player.now, playback.speed, playback.isPaced]).toEqual([5000, 1, false]);
 });
 
 test('the calls of a waiting client are sent in turn, and the note ends with the queue', async () => {
@@ -346,12 +317,13 @@ test('the calls of a waiting client are sent in turn, and the note ends with the
     text.includes('"do":"call"') && feed.calls.some(({ returned }) => returned === undefined)
       ? `{"now":${feed.end * 1000},"refused":"busy"}\n`
       : order(text);
-  const { actor } = staged(feed);
+  const { player } = staged(feed);
   await feed.skipTo(1000);
-  await actor.type('put sky rain\nappend sky bow\nget sky');
-  expect(actor.note).toContain('waits its turn');
+  await runTyped(player.run, 'put sky rain\nappend sky bow');
+  await player.send(1, { verb: 'get', key: 'sky' });
+  expect(player.note).toContain('waits its turn');
   await feed.skipTo(2000);
-  expect([actor.note, ...feed.calls.map(({ answer }) => answerText(answer!))]).toEqual([
+  expect([player.note, ...feed.calls.map(({ answer }) => answerText(answer!))]).toEqual([
     undefined,
     'OK',
     'OK',
@@ -362,6 +334,6 @@ test('the calls of a waiting client are sent in turn, and the note ends with the
 
 test('a frozen leader is newer than the last reply', async () => {
   const feed = await feedWithAction();
-  await feed.act(['pause leader']);
+  await feed.act('pause leader');
   expect(staged(feed).look()).toContain('is frozen');
 });

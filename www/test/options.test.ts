@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 
-import { parseSeed, parseSpeed, readOptions, writeOptions } from '../src/simulation/url-options.ts';
+import { parseSeed, parseSpeed } from '../src/player/numbers.ts';
+import { readOptions, writeOptions } from '../src/simulation/url-options.ts';
 import { parseLanguage } from '../src/i18n/language.ts';
 import { textIn } from '../src/simulation/scenario.ts';
 

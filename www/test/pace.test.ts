@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { Pace } from '../src/controller/refresh-pace.ts';
+import { Pace } from '../src/screen/refresh-pace.ts';
 
 /**
  * Simulates frames and returns the times of the refreshes. A frame with a refresh takes `after` ms, others `otherwise`.

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { texts } from '../src/i18n/texts.ts';
-import { parsePageCommand } from '../src/simulation/console-commands.ts';
+import { parsePageCommand } from '../src/player/console-commands.ts';
 import {
   paletteEntries,
   findEntries,

@@ -8,7 +8,7 @@ import { timeText, translator } from '../src/i18n/translate.ts';
 import { narrate } from '../src/narration/event-text.ts';
 import { fateText } from '../src/panels/entry-card.ts';
 import { fateOf, rowOf } from '../src/run/entry-fate.ts';
-import { speedText } from '../src/simulation/playback.ts';
+import { speedText } from '../src/run/playback.ts';
 
 beforeAll(() => void initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) }));
 

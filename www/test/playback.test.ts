@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
-import { Playback, positionOf, speedAt, speedText } from '../src/simulation/playback.ts';
-import type { Clock, Timeline } from '../src/simulation/playback.ts';
+import { Playback, positionOf, speedAt, speedText } from '../src/run/playback.ts';
+import type { Clock, Timeline } from '../src/run/playback.ts';
 
 /** Frames that the test triggers by hand. */
 function byHand() {

@@ -1,24 +1,23 @@
 import { expect, test } from 'vitest';
 
 import { clientItems } from '../src/cluster/menu-items.ts';
-import { wordsOf } from '../src/controller/situation.ts';
+import { wordsOf } from '../src/simulation/situation.ts';
 import { requestLine } from '../src/player/steps.ts';
 import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
-import { undoAction } from '../src/simulation/command-runner.ts';
 import { storedOn, valueIn } from '../src/run/values.ts';
 import { directed } from './directed.ts';
 
 /** The run after the introduction: S3 leads, and x is 1. */
 async function introduced() {
   const run = await directed();
-  run.director.introduce(true);
+  run.narrator.introduce(true);
   /** Executes lines, and lets the cluster settle. */
   const after = (...lines: string[]): void => {
     run.at(run.lab.view.now, ...lines);
     run.at(run.lab.view.now + 1000);
   };
-  const words = () => wordsOf(run.director.situation!, run.lab.t);
-  const shown = () => [1, 2, 3, 4, 5].map((id) => storedOn(run.director.values, id)?.text);
+  const words = () => wordsOf(run.narrator.situation!, run.lab.t);
+  const shown = () => [1, 2, 3, 4, 5].map((id) => storedOn(run.run.values, id)?.text);
   return { ...run, after, words, shown };
 }
 
@@ -45,13 +44,13 @@ const TEXTS = [
 ];
 
 test('any text is stored as it was typed, is read back, and survives a link', async () => {
-  const { lab, director, after, words } = await introduced();
+  const { lab, run, after, words } = await introduced();
   for (const text of TEXTS) {
     after(
       requestLine(lab.view, 2, { verb: 'put', key: text, value: text }),
       requestLine(lab.view, 2, { verb: 'append', key: text, value: text }),
     );
-    expect([director.key, valueIn(director.values.servers[0]!, text)]).toEqual([text, text + text]);
+    expect([run.key, valueIn(run.values.servers[0]!, text)]).toEqual([text, text + text]);
     after(requestLine(lab.view, 2, { verb: 'put', key: text, value: text }));
     const [, get] = clientItems(lab.view.clients[0]!, text);
     after(...(get?.kind === 'action' ? get.lines : []));
@@ -65,20 +64,20 @@ test('any text is stored as it was typed, is read back, and survives a link', as
 });
 
 test('the servers show the key of the latest request, or the chosen one, and the actions use it', async () => {
-  const { lab, director, after, shown } = await introduced();
+  const { lab, run, player, after, shown } = await introduced();
   after();
   expect(shown()[0]).toBe('x = 1');
   after('put name Alice', 'put city Paris');
   expect(shown()[0]).toBe('Paris');
   after('get name');
   expect(shown()).toEqual(Array(5).fill('Alice'));
-  director.choose('no such');
+  player.choose('no such');
   expect(shown()[0]).toBe('–');
-  director.act('write');
+  player.act('write');
   expect(lab.engine?.recording()).toMatch(/put "no such" 4\n?$/);
   lab.restart({});
   after();
-  expect(director.key).toBeUndefined();
+  expect(run.key).toBeUndefined();
 });
 
 test.each([
@@ -86,10 +85,10 @@ test.each([
   ['pause 2', 'S2', 'is frozen'],
   ['partition 3 4 | 1 2 5', 'S3', 'cannot reach the leader'],
 ])('after %s the headline has the answer, and names %s', async (fault, name, cause) => {
-  const { director, after, words } = await introduced();
+  const { run, after, words } = await introduced();
   after('put sky rain');
   after(fault);
-  const leader = director.values.servers
+  const leader = run.values.servers
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.current_term - a.current_term)[0]!.id;
   after(`append sky bow @${leader}`);
@@ -105,15 +104,15 @@ test.each([
   expect(words().title).toBe('C1 reads “1”.');
   after('get moon');
   expect(words().title).toBe('C1 finds no value for “moon”.');
-  const { servers } = director.values;
+  const { servers } = run.values;
   expect(0 < lagOf(servers[Number(name[1]) - 1]!, servers)).toBe(true);
   expect(lagOf(servers[0]!, servers)).toBe(0);
 });
 
 test('an answer is told while another client is stuck, and does not hide it', async () => {
-  const { lab, director, at, after, words } = await introduced();
+  const { lab, run, at, after, words } = await introduced();
   after('partition 3 4 | 1 2 5', 'c1 retry 5000', 'put y 1 @3');
-  const leader = director.values.servers.find(({ id, role }) => role === 'leader' && id !== 3)!.id;
+  const leader = run.values.servers.find(({ id, role }) => role === 'leader' && id !== 3)!.id;
   at(lab.view.now, `c2 get x @${leader}`);
   at(lab.view.now + 100);
   expect(words()).toEqual({ title: 'C2 reads “1”.', more: 'C1 is stuck: S3 reaches only 2 of 5.' });
@@ -130,11 +129,11 @@ test('the answer to the reader is told among busy clients', async () => {
 });
 
 test('the table prefers the chosen key and those that differ, and knows which keys the core does not list', async () => {
-  const { director, lab, at, after, shown } = await introduced();
+  const { run, lab, at, after, shown } = await introduced();
   after('put a 1', 'put b 1', 'put c 1');
-  const before = director.values.servers;
+  const before = run.values.servers;
   after('put c 2');
-  const { servers } = director.values;
+  const { servers } = run.values;
   expect(columnsOf(servers, [], undefined, 2)).toEqual(['a', 'b']);
   expect(columnsOf(servers, before, 'x', 2)).toEqual(['c', 'x']);
   for (let i = 0; i < 200; i++) {
@@ -143,16 +142,16 @@ test('the table prefers the chosen key and those that differ, and knows which ke
   }
   at(lab.engine!.now());
   after('get x');
-  expect([valueIn(director.values.servers[0]!, 'x'), shown()[0]]).toEqual([null, '?']);
+  expect([valueIn(run.values.servers[0]!, 'x'), shown()[0]]).toEqual([null, '?']);
 });
 
 const WIPE_ALL = [1, 2, 3, 4, 5].map((id) => `wipe ${id}`);
 const RESTART_ALL = [1, 2, 3, 4, 5].map((id) => `restart ${id}`);
 
 test('the dare is won with the last disk, stays won when the judges object, and is taken back by undo', async () => {
-  const { lab, director, titles, watch, at, after } = await introduced();
+  const { run, lab, narrator, titles, watch, at, after } = await introduced();
   watch(0.1);
-  expect(director.situation).toMatchObject({ name: 'turn', next: 'learn' });
+  expect(narrator.situation).toMatchObject({ name: 'turn', next: 'learn' });
   for (const line of WIPE_ALL) after(line);
   expect(titles.slice(-5)).toEqual([
     ...[1, 2, 3, 4].map((id) => `S${id} has lost its disk. x is still on ${5 - id} of 5.`),
@@ -160,7 +159,7 @@ test('the dare is won with the last disk, stays won when the judges object, and 
   ]);
   const won = lab.view.now;
   after(...RESTART_ALL);
-  expect([0 < lab.view.violations, titles.at(-1), director.situation?.next]).toEqual([
+  expect([0 < lab.view.violations, titles.at(-1), narrator.situation?.next]).toEqual([
     true,
     'You did it: x is gone.',
     'disks',
@@ -173,7 +172,7 @@ test('the dare is won with the last disk, stays won when the judges object, and 
   after();
   expect(titles.at(-1)).toBe('After a wiped disk, a property is violated.');
   at(won - 1);
-  undoAction(lab);
+  void run.undo();
   at(lab.view.now - 1);
   expect(titles.at(-1)).toBe('S4 has lost its disk. x is still on 1 of 5.');
 });
@@ -207,19 +206,19 @@ test.each([
 });
 
 test('the dare is not won if x was never committed', async () => {
-  const { director, at } = await directed();
+  const { narrator, at } = await directed();
   at(225, 'put x 1');
   at(240, ...WIPE_ALL);
-  expect(director.situation?.name).toBe('stuck.leaderless');
+  expect(narrator.situation?.name).toBe('stuck.leaderless');
 });
 
 test('the introduction names Raft, and explains its words', async () => {
-  const { lab, director, watch } = await directed();
-  director.introduce(false);
+  const { lab, narrator, watch } = await directed();
+  narrator.introduce(false);
   const said = new Set<string>();
   for (let i = 0; i < 26; i++) {
     watch(1);
-    said.add(Object.values(wordsOf(director.situation!, lab.t)).join(' '));
+    said.add(Object.values(wordsOf(narrator.situation!, lab.t)).join(' '));
   }
   expect([...said].join('\n')).toMatch(
     /^This is Raft.*\n.*Each election starts a new term.*\n.*no-op, an empty entry[^]*Checkers verify each such property[^]*Learn Raft/,

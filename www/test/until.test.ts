@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { pageWords } from '../src/simulation/console-commands.ts';
+import { pageWords } from '../src/player/console-commands.ts';
 import { conditionText } from '../src/narration/condition-text.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { LabError, toLabError } from '../src/engine/errors.ts';

@@ -93,7 +93,7 @@ test('each client sends one request at a time', async () => {
   vi.stubGlobal('fetch', () => new Promise((resolve) => void replies.push(resolve)));
   const feed = openWatch(`#own-raft&watch=7300.${LINK.secret}`);
   const sent = (): string[] => feed.calls.map(({ command }) => lineOf(command));
-  await feed.act(['put x 1', 'append x 2', 'get x', 'c2 get y']);
+  for (const line of ['put x 1', 'append x 2', 'get x', 'c2 get y']) await feed.act(line);
   expect(sent()).toEqual(['put x 1', 'get y']);
   replies[0]?.(Response.json({ result: 'OK' }));
   await expect.poll(sent).toEqual(['put x 1', 'get y', 'append x 2']);

@@ -1,27 +1,17 @@
 /** One client of the ring: an SVG button with its name and, where there is room, what it asks or got. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
-import type { Engine } from '../engine/engine.ts';
 import type { ClientNode, ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { callsIn, answerText, lineOf, type Call } from '../run/command.ts';
+import { answerText, lineOf, type Call } from '../run/command.ts';
+import { isCrowded } from '../run/values.ts';
 import { serverBoxes, type Place } from './geometry.ts';
 import { fitted } from './message-glyphs.ts';
 import { halo, markSigns, markedName } from './party-marks.ts';
 import type { Scene } from './ring-layout.ts';
-import { isCrowded } from './seating.ts';
 import { hasLabel, type PartyState } from './server-node.ts';
 
 /** The size of the text below a client. */
 const FONT = 12;
-
-/** The latest call of each client. A crowd has no room for answers, so its histories are not read. */
-export function callsOf(engine: Engine, { clients }: ClusterView): readonly (Call | undefined)[] {
-  return clients.map(({ id, waiting, number, since }) => {
-    const command = waiting ? engine.command(id) : undefined;
-    if (command !== undefined) return { client: id, command, call: since };
-    return number === 0 || isCrowded(clients.length) ? undefined : callsIn(engine.client(id).history).at(-1);
-  });
-}
 
 /** What a client asks, or what it got; and the same for less room. */
 function textsOf(call: Call | undefined, t: Translate): readonly [string, string?] {

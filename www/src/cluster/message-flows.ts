@@ -5,8 +5,6 @@
  */
 import type { ClusterView, MessageInFlight, Party } from '../engine/frame.ts';
 
-/** From this speed on, in virtual ms per real ms, a message of 20 ms is visible for less than three frames. */
-export const FLOWS_FROM = 0.6;
 
 /** Real ms in which a flow without new messages fades to a third. */
 const MEMORY = 450;

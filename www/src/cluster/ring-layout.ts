@@ -1,5 +1,6 @@
 /** Computes the position of everything in the picture, in pixels, from a cluster and a size. Pure: no DOM, no clock. */
 import { fractionOf, type ClusterView, type MessageInFlight, type Party, type ServerNode } from '../engine/frame.ts';
+import { isCrowded } from '../run/values.ts';
 import { detour } from './detours.ts';
 import { besideDial, dialBox, dialPlace, type DialPlace } from './dial-place.ts';
 import {
@@ -23,7 +24,7 @@ import {
   type BrokenLink,
   type Wall,
 } from './partition-walls.ts';
-import { inRows, isCrowded, roomAbove, seat, type Seating } from './seating.ts';
+import { inRows, roomAbove, seat, type Seating } from './seating.ts';
 
 export interface Scene extends Seating {
   readonly size: Size;

@@ -1,4 +1,5 @@
 /** Seats the servers on a ring, the first on top and the others clockwise, and the clients below them. Pure. */
+import { isCrowded } from '../run/values.ts';
 import { WORDY, clientBox, onRing, serverBoxes, touch, type Place, type Ring, type Size } from './geometry.ts';
 
 export interface Seating {
@@ -15,11 +16,6 @@ const NARROW = 480;
 const SQUEEZES = [1, 0.9, 0.8, 0.7];
 /** The room of a client among many. */
 const PILL = { width: 36, height: 24 };
-
-/** Whether the clients are so many that each is only a small label. */
-export function isCrowded(clients: number): boolean {
-  return 8 < clients;
-}
 
 /** page/first-picture.css repeats these measures for five servers. */
 export function seat(count: number, clients: number, size: Size): Seating {

@@ -36,7 +36,7 @@ import { COMMANDS, referenceIn } from '../simulation/command-reference.ts';
 import type { Complete } from '../panels/console.ts';
 import { signal } from '../ui/view-events.ts';
 import type { Panel } from '../ui/tabs.ts';
-import type { ActionId } from '../ui/actions.ts';
+import type { ActionId } from '../player/actions.ts';
 
 /** What the page provides for the palette's entries. */
 export interface PaletteHost {
@@ -353,7 +353,7 @@ export class KvraftPalette extends Translated {
         signal(this, 'lab-run', { lines: action.lines });
         break;
       case 'jump':
-        signal(this, 'lab-jump', { way: action.way });
+        signal(this, 'lab-action', { id: action.way < 0 ? 'earlier' : 'later' });
         break;
       case 'turn':
         host.run(action.turn, action.way);

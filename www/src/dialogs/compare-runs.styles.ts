@@ -114,21 +114,6 @@ export const besideStyles = css`
     border-top: 1px solid var(--line);
     background: var(--paper);
   }
-  .bar > button {
-    padding: 0;
-  }
-  .bar input {
-    flex: 1;
-    width: 3rem;
-  }
-  .bar output {
-    min-width: 4.5em;
-    font-weight: 650;
-    white-space: nowrap;
-  }
-  .bar select {
-    padding: 0 0.375rem;
-  }
   [aria-current='true'] {
     border-color: var(--ink);
     box-shadow: inset 0 0 0 1px var(--ink);
@@ -161,7 +146,8 @@ export const besideStyles = css`
       gap: var(--gap-1);
       padding-block: var(--gap-1);
     }
-    .bar .start {
+    kvraft-transport::part(speed),
+    kvraft-transport::part(reset) {
       display: none;
     }
     section {

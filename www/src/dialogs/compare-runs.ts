@@ -1,6 +1,5 @@
 /** Shows a scenario with a bug beside the same scenario without it: two clusters, one clock. Fetched on demand. */
 import { html, type TemplateResult } from 'lit';
-import { callsOf } from '../cluster/client-node.ts';
 import '../cluster/ring.ts';
 import type { KvraftRing } from '../cluster/ring.ts';
 import { loadCore, type Engine } from '../engine/engine.ts';
@@ -12,10 +11,13 @@ import { namedIn } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { LogMark } from '../panels/logs.ts';
 import '../panels/stores.ts';
-import { Playback, speedText, type Moment } from '../simulation/playback.ts';
+import { Player } from '../player/player.ts';
+import { Playback, SPEED_DEFAULT, type Moment } from '../run/playback.ts';
+import { Controls, reducedMotion } from '../screen/controls.ts';
+import { onPageKey } from '../screen/keyboard.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { storyOf, textIn } from '../simulation/scenario.ts';
-import { NO_VALUES, readValues, type Values } from '../run/values.ts';
+import { NO_VALUES, readValues, callsOf, type Values } from '../run/values.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -26,9 +28,8 @@ import { storyId } from './bug-catalog.ts';
 import { besideStyles } from './compare-runs.styles.ts';
 import { marksOf } from './lost-entry.ts';
 import { momentsOf, type PairMoment } from './pair-moments.ts';
+import { PairRun } from './pair-run.ts';
 import { Pair, corrected } from './paired-runs.ts';
-
-type Key = keyof typeof english;
 
 const sayIn = texts(english, chinese);
 
@@ -39,7 +40,6 @@ const SPENT = 8;
 const REFRESH = 125;
 /** The least number of indexes in view. */
 const COLUMNS = 4;
-const SPEEDS = [1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 4, 1, 4] as const;
 
 export interface BesideWish {
   readonly bug: string;
@@ -55,15 +55,12 @@ export interface BesideWish {
 /** Shows a bug beside the correct cluster. Throws a `LabError` if the scenario cannot be fetched. */
 export async function showBeside(root: ParentNode & Node, wish: BesideWish): Promise<KvraftBeside> {
   const { bug, language } = wish;
-  const [core, json] = await Promise.all([
-    loadCore(),
-    fetchScenario(storyId(bug)),
-  ]);
+  const [core, json] = await Promise.all([loadCore(), fetchScenario(storyId(bug))]);
   const broken = core.play(json);
   const story = storyOf(broken);
   const view = new KvraftBeside(new Pair(broken, core.play(corrected(json)), story?.until ?? 0), wish);
   view.about = story === undefined ? '' : textIn(story.caption, language);
-  view.speed = SPEEDS.filter((speed) => speed <= (story?.pace ?? 0)).at(-1) ?? SPEEDS[0];
+  view.speed = story?.pace ?? SPEED_DEFAULT;
   root.append(view);
   await view.updateComplete;
   view.show();
@@ -85,13 +82,12 @@ export class KvraftBeside extends Translated {
   about = '';
   readonly pair: Pair;
   readonly #wish: BesideWish;
-  readonly #playback = new Playback();
-  readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
-  #moments: readonly PairMoment[] = [];
+  readonly #run: PairRun;
+  readonly #playback: Playback;
+  readonly #controls: Controls;
   #values: readonly Values[] = [];
   /** The tick that the address names. */
   #rest: number | undefined;
-  #timeJumpCount = 0;
   #refreshed = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
@@ -102,18 +98,11 @@ export class KvraftBeside extends Translated {
     new FitText(this, '.words');
     this.ready = false;
     this.version = 0;
-    const playback = this.#playback;
-    playback.onframe = (moment) => this.#frame(moment);
-    playback.onchange = () => this.requestUpdate();
-    playback.attach({
-      advance: (ticks) => {
-        const to = Math.min(pair.until, pair.now + ticks);
-        pair.seek(to);
-        if (to === pair.until) playback.pause();
-        return ticks;
-      },
-      step: () => pair.step(1),
-    });
+    this.#run = new PairRun(pair);
+    this.#playback = this.#run.playback;
+    this.#controls = new Controls(this, new Player(this.#run));
+    this.#controls.player.onframe = (moment) => this.#frame(moment);
+    this.#controls.ownActions = { reset: () => this.#run.seek(0) };
   }
 
   set speed(speed: number) {
@@ -142,20 +131,22 @@ export class KvraftBeside extends Translated {
       this.#timer = setTimeout(() => this.#prepare());
       return;
     }
-    this.#moments = momentsOf(this.pair, this.#say, this.t);
+    this.#run.moments = momentsOf(this.pair, this.#say, this.t);
     this.ready = true;
-    this.#go(this.#wish.at ?? 0);
-    void this.updateComplete.then(() => {
-      if (!this.#calm.matches && this.#wish.at === undefined) this.#playback.play();
-      this.renderRoot.querySelector<HTMLElement>('.play')?.focus();
+    this.#run.seek(this.#wish.at ?? 0);
+    void this.updateComplete.then(async () => {
+      if (!reducedMotion.matches && this.#wish.at === undefined) this.#playback.play();
+      const bar = this.#controls.find('kvraft-transport');
+      await bar?.updateComplete;
+      return bar?.renderRoot.querySelector<HTMLElement>('.play')?.focus();
     });
   }
 
-  #closed(): void {
+  readonly #closed = (): void => {
     signal(this, 'lab-wait', { waits: false });
     this.remove();
     this.#wish.onclosed();
-  }
+  };
 
   close(): void {
     this.renderRoot.querySelector('dialog')?.close();
@@ -163,45 +154,6 @@ export class KvraftBeside extends Translated {
 
   get #say(): Say<typeof english> {
     return sayIn(this);
-  }
-
-  /** Goes to a tick, and continues from there. */
-  #go(tick: number): void {
-    this.pair.seek(tick);
-    this.#arrived();
-  }
-
-  #stayAt(tick: number): void {
-    this.#playback.pause();
-    this.#go(tick);
-  }
-
-  /** Goes to the next moment that explains the bug, or to the previous one. */
-  #turn(way: 1 | -1): void {
-    const { now } = this.pair;
-    const ticks = [0, ...this.#moments.map(({ tick }) => tick)];
-    this.#stayAt((0 < way ? ticks.find((tick) => now < tick) : ticks.filter((tick) => tick < now).at(-1)) ?? now);
-  }
-
-  #arrived(): void {
-    this.#timeJumpCount += 1;
-    this.#refreshed = Number.NEGATIVE_INFINITY;
-    this.#playback.moved();
-  }
-
-  #step(way: 1 | -1): void {
-    this.#playback.pause();
-    this.pair.step(way);
-    this.#arrived();
-  }
-
-  #toggle(): void {
-    const playback = this.#playback;
-    if (playback.playing) playback.pause();
-    else {
-      if (this.pair.until <= this.pair.now) this.#go(0);
-      playback.play();
-    }
   }
 
   #frame({ fraction, realTime, playing }: Moment): void {
@@ -218,55 +170,39 @@ export class KvraftBeside extends Translated {
       const view = run.view();
       if (ring === null) continue;
       ring.still = !playing;
-      ring.calm = this.#calm.matches;
-      ring.arrive(this.#timeJumpCount);
+      ring.calm = reducedMotion.matches;
+      ring.arrive(this.#run.jumps);
       ring.values = this.#values[i] ?? NO_VALUES;
       if (due) Object.assign(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]) });
-      ring.paint(view, view.now + (pair.now < pair.until ? fraction : 0), playing ? this.#playback.speed : 0, realTime, due);
+      ring.paint(
+        view,
+        view.now + (pair.now < pair.until ? fraction : 0),
+        playing ? this.#playback.speed : 0,
+        realTime,
+        due,
+      );
     }
     const rest = playing ? undefined : pair.now;
     if (rest !== this.#rest) this.#wish.onrest(rest);
     this.#rest = rest;
   }
 
-  #keydown(event: KeyboardEvent): void {
+  readonly #keydown = (event: KeyboardEvent): void => {
     // Keep the keys from the page behind, which has its own.
     if (event.key !== 'Escape') event.stopPropagation();
-    if (event.ctrlKey || event.metaKey || event.altKey || !this.ready) return;
-    const on = event.composedPath()[0];
-    if (on instanceof Element && on.matches('select, input')) return;
-    switch (event.key) {
-      case ' ':
-        if (on instanceof Element && on.matches('button')) return;
-        this.#toggle();
-        break;
-      case 'k':
-        this.#toggle();
-        break;
-      case 'ArrowRight':
-      case 'PageDown':
-        this.#turn(1);
-        break;
-      case 'ArrowLeft':
-      case 'PageUp':
-        this.#turn(-1);
-        break;
-      case '.':
-        this.#step(1);
-        break;
-      case ',':
-        this.#step(-1);
-        break;
-      default:
-        return;
-    }
-    event.preventDefault();
+    if (this.ready) onPageKey(event, this, this.#controls.actions);
+  };
+
+  protected override updated(): void {
+    if (!this.isConnected) return;
+    this.#controls.showMarks();
+    this.#controls.showTime();
   }
 
   override render(): TemplateResult {
     const { pair, ready } = this;
     const say = this.#say;
-    const moment = this.#moments.filter(({ tick }) => tick <= pair.now).at(-1);
+    const moment = this.#run.moments.filter(({ tick }) => tick <= pair.now).at(-1);
     const marks = ready ? marksOf(pair.broken, pair.violation, pair.lost) : [];
     return html`<dialog aria-labelledby="title" data-testid="beside" @keydown=${this.#keydown} @close=${this.#closed}>
       <div class="top">
@@ -292,7 +228,10 @@ export class KvraftBeside extends Translated {
     const view = run.view();
     const judge = run.violations()[0]?.judge;
     const key = `judge.${judge}`;
-    const verdict = judge === undefined ? this.#say('verdict.well') : this.#say('verdict.broken', { judge: isTextKey(key) ? t(key) : judge });
+    const verdict =
+      judge === undefined
+        ? this.#say('verdict.well')
+        : this.#say('verdict.broken', { judge: isTextKey(key) ? t(key) : judge });
     // Both sides show the same indexes.
     const last = Math.max(COLUMNS, ...this.#values.flatMap(({ servers }) => servers.map((each) => each.last_index)));
     return html`<section aria-label=${this.#say(side)} data-side=${side} .style=${`--servers: ${view.servers.length}`}>
@@ -304,54 +243,30 @@ export class KvraftBeside extends Translated {
         <kvraft-ring .acts=${false}></kvraft-ring>
         <kvraft-stores .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
       </div>
-      <kvraft-logs plain .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)} .timeJumpCount=${this.#timeJumpCount}
+      <kvraft-logs plain .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)} .timeJumpCount=${this.#run.jumps}
         .read=${(from: number, to: number) => (this.isConnected ? run.logs(from, to) : undefined)}></kvraft-logs>
     </section>`;
   }
 
   #notesOf(marks: readonly LogMark[]): ReadonlyMap<number, string> {
     const lacking = marks.filter(({ kind }) => kind === 'lacks');
-    return new Map(lacking.map(({ server, entry }) => [server, this.#say('lacks', { command: entry ? briefOf(entry).text || entry.text : '' })]));
+    return new Map(
+      lacking.map(({ server, entry }) => [
+        server,
+        this.#say('lacks', { command: entry ? briefOf(entry).text || entry.text : '' }),
+      ]),
+    );
   }
 
   #bar(current: PairMoment | undefined): TemplateResult {
-    const { pair } = this;
-    const { playing, speed } = this.#playback;
-    const button = (name: string, key: Key, path: string, act: () => void, kind = ''): TemplateResult => html`<button
-      class=${kind}
-      data-testid=${name}
-      aria-label=${this.#say(key)}
-      title=${this.#say(key)}
-      @click=${act}
-    >
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${path}></path></svg>
-    </button>`;
     return html`<div class="bar" role="group" aria-label=${this.#say('time')}>
-      ${button('beside-start', 'start', START, () => this.#go(0), 'start')}
-      ${button('beside-back', 'back', BACK, () => this.#step(-1))}
-      ${button('beside-play', playing ? 'pause' : 'play', playing ? PAUSE : PLAY, () => this.#toggle(), 'primary play')}
-      ${button('beside-step', 'step', STEP, () => this.#step(1))}
-      <output data-testid="beside-time">${timeText(pair.now)}</output>
-      <input
-        type="range"
-        min="0"
-        max=${pair.until}
-        .value=${String(pair.now)}
-        aria-label=${this.#say('time')}
-        aria-valuetext=${timeText(pair.now)}
-        data-testid="beside-range"
-        @input=${(event: Event) => this.#stayAt(Number((event.target as HTMLInputElement).value))}
-      />
-      <select
-        aria-label=${this.#say('speed')}
-        data-testid="beside-speed"
-        @change=${(event: Event) => (this.#playback.speed = Number((event.target as HTMLSelectElement).value))}
-      >
-        ${SPEEDS.map((each) => html`<option value=${each} ?selected=${each === speed}>${speedText(each)}</option>`)}
-      </select>
+      ${this.#controls.transport(['reset', 'back', 'play', 'step'])}
       <div class="moments">
-        ${this.#moments.map(
-          ({ name, tick }, i) => html`<button data-testid=${`go-${name}`} aria-current=${name === current?.name} title=${timeText(tick)} @click=${() => this.#stayAt(tick)}>
+        ${this.#run.moments.map(
+          (
+            { name, tick },
+            i,
+          ) => html`<button data-testid=${`go-${name}`} aria-current=${name === current?.name} title=${timeText(tick)} @click=${() => this.#run.captions.go(i)}>
             ${i + 1}. ${this.#say(`moment.${name}`)}
           </button>`,
         )}
@@ -363,13 +278,9 @@ export class KvraftBeside extends Translated {
 /** Tints in the correct run the places that are marked in the other, where it has an entry. */
 function litAt(marks: readonly LogMark[], correct: Engine): readonly LogMark[] {
   const { servers } = correct.view();
-  return marks.flatMap(({ server, index = 0 }) => (index <= (servers[server - 1]?.lastIndex ?? 0) ? [{ kind: 'lit', server, index }] : []));
+  return marks.flatMap(({ server, index = 0 }) =>
+    index <= (servers[server - 1]?.lastIndex ?? 0) ? [{ kind: 'lit', server, index }] : [],
+  );
 }
-
-const START = 'M3 3h1.8v10H3zM13 3v10L5.5 8z';
-const BACK = 'M9.5 3v10L3 8zM11 3h2v10h-2z';
-const STEP = 'M6.5 3v10L13 8zM3 3h2v10H3z';
-const PLAY = 'M4 2.5v11l9.5 -5.5z';
-const PAUSE = 'M4 3h3v10H4zM9 3h3v10H9z';
 
 customElements.define('kvraft-beside', KvraftBeside);

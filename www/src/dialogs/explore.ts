@@ -7,11 +7,11 @@ import { texts } from '../i18n/texts.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { loadTools, type FindingView } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
+import { parseSeed } from '../player/numbers.ts';
 import { Explorer, LATEST, numberOf, pageThread, VERSION, worker, type Report } from './explore-workers.ts';
 import { errorText, grouped, isTextKey, timeText, type Say } from '../i18n/translate.ts';
 import { explore } from '../i18n/en/explore.ts';
 import { explore as chinese } from '../i18n/zh-cn/explore.ts';
-import { parseSeed } from '../simulation/url-options.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface ExploreActions {

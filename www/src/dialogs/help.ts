@@ -1,5 +1,5 @@
 /** The help sheet: the five things that people need first, the guides, and then every sign, key and command. */
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { reference } from '../i18n/en/reference.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { Translated } from '../ui/translated.ts';
@@ -7,7 +7,7 @@ import { helpStyles } from './help.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn, type ReferenceKey } from '../simulation/command-reference.ts';
 import { SIGNS } from './help-legend.ts';
-import { ACTIONS, type Action } from '../ui/actions.ts';
+import { ACTIONS, type Action, type ActionRuns } from '../player/actions.ts';
 
 /** The rows of keys. Rows without keys take them from the actions; the others are keys that single views handle. */
 const KEYS: readonly (readonly [meaning: ReferenceKey, keys?: readonly string[]])[] = [
@@ -39,9 +39,9 @@ const KEYS: readonly (readonly [meaning: ReferenceKey, keys?: readonly string[]]
   ['key.tab', ['Tab']],
 ];
 
-/** The keys of all actions in a row. On a Mac, ⌘ replaces Ctrl. */
-function keysOf(meaning: ReferenceKey): readonly string[] {
-  const actions = Object.values<Action>(ACTIONS).filter(({ label }) => label === meaning);
+/** The keys of the available actions in a row. On a Mac, ⌘ replaces Ctrl. */
+function keysOf(meaning: ReferenceKey, available: ActionRuns): readonly string[] {
+  const actions = Object.entries<Action>(ACTIONS).flatMap(([id, action]) => (action.label === meaning && id in available ? action : []));
   const keys = actions.flatMap((action) => action.keys);
   const [key = ''] = keys;
   if (key.startsWith('Ctrl ')) return [key, key.replace('Ctrl', '⌘')];
@@ -68,11 +68,15 @@ function guideOf(name: string): string {
 export class KvraftHelp extends Translated {
   static override styles = [shared, dialogStyles, helpStyles, SIGNS.styles];
 
+  #available: ActionRuns = {};
+
   get open(): boolean {
     return this.renderRoot?.querySelector('dialog')?.open ?? false;
   }
 
-  show(): void {
+  show(available: ActionRuns): void {
+    this.#available = available;
+    this.requestUpdate();
     this.renderRoot.querySelector('dialog')?.showModal();
   }
 
@@ -122,8 +126,8 @@ export class KvraftHelp extends Translated {
         <summary>${t('help.keys')}</summary>
         <dl class="keys">
           ${KEYS.map(
-            ([meaning, keys = keysOf(meaning)]) =>
-              html`<div>
+            ([meaning, keys = keysOf(meaning, this.#available)]) =>
+              keys.length === 0 ? nothing : html`<div>
                 <dt>${keys.map((key) => html`<kbd>${isKey(key) ? t(key) : key}</kbd> `)}</dt>
                 <dd>${t(meaning)}</dd>
               </div>`,

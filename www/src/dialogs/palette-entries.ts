@@ -1,8 +1,10 @@
 /** The list of everything that can be done on the page, for the palette's search. Pure. */
 import type { Filling } from '../i18n/message.ts';
+import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { RANDOM_REQUESTS, teachingPartition } from '../player/steps.ts';
+import type { Turn } from '../run/run.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
-import { PAGE_WORDS } from '../simulation/console-commands.ts';
+import { PAGE_WORDS } from '../player/console-commands.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { bestFit } from '../ui/fuzzy-match.ts';
 import type { GalleryEntry } from '../simulation/scenario-files.ts';
@@ -11,12 +13,11 @@ import type { palette as english } from '../i18n/en/palette.ts';
 import { linkItems, menuItems, messageItems } from '../cluster/menu-items.ts';
 import { describe } from '../narration/message-text.ts';
 import { bugName, type Exhibit } from './bug-catalog.ts';
-import { SERVERS_MAX, parseSeed, parseSpeed, type Theme } from '../simulation/url-options.ts';
-import { speedText } from '../simulation/playback.ts';
+import { SERVERS_MAX, type Theme } from '../simulation/url-options.ts';
+import { speedText } from '../run/playback.ts';
 import type { Preset } from '../engine/settings.ts';
-import type { Turn } from '../simulation/time-travel.ts';
 import { PANELS, type Panel } from '../ui/tabs.ts';
-import { type ActionId, ACTIONS } from '../ui/actions.ts';
+import { type ActionId, ACTIONS } from '../player/actions.ts';
 
 export type PaletteText = keyof typeof english;
 export type Group = Extract<PaletteText, `group.${string}`>;

@@ -343,7 +343,7 @@ export class KvraftShareMore extends Translated {
       return [blob, ending];
     });
     this.left = undefined;
-    if (this.checkVisibility()) signal(this, 'lab-play', { playing: false });
+    if (this.checkVisibility()) signal(this, 'lab-pause', null);
   }
 
   /** Creates and saves a file, and reports the result. */

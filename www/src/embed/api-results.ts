@@ -3,8 +3,9 @@ import type { Engine, TraceFormat } from '../engine/engine.ts';
 import { LabError, mistake } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
 import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { KvraftOutcome, KvraftResult, KvraftState, KvraftVerdict, KvraftViolation } from './api.ts';
-import { runLine } from '../simulation/command-runner.ts';
+import { runLine } from '../player/console.ts';
 
 /** After this many virtual ms without a reply, none is expected. */
 const UNANSWERED = 600_000;
@@ -57,21 +58,23 @@ export function violationOf({ judge, tick, text, code, facts }: ReturnType<Engin
 }
 
 /** Runs a command, as if typed. Throws its error. */
-export function outcomeOf(lab: Lab, line: string): KvraftOutcome {
-  const said = runLine(lab, line);
+export function outcomeOf(run: SimulatedRun, line: string): KvraftOutcome {
+  const said = runLine(run, line);
   if (said instanceof LabError) throw said;
-  return said ?? { kind: 'done', line: line.trim() };
+  if (said === undefined || said instanceof Promise) return { kind: 'done', line: line.trim() };
+  return said.kind === 'done' ? said : { kind: 'submitted', client: said.client, number: said.number };
 }
 
 /**
  * Passes a command to a client and waits for the reply. If time is paused, simulates until the reply. Rejects if the
  * text is not a command, or if no reply can come.
  */
-export async function answerTo(lab: Lab, command: string): Promise<KvraftResult> {
+export async function answerTo(run: SimulatedRun, command: string): Promise<KvraftResult> {
   if (!/^\s*(c\d+\s+)?(put|append|get|delete|cas)\b/i.test(command)) {
     throw mistake('not-a-command', '“{found}” is no command such as put x 1.', { found: command });
   }
-  const outcome = outcomeOf(lab, command);
+  const { lab } = run;
+  const outcome = outcomeOf(run, command);
   if (outcome.kind !== 'submitted') throw mistake('not-a-command', '“{found}” asks nobody.', { found: command });
   const { client, number } = outcome;
   const asked = lab.engine;

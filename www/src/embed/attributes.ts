@@ -1,5 +1,6 @@
 /** Reads the attributes of `<kvraft-lab>`. An invalid value is reported and replaced by the default. Pure. */
-import { parseName, parseSeed, parseServers, parseSpeed, parseTheme, parseTick } from '../simulation/url-options.ts';
+import { parseSeed, parseSpeed } from '../player/numbers.ts';
+import { parseName, parseServers, parseTheme, parseTick } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftTheme, KvraftView } from './api.ts';
 
 export const VIEWS: readonly KvraftView[] = ['ring', 'stores', 'form', 'log', 'spacetime', 'history', 'inspector', 'console'];

@@ -1,5 +1,5 @@
 /** Limits the steps in a headline to those that a figure's controls allow. Pure. */
-import type { Headline } from '../panels/headline.ts';
+import type { Headline } from '../run/headline.ts';
 import type { Step } from '../run/step.ts';
 import type { KvraftControls } from './api.ts';
 

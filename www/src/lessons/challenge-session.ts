@@ -49,7 +49,7 @@ export class ChallengeSession {
     this.#lab.playFile(this.view.scenario, this.id, 'challenge');
     this.#engine = this.#lab.engine;
     this.solvedBefore = isSolved(this.id);
-    this.#lab.guard = this.#guard;
+    this.#lab.rules = this;
     this.follow();
   }
 
@@ -63,7 +63,7 @@ export class ChallengeSession {
 
   readonly allows = (line: string): boolean => this.#closed || this.#core.allows(line);
 
-  readonly #guard = (line: string): void => {
+  readonly check = (line: string): void => {
     if (!this.#core.allows(line)) {
       throw mistake('not-allowed', 'The challenge does not allow this.');
     }
@@ -117,7 +117,7 @@ export class ChallengeSession {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    if (this.#lab.guard === this.#guard) this.#lab.guard = undefined;
+    if (this.#lab.rules === this) this.#lab.rules = undefined;
     this.#core.free();
   }
 }

@@ -1,6 +1,6 @@
 /** Plays a film for an element, frame by frame. With reduced motion, a film starts at its end. */
 import type { ReactiveController, ReactiveControllerHost } from 'lit';
-import { browserClock } from '../simulation/playback.ts';
+import { Playback } from '../run/playback.ts';
 import type { Film } from './film.ts';
 
 export class Projector implements ReactiveController {
@@ -12,16 +12,22 @@ export class Projector implements ReactiveController {
   readonly #host: ReactiveControllerHost;
   readonly #known = new WeakSet<Film>();
   #film: Film | undefined;
-  #frame = 0;
-  #isPlaying = false;
+  readonly #playback = new Playback();
 
   constructor(host: ReactiveControllerHost) {
     this.#host = host;
     host.addController(this);
+    this.#playback.speed = 1;
+    this.#playback.attach({
+      advance: (ms) => {
+        this.#show(this.position + ms);
+        return ms;
+      },
+    });
   }
 
   hostDisconnected(): void {
-    browserClock.cancel(this.#frame);
+    this.#playback.stop();
   }
 
   /** Shows a film. It plays only the first time, and only if it is `wanted`. */
@@ -35,28 +41,27 @@ export class Projector implements ReactiveController {
   }
 
   play(from = 0): void {
-    const start = browserClock.now() - from;
-    const show = (): void => {
-      this.seek(browserClock.now() - start);
-      this.#isPlaying = this.position < (this.#film?.length ?? 0);
-      if (this.#isPlaying) this.#frame = browserClock.request(show);
-    };
-    show();
+    this.#playback.play();
+    this.#show(from);
   }
 
   /** Pauses, or plays on; at the end, plays again. */
   toggle(): void {
-    if (this.#isPlaying) this.seek(this.position);
+    if (this.#playback.playing) this.seek(this.position);
     else this.play(this.position === this.#film?.length ? 0 : this.position);
   }
 
   /** Stops at a position. */
   seek(position: number): void {
-    browserClock.cancel(this.#frame);
-    this.#isPlaying = false;
+    this.#playback.pause();
+    this.#show(position);
+  }
+
+  #show(position: number): void {
     const length = this.#film?.length ?? 0;
     this.position = Math.min(position, length);
     this.seen ||= this.position === length;
+    if (this.position === length) this.#playback.pause();
     this.#host.requestUpdate();
   }
 }

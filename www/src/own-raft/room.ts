@@ -1,6 +1,7 @@
 /** The room for the reader's own Raft: its door, or the result of a file. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import type { ActionRuns } from '../player/actions.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
 import { ADDRESS, NO_SOLUTIONS, showInAddress } from './address.ts';
@@ -20,6 +21,7 @@ import { sayingOf, type Pass } from './intake/opened.ts';
 import type { Program } from './program/program.ts';
 import { idsText, readingCard, readingText, type CardActions } from './intake/reading-card.ts';
 import './result/result.ts';
+import type { KvraftOwnResult } from './result/result.ts';
 import { roomStyles } from './room.styles.ts';
 import type { EditorHost } from './controls/source.ts';
 import { speechIn } from './speech.ts';
@@ -91,6 +93,14 @@ export class KvraftOwnRaft extends Translated {
     else if (intake.problem === undefined)
       (find('kvraft-live:not([hidden]), kvraft-own-result, .found') ?? find('h2'))?.focus();
     find('.notices')?.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** The actions of the run that is shown. */
+  get actions(): ActionRuns {
+    const shown = this.#live.isShown
+      ? this.#live.screen
+      : this.renderRoot.querySelector<KvraftOwnResult>('kvraft-own-result');
+    return shown?.controls.actions ?? {};
   }
 
   /** A file of actions is for the live run, and any other for the intake. */

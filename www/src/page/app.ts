@@ -1,24 +1,24 @@
 import { ContextProvider } from '@lit/context';
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { ClusterView } from '../engine/frame.ts';
+import type { KvraftOwnRaft } from '../own-raft/room.ts';
+import { ClusterScreen } from '../screen/cluster-screen.ts';
+import { addSimulatorPanels } from '../screen/simulator-panels.ts';
+import { announcer, storeTable } from '../screen/templates.ts';
 import { choicesFor } from '../simulation/run-address.ts';
 import { faultsOf } from '../engine/settings.ts';
 import { LabError } from '../engine/errors.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
 import { loadFirstTexts, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
-import { followViews } from '../controller/view-handlers.ts';
-import { onPageKey, redirectStrayKey } from '../controller/keyboard.ts';
+import { onPageKey, redirectStrayKey } from '../screen/keyboard.ts';
+import { SimulatedRun } from '../simulation/simulated-run.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
-import { Lab } from '../simulation/lab.ts';
-import { fetchNotation } from '../narration/event-text.ts';
 import { writeLink } from '../simulation/run-link.ts';
 import { bugName, fetchExhibits, storyId, type Exhibit } from '../dialogs/bug-catalog.ts';
 import { readOptions, writeOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import { paintInWorker } from '../cluster/painter-thread.ts';
-import { Presenter, partsOf } from '../controller/presenter.ts';
 import { recalledLanguage, recalledLevel, recalledTheme, reflect } from '../simulation/browser-storage.ts';
-import { textIn } from '../simulation/scenario.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { OpenedHistory } from './history-file.ts';
 import { appStyles } from './app.styles.ts';
@@ -33,9 +33,8 @@ import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
 import type { Stage } from '../diagrams/stages.ts';
 import type { Panel } from '../ui/tabs.ts';
-import { FORK } from '../panels/transport.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
-import { runLine, undoAction } from '../simulation/command-runner.ts';
+import { runLine, runCommand } from '../player/console.ts';
 import type { PageState } from './page-state.ts';
 import { Opener } from './opener.ts';
 import { BesideHost } from './beside-host.ts';
@@ -47,15 +46,15 @@ import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
 import { startPage } from './startup.ts';
-import { calmLayout, type Contents } from './calm/layout.ts';
+import { wholePage, type Contents } from './layout/whole-page.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
 import { menuStyles } from '../ui/menu.styles.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
-import { CalmScreen } from './calm/screen.ts';
-import { topBar } from './calm/top-bar.ts';
-import { topBarStyles } from './calm/top-bar.styles.ts';
-import { withKey } from '../ui/actions.ts';
+import { PageLayout } from './layout/page-layout.ts';
+import { topBar } from './layout/top-bar.ts';
+import { topBarStyles } from './layout/top-bar.styles.ts';
+import { withKey, type ActionRuns } from '../player/actions.ts';
 import { nextTask } from '../engine/next-task.ts';
 
 const PARTS = 3;
@@ -119,12 +118,9 @@ export class KvraftApp extends LitElement implements PageState {
   readonly ready: Promise<void>;
 
   readonly #provider = new ContextProvider(this, { context: textsContext });
-  readonly #lab = new Lab();
-  readonly #part = partsOf(() => this.renderRoot);
-  readonly #presenter = new Presenter(this.#lab, this.#part, (text) => {
-    const place = this.renderRoot.querySelector('[data-testid=announcer]');
-    if (place !== null) place.textContent = text;
-  });
+  readonly #run = new SimulatedRun();
+  readonly #lab = this.#run.lab;
+  readonly #screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, this.#run);
   readonly #opener = new Opener(this, this.#lab);
   readonly #dialogs = new DialogHost(this);
   readonly #beside = new BesideHost(this);
@@ -137,19 +133,17 @@ export class KvraftApp extends LitElement implements PageState {
     () => void this.#dialogs.open('learn'),
     (): void => void this.#actions.switchLanguage(),
   );
-  readonly #actions = new PageActions(this, this.#lab, this.#presenter, this.#part, this.#opener, this.#dialogs, this.#lessons);
+  readonly #actions = new PageActions(this, this.#screen, this.#opener, this.#dialogs, this.#lessons);
   readonly #dialogActions = dialogActions({
     page: this,
-    lab: this.#lab,
-    presenter: this.#presenter,
-    part: this.#part,
+    screen: this.#screen,
     opener: this.#opener,
     lessons: this.#lessons,
     beside: this.#beside,
     keeper: new RunKeeper(this, this.#lab),
-    screen: () => this.#screen,
+    layout: () => this.#layout,
   });
-  readonly #screen: CalmScreen;
+  readonly #layout: PageLayout;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
   /** The bugs whose names were last requested. */
@@ -177,30 +171,18 @@ export class KvraftApp extends LitElement implements PageState {
     this.guided = undefined;
     this.names = false;
     this.panelsLoaded = false;
-    this.#screen = new CalmScreen(this, this.#lab, this.#presenter, {
+    this.#layout = new PageLayout(this, this.#screen, {
       beside: (bug) => void this.#beside.openOrTell(bug),
       lesson: (id) => void this.#lessons.open('lesson', id, true),
     });
     this.#texts = loadFirstTexts(this.language);
-    this.#presenter.level = recalledLevel();
-    if (this.#presenter.level === 'expert') void fetchNotation().then(() => this.#actions.speakTo(this.#presenter.level));
-    this.#lab.playback.speed = options.speed;
-    if (new URLSearchParams(location.search).has('speed')) this.#lab.ownSpeed = undefined;
-    this.#lab.playback.onchange = () => this.requestUpdate();
-    this.#lab.onchange = () => this.requestUpdate();
-    this.#lab.onframe = (moment) => {
-      this.#screen.prepare(moment);
-      this.#presenter.show(moment);
-      if (this.guide?.kind === 'challenge') this.guide.look();
-    };
-    this.#presenter.onchange = () => this.requestUpdate();
-    followViews(this, this.#lab, {
-      select: (selection) => (this.selection = selection),
-      restart: () => this.#opener.restart({}),
-      widen: () => (this.wide = !this.wide),
-    });
+    if (recalledLevel() === 'expert') this.#actions.speakTo('expert');
+    if (new URLSearchParams(location.search).has('speed')) this.#run.playback.speed = options.speed;
+    addSimulatorPanels(this.#screen, this);
+    this.#screen.eachFrame.push(() => this.guide?.kind === 'challenge' && this.guide.look());
+    onSignal(this, 'lab-widen', () => (this.wide = !this.wide));
     onSignal(this, 'lab-found', (found) => (this.found = found));
-    this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#screen);
+    this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#layout);
     const { beside, at } = options;
     if (beside !== undefined) void this.ready.then(() => this.#beside.openOrTell(beside, at));
   }
@@ -230,13 +212,13 @@ export class KvraftApp extends LitElement implements PageState {
     return this.#lab.engine?.end() ?? 0;
   }
   get stage(): Stage {
-    return this.#screen.shown.stage;
+    return this.#layout.shown.stage;
   }
   get branch(): number {
     return this.#lab.engine?.branch() ?? 0;
   }
   run(line: string): void {
-    runLine(this.#lab, line);
+    void runLine(this.#run, line);
   }
   play(): void {
     this.#lab.playback.play();
@@ -254,7 +236,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.#lab.travel.stepBack();
   }
   undo(): void {
-    undoAction(this.#lab);
+    void runCommand(this.#run, { kind: 'undo' });
   }
   openScenario(brought: string | Uint8Array, name = '', tell = true): Promise<LabError | undefined> {
     return this.#opener.open(brought, name, tell);
@@ -310,23 +292,18 @@ export class KvraftApp extends LitElement implements PageState {
 
   override render(): TemplateResult {
     const lab = this.#lab;
-    this.#presenter.selection = this.selection;
-    this.#presenter.historyFile = this.historyFile;
-    const t = translator(this.language);
-    this.#provider.setValue(t);
-    lab.t = t;
-    lab.language = this.language;
-    const isLesson = !this.#screen.isShown;
+    const { t } = lab;
+    const isLesson = !this.#layout.isShown;
     return html`
-      ${(isLesson && !this.own) || this.#screen.isSlide ? nothing : this.#header(t)}
+      ${(isLesson && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.own ? nothing : this.#lessons.wayBack(t)}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${isLesson || this.own ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
-      <div class="hidden-text" role="status" data-testid="announcer"></div>
-      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#screen.isSlide ? this.#slide(t) : calmLayout(this, lab, this.#screen, this.#contents(t), t)}</main>
+      ${announcer}
+      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : wholePage(this, this.#layout, this.#contents(t))}</main>
       ${this.#parts < PARTS ? nothing : this.#above(t)}
     `;
   }
@@ -351,55 +328,41 @@ export class KvraftApp extends LitElement implements PageState {
 
   #slide(t: Translate): TemplateResult | undefined {
     const headline = html`<kvraft-headline bare role="region" aria-label=${t('narrator.label')}></kvraft-headline>`;
-    return this.#screen.slide?.render(headline, () => void this.#actions.switchLanguage(), t);
+    return this.#layout.slide?.render(headline, () => void this.#actions.switchLanguage(), t);
   }
 
   #header(t: Translate): TemplateResult | undefined {
     const { place } = this.#ownRaft;
     if (place === 'embedded') return undefined;
     const { language, theme, names } = this;
-    const state = { ...this.#lab.start, language, theme, names, isExpert: this.#presenter.level === 'expert' };
-    return topBar({ ...state, place, leave: this.own ? this.#ownRaft.back : undefined }, this.#screen, this.#actions.header, t);
+    const state = { ...this.#lab.start, language, theme, names, isExpert: this.#run.narrator.level === 'expert' };
+    return topBar({ ...state, place, leave: this.own ? this.#ownRaft.back : undefined }, this.#layout, this.#actions.header, t);
   }
 
   #contents(t: Translate): Contents {
-    const lab = this.#lab;
     return {
       panels: this.#panels(t),
       guide: this.#lessons.render(t),
-      past: this.#presenter.pastNotice(),
       cluster: clusterPanel(this.#clusterState(), this.#clusterActions, t),
       caption: html`<p class="figure-caption" data-testid="figure-caption">
-        ${this.#presenter.told()} <span>${this.#figure(t)}</span>
+        ${this.#run.narrator.latest()} <span>${this.#figure(t)}</span>
       </p>`,
-      time: html`<kvraft-scrubber></kvraft-scrubber>
-        <button
-          class="plain"
-          popovertarget="futures"
-          data-testid="futures-button"
-          aria-label=${t('futures.button', { count: lab.travel.branches })}
-          title=${t('futures.label')}
-          ?hidden=${lab.travel.branches < 2}
-        >
-          <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d=${FORK}></path></svg
-          >${lab.travel.branches}
-        </button>`,
     };
   }
 
   #panels(t: Translate): Contents['panels'] {
     const { theme, wide, selection } = this;
     const loaded = (view: TemplateResult): TemplateResult | typeof nothing => (this.panelsLoaded ? view : nothing);
-    const search = html`<kvraft-search .level=${this.#presenter.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
+    const search = html`<kvraft-search .level=${this.#run.narrator.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
     return {
-      stores: { view: this.#screen.store.table(), beside: html`<span class="about">${t('stores.about')}</span>` },
+      stores: { view: storeTable(this.#screen.player), beside: html`<span class="about">${t('stores.about')}</span>` },
       logs: {
         view: loaded(html`<kvraft-logs .selection=${selection}></kvraft-logs>`),
         beside: html`<span class="about">${t('calm.logs.about')}</span>`,
       },
       'so-far': { view: html`<kvraft-so-far></kvraft-so-far>`, beside: this.#promises(t) },
       inspect: {
-        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${!this.#screen.choices.has('inspect')}></kvraft-inspector>`),
+        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${!this.#layout.choices.has('inspect')}></kvraft-inspector>`),
       },
       'space-time': { view: html`<kvraft-spacetime .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>` },
       history: { view: html`${this.#fileBar(t)}<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },
@@ -411,7 +374,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** Whether all promises hold; the button shows their judges. */
   #promises(t: Translate): TemplateResult {
-    const { promises: { all, broken }, shown } = this.#screen;
+    const { properties: { all, broken }, shown } = this.#layout;
     return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')}
       ?hidden=${all === 0} @click=${() => (shown.isTabbed && !shown.has('judges') ? shown.call('judges') : shown.toggle('judges'))}>
       ${broken === 0 ? t('calm.promises', { all }) : t('calm.promises.broken', { broken, all })}
@@ -447,16 +410,10 @@ export class KvraftApp extends LitElement implements PageState {
     </label>`;
   }
 
-  /** The title of the scenario; empty for a run without one. */
-  #title(): string {
-    const { story } = this.#lab;
-    return story === undefined ? '' : textIn(story.title, this.language);
-  }
-
   /** The caption of a printed figure, with the facts needed to open the same run again. */
   #figure(t: Translate): string {
     const { start, view } = this.#lab;
-    const facts = [this.#title(), t('title'), `${t('header.seed')} ${start.seed}`, timeText(view.now)];
+    const facts = [this.#lab.title, t('title'), `${t('header.seed')} ${start.seed}`, timeText(view.now)];
     return facts.filter((fact) => fact !== '').join(' · ');
   }
 
@@ -465,11 +422,11 @@ export class KvraftApp extends LitElement implements PageState {
     this.pause();
     this.requestUpdate();
     this.performUpdate();
-    this.#part('kvraft-ring')?.rest();
+    this.#screen.find('kvraft-ring')?.rest();
   };
 
   choose(panel: Panel): void {
-    this.#screen.shown.open(panel);
+    this.#layout.shown.open(panel);
   }
 
   /** The name of the history file, and the way back to the run. */
@@ -484,6 +441,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** Fetches the names of the run's bugs once for each set of them. Until then, their ids are shown. */
   protected override willUpdate(): void {
+    this.#provider.setValue((this.#lab.t = translator(this.language)));
     this.#lessons.follow();
     this.guided = this.guide?.kind;
     const bugs = this.#lab.bugs.join(' ');
@@ -498,7 +456,7 @@ export class KvraftApp extends LitElement implements PageState {
       load,
       selection: this.selection,
       names: this.names,
-      offersInspector: !this.#screen.shown.has('inspect'),
+      offersInspector: !this.#layout.shown.has('inspect'),
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
     };
   }
@@ -519,12 +477,11 @@ export class KvraftApp extends LitElement implements PageState {
     if (changed.has('theme')) {
       this.dispatchEvent(new CustomEvent('kvraft-theme', { detail: this.theme, bubbles: true }));
     }
-    this.#presenter.fillViews();
     if (load.kind === 'ready') {
       const { language: lang, theme } = this;
       const carried = origin.kind === 'file' ? origin.link : undefined;
       const link = carried && writeLink(carried, this.#lab.bookmarks.list);
-      const place = { caption: this.#screen.caption, isWholePage: 0 < captions.list.length && !captions.isPresented, step: this.#lessons.step, beside: this.#beside.shown };
+      const place = { caption: this.#layout.caption, isWholePage: 0 < captions.list.length && !captions.isPresented, step: this.#lessons.step, beside: this.#beside.shown };
       const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#lab.settings), ...place, lang, theme });
       reflect(query, this.own ? undefined : link);
       playback.invalidate();
@@ -536,11 +493,17 @@ export class KvraftApp extends LitElement implements PageState {
     return this.own || this.guided === 'lesson' ? undefined : () => this.#actions.run('play');
   }
 
+  readonly #alwaysActions: ActionRuns = { palette: () => this.#actions.run('palette'), help: () => this.#actions.run('help') };
+
+  shownActions(): ActionRuns {
+    if (!this.own) return this.#screen.actions;
+    return { ...this.#alwaysActions, ...this.renderRoot.querySelector<KvraftOwnRaft>('kvraft-own-raft')?.actions };
+  }
+
   readonly #onKey = (event: KeyboardEvent): void => {
     // A lesson and the reader's own Raft have their own keys.
     if (this.#dialogs.isModalOpen || (this.guided === 'lesson' && !this.own)) return;
-    const { run, runs } = this.#actions;
-    onPageKey(event, this, this.own ? { palette: () => run('palette'), help: () => run('help') } : { ...runs, ...this.#screen.captionRuns });
+    onPageKey(event, this, this.own ? this.#alwaysActions : this.#screen.actions, this.#actions.run);
   };
 }
 

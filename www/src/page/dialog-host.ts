@@ -3,6 +3,7 @@ import type { LitElement } from 'lit';
 import type { KvraftPalette } from '../dialogs/command-palette.ts';
 import type { KvraftExplorer } from '../dialogs/explore.ts';
 import type { KvraftHelp } from '../dialogs/help.ts';
+import type { ActionRuns } from '../player/actions.ts';
 import { LateFields } from '../ui/type-ahead.ts';
 import type { PageState } from './page-state.ts';
 
@@ -42,11 +43,11 @@ export class DialogHost {
     placeBeside(sheet, button.getBoundingClientRect());
   };
 
-  async showHelp(): Promise<void> {
+  async showHelp(actions: ActionRuns): Promise<void> {
     await import('../dialogs/help.ts');
     const help = this.#page.renderRoot.querySelector<KvraftHelp>('kvraft-help');
     await help?.updateComplete;
-    help?.show();
+    help?.show(actions);
   }
 
   async showPalette(label: string): Promise<void> {

@@ -11,12 +11,13 @@ import { isLocal, publicPage } from '../embed/hosted-page.ts';
 import { loadTools } from '../engine/engine.ts';
 import { withBugs } from '../engine/settings.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
-import type { FindPart, Presenter } from '../controller/presenter.ts';
 import type { LearnActions } from '../lessons/lessons-dialog.ts';
+import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { pageAddress, scenarioAddress } from '../simulation/run-address.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { BesideHost } from './beside-host.ts';
-import type { CalmScreen } from './calm/screen.ts';
+import type { PageLayout } from './layout/page-layout.ts';
 import type { RunKeeper } from './keep-run.ts';
 import type { LessonHost } from './lesson-host.ts';
 import type { Opener } from './opener.ts';
@@ -35,17 +36,16 @@ export interface DialogActions {
 
 export interface DialogNeeds {
   readonly page: PageState;
-  readonly lab: Lab;
-  readonly presenter: Presenter;
-  readonly part: FindPart;
+  readonly screen: ClusterScreen<SimulatedRun>;
   readonly opener: Opener;
   readonly lessons: LessonHost;
   readonly beside: BesideHost;
   readonly keeper: RunKeeper;
-  readonly screen: () => CalmScreen;
+  readonly layout: () => PageLayout;
 }
 
-export function dialogActions({ page, lab, presenter, part, opener, lessons, beside, keeper, screen }: DialogNeeds): DialogActions {
+export function dialogActions({ page, screen, opener, lessons, beside, keeper, layout }: DialogNeeds): DialogActions {
+  const { lab, narrator } = screen.run;
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
     stories: {
@@ -56,10 +56,10 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, bes
     },
     learn: { open: (kind, id) => lessons.open(kind, id, false) },
     share: {
-      seen: () => ({ lab, page: publicPage(pageAddress()), shows: (panel) => screen().shown.has(panel), key: screen().director.key }),
+      seen: () => ({ lab, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: lab.key }),
       link: (atMoment) => {
         // A link to a moment would open the whole page, so a slide is named by its step.
-        const step = atMoment && screen().isSlide ? `?caption=${Math.max(1, lab.captions.index + 1)}` : '';
+        const step = atMoment && layout().isSlide ? `?caption=${Math.max(1, lab.captions.index + 1)}` : '';
         return `${location.origin}${location.pathname}${step}${scenarioAddress(lab, atMoment && step === '')}`;
       },
       file: () => lab.file(),
@@ -68,9 +68,9 @@ export function dialogActions({ page, lab, presenter, part, opener, lessons, bes
         now: () => lab.view.now,
         isLocal: () => isLocal(pageAddress()),
         file: () => lab.file(),
-        drawing: () => part('kvraft-ring')?.drawing,
+        drawing: () => screen.find('kvraft-ring')?.drawing,
         step: () => page.renderRoot.querySelector<HTMLElement>('[data-testid=slide]'),
-        told: () => `${timeText(lab.view.now)} · ${presenter.told()}`,
+        told: () => `${timeText(lab.view.now)} · ${narrator.latest()}`,
         play: () => lab.playback.play(),
       },
     },

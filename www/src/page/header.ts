@@ -4,7 +4,7 @@ import type { TextKey, Translate } from '../i18n/translate.ts';
 import { OWN, SERVERS_MAX, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import type { Language } from '../i18n/language.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
-import type { ActionId } from '../ui/actions.ts';
+import type { ActionId } from '../player/actions.ts';
 
 export interface HeaderState {
   readonly seed: string;

@@ -1,8 +1,6 @@
 /** The actions behind the page's buttons, keys and palette. */
 import type { LitElement } from 'lit';
-import type { ActionId, ActionRuns } from '../ui/actions.ts';
-import type { FindPart, Presenter } from '../controller/presenter.ts';
-import { timeActions } from '../controller/view-handlers.ts';
+import { ACTIONS, type ActionId } from '../player/actions.ts';
 import type { PaletteHost } from '../dialogs/command-palette.ts';
 import { PRESETS, chosenAfter, withBugs } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
@@ -10,11 +8,14 @@ import { loadLanguage } from '../i18n/translate.ts';
 import { fetchNotation, type Level } from '../narration/event-text.ts';
 import type { KvraftSearch, SearchHost } from '../panels/event-search.ts';
 import type { JudgeActions } from '../panels/judges.ts';
+import { parseSeed } from '../player/numbers.ts';
+import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import { remember } from '../simulation/browser-storage.ts';
 import type { KvraftConsole } from '../panels/console.ts';
-import { runTyped, runLine } from '../simulation/command-runner.ts';
+import { runTyped } from '../player/console.ts';
 import type { Lab } from '../simulation/lab.ts';
-import { parseSeed, type Theme } from '../simulation/url-options.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { Theme } from '../simulation/url-options.ts';
 import type { DialogHost } from './dialog-host.ts';
 import type { HeaderActions } from './header.ts';
 import type { LessonHost } from './lesson-host.ts';
@@ -25,53 +26,41 @@ import type { PageState } from './page-state.ts';
 export class PageActions {
   readonly #page: PageState;
   readonly #lab: Lab;
-  readonly #presenter: Presenter;
+  readonly #screen: ClusterScreen<SimulatedRun>;
   readonly #opener: Opener;
   readonly #dialogs: DialogHost;
   readonly #lessons: LessonHost;
-  /** The page's implementation of each action. */
-  readonly runs: ActionRuns;
 
-  constructor(page: PageState, lab: Lab, presenter: Presenter, part: FindPart, opener: Opener, dialogs: DialogHost, lessons: LessonHost) {
+  constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, opener: Opener, dialogs: DialogHost, lessons: LessonHost) {
+    const { lab, narrator } = screen.run;
     this.#page = page;
     this.#lab = lab;
-    this.#presenter = presenter;
+    this.#screen = screen;
     this.#opener = opener;
     this.#dialogs = dialogs;
     this.#lessons = lessons;
-    const onRun: ActionRuns = {
-      ...timeActions(lab),
-      bookmark: () => void runLine(lab, 'bookmark'),
-      'new-seed': () => {
-        lab.newSeed();
-        page.selection = undefined;
-      },
-    };
-    const waiting = Object.entries(onRun).map(([id, run]) => [id, (way: 1 | -1) => opener.withCore(() => run(way))] as const);
-    this.runs = {
-      ...Object.fromEntries(waiting),
+    screen.ownActions = {
+      ...screen.ownActions,
+      reset: () => opener.restart({}),
+      'new-seed': () => opener.withCore(() => opener.restart({ seed: lab.randomSeed() })),
       palette: () => void dialogs.showPalette(lab.t('palette.label')),
-      'next-message': (way) => part('kvraft-ring')?.nextMessage(way),
-      names: () => {
-        page.names = !page.names;
-        lab.playback.invalidate();
-      },
+      names: () => (page.names = !page.names),
       search: () => void this.search(),
       console: () => void this.#openConsole(),
-      help: () => void dialogs.showHelp(),
-      deselect: () => {
-        page.selection = undefined;
-        lab.playback.invalidate();
-      },
+      help: () => void dialogs.showHelp(page.shownActions()),
       print: () => window.print(),
       build: () => void page.openBuild(),
       'own-raft': () => void page.openOwnRaft(),
-      level: () => this.speakTo(presenter.level === 'expert' ? 'newcomer' : 'expert'),
+      level: () => this.speakTo(narrator.level === 'expert' ? 'newcomer' : 'expert'),
     };
   }
 
-  /** Runs an action for its key, its button or its palette entry. */
-  readonly run = (id: ActionId, way: 1 | -1 = 1): void => this.runs[id]?.(way);
+  /** Runs an action for its key, its button or its palette entry. One on the run waits for the core. */
+  readonly run = (id: ActionId, way: 1 | -1 = 1): void => {
+    const effect = (): void => void this.#screen.actions[id]?.(way);
+    if ('on' in ACTIONS[id]) this.#opener.withCore(effect);
+    else effect();
+  };
 
   readonly dismissNotice = (): void => {
     this.#page.problems = [];
@@ -87,22 +76,16 @@ export class PageActions {
 
   /** Sets the audience of the narrator. */
   speakTo(level: Level): void {
-    this.#presenter.level = level;
+    this.#screen.run.narrator.level = level;
     remember('level', level);
-    const speak = (): void => {
-      this.#presenter.showEvents();
-      this.#page.requestUpdate();
-    };
-    speak();
-    if (level === 'expert') void fetchNotation().then(speak);
+    this.#screen.refill();
+    if (level === 'expert') void fetchNotation().then(() => this.#screen.refill());
   }
 
   async switchLanguage(next: Language = this.#page.language === 'en' ? 'zh-CN' : 'en'): Promise<void> {
     await loadLanguage(next);
     this.#page.language = next;
     remember('lang', next);
-    await this.#page.updateComplete;
-    this.#presenter.showEvents();
   }
 
   switchTheme(theme: Theme = nextTheme(this.#page.theme)): void {
@@ -112,7 +95,7 @@ export class PageActions {
 
   showAllEvents(all: boolean): void {
     this.#page.allEvents = all;
-    this.#presenter.allEvents = all;
+    this.#screen.run.narrator.hasAllEvents = all;
   }
 
   /** Opens or closes the search in events; its code is fetched on first use. */
@@ -145,7 +128,7 @@ export class PageActions {
       const field = page.renderRoot.querySelector<KvraftConsole>('kvraft-console');
       await field?.updateComplete;
       const { text = '', entered = false } = ahead?.() ?? {};
-      if (entered) runTyped(this.#lab, text);
+      if (entered) void runTyped(this.#screen.run, text);
       if (entered || text === '') field?.focus();
       else field?.offer(text);
     });
@@ -201,7 +184,7 @@ export class PageActions {
       language: this.#page.language,
       isOwn: this.#page.own,
     }),
-    complete: (line, cursor) => this.#presenter.complete(line, cursor),
+    complete: (line, cursor) => this.#screen.run.complete(line, cursor),
     run: this.run,
     forget: (tick) => {
       this.#lab.bookmarks.remove(tick);

@@ -7,6 +7,7 @@ import type { Stage } from '../diagrams/stages.ts';
 import type { Language } from '../i18n/language.ts';
 import type { TextKey } from '../i18n/translate.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
+import type { ActionRuns } from '../player/actions.ts';
 import type { OptionProblem, Theme } from '../simulation/url-options.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
 import type { Panel } from '../ui/tabs.ts';
@@ -43,6 +44,8 @@ export interface PageState extends LitElement {
   /** Whether the panels around the cluster are loaded. */
   panelsLoaded: boolean;
 
+  /** The actions that work on the screen that is shown. */
+  shownActions(): ActionRuns;
   /** Shows a panel: on a phone in place of the others, on a desktop with them. */
   choose(panel: Panel): void;
   /** Whether the room for the reader's own Raft is shown in place of the laboratory. */

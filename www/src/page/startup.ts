@@ -9,8 +9,8 @@ import { readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { openAt } from '../simulation/shared-run.ts';
 import { linkIn, type PageOptions } from '../simulation/url-options.ts';
-import { OVERTURE_SEED } from '../controller/overture.ts';
-import type { CalmScreen } from './calm/screen.ts';
+import { INTRODUCTION_SEED } from '../simulation/introduction.ts';
+import type { PageLayout } from './layout/page-layout.ts';
 import { firstInput } from './first-input.ts';
 import { firstPictureStart } from './first-picture.ts';
 import type { LessonHost } from './lesson-host.ts';
@@ -24,7 +24,7 @@ export async function startPage(
   lab: Lab,
   opener: Opener,
   lessons: LessonHost,
-  screen: CalmScreen,
+  layout: PageLayout,
 ): Promise<void> {
   // The core compiles while the texts load. `lab.open` reports a failure.
   loadCore().catch(() => undefined);
@@ -60,16 +60,16 @@ export async function startPage(
   const guided = lesson !== undefined || challenge !== undefined;
   const kept = isReload() && !guided ? recalledRun(location.search + location.hash) : undefined;
   const plain = !guided && kept === undefined && link === undefined && fetched === undefined && !isSet;
-  const introduces = plain && screen.isShown && location.search + location.hash === '';
-  const isBare = plain && screen.isBare && location.hash === '' && page.problems.length === 0;
+  const introduces = plain && layout.isShown && location.search + location.hash === '';
+  const isBare = plain && layout.isBare && location.hash === '' && page.problems.length === 0;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   // The page renders in several tasks, and the start of the run is another one.
   await page.updateComplete;
   await nextTask();
-  await lab.open({ servers, clients }, introduces ? OVERTURE_SEED : seed, plain ? undefined : begin);
-  if (screen.isSlide) await screen.fetchSlide();
-  if (options.view === 'page') screen.takeOver();
-  const panels = loadPanels(page, lab, screen, isBare ? firstInput(page.ownerDocument) : undefined);
+  await lab.open({ servers, clients }, introduces ? INTRODUCTION_SEED : seed, plain ? undefined : begin);
+  if (layout.isSlide) await layout.fetchSlide();
+  if (options.view === 'page') layout.takeOver();
+  const panels = loadPanels(page, lab, isBare ? firstInput(page.ownerDocument) : undefined);
   const ready = lab.load.kind === 'ready';
   const back = ready && typeof kept === 'object' && lab.resume(kept);
   if (kept !== undefined && !back) page.note = 'note.not-restored';
@@ -87,18 +87,18 @@ export async function startPage(
     page.guide?.kind === 'lesson';
   if (still) lab.playback.pause();
   else if (ready) lab.playback.play();
-  if (introduces && ready) screen.director.introduce(still, firstPictureStart(page.ownerDocument));
+  if (introduces && ready) layout.screen.run.narrator.introduce(still, firstPictureStart(page.ownerDocument));
   await panels;
 }
 
 /** Loads the panels after the cluster has been drawn, because it matters most; closed ones `later`, if that is given. */
-async function loadPanels(page: PageState, lab: Lab, screen: CalmScreen, later: Promise<void> | undefined): Promise<void> {
+async function loadPanels(page: PageState, lab: Lab, later: Promise<void> | undefined): Promise<void> {
   await nextFrameDrawn();
   // The closed panels need the rest of the texts. The page has a note for a part that is missing.
   void later
     ?.then(() => loadLanguage(page.language))
     .then(() => import('./panels.ts'))
-    .then(screen.refill, () => undefined);
+    .then(() => page.requestUpdate(), () => undefined);
   try {
     await Promise.all([import('./open-panels.ts'), later === undefined && import('./panels.ts')]);
   } catch (error) {

@@ -1,12 +1,12 @@
 /** The console: accepts commands and shows their results as selectable text. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { pageWords } from '../simulation/console-commands.ts';
+import { pageWords } from '../player/console-commands.ts';
 import { errorText, grouped, timeText } from '../i18n/translate.ts';
 import { Translated } from '../ui/translated.ts';
 import { consoleStyles } from './console.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { excerpt, type Entry } from '../simulation/console-transcript.ts';
+import { excerpt, type Entry } from '../run/transcript.ts';
 import { signal } from '../ui/view-events.ts';
 
 export type Complete = (line: string, cursor: number) => readonly string[];

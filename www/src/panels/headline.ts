@@ -1,8 +1,9 @@
 /** The headline of a run, with one next step, or a scenario's Back and Next. Its height never depends on its text. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
+import type { Headline } from '../run/headline.ts';
 import type { Step } from '../run/step.ts';
-import { withKey } from '../ui/actions.ts';
+import { withKey } from '../player/actions.ts';
 import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
@@ -11,26 +12,9 @@ import { headlineStyles } from './headline.styles.ts';
 import { NamePointer, nameStyles } from './name-pointer.ts';
 import type { Name } from './names.ts';
 
-export interface Headline {
-  readonly title: string;
-  readonly more: string;
-  /** The names in each of the two. */
+export interface NamedHeadline extends Headline {
+  /** The names in each of its two lines. */
   readonly names?: { readonly title: readonly Name[]; readonly more: readonly Name[] } | undefined;
-  /** Whether the words are those of a scenario. */
-  readonly isTold?: boolean;
-  readonly isAlarm?: boolean;
-  readonly why?: string | undefined;
-  /** The sentence that "Why?" explains, if it is not the title. */
-  readonly explained?: string;
-  readonly next?: Step | undefined;
-  readonly scenario?: undefined | {
-    /** Its title and its description, and what follows the title in the small line. No title, no line. */
-    readonly name: string;
-    readonly about: string;
-    readonly note: string;
-    /** Whether there is a caption in each direction; undefined in a run without captions. */
-    readonly ways?: { readonly back: boolean; readonly next: boolean };
-  };
 }
 
 /** Back and Next. At the end of its way each keeps its place and the focus. */
@@ -38,7 +22,7 @@ export function captionWays({ back, next }: { readonly back: boolean; readonly n
   return ([['previous-caption', -1, back], ['next-caption', 1, next]] as const).map(([name, way, isOpen]) => {
     const text = t(`scenario.${name}`);
     return html`<button class="${name} ${isOpen && way === 1 ? 'primary' : ''}" data-testid=${name} aria-disabled=${!isOpen} title=${withKey(text, name)}
-      @click=${({ target }: Event) => isOpen && signal(target as Element, 'lab-next-caption', { way })}>${text}</button>`;
+      @click=${({ target }: Event) => isOpen && signal(target as Element, 'lab-action', { id: name })}>${text}</button>`;
   });
 }
 
@@ -50,7 +34,7 @@ export class KvraftHeadline extends Translated {
   };
   static override styles = [shared, nameStyles, headlineStyles];
 
-  declare said: Headline | undefined;
+  declare said: NamedHeadline | undefined;
   declare act: (step: Step) => void;
   /** The step under the pointer, which stays until it is chosen or the pointer leaves. */
   declare held: Step | undefined;

@@ -41,21 +41,25 @@ export class Inspection {
     return this.#reading !== undefined && !this.#reading.complete;
   }
 
-  /** `timeJumpCount` counts jumps in time and new runs, after which earlier data are invalid. */
+  /** What was read before a jump in time is invalid. */
+  forget(): void {
+    this.#endReading();
+    this.#telling = undefined;
+  }
+
   read(
     selection: Selection | undefined,
     view: ClusterView,
     engine: Engine | undefined,
-    timeJumpCount: number,
   ): Subject {
-    if (selection?.kind !== 'entry') this.#forget();
+    if (selection?.kind !== 'entry') this.#endReading();
     if (selection?.kind !== 'message') this.#telling = undefined;
     if (engine === undefined) return { kind: 'none' };
     switch (selection?.kind) {
       case 'message':
-        return this.#message(selection.message, view, engine, timeJumpCount);
+        return this.#message(selection.message, view, engine);
       case 'entry':
-        return this.#entry(selection, view, engine, timeJumpCount);
+        return this.#entry(selection, view, engine);
       case 'client':
         if (view.clients.length < selection.id) break;
         return { kind: 'client', client: engine.client(selection.id) };
@@ -77,12 +81,11 @@ export class Inspection {
     selected: MessageInFlight,
     view: ClusterView,
     engine: Engine,
-    timeJumpCount: number,
   ): Subject {
     const now = view.messages.find((message) => message.id === selected.id);
     const message = now ?? selected;
     const underWay = now !== undefined;
-    const key = `${selected.id} ${timeJumpCount}`;
+    const key = `${selected.id}`;
     let telling = this.#telling;
     if (telling?.key !== key) telling = { key, fields: [], story: undefined, underWay: !underWay };
     if (telling.underWay !== underWay) {
@@ -99,7 +102,6 @@ export class Inspection {
     { index, term }: Selection & { readonly kind: 'entry' },
     view: ClusterView,
     engine: Engine,
-    timeJumpCount: number,
   ): Subject {
     const logs = engine.logs(index, index);
     const row = rowOf(logs, index);
@@ -110,7 +112,7 @@ export class Inspection {
       client === 0
         ? undefined
         : engine.client(client).history.find((each) => each.number === number);
-    const reading = this.#live(ref, view, engine, timeJumpCount);
+    const reading = this.#live(ref, view, engine);
     const last = view.servers.reduce((most, server) => Math.max(most, server.lastIndex), 0);
     return {
       kind: 'entry',
@@ -130,11 +132,10 @@ export class Inspection {
     { index, term }: { readonly index: number; readonly term: number },
     view: ClusterView,
     engine: Engine,
-    timeJumpCount: number,
   ): Reading {
-    const key = `${index} ${term} ${timeJumpCount}`;
+    const key = `${index} ${term}`;
     if (this.#reading?.key !== key) {
-      this.#forget();
+      this.#endReading();
       this.#reading = { key, life: engine.life(index, term), moments: [], complete: false };
     }
     const reading = this.#reading;
@@ -153,7 +154,7 @@ export class Inspection {
     return reading;
   }
 
-  #forget(): void {
+  #endReading(): void {
     this.#reading?.life?.free();
     this.#reading = undefined;
   }

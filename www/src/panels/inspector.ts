@@ -47,8 +47,6 @@ export class KvraftInspector extends Translated {
   declare flight: readonly MessageInFlight[];
   declare now: number;
 
-  /** Changes with every jump in time and every new run; these do not highlight any value. */
-  timeJumpCount = 0;
   #shown = '';
   #values = new Map<string, { value: string; tick: number }>();
 
@@ -84,9 +82,12 @@ export class KvraftInspector extends Translated {
 
   /** After another selection or a jump in time, no value counts as changed. */
   #remember(subject: string): void {
-    const name = `${this.timeJumpCount} ${subject}`;
-    if (name === this.#shown) return;
-    this.#shown = name;
+    if (subject !== this.#shown) this.forget();
+    this.#shown = subject;
+  }
+
+  /** After a jump in time, no value counts as just changed. */
+  forget(): void {
     this.#values.clear();
   }
 

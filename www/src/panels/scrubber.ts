@@ -1,14 +1,14 @@
 /** The time line: everything simulated in this branch, with its terms, crashes, partitions and violations. */
 import { html, nothing, svg, type TemplateResult } from 'lit';
+import type { RunCaptions } from '../run/run.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
-import type { Caption } from '../simulation/captions.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { timeText } from '../i18n/translate.ts';
 import { Translated } from '../ui/translated.ts';
 import { scrubberStyles } from './scrubber.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { captionsOf, lengthFor, placesOf, reignsOf, signsOf, widthOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
-import { signal } from '../ui/view-events.ts';
+import { signal, differs } from '../ui/view-events.ts';
 import { Sized } from '../ui/resize-controller.ts';
 
 /** Shapes around a point below the line. A partition is a broken link, its healing a whole one. */
@@ -45,10 +45,10 @@ export class KvraftScrubber extends Translated {
   static override properties = {
     marks: { attribute: false },
     bookmarks: { attribute: false },
-    captions: { attribute: false },
+    captions: { attribute: false, hasChanged: differs },
     caption: { attribute: false },
     cause: { attribute: false },
-    requests: { attribute: false },
+    requests: { attribute: false, hasChanged: differs },
     wordOf: { attribute: false },
     end: { attribute: false },
     until: { attribute: false },
@@ -61,7 +61,7 @@ export class KvraftScrubber extends Translated {
   declare marks: readonly MarkView[];
   declare bookmarks: readonly Bookmark[];
   /** The captions of a scenario, and the place of the current one among them. */
-  declare captions: readonly Caption[];
+  declare captions: RunCaptions['list'];
   declare caption: number;
   /** The place of the caption that breaks a promise, where no mark says so. */
   declare cause: number | undefined;
@@ -347,18 +347,18 @@ export class KvraftScrubber extends Translated {
     switch (event.key) {
       case 'ArrowLeft':
       case 'ArrowDown':
-        signal(this, 'lab-step-back', null);
+        signal(this, 'lab-action', { id: 'back' });
         break;
       case 'ArrowRight':
       case 'ArrowUp':
-        signal(this, 'lab-step', null);
+        signal(this, 'lab-action', { id: 'step' });
         break;
       case 'PageDown':
-        if (0 < this.captions.length) signal(this, 'lab-next-caption', { way: 1 });
+        if (0 < this.captions.length) signal(this, 'lab-action', { id: 'next-caption' });
         else go(this.#now - SECOND);
         break;
       case 'PageUp':
-        if (0 < this.captions.length) signal(this, 'lab-next-caption', { way: -1 });
+        if (0 < this.captions.length) signal(this, 'lab-action', { id: 'previous-caption' });
         else go(this.#now + SECOND);
         break;
       case 'Home':

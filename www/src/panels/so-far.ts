@@ -1,15 +1,14 @@
 /** The turning points of the run so far, newest first. It has one tab stop; arrow keys go from line to line. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { MarkView } from '../engine/engine.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import { promiseName } from '../narration/violation-text.ts';
-import { callsIn, commandText, hasWritten, answerText, quotedIfNeeded, type Call } from '../run/command.ts';
+import { commandText, hasWritten, answerText, quotedIfNeeded, type Call } from '../run/command.ts';
 import { firstSentence } from '../simulation/captions.ts';
-import type { Lab } from '../simulation/lab.ts';
-import { textIn } from '../simulation/scenario.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { signal, stayAt } from '../ui/view-events.ts';
+import { Translated } from '../ui/translated.ts';
+import { signal, stayAt, differs } from '../ui/view-events.ts';
 import { soFarStyles } from './so-far.styles.ts';
 
 /** The number of turning points in the list. */
@@ -25,38 +24,21 @@ interface Turn {
   readonly index?: number;
 }
 
-/** What has happened up to the current moment, oldest first. */
-export interface Past {
-  readonly marks: readonly MarkView[];
-  readonly calls: readonly Call[];
-  readonly captions: readonly { readonly tick: number; readonly text: string }[];
-}
-
-export class KvraftSoFar extends LitElement {
+export class KvraftSoFar extends Translated {
+  static override properties = {
+    marks: { attribute: false, hasChanged: (now: readonly MarkView[], before?: readonly MarkView[]) => now.at(-1) !== before?.at(-1) },
+    calls: { attribute: false },
+    captions: { attribute: false, hasChanged: differs },
+  };
   static override styles = [shared, soFarStyles];
-  #shown: TemplateResult | undefined;
-  #key = '';
 
-  show(lab: Lab): void {
-    const { engine, view, travel, captions, language, t } = lab;
-    const marks = travel.marks.filter(({ tick }) => tick <= view.now);
-    this.showPast(`${lab.timeJumpCount} ${language} ${captions.index} ${marks.length} ${view.clientVersion}`, t, () => ({
-      marks,
-      calls: view.clients.flatMap(({ id, number }) => (number === 0 ? [] : callsIn(engine?.client(id).history.slice(-TURNS) ?? []))),
-      captions: captions.list.slice(0, captions.index + 1).map(({ tick, say }) => ({ tick, text: textIn(say, language) })),
-    }));
-  }
-
-  /** Reads the past only if its key has changed. */
-  showPast(key: string, t: Translate, read: () => Past): void {
-    if (key === this.#key) return;
-    this.#key = key;
-    this.#shown = this.#draw(read(), t);
-    this.requestUpdate();
-  }
+  /** What has happened up to the current moment, oldest first. */
+  declare marks: readonly MarkView[] | undefined;
+  declare calls: readonly Call[] | undefined;
+  declare captions: readonly { readonly tick: number; readonly text: string }[] | undefined;
 
   override render(): TemplateResult {
-    return html`<div @keydown=${this.#onKey}>${this.#shown}</div>`;
+    return html`<div @keydown=${this.#onKey}>${this.#draw()}</div>`;
   }
 
   protected override updated(): void {
@@ -71,8 +53,10 @@ export class KvraftSoFar extends LitElement {
     buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();
   }
 
-  #draw({ marks: all, calls, captions }: Past, t: Translate): TemplateResult {
-    const replies = calls.flatMap((call): Turn[] => {
+  #draw(): TemplateResult {
+    const { marks: all = [], calls = [], captions = [], t } = this;
+    const latest = [...calls].sort((a, b) => (a.returned ?? 0) - (b.returned ?? 0)).slice(-2 * TURNS);
+    const replies = latest.flatMap((call): Turn[] => {
       const { client, returned, answer } = call;
       if (returned === undefined || answer === undefined) return [];
       const value = commandText(call.command);

@@ -1,18 +1,12 @@
 /** The form with which a client puts, appends or gets. It only collects the request; its host sends it. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import type { Command } from '../run/command.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
 import { storeFormStyles } from './store-form.styles.ts';
 
 export const VERBS = ['put', 'append', 'get'] as const;
 export type Verb = (typeof VERBS)[number];
-
-export interface StoreRequest {
-  readonly client: number;
-  readonly verb: Verb;
-  readonly key: string;
-  readonly value: string;
-}
 
 /** More clients than this are chosen from a list. */
 const SIDE_BY_SIDE = 2;
@@ -36,7 +30,7 @@ export class KvraftStoreForm extends Translated {
   /** The reason why the latest request waits or was refused. */
   declare note: string | undefined;
   declare allows: ((verb: Verb) => boolean) | undefined;
-  declare send: (request: StoreRequest) => void;
+  declare send: (client: number, command: Command) => unknown;
   declare choose: (key: string) => void;
   declare client: number;
 
@@ -127,7 +121,7 @@ export class KvraftStoreForm extends Translated {
   #send(verb: Verb): void {
     const key = this.#typedKey;
     if (key === '') this.#field('key').focus();
-    this.send({ client: this.client, verb, key, value: this.#field('value').value });
+    this.send(this.client, verb === 'get' ? { verb, key } : { verb, key, value: this.#field('value').value });
   }
 }
 

@@ -144,7 +144,7 @@ export const transportStyles = css`
     flex-wrap: nowrap;
     gap: var(--gap-2);
   }
-  :host([brief]) :is(.buttons > :not(.play), .play .label) {
+  :host([brief]) .play .label {
     display: none;
   }
   :host([brief]) .play {

@@ -1,16 +1,9 @@
 /** The lines of the action language behind the form, the large buttons and the suggested next steps. Pure. */
 import { leaderOf, numberOf, type ClusterView } from '../engine/frame.ts';
+import type { ClusterRun } from '../run/cluster-run.ts';
 import { lineOf, quoted, type Command } from '../run/command.ts';
 import { reachesMajority, canAgree, inRole } from '../run/majority.ts';
 import type { Step } from '../run/step.ts';
-
-/** The part of a run from which lines are made. */
-export interface Acted {
-  readonly view: ClusterView;
-  readonly loss: number;
-  readonly isWorking: boolean;
-  readonly commands: readonly Command[];
-}
 
 /** It has few Appends, so that a Put replaces a value before that has grown long. */
 export const RANDOM_REQUESTS = 'work 20 50 keys words gets 40 puts 50 appends 10';
@@ -35,7 +28,7 @@ export function teachingPartition(view: ClusterView, leader: number | undefined)
 /** The lines of a step at this moment, on the reader's key; undefined if it has to wait for a leader. */
 export function linesOf(
   step: Step,
-  { view, loss, isWorking, commands }: Acted,
+  { view, loss, isWorking, commands }: Pick<ClusterRun, 'view' | 'loss' | 'isWorking' | 'commands'>,
   key?: string,
 ): readonly string[] | undefined {
   const leader = leaderOf(view);
@@ -86,4 +79,10 @@ export function isPossible(step: Step, { servers, clients }: ClusterView): boole
 export function repair(view: ClusterView): Step | undefined {
   if (0 < view.cuts.length) return 'heal';
   return view.servers.some(({ status }) => status !== 'up') ? 'restart' : undefined;
+}
+
+/** Whether the button of a step can be pressed now. */
+export function canDo(step: Step, run: ClusterRun): boolean {
+  const isNeedless = step === 'repair' && repair(run.view) === undefined && run.loss === 0;
+  return run.isReady && !run.isBusy && !isNeedless && run.offers(step) && isPossible(step, run.view);
 }

@@ -81,3 +81,9 @@ export function tallyOf(view: ClusterView, values: Values): Tally | undefined {
   }
   return tally('reach', leader, reach);
 }
+
+/** Whether the cluster waits for a leader, or a client for its reply. */
+export function isWaiting(view: ClusterView): boolean {
+  const leader = leaderOf(view);
+  return leader === undefined || !reachesMajority(leader, view) || view.clients.some(({ waiting }) => waiting);
+}

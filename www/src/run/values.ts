@@ -1,7 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { Engine, LogsView, ServerView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
-import { isWrite, commandText, type Command } from './command.ts';
+import { isWrite, commandText, callsIn, type Command, type Call } from './command.ts';
 import { isCommittedIn, type EntryView } from './entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
@@ -124,4 +124,18 @@ export function carriedBy(
   // The sender's log may have changed in a later term.
   if (kind !== 'append-entries' || view.servers[from - 1]?.term !== term) return undefined;
   return textOf(latestWrite(values, from, b, b + a)?.command);
+}
+
+/** The latest call of each client. A crowd has no room for answers, so its histories are not read. */
+export function callsOf(engine: Engine, { clients }: ClusterView): readonly (Call | undefined)[] {
+  return clients.map(({ id, waiting, number, since }) => {
+    const command = waiting ? engine.command(id) : undefined;
+    if (command !== undefined) return { client: id, command, call: since };
+    return number === 0 || isCrowded(clients.length) ? undefined : callsIn(engine.client(id).history).at(-1);
+  });
+}
+
+/** Whether the clients are so many that each is only a small label. */
+export function isCrowded(clients: number): boolean {
+  return 8 < clients;
 }

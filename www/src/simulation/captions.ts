@@ -1,5 +1,6 @@
 /** The captions of a scenario: when each is said, which one holds now, and the way from one to another. No DOM. */
 import type { Core, Engine } from '../engine/engine.ts';
+import type { Language } from '../i18n/language.ts';
 import { spreadAt } from './caption-moment.ts';
 import { textIn, type Texts } from './scenario.ts';
 
@@ -16,6 +17,7 @@ export interface Caption {
 export interface CaptionedRun {
   readonly engine: Engine | undefined;
   readonly view: { readonly now: number };
+  readonly language: Language;
   readonly touched: boolean;
   readonly timeJumpCount: number;
   readonly playback: { readonly playing: boolean; pause(): void; play(): void };
@@ -100,6 +102,10 @@ export class Captions {
     return isOnItsWay && jump === this.#run.timeJumpCount && this.#run.playback.playing
       ? this.list[index]?.tick
       : undefined;
+  }
+
+  textOf(index: number): string {
+    return textIn(this.list[index]?.say ?? new Map(), this.#run.language);
   }
 
   /** Goes to a caption, and pauses. Returns false if there is no such caption. */

@@ -1,8 +1,4 @@
-/**
- * A run with everything that belongs to it: its source, its engine, its time, and its narration. `command-runner.ts`
- * executes commands on it. No DOM; the page displays this state and calls these methods.
- */
-import type { Command } from '../run/command.ts';
+/** Opens simulated runs from options, files and links, and keeps the current one. `SimulatedRun` gives it to the player. */
 import { Bookmarks, type Bookmark } from './bookmarks.ts';
 import { Captions } from './captions.ts';
 import { readLink, writeLink } from './run-link.ts';
@@ -13,11 +9,11 @@ import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { CLIENTS_MAX, SERVERS_MAX } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
-import { Playback, SPEED_DEFAULT, type Moment } from './playback.ts';
+import { Playback, SPEED_DEFAULT } from '../run/playback.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { KeptRun } from './browser-storage.ts';
-import { storyOf, withSeed, type Story } from './scenario.ts';
-import { Transcript } from './console-transcript.ts';
+import { storyOf, withSeed, textIn, type Story } from './scenario.ts';
+import { Transcript } from '../run/transcript.ts';
 import { Travel } from './time-travel.ts';
 
 export type LoadState =
@@ -78,29 +74,25 @@ export class Lab {
   engine: Engine | undefined;
   view: ClusterView = EMPTY_VIEW;
   t: Translate = translator('en');
-  language: Language = 'en';
   readonly travel = new Travel(this);
   readonly bookmarks = new Bookmarks();
   readonly captions: Captions = new Captions(this);
   origin: Origin = { kind: 'options' };
-  /** The speed chosen by the page, which a scenario may replace; undefined once the reader has chosen one. */
-  ownSpeed: number | undefined = SPEED_DEFAULT;
   /** The narration of the current scenario. */
   story: Story | undefined;
 
-  /** Throws an error if a command is not allowed. */
-  guard: ((line: string) => void) | undefined;
-  /** The tick at which time stops, if any. */
-  halted: number | undefined;
-  #then: (() => void) | undefined;
+  /** The rules of a challenge. `check` throws an error if a line is not allowed now. */
+  rules: { allows(line: string): boolean; check(line: string): void } | undefined;
+  /** Called when time has stopped by itself. */
+  onstop: (() => void) | undefined;
+  /** The key that the servers show. */
+  key: string | undefined;
 
   /** A tick at which playing stops once, in addition to the end of a scenario. */
   until: number | undefined;
   /** Whether the run contains actions that its source does not. */
   touched = false;
-  /** The number of manual actions. */
-  acted = 0;
-  /** The tick of the latest one in this run. */
+  /** The tick of the reader's latest action in this run. */
   actedAt: number | undefined;
   /**
    * The number of commands in each action with several, by the tick and the last command, because they are undone
@@ -112,10 +104,6 @@ export class Lab {
 
   /** Called before the core executes a command. */
   onaction: () => void = () => {};
-  /** Called once per frame, after the view has been updated. */
-  onframe: (moment: Moment) => void = () => {};
-  /** Called for changes outside frames: loading, a new run, the transcript. */
-  onchange: () => void = () => {};
 
   #core: Core | undefined;
   /** The previous run, if it contained actions. */
@@ -123,10 +111,6 @@ export class Lab {
   #settings: Settings = {};
   #hasToldCompaction = false;
   #start: StartOptions = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
-
-  constructor() {
-    this.playback.onframe = (moment) => this.#frame(moment);
-  }
 
   /** Whether the core is still on its way. Until it has arrived, no run can begin. */
   get awaitsCore(): boolean {
@@ -137,14 +121,13 @@ export class Lab {
     return this.#start;
   }
 
-  get loss(): number {
-    return this.engine?.loss() ?? 0;
+  get language(): Language {
+    return this.t.language;
   }
-  get isWorking(): boolean {
-    return this.engine?.working() ?? false;
-  }
-  get commands(): readonly Command[] {
-    return this.engine?.actions().flatMap(({ command }) => command ?? []) ?? [];
+
+  /** The title of the scenario; empty for a run without one. */
+  get title(): string {
+    return this.story === undefined ? '' : textIn(this.story.title, this.language);
   }
 
   /**
@@ -157,12 +140,12 @@ export class Lab {
     first?: () => Promise<boolean>,
   ): Promise<void> {
     this.load = { kind: 'loading' };
-    this.onchange();
+    this.playback.changed();
     try {
       this.#core = await loadCore();
       const begun = (await first?.()) ?? false;
       this.load = { kind: 'ready' };
-      if (begun) this.onchange();
+      if (begun) this.playback.changed();
       else this.restart({ ...options, seed: seed ?? this.#core.randomSeed() });
     } catch (error) {
       this.fail('load', error);
@@ -172,7 +155,7 @@ export class Lab {
   /** Records a failure after which the run cannot continue. */
   fail(stage: 'load' | 'run', error: unknown): void {
     this.load = { kind: 'failed', stage, detail: toLabError(error).message };
-    this.onchange();
+    this.playback.changed();
   }
 
   /** Starts a new run from the beginning, with the same seed unless another is given. */
@@ -248,27 +231,13 @@ export class Lab {
     return this.#core.challenge(json);
   }
 
-  /** Stops time at a tick, or at the engine's own condition, and then calls `then`. */
-  halt(tick: number | undefined, then?: () => void): void {
-    this.halted = tick;
-    this.#then = then;
-  }
-
-  /** Called when time has reached the point to stop at. */
-  arrive(): void {
-    this.playback.pause();
-    const then = this.#then;
-    this.#then = undefined;
-    then?.();
-  }
-
   /** Recognises dropped, pasted or typed content. Throws a `LabError` if it is unknown. */
   recognize(brought: string | Uint8Array): DocumentView {
     if (this.#core === undefined) throw mistake('load', 'The core is not there yet.');
     return this.#core.recognize(typeof brought === 'string' ? new TextEncoder().encode(brought) : brought);
   }
 
-  /** The commands in typed or pasted text. Throws if it is invalid. */
+  /** The commands in typed or pasted text. */
   typedLines(text: string): readonly string[] | undefined {
     return this.#core?.typedLines(text);
   }
@@ -323,7 +292,7 @@ export class Lab {
     if (this.origin.kind === 'options') this.touched = 0 < this.engine.actions().length;
     this.#arrived(this.engine, new Feed(true));
     this.playback.moved();
-    this.onchange();
+    this.playback.changed();
     return true;
   }
 
@@ -386,7 +355,7 @@ export class Lab {
     if (first !== undefined) engine.seek(first.tick);
     if (kept) this.transcript.add({ kind: 'info', text: this.t('console.kept') });
     this.#arrived(engine, new Feed());
-    this.onchange();
+    this.playback.changed();
   }
 
   /** Begins the same scenario again. A reader who has taken over stays in the whole page. */
@@ -422,7 +391,7 @@ export class Lab {
     this.playback.pause();
     this.#arrived(engine, new Feed(true));
     this.playback.moved();
-    this.onchange();
+    this.playback.changed();
     return true;
   }
 
@@ -432,8 +401,8 @@ export class Lab {
     this.touched = false;
     this.actedAt = undefined;
     this.linesOfActions.clear();
-    this.halt(undefined);
-    if (this.guide?.place !== 'challenge') this.guard = undefined;
+    this.onstop = this.key = undefined;
+    if (this.guide?.place !== 'challenge') this.rules = undefined;
     else engine.keepWhole(); // a challenge counts every action
     this.#hasToldCompaction = false;
     this.story = origin.kind === 'file' ? storyOf(engine) : undefined;
@@ -442,7 +411,7 @@ export class Lab {
     this.captions.open(core && origin.kind === 'file' ? { core, json: origin.json, until, delay, isTrusted: origin.id !== undefined } : undefined);
     this.#settings = origin.kind === 'file' ? settingsOf(origin.json) : settings;
     this.#start = { servers: engine.servers(), clients: engine.clients(), seed: engine.seed() };
-    this.#setPace(this.story?.pace ?? SPEED_DEFAULT);
+    this.playback.usualSpeed = this.story?.pace ?? SPEED_DEFAULT;
     this.travel.forget();
     const run = origin.kind === 'file' ? origin.json : settings;
     this.bookmarks.open(JSON.stringify([this.#start, run]));
@@ -455,18 +424,11 @@ export class Lab {
     });
   }
 
-  /** Only if the reader has not chosen another speed. */
-  #setPace(speed: number): void {
-    if (this.playback.speed !== this.ownSpeed) return;
-    this.ownSpeed = speed;
-    this.playback.speed = speed;
-  }
-
   /** Time stops at the end of a scenario; playing on continues after it. */
   #advance(engine: Engine, ticks: number, milliseconds: number): number {
     const now = engine.now();
-    const ticksUntil = (end = 0): number => (now < end ? end - now : Number.POSITIVE_INFINITY);
-    const left = Math.min(ticksUntil(this.until ?? this.story?.until), ticksUntil(this.halted));
+    const end = this.until ?? this.story?.until ?? 0;
+    const left = now < end ? end - now : Number.POSITIVE_INFINITY;
     const wanted = Math.min(ticks, left);
     const passed = engine.advance(wanted, milliseconds);
     if (!this.#hasToldCompaction && engine.compacts()) {
@@ -475,7 +437,8 @@ export class Lab {
     }
     const isThere = engine.hasStopped() || (wanted === left && passed === left);
     if (!isThere) return passed;
-    this.arrive();
+    this.playback.pause();
+    this.onstop?.();
     return ticks;
   }
 
@@ -539,10 +502,6 @@ export class Lab {
     }
   }
 
-  newSeed(): void {
-    if (this.#core !== undefined) this.restart({ seed: this.randomSeed() });
-  }
-
   /** A random seed. */
   randomSeed(): string {
     return this.#core?.randomSeed() ?? SEED_UNTIL_LOADED;
@@ -559,15 +518,16 @@ export class Lab {
     this.#stashed = undefined;
   }
 
-  #frame(moment: Moment): void {
-    if (this.engine === undefined) return;
+  /** Reads the current moment, and draws it. */
+  frame(draw: () => void): void {
+    if (this.engine === undefined) return draw();
     const { engine } = this;
     this.#watched(() => {
       this.travel.read(engine);
       this.view = engine.view();
       const { transcript, timeJumpCount } = this;
       if (transcript.waiting) transcript.readReplies(this.view, timeJumpCount, (id) => engine.client(id));
-      this.onframe(moment);
+      draw();
     });
   }
 }

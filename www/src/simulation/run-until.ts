@@ -117,7 +117,7 @@ export function runUntil(lab: Lab, condition: string): void {
   const that = conditionText(JSON.parse(condition) as Condition, t);
   const tell = (text: string): void => {
     lab.transcript.add({ kind: 'info', text });
-    lab.onchange();
+    lab.playback.changed();
   };
   if (isSo) {
     lab.playback.pause();
@@ -125,13 +125,12 @@ export function runUntil(lab: Lab, condition: string): void {
     return;
   }
   engine.stopWhen(condition);
-  const then = (): void => {
+  lab.onstop = (): void => {
     // Playback may have stopped earlier, at the end of the scenario.
-    if (!engine.hasStopped()) return lab.halt(lab.halted, then);
+    if (!engine.hasStopped()) return;
     engine.stopWhen(undefined);
     tell(t('until.there', { time: timeText(engine.now()), that }));
   };
-  lab.halt(lab.halted, then);
   lab.playback.play();
   tell(t('until.runs', { that }));
 }

@@ -1,7 +1,7 @@
 /** The narration of a scenario. Pure. */
 import type { Engine } from '../engine/engine.ts';
 import { parseLanguage, type Language } from '../i18n/language.ts';
-import { SPEED_DEFAULT, SPEED_MIN } from './playback.ts';
+import { SPEED_DEFAULT, SPEED_MIN } from '../run/playback.ts';
 import type { Expectation } from '../narration/condition-text.ts';
 
 /** One text in several languages. */

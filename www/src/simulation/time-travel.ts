@@ -1,5 +1,6 @@
 /** Moves back in time and between branches. The core does the work; this module keeps what the page shows about it. */
 import type { Engine, EventView, MarkView } from '../engine/engine.ts';
+import type { Turn } from '../run/run.ts';
 
 /** The kinds of turns that a reader can jump to, and their events. */
 export const TURNS = {
@@ -8,7 +9,6 @@ export const TURNS = {
   crash: ['crashed', 'restarted', 'paused', 'resumed'],
   message: ['delivered', 'dropped'],
 } as const;
-export type Turn = keyof typeof TURNS | 'violation';
 
 /** Events read at a time. */
 const PORTION = 512;
@@ -19,7 +19,7 @@ const PATIENCE = 250;
 /** The run that moves through time. */
 export interface TravellingRun {
   readonly engine: Engine | undefined;
-  readonly playback: { pause(): void; play(): void; readonly playing: boolean; hasStepped?: boolean; invalidate(): void };
+  readonly playback: { pause(): void; hasStepped?: boolean; invalidate(): void };
   /** Calls the core, reports a failure, and then updates everything. */
   moved(go: (engine: Engine) => void): void;
 }
@@ -33,12 +33,9 @@ export class Travel {
   inPast = false;
   branch = 0;
   branches = 1;
-  /** Whether the reader is dragging the scrubber; then only moving things are updated. */
-  dragging = false;
 
   readonly #run: TravellingRun;
   #wanted: number | undefined;
-  #resume = false;
 
   constructor(who: TravellingRun) {
     this.#run = who;
@@ -48,7 +45,6 @@ export class Travel {
   forget(): void {
     this.marks = [];
     this.#wanted = undefined;
-    this.dragging = false;
     this.branch = 0;
     this.branches = 1;
   }
@@ -71,9 +67,10 @@ export class Travel {
   }
 
   /** Reads the marks, which cost more and are therefore updated only a few times a second. */
-  readMarks(engine: Engine): void {
+  readMarks(engine: Engine): readonly MarkView[] {
     const fresh = engine.marks(this.marks.length);
     if (0 < fresh.length) this.marks = [...this.marks, ...fresh];
+    return this.marks;
   }
 
   /** Requests a tick for the next frame. Of several requests only the last one counts. */
@@ -82,25 +79,12 @@ export class Travel {
     this.#run.playback.invalidate();
   }
 
-  /** Called when the reader takes the scrubber: pauses until it is released. */
-  take(): void {
-    if (this.dragging) return;
-    this.dragging = true;
-    this.#resume = this.#run.playback.playing;
+  stepBack(): boolean {
+    let hasMoved = false;
     this.#run.playback.pause();
-  }
-
-  release(): void {
-    if (!this.dragging) return;
-    this.dragging = false;
-    if (this.#resume) this.#run.playback.play();
-    this.#run.playback.invalidate();
-  }
-
-  stepBack(): void {
-    this.#run.playback.pause();
-    this.#run.moved((engine) => engine.stepBack());
+    this.#run.moved((engine) => (hasMoved = engine.stepBack()));
     this.#run.playback.hasStepped = true;
+    return hasMoved;
   }
 
   /** Goes to the next or the previous mark; after the last one to the end, and before the first one to the start. */

@@ -3,13 +3,13 @@
  * such as `preset=lab`, `bugs=vote-twice` or `network.loss=10`. An invalid value is reported and replaced by the
  * default, so a mistyped link still works.
  */
-import { SPEED_DEFAULT, SPEED_MAX, SPEED_MIN } from './playback.ts';
+import { parseSeed, parseSpeed } from '../player/numbers.ts';
+import { SPEED_DEFAULT } from '../run/playback.ts';
 import { PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings } from '../engine/settings.ts';
 import { type Language, parseLanguage } from '../i18n/language.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
 
-export const SEED_MAX = 18_446_744_073_709_551_615n;
 export const SERVERS_MAX = 9;
 export const CLIENTS_MAX = 50;
 /** The latest moment at which a run can open: one day, which is also the longest run in a link. */
@@ -125,14 +125,6 @@ export function readOptions(search: string): {
   return { options: { ...options, settings: settingsIn(query) }, problems };
 }
 
-/** Parses an unsigned 64-bit integer, decimal; removes leading zeros, so that equal seeds look equal. */
-export function parseSeed(text: string): string | undefined {
-  const trimmed = text.trim();
-  if (!/^\d{1,20}$/.test(trimmed)) return undefined;
-  const value = BigInt(trimmed);
-  return value <= SEED_MAX ? value.toString() : undefined;
-}
-
 function integer(low: number, high: number): (text: string) => number | undefined {
   return (text) => {
     const value = /^\d{1,9}$/.test(text) ? Number(text) : Number.NaN;
@@ -143,14 +135,6 @@ function integer(low: number, high: number): (text: string) => number | undefine
 export const parseServers = integer(1, SERVERS_MAX);
 /** Parses a moment in virtual ms. */
 export const parseTick = integer(0, TICK_MAX);
-
-/** Parses `0.05` or `1/20`, either also with `×` or `x` at the end. */
-export function parseSpeed(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)(?:\/(\d+(?:\.\d+)?))?[×x]?$/.exec(text.trim());
-  if (match === null) return undefined;
-  const value = Number(match[1]) / Number(match[2] ?? 1);
-  return SPEED_MIN <= value && value <= SPEED_MAX ? value : undefined;
-}
 
 /** Parses the name of a scenario, also of one in the museum. */
 export function parseName(text: string): string | undefined {

@@ -1,5 +1,6 @@
 /** Events from the views to the page. They bubble through shadow roots and have typed details. */
 import type { MessageInFlight } from '../engine/frame.ts';
+import type { ActionId } from '../player/actions.ts';
 
 /** The selected thing, which the inspector shows. Without a selection it shows the leader. */
 export type Selection =
@@ -31,20 +32,15 @@ export interface Signals {
   'lab-select': { readonly selection: Selection | undefined };
   /** The reader points at a name in a text, or no longer. */
   'lab-point': { readonly named: Named | undefined };
-  'lab-play': { readonly playing: boolean };
-  'lab-rewind': null;
-  'lab-step': null;
-  'lab-step-back': null;
-  /** Goes to the next or the previous mark on the scrubber. */
-  'lab-jump': { readonly way: 1 | -1 };
+  'lab-action': { readonly id: ActionId };
+  'lab-pause': null;
   /** The reader takes the scrubber, drags it to a tick, and releases it. */
   'lab-hold': { readonly holds: boolean };
   /** Pauses while the reader chooses an action for a message, which would otherwise arrive. */
   'lab-wait': { readonly waits: boolean };
   'lab-seek': { readonly tick: number };
-  /** Goes to a caption of the scenario: by its place in the list, or to the next or the previous one. */
+  /** Goes to a caption of the scenario, by its place in the list. */
   'lab-caption': { readonly index: number };
-  'lab-next-caption': { readonly way: 1 | -1 };
   /** Goes to just after an event, by its position in the run. */
   'lab-event': { readonly event: number };
   /** The search hits with the current one; null without a search. */
@@ -53,7 +49,6 @@ export interface Signals {
   'lab-message': { readonly event: number; readonly message: number };
   /** The diagram takes the place of the cluster, or returns it. */
   'lab-widen': null;
-  'lab-reset': null;
   'lab-speed': { readonly speed: number };
 }
 
@@ -70,7 +65,7 @@ export function signal<K extends keyof Signals>(
 
 /** Goes to a tick, and pauses. */
 export function stayAt(from: EventTarget, tick: number): void {
-  signal(from, 'lab-play', { playing: false });
+  signal(from, 'lab-pause', null);
   signal(from, 'lab-seek', { tick });
 }
 

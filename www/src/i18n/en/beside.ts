@@ -49,11 +49,5 @@ export const beside = {
   'harm.requests-finish': 'A client waits for ever.',
   'verdict.broken': '{judge} is violated',
   'verdict.well': 'No property is violated',
-  play: 'Play',
-  pause: 'Pause',
-  back: 'One step back',
-  step: 'One step',
-  start: 'To the start',
   time: 'Time of both runs',
-  speed: 'Speed',
 } as const;

@@ -73,7 +73,6 @@ export const live = {
 
   'live.console.reply': '{c}: {command} → {result} · {ms} ms',
   'live.console.unknown': '{c}: {command} has no result after {ms} ms.',
-  'live.console.no-majority': 'That action needs a leader with a majority. Repair the cluster first.',
   'live.console.lacks.program': '{word} works only with the simulator’s own Raft. Use goto, or the time line.',
   'live.console.lacks.servers': '{word} cannot be done to real servers: their time is the real one.',
 

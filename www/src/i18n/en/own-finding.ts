@@ -35,10 +35,6 @@ export const ownFinding = {
   'shards.back': 'Back to the shards',
   'cluster.step': 'after step {step}',
   'logs.removed': 'removed',
-  'go.back.step': 'Previous step',
-  'go.next.step': 'Next step',
-  'go.back.line': 'One line back',
-  'go.next.line': 'One line forward',
   'same.moment': 'Go to {time}',
 
   'findings.account': 'Why the test failed',

@@ -177,8 +177,6 @@ export const ownRaft = {
   'leads.nobody': 'no leader',
 
   'tab.stall': 'Who waits',
-  'go.play': 'Play',
-  'go.pause': 'Pause',
   'diagram.order': 'Events are spaced by line, not by time',
   'diagram.between': 'lines that the story does not need',
   'diagram.isolated': 'pale: isolated',

@@ -50,11 +50,5 @@ export const beside: Readonly<Record<keyof typeof english, string>> = {
   'harm.requests-finish': '客户端永远在等待。',
   'verdict.broken': '违反了{judge}',
   'verdict.well': '没有性质被违反',
-  play: '播放',
-  pause: '暂停',
-  back: '后退一步',
-  step: '前进一步',
-  start: '回到开头',
   time: '两边的时间',
-  speed: '速度',
 };

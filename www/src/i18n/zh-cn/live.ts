@@ -71,7 +71,6 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
 
   'live.console.reply': '{c}：{command} → {result} · {ms} ms',
   'live.console.unknown': '{c}：{command} 在 {ms} ms 后仍没有结果。',
-  'live.console.no-majority': '这个操作需要一个拥有多数派的领导者。请先修复集群。',
   'live.console.lacks.program': '{word} 只能用于模拟器自带的 Raft。请改用 goto 或时间线。',
   'live.console.lacks.servers': '不能对真实的服务器使用 {word}：它们的时间是真实的时间。',
 

@@ -36,10 +36,6 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   'shards.back': '回到分片',
   'cluster.step': '第 {step} 步之后',
   'logs.removed': '被删除',
-  'go.back.step': '上一步',
-  'go.next.step': '下一步',
-  'go.back.line': '上一行',
-  'go.next.line': '下一行',
   'same.moment': '转到 {time}',
 
   'findings.account': '测试为什么失败',

@@ -161,8 +161,6 @@ export const ownRaft: Readonly<Record<keyof typeof english, string>> = {
   'leads.nobody': '没有领导者',
 
   'tab.stall': '谁在等待',
-  'go.play': '播放',
-  'go.pause': '暂停',
   'diagram.order': '事件按行的次序排列，不按时间比例',
   'diagram.between': '与经过无关的行',
   'diagram.isolated': '浅色：被隔离',

@@ -3,10 +3,10 @@ import { css, html, LitElement, nothing, type PropertyValues, type TemplateResul
 
 import '../../cluster/ring.ts';
 import type { KvraftRing } from '../../cluster/ring.ts';
-import type { Moment } from '../../simulation/playback.ts';
+import type { Moment } from '../../run/playback.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { Picture } from '../feed/picture.ts';
-import { Player } from '../feed/playhead.ts';
+import { Playhead } from '../feed/playhead.ts';
 import { ProgramFeed } from '../feed/program-feed.ts';
 import { FRESH } from '../feed/start.ts';
 import type { Speech } from '../speech.ts';
@@ -42,7 +42,7 @@ class KvraftPreview extends LitElement {
 
   declare speech: Speech;
   declare checked: Passed;
-  #run: { readonly feed: ProgramFeed; readonly player: Player } | undefined;
+  #run: { readonly feed: ProgramFeed; readonly playhead: Playhead } | undefined;
   #picture: Picture | undefined;
 
   override disconnectedCallback(): void {
@@ -53,21 +53,21 @@ class KvraftPreview extends LitElement {
   #stop(): void {
     const run = this.#run;
     this.#run = this.#picture = undefined;
-    run?.player.playback.stop();
+    run?.playhead.playback.stop();
     run?.feed.close();
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('checked') && this.isConnected) void this.#start();
-    else if (changed.has('speech')) this.#run?.player.playback.invalidate();
+    else if (changed.has('speech')) this.#run?.playhead.playback.invalidate();
   }
 
   async #start(): Promise<void> {
     this.#stop();
     const { name, text } = this.checked;
     const feed = new ProgramFeed(programOf(name, text), FRESH);
-    const player = new Player(feed);
-    const run = (this.#run = { feed, player });
+    const playhead = new Playhead(feed);
+    const run = (this.#run = { feed, playhead });
     const isCalm = matchMedia('(prefers-reduced-motion: reduce)').matches;
     await feed.ready;
     if (isCalm && this.#run === run && feed.recording !== undefined) await feed.skipTo(STILL_AT);
@@ -76,35 +76,35 @@ class KvraftPreview extends LitElement {
     this.requestUpdate();
     await this.updateComplete;
     if (this.#run !== run) return;
-    const { playback } = player;
+    const { playback } = playhead;
     playback.onframe = (moment) => this.#frame(moment);
     playback.onchange = () => this.requestUpdate();
     feed.onchange = () => (this.#run === run ? playback.invalidate() : undefined);
-    player.setSpeed(SPEED);
-    player.toEnd();
+    playback.speed = SPEED;
+    playhead.toEnd();
     if (!isCalm) playback.play();
   }
 
   #frame({ fraction, realTime }: Moment): void {
-    const [player, picture, ring] = [
-      this.#run?.player,
+    const [playhead, picture, ring] = [
+      this.#run?.playhead,
       this.#picture,
       this.renderRoot.querySelector<KvraftRing>('kvraft-ring'),
     ];
-    if (player === undefined || picture === undefined || ring === null) return;
-    if (!this.checkVisibility()) return player.playback.pause();
-    player.follow(fraction);
-    const time = player.now + (player.now < player.end ? fraction : 0);
-    picture.follow(player.record, time, [], this.speech);
-    ring.arrive(player.jumps);
-    ring.paint(picture.view, time, player.playback.playing ? SPEED : 0, realTime, true);
+    if (playhead === undefined || picture === undefined || ring === null) return;
+    if (!this.checkVisibility()) return playhead.playback.pause();
+    playhead.follow(fraction);
+    const time = playhead.now + (playhead.now < playhead.end ? fraction : 0);
+    picture.follow(playhead.record, time, [], this.speech);
+    ring.arrive(playhead.jumps);
+    ring.paint(picture.view, time, playhead.playback.playing ? SPEED : 0, realTime, true);
   }
 
   protected override render(): TemplateResult | typeof nothing {
-    const playback = this.#run?.player.playback;
+    const playback = this.#run?.playhead.playback;
     if (playback === undefined || this.#picture === undefined) return nothing;
     const say = sayIn(this.speech);
-    const toggle = (): void => (playback.playing ? playback.pause() : playback.play());
+    const toggle = (): void => playback.toggle();
     return html`<kvraft-ring .acts=${false}></kvraft-ring>
       <p class="muted">${say('preview.about')} <button class="link" @click=${toggle}>${say(playback.playing ? 'preview.pause' : 'preview.play')}</button></p>`;
   }

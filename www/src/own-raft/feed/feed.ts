@@ -1,13 +1,14 @@
 /** What the live screen shows: a run that grows, and the way to act on it. Times are the run's, in ms. */
 import type { Branch } from '../../dialogs/branch-tree.ts';
 import type { LiveView } from '../../engine/live-tools.ts';
+import type { Branching } from '../../run/cluster-run.ts';
 import type { Call } from '../../run/command.ts';
 import type { Saying } from '../trace/joining.ts';
 import type { Recording } from '../trace/recording.ts';
 import type { StoreChange } from '../sandbox/reports.ts';
 
 /** What only a feed can do whose time is virtual. */
-export interface Steering {
+export interface Steering extends Branching {
   /** Asks for the run up to a time, and returns at once. With `isStep`, it may stop at the first event before that. */
   reach(time: number, isStep: boolean): void;
   /** Runs up to a time as fast as it can, with `progress`. It stops at a promise that breaks on the way. */
@@ -21,20 +22,14 @@ export interface Steering {
   /** Whether the run has ended at a limit of the lab, which is no finding. */
   readonly isGivenUp: boolean;
   readonly branches: readonly Branch[];
-  readonly branch: number;
   switchTo(branch: number): Promise<void>;
   name(branch: number, name: string): void;
-  /** Takes back the last action up to a time. Resolves to its lines and its time; undefined if there is none. */
-  undo(at: number): Promise<{ readonly line: string; readonly time: number } | undefined>;
-  /** Begins again without actions, with the same seed unless another is given. */
-  restart(seed?: string): Promise<void>;
   /** The reader's actions in this branch, oldest first. */
   readonly actions: LiveView['actions'];
   /** The scenario that directs the run, until the reader acts. */
   readonly scenario: LiveView['scenario'];
   /** How the run came to its moment, until the next action. */
   readonly remark: Saying | undefined;
-  readonly seed: string;
   /** The words that can complete a line. */
   complete(line: string): readonly string[];
 }
@@ -67,11 +62,10 @@ export interface Feed {
   /** Whether menus and buttons offer a line of the action language. Only its verb may matter. */
   allows(line: string): boolean;
   /**
-   * Executes the lines of one action, which name servers as the trace does. `past` is the time that the reader has gone
-   * back to, if any. Resolves to the lines as they were understood, without waiting for the reply to a request; rejects
-   * with a `LabError`, which the console shows.
+   * Executes a line, which names servers as the trace does. `past` is the time that the reader has gone back to, if any.
+   * Resolves to the line as it was understood, without waiting for the reply to a request; rejects with a `LabError`.
    */
-  act(lines: readonly string[], past?: number): Promise<readonly string[]>;
+  act(line: string, past?: number, joins?: boolean): Promise<string>;
   /** The trace so far. */
   trace(): Blob;
   close(): void;

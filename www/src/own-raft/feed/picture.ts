@@ -53,6 +53,7 @@ export class Picture {
   readonly #recording: Recording;
   #scene: SceneView | undefined;
   #key = '';
+  #logs = '';
   #shift = 0;
   /** The descriptions of the messages in flight, by the records of their sending. */
   #texts = new Map<number, string>();
@@ -96,7 +97,21 @@ export class Picture {
     this.#texts = texts;
     const servers = known.servers.map((node) => this.#server(node, known, moment, scene));
     const clients = latest.map((call, at) => clientOf(at + 1, call, messages));
-    this.view = { ...known, now, eventCount: record, servers, clients, messages };
+    const logs = JSON.stringify(
+      moment.servers.map(({ term, role, last, reach, base, commit, applied }) => [
+        term,
+        role,
+        last,
+        reach,
+        base,
+        commit,
+        applied,
+      ]),
+    );
+    const logsVersion = this.view.logsVersion + Number(logs !== this.#logs);
+    const clientVersion = latest.reduce((sum, call) => sum + (call ? 1 + call.call + (call.returned ?? 0) : 0), 0);
+    this.#logs = logs;
+    this.view = { ...known, now, eventCount: record, logsVersion, clientVersion, servers, clients, messages };
   }
 
   /** Reads the logs and the stores of the current view, which takes too long for each frame at high speed. */

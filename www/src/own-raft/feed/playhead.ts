@@ -1,6 +1,5 @@
 /** The moment that the live screen shows, and its way through time. It keeps the feed a little ahead. No DOM. */
-import { FLOWS_FROM } from '../../cluster/message-flows.ts';
-import { Playback, SPEED_DEFAULT, type Clock } from '../../simulation/playback.ts';
+import { Playback, FLOWS_FROM, type Clock } from '../../run/playback.ts';
 import type { Feed } from './feed.ts';
 
 /**
@@ -19,14 +18,13 @@ export interface Stretch {
   readonly pace: number;
 }
 
-export class Player {
+export class Playhead {
   readonly playback: Playback;
   /** The time of the picture, in whole ms. Never after the end of the feed. */
   now = 0;
   /** Counts the jumps in time. */
   jumps = 0;
-  /** Whether the speed follows the events, and that speed at the moment. */
-  isPaced: boolean;
+  /** The automatic speed at this moment. */
   pace = 1;
 
   readonly #feed: Feed;
@@ -39,10 +37,10 @@ export class Player {
 
   constructor(feed: Feed, clock?: Clock) {
     this.#feed = feed;
-    this.isPaced = feed.steering !== undefined;
     this.playback = new Playback(clock);
-    this.playback.speed = this.isPaced ? SPEED_DEFAULT : 1;
-    this.playback.pacer = (elapsed, fraction) => (this.isPaced ? this.#paced(elapsed, this.now + fraction) : undefined);
+    if (feed.steering === undefined) this.playback.speed = 1;
+    this.playback.pacer = (elapsed, fraction) =>
+      this.playback.isPaced ? this.#paced(elapsed, this.now + fraction) : undefined;
     this.playback.attach({
       advance: (ticks) => this.#advance(ticks),
       step: () => this.#step(),
@@ -87,20 +85,13 @@ export class Player {
   /** Plays a part of the past of real servers, and pauses. Its end, or a jump, brings real-time speed back. */
   replay(from: number, stretches: readonly Stretch[]): void {
     this.seek(from);
-    [this.#stretches, this.isPaced] = [stretches, true];
-    this.playback.speed = SPEED_DEFAULT;
+    [this.#stretches, this.playback.speed] = [stretches, undefined];
     this.playback.play();
   }
 
-  setSpeed(speed: number): void {
+  #endReplay(): void {
     this.#stretches = [];
-    this.isPaced = false;
-    this.playback.speed = speed;
-  }
-
-  togglePace(): void {
-    this.isPaced = !this.isPaced;
-    this.playback.speed = SPEED_DEFAULT;
+    this.playback.speed = 1;
   }
 
   seek(time: number): void {
@@ -129,6 +120,7 @@ export class Player {
 
   /** Call it before each frame is drawn, with the elapsed fraction of the ms. */
   follow(fraction = 0): void {
+    if (!this.playback.isPaced) this.#stretches = [];
     if (this.#stretches.length > 0) this.#followReplay(fraction);
     const { steering, recording, trouble } = this.#feed;
     const { playback, end } = this;
@@ -142,10 +134,10 @@ export class Player {
       if (this.now === end) playback.pause();
     } else if (!steering.isBusy) {
       // What comes next may slow the pace down, so the feed stops at it.
-      const isStep = this.isPaced;
+      const isStep = playback.isPaced;
       if (isStep && this.record < recording.last) return;
-      const speed = this.isPaced ? this.pace : playback.speed;
-      const isFast = !this.isPaced && FLOWS_FROM <= speed;
+      const speed = playback.isPaced ? this.pace : playback.speed;
+      const isFast = !playback.isPaced && FLOWS_FROM <= speed;
       const lead = Math.min(LEAD_MAX, Math.ceil(speed * (isFast ? LEAD.fast : LEAD.slow)));
       // Each order has a fixed cost, so a long lead is renewed only when a third of it is used up.
       if (isFast && 2 * lead < 3 * (end - this.now) && lead < LEAD_MAX) return;
@@ -156,7 +148,7 @@ export class Player {
   #followReplay(fraction: number): void {
     const { recording } = this.#feed;
     if (recording === undefined || this.#stretches.every(({ until }) => until <= this.now) || !this.isBack) {
-      this.setSpeed(1);
+      this.#endReplay();
       return this.playback.pause();
     }
     // Real messages take less than a ms.
@@ -165,7 +157,7 @@ export class Player {
   }
 
   #put(time: number): void {
-    if (this.#stretches.length > 0) this.setSpeed(1);
+    if (this.#stretches.length > 0) this.#endReplay();
     this.now = Math.min(this.end, Math.max(this.#begin, Math.floor(time)));
     this.#isChosen = true;
     this.#record = undefined;

@@ -51,8 +51,9 @@ export class ProgramFeed implements Feed, Steering {
   #starts = 0;
   /** Whether the reader has done or undone an action since the start. */
   #hasActed = false;
-  /** The number of lines of each action with several, by its time and its last line. */
+  /** The number of lines of each action, by its time and its last line. */
   readonly #sizes = new Map<string, number>();
+  #size = 0;
 
   constructor(program: Program, start: Start) {
     [this.program, this.module, this.start] = [program, hashOf(program.bytes), start];
@@ -182,22 +183,22 @@ export class ProgramFeed implements Feed, Steering {
     await this.#queue;
   }
 
-  act(lines: readonly string[], past?: number): Promise<readonly string[]> {
+  act(line: string, past?: number, joins = false): Promise<string> {
     const seen = this.#track;
     return this.#inTurn(async () => {
       const [track, origin] = [this.#track, this.branch];
-      if (past === undefined || track === undefined || track !== seen) return this.#do(lines, track);
+      if (past === undefined || track === undefined || track !== seen) return this.#do(line, track, joins);
       // A line that cannot be read needs no replay. A driver that has not begun only reads it.
       const reader = track.live.branch(past);
       try {
-        for (const line of lines) reader.act(line, track.run);
+        reader.act(line, track.run);
       } finally {
         reader.free();
       }
       const fork = await this.#replay(track.live.branch(past), past, { origin });
       const before = this.actions.length;
       try {
-        return await this.#do(lines, fork);
+        return await this.#do(line, fork, joins);
       } catch (error) {
         if (this.actions.length === before) await this.#abandon(origin);
         throw error;
@@ -205,14 +206,10 @@ export class ProgramFeed implements Feed, Steering {
     });
   }
 
-  async #do(lines: readonly string[], track: Track | undefined): Promise<readonly string[]> {
-    const done: string[] = [];
-    for (const line of lines) {
-      if (track === undefined) break;
-      done.push(await track.act(line));
-      [this.remark, this.#hasActed] = [undefined, true];
-    }
-    if (done.length > 1) this.#sizes.set(`${this.end} ${done.at(-1)}`, done.length);
+  async #do(line: string, track: Track | undefined, joins: boolean): Promise<string> {
+    const done = (await track?.act(line)) ?? line;
+    [this.remark, this.#hasActed] = [undefined, true];
+    this.#sizes.set(`${this.end} ${done}`, (this.#size = joins ? this.#size + 1 : 1));
     return done;
   }
 

@@ -1,8 +1,7 @@
 /** The words above a live run: its trouble, its broken promise, its scenario, or else its situation. Pure. */
 import type { MarkView } from '../../engine/engine.ts';
 import type { Params } from '../../i18n/translate.ts';
-import type { Headline } from '../../panels/headline.ts';
-import type { Step } from '../../run/step.ts';
+import type { Headline } from '../../run/headline.ts';
 import { firstSentence } from '../../simulation/captions.ts';
 import { plain, type Speech } from '../speech.ts';
 import type { Feed, Steering } from '../feed/feed.ts';
@@ -19,13 +18,17 @@ const inQuotes = (value: string): string =>
   JSON.stringify(value.length <= VALUE_MAX ? value : `…${value.slice(-VALUE_MAX)}`);
 
 /** The position of the last caption up to a time; -1 before the first. */
-export const captionAt = ({ captions }: Scenario, now: number): number =>
-  captions.filter(({ at }) => at <= now).length - 1;
+const captionAt = ({ captions }: Scenario, now: number): number => captions.filter(({ at }) => at <= now).length - 1;
 
-export const marksUpTo = ({ marks, visit }: Viewer): readonly MarkView[] =>
-  marks.filter(({ event }) => event <= visit.record);
+const marksUpTo = ({ marks, visit }: Viewer): readonly MarkView[] => marks.filter(({ event }) => event <= visit.record);
 
-export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: readonly Step[], speech: Speech): Headline {
+/** `about` says why the latest action has had no effect yet. */
+export function headlineOf(
+  feed: Feed,
+  viewer: Viewer | undefined,
+  about: string | undefined,
+  speech: Speech,
+): Headline {
   const say = sayLive(speech);
   const { kind, steering } = feed;
   const trouble = feed.trouble && plain(feed.trouble(speech));
@@ -38,14 +41,19 @@ export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: read
   const remark = steering?.remark && plain(steering.remark(speech));
   if (broken !== undefined && broken.record <= visit.record) {
     const title = say('live.broken', { promise: speech.judge(broken.property ?? '') });
+    const alarm = {
+      isAlarm: true,
+      why: 'violation',
+      accused: broken.server === undefined ? [] : [`S${broken.server}`],
+    };
     const isOfStore = feed.hasService === true && broken.property === 'linearizability';
     const wrong = isOfStore ? wrongRead(feed.calls, viewer.recording.timeOf(broken.record)) : undefined;
     if (wrong !== undefined) {
       const facts = { c: `C${wrong.client}`, read: inQuotes(wrong.read), expected: inQuotes(wrong.expected ?? '') };
       const told = say(wrong.expected === undefined ? 'live.read.unexplained' : 'live.read.wrong', facts);
-      return { title: told, more: title, isAlarm: true, why: 'violation' };
+      return { title: told, more: title, ...alarm };
     }
-    return { title, more: plain(speech.tell(broken.headline)), isAlarm: true, why: 'violation' };
+    return { title, more: plain(speech.tell(broken.headline)), ...alarm };
   }
   const isAtEnd = Math.floor(feed.end) <= now;
   if (trouble !== undefined && feed.hasEnded && isAtEnd) return { title: say(`live.stopped.${kind}`), more: trouble };
@@ -66,8 +74,6 @@ export function headlineOf(feed: Feed, viewer: Viewer | undefined, pending: read
     const measured = say('live.failover.more', { s, old: params?.['old'] ?? '' });
     return { title, more: `${measured} ${trouble ?? ''}`.trim(), why };
   }
-  const waits = pending.at(-1);
-  const about = waits && speech.t(`calm.waits.${waits === 'write' || waits === 'cut' ? waits : 'crash'}`);
   return { title, more: trouble ?? about ?? (isAtEnd ? remark : undefined) ?? say(`live.more.${kind}`), why };
 }
 

@@ -141,14 +141,14 @@ export class LiveHost {
     this.isWanted = true;
     this.#host.requestUpdate();
     void this.#host.updateComplete.then(() => {
-      this.screen?.changed();
+      this.screen?.run.playback.changed();
       return this.screen?.focus();
     });
   };
 
   hide(): void {
     this.isWanted = false;
-    this.screen?.player.playback.pause();
+    this.screen?.run.playback.pause();
     this.#host.requestUpdate();
   }
 
@@ -170,7 +170,7 @@ export class LiveHost {
     const [{ feed }, program] = [this, this.#program];
     if (feed === undefined) return;
     const trace = feed.trace();
-    this.screen?.player.playback.pause();
+    this.screen?.run.playback.pause();
     await (program === undefined ? this.#intake.open([new File([trace], 'raft.jsonl')]) : program.show(trace));
     this.#judged = feed.recording;
     this.#shown = this.#intake.shown?.blob;
@@ -199,7 +199,7 @@ export class LiveHost {
     if (shown.blob !== this.#shown || screen?.feed.steering === undefined || screen.feed.recording !== this.#judged)
       return undefined;
     return (time) => {
-      screen.player.seek(time);
+      screen.run.seek(time);
       this.show();
     };
   }

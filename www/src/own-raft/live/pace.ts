@@ -1,7 +1,7 @@
 /** The automatic speed of a live run: slow while news travels, and fast while servers wait for their timers. Pure. */
-import { leaderOf, type ClusterView } from '../../engine/frame.ts';
+import type { ClusterView } from '../../engine/frame.ts';
 import { glyphOf } from '../../narration/message-text.ts';
-import { reachesMajority } from '../../run/majority.ts';
+import { isWaiting } from '../../run/majority.ts';
 
 /** In ms of the run for each real ms. The timers of a lab are ten to fifty times as long as the way of a message. */
 const PACE = { entries: 1 / 60, news: 1 / 25, quiet: 1 / 10, waiting: 1 / 2, first: 4 };
@@ -22,8 +22,5 @@ function usual(view: ClusterView, isFirst: boolean): number {
   if (isFirst) return kinds.length === 0 ? PACE.first : PACE.quiet;
   if (kinds.includes('entries')) return PACE.entries;
   if (kinds.some((kind) => kind !== 'heartbeat' && kind !== 'echo')) return PACE.news;
-  const leader = leaderOf(view);
-  const isWaiting =
-    leader === undefined || !reachesMajority(leader, view) || view.clients.some(({ waiting }) => waiting);
-  return isWaiting ? PACE.waiting : PACE.quiet;
+  return isWaiting(view) ? PACE.waiting : PACE.quiet;
 }

@@ -7,24 +7,21 @@ import type { Variable } from '../../engine/evidence.ts';
 import '../../panels/console.ts';
 import '../../panels/logs.ts';
 import '../../panels/so-far.ts';
-import type { KvraftSoFar } from '../../panels/so-far.ts';
 import '../../panels/stores.ts';
+import type { ClusterScreen } from '../../screen/cluster-screen.ts';
+import { storeTable } from '../../screen/templates.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import type { ShownPanels } from '../../ui/shown-panels.ts';
 import '../recorded/diagram.ts';
-import type { KvraftRecordedDiagram } from '../recorded/diagram.ts';
 import { inspector } from '../recorded/facts.ts';
 import { judgeList } from '../finding/finding-list.ts';
 import '../recorded/lines.ts';
-import { plain, type Speech } from '../speech.ts';
+import type { Speech } from '../speech.ts';
 import { standing } from '../trace/summary.ts';
-import type { Actor } from './actor.ts';
 import { slowMotionOf } from './failovers.ts';
-import type { Feed } from '../feed/feed.ts';
-import { captionAt, marksUpTo } from './headline.ts';
 import { lastStep } from './last-step.ts';
-import type { Player } from '../feed/playhead.ts';
 import { sayLive } from '../feed/texts.ts';
+import type { LiveRun } from './live-run.ts';
 import type { Viewer } from './viewer.ts';
 
 export const PANELS = {
@@ -35,44 +32,34 @@ export type Panel = (typeof PANELS)[keyof typeof PANELS][number];
 
 /** What the panels show. */
 export interface Panels {
-  readonly feed: Feed;
-  readonly player: Player;
-  readonly actor: Actor;
+  readonly run: LiveRun;
+  readonly controls: ClusterScreen<LiveRun>;
   readonly shown: ShownPanels<Panel>;
   readonly speech: Speech;
   readonly theme: string;
-  readonly viewer: Viewer | undefined;
-  readonly isDragged: boolean;
-  /** Chooses the key that the servers show. */
-  readonly choose: (key: string) => void;
 }
 
 export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): PaneParts {
-  const { viewer, speech, actor, player, shown, feed, theme } = screen;
-  const { t } = speech;
-  if (panel === 'console') {
-    const complete = (line: string): readonly string[] => feed.steering?.complete(line) ?? [];
-    return {
-      view: html`<kvraft-console .entries=${actor.transcript.entries} .listed=${actor.listed} .complete=${guard([feed], () => complete)}></kvraft-console>`,
-    };
-  }
+  const { run, controls, speech, shown, theme } = screen;
+  const { viewer, playhead, feed, t } = run;
+  if (panel === 'console') return { view: html`<kvraft-console .listed=${run.listed}></kvraft-console>` };
   if (viewer === undefined) return { view: nothing };
   const { picture, visit, recording } = viewer;
   const goToWrite = (server: number, variable: Variable, upTo = visit.record): void => {
     const write = upTo < 0 ? undefined : recording.core.lastWrite(upTo, server, variable);
-    if (write !== undefined) player.goTo(write.record);
+    if (write !== undefined) playhead.goTo(write.record);
   };
   switch (panel) {
     case 'logs':
-      return { view: logs(viewer, screen) };
+      return { view: html`<kvraft-logs></kvraft-logs>` };
     case 'step':
-      return stepPane(viewer, screen, (server, variable) => goToWrite(server, variable, viewer.step.record - 1));
+      return stepPane(viewer, run, (server, variable) => goToWrite(server, variable, viewer.step.record - 1));
     case 'so-far':
       return { view: html`<kvraft-so-far></kvraft-so-far>`, beside: promises(viewer, screen) };
     case 'stores':
       return {
         view: picture.hasStores
-          ? html`<kvraft-stores .servers=${picture.values.servers} .view=${picture.view} .key=${actor.key} .choose=${screen.choose}></kvraft-stores>
+          ? html`${storeTable(controls.player)}
               ${feed.hasService === true ? html`<p class="muted none">${sayLive(speech)(picture.hasOwnStores ? 'live.stores.own' : 'live.stores.derived')}</p>` : nothing}`
           : html`<p class="muted none">${sayLive(speech)('live.stores.unknown')}</p>`,
       };
@@ -98,11 +85,11 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
       };
     case 'events': {
       const open = (_: string, record = visit.record): void => {
-        player.goTo(record);
+        playhead.goTo(record);
         shown.open('step');
       };
       const lines = html`<kvraft-recorded-lines .recording=${recording} .speech=${speech} .record=${visit.record} .last=${recording.last} .open=${open}
-        .isMoving=${player.playback.playing || screen.isDragged}></kvraft-recorded-lines>`;
+        .isMoving=${playhead.playback.playing || controls.player.isDragged}></kvraft-recorded-lines>`;
       return { view: keyed(viewer, lines) };
     }
     default:
@@ -110,31 +97,14 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
   }
 }
 
-function logs({ picture, recording }: Viewer, { speech, player }: Panels): unknown {
-  const { logs: now, view } = picture;
-  const facts = view.servers.map(({ labels, status, lastApplied, lastIndex }) => [
-    labels,
-    status,
-    lastApplied,
-    lastIndex,
-  ]);
-  const version = JSON.stringify([facts, view.cuts, now?.leader]);
-  return guard(
-    [version, recording, player.jumps, speech],
-    () =>
-      now &&
-      html`<kvraft-logs .read=${now.read} .view=${now.view} .leader=${now.leader} .partial=${now.partial} .timeJumpCount=${player.jumps}></kvraft-logs>`,
-  );
-}
-
-function stepPane(viewer: Viewer, { speech, player }: Panels, pick: Parameters<typeof lastStep>[2]): PaneParts {
+function stepPane(viewer: Viewer, { speech, playhead }: LiveRun, pick: Parameters<typeof lastStep>[2]): PaneParts {
   const say = sayLive(speech);
   const { step, hasStep, recording } = viewer;
   const button = (way: 1 | -1, name: 'earlier' | 'later'): TemplateResult => {
     const go = (): void => {
       const record = viewer.stepBeside(way);
-      if (record === undefined) player.playback.pause();
-      else player.goTo(record);
+      if (record === undefined) playhead.playback.pause();
+      else playhead.goTo(record);
     };
     return html`<button class="plain ${name}" data-testid="live-${name}" @click=${go}>${say(`live.step.${name}`)}</button>`;
   };
@@ -156,37 +126,8 @@ function promises({ recording }: Viewer, { speech, shown }: Panels): TemplateRes
 }
 
 /** The headline's next step for real servers: the latest failover that has begun at the picture's time. */
-export function failoverButton({
-  viewer,
-  player,
-  speech,
-}: Pick<Panels, 'viewer' | 'player' | 'speech'>): TemplateResult {
-  const failover = viewer?.failovers.all.filter(({ from }) => Math.floor(from) <= player.now).at(-1);
+export function failoverButton({ viewer, playhead, speech }: LiveRun): TemplateResult {
+  const failover = viewer?.failovers.all.filter(({ from }) => Math.floor(from) <= playhead.now).at(-1);
   if (viewer === undefined || failover === undefined) return html``;
-  return html`<button class="exit primary" data-testid="live-failover" @click=${() => player.replay(failover.from, slowMotionOf(failover, viewer.recording))}>${sayLive(speech)('live.failover.replay')}</button>`;
-}
-
-export function fillPanels(root: ParentNode, { viewer, speech, feed, player }: Panels): void {
-  if (viewer === undefined) return;
-  const { picture, calls, visit } = viewer;
-  const marks = marksUpTo(viewer);
-  const scenario = feed.steering?.scenario;
-  const told = scenario?.captions.slice(0, captionAt(scenario, player.now) + 1) ?? [];
-  const replies = calls.filter(({ returned }) => returned !== undefined);
-  const key = [
-    player.jumps,
-    speech.language,
-    marks.at(-1)?.event,
-    replies.length,
-    replies.at(-1)?.call,
-    told.length,
-  ].join();
-  root.querySelector<KvraftSoFar>('kvraft-so-far')?.showPast(key, speech.t, () => ({
-    marks,
-    calls: replies,
-    captions: told.map(({ at, text }) => ({ tick: at, text: plain(speech.tell(text)) })),
-  }));
-  const diagram = root.querySelector<KvraftRecordedDiagram>('kvraft-recorded-diagram');
-  if (diagram !== null) visit.order.grow();
-  diagram?.showMoment({ ...picture.view, now: visit.record, clients: [] }, undefined);
+  return html`<button class="exit primary" data-testid="live-failover" @click=${() => playhead.replay(failover.from, slowMotionOf(failover, viewer.recording))}>${sayLive(speech)('live.failover.replay')}</button>`;
 }

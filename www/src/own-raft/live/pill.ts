@@ -130,7 +130,7 @@ export class KvraftLivePill extends LitElement {
 
   #ofProgram(feed: ProgramFeed): TemplateResult {
     const { act, speech, host } = this;
-    const [say, { live }, player] = [sayLive(speech), feed, host.screen?.player];
+    const [say, { live }, playback] = [sayLive(speech), feed, host.screen?.run.playback];
     const save = (): void => download(new Blob([live?.file() ?? '']), 'raft.live.json');
     const seed = (): string => String(crypto.getRandomValues(new Uint16Array(1))[0]);
     const copied =
@@ -141,7 +141,7 @@ export class KvraftLivePill extends LitElement {
       ${act.edit && this.#item('edit', act.edit)} ${this.#item('build', act.choose)}
       <hr />
       ${this.#item('again', () => host.begin({ kind: 'fresh', seed: feed.seed || seed() }))} ${this.#item('seed', () => host.begin({ kind: 'fresh', seed: seed() }))}
-      <label><input type="checkbox" .checked=${player?.isPaced ?? true} @change=${() => player?.togglePace()} />${speech.t('view.pace')}</label>
+      <label><input type="checkbox" .checked=${playback?.isPaced ?? true} @change=${() => playback?.togglePace()} />${speech.t('view.pace')}</label>
       <hr />
       <button class="plain" data-testid="live-menu-link" ?disabled=${live === undefined} @click=${() => this.#copy(live?.link() ?? '')}>${say('live.menu.link')}</button>
       <p role="status">${copied}</p>

@@ -1,4 +1,4 @@
-/** What the live screen knows of one recording at the player's moment. No DOM. */
+/** What the live screen knows of one recording at the playhead's moment. No DOM. */
 import type { MarkView } from '../../engine/engine.ts';
 import type { DiagnosisView } from '../../engine/evidence.ts';
 import type { Call } from '../../run/command.ts';
@@ -9,7 +9,7 @@ import { Failovers } from './failovers.ts';
 import type { Feed } from '../feed/feed.ts';
 import { stepBetween } from './last-step.ts';
 import { callsAt, Picture } from '../feed/picture.ts';
-import type { Player } from '../feed/playhead.ts';
+import type { Playhead } from '../feed/playhead.ts';
 import { Turns } from './turns.ts';
 
 export class Viewer {
@@ -49,7 +49,7 @@ export class Viewer {
   }
 
   /** Makes the cluster that of a frame. */
-  follow({ calls, clients, stores }: Feed, { now, record }: Player, time: number, speech: Speech): void {
+  follow({ calls, clients, stores }: Feed, { now, record }: Playhead, time: number, speech: Speech): void {
     this.calls = callsAt(calls, now);
     const latest = Array.from({ length: clients }, (_, at) =>
       this.calls.filter(({ client }) => client === at + 1).at(-1),

@@ -13,7 +13,6 @@ import '../failed-test/run-overview.ts';
 import type { Screen } from '../trace/screen.ts';
 import { sourcePane } from '../source/source-pane.ts';
 import { currentStep, storyList } from '../finding/story.ts';
-import { timeLine } from './time-line.ts';
 import { besidePane, clusterPane, diagramPane, inspectorPane, linesPane, logs, ring, servicePicture } from './views.ts';
 
 /** The parts that the result gives to the screen. */
@@ -56,7 +55,7 @@ export function screenLayout(screen: Screen, contents: Contents): TemplateResult
       headline: contents.verdict,
       before: explanation && currentStep(explanation, screen),
       after: account === undefined ? html`<div class="foot">${contents.remarks} ${contents.actions}</div>` : nothing,
-      transport: timeLine(screen),
+      transport: screen.transport,
     },
     t,
   );

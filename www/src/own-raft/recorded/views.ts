@@ -9,7 +9,6 @@ import { NOTHING } from '../../diagrams/time-plot.ts';
 import type { ClusterView } from '../../engine/frame.ts';
 import { timeText } from '../../i18n/translate.ts';
 import '../../panels/logs.ts';
-import type { KvraftScrubber } from '../../panels/scrubber.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import type { Signals } from '../../ui/view-events.ts';
 import { sameOnCorrect } from '../finding/comparison.ts';
@@ -115,7 +114,7 @@ export function besidePane(screen: Screen): TemplateResult | typeof nothing {
 }
 
 /** Gives the drawings what they take by a call, not by a property. Call it after each update. */
-export function paintViews(root: ParentNode, { visit, view, correct, speech, end, isPlaying }: Screen): void {
+export function paintViews(root: ParentNode, { visit, view, correct, speech }: Screen): void {
   const { recording } = visit;
   const paint = (element: KvraftRing | null, cluster: ClusterView, time: number): void => {
     element?.arrive(cluster.now);
@@ -126,7 +125,6 @@ export function paintViews(root: ParentNode, { visit, view, correct, speech, end
   const other = root.querySelector<KvraftRing>('kvraft-ring.correct');
   const correctView = other && correct?.viewAt(visit.time, speech);
   if (correctView) paint(other, correctView, correctView.now + 0.5);
-  root.querySelector<KvraftScrubber>('kvraft-scrubber')?.paint(Math.floor(visit.time), end, isPlaying);
   root
     .querySelector<KvraftRecordedDiagram>('kvraft-recorded-diagram')
     ?.showMoment(view, visit.explanation, visit.steps);

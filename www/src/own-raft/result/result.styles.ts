@@ -97,32 +97,17 @@ export const resultStyles = css`
   .again .command {
     min-height: 2.25rem;
   }
-  .transport {
-    align-items: center;
-    gap: 2px;
+  kvraft-transport::part(speed) {
+    display: none;
   }
-  .transport button {
-    padding: 0;
-  }
-  .transport .play {
-    min-width: 2.75rem;
-    min-height: 2.75rem;
-    border-radius: 50%;
-  }
-  .clock {
-    display: grid;
-    min-width: 7.25rem;
-    padding-inline: var(--gap-1) var(--gap-2);
+  [slot='clock'] {
+    display: block;
+    min-width: 6rem;
+    margin-inline-start: var(--gap-2);
     color: var(--muted);
-    line-height: 1.25;
+    font-size: var(--size-1);
+    line-height: 1;
     white-space: nowrap;
-  }
-  .clock b {
-    color: var(--ink);
-    font-size: var(--size-4);
-  }
-  kvraft-scrubber {
-    margin-inline: var(--gap-3);
   }
 
   /* With switches: the story, the cluster and the source, a row of panels below them, and a column at the side. */
@@ -213,15 +198,10 @@ export const resultStyles = css`
     }
   }
   @media (max-width: 599px) {
-    .transport {
+    kvraft-transport {
       flex-wrap: wrap;
-    }
-    .clock {
-      display: flex;
-      flex: 1;
-      align-items: baseline;
-      justify-content: end;
-      gap: var(--gap-2);
+      justify-content: space-between;
+      gap: 0;
     }
     kvraft-scrubber {
       order: -1;

@@ -4,11 +4,13 @@ import { guard } from 'lit/directives/guard.js';
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { DiagnosisView, Evidence, JudgedRun } from '../../engine/evidence.ts';
+import { Player } from '../../player/player.ts';
+import { Controls } from '../../screen/controls.ts';
+import { onPageKey } from '../../screen/keyboard.ts';
 import { layoutStyles } from '../../ui/layout.styles.ts';
 import { paneStyles } from '../../ui/panes.styles.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { ShownPanels } from '../../ui/shown-panels.ts';
-import { onSignal, type Signals } from '../../ui/view-events.ts';
 import { allRuns, forTeachers } from './all-runs.ts';
 import { commonStyles } from '../common.styles.ts';
 import { CorrectRun } from '../trace/correct-run.ts';
@@ -32,25 +34,28 @@ import type { Speech } from '../speech.ts';
 import { stallStyles } from '../finding/stall.ts';
 import { hasFailed, isBroken, longest, mostUrgent } from '../trace/summary.ts';
 import { testList } from '../finding/test-list.ts';
-import { Player, wayOf } from '../recorded/time-line.ts';
+import { RecordedRun } from '../recorded/recorded-run.ts';
 import { accountVerdict, balance, findingVerdict, remarks, testName } from '../finding/verdict.ts';
 import { viewsStyles } from '../recorded/views.styles.ts';
 import { paintViews } from '../recorded/views.ts';
 import { Visit } from '../trace/visit.ts';
 
-/** The signals of these views. The laboratory behind the room must not get them. */
-const SIGNALS: readonly (keyof Signals)[] = [
-  'lab-event',
-  'lab-seek',
-  'lab-step',
-  'lab-step-back',
-  'lab-caption',
-  'lab-next-caption',
-  'lab-select',
-  'lab-hold',
-  'lab-play',
-  'lab-wait',
-];
+const isInDialog = (event: Event): boolean =>
+  event.composedPath().some((each) => each instanceof Element && each.matches('dialog, [popover]'));
+
+/** The way in which an arrow key moves through the run; undefined if the key is meant for something else. */
+function wayOf(event: KeyboardEvent): 1 | -1 | undefined {
+  const { key, altKey, ctrlKey, metaKey, shiftKey, defaultPrevented } = event;
+  const [target] = event.composedPath();
+  if (defaultPrevented || altKey || ctrlKey || metaKey || shiftKey || !(target instanceof Element)) return undefined;
+  if (
+    isInDialog(event) ||
+    target.matches('input, select, textarea') ||
+    (target.matches('.scroll') && target.clientWidth < target.scrollWidth)
+  )
+    return undefined;
+  return key === 'ArrowRight' ? 1 : key === 'ArrowLeft' ? -1 : undefined;
+}
 
 export class KvraftOwnResult extends LitElement {
   static override properties = {
@@ -84,32 +89,26 @@ export class KvraftOwnResult extends LitElement {
   declare origin: Origin;
   /** Takes the run over at a time, if the program in the room has made it. */
   declare playOn: ((time: number) => void) | undefined;
-  /** The open run; undefined for the sum of all runs. */
-  #visit: Visit | undefined;
   #found: readonly Found[] = [];
   /** Null if the run has none. It is made when it is first shown. */
   #correct: CorrectRun | null | undefined;
   #isSimulated = false;
-  #isDragged = false;
   #failed = 0;
   #screen: Screen | undefined;
   readonly #shown = new ShownPanels<Panel>(this, { fixed: [], switches: [] });
-  readonly #player = new Player();
+  readonly #run = new RecordedRun();
+  readonly controls: Controls = new Controls(this, new Player(this.#run));
 
   constructor() {
     super();
     new CurrentRows(this);
-    for (const name of SIGNALS) this.addEventListener(name, (event) => event.stopPropagation());
-    onSignal(this, 'lab-event', ({ event }) => this.#visit?.go(event));
-    onSignal(this, 'lab-seek', ({ tick }) => this.#seek(tick));
-    onSignal(this, 'lab-hold', ({ holds }) => {
-      this.#isDragged = holds;
-      this.requestUpdate();
-    });
-    onSignal(this, 'lab-step', () => this.#visit?.go(this.#visit.record + 1));
-    onSignal(this, 'lab-step-back', () => this.#visit?.go(this.#visit.record - 1));
-    onSignal(this, 'lab-caption', ({ index }) => this.#visit?.goToStep(index));
-    onSignal(this, 'lab-next-caption', ({ way }) => this.#visit?.move(way));
+    this.addEventListener('lab-select', (event) => event.stopPropagation());
+    this.controls.player.onframe = () => this.checkVisibility() || this.#run.playback.pause();
+  }
+
+  /** The open run; undefined for the sum of all runs. */
+  get #visit(): Visit | undefined {
+    return this.#run.visit;
   }
 
   override connectedCallback(): void {
@@ -132,13 +131,19 @@ export class KvraftOwnResult extends LitElement {
   }
 
   readonly #keydown = (event: KeyboardEvent): void => {
-    const way = wayOf(event);
-    if (way === undefined || this.#visit === undefined || !this.checkVisibility()) return;
+    if (this.#visit === undefined || !this.checkVisibility()) return;
+    const [way, { 'previous-caption': _back, 'next-caption': _next, ...others }] = [
+      wayOf(event),
+      this.controls.actions,
+    ];
+    if (way === undefined) return isInDialog(event) ? undefined : onPageKey(event, this, others);
     event.preventDefault();
     this.#visit.move(way);
   };
 
   protected override willUpdate(): void {
+    this.#run.speech = this.speech;
+    this.#run.otherEnd = (this.#shown.has('beside') && this.#correct?.until) || 0;
     if (this.hasUpdated) return;
     const { runs, style } = this.evidence;
     const { run = -1, finding, record, at } = this.spot ?? {};
@@ -152,7 +157,7 @@ export class KvraftOwnResult extends LitElement {
   /** Without a subject, a run opens with the one that needs attention first. */
   readonly #open = (run?: JudgedRun, subject?: number): void => {
     if (run !== this.#visit?.recording.run) this.#load(run);
-    this.#isDragged = false;
+    this.controls.player.drag(false);
     if (subject !== undefined) this.#visit?.choose(subject);
     if (this.#visit !== undefined) this.#shown.begin(usualPanels(this.#visit));
     this.requestUpdate();
@@ -165,17 +170,11 @@ export class KvraftOwnResult extends LitElement {
       before?.core.free();
       correct?.free();
     });
-    this.#moved();
-    this.#visit = run && new Visit(new Recording(this.evidence, run), this.#moved);
+    this.#run.open(run && new Recording(this.evidence, run));
     this.#found = this.#visit === undefined ? [] : findingsOf(this.evidence, this.#visit.recording);
     this.#correct = undefined;
     this.#isSimulated = false;
   }
-
-  readonly #moved = (): void => {
-    this.#player.pause();
-    this.requestUpdate();
-  };
 
   async #simulate(recording: Recording): Promise<void> {
     this.#isSimulated = true;
@@ -185,24 +184,6 @@ export class KvraftOwnResult extends LitElement {
     );
     if (recording === this.#visit?.recording) this.#correct = correct ?? null;
     else correct?.free();
-    this.requestUpdate();
-  }
-
-  get #end(): number {
-    const recording = this.#visit?.recording;
-    const other = this.#shown.has('beside') ? this.#correct?.until : undefined;
-    return Math.max(1, Math.ceil(recording?.timeOf(recording.last) ?? 0), other ?? 0);
-  }
-
-  readonly #seek = (time: number): void => this.#visit?.seek(Math.max(0, Math.min(this.#end, time)));
-
-  #togglePlay(visit: Visit): void {
-    if (this.#player.isPlaying) return this.#moved();
-    if (visit.record === visit.recording.last) visit.go(0);
-    this.#player.play((ms) => {
-      this.#seek(visit.time + ms);
-      return visit.time < this.#end && this.checkVisibility();
-    });
     this.requestUpdate();
   }
 
@@ -267,6 +248,11 @@ export class KvraftOwnResult extends LitElement {
   #screenOf(visit: Visit): Screen {
     const { speech, theme, play, browse } = this;
     const shown = this.#shown;
+    const place = { step: visit.step + 1, steps: visit.steps.length };
+    const count =
+      visit.step < 0
+        ? nothing
+        : html`<small slot="clock" data-testid="own-count">${speech.say('story.count', place)}</small>`;
     const moment = visit.recording.core.moment(visit.record);
     return {
       visit,
@@ -278,15 +264,14 @@ export class KvraftOwnResult extends LitElement {
       correct: this.#correct,
       runs: this.evidence.runs,
       found: this.#found,
-      end: this.#end,
-      isPlaying: this.#player.isPlaying,
-      isMoving: this.#player.isPlaying || this.#isDragged,
-      togglePlay: () => this.#togglePlay(visit),
-      seek: this.#seek,
+      end: this.#run.end,
+      isMoving: this.#run.playback.playing || this.controls.player.isDragged,
+      transport: html`<div class="transport">${this.controls.transport(['previous-caption', 'play', 'next-caption'], count)}</div>`,
+      seek: this.#run.seek,
       choose: this.#choose,
       openAt: (run, time) => {
         this.#choose(run);
-        if (time !== undefined) this.#seek(time);
+        if (time !== undefined) this.#run.seek(time);
       },
       open: this.#openPlace,
       inspect: (server) => {
@@ -314,6 +299,8 @@ export class KvraftOwnResult extends LitElement {
     if (screen === undefined) return;
     if (this.#shown.has('beside') && !this.#isSimulated) void this.#simulate(screen.visit.recording);
     paintViews(this.renderRoot, screen);
+    this.controls.showMarks({ cause: visit?.explanation?.class === 'broken-promise' ? visit.firstStep : undefined });
+    this.controls.showTime();
   }
 }
 

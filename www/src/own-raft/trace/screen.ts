@@ -24,10 +24,9 @@ export interface Screen {
   readonly found: readonly Found[];
   /** The length of the time line, in ms. */
   readonly end: number;
-  readonly isPlaying: boolean;
   /** Whether it plays, or the reader drags the cursor. Then nothing may read the run from its start. */
   readonly isMoving: boolean;
-  readonly togglePlay: () => void;
+  readonly transport: unknown;
   readonly seek: (time: number) => void;
   readonly choose: (run: JudgedRun, subject: number) => void;
   /** Opens another run, at a time or else at its subject. */

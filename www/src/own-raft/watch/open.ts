@@ -78,12 +78,12 @@ class WatchFeed implements Feed {
     return isRequest(line);
   }
 
-  async act(lines: readonly string[]): Promise<readonly string[]> {
-    const requests = lines.map(requestOf);
+  async act(line: string): Promise<string> {
+    const request = requestOf(line);
     if (this.#connection === undefined) throw notWatching();
-    this.queued = [...this.queued, ...requests];
+    this.queued = [...this.queued, request];
     this.#sendQueued();
-    return requests.map(({ client, command }) => `c${client} ${lineOf(command)}`);
+    return `c${request.client} ${lineOf(request.command)}`;
   }
 
   trace(): Blob {

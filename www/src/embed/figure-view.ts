@@ -1,0 +1,228 @@
+/** The layout of a figure. It renders into the element's shadow root, so that `::part` reaches it. */
+import { ContextProvider } from '@lit/context';
+
+import { LitElement, nothing, html, type TemplateResult } from 'lit';
+import '../cluster/ring.ts';
+import { timeText } from '../i18n/translate.ts';
+import { fetchNotation } from '../narration/event-text.ts';
+import '../panels/console.ts';
+import '../panels/inspector.ts';
+import '../panels/logs.ts';
+import { PAUSE, PLAY } from '../panels/transport.ts';
+import { isPossible } from '../player/steps.ts';
+import type { Step } from '../run/step.ts';
+import { ClusterScreen } from '../screen/cluster-screen.ts';
+import { addSimulatorPanels } from '../screen/simulator-panels.ts';
+import {
+  announcer,
+  pastNotice,
+  actionBar,
+  storeForm,
+  keyChoice,
+  cornerButtons,
+  storeTable,
+} from '../screen/templates.ts';
+import { addressOf } from '../simulation/run-address.ts';
+import { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { StepPicture } from '../slides/step-picture.ts';
+import { currentPicture, showPicture, shows } from '../slides/step-views.ts';
+import { textsContext } from '../ui/translated.ts';
+import type { Selection } from '../ui/view-events.ts';
+import type { KvraftView } from './api.ts';
+import type { FigureOptions, InvalidAttribute } from './attributes.ts';
+import { say } from './failure-texts.ts';
+import { withOfferedSteps } from './offered-steps.ts';
+import { inRows, rowsOf, sideBySide } from './reserved-height.ts';
+
+/** The least height that can show anything, in pixels. */
+const LEAST = 120;
+
+export class FigureView extends LitElement {
+  static override properties = Object.fromEntries(
+    ['options', 'problems', 'scheme', 'selection', 'hasAllPanels', 'hasAllControls'].map((name) => [
+      name,
+      { state: true },
+    ]),
+  );
+
+  /** Undefined while a message takes the figure's place. */
+  declare options: FigureOptions | undefined;
+  declare problems: readonly InvalidAttribute[];
+  declare scheme: 'light' | 'dark';
+  declare selection: Selection | undefined;
+  declare hasAllPanels: boolean | undefined;
+  declare hasAllControls: boolean | undefined;
+  /** The page for the link "open in KVRaft Lab". */
+  declare page: () => string;
+
+  readonly screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, new SimulatedRun());
+  readonly #lab = this.screen.run.lab;
+  readonly #provider = new ContextProvider(this, { context: textsContext });
+  /** The picture of a scenario's step. */
+  #picture: StepPicture | undefined;
+
+  constructor() {
+    super();
+    addSimulatorPanels(this.screen, this);
+    this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
+    this.screen.ontold = () => {
+      const before = [this.#views, !this.#picture].join();
+      this.#picture = currentPicture(this.#lab, this.screen.run.values);
+      showPicture(this, this.#picture, this.#lab);
+      if ([this.#views, !this.#picture].join() !== before) this.requestUpdate();
+    };
+  }
+
+  /** The URL of the current moment in the page; undefined without a page. */
+  get address(): string | undefined {
+    return this.#hasPage
+      ? addressOf(this.#lab, new URL(this.page(), this.baseURI).href, this.#lab.language)
+      : undefined;
+  }
+
+  get #hasPage(): boolean {
+    return !['', 'none'].includes(this.page());
+  }
+
+  renderNow(): void {
+    this.requestUpdate();
+    this.performUpdate();
+  }
+
+  protected override createRenderRoot(): HTMLElement {
+    return this;
+  }
+
+  protected override willUpdate(): void {
+    this.#provider.setValue(this.#lab.t);
+  }
+
+  protected override updated(): void {
+    showPicture(this, this.#picture, this.#lab);
+    for (const width of ['narrow', 'wide'] as const) {
+      const rows = rowsOf(this.#views, width).map(({ view, height }) =>
+        view === 'form' ? 'auto' : `minmax(${LEAST}px, ${height}fr)`,
+      );
+      this.querySelector<HTMLElement>('.views')?.style.setProperty(`--rows-${width}`, rows.join(' '));
+    }
+    if (this.options !== undefined) this.#lab.playback.invalidate();
+  }
+
+  /** The views of the attribute, or else those of the scenario's step. */
+  get #views(): readonly KvraftView[] {
+    const [{ view = [], hasView = true } = {}, picture] = [this.options, this.#picture];
+    if (hasView || picture === undefined) return view;
+    const own = {
+      ring: shows(picture, 'cluster', 'majority'),
+      log: shows(picture, 'logs', 'terms'),
+      stores: shows(picture, 'stores'),
+    };
+    return (['ring', 'stores', 'log'] as const).filter(
+      (each) => own[each] || (this.hasAllPanels && view.includes(each)),
+    );
+  }
+
+  readonly #act = (step: Step): void =>
+    step === 'moment' ? this.screen.run.narrator.toViolation() : this.screen.player.act(step);
+
+  protected override render(): TemplateResult | typeof nothing {
+    if (this.options === undefined) return nothing;
+    const [{ view: asked, hasView, controls }, views, { player }] = [this.options, this.#views, this.screen];
+    const { t, language, title, bugs, start, view } = this.#lab;
+    const panels = html`<button class="plain" data-testid="all-panels" aria-pressed=${this.hasAllPanels === true} @click=${() => (this.hasAllPanels = !this.hasAllPanels)}>${t('view.panels')}</button>`;
+    const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
+    return html`<div class="face" data-controls=${controls}>
+      <div class="head" part="head">
+        <strong class="title" part="title" data-testid="title">${title || say(language, 'run')}</strong>
+        ${hasView || this.#picture === undefined || controls === 'none' ? nothing : panels} ${this.#hasPage ? this.#link() : nothing}
+      </div>
+      ${this.problems.length === 0 ? nothing : this.#notice()}
+      ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
+      <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
+      ${announcer}
+      <div class="stage"><div class="views ${this.#picture !== undefined && views.length === 1 ? 'alone' : ''}" part="stage">
+        ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
+        ${controls === 'full' ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
+      </div><kvraft-labels></kvraft-labels></div>
+      ${controls === 'full' && asked.includes('ring') ? html`<div class="scene try" data-testid="try">${actionBar(player, has)}</div>` : nothing}
+      ${controls === 'none' ? nothing : this.#bar()}
+      <p class="moment" aria-hidden="true">${t('title')} · ${t('header.seed')} ${start.seed} · ${timeText(view.now)}</p>
+    </div>`;
+  }
+
+  /** Its URL is made when it is needed. */
+  #link(): TemplateResult {
+    const aim = (event: Event): unknown => ((event.currentTarget as HTMLAnchorElement).href = this.address ?? '');
+    return html`<a part="link" class="open" target="_blank" rel="noopener" href=${this.page()} @pointerdown=${aim} @focus=${aim} @click=${aim} data-testid="open"
+      ><span>${say(this.#lab.language, 'open')}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3.5h6.5V10M12.5 3.5L4 12"></path></svg></a>`;
+  }
+
+  #notice(): TemplateResult {
+    const { language } = this.#lab;
+    return html`<div class="notice" role="alert" data-testid="notice" part="message">
+      ${this.problems.map(({ name, value, expected }) => {
+        const shown = 40 < value.length ? `${value.slice(0, 39)}…` : value;
+        return html`<p>
+          ${say(language, 'attribute', { name, value: shown, expected: say(language, expected) })}
+        </p>`;
+      })}
+      <p>${say(language, 'attribute.default')}</p>
+    </div>`;
+  }
+
+  #panel(view: KvraftView, side: string): TemplateResult {
+    const [{ t }, { player }, { selection, scheme }, acts] = [
+      this.#lab,
+      this.screen,
+      this,
+      this.options?.controls === 'full',
+    ];
+    if (view === 'form') return html`<div class="form" part="form">${storeForm(player)}</div>`;
+    const corners = acts && view === 'ring' ? [keyChoice(player), cornerButtons(player)] : nothing;
+    const panels = {
+      ring: [
+        'ring.label',
+        html`<div class="scene"><kvraft-ring .selection=${selection} .acts=${acts}></kvraft-ring>${corners}</div>`,
+      ],
+      stores: ['tab.stores', html`<p><b>${t('tab.stores')}</b> ${t('stores.about')}</p>${storeTable(player)}`],
+      log: ['logs.label', html`<kvraft-logs .selection=${selection}></kvraft-logs>`],
+      inspector: [
+        'inspect.label',
+        html`<kvraft-inspector class="scroll" tabindex="0" role="group" aria-label=${t('inspect.label')}></kvraft-inspector>`,
+      ],
+      spacetime: ['tab.space-time', html`<kvraft-spacetime .theme=${scheme} .modest=${true}></kvraft-spacetime>`],
+      history: ['tab.history', html`<kvraft-history .theme=${scheme} .modest=${true}></kvraft-history>`],
+      console: ['console.label', html`<kvraft-console></kvraft-console>`],
+    } as const;
+    const [label, content] = panels[view];
+    return html`<div class="panel ${view} ${side}" part=${view} role="group" aria-label=${t(label)}>${content}</div>`;
+  }
+
+  #bar(): TemplateResult {
+    const { screen, hasAllControls = false } = this;
+    const { t, narrator } = screen.run;
+    const switchLevel = async (): Promise<void> => {
+      narrator.level = narrator.level === 'expert' ? 'newcomer' : 'expert';
+      await fetchNotation();
+      screen.refill();
+    };
+    const level = html`<button class="plain" data-testid="level" ?hidden=${!hasAllControls} aria-pressed=${narrator.level === 'expert'}
+      title=${t('narrator.expert.label')} @click=${switchLevel}>${t('narrator.expert')}</button>`;
+    return html`<div class="bar" part="controls">
+      ${screen.transport(hasAllControls ? undefined : ['play'], level)}
+      <button class="plain" data-testid="all-controls" aria-expanded=${hasAllControls} aria-label=${t('view.controls')} title=${t('view.controls')}
+        @click=${() => (this.hasAllControls = !hasAllControls)}>⋯</button>
+    </div>`;
+  }
+
+  /** Even a figure without controls has a button to stop its motion. */
+  #stop(): TemplateResult {
+    const { playback, language } = this.#lab;
+    const label = say(language, playback.playing ? 'pause' : 'play');
+    return html`<button class="stop" aria-label=${label} title=${label} data-testid="play" @click=${() => playback.toggle()}>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>
+    </button>`;
+  }
+}
+
+customElements.define('kvraft-figure', FigureView);

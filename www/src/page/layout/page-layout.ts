@@ -1,0 +1,177 @@
+/** Decides how the page shows the simulator: as a slide, or with the panels that the reader has opened. */
+import type { ReactiveController } from 'lit';
+import type { Changes } from '../../run/changes.ts';
+import type { Headline } from '../../run/headline.ts';
+import type { Step } from '../../run/step.ts';
+import type { ClusterScreen } from '../../screen/cluster-screen.ts';
+import type { Lab } from '../../simulation/lab.ts';
+import type { SimulatedRun } from '../../simulation/simulated-run.ts';
+import type { PageState } from '../page-state.ts';
+import { ScenarioSlide } from '../scenario-slide.ts';
+import { DiagramChoices } from './diagram-choices.ts';
+import { SimulatedPanels } from './shown-panels.ts';
+import { ViewChoices } from './view-choices.ts';
+
+/** The bug that is offered to a reader who could not break the correct cluster. */
+const FIRST_BUG = 'vote-twice';
+/** The lessons that next steps lead to. */
+const LESSONS = { learn: 'one-server', disks: 'disks' };
+
+/** What a next step may open in place of the panels, or above them. */
+interface Openers {
+  readonly beside: (bug: string) => void;
+  readonly lesson: (id: string) => void;
+}
+
+export class PageLayout implements ReactiveController {
+  readonly screen: ClusterScreen<SimulatedRun>;
+  readonly choices: ViewChoices;
+  readonly shown: SimulatedPanels;
+  readonly diagrams: DiagramChoices;
+  /** The number of checked properties, and of those that are violated. */
+  properties = { all: 0, broken: 0 };
+
+  readonly #page: PageState;
+  readonly #lab: Lab;
+  readonly #open: Openers;
+  #caption: number | undefined;
+  #slide: ScenarioSlide | undefined;
+  #fetched: Promise<void> | undefined;
+
+  constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, open: Openers) {
+    [this.#page, this.screen, this.#lab, this.#open] = [page, screen, screen.run.lab, open];
+    this.choices = new ViewChoices(() => page.requestUpdate());
+    this.shown = new SimulatedPanels(page, this.choices);
+    this.shown.onreveal = this.takeOver;
+    this.diagrams = new DiagramChoices(page, this.choices);
+    screen.adapt = (said) => this.#adapt(said);
+    screen.ontold = (changes) => this.#follow(changes);
+    screen.onanswer = () => this.shown.call('console');
+    page.addController(this);
+    page.names = this.choices.has('names');
+  }
+
+  /** Lessons have an arrangement of their own. */
+  get isShown(): boolean {
+    return this.#page.guide?.kind !== 'lesson';
+  }
+
+  /** Whether a scenario is shown one step at a time. */
+  get isSlide(): boolean {
+    const { captions, load } = this.#lab;
+    return captions.isPresented && 0 < captions.list.length && load.kind !== 'failed' && !this.#page.own;
+  }
+
+  /** Undefined unless a scenario is shown that way, and the code for it has arrived. */
+  get slide(): ScenarioSlide | undefined {
+    return this.isSlide ? this.#slide : undefined;
+  }
+
+  /** Fetches that code. Without it, scenarios play in the whole page. */
+  fetchSlide(): Promise<void> {
+    return (this.#fetched ??= import('../scenario-slide.ts')
+      .then(({ ScenarioSlide }) => void (this.#slide = new ScenarioSlide(this.#page, this)))
+      .catch(this.takeOver)
+      .then(() => {
+        if (this.#slide === undefined) this.#fetched = undefined;
+        this.#page.requestUpdate();
+      }));
+  }
+
+  /** Shows the whole page at this moment. */
+  readonly takeOver = (): void => {
+    this.#lab.captions.isPresented = false;
+    this.#page.requestUpdate();
+  };
+
+  #adapt(said: Headline): Headline {
+    const { guide } = this.#page;
+    if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
+      return { title: this.#lab.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
+    }
+    if (this.isSlide) return { ...said, scenario: undefined, next: undefined };
+    if (said.scenario?.ways !== undefined && said.next !== 'beside' && said.next !== 'scenarios')
+      return { ...said, next: 'present' };
+    return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;
+  }
+
+  /** Whether the reader has opened nothing besides what a first visit shows. */
+  get isBare(): boolean {
+    return this.isShown && this.choices.toString() === '';
+  }
+
+  /** The number of the caption that the address names: the current one while the scenario is paused before its end. */
+  get caption(): number | undefined {
+    const { captions, playback, view, story, origin } = this.#lab;
+    const hasAddress = origin.kind === 'file' && (origin.id ?? origin.link) !== undefined;
+    const isInside = this.isSlide || captions.isChosen || (0 < view.now && view.now < (story?.until ?? 0));
+    return hasAddress && isInside && !playback.playing && 0 <= captions.index ? captions.index + 1 : undefined;
+  }
+
+  readonly act = (step: Step): void => {
+    const { run, player } = this.screen;
+    if (step === 'skip') run.narrator.introduction?.finish();
+    else if (step === 'moment') run.narrator.toViolation();
+    else if (step === 'present') this.#present();
+    else if (step === 'scenarios') this.#find('#stories')?.showPopover();
+    else if (step === 'diagram') this.#page.choose('space-time');
+    else if (step === 'bug' || step === 'beside') this.#open.beside(this.#lab.bugs[0] ?? FIRST_BUG);
+    else if (step === 'learn' || step === 'disks') this.#open.lesson(LESSONS[step]);
+    else player.act(step);
+  };
+
+  #present(): void {
+    const { captions } = this.#lab;
+    captions.isPresented = true;
+    captions.go(Math.max(0, captions.index));
+    this.#page.selection = undefined;
+    this.#page.requestUpdate();
+  }
+
+  hostConnected(): void {
+    this.#page.renderRoot.addEventListener('beforetoggle', this.#onToggle, { capture: true });
+  }
+
+  /** The menu closes together with a dialog that was opened from it. */
+  readonly #onToggle = (event: Event): void => {
+    const isDialog = (event.target as Element).matches('[role=dialog]');
+    if (!isDialog || (event as ToggleEvent).newState !== 'closed') return;
+    // Not a menu that the same click opens afterwards.
+    const menu = this.#find('.choices:popover-open');
+    setTimeout(() => this.#find('[role=dialog]:popover-open') ?? menu?.hidePopover());
+  };
+
+  hostUpdate(): void {
+    this.shown.hasStore = 0 < this.#lab.start.clients;
+  }
+
+  hostUpdated(): void {
+    if (this.isSlide) void this.fetchSlide();
+    this.slide?.follow();
+    if (!this.isShown) return;
+    this.shown.fetch();
+    this.choices.set('names', this.#page.names);
+  }
+
+  #follow({ violations }: Changes): void {
+    this.slide?.follow();
+    if (this.caption !== this.#caption) this.#page.requestUpdate();
+    this.#caption = this.caption;
+    this.diagrams.follow();
+    if (violations) this.#countProperties();
+  }
+
+  #countProperties(): void {
+    const all = this.#lab.engine?.judges() ?? [];
+    const broken = all.filter(({ violations }) => 0 < violations).length;
+    if (broken === this.properties.broken && all.length === this.properties.all) return;
+    // What the checkers report after a wiped disk does not explain where the value went. The headline does.
+    this.shown.call('judges', 0 < broken && this.screen.run.narrator.wipes === undefined);
+    this.properties = { all: all.length, broken };
+    this.#page.requestUpdate();
+  }
+
+  #find(selector: string): HTMLElement | null {
+    return this.#page.renderRoot.querySelector(selector);
+  }
+}

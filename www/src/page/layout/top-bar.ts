@@ -1,0 +1,69 @@
+/** The top of the screen: five places, the search, and two menus. */
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Translate } from '../../i18n/translate.ts';
+import { switchBar } from '../../ui/panes.ts';
+import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
+import type { PageLayout } from './page-layout.ts';
+
+export interface BarState extends HeaderState {
+  readonly names: boolean;
+  readonly isExpert: boolean;
+  readonly place: 'own-raft' | 'build' | undefined;
+  /** The way back from the reader's own Raft, while that is shown. Then the choices for the simulation are hidden. */
+  readonly leave: (() => void) | undefined;
+}
+
+export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, t: Translate): TemplateResult {
+  const { choices, diagrams, shown } = layout;
+  const { playback } = layout.screen.run;
+  const { leave } = state;
+  const search = t(leave ? 'calm.find' : 'calm.search');
+  const opens = (sheet: string, text: string, look = ''): TemplateResult =>
+    html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
+  const runs = (id: 'own-raft' | 'build' | 'help') => (event: Event) => {
+    (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
+    act.run(id);
+  };
+  const places = (look: string): TemplateResult =>
+    html`<button class="plain ${look}" data-testid="build" aria-current=${state.place === 'build' ? 'page' : nothing} @click=${runs('build')}>${t('header.build')}</button>
+      ${opens('stories', t('story.label'), look)} ${opens('museum', t('museum.label'), look)}
+      <button class="plain own ${look}" aria-current=${state.place === 'own-raft' ? 'page' : nothing} @click=${runs('own-raft')}>${t('header.own')}</button>`;
+  const option = (text: string, isOn: boolean, toggle: () => unknown): TemplateResult =>
+    html`<label><input type="checkbox" .checked=${isOn} @change=${toggle} />${text}</label>`;
+  return html`<header class="bar">
+    <h1>${leave ? html`<button class="plain" data-testid="own-leave" title=${t('calm.leave')} @click=${leave}>${t('title')}</button>` : t('title')}</h1>
+    ${opens('learn', t('learn.label'))} ${places('roomy')}
+    <button class="seek" data-testid="palette-button" aria-label=${search} aria-haspopup="dialog"
+      aria-keyshortcuts="Control+K Meta+K" @click=${() => act.run('palette')}>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg><span>${search}</span>
+    </button>
+    ${leave ? nothing : opens('share', t('share.label'), 'roomy')}
+    <button class="plain roomy" @click=${runs('help')}>${t('header.help')}</button>
+    <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${t('view.label')}</button>
+    <div class="choices" id="view-menu" popover role="group" aria-label=${t('view.label')}>
+      ${shown.isTabbed ? nothing : html`${switchBar(shown, { all: t('tab.label'), name: (panel) => t(`tab.${panel}`) })}
+        ${option(t('view.panels'), choices.hasAllPanels, choices.toggleAllPanels)}<hr />`}
+      ${option(t('view.names'), state.names, () => act.run('names'))}
+      ${(['signs', 'controls'] as const).map((each) => option(t(`view.${each}`), choices.has(each), () => choices.set(each)))}
+      ${option(t('view.pace'), playback.isPaced, playback.togglePace)}
+      ${option(t('view.expert'), state.isExpert, () => act.run('level'))}
+      <hr />
+      ${option(t('view.fold'), choices.has('fold'), diagrams.toggleFold)}
+      <button class="plain" popovertarget="view-menu" popovertargetaction="hide" @click=${diagrams.showLanes}>${t('view.lanes')}</button>
+    </div>
+    <button class="plain" data-testid="more" popovertarget="more-menu">${t('calm.more')}</button>
+    <div class="choices" id="more-menu" popover role="group" aria-label=${t('calm.more')}>
+      ${places('narrow')}
+      ${
+        leave
+          ? html`<button class="plain" popovertarget="more-menu" @click=${leave}>${t('calm.leave')}</button>`
+          : [opens('share', t('share.label'), 'narrow'), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', t('calm.hunt'))]
+      }
+      ${act.saveOffline && html`<button class="plain" popovertarget="more-menu" @click=${act.saveOffline}>${t('calm.offline')}</button>`}
+      <button class="plain narrow" @click=${runs('help')}>${t('header.help')}</button>
+      ${leave ? nothing : html`<hr /><div class="row">${sizeAndSeed(state, act, t)}</div>`}
+      <hr />
+      <div class="row">${preferences(state, act, t)}</div>
+    </div>
+  </header>`;
+}

@@ -1,0 +1,30 @@
+/** The words above a run, with one next step. */
+import type { Step } from './step.ts';
+
+export interface Headline {
+  readonly title: string;
+  readonly more: string;
+  /** Whether the words are those of a scenario. */
+  readonly isTold?: boolean;
+  readonly isAlarm?: boolean;
+  readonly why?: string | undefined;
+  /** The sentence that "Why?" explains, if it is not the title. */
+  readonly explained?: string;
+  readonly next?: Step | undefined;
+  /** The servers and clients of the violation that it reports. */
+  readonly accused?: readonly string[];
+  /** The client whose request cannot be committed. */
+  readonly stuck?: number | undefined;
+  /** Whether it asks the reader to act, so that the cluster shows how. */
+  readonly invites?: boolean;
+  readonly scenario?:
+    | undefined
+    | {
+        /** Its title and its description, and what follows the title in the small line. No title, no line. */
+        readonly name: string;
+        readonly about: string;
+        readonly note: string;
+        /** Whether there is a caption in each direction; undefined in a run without captions. */
+        readonly ways?: { readonly back: boolean; readonly next: boolean };
+      };
+}

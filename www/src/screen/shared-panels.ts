@@ -1,0 +1,91 @@
+/** Fills the views that every run with a cluster has. */
+import type { ClusterPlayer } from '../player/cluster-player.ts';
+import { requestMarks } from '../player/request-marks.ts';
+import type { Changes } from '../run/changes.ts';
+import type { Call } from '../run/command.ts';
+import type { Headline } from '../run/headline.ts';
+import type { Playback } from '../run/playback.ts';
+import type { Controls } from './controls.ts';
+import type { Views } from './views.ts';
+
+/** With this many new entries between two updates, the logs cannot be read. */
+const RUSHING_FROM = 4;
+/** From this speed on, a view behind a tab is not updated. The next update comes soon after it is opened. */
+const RACING_FROM = 4;
+/** With more requests than this, their marks would hide the crashes and cuts. */
+const MARKED_MOST = 12;
+
+/** What the panels need of their screen. */
+interface PanelScreen extends Controls<ClusterPlayer> {
+  readonly said: Headline;
+  part<N extends keyof Views>(name: N, show: (view: Views[N], changes: Changes) => 'later' | void): () => void;
+}
+
+export const together =
+  (...parts: readonly (() => void)[]) =>
+  (): void =>
+    parts.forEach((show) => show());
+
+export const canWait = (view: Element, { playing, speed }: Playback): boolean =>
+  playing && RACING_FROM <= speed && !view.checkVisibility();
+
+export function sharedPanels(
+  screen: PanelScreen,
+): Record<'ringTexts' | 'transcript' | 'timeLine' | 'logs' | 'stores' | 'soFar', () => void> {
+  const { player } = screen;
+  const { run } = player;
+  const lastIndex = (view = run.view): number => Math.max(...view.servers.map((each) => each.lastIndex));
+  let marked: readonly Call[] = [];
+  return {
+    ringTexts: screen.part('kvraft-ring', (ring, changes) => {
+      ring.values = run.values;
+      if (changes.calls) ring.calls = run.latestCalls();
+    }),
+
+    transcript: screen.part('kvraft-console', (view) => {
+      [view.entries, view.complete] = [run.transcript.entries, run.complete];
+    }),
+
+    timeLine: screen.part('kvraft-scrubber', (scrubber, changes) => {
+      const { view, bookmarks } = run;
+      if (changes.calls)
+        marked = view.clients.reduce((sum, { number }) => sum + number, 0) <= MARKED_MOST ? run.calls() : [];
+      scrubber.wordOf ??= (kind) => scrubber.t(`word.${kind}`);
+      // After a violation, a tick would reassure.
+      screen.showMarks({
+        requests: view.violations === 0 ? requestMarks(marked, screen.said.stuck) : [],
+        ...(bookmarks && { bookmarks: bookmarks.list }),
+      });
+    }),
+
+    logs: screen.part('kvraft-logs', (logs, changes) => {
+      const { isFast, playing } = run.playback;
+      // At high speed the logs change together with the stores, and no more often.
+      if (canWait(logs, run.playback) || (isFast && !changes.values)) return 'later';
+      if (!changes.all || !isFast)
+        logs.isRushing = isFast && (logs.isRushing ? 1 : RUSHING_FROM) <= lastIndex() - lastIndex(logs.view);
+      // Any event may move the leader's nextIndex or matchIndex.
+      if (!changes.logs && playing && !logs.showsPeers) return isFast ? undefined : 'later';
+      if (changes.logs || changes.events) Object.assign(logs, run.logs(), { timeJumpCount: run.jumps });
+      return undefined;
+    }),
+
+    stores: together(
+      screen.part('kvraft-store-form', (form) => void Object.assign(form, { key: run.key, note: player.note })),
+      screen.part('kvraft-key-choice', (choice) => void (choice.values = run.values)),
+      screen.part('kvraft-stores', (table, changes) => {
+        if (changes.values) Object.assign(table, { servers: run.values.servers, key: run.key, view: run.view });
+      }),
+    ),
+
+    soFar: screen.part('kvraft-so-far', (list, changes) => {
+      const { marks, captions, now } = run;
+      if (changes.calls) list.calls = run.calls();
+      list.marks = marks.filter(({ tick }) => tick <= now);
+      list.captions =
+        captions?.list
+          .slice(0, captions.index + 1)
+          .map(({ tick }, at) => ({ tick, text: captions.textOf?.(at) ?? '' })) ?? [];
+    }),
+  };
+}

@@ -1,0 +1,79 @@
+/** Fills the views that need the simulator: its events, its checkers, the inspector and the diagrams. */
+import type { FileHistory } from '../diagrams/run-reader.ts';
+import type { Look } from '../diagrams/time-plot.ts';
+import { Inspection } from '../panels/inspector-data.ts';
+import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { Selection } from '../ui/view-events.ts';
+import type { ClusterScreen } from './cluster-screen.ts';
+import { canWait, together } from './shared-panels.ts';
+
+/** Real ms between updates of the checkers' counts while nothing else about them changes. */
+const COUNTED = 500;
+
+interface Choices {
+  readonly selection: Selection | undefined;
+  /** A client history from a file, shown in place of the run's. */
+  readonly historyFile?: FileHistory | undefined;
+}
+
+export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices: Choices): void {
+  const { lab, narrator, playback } = screen.run;
+  const inspection = new Inspection();
+  let countedAt = -Infinity;
+
+  const events = screen.part('kvraft-events', (list, { all }) => {
+    list.happenings = lab.feed.lines;
+    if (all) list.tell = (happening) => narrator.textOf(happening);
+  });
+
+  const checkers = screen.part('kvraft-judges', (view, changes) => {
+    const [{ engine, story }, { realTime, playing }] = [lab, screen.moment];
+    if (engine === undefined) return;
+    if (changes.violations) view.violations = engine.violations();
+    if (!changes.violations && playing && realTime - countedAt < COUNTED) return;
+    countedAt = realTime;
+    [view.judges, view.hash, view.expect] = [engine.judges(), engine.hash(), story?.expect ?? []];
+    [view.verdicts, view.troubles] = story ? [engine.expectations(), engine.troubles()] : [[], []];
+  });
+
+  const inspector = screen.part('kvraft-inspector', (view, { jump }) => {
+    if (canWait(view, playback)) return 'later';
+    if (jump) for (const each of [view, inspection]) each.forget();
+    view.now = lab.view.now;
+    view.subject = inspection.read(choices.selection, lab.view, lab.engine);
+    // A list that changes twenty times a second is useless, so messages are listed only when time is paused.
+    view.flight = playback.playing ? [] : lab.view.messages;
+    // An entry's life is read in portions.
+    return inspection.unfinished ? playback.invalidate() : undefined;
+  });
+
+  screen.lists.push(together(events, checkers), inspector);
+  screen.eachFrame.push(
+    screen.part('kvraft-spacetime', (view) => view.show(lookOf(lab, screen.moment))),
+    screen.part('kvraft-history', (view) => {
+      const [look, file] = [lookOf(lab, screen.moment), choices.historyFile];
+      view.show(
+        file
+          ? {
+              ...look,
+              file,
+              now: file.end,
+              end: file.end,
+              playing: false,
+              timeJumpCount: -1,
+              marks: [],
+              story: file.name,
+            }
+          : look,
+      );
+    }),
+  );
+}
+
+/** The input of the diagrams for a frame. */
+export function lookOf(lab: Lab, { fraction, playing } = { fraction: 0, playing: false }): Look {
+  const { engine, view, travel, playback, timeJumpCount, start, title: story } = lab;
+  const [{ end, marks }, { speed }] = [travel, playback];
+  return { engine, view, now: view.now + fraction, end, playing, speed, timeJumpCount, marks, seed: start.seed, story };
+}

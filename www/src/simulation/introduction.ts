@@ -1,0 +1,105 @@
+/** The introduction: a real run in which a leader is elected, a value is written, and the leader crashes. No DOM. */
+import { leaderOf } from '../engine/frame.ts';
+import type { TextKey } from '../i18n/en.ts';
+import { runLine } from '../player/console.ts';
+import type { ClusterRun } from '../run/cluster-run.ts';
+import type { Lab } from './lab.ts';
+import type { Situation, SituationName } from './situation.ts';
+
+/** With this seed each election has one candidate. A test checks the ticks below against the core. */
+export const INTRODUCTION_SEED = '12';
+
+interface Beat {
+  readonly tick: number;
+  /** Real ms until the next beat. */
+  readonly lasts: number;
+  readonly line?: string;
+  /** A headline in place of the usual one. */
+  readonly says?: SituationName;
+  /** A second line that explains a word in the picture. */
+  readonly explains?: TextKey;
+}
+
+/** page/first-picture.css plays the first beat, too. */
+const BEATS: readonly Beat[] = [
+  { tick: 0, lasts: 3500, says: 'intro' },
+  { tick: 169, lasts: 2800, says: 'intro', explains: 'calm.intro.term' },
+  { tick: 197, lasts: 2000, explains: 'calm.intro.no-op' },
+  { tick: 225, lasts: 3800, line: 'put x 1' },
+  { tick: 265, lasts: 1500 },
+  { tick: 305, lasts: 1600 },
+  { tick: 320, lasts: 2200, line: 'crash leader' },
+  { tick: 474, lasts: 1800 },
+  { tick: 509, lasts: 2200, says: 'survived' },
+  { tick: 540, lasts: 2200, line: 'restart 1' },
+  { tick: 620, lasts: 0, says: 'turn' },
+];
+
+export class Introduction {
+  readonly #run: ClusterRun;
+  readonly #lab: Lab;
+  #beat = 0;
+  /** The number of actions and jumps after the last own one. Any other ends the introduction. */
+  #own: number;
+  /** The real time from which the first picture has played the first beat; undefined once the run has caught up. */
+  #since: number | undefined;
+
+  constructor(run: ClusterRun, lab: Lab, since?: number) {
+    this.#run = run;
+    this.#lab = lab;
+    this.#since = since;
+    this.#own = this.#counts();
+  }
+
+  get isPlaying(): boolean {
+    return this.#beat < BEATS.length - 1;
+  }
+
+  get isInterrupted(): boolean {
+    return this.#own !== this.#counts() || (BEATS[this.#beat + 1]?.tick ?? Infinity) < this.#lab.view.now;
+  }
+
+  /** The virtual ms that pass in `elapsed` real ms; never beyond the tick of the next beat. */
+  span(elapsed: number, fraction: number): number | undefined {
+    const [beat, next] = BEATS.slice(this.#beat);
+    if (beat === undefined || next === undefined) return undefined;
+    const left = next.tick + 0.5 - this.#lab.view.now - fraction;
+    const real = this.#since === undefined ? elapsed : performance.now() - this.#since;
+    this.#since = undefined;
+    return Math.max(0, Math.min(left, (real * (next.tick - beat.tick)) / beat.lasts));
+  }
+
+  /** Starts the next beat if it is due. */
+  follow(): void {
+    const next = BEATS[this.#beat + 1];
+    if (next?.tick !== this.#lab.view.now) return;
+    const { key } = this.#run;
+    if (next.line !== undefined) void runLine(this.#run, next.line);
+    // Only the reader chooses a key.
+    this.#run.key = key;
+    this.#beat++;
+    this.#own = this.#counts();
+  }
+
+  /** Runs the remaining beats at once. */
+  finish(): void {
+    for (const { tick } of BEATS.slice(this.#beat + 1)) {
+      this.#lab.moved((engine) => engine.seek(tick));
+      this.follow();
+    }
+  }
+
+  retell(usual: Situation): Situation {
+    const { says: name, explains } = BEATS[this.#beat] ?? {};
+    const more = explains && this.#lab.t(explains);
+    const told =
+      name === undefined
+        ? { ...usual, more }
+        : { ...usual, name, more, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
+    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'learn' };
+  }
+
+  #counts(): number {
+    return this.#run.acted + this.#run.jumps;
+  }
+}

@@ -1,0 +1,148 @@
+/**
+ * Writes the headline of a simulated run, and keeps it long enough to be read. It may say what a correct Raft does next.
+ * The headline of a reader's own program must not, so that has its own module: own-raft/live/headline.ts.
+ */
+import type { ViolationView, Engine } from '../engine/engine.ts';
+import { narrate, type Level } from '../narration/event-text.ts';
+import { namedIn } from '../narration/violation-text.ts';
+import { isPossible } from '../player/steps.ts';
+import { changesOf, type Changes } from '../run/changes.ts';
+import type { ClusterRun, Waiting } from '../run/cluster-run.ts';
+import type { Headline } from '../run/headline.ts';
+import type { Moment } from '../run/playback.ts';
+import type { Step } from '../run/step.ts';
+import { lastStepOf, type Happening } from './event-feed.ts';
+import { Introduction } from './introduction.ts';
+import type { Lab } from './lab.ts';
+import { inScenario } from './scenario-words.ts';
+import { wordsOf, situationOf, type Situation } from './situation.ts';
+import { WipeReader, type Wipes } from './wipes.ts';
+
+/** The least real ms for which a headline stays while time runs, and the same for two leaders. */
+const DWELL = 1400;
+const DWELL_SURPRISE = 4000;
+/** Headlines that do not wait for that, because the picture already shows them. */
+const URGENT = /^(two-leaders|stuck|lost|candidates|elected|committed|read)\b/;
+/** The real ms for which a new branch is announced while time runs. */
+const BRANCH_NEWS = 6000;
+
+export class Narrator {
+  level: Level = 'newcomer';
+  /** Whether the list of events includes messages. */
+  hasAllEvents = false;
+  situation: Situation | undefined;
+  violation: ViolationView | undefined;
+  /** Undefined unless the reader has wiped a disk, in a run without a bug or a scenario. */
+  wipes: Wipes | undefined;
+
+  readonly #run: ClusterRun;
+  readonly #lab: Lab;
+  readonly #changes: () => Changes;
+  readonly #wipeReader = new WipeReader();
+  #introduction: Introduction | undefined;
+  #told = { at: 0, playing: false, pending: 0 };
+  /** The number of branches at the last action or jump, and until which real time a new one is announced. */
+  #branched = { count: 1, until: 0 };
+
+  constructor(run: ClusterRun, lab: Lab) {
+    [this.#run, this.#lab, this.#changes] = [run, lab, changesOf(run)];
+  }
+
+  get introduction(): Introduction | undefined {
+    return this.#introduction?.isInterrupted === false ? this.#introduction : undefined;
+  }
+
+  /** Starts the introduction, or continues one that has played `since` a real time. */
+  introduce(isStill: boolean, since?: number): void {
+    this.#introduction = new Introduction(this.#run, this.#lab, since);
+    if (isStill) this.#introduction.finish();
+  }
+
+  toViolation(): void {
+    if (this.violation !== undefined) this.#lab.travel.toFinding(this.violation.judge, this.violation.tick);
+  }
+
+  textOf({ event, context }: Happening): string {
+    return narrate(event, context, this.#lab.t, this.level).text;
+  }
+
+  /** A sentence about the latest important event, or about how the run begins. */
+  latest(): string {
+    const { t, load, feed, playback, start } = this.#lab;
+    if (load.kind === 'loading') return t('load.waiting');
+    if (load.kind === 'failed') return t(load.stage === 'load' ? 'load.failed' : 'load.stopped');
+    if (feed.told !== undefined) return this.textOf(feed.told);
+    return t(
+      !playback.playing ? 'narrator.start.still' : start.servers === 5 ? 'narrator.start' : 'narrator.start.other',
+    );
+  }
+
+  headline(moment: Moment, { pending, remark }: Waiting): Headline {
+    const { engine, view, playback, actedAt, t } = this.#lab;
+    if (engine === undefined || !this.#run.isReady) return { title: this.latest(), more: '' };
+    const changes = this.#changes();
+    if (0 < pending.length) this.#introduction = undefined;
+    this.#read(engine, moment, changes);
+    const situation = (this.situation = this.#choose(moment, changes, pending.length));
+    const [{ title, more }, { name, why, next, stuck }, isAlarm] = [
+      wordsOf(situation, t),
+      situation,
+      this.violation !== undefined,
+    ];
+    const second = remark ?? (this.level === 'expert' && !isAlarm ? this.latest() : more);
+    const told = inScenario({ title, more: second, isAlarm, why, next }, this.#lab, this.violation?.tick);
+    const stepped = playback.hasStepped && actedAt !== view.now ? lastStepOf(engine, view) : undefined;
+    const usual = this.#hasBranched(moment, changes) ? t('calm.branch') : told.more;
+    const accused = this.wipes ? [] : namedIn(this.violation);
+    return { ...told, more: stepped ? this.textOf(stepped) : usual, accused, stuck, invites: name === 'turn' };
+  }
+
+  #read(engine: Engine, { realTime, playing }: Moment, changes: Changes): void {
+    const { view, feed } = this.#lab;
+    [feed.least, feed.detailed, feed.playing] = [this.level === 'expert' ? 1 : 2, this.hasAllEvents, playing];
+    feed.read(engine, view);
+    if (changes.violations) {
+      const all = engine.violations();
+      this.violation = all.find(({ judge }) => judge === 'election-safety') ?? all[0];
+      feed.object(all);
+    }
+    feed.tell(realTime, playing);
+    // At high speed the values may be older than the request that the headline names.
+    if (view.clients.some(({ waiting }) => waiting)) this.#run.readValues();
+    this.wipes = this.#wipeReader.read(this.#lab, this.#run.values, changes);
+  }
+
+  #choose({ realTime, playing }: Moment, changes: Changes, pending: number): Situation {
+    const [{ view, values, loss, actedAt, playback, t }, { situation: shown, violation, wipes }] = [this.#run, this];
+    const usual = situationOf({ view, values, events: this.#lab.feed.notable, violation, loss, wipes, actedAt }, t);
+    const fresh = this.introduction?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing, 0 < pending) };
+    const dwell = shown?.name === 'two-leaders' ? DWELL_SURPRISE : DWELL;
+    const isSame = fresh.name === shown?.name;
+    const isUrgent = isSame ? playback.isPaced : dwell === DWELL && URGENT.test(fresh.name) && !playback.isFast;
+    const hasCause = changes.violations || changes.action || pending !== this.#told.pending;
+    const isEarly = playing && this.#told.playing && realTime - this.#told.at < dwell;
+    if (shown !== undefined && isEarly && !isUrgent && !hasCause) return shown;
+    this.#told = { at: isSame && playback.isPaced ? this.#told.at : realTime, playing, pending };
+    return fresh;
+  }
+
+  #next(usual: Step | undefined, playing: boolean, isWaiting: boolean): Step | undefined {
+    const { bugs, story, view, guide, touched, actedAt } = this.#lab;
+    const isScripted = view.now < (story?.until ?? 0);
+    if (usual === 'disks') return usual;
+    if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
+    if (!playing && (isScripted || view.now === 0 || view.now === actedAt)) return 'play';
+    // In a challenge any other step would give the solution away, or be forbidden.
+    if (guide?.place === 'challenge' || isWaiting || isScripted) return undefined;
+    if (story?.until !== undefined && 0 < story.title.size && !touched) return 'scenarios';
+    return usual !== undefined && isPossible(usual, view) ? usual : undefined;
+  }
+
+  /** Whether the reader's latest action has begun a branch, and that is still news. */
+  #hasBranched({ realTime, playing }: Moment, { action, jump }: Changes): boolean {
+    const count = this.#lab.travel.branches;
+    if (action || jump)
+      this.#branched = { count, until: action && this.#branched.count < count ? realTime + BRANCH_NEWS : 0 };
+    return 0 < this.#branched.until && (!playing || realTime < this.#branched.until);
+  }
+}
