@@ -31,6 +31,10 @@ mod play;
 
 mod trouble;
 
+mod catalogue;
+
+#[doc(hidden)]
+pub use catalogue::rules;
 pub use fault::{Fault, LinkFault};
 pub use finding::{Finding, Kind, Objection};
 pub use seed::{Seed, SeedError, Version};
@@ -350,11 +354,4 @@ impl Nemesis {
     fn status(&self, server: NodeId) -> Status {
         self.session.world().node(server).expect("the servers are the world's").status()
     }
-}
-
-/// The code and the sentence of each rule that only the search checks, for the tests of translations.
-#[doc(hidden)]
-pub fn rules() -> Vec<(&'static str, &'static str)> {
-    let rules = swarm::RULES.into_iter().chain(play::RULES).flatten();
-    rules.map(|&(_, code, sentence)| (code, sentence)).collect()
 }
