@@ -1,9 +1,5 @@
 //! The session binding: a whole cluster, with actions and views.
 
-use crate::session::view::{
-    ActionView, ClientView, CommandView, JudgeView, LogsView, OperationView, Outcome, ServerView,
-    SessionOptions, ViolationView,
-};
 pub mod challenge;
 pub mod chronicle;
 pub mod console;
@@ -21,6 +17,10 @@ pub mod view;
 use crate::convert::{from_number, list, number, to_js};
 use crate::error::LabError;
 use crate::session::event::EventView;
+use crate::session::view::{
+    ActionView, ClientView, CommandView, JudgeView, LogsView, OperationView, Outcome, ServerView,
+    SessionOptions, ViolationView,
+};
 use kvraft_engine::types::{ClientId, LogIndex, NodeId};
 use kvraft_sim::check::Property;
 use kvraft_sim::session::Session as Core;

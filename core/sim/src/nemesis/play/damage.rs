@@ -16,7 +16,7 @@ use kvraft_engine::types::NodeId;
 use std::sync::Arc;
 
 listed!(
-    pub(super) const RULES: &[Rule];
+    pub const RULES: &[Rule];
 
     const ACCEPTED: Rule = (
         Kind::Diverged,

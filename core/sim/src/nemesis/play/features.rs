@@ -11,7 +11,7 @@ use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::{ClientId, NodeId, Term};
 
 listed!(
-    pub(super) const RULES: &[Rule];
+    pub const RULES: &[Rule];
 
     const BROKEN: Rule = (
         Kind::Refused,

@@ -16,7 +16,7 @@ use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, Tick};
 
 listed!(
-    pub(super) const RULES: &[Rule];
+    pub const RULES: &[Rule];
 
     const NO_REPLY: Rule = (
         Kind::NoAnswer,

@@ -12,11 +12,11 @@ mod triggers;
 
 mod operator;
 
-mod load;
+pub mod load;
 
-mod features;
+pub mod features;
 
-mod damage;
+pub mod damage;
 
 use super::seed::{Seed, Version};
 use super::swarm::Swarm;
@@ -87,5 +87,3 @@ impl Nemesis {
         self.swarm.as_mut().expect("only version 2 comes here")
     }
 }
-
-pub const RULES: [&[super::swarm::rule::Rule]; 3] = [damage::RULES, features::RULES, load::RULES];

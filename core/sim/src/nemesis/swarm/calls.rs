@@ -8,7 +8,7 @@ use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 
 listed!(
-    pub(super) const RULES: &[Rule];
+    pub const RULES: &[Rule];
 
     const ANSWER: Rule = (
         Kind::NotLinearizable,

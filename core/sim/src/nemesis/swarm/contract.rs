@@ -17,7 +17,7 @@ use kvraft_engine::types::{ClientId, EntryId, NodeId, Term};
 const ENTRY_BYTES: u64 = 32;
 
 listed!(
-    pub(super) const RULES: &[Rule];
+    pub const RULES: &[Rule];
 
     const PRE_VOTE: Rule = (
         Kind::Restless,

@@ -20,11 +20,11 @@ pub mod plan;
 
 pub mod rule;
 
-mod reads;
+pub mod reads;
 
-mod calls;
+pub mod calls;
 
-mod contract;
+pub mod contract;
 
 pub mod watch;
 
@@ -87,5 +87,3 @@ impl Swarm {
         Ok(())
     }
 }
-
-pub const RULES: [&[rule::Rule]; 3] = [calls::RULES, contract::RULES, reads::RULES];

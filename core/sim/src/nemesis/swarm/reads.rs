@@ -11,7 +11,7 @@ use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber, Term, Tick};
 
 listed!(
-    pub(super) const RULES: &[Rule];
+    pub const RULES: &[Rule];
 
     const LEFT_WAITING: Rule = (
         Kind::NoAnswer,
