@@ -41,6 +41,9 @@ const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-
 /** For the profile `small`, these rebuild the control flow and optimise again. That saves 1 % and takes longer. */
 const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--gufa', '-O', '--strip-producers', '--strip-target-features'];
 
+/** The engine's `#[inline]` hints are tuned for speed. Heeding fewer saves 13 kB with gzip, and costs up to 3 % of the speed. */
+const INLINE_LESS = 'build.rustflags=["-Cllvm-args=-inlinehint-threshold=100"]';
+
 /**
  * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,
  * so that each module of the package knows the errors of the other.
@@ -133,6 +136,7 @@ async function buildNow(module, profile) {
   // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
   const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
   const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', features.join()];
+  if (module === MODULES.page && profile === 'small') settings.push('--config', INLINE_LESS);
   const [bind, compiled] = await Promise.all([
     hostProgram('kvraft-bind'),
     run('cargo', ['rustc', ...library, ...settings]),
