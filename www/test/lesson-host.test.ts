@@ -20,7 +20,7 @@ test('an experiment is not called correct Raft once it has a bug, or another fil
   const around = { play, randomSeed: () => '1', keep: () => {} };
   const experiment = new LessonSession('replication', lessonOf('replication'), around).experiment();
   vi.stubGlobal('history', { state: { experiment } });
-  const host = new LessonHost({} as PageState, lab, {} as Opener, vi.fn(), vi.fn());
+  const host = new LessonHost({} as PageState, lab, { history: {} } as Opener, vi.fn(), vi.fn());
   const said = (): unknown => (host.wayBack(translator('en')) as TemplateResult).values[0];
 
   lab.playLink(experiment.link);

@@ -66,7 +66,7 @@ export interface LogsView extends CoreLogsView {
   readonly committedTerms?: readonly (number | undefined)[];
 }
 
-/** The life of an entry, read piece by piece; see `Life` in wasm/src/life.rs. */
+/** The life of an entry, read piece by piece; see `Life` in wasm/src/session/life.rs. */
 export interface EntryLife {
   /** Reads about this many more events; returns whether it found anything new. */
   read(events: number): boolean;
@@ -281,6 +281,9 @@ export class Engine {
   /** Whether all clients send requests by themselves. */
   working(): boolean {
     return this.#session.working();
+  }
+  actionCount(): number {
+    return this.#session.action_count();
   }
   /** All actions up to this moment. */
   actions(): readonly ActionView[] {

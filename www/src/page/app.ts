@@ -260,7 +260,6 @@ export class KvraftApp extends LitElement implements PageState {
     this.addEventListener('keydown', redirectStrayKey, { signal, capture: true });
     window.addEventListener('hashchange', this.#ownRaft.followAddress, { signal });
     window.addEventListener('popstate', this.#ownRaft.followHistory, { signal });
-    window.addEventListener('popstate', this.#lessons.followHistory, { signal });
     window.addEventListener('beforeprint', this.#onPrint, { signal });
   }
 
@@ -328,7 +327,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   #slide(t: Translate): TemplateResult | undefined {
     const headline = html`<kvraft-headline bare role="region" aria-label=${t('narrator.label')}></kvraft-headline>`;
-    return this.#layout.slide?.render(headline, () => void this.#actions.switchLanguage(), t);
+    return this.#layout.slide?.render(headline, { language: () => void this.#actions.switchLanguage(), close: () => this.#opener.leaveScenario() }, t);
   }
 
   #header(t: Translate): TemplateResult | undefined {

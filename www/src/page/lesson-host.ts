@@ -4,19 +4,13 @@ import type { Engine } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { ChallengeActions } from '../lessons/challenge-panel.ts';
-import type { Experiment } from '../lessons/experiment.ts';
 import type { LessonActions } from '../lessons/lesson-panel.ts';
 import type { LessonSession } from '../lessons/lesson-session.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
-
-/**
- * An experiment has its own entry in the browser's history, right after that of its lesson. The address does not tell
- * them apart, because the page rewrites it to fit the run at any time.
- */
-const entry = (): { readonly lesson?: string; readonly experiment?: Experiment } => (history.state as object | null) ?? {};
+import { amendEntry, historyEntry } from './screen-history.ts';
 
 export class LessonHost {
   readonly #page: PageState;
@@ -27,12 +21,12 @@ export class LessonHost {
   #run: Engine | undefined;
   /** The lesson that was left for an experiment. */
   #left: LessonSession | undefined;
-  #isAway = entry().experiment !== undefined;
 
   constructor(page: PageState, lab: Lab, opener: Opener, showList: () => void, switchLanguage: () => void) {
     this.#page = page;
     this.#lab = lab;
     this.#opener = opener;
+    opener.history.reopen = (kind, id) => this.open(kind, id, true, this.#left?.id === id ? this.#left : undefined);
     this.#actions = {
       close: () => opener.leaveScenario(),
       open: (kind, id) => void this.open(kind, id, true),
@@ -41,9 +35,9 @@ export class LessonHost {
       experiment: (session) => {
         const experiment = session.experiment();
         this.#left = session;
-        history.replaceState({ lesson: session.id }, '');
-        history.pushState({ experiment }, '');
-        this.#play(experiment);
+        opener.playLink(experiment.link);
+        amendEntry({ experiment });
+        void lab.reach(experiment.tick);
       },
       list: showList,
       // A solution is checked with a link, which contains all actions and their times.
@@ -70,24 +64,9 @@ export class LessonHost {
     return this.#opener.try(id, open, tell);
   }
 
-  #play({ link, tick }: Experiment): void {
-    this.#isAway = true;
-    this.#opener.playLink(link);
-    void this.#lab.reach(tick);
-  }
-
-  /** Follows the browser's Back and Forward between a lesson and its experiment. */
-  readonly followHistory = (): void => {
-    const { lesson, experiment } = entry();
-    if (experiment !== undefined && !this.#isAway) this.#play(experiment);
-    if (lesson === undefined || !this.#isAway) return;
-    this.#isAway = false;
-    void this.open('lesson', lesson, true, this.#left?.id === lesson ? this.#left : undefined);
-  };
-
   /** The strip above an experiment; nothing once a scenario or a plain run has taken its place. */
   wayBack(t: Translate): TemplateResult | typeof nothing {
-    const { experiment } = entry();
+    const { experiment } = historyEntry();
     const { origin } = this.#lab;
     if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return nothing;
     // Other bugs, settings or files make another run, of which the lesson knows nothing.

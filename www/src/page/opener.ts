@@ -1,24 +1,27 @@
 /** Opens what the reader provides or chooses: files, links, scenarios, client histories. */
 import { loadTools } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
+import { reducedMotion } from '../screen/controls.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { adoptRecording, openAt } from '../simulation/shared-run.ts';
 import { linkIn } from '../simulation/url-options.ts';
 import type { PageState } from './page-state.ts';
+import { ScreenHistory } from './screen-history.ts';
 
 /** Shown in place of a file name if the error is in a link. */
 export const LINK = '#r=…';
 
 export class Opener {
+  readonly history: ScreenHistory;
   readonly #page: PageState;
   readonly #lab: Lab;
-  readonly #calm = matchMedia('(prefers-reduced-motion: reduce)');
 
   constructor(page: PageState, lab: Lab) {
     this.#page = page;
     this.#lab = lab;
+    this.history = new ScreenHistory(page, lab);
     lab.onaction = () => adoptRecording(lab);
   }
 
@@ -50,7 +53,7 @@ export class Opener {
   /** Plays the run that was opened, unless the reader should start it. */
   start(): void {
     const page = this.#page;
-    const waits = this.#calm.matches || page.own || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
+    const waits = reducedMotion.matches || page.own || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
     if (!waits) this.#lab.playback.play();
   }
 
@@ -108,7 +111,7 @@ export class Opener {
   /** Follows a link that was typed into the address bar. */
   readonly followAddress = (): void => {
     const link = linkIn(location.hash);
-    if (link === undefined) return;
+    if (link === undefined || this.history.hasReturned) return;
     const open = async (): Promise<void> => {
       const error = await this.try(LINK, () => this.playLink(link));
       const { at } = readLink(link);
@@ -123,9 +126,9 @@ export class Opener {
     this.#page.selection = undefined;
   }
 
-  /** Leaves the scenario and starts a run without one. */
+  /** Leaves the scenario for the reader's own run. */
   leaveScenario(): void {
-    this.#lab.leaveStory();
+    this.history.close();
     this.#page.selection = undefined;
   }
 }

@@ -50,7 +50,7 @@ export class ScenarioSlide {
     showPicture(this.#page.renderRoot, this.#picture, lab);
   }
 
-  render(headline: unknown, switchLanguage: () => void, t: Translate): TemplateResult {
+  render(headline: unknown, ofPage: Record<'language' | 'close', () => void>, t: Translate): TemplateResult {
     const { captions, playback } = this.#lab;
     const top = {
       list: t('story.label'),
@@ -62,8 +62,7 @@ export class ScenarioSlide {
     const act = {
       list: () => this.#layout.act('scenarios'),
       go: (step: number) => captions.go(step),
-      language: switchLanguage,
-      close: () => this.#lab.leaveStory(),
+      ...ofPage,
     };
     const play = t(playback.playing ? 'transport.pause' : 'transport.play');
     return html`<kvraft-slide class="slide" .top=${top} .act=${act}>

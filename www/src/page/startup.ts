@@ -60,7 +60,8 @@ export async function startPage(
   const guided = lesson !== undefined || challenge !== undefined;
   const kept = isReload() && !guided ? recalledRun(location.search + location.hash) : undefined;
   const plain = !guided && kept === undefined && link === undefined && fetched === undefined && !isSet;
-  const introduces = plain && layout.isShown && location.search + location.hash === '';
+  const namesNoRun = [...new URLSearchParams(location.search).keys()].every((name) => name === 'lang' || name === 'theme');
+  const introduces = plain && layout.isShown && namesNoRun && location.hash === '';
   const isBare = plain && layout.isBare && location.hash === '' && page.problems.length === 0;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   // The page renders in several tasks, and the start of the run is another one.

@@ -56,7 +56,7 @@ export interface KeptRun {
 /** The greatest length of a stored run, in characters. */
 export const KEPT_LENGTH_MAX = 64_000;
 /** The most events to simulate again when a run is restored; a longer run is not stored. */
-const KEPT_EVENTS_MAX = 3_000_000;
+export const KEPT_EVENTS_MAX = 3_000_000;
 const RUN = 'run';
 
 /** Stores a run, or none if it is too long. */

@@ -11,7 +11,7 @@ import { CLIENTS_MAX, SERVERS_MAX } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
 import { Playback, SPEED_DEFAULT } from '../run/playback.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
-import type { KeptRun } from './browser-storage.ts';
+import { KEPT_EVENTS_MAX, type KeptRun } from './browser-storage.ts';
 import { storyOf, withSeed, textIn, type Story } from './scenario.ts';
 import { Transcript } from '../run/transcript.ts';
 import { Travel } from './time-travel.ts';
@@ -61,6 +61,13 @@ interface StashedRun {
   readonly bookmarks: readonly Bookmark[];
 }
 
+/** A run that the reader has left, as plain data. */
+export interface LeftRun extends Pick<Lab, 'origin' | 'start' | 'settings' | 'touched' | 'key'> {
+  readonly moment: ReturnType<Lab['moment']>;
+  readonly isPresented: boolean;
+  readonly playing: boolean;
+}
+
 /** Real ms of simulation without a pause for the page. */
 const PORTION = 8;
 /** A placeholder until the core can choose a random seed. */
@@ -102,6 +109,8 @@ export class Lab {
   /** Counts jumps in time and new runs; earlier data are invalid after each. */
   timeJumpCount = 0;
 
+  /** Called before a run from another file, or without one, takes the place of this one. */
+  onleave: () => void = () => {};
   /** Called before the core executes a command. */
   onaction: () => void = () => {};
 
@@ -289,11 +298,30 @@ export class Lab {
       this.#begin(engine, origin.kind === 'options' ? origin : file, this.#settings);
     }
     // The actions are in the link, not in the options.
-    if (this.origin.kind === 'options') this.touched = 0 < this.engine.actions().length;
+    if (this.origin.kind === 'options') this.touched = 0 < this.engine.actionCount();
     this.#arrived(this.engine, new Feed(true));
     this.playback.moved();
     this.playback.changed();
     return true;
+  }
+
+  left(): LeftRun {
+    const { origin, start, settings, touched, key, captions, playback } = this;
+    return { origin, start, settings, touched, key, moment: this.moment(), isPresented: captions.isPresented, playing: playback.playing };
+  }
+
+  /** The latest run with actions comes back with its branches. Any other is simulated again. Returns whether it got to its moment. */
+  returnTo({ origin, start, settings, touched, key, moment, isPresented, playing }: LeftRun): boolean {
+    let isThere = touched && this.#stashed?.engine.link() === moment?.link && this.#swapRuns();
+    if (!isThere) {
+      if (origin.kind === 'options') this.#run({ ...start, settings });
+      else if (this.#core !== undefined) this.#begin(this.#core.play(origin.json), origin);
+      isThere = moment !== undefined && moment.events <= KEPT_EVENTS_MAX && this.resume(moment);
+    }
+    [this.key, this.captions.isPresented] = [key, isPresented];
+    if (playing) this.playback.play();
+    else this.playback.pause();
+    return isThere;
   }
 
   /** Continues in a run of another file, on which `prepare` acts, if that run is the same up to the current moment. */
@@ -347,7 +375,8 @@ export class Lab {
     });
   }
 
-  #begin(engine: Engine, origin: Origin, settings: Settings = {}): void {
+  #begin(engine: Engine, origin: Origin, settings: Settings = {}, isAgain = false): void {
+    if (!isAgain && nameOf(origin) !== nameOf(this.origin)) this.onleave();
     const kept = this.#stashRun();
     this.#take(engine, origin, settings);
     // The first picture belongs to the first words.
@@ -361,7 +390,7 @@ export class Lab {
   /** Begins the same scenario again. A reader who has taken over stays in the whole page. */
   #beginAgain(engine: Engine, origin: Origin): void {
     const isPresented = this.captions.isPresented;
-    this.#begin(engine, origin);
+    this.#begin(engine, origin, {}, true);
     this.captions.isPresented = isPresented;
   }
 
@@ -380,8 +409,12 @@ export class Lab {
 
   /** Restores the previous run; returns false if there is none. */
   resumeStashedRun(): boolean {
+    return this.guide === undefined && this.#swapRuns();
+  }
+
+  #swapRuns(): boolean {
     const kept = this.#stashed;
-    if (kept === undefined || this.guide !== undefined) return false;
+    if (kept === undefined) return false;
     this.#stashed = undefined;
     this.#stashRun();
     const { engine, origin, settings, bookmarks } = kept;
@@ -530,6 +563,10 @@ export class Lab {
       draw();
     });
   }
+}
+
+function nameOf(origin: Origin): string {
+  return origin.kind === 'options' ? '' : `${origin.place} ${origin.id ?? origin.json}`;
 }
 
 /** Goes to a stored moment; returns whether the run there is the same. */

@@ -1,0 +1,67 @@
+/** The browser's Back and Forward, and the way from a scenario to the reader's own run. */
+import { expect, still, test, type LabPage } from './lab.ts';
+
+test.use({ reducedMotion: 'reduce' });
+
+const moment = (lab: LabPage) => lab.ask((app) => [app.hash, app.time, app.branch, app.playing]);
+
+async function openScenario({ page }: LabPage, id: string): Promise<void> {
+  await page.locator('#stories').evaluate((list: HTMLElement) => list.showPopover());
+  await page.locator(`[data-story=${id}]`).first().click();
+  await expect(page).toHaveURL(new RegExp(`scenario=${id}`));
+}
+
+test('Back and × return to the reader’s run with its branches, and Forward to the step', async ({ lab, page }) => {
+  await still(lab);
+  await lab.type('goto 600\ncrash 1\ngoto 700');
+  const own = await moment(lab);
+  await openScenario(lab, 'figure-8');
+  await page.getByTestId('next-caption').click();
+  await expect(page).toHaveURL(/caption=2/);
+  await page.goBack();
+  await expect.poll(() => moment(lab)).toEqual(own);
+  await page.goForward();
+  await expect(page.getByTestId('slide')).toBeVisible();
+  await expect(page).toHaveURL(/figure-8&caption=2/);
+  await openScenario(lab, 'figure-7');
+  await page.getByRole('button', { name: 'Leave the scenario' }).click();
+  await expect.poll(() => moment(lab)).toEqual(own);
+  await expect(page).toHaveURL(/\?seed=42&lang=en$/);
+});
+
+test('the reader’s run outlasts a reload in a scenario', async ({ lab, page }) => {
+  await still(lab);
+  const own = await moment(lab);
+  await openScenario(lab, 'figure-8');
+  await page.reload();
+  await expect(page.getByTestId('slide')).toBeVisible();
+  await page.goBack();
+  await expect.poll(() => moment(lab)).toEqual(own);
+});
+
+test('Back and Forward pass the page, Build and a lesson in their order', async ({ lab, page }) => {
+  const screens = [page.getByTestId('act-crash'), page.locator('.cm-editor'), page.locator('kvraft-lesson')] as const;
+  await still(lab);
+  const own = await moment(lab);
+  await page.getByTestId('build').first().click();
+  await expect(screens[1]).toBeVisible();
+  await lab.dialog('learn');
+  await page.locator('#learn [data-entry]').first().click();
+  await expect(screens[2]).toBeVisible();
+  for (const [way, shown] of [
+    [-1, 1],
+    [-1, 0],
+    [1, 1],
+    [1, 2],
+    [-2, 0],
+  ] as const) {
+    await page.evaluate((steps) => history.go(steps), way);
+    await expect(screens[shown]).toBeVisible();
+  }
+  expect(await moment(lab)).toEqual(own);
+});
+
+test('a language or a theme in the URL does not skip the introduction', async ({ lab, page }) => {
+  await lab.open('?lang=zh-CN&theme=dark');
+  await expect(page.getByTestId('headline')).toContainText('轮到你');
+});
