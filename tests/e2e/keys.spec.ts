@@ -328,7 +328,7 @@ const typing: Rows = {
 const GROUPS = { steps, jumps, cluster, lists, drawing, dragging, typing };
 
 test('the help lists exactly the keys that are tested here', async ({ lab, page }) => {
-  await lab.open();
+  await lab.open('?scenario=figure-7&view=page&lang=en');
   await page.keyboard.press('?');
   await expect(page.getByTestId('help')).toBeVisible();
   const told = await page.getByTestId('help').locator('.keys dd').allTextContents();

@@ -73,7 +73,10 @@ const PAGE_ARROWS: [(&str, &str); 18] = [
     ("slides", "i18n engine narration run player simulation ui cluster panels"),
     ("lessons", "i18n engine narration run player simulation ui cluster panels slides"),
     ("screen", "i18n engine narration run player simulation ui cluster diagrams panels"),
-    ("embed", "i18n engine narration run player simulation ui cluster diagrams panels slides screen"),
+    (
+        "embed",
+        "i18n engine narration run player simulation ui cluster diagrams panels slides screen",
+    ),
     (
         "dialogs",
         "i18n engine narration run player simulation ui cluster diagrams lessons panels screen \
@@ -524,6 +527,22 @@ fn folders_of_the_page_import_only_those_they_may() {
                 }
             };
             assert!(ok, "www/src/{path} imports {imported}; {folder} may import {allowed}");
+        }
+    }
+}
+
+/// The page's tests demand a translation only for what `listed!` declares.
+#[test]
+fn the_words_and_rules_of_the_simulator_are_listed() {
+    for source in ["core/sim/src", "wasm/src"].iter().flat_map(|folder| sources_in(folder, "rs")) {
+        if ["course", "manual"].contains(&source.module()) {
+            continue;
+        }
+        let mut is_listed = false;
+        for line in source.code.lines() {
+            is_listed = line.starts_with("listed!(") || (is_listed && line != ");");
+            let declares = line.contains("&Word::new(") || line.contains(": Rule =");
+            assert!(is_listed || !declares, "{}: {line}", source.path);
         }
     }
 }

@@ -4,7 +4,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 
 import { Challenge, Session, initSync, random_seed, recognize } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { HistoryFile, Shrinker, catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
-import { parsePageCommand } from '../src/simulation/console-commands.ts';
+import { parsePageCommand } from '../src/player/console-commands.ts';
 import { LabError, mistake, toLabError } from '../src/engine/errors.ts';
 import { decodeFrame } from '../src/engine/frame.ts';
 import { errorText, loadLanguage } from '../src/i18n/translate.ts';

@@ -239,6 +239,21 @@ fn each_has_a_code_and_its_sentence_names_its_facts() {
 }
 
 #[test]
+fn the_subjects_are_the_servers_and_the_client_in_the_sentence() {
+    for breach in breaches(1) {
+        let (text, subjects) = (breach.sentence().to_string(), breach.subjects());
+        let is_name = |word: &&str| {
+            word.strip_prefix(['S', 'C']).is_some_and(|number| number.parse::<u32>().is_ok())
+        };
+        let words = text.split(|sign: char| !sign.is_alphanumeric());
+        let named: BTreeSet<_> = words.filter(is_name).map(String::from).collect();
+        let servers = subjects.servers.iter().map(NodeId::to_string);
+        let client = subjects.client.map(|client| client.to_string());
+        assert_eq!(named, servers.chain(client).collect(), "{text}");
+    }
+}
+
+#[test]
 fn none_is_left_out_here() {
     let variants = |file: &str, name: &str| -> BTreeSet<String> {
         let source = fs::read_to_string(folder().join("../core/sim/src").join(file));

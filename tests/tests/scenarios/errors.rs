@@ -239,7 +239,7 @@ fn a_word_has_one_meaning() {
         "core/sim/src/scenario/json/check.rs",
         "core/sim/src/scenario/json/read.rs",
         "core/sim/src/scenario/json/challenge.rs",
-        "wasm/src/options.rs",
+        "wasm/src/session/options.rs",
     ] {
         let source = fs::read_to_string(root.join(file)).expect("it is there");
         let words: Vec<&str> = source.split("&Word::new(").skip(1).collect();

@@ -9,7 +9,7 @@ const NAME = 'scenarios/strips.json';
 
 /** Samples taken of each run. */
 const SAMPLES = 96;
-/** The offset of the first server in a frame, and the numbers per server; see `frame` in wasm/src/session.rs. */
+/** The offset of the first server in a frame, and the numbers per server; see `frame` in wasm/src/session/mod.rs. */
 const [HEADER, SERVER] = [10, 20];
 /** 0 down, 1 follower, 2 candidate, 3 leader, 4 paused. */
 const kindOf = (role, status) => (status === 1 ? 0 : status === 2 ? 4 : [1, 2, 3, 2][role]);

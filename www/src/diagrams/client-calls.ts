@@ -3,7 +3,7 @@
 import { foldable, isGap } from './quiet-stretches.ts';
 import type { Span } from './viewport.ts';
 
-/** The numbers per call, as written by the core; wasm/src/history.rs defines the columns. */
+/** The numbers per call, as written by the core; wasm/src/session/history.rs defines the columns. */
 export const CALL = 7;
 
 export const OUTCOME = { open: 0, done: 1, unknown: 2 } as const;

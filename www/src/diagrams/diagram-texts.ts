@@ -4,7 +4,6 @@ import { diagram as en } from '../i18n/en/diagram.ts';
 import type { Say as SayTexts } from '../i18n/message.ts';
 import { diagram as zhCN } from '../i18n/zh-cn/diagram.ts';
 
-export type DiagramKey = keyof typeof en;
 export type Say = SayTexts<typeof en>;
 
 export const sayIn = texts(en, zhCN);

@@ -1,6 +1,6 @@
 /**
  * The statistics of a run: leaders and their time, messages, durations of commits and requests. Counted from the events
- * in the core's chronicle (wasm/src/chronicle.rs). Pure.
+ * in the core's chronicle (wasm/src/session/chronicle.rs). Pure.
  */
 import { MESSAGE_KINDS } from '../engine/frame.ts';
 import { GRANTED, KIND, MESSAGE, RECORD } from '../diagrams/event-store.ts';

@@ -141,7 +141,7 @@ export class FigureView extends LitElement {
       <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
       <div class="stage"><div class="views ${this.#picture !== undefined && views.length === 1 ? 'alone' : ''}" part="stage">
-        ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
+        ${inRows(views).map((each) => this.#panel(each, ['left', 'right', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
         ${controls === 'full' ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels></div>
       ${controls === 'full' && asked.includes('ring') ? html`<div class="scene try" data-testid="try">${actionBar(player, has)}</div>` : nothing}

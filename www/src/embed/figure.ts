@@ -105,6 +105,7 @@ export class Figure {
     this.#keep();
     this.#running = false;
     lab.playback.pause();
+    this.#view.scheme = scheme;
     const { source, servers, seed } = options;
     let failure: Failure | undefined;
     const begin = async (): Promise<boolean> => {
@@ -137,7 +138,7 @@ export class Figure {
     else if (!back) this.#getReady(options);
     // A link has its author's actions, and the headline tells the reply to the last one first.
     if (source.kind === 'link') lab.actedAt = lab.engine?.actions().at(-1)?.tick;
-    Object.assign(this.#view, { options, problems, scheme, selection: undefined });
+    Object.assign(this.#view, { options, problems, selection: undefined });
     this.chooseKey();
     this.#running = true;
     this.#eager = options.autoplay && !reducedMotion.matches;
@@ -175,7 +176,8 @@ export class Figure {
   }
 
   show(options: FigureOptions, language: Language, scheme: 'light' | 'dark'): void {
-    if (this.#running) Object.assign(this.#view, { options, scheme });
+    this.#view.scheme = scheme;
+    if (this.#running) this.#view.options = options;
     void Promise.all([loadLanguage(language), ...options.view.map(loadView)]).then(() => {
       this.#lab.t = translator(language);
       return this.#view.requestUpdate();

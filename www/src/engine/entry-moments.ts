@@ -4,7 +4,7 @@
 export const ENTRY_TURNS = ['held', 'durable', 'known', 'applied', 'compacted', 'lost'] as const;
 export type EntryTurn = (typeof ENTRY_TURNS)[number];
 
-/** The numbers per moment; wasm/src/life.rs defines them. */
+/** The numbers per moment; wasm/src/session/life.rs defines them. */
 const MOMENT = 5;
 
 export interface LifeMoment {

@@ -1,4 +1,4 @@
-/** The kinds of events, and the core's numbers for events and messages; wasm/src/chronicle.rs defines the columns. */
+/** The kinds of events, and the core's numbers for events and messages; wasm/src/session/chronicle.rs defines the columns. */
 
 /** How important an event is: 0 traffic, 1 detail, 2 step, 3 turn, 4 event, 5 alarm. */
 export type Weight = 0 | 1 | 2 | 3 | 4 | 5;
@@ -110,5 +110,5 @@ export const MESSAGE = {
 /** Added to the kind of a response that grants or accepts. */
 export const GRANTED = 100;
 
-/** The numbers per event, as written by the core; wasm/src/chronicle.rs defines the columns. */
+/** The numbers per event, as written by the core; wasm/src/session/chronicle.rs defines the columns. */
 export const RECORD = 8;

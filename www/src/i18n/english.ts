@@ -1,5 +1,5 @@
 /** Importing this module makes the English texts of `t` available. */
 import { en } from './en.ts';
-import { addTexts } from './translate.ts';
+import { addTexts } from './loaded-texts.ts';
 
 addTexts('en', en);

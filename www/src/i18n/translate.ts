@@ -1,24 +1,15 @@
 /** `t`, the table of texts that all views share. It is filled on demand, so that a first visit fetches one language. */
-import type { en, TextKey } from './en.ts';
+import type { TextKey } from './en.ts';
 import type { Language } from './language.ts';
-import type { Params, Say, Texts } from './message.ts';
+import { addTexts, loaded, translators, type EnglishTexts, type Translate } from './loaded-texts.ts';
+import type { Params, Say } from './message.ts';
 import type { Told } from './teller.ts';
 import { texts } from './texts.ts';
 
-export type { Language, Params, Say, TextKey };
+export type { EnglishTexts, Language, Params, Say, TextKey, Translate };
 
-export type EnglishTexts = typeof en;
-export type Translate = Say<EnglishTexts> & { readonly language: Language };
-
-const loaded = { en: {} as typeof en, 'zh-CN': {} as Texts<TextKey> };
-const translators: Partial<Record<Language, Translate>> = {};
 /** Has the errors and violations in Chinese. The English sentences come from the core. */
 let chinese: typeof import('./zh-cn.ts') | undefined;
-
-export function addTexts(language: Language, more: Texts): void {
-  Object.assign(loaded[language], more);
-  delete translators[language];
-}
 
 /** Returns the same function until more of the language is loaded, so a different function tells a view to render again. */
 export function translator(language: Language): Translate {

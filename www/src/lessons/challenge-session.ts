@@ -75,7 +75,7 @@ export class ChallengeSession {
   };
 
   #count(): number {
-    return (this.#lab.engine?.actions().length ?? 0) - this.#own;
+    return (this.#lab.engine?.actionCount() ?? 0) - this.#own;
   }
 
   /** Updates the progress if there are new events. */

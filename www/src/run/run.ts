@@ -6,8 +6,8 @@ import type { Playback } from './playback.ts';
 export type Soon<T> = T | Promise<T>;
 
 /** Goes on with a value: at once if it is there, because the element's methods return their results. */
-export function after<T, U>(value: Soon<T>, next: (value: T) => Soon<U>): Soon<U> {
-  return value instanceof Promise ? value.then(next) : next(value);
+export function after<T, U>(value: Soon<T>, use: (value: T) => Soon<U>): Soon<U> {
+  return value instanceof Promise ? value.then(use) : use(value);
 }
 
 /** Forwards or backwards. */

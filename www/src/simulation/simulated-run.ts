@@ -167,7 +167,7 @@ export class SimulatedRun implements ClusterRun, Branching {
     const { lab } = this;
     lab.onaction();
     const [{ engine }, { branch }] = [lab, this];
-    if (engine === undefined) throw mistake('no-run', 'Nothing runs here.');
+    if (engine === undefined) throw mistake('load', 'The core is not there yet.');
     lab.rules?.check(line);
     const outcome = engine.run(line);
     const { now } = (lab.view = engine.view());

@@ -1,5 +1,5 @@
 /** Answers the question of the introduction: "Can you make them forget x?" It reads only the run, so time travel is safe. */
-import type { Engine, OperationView, ServerView } from '../engine/engine.ts';
+import type { Engine, OperationView, ServerView, ActionView } from '../engine/engine.ts';
 import type { Changes } from '../run/changes.ts';
 import { isWrite } from '../run/command.ts';
 import type { Lab } from './lab.ts';
@@ -22,13 +22,15 @@ export interface Wipes {
 }
 
 export class WipeReader {
+  #actions: readonly ActionView[] = [];
   /** The calls on x, newest first. */
   #calls = { isComplete: false, list: [] as readonly OperationView[] };
 
   /** Undefined without a wipe, and in a scenario or with a bug, where a loss has other causes. */
   read({ engine, view, story, guide, bugs }: Lab, values: Values, { jump, action }: Changes): Wipes | undefined {
     if (engine === undefined || guide !== undefined || 0 < (story?.title.size ?? 0) + bugs.length) return undefined;
-    const actions = engine.actions();
+    if (jump || engine.actionCount() !== this.#actions.length) this.#actions = engine.actions();
+    const actions = this.#actions;
     const wipes = actions.map(({ verb, server }) => (verb === 'wipe' ? server : undefined));
     const [server, wiped] = [wipes.at(-1), [...new Set(wipes.filter((id) => id !== undefined))]];
     if (wiped.length === 0) return undefined;

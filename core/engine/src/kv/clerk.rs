@@ -186,6 +186,7 @@ impl Clerk {
     }
 
     /// Its configuration.
+    #[doc(hidden)]
     pub fn config(&self) -> &ClerkConfig {
         &self.config
     }

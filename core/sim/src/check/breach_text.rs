@@ -142,6 +142,7 @@ impl Breach {
 
     /// The servers, the clients and the log entry that its sentence names.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the other breaches name no entry")]
+    #[doc(hidden)]
     pub fn subjects(&self) -> Subjects {
         let (index, term) = match *self {
             Self::LogsDiffer { id, .. }

@@ -96,6 +96,7 @@ mod requests_finish;
 pub mod linearizability;
 
 pub use breach::Breach;
+#[doc(hidden)]
 pub use breach_text::Subjects;
 pub use property::Property;
 pub use report::{Report, VIOLATIONS_KEPT, Violation};

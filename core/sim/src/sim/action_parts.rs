@@ -8,6 +8,7 @@ use kvraft_engine::types::{ClientId, NodeId};
 
 impl Action {
     /// Its verb in the action language.
+    #[doc(hidden)]
     pub fn verb(&self) -> &'static str {
         match self {
             Self::Submit { command, .. } => command.verb(),
@@ -52,6 +53,7 @@ impl Action {
     }
 
     /// The one server that it names; none for a link or a list of servers.
+    #[doc(hidden)]
     pub fn server(&self) -> Option<NodeId> {
         if matches!(*self, Self::COMPACT_AUTO) {
             return None;
@@ -78,6 +80,7 @@ impl Action {
     }
 
     /// The one client that does it; none for `all`.
+    #[doc(hidden)]
     pub fn client(&self) -> Option<ClientId> {
         match *self {
             Self::Submit { client, .. } | Self::AskAgain { client, .. } => Some(client),
@@ -91,6 +94,7 @@ impl Action {
     }
 
     /// The one direction of a link that it names; none for all links.
+    #[doc(hidden)]
     pub fn link(&self) -> Direction {
         match *self {
             Self::Cut(from, to) | Self::Mend(from, to) => Some((from, to)),

@@ -49,6 +49,7 @@ impl Client {
     }
 
     /// Whether its workload generates further commands.
+    #[doc(hidden)]
     pub fn is_working(&self, now: Tick) -> bool {
         self.workload.as_ref().is_some_and(|workload| workload.has_more(now))
     }

@@ -96,6 +96,7 @@ impl Network {
     }
 
     /// The settings that were last given to all links. Single links may differ from them.
+    #[doc(hidden)]
     pub fn common_link(&self) -> Link {
         // The first link leads from S1 to itself, so no action can name it.
         self.links.first().copied().unwrap_or_default()

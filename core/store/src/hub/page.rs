@@ -160,13 +160,16 @@ impl Door {
         };
         let latest = Config::read(&self.config.path);
         let mut client = Client::new(latest.as_ref().unwrap_or(&self.config), CALL_TIMEOUT);
-        let result = match client.call(&command).await {
+        let answer = client.call(&command).await;
+        // A value may have the text of an error.
+        let is_value = matches!(answer, Ok(Answer::Value(_)));
+        let result = match answer {
             Ok(Answer::Value(value)) => Some(value.to_string()),
             Ok(answer) => Some(answer.to_string()),
             Err(Failure::Unavailable(_)) => Some("ErrNoLeader".to_owned()),
             Err(Failure::Refused(_) | Failure::Denied(_)) => Some("ErrRefused".to_owned()),
             Err(Failure::Unknown(_)) => None,
         };
-        Ok(reply::json(&json!({ "result": result })))
+        Ok(reply::json(&json!({ "result": result, "is_value": is_value })))
     }
 }

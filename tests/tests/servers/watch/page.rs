@@ -56,6 +56,7 @@ fn only_the_page_of_the_link_may_watch_and_call() {
 
     let call = |words: &str| ask(port, "POST /call", &[origin, &secret], words);
     assert_eq!(call(r#"["get","x"]"#).json()["result"], "ErrNoKey");
+    assert_eq!(call(r#"["get","x"]"#).json()["is_value"], false);
     for words in [r#"["members","remove","1"]"#, r#"["put","x"]"#, "[]", "put x 1"] {
         assert_eq!(call(words).gist(), "400 no-call");
     }
@@ -68,6 +69,7 @@ fn only_the_page_of_the_link_may_watch_and_call() {
     see(r#""role":"leader""#);
     assert_eq!(call(put).json()["result"], "OK");
     see(r#""text":"put x=1""#);
+    assert_eq!(call(r#"["get","x"]"#).json()["is_value"], true);
     pages.pop();
     wait_until("a closed page makes room", || watch().0.contains(" 200 "));
 }

@@ -57,6 +57,9 @@ pub struct FlightView {
     term: Option<f64>,
     /// The number of entries in the request.
     count: Option<u32>,
+    /// The index before those entries.
+    #[tsify(optional)]
+    prev: Option<f64>,
     /// The records of its sending and its arrival.
     sent: usize,
     due: usize,
@@ -109,6 +112,7 @@ fn flight(run: &TestRun, exchange: &Exchange, now: usize) -> Option<FlightView> 
         to: exchange.to?.0,
         term: request.term.map(signed),
         count: count(request),
+        prev: request.index.map(signed),
         sent: exchange.sent,
         due: exchange.arrived()?,
     };

@@ -1,5 +1,6 @@
 /** What the logs mark for a finding: the entries that its cause removes, or else the entry that it is about. No DOM. */
 import type { LogMark } from '../../panels/logs.ts';
+import { entryIn } from '../trace/commands.ts';
 import type { Recording } from '../trace/recording.ts';
 import type { Speech } from '../speech.ts';
 import { entryOf } from '../trace/summary.ts';
@@ -58,7 +59,7 @@ export function removedBetween(
         kind: 'lost',
         server: id,
         index: from + i + shift,
-        entry: { term: entry[0], text: nameOf(entry[1]), client: 0, number: 0 },
+        entry: entryIn(entry[0], nameOf(entry[1])),
       },
     ];
   });

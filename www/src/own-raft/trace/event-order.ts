@@ -20,7 +20,7 @@ const AFTER = 70;
 /** The most marks of one kind on the time line. */
 const MARKS_MAX = 600;
 
-/** The columns are defined in wasm/src/evidence/run.rs. */
+/** The columns are defined in wasm/src/tools/evidence/run.rs. */
 const GUESS = 1000;
 const MARKED = new Map([
   [KIND['became-leader'], 'leader'],

@@ -16,11 +16,9 @@ import { variablesOf } from './source-text.ts';
 import type { Speech } from '../speech.ts';
 
 const UNKNOWN = '–';
-/** The field of a line that tells where its entries belong, and so whether they are committed. */
-const PREV = 'PrevLogIndex ';
 /** The table of logs has no rows beyond this index. */
 const INDEX_MAX = 2 ** 30;
-/** The columns of a phase are defined in wasm/src/evidence/run.rs. */
+/** The columns of a phase are defined in wasm/src/tools/evidence/run.rs. */
 const PHASE = 6;
 const DOING: readonly LaneState[] = ['follower', 'candidate', 'leader', 'crashed', 'unknown'];
 const NO_REPORT: ReportView = { explanations: [], account: undefined, opens: undefined };
@@ -220,11 +218,10 @@ export class Recording {
 
   /** The cluster for the ring. Its time is the position of the record, because most messages take no time. */
   view(record: number, speech: Speech, moment = this.core.moment(record)): ClusterView {
-    const message = ({ kind, from, to, term, count, sent, due }: MomentView['messages'][number]): MessageInFlight => {
+    const message = ({ kind, from, to, term, count, prev, sent, due }: MomentView['messages'][number]): MessageInFlight => {
       const named = MESSAGE_KINDS[kind % GRANTED] ?? 'other';
       const carries = named === 'append-entries';
       const words = this.words(sent, speech);
-      const prev = words?.line.fields.find((field) => field.startsWith(PREV))?.slice(PREV.length);
       return {
         id: sent + 1,
         kind: carries && count === undefined ? 'other' : named,
@@ -234,7 +231,7 @@ export class Recording {
         sent: sent - 1,
         due: due + 1,
         a: carries ? (count ?? 0) : Number(GRANTED <= kind),
-        b: count ? Number((carries ? prev : undefined) ?? Number.POSITIVE_INFINITY) : 0,
+        b: count ? ((carries ? prev : undefined) ?? Number.POSITIVE_INFINITY) : 0,
         lost: false,
         duplicate: false,
         held: false,
