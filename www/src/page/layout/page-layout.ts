@@ -7,7 +7,7 @@ import type { ClusterScreen } from '../../screen/cluster-screen.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import type { PageState } from '../page-state.ts';
-import { ScenarioSlide } from '../scenario-slide.ts';
+import type { ScenarioSlide } from '../scenario-slide.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import { SimulatedPanels } from './shown-panels.ts';
 import { ViewChoices } from './view-choices.ts';
