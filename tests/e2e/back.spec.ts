@@ -65,3 +65,56 @@ test('a language or a theme in the URL does not skip the introduction', async ({
   await lab.open('?lang=zh-CN&theme=dark');
   await expect(page.getByTestId('headline')).toContainText('轮到你');
 });
+
+test('× returns to the latest state of the reader’s run, whatever was done in the scenario', async ({ lab, page }) => {
+  await still(lab);
+  await openScenario(lab, 'figure-8');
+  await page.goBack();
+  await lab.type('goto 600\ncrash 2\ngoto 900');
+  const own = await moment(lab);
+  await page.goForward();
+  await expect(page.getByTestId('slide')).toBeVisible();
+  for (let round = 0; round < 5; round++)
+    await lab.ask((app) => ['isolate 1', 'reset'].forEach((line) => app.run(line)));
+  await page.getByRole('button', { name: 'Leave the scenario' }).click();
+  await expect.poll(() => moment(lab)).toEqual(own);
+});
+
+test('Back returns to the attempt at a challenge', async ({ lab, page }) => {
+  await lab.open('?challenge=elect-s5&lang=en');
+  await lab.type('partition 1 2 | 3 4 5\ngoto 50');
+  const attempt = await moment(lab);
+  await openScenario(lab, 'figure-8');
+  await page.goBack();
+  await expect.poll(() => moment(lab)).toEqual(attempt);
+  await expect(page.locator('kvraft-challenge')).toBeVisible();
+});
+
+test('the run outlasts a reload in the room, and one after Forward', async ({ lab, page }) => {
+  const reloadAndReturn = async (own: unknown): Promise<void> => {
+    await page.reload();
+    await lab.ask((app) => app.ready);
+    await page.goBack();
+    await expect(page.getByTestId('act-crash')).toBeVisible();
+    await expect.poll(() => moment(lab)).toEqual(own);
+  };
+  await still(lab);
+  await lab.ask((app) => app.openOwnRaft());
+  await reloadAndReturn(await moment(lab));
+  await openScenario(lab, 'figure-8');
+  await page.goBack();
+  await lab.type('crash 2\ngoto 900');
+  const own = await moment(lab);
+  await page.goForward();
+  await expect(page.getByTestId('slide')).toBeVisible();
+  await reloadAndReturn(own);
+});
+
+test('Undo leaves a scenario its entry', async ({ lab, page }) => {
+  await still(lab);
+  await openScenario(lab, 'figure-8');
+  await lab.ask((app) => app.undo());
+  await expect(page).toHaveURL(/seed=42/);
+  await page.goBack();
+  await expect(page.getByTestId('slide')).toBeVisible();
+});

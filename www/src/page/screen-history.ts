@@ -5,15 +5,16 @@
 import type { ReactiveController } from 'lit';
 import { nextTask } from '../engine/next-task.ts';
 import type { Experiment } from '../lessons/experiment.ts';
-import type { LeftRun, Lab } from '../simulation/lab.ts';
+import { isRoom } from '../own-raft/address.ts';
+import { guideOf, type LeftRun, type Lab } from '../simulation/lab.ts';
+import { LeftRuns } from './left-runs.ts';
 import type { PageState } from './page-state.ts';
 
 /** `history.state` of these entries. The room and the comparison of two runs have entries without `screen`. */
 interface Entry {
   readonly screen?: number;
-  /** Its run when a later entry was added, and the reader's own run before it. Both outlast a reload. */
-  readonly left?: LeftRun;
-  readonly home?: LeftRun | undefined;
+  /** The `screen` of the reader's own run before it. */
+  readonly home?: number | undefined;
   /** The experiment of the lesson in the entry before. */
   readonly experiment?: Experiment;
 }
@@ -36,9 +37,11 @@ export class ScreenHistory implements ReactiveController {
 
   readonly #page: PageState;
   readonly #lab: Lab;
-  readonly #left = new Map<number, LeftRun>();
+  readonly #left = new LeftRuns();
   #screen = historyEntry().screen ?? Math.random();
   #home = historyEntry().home;
+  /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
+  #isAbove = typeof history.state === 'string' || isRoom();
   /** False while the page starts or returns to a run: those runs have their entries. */
   #isRecording = false;
   #moves: Promise<unknown> = Promise.resolve();
@@ -64,7 +67,7 @@ export class ScreenHistory implements ReactiveController {
 
   /** Closes a scenario, a lesson or a challenge: back to the reader's run, or to a new one. */
   close(): void {
-    const home = this.#home;
+    const home = this.#left.get(this.#home);
     this.#add();
     this.#home = undefined;
     this.#isRecording = false;
@@ -74,32 +77,39 @@ export class ScreenHistory implements ReactiveController {
   }
 
   #add(): void {
-    const [left, { screen, experiment }] = [this.#lab.left(), historyEntry()];
+    const { screen, experiment } = historyEntry();
     const isReaders = this.#lab.title === '' && this.#lab.guide === undefined && experiment === undefined;
-    this.#left.set(this.#screen, left);
-    [this.#screen, this.#home] = [Math.random(), isReaders ? left : this.#home];
+    this.#left.keep(this.#screen, this.#lab.left());
+    [this.#screen, this.#home, this.#isAbove] = [Math.random(), isReaders ? this.#screen : this.#home, false];
     // A typed URL has its new entry already, and the room adds one when it is left.
-    if (screen === undefined) return;
-    amendEntry({ left });
-    amendEntry({ screen: this.#screen, home: this.#home }, 'pushState');
+    if (screen !== undefined) amendEntry({ screen: this.#screen, home: this.#home }, 'pushState');
   }
 
   readonly #onMove = (): void => {
-    const { screen, left, home } = historyEntry();
+    const { screen, home } = historyEntry();
     this.hasReturned = screen !== undefined;
     if (screen === undefined) return;
-    if (screen !== this.#screen && !this.#left.has(screen) && left === undefined) return location.reload();
+    if (this.#isAbove && this.#left.get(screen) === undefined) [this.#screen, this.#home] = [screen, home];
+    this.#isAbove = false;
     // The room has to close first. And a lesson takes time to fetch, while the reader may move on.
-    this.#moves = this.#moves.then(nextTask).then(() => this.#show(screen, this.#left.get(screen) ?? left, home));
+    const { href } = location;
+    this.#moves = this.#moves.then(nextTask).then(() => this.#show(screen, home, href));
   };
 
-  async #show(screen: number, run: LeftRun | undefined, home: LeftRun | undefined): Promise<void> {
-    if (screen === this.#screen || run === undefined) return;
-    this.#left.set(this.#screen, this.#lab.left());
+  async #show(screen: number, home: number | undefined, url: string): Promise<void> {
+    if (screen === this.#screen) return;
+    const run = this.#left.get(screen);
+    this.#left.keep(this.#screen, this.#lab.left(), screen);
+    if (run === undefined) {
+      // The page may have written the URL of its present run by now.
+      history.replaceState(history.state, '', url);
+      return location.reload();
+    }
     [this.#screen, this.#home, this.#isRecording] = [screen, home, false];
-    const { place = 'scenario', id = '' } = run.origin.kind === 'file' ? run.origin : {};
-    if (place === 'scenario') this.#returnTo(run);
-    else await this.reopen(place, id);
+    const guide = guideOf(run.origin);
+    this.#page.historyFile = undefined;
+    if (guide !== undefined) await this.reopen(guide.place, guide.id);
+    this.#returnTo(run);
     this.#isRecording = true;
   }
 

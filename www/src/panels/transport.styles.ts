@@ -10,6 +10,7 @@ export const transportStyles = css`
   }
   .buttons {
     display: flex;
+    align-items: center;
     gap: 0.25rem;
   }
   .buttons button {

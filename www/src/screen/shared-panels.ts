@@ -53,7 +53,7 @@ export function sharedPanels(
       scrubber.wordOf ??= (kind) => scrubber.t(`word.${kind}`);
       // After a violation, a tick would reassure.
       screen.showMarks({
-        requests: view.violations === 0 ? requestMarks(marked, screen.said.stuck) : [],
+        requests: view.violations === 0 && marked.length <= MARKED_MOST ? requestMarks(marked, screen.said.stuck) : [],
         ...(bookmarks && { bookmarks: bookmarks.list }),
       });
     }),

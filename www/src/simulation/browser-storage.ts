@@ -9,6 +9,8 @@ import type { Language } from '../i18n/language.ts';
 const PREFIX = 'kvraft-lab.';
 /** The database in which the room for the reader's own Raft keeps its runs. */
 export const DATABASE = `${PREFIX}own-raft`;
+/** The key in session storage of the runs that the browser's Back returns to. */
+export const LEFT_RUNS = `${PREFIX}left`;
 
 export function remember(key: string, value: string): void {
   try {
@@ -97,6 +99,7 @@ function isKeptRun(value: unknown): value is KeptRun {
 export function forgetAll(): void {
   for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts', RUN]) forget(key);
   try {
+    sessionStorage.removeItem(LEFT_RUNS);
     indexedDB.deleteDatabase(DATABASE);
   } catch {
     // Without storage there is nothing to delete.

@@ -59,6 +59,7 @@ interface StashedRun {
   readonly origin: Origin;
   readonly settings: Settings;
   readonly bookmarks: readonly Bookmark[];
+  readonly isGuided: boolean;
 }
 
 /** A run that the reader has left, as plain data. */
@@ -68,6 +69,8 @@ export interface LeftRun extends Pick<Lab, 'origin' | 'start' | 'settings' | 'to
   readonly playing: boolean;
 }
 
+/** The most runs of each kind of origin that are kept with their branches. */
+const STASHED_MOST = 3;
 /** Real ms of simulation without a pause for the page. */
 const PORTION = 8;
 /** A placeholder until the core can choose a random seed. */
@@ -115,8 +118,8 @@ export class Lab {
   onaction: () => void = () => {};
 
   #core: Core | undefined;
-  /** The previous run, if it contained actions. */
-  #stashed: StashedRun | undefined;
+  /** Earlier runs with actions, newest first. */
+  #stashed: StashedRun[] = [];
   #settings: Settings = {};
   #hasToldCompaction = false;
   #start: StartOptions = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
@@ -227,11 +230,8 @@ export class Lab {
   }
 
   /** The lesson or challenge that the run belongs to, if any. */
-  get guide(): { readonly place: Collection; readonly id: string } | undefined {
-    const { origin } = this;
-    if (origin.kind !== 'file' || origin.id === undefined) return undefined;
-    const { place = 'scenario', id } = origin;
-    return place === 'scenario' ? undefined : { place, id };
+  get guide(): { readonly place: 'lesson' | 'challenge'; readonly id: string } | undefined {
+    return guideOf(this.origin);
   }
 
   /** Parses a challenge. */
@@ -310,10 +310,14 @@ export class Lab {
     return { origin, start, settings, touched, key, moment: this.moment(), isPresented: captions.isPresented, playing: playback.playing };
   }
 
-  /** The latest run with actions comes back with its branches. Any other is simulated again. Returns whether it got to its moment. */
+  /**
+   * A recent run with actions comes back with its branches. Any other is simulated again, except that of a lesson or a
+   * challenge, which the caller has opened. Returns whether all actions are there.
+   */
   returnTo({ origin, start, settings, touched, key, moment, isPresented, playing }: LeftRun): boolean {
-    let isThere = touched && this.#stashed?.engine.link() === moment?.link && this.#swapRuns();
+    let isThere = touched && this.#swapFor(this.#stashed.find(({ engine }) => engine.link() === moment?.link));
     if (!isThere) {
+      if (guideOf(origin) !== undefined) return !touched;
       if (origin.kind === 'options') this.#run({ ...start, settings });
       else if (this.#core !== undefined) this.#begin(this.#core.play(origin.json), origin);
       isThere = moment !== undefined && moment.events <= KEPT_EVENTS_MAX && this.resume(moment);
@@ -376,8 +380,9 @@ export class Lab {
   }
 
   #begin(engine: Engine, origin: Origin, settings: Settings = {}, isAgain = false): void {
-    if (!isAgain && nameOf(origin) !== nameOf(this.origin)) this.onleave();
-    const kept = this.#stashRun();
+    const isLeft = !isAgain && nameOf(origin) !== nameOf(this.origin);
+    if (isLeft) this.onleave();
+    const kept = this.#stashRun(isLeft);
     this.#take(engine, origin, settings);
     // The first picture belongs to the first words.
     const [first] = this.captions.list;
@@ -394,29 +399,33 @@ export class Lab {
     this.captions.isPresented = isPresented;
   }
 
-  /** Prepares for another run. Keeps the current one if it contains actions; returns whether it did. */
-  #stashRun(): boolean {
+  /** Prepares for another run. Keeps the current one if it contains actions; returns whether Undo leads back to it. */
+  #stashRun(isLeft: boolean): boolean {
     const { engine, origin } = this;
+    const isGuided = this.guide !== undefined;
     if (engine === undefined) return false;
-    if (!this.touched || this.guide !== undefined) {
+    if (!this.touched || (isGuided && !isLeft)) {
       engine.free();
       return false;
     }
-    this.#stashed?.engine.free();
-    this.#stashed = { engine, origin, settings: this.#settings, bookmarks: this.bookmarks.list };
-    return true;
+    this.#stashed.unshift({ engine, origin, isGuided, settings: this.#settings, bookmarks: this.bookmarks.list });
+    // Runs of files do not push the reader's own runs out.
+    const oldest = this.#stashed.filter((each) => each.origin.kind === origin.kind)[STASHED_MOST];
+    oldest?.engine.free();
+    this.#stashed = this.#stashed.filter((each) => each !== oldest);
+    return !isGuided;
   }
 
   /** Restores the previous run; returns false if there is none. */
   resumeStashedRun(): boolean {
-    return this.guide === undefined && this.#swapRuns();
+    return this.guide === undefined && this.#swapFor(this.#stashed.find(({ isGuided }) => !isGuided));
   }
 
-  #swapRuns(): boolean {
-    const kept = this.#stashed;
+  #swapFor(kept: StashedRun | undefined): boolean {
     if (kept === undefined) return false;
-    this.#stashed = undefined;
-    this.#stashRun();
+    if (nameOf(kept.origin) !== nameOf(this.origin)) this.onleave();
+    this.#stashed = this.#stashed.filter((each) => each !== kept);
+    this.#stashRun(true);
     const { engine, origin, settings, bookmarks } = kept;
     this.#take(engine, origin, settings);
     this.touched = true;
@@ -547,8 +556,7 @@ export class Lab {
     this.playback.stop();
     this.engine?.free();
     this.engine = undefined;
-    this.#stashed?.engine.free();
-    this.#stashed = undefined;
+    for (const { engine } of this.#stashed.splice(0)) engine.free();
   }
 
   /** Reads the current moment, and draws it. */
@@ -563,6 +571,12 @@ export class Lab {
       draw();
     });
   }
+}
+
+export function guideOf(origin: Origin): Lab['guide'] {
+  if (origin.kind !== 'file' || origin.id === undefined) return undefined;
+  const { place = 'scenario', id } = origin;
+  return place === 'scenario' ? undefined : { place, id };
 }
 
 function nameOf(origin: Origin): string {
