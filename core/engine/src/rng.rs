@@ -38,8 +38,8 @@ impl Rng {
     }
 
     /// A number below `bound`, all with the same probability (Lemire's method); 0 if `bound` is 0.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "it runs for most messages")]
+    #[cfg_attr(target_family = "wasm", inline(always))]
+    #[cfg_attr(not(target_family = "wasm"), inline)]
     pub fn below(&mut self, bound: u64) -> u64 {
         if bound == 0 {
             return 0;
@@ -62,8 +62,8 @@ impl Rng {
     }
 
     /// A number in `min..=max`; `min` if the range is empty.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "it runs for most messages")]
+    #[cfg_attr(target_family = "wasm", inline(always))]
+    #[cfg_attr(not(target_family = "wasm"), inline)]
     pub fn between(&mut self, min: u64, max: u64) -> u64 {
         if max <= min {
             return min;

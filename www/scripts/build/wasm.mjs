@@ -41,7 +41,10 @@ const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-
 /** For the profile `small`, these rebuild the control flow and optimise again. That saves 1 % and takes longer. */
 const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--gufa', '-O', '--strip-producers', '--strip-target-features'];
 
-/** The engine's `#[inline]` hints are tuned for speed. Heeding fewer saves 13 kB with gzip, and costs up to 3 % of the speed. */
+/**
+ * The engine's `#[inline]` hints are tuned for speed. Heeding fewer saves 13 kB with gzip, and costs up to 3 % of the speed.
+ * Its functions that run for most messages are `inline(always)` in WebAssembly only: native code is slower with that.
+ */
 const INLINE_LESS = 'build.rustflags=["-Cllvm-args=-inlinehint-threshold=100"]';
 
 /**

@@ -6,8 +6,8 @@ use super::server::{Server, Unsaved};
 
 impl<C: Clone> Server<C> {
     /// Whether a tick of `elapsed` is certain to change nothing but the server's timers.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "it runs for most messages")]
+    #[cfg_attr(target_family = "wasm", inline(always))]
+    #[cfg_attr(not(target_family = "wasm"), inline)]
     #[doc(hidden)]
     pub fn is_quiet_for(&self, elapsed: u64) -> bool {
         if elapsed >= self.timer || self.unsaved != Unsaved::default() {

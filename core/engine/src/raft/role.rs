@@ -117,8 +117,8 @@ pub(super) struct PendingChange {
 
 impl Leader {
     /// The position of `server` in `progress`.
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "it runs for most messages")]
+    #[cfg_attr(target_family = "wasm", inline(always))]
+    #[cfg_attr(not(target_family = "wasm"), inline)]
     pub(super) fn position(&self, server: NodeId) -> Option<usize> {
         // Servers are usually numbered from 1 without gaps, except for the leader itself.
         let is_at = |at: &usize| self.progress.get(*at).is_some_and(|one| one.server == server);

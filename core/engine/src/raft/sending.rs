@@ -21,8 +21,8 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "it runs for most messages")]
+    #[cfg_attr(target_family = "wasm", inline(always))]
+    #[cfg_attr(not(target_family = "wasm"), inline)]
     pub(super) fn send_new_entries(&mut self, at: usize, effects: &mut impl Sink<C>) {
         // This runs for each response, and most of them find that everything has been sent.
         let lacks_something = |progress: &Progress| {
