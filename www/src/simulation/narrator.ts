@@ -107,14 +107,17 @@ export class Narrator {
       feed.object(all);
     }
     feed.tell(realTime, playing);
-    // At high speed the values may be older than the request that the headline names.
-    if (view.clients.some(({ waiting }) => waiting)) this.#run.readValues();
     this.wipes = this.#wipeReader.read(this.#lab, this.#run.values, changes);
   }
 
   #choose({ realTime, playing }: Moment, changes: Changes, pending: number): Situation {
     const [{ view, values, loss, actedAt, playback, t }, { situation: shown, violation, wipes }] = [this.#run, this];
-    const usual = situationOf({ view, values, events: this.#lab.feed.notable, violation, loss, wipes, actedAt }, t);
+    // At high speed the values may be older than the request that the headline names.
+    const requests = view.clients.map(({ id, waiting }) => (waiting ? this.#lab.engine?.command(id) : undefined));
+    const usual = situationOf(
+      { view, values: { ...values, requests }, events: this.#lab.feed.notable, violation, loss, wipes, actedAt },
+      t,
+    );
     const fresh = this.introduction?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing, 0 < pending) };
     const dwell = shown?.name === 'two-leaders' ? DWELL_SURPRISE : DWELL;
     const isSame = fresh.name === shown?.name;
