@@ -11,7 +11,6 @@ import { launch, serve } from './browser-and-site.mjs';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /** @typedef {import('../../src/page/app.ts').KvraftApp} KvraftApp */
-/** @typedef {import('../../src/own-raft/live/screen.ts').KvraftLive} KvraftLive */
 /** @typedef {{ frames: number[], inputs: number[] }} Times */
 
 /** The real ms for which frames are measured. */
@@ -73,9 +72,13 @@ async function load(page) {
 async function runLive(page) {
   await page.getByTestId('own-file').setInputFiles(values.live);
   await page.locator('kvraft-live [data-role=leader]').first().waitFor();
-  await page.locator('kvraft-live').evaluate((/** @type {KvraftLive} */ { player, actor }) => {
-    player.setSpeed(1);
-    setInterval(() => void actor.run(['put x 1']), 1000);
+  // By the views' own signals, which earlier builds have, too.
+  await page.locator('kvraft-live kvraft-ring').evaluate((ring) => {
+    /** @param {string} text */
+    const type = (text) =>
+      ring.dispatchEvent(new CustomEvent('lab-type', { detail: { text }, bubbles: true, composed: true }));
+    type('speed 1');
+    setInterval(() => type('put x 1'), 1000);
   });
   await page.waitForTimeout(1500);
 }

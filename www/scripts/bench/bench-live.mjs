@@ -72,7 +72,7 @@ function awaitLeader(input) {
       const start = performance.now();
       const room = /** @type {ShadowRoot} */ (input.getRootNode());
       const screen = () => /** @type {KvraftLive | null} */ (room.querySelector('kvraft-live'));
-      while (!screen()?.view.servers.some(({ role }) => role === 'leader')) {
+      while (!screen()?.run.view.servers.some(({ role }) => role === 'leader')) {
         if (screen()?.feed.trouble !== undefined || 60_000 < performance.now() - start)
           throw new Error(`No server has become leader. ${screen()?.said.more ?? ''}`);
         await new Promise(requestAnimationFrame);
@@ -88,35 +88,36 @@ function awaitLeader(input) {
  * @param {{ length: number, every: number, actions: string[], turn: number }} plan `turn` counts the actions so far.
  */
 async function play(screen, { length, every, actions, turn }) {
-  const { actor, player } = screen;
+  const { run, controls } = screen;
   const [gaps, answers] = /** @type {[number[], number[]]} */ ([[], []]);
   /** @type {() => Promise<number>} */
   const frame = () => new Promise((resolve) => requestAnimationFrame(resolve));
-  player.setSpeed(1);
-  player.playback.play();
-  const [start, from] = [await frame(), player.now];
+  run.playback.speed = 1;
+  run.playback.play();
+  const [start, from] = [await frame(), run.now];
   /** @param {string} line */
   const act = async (line) => {
     const begun = performance.now();
-    const down = screen.view.servers.filter(({ status }) => status !== 'up');
-    await actor.run(line === 'repair' ? down.map(({ id }) => `restart ${id + (screen.view.first ?? 1) - 1}`) : [line]);
-    screen.shown.close('console');
+    const down = run.view.servers.filter(({ status }) => status !== 'up');
+    const lines = line === 'repair' ? down.map(({ id }) => `restart ${id + (run.view.first ?? 1) - 1}`) : [line];
+    // A write is refused while there is no leader.
+    for (const each of lines) await run.act(each, false).catch(() => undefined);
     await frame();
     answers.push(performance.now() - begun);
   };
   let last = start;
   /** @type {Promise<void>[]} */
   const acts = [];
-  while (last - start < 1000 * length && player.playback.playing) {
+  while (last - start < 1000 * length && run.playback.playing) {
     const now = await frame();
     gaps.push(now - last);
     last = now;
     if (1000 * every * (acts.length + 1) < now - start)
       acts.push(act(actions[(turn + acts.length) % actions.length] ?? ''));
   }
-  const virtual = player.now - from;
+  const virtual = run.now - from;
   await Promise.all(acts);
-  const stop = player.playback.playing ? '' : `(stopped: ${screen.said.title} ${screen.said.more})`;
+  const stop = run.playback.playing ? '' : `(stopped: ${controls.said.title} ${controls.said.more})`;
   return { gaps, answers, virtual, real: last - start, stop };
 }
 
