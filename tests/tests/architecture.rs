@@ -538,11 +538,14 @@ fn the_words_and_rules_of_the_simulator_are_listed() {
         if ["course", "manual"].contains(&source.module()) {
             continue;
         }
-        let mut is_listed = false;
+        let mut list_indent = None;
         for line in source.code.lines() {
-            is_listed = line.starts_with("listed!(") || (is_listed && line != ");");
+            if line.strip_suffix(");") == list_indent {
+                list_indent = None;
+            }
+            list_indent = line.strip_suffix("listed!(").or(list_indent);
             let declares = line.contains("&Word::new(") || line.contains(": Rule =");
-            assert!(is_listed || !declares, "{}: {line}", source.path);
+            assert!(list_indent.is_some() || !declares, "{}: {line}", source.path);
         }
     }
 }

@@ -61,7 +61,11 @@ test('an entry has a command, members, or neither', () => {
     undefined,
     { verb: 'put', key: 'x', value: '1' },
   ]);
-  expect(entries.findLast((entry) => entry.members)?.members).toEqual({ voters: [1, 2], outgoing: [], learners: [3] });
+  expect(entries.filter((entry) => entry.members).at(-1)?.members).toEqual({
+    voters: [1, 2],
+    outgoing: [],
+    learners: [3],
+  });
 });
 
 test('actions name their verb, server and client', () => {

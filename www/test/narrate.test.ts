@@ -114,7 +114,7 @@ function source(events: readonly EventView[]): EventSource {
     latestExcept: (kinds, since, limit) =>
       numbered.filter(({ kind, sequence }) => since <= sequence && !kinds.includes(kind)).slice(-limit),
     events: (from, to) => numbered.slice(from, to),
-    client: () => ({ history: [{ number: 7, command: 'put x 1', result: 'OK' }] }),
+    client: () => ({ history: [{ client: 1, call: 0, returned: 9, outcome: 'done', number: 7, command: 'put x 1', result: 'OK' }] }),
   };
 }
 

@@ -65,13 +65,19 @@ test('a store shows its own data at each time, or nothing if that cannot be read
 });
 
 test('a wrong read has an expected value unless a write overlaps it', () => {
-  const write = { client: 2, command: commandIn('append x hello'), call: 1, returned: 2, answer: { kind: 'ok' } };
+  const write = {
+    client: 2,
+    command: commandIn('append x hello')!,
+    call: 1,
+    returned: 2,
+    answer: { kind: 'ok' as const },
+  };
   const read = {
     client: 1,
-    command: commandIn('get x'),
+    command: commandIn('get x')!,
     call: 3,
     returned: 5,
-    answer: { kind: 'value', value: 'undefinedhello' },
+    answer: { kind: 'value' as const, value: 'undefinedhello' },
   };
   expect(wrongRead([write, read], 5)).toEqual({ client: 1, read: 'undefinedhello', expected: 'hello' });
   expect(wrongRead([{ ...write, returned: 4 }, read], 5)).toMatchObject({ expected: undefined });

@@ -125,7 +125,7 @@ test('of several requests in one frame only the last one is followed', () => {
   let journeys = 0;
   const travel = new Travel({
     engine,
-    playback: { pause: () => {}, play: () => {}, playing: false, invalidate: () => {} },
+    playback: { pause: () => {}, invalidate: () => {} },
     moved: (go) => {
       journeys += 1;
       go(engine);
@@ -145,7 +145,7 @@ test('turns are found before and after the current time, also beyond the simulat
   const engine = begin();
   const travel = new Travel({
     engine,
-    playback: { pause: () => {}, play: () => {}, playing: false, invalidate: () => {} },
+    playback: { pause: () => {}, invalidate: () => {} },
     moved: (go) => go(engine),
   });
   /** The events of the current tick. */

@@ -242,6 +242,10 @@ fn each_has_a_code_and_its_sentence_names_its_facts() {
 fn the_subjects_are_the_servers_and_the_client_in_the_sentence() {
     for breach in breaches(1) {
         let (text, subjects) = (breach.sentence().to_string(), breach.subjects());
+        if let Breach::WrongConfiguration { server, .. } = breach {
+            assert_eq!(subjects.servers, [server], "the members that it lists are not at fault");
+            continue;
+        }
         let is_name = |word: &&str| {
             word.strip_prefix(['S', 'C']).is_some_and(|number| number.parse::<u32>().is_ok())
         };

@@ -74,7 +74,7 @@ function awaitLeader(input) {
       const screen = () => /** @type {KvraftLive | null} */ (room.querySelector('kvraft-live'));
       while (!screen()?.run.view.servers.some(({ role }) => role === 'leader')) {
         if (screen()?.feed.trouble !== undefined || 60_000 < performance.now() - start)
-          throw new Error(`No server has become leader. ${screen()?.said.more ?? ''}`);
+          throw new Error(`No server has become leader. ${screen()?.controls.said.more ?? ''}`);
         await new Promise(requestAnimationFrame);
       }
       return performance.now() - start;
