@@ -19,7 +19,7 @@ use kvraft_sim::course::cluster::Traffic;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// Ends a test or a hunt at [`NodeWorld::handover`] or [`NodeWorld::trace_max`]. No reader sees it.
+/// Ends a test or a hunt at `NodeWorld::handover` or `NodeWorld::trace_max`. No reader sees it.
 pub const HANDED_OVER: &Word = &Word::new("handed-over", "The run goes on live.");
 
 /// What the world knows of one server.
