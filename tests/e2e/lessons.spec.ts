@@ -35,7 +35,7 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await page.locator('[data-entry="lesson/one-server"]').click();
   await expect(page).toHaveURL(/lesson=one-server/);
   await expect(words.locator('h2')).toBeFocused();
-  await expect(page.locator('kvraft-transport')).toBeHidden();
+  await expect(page.locator('.frame')).toBeHidden();
   await expect(page.getByTestId('lesson-logs')).toBeHidden();
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('lesson-logs')).toBeVisible();

@@ -136,7 +136,6 @@ export class KvraftRing extends Translated {
   /** The point that was pressed to open the menu; undefined after a key. */
   #pressed: Point | undefined;
   #focused = 1;
-  #timeJumpCount = 0;
   #waits = false;
   #calm = false;
   readonly #hand = new Hand({
@@ -267,9 +266,7 @@ export class KvraftRing extends Translated {
   }
 
   /** After a jump in time or in a new run everything is different, so no change is highlighted. */
-  arrive(timeJumpCount: number): void {
-    if (timeJumpCount === this.#timeJumpCount) return;
-    this.#timeJumpCount = timeJumpCount;
+  arrive(): void {
     this.#changed.clear();
     this.menu = undefined;
   }

@@ -35,8 +35,6 @@ export interface Look {
   readonly end: number;
   readonly playing: boolean;
   readonly speed: number;
-  /** Changes with every run and every jump in time. */
-  readonly timeJumpCount: number;
   readonly marks: readonly MarkView[];
   readonly seed: string;
   /** The scenario's title in the reader's language; empty for a plain run. */
@@ -50,7 +48,6 @@ export const NOTHING: Look = {
   end: 0,
   playing: false,
   speed: 0,
-  timeJumpCount: 0,
   marks: [],
   seed: '',
   story: '',
@@ -116,7 +113,6 @@ export abstract class TimePlot extends Translated {
 
   #ruler: { readonly span: Span; readonly width: number; readonly ruler: Ruler } | undefined;
   #handle: number | undefined;
-  #timeJumpCount = -1;
   /** The real time of the last picture. */
   #drawn = Number.NEGATIVE_INFINITY;
   /** The source of the picture: a run, or a file. */
@@ -211,20 +207,19 @@ export abstract class TimePlot extends Translated {
   }
 
   /** Updates the diagram; call it once per frame while it is shown. */
-  show(look: Look): void {
+  show(look: Look, hasJumped = false): void {
     this.look = look;
     const shown = look.file ?? look.recorded ?? look.engine;
-    if (shown !== this.#shown) {
+    const isNew = shown !== this.#shown;
+    if (isNew) {
       this.#shown = shown;
       this.begin(look.engine);
       this.span = { from: 0, to: 0 };
       this.folding.forget();
       this.unfocus();
-      this.following = true;
       this.stale = true;
     }
-    if (look.timeJumpCount !== this.#timeJumpCount) {
-      this.#timeJumpCount = look.timeJumpCount;
+    if (isNew || hasJumped) {
       this.following = true;
       this.unsettled = true;
       this.#drawn = Number.NEGATIVE_INFINITY;

@@ -156,7 +156,7 @@ export class KvraftBeside extends Translated {
     return sayIn(this);
   }
 
-  #frame({ fraction, realTime, playing }: Moment): void {
+  #frame({ fraction, realTime, playing, hasJumped }: Moment): void {
     if (!this.ready) return;
     const { pair } = this;
     const due = !playing || REFRESH <= realTime - this.#refreshed;
@@ -171,7 +171,7 @@ export class KvraftBeside extends Translated {
       if (ring === null) continue;
       ring.still = !playing;
       ring.calm = reducedMotion.matches;
-      ring.arrive(this.#run.jumps);
+      if (hasJumped) ring.arrive();
       ring.values = this.#values[i] ?? NO_VALUES;
       if (due) Object.assign(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]) });
       ring.paint(
@@ -243,7 +243,7 @@ export class KvraftBeside extends Translated {
         <kvraft-ring .acts=${false}></kvraft-ring>
         <kvraft-stores .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
       </div>
-      <kvraft-logs plain .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)} .timeJumpCount=${this.#run.jumps}
+      <kvraft-logs plain .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)}
         .read=${(from: number, to: number) => (this.isConnected ? run.logs(from, to) : undefined)}></kvraft-logs>
     </section>`;
   }

@@ -11,7 +11,6 @@ export class PairRun implements Run {
   readonly end: number;
   readonly until: number;
   moments: readonly PairMoment[] = [];
-  jumps = 0;
 
   readonly #pair: Pair;
 
@@ -52,7 +51,6 @@ export class PairRun implements Run {
 
   seek(tick: number): void {
     this.#pair.seek(tick);
-    this.jumps++;
     this.playback.moved();
   }
 

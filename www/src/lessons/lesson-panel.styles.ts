@@ -102,22 +102,17 @@ export const lessonStyles = css`
     min-height: 4rem;
     border-top: 1px solid var(--line);
   }
-  .time > :disabled {
-    visibility: hidden;
+  kvraft-transport {
+    flex: 1 1 13rem;
   }
-  .time b {
-    min-width: 5.5rem;
-    white-space: nowrap;
+  /* A film has its own pace, and Continue is the main button. */
+  kvraft-transport::part(speed) {
+    display: none;
   }
-  .time input {
-    flex: 1;
-    width: 3rem;
-    min-height: var(--target);
-  }
-  .replay {
-    width: 2.75rem;
-    height: 2.75rem;
-    border-radius: 50%;
+  kvraft-transport::part(play) {
+    border-color: var(--line);
+    background: none;
+    color: var(--ink);
   }
   .marks {
     display: flex;

@@ -2,9 +2,11 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { KvraftRing } from '../cluster/ring.ts';
-import { timeText, type Language } from '../i18n/translate.ts';
+import type { Language } from '../i18n/translate.ts';
 import { NamePointer, nameStyles } from '../panels/name-pointer.ts';
 import { namesIn } from '../panels/names.ts';
+import { Player } from '../player/player.ts';
+import { Controls, reducedMotion } from '../screen/controls.ts';
 import '../slides/labels.ts';
 import '../slides/slide.ts';
 import type { KvraftSlide } from '../slides/slide.ts';
@@ -12,6 +14,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { onSignal, type Named } from '../ui/view-events.ts';
+import { FilmRun } from './film-run.ts';
 import { sayIn } from './learn-texts.ts';
 import { answerRow } from './lesson-answers.ts';
 import { marksOf } from './lesson-file.ts';
@@ -20,7 +23,6 @@ import { lessonStyles } from './lesson-panel.styles.ts';
 import type { LessonSession } from './lesson-session.ts';
 import { cards, picturedIn, wordsOf } from './lesson-words.ts';
 import { inline } from './markdown.ts';
-import { Projector } from './projector.ts';
 import { ballot } from './scene-ballot.ts';
 import { goroutines } from './scene-goroutines.ts';
 import { sidePanels } from './scene-panels.ts';
@@ -62,7 +64,8 @@ export class KvraftLesson extends Translated {
   declare lit: Named | undefined;
   declare others: readonly LessonEntry[];
 
-  readonly #projector = new Projector(this);
+  readonly #run = new FilmRun();
+  readonly #controls = new Controls(this, new Player(this.#run));
   readonly #names = new NamePointer(this);
   #connected = new AbortController();
   #spoken: Language = 'en';
@@ -83,21 +86,22 @@ export class KvraftLesson extends Translated {
     super.connectedCallback();
     const { signal } = (this.#connected = new AbortController());
     this.ownerDocument.addEventListener('keydown', this.#onKey, { signal });
-    spaceAfterClick(this, () => () => this.#projector.toggle(), signal);
+    spaceAfterClick(this, () => () => this.#controls.actions.play?.(1), signal);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#connected.abort();
+    this.#run.playback.stop();
   }
 
   get #phase(): Scene['phase'] {
-    return this.session.chosen === undefined ? 'open' : this.#projector.seen ? 'told' : 'playing';
+    return this.session.chosen === undefined ? 'open' : this.#run.seen ? 'told' : 'playing';
   }
 
   get #scene(): Scene {
     const { session, t, lit } = this;
-    return { session, t, lit, phase: this.#phase, ...session.film.at(this.#projector.position) };
+    return { session, t, lit, phase: this.#phase, ...session.film.at(this.#run.now) };
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -123,7 +127,8 @@ export class KvraftLesson extends Translated {
     const { block, step } = session;
     if (step !== this.#step || session.chosen === undefined) [this.#step, this.#isFresh] = [step, session.chosen === undefined];
     if (block?.kind === 'run' && 0 < step && session.lesson.parts[step]?.text.length === 0) session.choose();
-    this.#projector.load(session.film, (this.#isFresh || session.broken !== undefined) && block?.ballot === undefined);
+    const isNews = this.#isFresh || session.broken !== undefined;
+    this.#run.load(session.film, isNews && block?.ballot === undefined && !reducedMotion.matches);
     const hasResult = block?.headline !== undefined || block?.question !== undefined || session.strayed;
     if (this.#phase !== 'told' || hasResult || !this.#isFresh) return;
     session.next();
@@ -184,25 +189,11 @@ export class KvraftLesson extends Translated {
   }
 
   /** The film's controls, and the marked moments so far. */
-  #time({ session, shot, time, phase }: Scene): TemplateResult {
-    const { film } = session;
-    const projector = this.#projector;
+  #time({ session, shot, phase }: Scene): TemplateResult {
     const say = sayIn(this);
     const known = session.block?.kind === 'order' && phase === 'open' ? session.placed : shot.marks.length;
-    const now = timeText(Math.floor(time));
     return html`<div class="time">
-      <button class="replay" aria-label=${say('replay')} title=${say('replay')} ?disabled=${film.length === 0} @click=${() => projector.play()}>
-        <svg viewBox="0 0 16 16" class="lines" aria-hidden="true"><path d="M2.5 2v4h4M2.8 6A5.7 5.7 0 1 1 2.6 10"></path></svg>
-      </button>
-      <b data-testid="lesson-time">${now}</b>
-      <input
-        type="range"
-        aria-label=${say('moment')}
-        aria-valuetext=${now}
-        ?disabled=${film.length === 0}
-        .value=${String(film.length === 0 ? 0 : (100 * projector.position) / film.length)}
-        @input=${(event: Event) => projector.seek(((event.target as HTMLInputElement).valueAsNumber * film.length) / 100)}
-      />
+      ${this.#controls.transport(['play'])}
       <ol class="marks">${marksOf(session.lesson.parts).map((mark, at) => html`<li class=${at < known ? 'known' : ''}>${at < known ? mark : at + 1}</li>`)}</ol>
       <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.act.experiment(session)}>
         ${say('experiment')}
@@ -212,7 +203,7 @@ export class KvraftLesson extends Translated {
 
   #forward(): void {
     if (this.#phase === 'told') this.session.next();
-    else if (this.#phase === 'playing') this.#projector.seek(Infinity);
+    else if (this.#phase === 'playing') this.#run.seek(Infinity);
     else if (this.session.block?.kind === 'run') this.session.choose();
   }
 
@@ -227,7 +218,7 @@ export class KvraftLesson extends Translated {
     if (event.key === 'PageDown' && this.#phase === 'open') session.choose();
     else if (event.key === 'ArrowRight' || event.key === 'PageDown') this.#forward();
     else if (event.key === 'ArrowLeft' || event.key === 'PageUp') session.back();
-    else if (event.key === ' ' && !isIn('button, [role=button], a')) this.#projector.toggle();
+    else if (event.key === ' ' && !isIn('button, [role=button], a')) this.#controls.actions.play?.(1);
     else if (session.block?.answers[answer] !== undefined && session.block.pick === undefined) session.choose(answer);
     else return;
     event.preventDefault();
@@ -238,6 +229,8 @@ export class KvraftLesson extends Translated {
     const picture = this.renderRoot.querySelector<KvraftRing>('kvraft-ring');
     if (picture !== null) picture.still = scene.time === this.session.film.last.view.now;
     picture?.paint(viewOf(scene), scene.time);
+    this.#controls.showMarks();
+    this.#controls.showTime();
     this.#placeFocus();
   }
 

@@ -55,7 +55,6 @@ export class KvraftLogs extends Translated {
     notes: { attribute: false },
     plain: { type: Boolean, reflect: true },
     isRushing: { attribute: false },
-    timeJumpCount: { attribute: false },
     selection: { attribute: false },
     place: { state: true },
     cursor: { state: true },
@@ -87,8 +86,6 @@ export class KvraftLogs extends Translated {
   declare plain: boolean;
   /** Whether entries arrive faster than anybody can read them. */
   declare isRushing: boolean | undefined;
-  /** Changes with every jump in time and every new run; these close the entry's card. */
-  declare timeJumpCount: number;
   declare selection: Selection | undefined;
   declare place: Place | undefined;
   /** The cell with the keyboard cursor, and the one that the card describes. */
@@ -120,7 +117,6 @@ export class KvraftLogs extends Translated {
     this.view = EMPTY_VIEW;
     this.marks = [];
     this.plain = false;
-    this.timeJumpCount = 0;
     this.box = UNMEASURED;
     this.#logs = new LogReader(this.read, this.view);
     this.#plan = planOf(this.#logs, this.box);
@@ -153,7 +149,6 @@ export class KvraftLogs extends Translated {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     const { selection, marks, notes, range, label, box } = this;
-    if (changed.has('timeJumpCount')) this.pointed = undefined;
     if (changed.has('selection') && selection?.kind === 'entry') this.goTo(selection.index);
 
     const logs = new LogReader(this.read, this.view, this.partial !== undefined);

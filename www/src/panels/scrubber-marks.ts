@@ -9,7 +9,7 @@ const LENGTHS = [2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map((s) 
 /** The length of the scrubber for a run that was simulated up to `end` and whose scenario ends at `until`. */
 export function lengthFor(end: number, until: number | undefined): number {
   const least = Math.max(end, until ?? 0);
-  if (least === until) return least;
+  if (0 < least && least === until) return least;
   const hour = LENGTHS.at(-1) ?? SECOND;
   return LENGTHS.find((length) => least <= length) ?? Math.ceil(least / hour) * hour;
 }

@@ -49,6 +49,8 @@ export interface Moment {
   /** The real time of the frame, to limit how often things happen. */
   readonly realTime: number;
   readonly playing: boolean;
+  /** Whether the run was `moved` since the frame before. */
+  readonly hasJumped?: boolean;
 }
 
 export class Playback {
@@ -73,6 +75,7 @@ export class Playback {
   #backwards = false;
   #chosen: number | undefined;
   #fraction = 0;
+  #hasJumped = false;
   #last: number | undefined;
   #handle: number | undefined;
   /** Rises with late frames and falls with others, so that a single slow frame does not count. */
@@ -167,6 +170,7 @@ export class Playback {
 
   /** Forgets the elapsed fraction of a tick after a jump in time. */
   moved(): void {
+    this.#hasJumped = true;
     this.hasStepped = false;
     this.#fraction = 0;
     this.#last = undefined;
@@ -183,7 +187,9 @@ export class Playback {
     this.#handle = undefined;
     const start = this.#clock.now();
     if (this.#playing) this.#advance(time);
-    this.onframe({ fraction: this.#fraction, realTime: time, playing: this.#playing });
+    const hasJumped = this.#hasJumped;
+    this.#hasJumped = false;
+    this.onframe({ fraction: this.#fraction, realTime: time, playing: this.#playing, hasJumped });
     this.#costs.push(this.#clock.now() - start);
     if (REMEMBERED < this.#costs.length) this.#costs.shift();
     if (this.#playing) this.invalidate();

@@ -114,6 +114,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     [this.moment, this.#stamp] = [moment, stampOf(run)];
     if (!run.isReady) return together(this.#tell, this.#panels.transcript)();
     const changes = changesBetween(before, this.#stamp);
+    if (changes.jump) this.find('kvraft-ring')?.arrive();
     // An entry appears in the logs in the same frame as in the ring, while the eye can follow it.
     if (changes.values && !playback.isFast) this.#panels.logs();
     if (changes.values && (playback.isPaced || before?.values.key !== run.key)) this.#panels.stores();
@@ -131,12 +132,11 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   }
 
   #paintRing(withTexts: boolean): void {
-    const [{ view, playback, jumps }, { fraction, playing, realTime }, ring] = [
+    const [{ view, playback }, { fraction, playing, realTime }, ring] = [
       this.run,
       this.moment,
       this.find('kvraft-ring'),
     ];
-    ring?.arrive(jumps);
     if (withTexts) this.#panels.ringTexts();
     ring?.paint(view, view.now + fraction, playing ? playback.speed : 0, realTime, withTexts);
   }

@@ -66,7 +66,8 @@ export function sharedPanels(
         logs.isRushing = isFast && (logs.isRushing ? 1 : RUSHING_FROM) <= lastIndex() - lastIndex(logs.view);
       // Any event may move the leader's nextIndex or matchIndex.
       if (!changes.logs && playing && !logs.showsPeers) return isFast ? undefined : 'later';
-      if (changes.logs || changes.events) Object.assign(logs, run.logs(), { timeJumpCount: run.jumps });
+      if (changes.logs || changes.events) Object.assign(logs, run.logs());
+      if (changes.jump) logs.pointed = undefined;
       return undefined;
     }),
 

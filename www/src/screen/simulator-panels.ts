@@ -50,30 +50,18 @@ export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices:
 
   screen.lists.push(together(events, checkers), inspector);
   screen.eachFrame.push(
-    screen.part('kvraft-spacetime', (view) => view.show(lookOf(lab, screen.moment))),
-    screen.part('kvraft-history', (view) => {
+    screen.part('kvraft-spacetime', (view, { jump }) => view.show(lookOf(lab, screen.moment), jump)),
+    screen.part('kvraft-history', (view, { jump }) => {
       const [look, file] = [lookOf(lab, screen.moment), choices.historyFile];
-      view.show(
-        file
-          ? {
-              ...look,
-              file,
-              now: file.end,
-              end: file.end,
-              playing: false,
-              timeJumpCount: -1,
-              marks: [],
-              story: file.name,
-            }
-          : look,
-      );
+      if (file === undefined) view.show(look, jump);
+      else view.show({ ...look, file, now: file.end, end: file.end, playing: false, marks: [], story: file.name });
     }),
   );
 }
 
 /** The input of the diagrams for a frame. */
 export function lookOf(lab: Lab, { fraction, playing } = { fraction: 0, playing: false }): Look {
-  const { engine, view, travel, playback, timeJumpCount, start, title: story } = lab;
+  const { engine, view, travel, playback, start, title: story } = lab;
   const [{ end, marks }, { speed }] = [travel, playback];
-  return { engine, view, now: view.now + fraction, end, playing, speed, timeJumpCount, marks, seed: start.seed, story };
+  return { engine, view, now: view.now + fraction, end, playing, speed, marks, seed: start.seed, story };
 }

@@ -23,8 +23,6 @@ export const learn = {
   back: 'Back',
   skip: 'Skip',
   show: 'Show me',
-  replay: 'Play it again',
-  moment: 'Moment of this step',
   experiment: 'Experiment',
   'experiment.note': 'Opens this moment with all tools; you can come back to this step',
   recall: 'From the lesson “{title}”',

@@ -23,8 +23,6 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   back: '上一步',
   skip: '跳过',
   show: '演示给我看',
-  replay: '再放一遍',
-  moment: '这一步中的时刻',
   experiment: '动手实验',
   'experiment.note': '用全部工具打开这一刻；之后可以回到这一步',
   recall: '回顾《{title}》',

@@ -101,7 +101,7 @@ export class Failure {
     const notes = marks[0] && new Map([[marks[0].server, speech.say('logs.removed')]]);
     const hasEntries = recording.core.moment(recording.last).servers.some(({ reach = 0 }) => reach > 0);
     return html`<kvraft-ring .acts=${false} .accused=${culprit === undefined ? [] : [`S${culprit}`]}></kvraft-ring>
-      ${hasEntries || marks.length > 0 ? html`<kvraft-logs style="--servers: ${recording.run.servers}" .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes} .timeJumpCount=${step.record}></kvraft-logs>` : nothing}`;
+      ${hasEntries || marks.length > 0 ? html`<kvraft-logs style="--servers: ${recording.run.servers}" .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes}></kvraft-logs>` : nothing}`;
   }
 
   /** Call it after each update. */
@@ -109,7 +109,7 @@ export class Failure {
     const [ring, step] = [root.querySelector<KvraftRing>('kvraft-ring'), this.step];
     const view = step && this.#recording?.view(step.record, speech);
     if (ring === null || view === undefined) return;
-    ring.arrive(view.now);
+    ring.arrive();
     ring.paint(view, view.now);
     void ring.updateComplete.then(() => (ring.still = true));
   }

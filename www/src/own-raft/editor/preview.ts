@@ -85,7 +85,7 @@ class KvraftPreview extends LitElement {
     if (!isCalm) playback.play();
   }
 
-  #frame({ fraction, realTime }: Moment): void {
+  #frame({ fraction, realTime, hasJumped }: Moment): void {
     const [playhead, picture, ring] = [
       this.#run?.playhead,
       this.#picture,
@@ -96,7 +96,7 @@ class KvraftPreview extends LitElement {
     playhead.follow(fraction);
     const time = playhead.now + (playhead.now < playhead.end ? fraction : 0);
     picture.follow(playhead.record, time, [], this.speech);
-    ring.arrive(playhead.jumps);
+    if (hasJumped) ring.arrive();
     ring.paint(picture.view, time, playhead.playback.playing ? SPEED : 0, realTime, true);
   }
 

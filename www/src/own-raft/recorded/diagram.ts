@@ -84,9 +84,8 @@ export class KvraftRecordedDiagram extends KvraftSpacetime {
       view: { ...view, messages: [] },
       now,
       end: order.end,
-      timeJumpCount: view.now,
       story: explanation === undefined ? recording.run.name || speech.t('header.own') : plain(headlineOf(explanation, speech)),
-    });
+    }, view.now !== this.look.view.now);
   }
 
   protected override begin(): void {

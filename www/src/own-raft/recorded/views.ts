@@ -39,8 +39,7 @@ export function ring({ visit, shown, inspect }: Screen): TemplateResult {
 export function logs({ visit, speech }: Screen): TemplateResult {
   const { read, view, leader, partial } = visit.recording.logs(visit.record, speech);
   const { marks, notes } = logMarks(visit, speech);
-  return html`<kvraft-logs class="yours" .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes}
-    .timeJumpCount=${visit.record}></kvraft-logs>`;
+  return html`<kvraft-logs class="yours" .read=${read} .view=${view} .leader=${leader} .partial=${partial} .marks=${marks} .notes=${notes}></kvraft-logs>`;
 }
 
 export const servicePicture = (screen: Screen): TemplateResult =>
@@ -109,7 +108,7 @@ export function besidePane(screen: Screen): TemplateResult | typeof nothing {
       <p data-testid="own-correct"><b>${say('correct')}</b> ${text}</p>
       <kvraft-ring class="correct" .acts=${false}></kvraft-ring>
     </div>
-    <kvraft-logs .read=${correct.logsAt(visit.time)} .view=${view} .timeJumpCount=${visit.time}></kvraft-logs>
+    <kvraft-logs .read=${correct.logsAt(visit.time)} .view=${view}></kvraft-logs>
   </div>`;
 }
 
@@ -117,7 +116,7 @@ export function besidePane(screen: Screen): TemplateResult | typeof nothing {
 export function paintViews(root: ParentNode, { visit, view, correct, speech }: Screen): void {
   const { recording } = visit;
   const paint = (element: KvraftRing | null, cluster: ClusterView, time: number): void => {
-    element?.arrive(cluster.now);
+    element?.arrive();
     element?.paint(cluster, time);
     void element?.updateComplete.then(() => (element.still = true));
   };
