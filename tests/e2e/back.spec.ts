@@ -118,3 +118,20 @@ test('Undo leaves a scenario its entry', async ({ lab, page }) => {
   await page.goBack();
   await expect(page.getByTestId('slide')).toBeVisible();
 });
+
+for (const query of ['?seed=42&lang=en', '?challenge=elect-s5&lang=en'])
+  test(`a reload keeps all branches of ${query}, also those behind Back`, async ({ lab, page }) => {
+    await lab.open(query);
+    await lab.type('partition 1 2 | 3 4 5\ngoto 90\ngoto 50\nheal\ngoto 70');
+    const own = await moment(lab);
+    expect(own[2]).toBeGreaterThan(0);
+    await page.reload();
+    await lab.ask((app) => app.ready);
+    expect(await moment(lab)).toEqual(own);
+    await openScenario(lab, 'figure-8');
+    await page.reload();
+    await lab.ask((app) => app.ready);
+    await page.goBack();
+    await expect.poll(() => moment(lab)).toEqual(own);
+    await expect(page.locator('kvraft-challenge')).toHaveCount(query.includes('challenge') ? 1 : 0);
+  });

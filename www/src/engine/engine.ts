@@ -29,6 +29,7 @@ import type {
   ViolationView,
 } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
+import { repeatIn, type BranchRecord, type PlacedLine } from './branch-record.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
 import { givenCommit, termsOf, type PastCommit } from './past-commit.ts';
@@ -190,6 +191,7 @@ function guard<T>(call: () => T): T {
 export class Engine {
   readonly #session: Session;
   readonly #given: PastCommit | undefined;
+  #lines: PlacedLine[] = [];
 
   constructor(session: Session) {
     this.#session = session;
@@ -219,7 +221,24 @@ export class Engine {
   }
   /** Executes one line of the action language now. Throws `LabError`. */
   run(line: string): Outcome {
-    return guard(() => this.#session.run(line));
+    const place = { branch: this.branch(), tick: this.now(), events: this.#session.event_count(), end: this.inPast() ? this.end() : undefined };
+    const outcome = guard(() => this.#session.run(line));
+    this.#lines.push({ line, ...place });
+    return outcome;
+  }
+  /** All branches; undefined if the reader has run no line. */
+  record(): BranchRecord | undefined {
+    return this.#lines.length === 0 ? undefined : { lines: [...this.#lines], branches: this.branches(), current: this.branch() };
+  }
+  /** Repeats a record of a run that began like this one. Returns false if that is impossible. */
+  repeat(record: BranchRecord): boolean {
+    try {
+      repeatIn(this.#session, record);
+      this.#lines = [...record.lines];
+      return true;
+    } catch {
+      return false;
+    }
   }
   view(): ClusterView {
     return decodeFrame(this.#session.frame(), this.#session.majorities());

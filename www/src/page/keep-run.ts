@@ -37,7 +37,7 @@ export class RunKeeper implements ReactiveController {
 
   /** Stores the run when the page is hidden, because it may be reloaded. */
   #keep(): void {
-    const moment = this.#keeps && this.#page.guide === undefined ? this.#lab.moment() : undefined;
+    const moment = this.#keeps && this.#page.guide?.kind !== 'lesson' ? this.#lab.moment() : undefined;
     if (moment === undefined) return;
     const playing = this.#lab.playback.playing || (this.#page.ownerDocument.hidden && this.#resumes);
     keepRun({ ...moment, address: location.search + location.hash, playing });

@@ -58,7 +58,7 @@ export async function startPage(
     return error === undefined;
   };
   const guided = lesson !== undefined || challenge !== undefined;
-  const kept = isReload() && !guided ? recalledRun(location.search + location.hash) : undefined;
+  const kept = isReload() && lesson === undefined ? recalledRun(location.search + location.hash) : undefined;
   const plain = !guided && kept === undefined && link === undefined && fetched === undefined && !isSet;
   const namesNoRun = [...new URLSearchParams(location.search).keys()].every((name) => name === 'lang' || name === 'theme');
   const introduces = plain && layout.isShown && namesNoRun && location.hash === '';

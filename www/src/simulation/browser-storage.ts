@@ -2,6 +2,7 @@
  * Everything that outlives the page: preferences, the address, and the last run. Without permission nothing is stored.
  * Nothing leaves the browser.
  */
+import type { BranchRecord } from '../engine/branch-record.ts';
 import type { Level } from '../narration/event-text.ts';
 import { linkIn, type Theme } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
@@ -53,6 +54,8 @@ export interface KeptRun {
   /** The hash of the trace, to check that the restored run is the same. */
   readonly hash: string;
   readonly playing: boolean;
+  /** Without it, only the branch of the link comes back. */
+  readonly record?: BranchRecord | undefined;
 }
 
 /** The greatest length of a stored run, in characters. */
@@ -66,6 +69,7 @@ export function keepRun(run: KeptRun, key = RUN): void {
   const text = JSON.stringify(run);
   const fits = text.length <= KEPT_LENGTH_MAX && run.events <= KEPT_EVENTS_MAX;
   if (fits) remember(key, text);
+  else if (run.record) keepRun({ ...run, record: undefined }, key);
   else forget(key);
 }
 

@@ -280,15 +280,19 @@ export class Lab {
     const { engine } = this;
     if (engine === undefined) return undefined;
     const { eventCount } = engine.view();
-    return { link: engine.link(), tick: engine.now(), events: eventCount, hash: engine.hash() };
+    const isShort = engine.branches().reduce((sum, { events }) => sum + events, 0) <= KEPT_EVENTS_MAX;
+    return { link: engine.link(), tick: engine.now(), events: eventCount, hash: engine.hash(), record: isShort ? engine.record() : undefined };
   }
 
   /** Returns to a stored moment, in this run or in a restored one. Returns false if that is impossible. */
   resume(kept: Omit<KeptRun, 'address' | 'playing'>): boolean {
     if (this.engine === undefined || this.#core === undefined) return false;
-    if (!reached(this.engine, kept)) {
+    const isSame = (kept.record === undefined || this.engine.repeat(kept.record)) && reached(this.engine, kept);
+    if (isSame) this.touched = kept.record !== undefined;
+    else {
       const { origin } = this;
-      const engine = linked(this.#core, kept);
+      // A link has no goals or rules.
+      const engine = this.guide === undefined ? linked(this.#core, kept) : undefined;
       if (engine === undefined) {
         this.restart({});
         return false;
@@ -311,15 +315,16 @@ export class Lab {
   }
 
   /**
-   * A recent run with actions comes back with its branches. Any other is simulated again, except that of a lesson or a
-   * challenge, which the caller has opened. Returns whether all actions are there.
+   * A recent run with actions is still in memory. Any other is simulated again; the caller has opened a lesson or a
+   * challenge. Returns whether all actions are there.
    */
   returnTo({ origin, start, settings, touched, key, moment, isPresented, playing }: LeftRun): boolean {
     let isThere = touched && this.#swapFor(this.#stashed.find(({ engine }) => engine.link() === moment?.link));
     if (!isThere) {
-      if (guideOf(origin) !== undefined) return !touched;
+      const isGuided = guideOf(origin) !== undefined;
+      if (isGuided && !touched) return true;
       if (origin.kind === 'options') this.#run({ ...start, settings });
-      else if (this.#core !== undefined) this.#begin(this.#core.play(origin.json), origin);
+      else if (this.#core !== undefined && !isGuided) this.#begin(this.#core.play(origin.json), origin);
       isThere = moment !== undefined && moment.events <= KEPT_EVENTS_MAX && this.resume(moment);
     }
     [this.key, this.captions.isPresented] = [key, isPresented];
