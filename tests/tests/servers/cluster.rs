@@ -2,9 +2,11 @@
 
 use crate::harness::{Folder, Port, signal, wait_until};
 use crate::wire::ask;
+use socket2::{Domain, Socket, Type};
 use std::fs::{self, File};
-use std::net::TcpListener;
-use std::process::Child;
+use std::io::ErrorKind;
+use std::net::{SocketAddr, TcpListener};
+use std::process::{Child, Command};
 
 /// A running `cluster` that has printed how to go on.
 pub struct Cluster<'a> {
@@ -125,9 +127,30 @@ fn no_server_outlives_its_cluster() {
 }
 
 #[test]
+fn a_new_cluster_holds_its_ports_before_its_servers_start() {
+    let folder = Folder::new("held-ports");
+    // Opening a pipe without a reader blocks, so `cluster` waits just before it starts S1.
+    let pipe = Command::new("mkfifo").arg(folder.0.join("1.log")).status();
+    assert!(pipe.expect("it is installed").success());
+    let child = folder.command("cluster --port 0 --data .").spawn().expect("it was built");
+    let _cluster = Cluster { child, folder: &folder };
+    wait_until("the ports are chosen", || folder.0.join("cluster.toml").exists());
+    let config = folder.read("cluster.toml");
+    let addresses: Vec<SocketAddr> = config.split('"').filter_map(|it| it.parse().ok()).collect();
+    assert_eq!(addresses.len(), 6, "{config}");
+    for address in addresses {
+        let other = Socket::new(Domain::IPV4, Type::STREAM, None).expect("there are sockets");
+        let bound = other.bind(&address.into()).map_err(|error| error.kind());
+        assert_eq!(bound, Err(ErrorKind::AddrInUse), "{address}");
+    }
+}
+
+#[test]
 fn a_new_cluster_skips_a_port_in_use_and_an_old_one_names_it() {
     let folder = Folder::new("no-start");
-    let taken = TcpListener::bind("127.0.0.1:0").expect("a port is free");
+    // Below the ports that the system gives, so that the next one is no `Port` of another test.
+    let bind = |port| TcpListener::bind(("127.0.0.1", port)).ok();
+    let taken = (7_410..9_800).step_by(200).find_map(bind).expect("a port is free");
     let port = taken.local_addr().expect("it is bound").port();
     Cluster::start(&folder, &format!("--servers 1 --port {port}")).end("TERM");
     assert!(!folder.read("kvraft-data/cluster.toml").contains(&format!(":{port}")));

@@ -12,6 +12,7 @@ use crate::watch::TraceFile;
 use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::net::TcpSocket;
 use tokio::time::{self, Instant};
 
 /// How long the addresses are held back for the first leader.
@@ -43,11 +44,16 @@ pub struct Arguments {
 pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let interruption = process::interruption()?;
     let _lock = folder::lock(&arguments.data)?;
-    let config = Arc::new(configuration(arguments)?);
+    let (config, reserved_ports) = configuration(arguments)?;
+    let config = Arc::new(config);
     process::log_to_stderr();
     let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::create)?;
     let tracing = trace.map(|file| Tracing::start(&config, file));
     let link = page::admit(&arguments.page, &config).await.map_err(|it| process::lacking(&it))?;
+    // Only Linux lets a server listen on a reserved port. There, the ports stay ours to the end.
+    if !cfg!(target_os = "linux") {
+        drop(reserved_ports);
+    }
     let mut children = Children::start(&config, &arguments.data)?;
     let outcome = tokio::select! {
         () = interruption => Ok(Exit::Done),
@@ -66,13 +72,18 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     outcome
 }
 
-/// The configuration in the folder, which is written first if there is none.
-fn configuration(Arguments { servers, data, port, .. }: &Arguments) -> Result<Config, Failed> {
+/// The configuration in the folder, which is written first if there is none, and the reserved
+/// ports of a new cluster.
+fn configuration(
+    Arguments { servers, data, port, .. }: &Arguments,
+) -> Result<(Config, Vec<TcpSocket>), Failed> {
     let file = folder::file_in(data);
     let is_new = !file.exists();
-    if is_new {
-        folder::found(data, servers.unwrap_or(folder::SERVERS), port.unwrap_or(folder::PORT))?;
-    }
+    let reserved_ports = if is_new {
+        folder::found(data, servers.unwrap_or(folder::SERVERS), port.unwrap_or(folder::PORT))?
+    } else {
+        Vec::new()
+    };
     let config = folder::configuration(Some(&file))?;
     let (file, has) = (file.display(), config.servers.len());
     if servers.is_some_and(|wanted| usize::from(wanted) != has) {
@@ -84,7 +95,7 @@ fn configuration(Arguments { servers, data, port, .. }: &Arguments) -> Result<Co
     if !is_new && port.is_some() {
         complain(&format!("--port is for a new cluster; this one has its ports in {file}."));
     }
-    Ok(config)
+    Ok((config, reserved_ports))
 }
 
 /// Tells what the servers do, until they cannot go on.

@@ -1,6 +1,7 @@
 //! The folder of `cluster`: its lock, and the configuration that is written at the first start.
 
 use super::exit::{Exit, Failed};
+use super::listen;
 use crate::config::Config;
 use crate::secret::Secret;
 use crate::watch::{ID_MAX, TraceFile};
@@ -10,8 +11,9 @@ use kvraft_replica::disk::system::{SystemFolder, create_private};
 use std::fmt::Write as _;
 use std::fs::{File, TryLockError};
 use std::io;
-use std::net::{Ipv4Addr, TcpListener};
+use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
+use tokio::net::TcpSocket;
 
 pub const USUAL: &str = "kvraft-data";
 const FILE: &str = "cluster.toml";
@@ -66,7 +68,8 @@ pub fn lock(folder: &Path) -> Result<File, Failed> {
 }
 
 /// Writes the configuration of a new cluster. Its ports are the first free ones from `port` on.
-pub fn found(folder: &Path, servers: u16, port: u16) -> Result<(), Failed> {
+/// They stay reserved until the result is dropped.
+pub fn found(folder: &Path, servers: u16, port: u16) -> Result<Vec<TcpSocket>, Failed> {
     // The name keeps the clients and servers of this folder from another that has the same ports.
     let name = Secret::random().map_err(|error| unusable(folder, &error))?;
     let mut text = format!(
@@ -77,29 +80,29 @@ pub fn found(folder: &Path, servers: u16, port: u16) -> Result<(), Failed> {
     let ports = free_ports(servers, port).ok_or_else(|| {
         Exit::Unavailable.because(format!("Too few ports from {port} on are free; change --port."))
     })?;
-    for (id, (raft, http)) in (1..).zip(ports) {
+    for (id, [(raft, _), (http, _)]) in (1..).zip(&ports) {
         let addresses = format!("raft = \"127.0.0.1:{raft}\"\nhttp = \"127.0.0.1:{http}\"");
         writeln!(text, "\n[[servers]]\nid = {id}\n{addresses}\ndata = \"{id}\"")
             .expect("a string grows");
     }
     files::replace(&SystemFolder::unlocked(folder), FILE, |draft| draft.append(text.as_bytes()))
-        .map(drop)
-        .map_err(|error| Exit::Unreadable.because(error.to_string()))
+        .map_err(|error| Exit::Unreadable.because(error.to_string()))?;
+    Ok(ports.into_iter().flatten().map(|(_, socket)| socket).collect())
 }
 
 /// A port for peers and one for clients for each server. With 0, the system chooses them.
-fn free_ports(servers: u16, first: u16) -> Option<Vec<(u16, u16)>> {
-    let bind = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok();
+fn free_ports(servers: u16, first: u16) -> Option<Vec<[(u16, TcpSocket); 2]>> {
+    let reserve = |port: u16| {
+        let socket = listen::reserve((Ipv4Addr::LOCALHOST, port).into()).ok()?;
+        Some((socket.local_addr().ok()?.port(), socket))
+    };
     let pair = |step: u16| {
         let raft = first.checked_add(step)?;
         let (raft, http) = if first == 0 { (0, 0) } else { (raft, raft.checked_add(TO_HTTP)?) };
-        Some((bind(raft)?, bind(http)?))
+        Some([reserve(raft)?, reserve(http)?])
     };
-    // All are held until the end, so that none is given twice.
-    let held: Vec<_> = (0..TO_HTTP).filter_map(pair).take(servers.into()).collect();
-    let port = |listener: &TcpListener| Some(listener.local_addr().ok()?.port());
-    let ports = held.iter().map(|(raft, http)| Some((port(raft)?, port(http)?)));
-    ports.collect::<Option<Vec<_>>>().filter(|ports| ports.len() == usize::from(servers))
+    let ports: Vec<_> = (0..TO_HTTP).filter_map(pair).take(servers.into()).collect();
+    (ports.len() == usize::from(servers)).then_some(ports)
 }
 
 pub fn unusable(path: &Path, error: &io::Error) -> Failed {

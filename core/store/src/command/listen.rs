@@ -47,7 +47,7 @@ fn admit(
 pub fn bind(address: &Address, found: &[SocketAddr]) -> Result<TcpListener, Failed> {
     let mut error = io::Error::from(ErrorKind::AddrNotAvailable);
     for one in found {
-        match listen(*one) {
+        match reserve(*one).and_then(|socket| socket.listen(BACKLOG)) {
             Ok(listener) => return Ok(listener),
             Err(failed) => error = failed,
         }
@@ -67,12 +67,14 @@ pub fn bind(address: &Address, found: &[SocketAddr]) -> Result<TcpListener, Fail
     }))
 }
 
-fn listen(address: SocketAddr) -> io::Result<TcpListener> {
+/// Binds a port without listening. The system then gives it to no outgoing connection, and to no
+/// program that asks for any free port. Only on Linux can a server listen on it meanwhile.
+pub fn reserve(address: SocketAddr) -> io::Result<TcpSocket> {
     let socket = if address.is_ipv4() { TcpSocket::new_v4() } else { TcpSocket::new_v6() }?;
     // A restart need not wait for old connections. On Windows the option would share the port.
     socket.set_reuseaddr(cfg!(unix))?;
     socket.bind(address)?;
-    socket.listen(BACKLOG)
+    Ok(socket)
 }
 
 #[cfg(test)]
