@@ -1,9 +1,9 @@
 /** The element in notes that the real tools have made (www/scripts/test/samples.mjs builds them). */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
 
+import { freePorts } from '../../../www/scripts/test/ports.mjs';
 import type { KvraftLabElement } from '../../../www/src/embed/api.ts';
 import { frames } from '../../e2e/frames.ts';
 import { screenshot } from '../../e2e/screenshot.ts';
@@ -219,12 +219,7 @@ test.describe('Jupyter', () => {
   let said = '';
 
   test.beforeAll(async () => {
-    port = await new Promise<number>((resolve) => {
-      const probe = createServer().listen(0, '127.0.0.1', () => {
-        const found = (probe.address() as AddressInfo).port;
-        probe.close(() => resolve(found));
-      });
-    });
+    [port = 0] = await freePorts(1);
     const program = fileURLToPath(new URL(`python/.venv/${process.platform === 'win32' ? 'Scripts/python.exe' : 'bin/python'}`, import.meta.url));
     lab = spawn(program, [
       '-m', 'jupyterlab', '--no-browser', '--allow-root', `--port=${port}`, '--port-retries=0', '--IdentityProvider.token=',
