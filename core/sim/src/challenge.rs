@@ -67,20 +67,13 @@ pub enum Refusal {
     },
 }
 
-/// The codes that `code` defines.
-const CODES: &[&str] = &["other-start", "forbidden", "too-many-moves", "impossible"];
-
-impl Refusal {
-    /// The stable code of the reason, for translations and programs.
-    pub fn code(&self) -> &'static str {
-        let code = match self {
-            Self::OtherStart { .. } => "other-start",
-            Self::Forbidden { .. } => "forbidden",
-            Self::TooManyMoves { .. } => "too-many-moves",
-            Self::Impossible { .. } => "impossible",
-        };
-        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
-        code
+codes! {
+    Refusal;
+    own {
+        Self::OtherStart { .. } => "other-start",
+        Self::Forbidden { .. } => "forbidden",
+        Self::TooManyMoves { .. } => "too-many-moves",
+        Self::Impossible { .. } => "impossible",
     }
 }
 

@@ -2,6 +2,28 @@
 // On docs.rs, each item shows the feature it needs.
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
+/// Defines the method `code` of an error, and `CODES`, the list of its `own` codes. A `nested`
+/// error has its code from another list. With `Error.field`, the patterns match that field.
+macro_rules! codes {
+    (
+        $error:ident $(.$field:ident)?;
+        own { $($own:pat => $code:literal,)+ }
+        $(nested { $($nested:pat => $inner:expr,)+ })?
+    ) => {
+        pub(super) const CODES: &[&str] = &[$($code),+];
+
+        impl $error {
+            /// A stable code, for translations and programs.
+            pub fn code(&self) -> &'static str {
+                match &self$(.$field)? {
+                    $($own => $code,)+
+                    $($($nested => $inner,)+)?
+                }
+            }
+        }
+    };
+}
+
 // A run, and its judges.
 pub mod check;
 pub mod observed;

@@ -29,37 +29,19 @@ pub enum ParseErrorKind {
     BadEscape { found: String },
 }
 
-/// The codes that `code` defines.
-pub(super) const CODES: &[&str] = &[
-    "empty-line",
-    "unknown-command",
-    "missing-argument",
-    "extra-argument",
-    "not-a-number",
-    "unexpected-word",
-    "no-leader",
-    "unclosed-quote",
-    "stray-quote",
-    "bad-escape",
-];
-
-impl ParseErrorKind {
-    /// The stable code of the error, for translations and programs.
-    pub fn code(&self) -> &'static str {
-        let code = match self {
-            Self::Empty => "empty-line",
-            Self::UnknownVerb { .. } => "unknown-command",
-            Self::Missing { .. } => "missing-argument",
-            Self::Extra { .. } => "extra-argument",
-            Self::NotANumber { .. } => "not-a-number",
-            Self::Unexpected { .. } => "unexpected-word",
-            Self::NoLeader => "no-leader",
-            Self::UnclosedQuote => "unclosed-quote",
-            Self::StrayQuote => "stray-quote",
-            Self::BadEscape { .. } => "bad-escape",
-        };
-        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
-        code
+codes! {
+    ParseErrorKind;
+    own {
+        Self::Empty => "empty-line",
+        Self::UnknownVerb { .. } => "unknown-command",
+        Self::Missing { .. } => "missing-argument",
+        Self::Extra { .. } => "extra-argument",
+        Self::NotANumber { .. } => "not-a-number",
+        Self::Unexpected { .. } => "unexpected-word",
+        Self::NoLeader => "no-leader",
+        Self::UnclosedQuote => "unclosed-quote",
+        Self::StrayQuote => "stray-quote",
+        Self::BadEscape { .. } => "bad-escape",
     }
 }
 

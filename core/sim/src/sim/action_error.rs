@@ -47,79 +47,39 @@ pub enum ActionError {
     NotHeld(MessageId),
 }
 
-/// The codes that `code` defines.
-pub(super) const CODES: &[&str] = &[
-    "no-such-server",
-    "no-such-client",
-    "already-crashed",
-    "not-crashed",
-    "already-paused",
-    "not-paused",
-    "not-running",
-    "is-leader",
-    "leads-already",
-    "not-leading",
-    "not-calling",
-    "no-leader",
-    "change-refused",
-    "same-server",
-    "no-link",
-    "repeated-server",
-    "no-bridge",
-    "empty-group",
-    "out-of-range",
-    "reversed-range",
-    "key-empty",
-    "key-too-long",
-    "value-too-long",
-    "queue-full",
-    "bad-shares",
-    "disk-full",
-    "no-such-message",
-    "not-on-its-way",
-    "already-held",
-    "not-held",
-];
-
-impl ActionError {
-    /// A stable code, for translations and programs.
-    pub fn code(&self) -> &'static str {
-        let code = match self {
-            Self::NoSuchServer { .. } => "no-such-server",
-            Self::NoSuchClient { .. } => "no-such-client",
-            Self::AlreadyCrashed(_) => "already-crashed",
-            Self::NotCrashed(_) => "not-crashed",
-            Self::AlreadyPaused(_) => "already-paused",
-            Self::NotPaused(_) => "not-paused",
-            Self::NotRunning(_) => "not-running",
-            Self::IsLeader(_) => "is-leader",
-            Self::LeadsAlready(_) => "leads-already",
-            Self::NotLeading(_) => "not-leading",
-            Self::NotCalling(_) => "not-calling",
-            Self::NoLeader => "no-leader",
-            Self::ChangeRefused(_) => "change-refused",
-            Self::SameServer(_) => "same-server",
-            Self::NoLink(..) => "no-link",
-            Self::RepeatedServer(_) | Self::TwiceOnOneSide(_) => "repeated-server",
-            Self::NoBridge => "no-bridge",
-            Self::EmptySide => "empty-group",
-            Self::OutOfRange { .. } | Self::TooSmall { .. } | Self::MoreThanAll { .. } => {
-                "out-of-range"
-            }
-            Self::Reversed { .. } => "reversed-range",
-            Self::KeyEmpty => "key-empty",
-            Self::KeyTooLong { .. } => "key-too-long",
-            Self::ValueTooLong { .. } => "value-too-long",
-            Self::QueueFull(_) => "queue-full",
-            Self::SharesNotAll { .. } => "bad-shares",
-            Self::DiskFull(_) => "disk-full",
-            Self::NoSuchMessage { .. } => "no-such-message",
-            Self::NotOnItsWay(_) => "not-on-its-way",
-            Self::AlreadyHeld(_) => "already-held",
-            Self::NotHeld(_) => "not-held",
-        };
-        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
-        code
+codes! {
+    ActionError;
+    own {
+        Self::NoSuchServer { .. } => "no-such-server",
+        Self::NoSuchClient { .. } => "no-such-client",
+        Self::AlreadyCrashed(_) => "already-crashed",
+        Self::NotCrashed(_) => "not-crashed",
+        Self::AlreadyPaused(_) => "already-paused",
+        Self::NotPaused(_) => "not-paused",
+        Self::NotRunning(_) => "not-running",
+        Self::IsLeader(_) => "is-leader",
+        Self::LeadsAlready(_) => "leads-already",
+        Self::NotLeading(_) => "not-leading",
+        Self::NotCalling(_) => "not-calling",
+        Self::NoLeader => "no-leader",
+        Self::ChangeRefused(_) => "change-refused",
+        Self::SameServer(_) => "same-server",
+        Self::NoLink(..) => "no-link",
+        Self::RepeatedServer(_) | Self::TwiceOnOneSide(_) => "repeated-server",
+        Self::NoBridge => "no-bridge",
+        Self::EmptySide => "empty-group",
+        Self::OutOfRange { .. } | Self::TooSmall { .. } | Self::MoreThanAll { .. } => "out-of-range",
+        Self::Reversed { .. } => "reversed-range",
+        Self::KeyEmpty => "key-empty",
+        Self::KeyTooLong { .. } => "key-too-long",
+        Self::ValueTooLong { .. } => "value-too-long",
+        Self::QueueFull(_) => "queue-full",
+        Self::SharesNotAll { .. } => "bad-shares",
+        Self::DiskFull(_) => "disk-full",
+        Self::NoSuchMessage { .. } => "no-such-message",
+        Self::NotOnItsWay(_) => "not-on-its-way",
+        Self::AlreadyHeld(_) => "already-held",
+        Self::NotHeld(_) => "not-held",
     }
 }
 

@@ -59,43 +59,29 @@ pub enum Problem {
 
 const EXPECTED: &str = "Expected {expected}, found {found}.";
 
-/// The codes that `code` defines.
-pub(super) const CODES: &[&str] = &[
-    "not-json",
-    "too-long",
-    "unknown-key",
-    "unknown-word",
-    "missing-key",
-    "wrong-type",
-    "no-choice",
-    "two-choices",
-    "contradiction",
-    "other-version",
-];
+codes! {
+    FormatError.problem;
+    own {
+        Problem::NotJson { .. } => "not-json",
+        Problem::TooLong { .. } => "too-long",
+        Problem::UnknownKey { .. } => "unknown-key",
+        Problem::UnknownWord { .. } => "unknown-word",
+        Problem::MissingKey { .. } => "missing-key",
+        Problem::Expected(_) => "wrong-type",
+        Problem::NoChoice { .. } => "no-choice",
+        Problem::TwoChoices { .. } => "two-choices",
+        Problem::Contradiction(_) => "contradiction",
+        Problem::OtherVersion { .. } => "other-version",
+    }
+    nested {
+        Problem::Line(error) => error.kind.code(),
+        Problem::Action(error) => error.code(),
+    }
+}
 
 impl FormatError {
     pub(super) fn new(path: &str, problem: Problem) -> Self {
         Self { path: path.to_owned(), problem }
-    }
-
-    /// A stable code, for translations and programs.
-    pub fn code(&self) -> &'static str {
-        let code = match &self.problem {
-            Problem::NotJson { .. } => "not-json",
-            Problem::TooLong { .. } => "too-long",
-            Problem::UnknownKey { .. } => "unknown-key",
-            Problem::UnknownWord { .. } => "unknown-word",
-            Problem::MissingKey { .. } => "missing-key",
-            Problem::Expected(_) => "wrong-type",
-            Problem::NoChoice { .. } => "no-choice",
-            Problem::TwoChoices { .. } => "two-choices",
-            Problem::Line(error) => return error.kind.code(),
-            Problem::Action(error) => return error.code(),
-            Problem::Contradiction(_) => "contradiction",
-            Problem::OtherVersion { .. } => "other-version",
-        };
-        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
-        code
     }
 }
 

@@ -120,20 +120,15 @@ pub enum LinkError {
     Format(FormatError),
 }
 
-/// The codes that `code` defines.
-pub(super) const CODES: &[&str] = &["link-bad-character", "link-other-version", "link-damaged"];
-
-impl LinkError {
-    /// A stable code, for translations and programs.
-    pub fn code(&self) -> &'static str {
-        let code = match self {
-            Self::BadCharacter { .. } => "link-bad-character",
-            Self::OtherVersion { .. } => "link-other-version",
-            Self::Damaged => "link-damaged",
-            Self::Format(error) => return error.code(),
-        };
-        debug_assert!(CODES.contains(&code), "`{code}` is missing in CODES");
-        code
+codes! {
+    LinkError;
+    own {
+        Self::BadCharacter { .. } => "link-bad-character",
+        Self::OtherVersion { .. } => "link-other-version",
+        Self::Damaged => "link-damaged",
+    }
+    nested {
+        Self::Format(error) => error.code(),
     }
 }
 
