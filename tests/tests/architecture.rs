@@ -1,6 +1,7 @@
 //! The repository checks its own structure: which module may import which, where bugs may be read,
 //! and which words must not occur anywhere.
 
+use kvraft_core::raft::BugId;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -620,12 +621,10 @@ fn packages_depend_only_on_those_they_may() {
 /// Code that asks for one bug has to name it, as a variant or by its id.
 #[test]
 fn only_rules_ask_for_bugs() {
-    let catalogue =
-        fs::read_to_string(root().join("core/engine/src/raft/bug.rs")).expect("it is there");
-    let bugs = catalogue.lines().filter_map(|line| line.strip_suffix("\",")?.split_once(" = \""));
-    let names: Vec<String> = bugs
-        .map(|(variant, id)| (variant.trim(), id))
-        .flat_map(|(variant, id)| [format!("::{variant}"), format!("\"{id}\""), format!("'{id}'")])
+    let names: Vec<String> = BugId::ALL
+        .iter()
+        .map(|bug| (bug, bug.id()))
+        .flat_map(|(bug, id)| [format!("::{bug:?}"), format!("\"{id}\""), format!("'{id}'")])
         .collect();
     assert!(names.contains(&"::VoteTwice".to_owned()));
     let folders = CORE.into_iter().chain(["core/cli/src", "wasm/src"]).map(|folder| (folder, "rs"));

@@ -8,6 +8,7 @@ use kvraft_core::nemesis::Objection;
 use kvraft_core::sentence::{Fact, Sentence};
 use kvraft_core::sim::ActionError;
 use kvraft_core::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
+use kvraft_tests::every_variant;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Debug;
@@ -24,7 +25,7 @@ fn breaches(n: u32) -> Vec<Breach> {
     let tick = |more: u32| Tick((n + more).into());
     let entry = |more: u32| EntryId { index: index(more), term: term(more) };
     let (client, number) = (ClientId(n), RequestNumber(n.into()));
-    vec![
+    every_variant![
         Breach::TwoLeaders { term: term(1), first: server(2), second: server(3) },
         Breach::LeaderRemoved { leader: server(1), term: term(2), from: index(3), last: index(4) },
         Breach::LogsDiffer { server: server(1), id: entry(2), prev: term(3), other_prev: term(4) },
@@ -156,7 +157,7 @@ fn objections(n: u32) -> Vec<Objection> {
     let patience = (10 * n).into();
     let key = format!("a key {n}").into();
     let client = ClientId(n);
-    vec![
+    every_variant![
         Objection::NotLinearizable { key },
         Objection::Undecided { key: format!("k{n}").into(), steps: patience },
         Objection::Refused {
@@ -255,24 +256,6 @@ fn the_subjects_are_the_servers_and_the_client_in_the_sentence() {
         let client = subjects.client.map(|client| client.to_string());
         assert_eq!(named, servers.chain(client).collect(), "{text}");
     }
-}
-
-#[test]
-fn none_is_left_out_here() {
-    let variants = |file: &str, name: &str| -> BTreeSet<String> {
-        let source = fs::read_to_string(folder().join("../core/sim/src").join(file));
-        let source = source.expect("it is there");
-        let (_, rest) = source.split_once(&format!("pub enum {name} {{")).expect("it is an enum");
-        let body = rest.split("\n}").next().unwrap_or_default();
-        let lines = body.lines().filter_map(|line| line.strip_prefix("    "));
-        let names = lines.filter_map(|line| line.strip_suffix(" {").or(line.strip_suffix(',')));
-        names.filter(|name| name.starts_with(char::is_uppercase)).map(str::to_owned).collect()
-    };
-    let by_judges = variants("check/breach.rs", "Breach");
-    let by_nobody = variants("nemesis/finding.rs", "Objection");
-    assert!(by_judges.len() > 30 && by_nobody.len() > 10);
-    let names: BTreeSet<String> = told(1).into_iter().map(|one| one.form).collect();
-    assert_eq!(names, &by_judges | &by_nobody);
 }
 
 #[test]

@@ -7,9 +7,9 @@ use kvraft_core::scenario::{FormatError, LinkError, Problem, Scenario};
 use kvraft_core::sentence::{Fact, Sentence, Word};
 use kvraft_core::sim::{Action, ActionError, Address, MessageId};
 use kvraft_core::types::{ClientId, NodeId, Tick};
+use kvraft_core::{check, console, scenario, sim};
+use kvraft_tests::every_variant;
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs;
-use std::path::Path;
 
 const THING: &Word = &Word::new("thing", "a thing from {least} to {greatest}");
 
@@ -17,7 +17,7 @@ const THING: &Word = &Word::new("thing", "a thing from {least} to {greatest}");
 fn action_errors(n: u32) -> Vec<ActionError> {
     let (server, client, message) = (NodeId(n), ClientId(n), MessageId(n.into()));
     let (number, bytes, what) = (u64::from(n), n as usize, THING);
-    vec![
+    every_variant![
         ActionError::NoSuchServer { server: number, servers: n },
         ActionError::NoSuchClient { client: number, clients: 0 },
         ActionError::NoSuchClient { client: number, clients: n },
@@ -61,7 +61,7 @@ fn action_errors(n: u32) -> Vec<ActionError> {
 
 fn parse_errors(n: u32) -> Vec<ParseErrorKind> {
     let (found, usage, expected) = (format!("x{n}"), format!("put KEY{n}"), THING);
-    vec![
+    every_variant![
         ParseErrorKind::Empty,
         ParseErrorKind::UnknownVerb { found: found.clone(), suggestion: None },
         ParseErrorKind::UnknownVerb { found: found.clone(), suggestion: Some("near") },
@@ -87,7 +87,7 @@ fn problems(n: u32) -> Vec<Problem> {
         ("greatest", Fact::Number(9)),
         ("found", Fact::Name(found.clone())),
     ];
-    vec![
+    every_variant![
         Problem::NotJson { line: bytes, column: bytes, reason: format!("reason {n}") },
         Problem::TooLong { bytes, max: bytes },
         Problem::UnknownKey { found: found.clone(), known: known.clone(), suggestion: near },
@@ -108,7 +108,7 @@ fn problems(n: u32) -> Vec<Problem> {
 fn link_errors(n: u32) -> Vec<LinkError> {
     let column = n as usize;
     let problem = Problem::MissingKey { key: "key" };
-    vec![
+    every_variant![
         LinkError::BadCharacter { found: '!', column },
         LinkError::OtherVersion { found: 7 },
         LinkError::Damaged,
@@ -118,7 +118,7 @@ fn link_errors(n: u32) -> Vec<LinkError> {
 
 fn refusals(n: u32) -> Vec<Refusal> {
     let (tick, action) = (Tick(n.into()), Action::Crash(NodeId(n)));
-    vec![
+    every_variant![
         Refusal::OtherStart { key: format!("key{n}") },
         Refusal::Forbidden { tick, action: action.clone(), allowed: vec!["put", "get"] },
         Refusal::TooManyMoves { tick, most: n },
@@ -201,55 +201,17 @@ fn what_differs_between_two_errors_of_a_kind_is_a_fact() {
     }
 }
 
-#[test]
-fn no_error_is_left_out_here() {
-    let names: BTreeSet<String> = told(1).into_iter().map(|(name, ..)| name).collect();
-    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/sim/src");
-    for file in [
-        "sim/action_error.rs",
-        "console/error.rs",
-        "scenario/json/error.rs",
-        "scenario/json/link.rs",
-        "challenge.rs",
-    ] {
-        let source = fs::read_to_string(core.join(file)).expect("it is there");
-        let (_, rest) = source.split_once("pub fn code(").expect("errors have codes");
-        let body = rest.split("\n    }").next().unwrap_or_default();
-        let variants: Vec<&str> = body
-            .split("Self::")
-            .flat_map(|part| part.split("Problem::"))
-            .skip(1)
-            .map(|part| part.split(|c: char| !c.is_alphanumeric()).next().unwrap_or_default())
-            .collect();
-        assert!(variants.len() > 3, "core/sim/src/{file}: {variants:?}");
-        for variant in variants {
-            assert!(names.contains(variant), "core/sim/src/{file}: {variant} is not told here");
-        }
-    }
-}
-
+/// `catalogue_of_simulator` checks the same together with the words of the bindings.
 #[test]
 fn a_word_has_one_meaning() {
-    let mut meanings: BTreeMap<String, String> = BTreeMap::new();
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-    for file in [
-        "core/sim/src/sim/action_error.rs",
-        "core/sim/src/check/breach_text.rs",
-        "core/sim/src/console/expected.rs",
-        "core/sim/src/scenario/json/check.rs",
-        "core/sim/src/scenario/json/read.rs",
-        "core/sim/src/scenario/json/challenge.rs",
-        "wasm/src/session/options.rs",
-    ] {
-        let source = fs::read_to_string(root.join(file)).expect("it is there");
-        let words: Vec<&str> = source.split("&Word::new(").skip(1).collect();
-        assert!(!words.is_empty(), "{file}");
-        for word in words {
-            let mut texts = word.split('"').skip(1).step_by(2);
-            let (code, english) =
-                (texts.next().unwrap_or_default(), texts.next().unwrap_or_default());
-            let before = meanings.insert(code.to_owned(), english.to_owned());
-            assert!(before.is_none_or(|known| known == english), "{file}: {code}");
+    let mut meanings = BTreeMap::new();
+    for vocabulary in
+        [sim::VOCABULARY, check::VOCABULARY, console::VOCABULARY, scenario::VOCABULARY]
+    {
+        let words = vocabulary.words.concat();
+        assert!(!words.is_empty(), "{vocabulary:?}");
+        for Word { code, english } in words {
+            assert_eq!(*meanings.entry(code).or_insert(english), english, "{code}");
         }
     }
 }

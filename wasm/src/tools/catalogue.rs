@@ -39,13 +39,17 @@ pub struct SimulatorCatalogue {
     rules: Vec<(&'static str, &'static str)>,
 }
 
-/// The simulator's tables, for tests.
+/// The simulator's tables, for tests. Fails if two different words have the same code.
 #[wasm_bindgen]
 pub fn catalogue_of_simulator() -> Result<Ts<SimulatorCatalogue>, JsValue> {
-    let words = VOCABULARIES.iter().flat_map(|one| one.words.concat());
+    let words: Vec<_> = VOCABULARIES.iter().flat_map(|one| one.words.concat()).collect();
+    for word in &words {
+        let is_clear = words.iter().all(|other| other.code != word.code || other == word);
+        assert!(is_clear, "the word `{}` has two meanings", word.code);
+    }
     to_js(&SimulatorCatalogue {
         errors: VOCABULARIES.iter().flat_map(|one| one.codes.concat()).collect(),
-        words: words.map(|word| word.code).collect(),
+        words: words.iter().map(|word| word.code).collect(),
         events: event_kind::ALL.to_vec(),
         bugs: BugId::ALL.iter().map(|bug| (bug.id(), bug.documented_judge())).collect(),
         rules: nemesis::rules(),
