@@ -28,29 +28,8 @@ pub const RUNS: [Pinned; 3] = [
 pub const SEEDS_EACH: usize = 50;
 
 /// The digests of the first thousand seeds: see [`kvraft_sim::nemesis::digest`].
-/// `kvraft-lab digest` prints them.
-pub const DIGESTS: [u64; 20] = [
-    0x69CF_202B_B7D8_B242,
-    0xB46C_5B50_5B0F_B8F6,
-    0x3BCB_B349_D830_DBC7,
-    0xB64F_1BB8_5E0F_9FD2,
-    0x83FA_4B97_FC8E_628B,
-    0xFBA6_4116_B180_16C0,
-    0x408F_4F0E_961E_0F81,
-    0x7755_6F39_274B_89A0,
-    0x84F1_0983_27C5_43B8,
-    0x6B45_73F7_BD8F_1523,
-    0x0718_2FA3_63F8_36B9,
-    0xF7C6_A284_A97F_A1A5,
-    0x5279_16D9_8929_3FCA,
-    0x1EB8_7E61_550F_B435,
-    0xBDD7_2AF7_2E2B_9B8D,
-    0xD3BB_E8FC_4ED1_6953,
-    0xC0FF_8A3B_B2C1_3212,
-    0x5711_294F_0CF8_CC26,
-    0x3945_857C_21CF_E99E,
-    0xBAD5_DDAE_E9CF_8AAE,
-];
+/// Each line has one, in hexadecimal. `kvraft-lab digest` prints them.
+pub const DIGESTS: &str = include_str!("digests.txt");
 
 /// The digest of `v2:0..50`. If it changes, seeds that people have noted play other runs: a search
 /// that draws differently needs a new [`kvraft_sim::nemesis::Version`].

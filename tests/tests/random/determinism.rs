@@ -36,7 +36,7 @@ fn a_thousand_seeds_have_their_digests() {
         let halves = halves.map(|half| half.join().expect("no seed panics"));
         halves.into_iter().flatten().collect()
     });
-    let pinned: Vec<String> = DIGESTS.iter().map(|digest| format!("{digest:016x}")).collect();
+    let pinned: Vec<&str> = DIGESTS.lines().collect();
     assert_eq!(found, pinned);
 }
 

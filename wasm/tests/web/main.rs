@@ -127,10 +127,10 @@ fn the_pinned_runs_have_their_native_hashes() {
 
 #[wasm_bindgen_test]
 fn a_thousand_seeds_have_their_native_hashes() {
-    for (first, digest) in (0..).step_by(SEEDS_EACH).zip(DIGESTS) {
+    for (first, digest) in (0..).step_by(SEEDS_EACH).zip(DIGESTS.lines()) {
         let count = u32::try_from(SEEDS_EACH).expect("few");
         let found = kvraft_wasm::explore::digest_of_seeds(&first.to_string(), count);
-        assert_eq!(found, Ok(format!("{digest:016x}")), "seeds from {first} on");
+        assert_eq!(found, Ok(digest.to_owned()), "seeds from {first} on");
     }
 }
 

@@ -14,7 +14,7 @@ const FIRST_SEEDS = Array.from({ length: SEEDS / EACH }, (_, at) => at * EACH);
 
 /** @returns {import('./runners.mjs').Result} one test for each digest and build */
 export async function compareDigests() {
-  const pinned = pinnedDigests();
+  const pinned = readFileSync(join(root, 'tests/engine/src/digests.txt'), 'utf8').split(/\r?\n/);
   const builds = Object.entries({
     'the command': await nativeDigests(),
     'WebAssembly under Node': await wasmDigests(),
@@ -27,17 +27,6 @@ export async function compareDigests() {
   );
   const failed = failures.length;
   return { ok: failed === 0, outcome: { passed: builds.length * FIRST_SEEDS.length - failed, failed, failures } };
-}
-
-function pinnedDigests() {
-  const [, list = ''] =
-    /const DIGESTS.*?= \[(.*?)\]/s.exec(readFileSync(join(root, 'tests/engine/src/pinned.rs'), 'utf8')) ?? [];
-  return (
-    list
-      .replaceAll('_', '')
-      .toLowerCase()
-      .match(/[\da-f]{16}/g) ?? []
-  );
 }
 
 /** @returns {Promise<string[]>} */
