@@ -72,8 +72,8 @@ const PAGE_ARROWS: [(&str, &str); 18] = [
     ("diagrams", "i18n engine narration run player simulation ui"),
     ("panels", "i18n engine narration run player simulation ui cluster"),
     ("slides", "i18n engine narration run player simulation ui cluster panels"),
-    ("lessons", "i18n engine narration run player simulation ui cluster panels slides"),
     ("screen", "i18n engine narration run player simulation ui cluster diagrams panels"),
+    ("lessons", "i18n engine narration run player simulation ui cluster panels slides screen"),
     (
         "embed",
         "i18n engine narration run player simulation ui cluster diagrams panels slides screen",
