@@ -5,7 +5,7 @@ use super::data::{ClientRequest, Command, check_lengths, distinct};
 use super::read::{Wrong, read, read_effect};
 use super::reply::{CallResult, ServerReply};
 use crate::convert::{list, number};
-use crate::error::LabError;
+use crate::error::{LabError, code};
 use kvraft_engine::kv::{self, ClerkConfig, ClerkInput, Reply};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 use serde::{Deserialize, Serialize};
@@ -70,7 +70,8 @@ impl Clerk {
             let wrong = Wrong::because("must name at least one server".to_owned());
             return Err(wrong.in_field("servers").in_argument(OPTIONS).into());
         }
-        let random = || getrandom::u32().map_err(|error| LabError::said("no-randomness", &error));
+        let random =
+            || getrandom::u32().map_err(|error| LabError::said(code::NO_RANDOMNESS, &error));
         let id = ClientId(options.id.map_or_else(random, Ok)?);
         let default = ClerkConfig::default();
         let config = ClerkConfig {

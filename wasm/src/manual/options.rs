@@ -4,7 +4,7 @@ use super::data::{DurableState, distinct};
 use super::durable::check_state;
 use super::read::{SAFE_MAX, Wrong};
 use crate::convert;
-use crate::error::LabError;
+use crate::error::{LabError, code};
 use kvraft_engine::kv::{KvConfig, KvError, KvServer};
 use kvraft_engine::raft::{self, BugSet, Config, Limits, Membership};
 use kvraft_engine::rng::Rng;
@@ -91,7 +91,7 @@ impl ServerOptions {
             let template = "Server {server} is not one of the servers given. To add it to a \
                             running cluster, start it with `servers: []`.";
             let facts = vec![("server", Fact::Number(self.id.into()))];
-            return Err(LabError::new("bad-options", Sentence::new(template, facts)));
+            return Err(LabError::new(code::BAD_OPTIONS, Sentence::new(template, facts)));
         }
         Ok(Membership::new(distinct(WHAT, &self.servers)?))
     }
@@ -105,7 +105,7 @@ impl ServerOptions {
             heartbeat_interval: or(self.heartbeat_interval, default.heartbeat_interval),
             ..default
         };
-        config.validate().map_err(|error| LabError::said("bad-options", &error))?;
+        config.validate().map_err(|error| LabError::said(code::BAD_OPTIONS, &error))?;
         Ok(config)
     }
 }
@@ -130,7 +130,7 @@ fn start_id(given: Option<u32>, durable: &DurableState) -> Result<u64, LabError>
 /// The error of a server that cannot start, or has stopped.
 pub fn stopped(error: KvError) -> LabError {
     let code = if matches!(error, KvError::Config(_)) {
-        "bad-options"
+        code::BAD_OPTIONS
     } else if matches!(error, KvError::BadSnapshot { .. }) {
         "bad-snapshot"
     } else {

@@ -2,6 +2,7 @@
 
 use crate::convert::{from_number, number};
 use crate::session::Session;
+use crate::session::view::party;
 use js_sys::Float64Array;
 use kvraft_engine::raft::Event as Raft;
 use kvraft_engine::types::{NodeId, Tick};
@@ -138,20 +139,13 @@ fn push(out: &mut Vec<f64>, happened: &Happened) {
     ]);
 }
 
-fn at(address: Address) -> f64 {
-    match address {
-        Address::Server(server) => server.0.into(),
-        Address::Client(client) => -f64::from(client.0),
-    }
-}
-
 fn facts(event: &Event) -> Facts {
     let here = |kind: u8, server: &NodeId| Facts { kind, at: server.0.into(), ..Facts::default() };
     let plain = |kind: u8| Facts { kind, ..Facts::default() };
     let way = |kind: u8, from: &Address, to: &Address| Facts {
         kind,
-        at: at(*from),
-        peer: at(*to),
+        at: party(*from),
+        peer: party(*to),
         ..Facts::default()
     };
     match event {

@@ -2,6 +2,7 @@
 //! second. The layout is documented at [`Session::frame`](crate::session::Session::frame).
 
 use crate::convert::number;
+use crate::session::view::party;
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::kv::Reply;
 use kvraft_engine::raft::{Membership, Message, Role, without_count, without_start_id};
@@ -52,7 +53,7 @@ pub fn frame(session: &Session) -> Vec<f64> {
         push_message(&mut out, message, world.now());
     }
     for (from, to) in cuts {
-        out.extend([address(from), address(to)]);
+        out.extend([party(from), party(to)]);
     }
     debug_assert_eq!(out.len(), size, "the layout is as documented");
     out
@@ -197,8 +198,8 @@ fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
     out.extend([
         number(message.id.0),
         kind,
-        address(message.from),
-        address(message.to),
+        party(message.from),
+        party(message.to),
         term,
         number(sent.0),
         number(due.0),
@@ -246,14 +247,6 @@ fn version(fingerprint: u64) -> f64 {
 
 fn server_or_zero(server: Option<NodeId>) -> f64 {
     server.map_or(0.0, |NodeId(id)| f64::from(id))
-}
-
-/// Servers become positive numbers, clients negative ones.
-fn address(address: Address) -> f64 {
-    match address {
-        Address::Server(server) => f64::from(server.0),
-        Address::Client(client) => -f64::from(client.0),
-    }
 }
 
 fn flag(flag: bool) -> f64 {

@@ -98,9 +98,7 @@ fn check(action: &Action) -> Result {
         | Action::Loss { .. }
         | Action::Message { .. } => return Ok(()),
     };
-    let line = action.to_string();
-    let is_verb = |word: &&str| console::VERBS.iter().any(|(verb, _)| verb == word);
-    Err(LiveError::new(reason).with("verb", &line.split(' ').find(is_verb).unwrap_or_default()))
+    Err(LiveError::new(reason).with("verb", &action.verb()))
 }
 
 fn check_call(client: ClientId, command: &Command) -> Result {

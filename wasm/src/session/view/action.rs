@@ -1,10 +1,10 @@
 //! Actions and settings as typed data.
 
 use super::command::CommandView;
-use super::numbers::id;
+use super::numbers::{id, party};
 use crate::convert::number;
 use kvraft_engine::types::Tick;
-use kvraft_sim::sim::{Action, Address, Work};
+use kvraft_sim::sim::{Action, Work};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -86,7 +86,7 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
     let mut view =
         TuningView { verb: action.verb(), server: id(action.server()), ..TuningView::default() };
     if let Some((from, to)) = action.link() {
-        (view.from, view.to) = (Some(signed(from)), Some(signed(to)));
+        (view.from, view.to) = (Some(party(from)), Some(party(to)));
     }
     match *action {
         _ if let Some(change) = action.option_change() => {
@@ -120,11 +120,4 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
 
 pub(crate) fn percent(permille: u32) -> f64 {
     f64::from(permille) / 10.0
-}
-
-fn signed(address: Address) -> f64 {
-    match address {
-        Address::Server(server) => server.0.into(),
-        Address::Client(client) => -f64::from(client.0),
-    }
 }

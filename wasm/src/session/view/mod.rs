@@ -20,7 +20,7 @@ pub(crate) use self::client::result;
 pub use self::client::{ClientView, OperationView, OutcomeName, client, operation};
 pub use self::command::{AnswerView, CommandView};
 pub use self::logs::{EntryView, LogView, LogsView, MembersView, logs};
-pub(crate) use self::numbers::id;
+pub(crate) use self::numbers::{id, party};
 pub use self::server::{
     DiskView, PairView, PeerView, RoleName, ServerView, SessionView, Status, WaitingView, server,
 };
