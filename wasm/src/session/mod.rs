@@ -157,7 +157,7 @@ impl Session {
         Some(view::command(&request.command))
     }
 
-    /// The same request as typed data.
+    /// The current request of a client, as typed data. `request` gives its text.
     pub fn command(&self, client: u32) -> Result<Option<Ts<CommandView>>, JsValue> {
         let client = self.core.world().client(ClientId(client));
         let request = client.and_then(|client| client.clerk().request());
@@ -243,7 +243,7 @@ impl Session {
         lines.concat()
     }
 
-    /// The same actions as typed data.
+    /// The actions so far, as typed data. `recording` gives their text.
     pub fn actions(&self) -> Result<Vec<Ts<ActionView>>, JsValue> {
         list(self.core.recording().iter().map(|done| view::action(done.tick, &done.action)))
     }

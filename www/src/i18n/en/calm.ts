@@ -1,4 +1,4 @@
-/** Texts of the calm screen. A headline has a second line, whose key ends in `.more`. */
+/** Texts of the headline and the controls around it. A headline has a second line, whose key ends in `.more`. */
 export const calm = {
   'now.intro': 'This is Raft: five servers keep one store.',
   'now.intro.more': 'It must survive crashes. First they need a leader.',

@@ -1,5 +1,5 @@
 //! The name of one run of a module, as links and traces carry it: `TEST.SEED.MODULE[.FAULTS]`.
-//! `www/src/own-raft/wasm/ticket.ts` reads the same.
+//! `www/src/own-raft/program/ticket.ts` reads the same.
 
 use kvraft_debugger::hunt::NAME;
 use kvraft_debugger::hunt::search::Run;
