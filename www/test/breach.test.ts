@@ -4,16 +4,14 @@ import { beforeAll, describe, expect, test } from 'vitest';
 
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync, type ViolationView } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { breachText, type Found } from '../src/narration/violation-text.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
-import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
+import { breaches } from '../src/i18n/zh-cn/breaches.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
 
 beforeAll(async () => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
   initSync({ module: readFileSync(wasm) });
-  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
   await loadLanguage('zh-CN');
 });
 
@@ -91,10 +89,4 @@ test('an empty list of names has a word in each language, and several names beco
     breachText({ text: '', code: 'elected-by-too-few', facts: { leader: 'S1', term: '2', voters } }, translator('zh-CN'));
   expect(told(['nobody'])).toBe('S1 成为任期 2 的领导者，投票给它的服务器：无；不是多数派。');
   expect(told('S1, S3')).toBe('S1 成为任期 2 的领导者，投票给它的服务器：S1、S3；不是多数派。');
-});
-
-test('every rule of the random search has a Chinese sentence with the same facts', () => {
-  const facts = (text: string) => [...new Set(text.match(/\{\w+\}/g))].sort();
-  const english = Object.fromEntries(catalogue_of_simulator().rules.map(([code, text]) => [code, facts(text)]));
-  expect(Object.fromEntries(Object.entries(searchRules).map(([code, text]) => [code, facts(text)]))).toEqual(english);
 });

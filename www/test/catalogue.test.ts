@@ -2,16 +2,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
+import { scenario_schema } from '../../wasm/pkg/tools/kvraft_tools.js';
+import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { www } from '../scripts/run.mjs';
-import { catalogue, tableFiller } from '../scripts/test/catalogue.mjs';
+import { catalogue, simulatorCatalogue, tableFiller } from '../scripts/test/catalogue.mjs';
+import type { Exhibit } from '../src/dialogs/bug-catalog.ts';
+import { EVENT_KINDS } from '../src/engine/event-codes.ts';
+import { SETTINGS } from '../src/engine/settings.ts';
 import type { LineView } from '../src/engine/evidence.ts';
 import { DEBUGGER_WORDS, tellDebugger } from '../src/i18n/debugger-words.ts';
-import { breaches } from '../src/i18n/zh-cn/breaches.ts';
+import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
 import { lineWords } from '../src/own-raft/trace/line-text.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
 
-const [all, fill] = [await catalogue(), await tableFiller()];
+const [all, simulator, fill] = [await catalogue(), await simulatorCatalogue(), await tableFiller()];
 
 const names = (text: string): string[] => [...new Set(text.match(/(?<=\{)\w+(?=\})/g))].sort();
 
@@ -53,4 +58,29 @@ test.each(['en', 'zh-CN'])('the reference has a row for each kind and each piece
   await expect(guide).toMatchFileSnapshot(file);
   const rows = [...guide.matchAll(/^\| `([\w-]+)` \| \S.*? \| [^\s|]/gm)].map(([, code = '']) => code);
   expect(rows.sort()).toEqual([...all.kinds, ...all.advice].map(({ code }) => code).sort());
+});
+
+test('every rule of the random search has a Chinese sentence with the same facts', () => {
+  const facts = (text: string) => [...new Set(text.match(/\{\w+\}/g))].sort();
+  const english = Object.fromEntries(simulator.rules.map(([code, text]) => [code, facts(text)]));
+  expect(Object.fromEntries(Object.entries(searchRules).map(([code, text]) => [code, facts(text)]))).toEqual(english);
+});
+
+test('every kind of event in the core can be searched for', () => {
+  const kinds = simulator.events;
+  expect(kinds.length).toBeGreaterThan(40);
+  expect(kinds.filter((kind) => !EVENT_KINDS.some((known) => known === kind))).toEqual([]);
+});
+
+test("every setting in the core's schema exists here", () => {
+  const { properties } = JSON.parse(scenario_schema()) as { properties: Record<string, { properties: object }> };
+  const keysOf = (part: string) => Object.keys(properties[part]?.properties ?? {}).map((key) => `${part}.${key}`);
+  const known = [...['config', 'service', 'clerk', 'network', 'disks'].flatMap(keysOf), 'members'];
+  expect(SETTINGS.map(({ key }) => key).sort()).toEqual(known.sort());
+});
+
+test("the museum has the core's bugs, each with the same judge", () => {
+  const exhibits = JSON.parse(exhibitFiles().get('index.json') ?? '[]') as readonly Exhibit[];
+  expect(simulator.bugs.length).toBeGreaterThan(50);
+  expect(new Map(exhibits.map(({ id, judge }) => [id, judge]))).toEqual(new Map(simulator.bugs));
 });

@@ -3,7 +3,8 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { beforeAll, expect, test, vi } from 'vitest';
 
 import { Challenge, Session, initSync, random_seed, recognize } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { HistoryFile, Shrinker, catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
+import { HistoryFile, Shrinker, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
+import { simulatorCatalogue } from '../scripts/test/catalogue.mjs';
 import { parsePageCommand } from '../src/player/console-commands.ts';
 import { LabError, mistake, toLabError } from '../src/engine/errors.ts';
 import { decodeFrame } from '../src/engine/frame.ts';
@@ -307,10 +308,12 @@ const filesIn = (folder: string, kind: string): readonly string[] =>
     .filter((name) => name.endsWith(kind))
     .map((name) => `${folder}/${name}`);
 
+const catalogue = await simulatorCatalogue();
+
 test('every code has a text, and an example here', () => {
   const sources = filesIn('www/src', '.ts').filter((path) => !path.includes('/embed/') && !path.includes('/i18n/'));
   // The errors of traces are tested in own-raft.test.ts. The page uses nothing of `manual`.
-  const codes = new Set([...catalogue_of_simulator().errors, ...sources.flatMap(codesOf)]);
+  const codes = new Set([...catalogue.errors, ...sources.flatMap(codesOf)]);
   expect(codes.size).toBeGreaterThan(60);
   expect([...codes].filter((code) => errors.sentences[code] === undefined)).toEqual([]);
   expect([...codes].filter((code) => (CORPUS[code] ?? []).length === 0)).toEqual([]);
@@ -318,7 +321,7 @@ test('every code has a text, and an example here', () => {
 });
 
 test("every word in the core's errors has a text, and no text is unused", () => {
-  const { words } = catalogue_of_simulator();
+  const { words } = catalogue;
   expect(words.length).toBeGreaterThan(60);
   expect(words.filter((word) => errors.words[word] === undefined)).toEqual([]);
   const own = Object.keys(errors.words).filter((word) => /^[a-z-]+$/.test(word));

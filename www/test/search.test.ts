@@ -3,9 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { catalogue_of_simulator, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { Engine, type EventView } from '../src/engine/engine.ts';
-import { EVENT_KINDS } from '../src/engine/event-codes.ts';
 import { Finder, type Telling } from '../src/panels/event-finder.ts';
 import { translator } from '../src/i18n/translate.ts';
 import { hitFrom, isMeant, isMistake, isShownBy, marksIn, readQuery, type Query } from '../src/panels/event-query.ts';
@@ -85,7 +83,6 @@ test('Enter goes on from the current moment, from hit to hit, and wraps around',
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
-  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
 });
 
 /** A put, a crash of the leader, an election; 3 s. */
@@ -152,10 +149,4 @@ test('each call respects its time budget', () => {
   let now = 0;
   expect(finder.look(1, () => now++)).toBe(true);
   expect(finder.seen).toBeLessThan(finder.end);
-});
-
-test('every kind of event in the core can be searched for', () => {
-  const kinds = catalogue_of_simulator().events;
-  expect(kinds.length).toBeGreaterThan(40);
-  expect(kinds.filter((kind) => !EVENT_KINDS.some((known) => known === kind))).toEqual([]);
 });

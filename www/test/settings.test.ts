@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { scenario_schema, initSync as initTools } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { toLabError, type LabError } from '../src/engine/errors.ts';
 import { readOptions, writeOptions } from '../src/simulation/url-options.ts';
 import {
@@ -26,7 +25,6 @@ import {
 beforeAll(() => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
   initSync({ module: readFileSync(wasm) });
-  initTools({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
 });
 
 const start = { servers: 31, clients: 2, seed: '7' };
@@ -87,13 +85,6 @@ test('the defaults here equal those of the core', () => {
     return script;
   });
   expect(one).toBe(other);
-});
-
-test("every setting in the core's schema exists here", () => {
-  const { properties } = JSON.parse(scenario_schema()) as { properties: Record<string, { properties: object }> };
-  const keysOf = (part: string) => Object.keys(properties[part]?.properties ?? {}).map((key) => `${part}.${key}`);
-  const known = [...['config', 'service', 'clerk', 'network', 'disks'].flatMap(keysOf), 'members'];
-  expect(SETTINGS.map(({ key }) => key).sort()).toEqual(known.sort());
 });
 
 test('a run with all settings at their defaults is the plain run', () => {

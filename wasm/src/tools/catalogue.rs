@@ -1,6 +1,5 @@
 //! The simulator's tables, against which the page tests its own tables and its translations.
 
-use crate::convert::to_js;
 use crate::error::code;
 use crate::session::{event_kind, options};
 use crate::tools::history_file;
@@ -9,7 +8,6 @@ use kvraft_engine::raft::BugId;
 use kvraft_engine::sentence::Vocabulary;
 use kvraft_sim::{challenge, check, console, nemesis, scenario, sim};
 use serde::Serialize;
-use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 const VOCABULARIES: &[Vocabulary] = &[
@@ -25,8 +23,8 @@ const VOCABULARIES: &[Vocabulary] = &[
 ];
 
 /// The simulator's tables. They are internal, and their shape may change.
-#[derive(Debug, Serialize, Tsify)]
-pub struct SimulatorCatalogue {
+#[derive(Debug, Serialize)]
+struct SimulatorCatalogue {
     /// The codes of errors.
     errors: Vec<&'static str>,
     /// The codes of the words in errors.
@@ -40,18 +38,19 @@ pub struct SimulatorCatalogue {
 }
 
 /// The simulator's tables, for tests. Fails if two different words have the same code.
-#[wasm_bindgen]
-pub fn catalogue_of_simulator() -> Result<Ts<SimulatorCatalogue>, JsValue> {
+#[wasm_bindgen(skip_typescript)]
+pub fn catalogue_of_simulator() -> Result<JsValue, JsValue> {
     let words: Vec<_> = VOCABULARIES.iter().flat_map(|one| one.words.concat()).collect();
     for word in &words {
         let is_clear = words.iter().all(|other| other.code != word.code || other == word);
         assert!(is_clear, "the word `{}` has two meanings", word.code);
     }
-    to_js(&SimulatorCatalogue {
+    let catalogue = SimulatorCatalogue {
         errors: VOCABULARIES.iter().flat_map(|one| one.codes.concat()).collect(),
         words: words.iter().map(|word| word.code).collect(),
         events: event_kind::ALL.to_vec(),
         bugs: BugId::ALL.iter().map(|bug| (bug.id(), bug.documented_judge())).collect(),
         rules: nemesis::rules(),
-    })
+    };
+    Ok(serde_wasm_bindgen::to_value(&catalogue)?)
 }

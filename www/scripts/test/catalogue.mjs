@@ -19,10 +19,22 @@ const TABLE = /^(<!-- catalogue: (\w+) -->\n\n.*\n.*\n)(?:\|.*\n)*/gm;
  * @returns {Promise<Catalogue>}
  */
 export async function catalogue() {
+  return JSON.parse((await loadTools()).catalogue_of_findings());
+}
+
+/**
+ * What `wasm/src/tools/catalogue.rs` returns. It is internal, so the package has no type for it.
+ * @returns {Promise<Record<'errors' | 'words' | 'events', string[]> & Record<'bugs' | 'rules', [string, string][]>>}
+ */
+export async function simulatorCatalogue() {
+  return (await loadTools()).catalogue_of_simulator();
+}
+
+async function loadTools() {
   const folder = new URL('../../../wasm/pkg/tools/', import.meta.url);
   const tools = await import(new URL('kvraft_tools.js', folder).href);
   tools.initSync({ module: readFileSync(new URL('kvraft_tools_bg.wasm', folder)) });
-  return JSON.parse(tools.catalogue_of_findings());
+  return tools;
 }
 
 /** @returns {Promise<Texts>} */

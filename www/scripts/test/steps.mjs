@@ -58,9 +58,9 @@ const LATER_TESTS = [
 ];
 /** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
 const OF_TOOLS =
-  `addresses breach browser-tests catalogue commitment drafts errors finding go-output growing guides host-program
-  hunt-search kept-file live markdown museum outcome own-account own-intake own-raft own-source own-values player
-  programs publish recipes script-lines search settings setup site stage-checks stage-mutants stages steps tap
+  `addresses browser-tests catalogue commitment drafts errors finding go-output growing guides host-program
+  hunt-search kept-file live markdown outcome own-account own-intake own-raft own-source own-values player
+  programs publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
   transcript watch`
     .split(/\s+/)
     .map((name) => `test/${name}.test.ts`);
