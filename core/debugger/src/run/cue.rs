@@ -47,6 +47,8 @@ pub struct SeenCall {
     pub ended: Option<u64>,
     /// The value that it has read, or a word such as `ok`; none if the client has learned nothing.
     pub answer: Option<String>,
+    /// Whether `answer` is a value. A value may look like a word, such as `ok`.
+    pub is_value: bool,
     /// The line that tells this.
     pub line: u32,
 }

@@ -73,6 +73,9 @@ pub struct SeenCallView {
     ended_at: Option<f64>,
     /// The value that it has read, or a word such as `ok`.
     answer: Option<String>,
+    /// Whether `answer` is a value.
+    #[tsify(optional)]
+    is_value: bool,
 }
 
 impl SceneView {
@@ -93,6 +96,7 @@ impl SceneView {
             begun_at: milliseconds(call.begun),
             ended_at: call.ended.map(milliseconds),
             answer: call.answer.clone(),
+            is_value: call.is_value,
         };
         Self {
             paused: core.run().ids().filter(|id| stage.is_paused(*id)).map(|id| id.0).collect(),

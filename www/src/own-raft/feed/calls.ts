@@ -28,12 +28,12 @@ export class Calls {
   }
 
   #ofClients(run: GrowingRun, last: number): void {
-    for (const { client, op, key, value = '', begun_at, ended_at, answer } of run.scene(last).calls) {
+    for (const { client, op, key, value = '', begun_at, ended_at, answer, is_value } of run.scene(last).calls) {
       const known = this.all.find((each) => each.client === client && each.call === begun_at);
       if (known !== undefined && known.returned === ended_at) continue;
       const command = commandIn([op, quoted(key), quoted(value)].join(' '));
       const result = ended_at === undefined ? undefined : op === 'get' ? answer : (answer ?? '');
-      const typed = result === undefined ? undefined : answerIn(result, op === 'get');
+      const typed = result === undefined ? undefined : answerIn(result, is_value === true);
       if (command) this.#put(known, { client, command, call: begun_at, returned: ended_at, answer: typed });
     }
   }

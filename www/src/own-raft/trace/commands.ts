@@ -34,8 +34,10 @@ export function entryIn(term: number, text: string): EntryView {
   return { ...entry, members: { voters, outgoing, learners } };
 }
 
+/** Go's tap writes the course's names, while nodes and real servers write those of a history. */
 export function answerIn(result: string, isValue: boolean): Answer {
   if (isValue) return { kind: 'value', value: result };
-  if (result === 'OK' || result === '') return { kind: 'ok' };
-  return result === 'ErrNoKey' ? { kind: 'no-key' } : { kind: 'error', value: result };
+  if (['OK', 'ok', ''].includes(result)) return { kind: 'ok' };
+  if (['ErrNoKey', 'no-key'].includes(result)) return { kind: 'no-key' };
+  return { kind: 'error', value: result };
 }

@@ -41,6 +41,7 @@ pub(super) fn read(
             begun: time("call")?.unwrap_or(now),
             ended: time("return")?.or((kind == "call").then_some(now)),
             answer: line.get(&["answer"]).map(answer),
+            is_value: line.get(&["answer"]).and_then(value_in).is_some(),
             line: number,
         })),
         "gap" => Cue::Gap(header.server(line.required(&["s"])?)?),
@@ -68,6 +69,9 @@ pub(super) fn read(
 }
 
 fn answer(member: Member<'_>) -> String {
-    let value = member.object().ok().and_then(|object| object.get(&["value"]));
-    value.unwrap_or(member).printed().into_owned()
+    value_in(member).unwrap_or(member).printed().into_owned()
+}
+
+fn value_in(answer: Member<'_>) -> Option<Member<'_>> {
+    answer.object().ok()?.get(&["value"])
 }
