@@ -1,6 +1,7 @@
 import { expect, test, vi } from 'vitest';
 
-import type { HappeningView } from '../src/engine/evidence.ts';
+import { newGrowingRun, type HappeningView } from '../src/engine/evidence.ts';
+import { Calls } from '../src/own-raft/feed/calls.ts';
 import { EMPTY_VIEW, fractionOf } from '../src/engine/frame.ts';
 import { LiveRun } from '../src/own-raft/live/live-run.ts';
 import { spelled, wordsIn } from '../src/own-raft/trace/commands.ts';
@@ -308,15 +309,47 @@ test('a replay has a pace for each stretch; its end or a jump brings real time b
   expect([player.now, playback.speed, playback.isPaced]).toEqual([5000, 1, false]);
 });
 
-test('the calls of a waiting client are sent in turn, and the note ends with the queue', async () => {
+/** Like a Clerk, its cluster refuses a second call. */
+async function busyFeed() {
   const feed = await feedOf();
-  // Like a Clerk, this cluster refuses a second call.
   const cluster = (await openCluster(feed.program)) as Cluster;
   const order = cluster.order.bind(cluster);
   cluster.order = async (text) =>
     text.includes('"do":"call"') && feed.calls.some(({ returned }) => returned === undefined)
       ? `{"now":${feed.end * 1000},"refused":"busy"}\n`
       : order(text);
+  return feed;
+}
+
+test('a queued request gets a note in the console, and Undo does not count it', async () => {
+  const feed = await busyFeed();
+  const { run } = staged(feed).player;
+  await feed.skipTo(1000);
+  await runTyped(run, 'loss 1');
+  await runTyped(run, 'c1 put x 1\nc1 put x 1');
+  const notes = run.transcript.entries.filter(({ kind }) => kind === 'info');
+  expect.soft(notes).toMatchObject([{ text: run.t('form.queued', { c: 'C1' }) }]);
+  await runTyped(run, 'undo');
+  expect(feed.actions.map(({ loss }) => loss)).toEqual([1]);
+});
+
+test.each([
+  ['get', 'ErrNoKey', { kind: 'no-key' }],
+  ['get', 'no-key', { kind: 'no-key' }],
+  ['get', { value: 'ErrNoKey' }, { kind: 'value', value: 'ErrNoKey' }],
+  ['put', 'OK', { kind: 'ok' }],
+  ['put', 'ok', { kind: 'ok' }],
+])('a service’s reply to a %s, %j, keeps its kind', async (op, answer, expected) => {
+  const trace = await (await feedOf()).trace().text();
+  const [run, calls] = [await newGrowingRun(), new Calls()];
+  const call = { t: 9000, e: 'call', client: 1, op, key: 'x', call: 8000, return: 9000, answer };
+  run.push(`${trace}${JSON.stringify(op === 'put' ? { ...call, value: '1' } : call)}\n`);
+  calls.follow(run, true);
+  expect(calls.all.map((each) => each.answer)).toEqual([expected]);
+});
+
+test('the calls of a waiting client are sent in turn, and the note ends with the queue', async () => {
+  const feed = await busyFeed();
   const { player } = staged(feed);
   await feed.skipTo(1000);
   await runTyped(player.run, 'put sky rain\nappend sky bow');

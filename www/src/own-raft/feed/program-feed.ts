@@ -209,7 +209,9 @@ export class ProgramFeed implements Feed, Steering {
   async #do(line: string, track: Track | undefined, joins: boolean): Promise<string> {
     const done = (await track?.act(line)) ?? line;
     [this.remark, this.#hasActed] = [undefined, true];
-    this.#sizes.set(`${this.end} ${done}`, (this.#size = joins ? this.#size + 1 : 1));
+    // A request is undone by itself, and is no action at all while it is queued.
+    if (track?.view.actions.at(-1)?.client !== undefined) this.#size = 0;
+    else this.#sizes.set(`${this.end} ${done}`, (this.#size = joins ? this.#size + 1 : 1));
     return done;
   }
 

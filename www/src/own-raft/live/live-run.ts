@@ -220,12 +220,15 @@ export class LiveRun implements ClusterRun {
   async act(typed: string, joins: boolean): Promise<Accepted> {
     const past = this.branching && this.playhead.past;
     const begun = Math.floor(past ?? this.feed.end);
+    const { queued } = this.feed;
     const line = await this.feed.act(typed, past, joins).catch((caught: unknown) => {
       const error = toLabError(caught);
       throw new LabError({ code: error.code, facts: error.facts }, this.speech.error(error), error.column);
     });
     this.#followRecording();
     this.#owed = Math.min(this.#owed, begun);
+    const waiting = this.feed.queued.find((each) => !queued.includes(each));
+    if (waiting !== undefined) tell(this, this.t('form.queued', { c: `C${waiting.client}` }));
     this.acted++;
     this.toEnd();
     return { kind: 'done', line };
