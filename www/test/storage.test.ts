@@ -2,6 +2,8 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 import { isSolved, keepLesson, keepSolved, recalledLesson } from '../src/lessons/saved-progress.ts';
 import { KEPT_LENGTH_MAX, forgetAll, keepRun, recalledRun, type KeptRun } from '../src/simulation/browser-storage.ts';
+import { LeftRuns } from '../src/page/left-runs.ts';
+import type { LeftRun } from '../src/simulation/lab.ts';
 
 const run: KeptRun = {
   address: '?seed=42',
@@ -83,4 +85,13 @@ test('without storage nothing fails', () => {
   keepRun(run);
   expect(recalledRun('?seed=42')).toBeUndefined();
   forgetAll();
+});
+
+test('the runs behind Back are not stored again after they were forgotten', () => {
+  vi.stubGlobal('sessionStorage', localStorage);
+  const [runs, left] = [new LeftRuns(), {} as LeftRun];
+  runs.keep(1, left);
+  forgetAll();
+  runs.keep(2, left);
+  expect([kept.size, runs.get(1)]).toEqual([0, left]);
 });

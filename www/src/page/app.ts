@@ -140,7 +140,6 @@ export class KvraftApp extends LitElement implements PageState {
     opener: this.#opener,
     lessons: this.#lessons,
     beside: this.#beside,
-    keeper: new RunKeeper(this, this.#lab),
     layout: () => this.#layout,
   });
   readonly #layout: PageLayout;
@@ -154,6 +153,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   constructor() {
     super();
+    this.addController(new RunKeeper(this, this.#lab));
     const { options, problems } = readOptions(location.search);
     this.language = options.lang ?? recalledLanguage() ?? preferredLanguage(navigator.languages);
     this.theme = options.theme ?? recalledTheme() ?? 'auto';

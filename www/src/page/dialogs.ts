@@ -18,7 +18,7 @@ import { pageAddress, scenarioAddress } from '../simulation/run-address.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { BesideHost } from './beside-host.ts';
 import type { PageLayout } from './layout/page-layout.ts';
-import type { RunKeeper } from './keep-run.ts';
+import { forgetAll } from '../simulation/browser-storage.ts';
 import type { LessonHost } from './lesson-host.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -40,11 +40,10 @@ export interface DialogNeeds {
   readonly opener: Opener;
   readonly lessons: LessonHost;
   readonly beside: BesideHost;
-  readonly keeper: RunKeeper;
   readonly layout: () => PageLayout;
 }
 
-export function dialogActions({ page, screen, opener, lessons, beside, keeper, layout }: DialogNeeds): DialogActions {
+export function dialogActions({ page, screen, opener, lessons, beside, layout }: DialogNeeds): DialogActions {
   const { lab, narrator } = screen.run;
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
@@ -77,7 +76,6 @@ export function dialogActions({ page, screen, opener, lessons, beside, keeper, l
     statistics: { engine: () => lab.engine, view: () => lab.view },
     futures: {
       read: () => lab.engine?.branches() ?? [],
-      current: () => lab.engine?.branch() ?? 0,
       now: () => lab.engine?.now() ?? 0,
       switchTo: (id) => lab.travel.switchTo(id),
       name: (id, name) => lab.engine?.nameBranch(id, name),
@@ -90,7 +88,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, keeper, l
     settings: {
       apply: (settings, { servers, clients }) =>
         opener.try('', () => lab.configure(settings, { servers, clients }), false),
-      forget: () => keeper.forget(),
+      forget: forgetAll,
     },
     museum: {
       breakOn: (bugs) => opener.try('', () => lab.configure(withBugs(lab.settings, bugs)), false),

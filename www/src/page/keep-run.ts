@@ -1,6 +1,6 @@
 /** Stores the run for a reload of the page, and pauses it while the page is hidden. */
 import type { ReactiveController } from 'lit';
-import { forgetAll, keepRun } from '../simulation/browser-storage.ts';
+import { keepRun, mayKeepRuns } from '../simulation/browser-storage.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { PageState } from './page-state.ts';
 
@@ -10,12 +10,10 @@ export class RunKeeper implements ReactiveController {
   #connected = new AbortController();
   /** Whether time was running when the page was hidden. */
   #resumes = false;
-  #keeps = true;
 
   constructor(page: PageState, lab: Lab) {
     this.#page = page;
     this.#lab = lab;
-    page.addController(this);
   }
 
   hostConnected(): void {
@@ -29,15 +27,9 @@ export class RunKeeper implements ReactiveController {
     this.#connected.abort();
   }
 
-  /** Deletes everything stored, including this run. */
-  forget(): void {
-    this.#keeps = false;
-    forgetAll();
-  }
-
   /** Stores the run when the page is hidden, because it may be reloaded. */
   #keep(): void {
-    const moment = this.#keeps && this.#page.guide?.kind !== 'lesson' ? this.#lab.moment() : undefined;
+    const moment = mayKeepRuns() && this.#page.guide?.kind !== 'lesson' ? this.#lab.moment() : undefined;
     if (moment === undefined) return;
     const playing = this.#lab.playback.playing || (this.#page.ownerDocument.hidden && this.#resumes);
     keepRun({ ...moment, address: location.search + location.hash, playing });

@@ -1,5 +1,5 @@
 /** The runs of the other entries in this tab's history. Session storage lets them outlast a reload. */
-import { LEFT_RUNS } from '../simulation/browser-storage.ts';
+import { LEFT_RUNS, mayKeepRuns } from '../simulation/browser-storage.ts';
 import type { LeftRun } from '../simulation/lab.ts';
 
 /** The most that are kept; browsers keep about as many entries. */
@@ -24,7 +24,7 @@ export class LeftRuns {
   keep(screen: number, run: LeftRun, shown?: number): void {
     this.#all.set(screen, run).delete(shown);
     try {
-      sessionStorage.setItem(LEFT_RUNS, JSON.stringify([...this.#all].slice(-KEPT)));
+      if (mayKeepRuns()) sessionStorage.setItem(LEFT_RUNS, JSON.stringify([...this.#all].slice(-KEPT)));
     } catch {
       // Without storage, they last until a reload.
     }

@@ -99,8 +99,14 @@ function isKeptRun(value: unknown): value is KeptRun {
   );
 }
 
+let isForgotten = false;
+
+/** After `forgetAll`, the runs in memory must not be stored again. That lasts until a reload. */
+export const mayKeepRuns = (): boolean => !isForgotten;
+
 /** Deletes everything stored. */
 export function forgetAll(): void {
+  isForgotten = true;
   for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts', RUN]) forget(key);
   try {
     sessionStorage.removeItem(LEFT_RUNS);
