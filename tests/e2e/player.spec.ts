@@ -72,3 +72,9 @@ test('a live run has the keys that its help lists', async ({ page }) => {
   await expect(page.locator('kvraft-help kbd').getByText('[', { exact: true })).toBeVisible();
   await expect(page.locator('kvraft-help kbd').getByText(/^b$/i)).toHaveCount(0);
 });
+
+test('while time is paused, a screen reader gets every headline', async ({ lab, page }) => {
+  await still(lab);
+  await lab.type('speed 2\ncrash leader');
+  await expect(page.getByTestId('announcer')).toContainText(/crashed|is down/);
+});

@@ -14,7 +14,7 @@ import { FrameBudget, type FrameWork } from './frame-budget.ts';
 import { sharedPanels, together } from './shared-panels.ts';
 import type { Views } from './views.ts';
 
-/** Screen readers get at most one sentence in this many real ms. */
+/** While time runs, screen readers get at most one sentence in this many real ms. */
 const ANNOUNCE = 2000;
 
 export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<ClusterPlayer<R>> {
@@ -166,8 +166,9 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   });
 
   #announce(text: string): void {
-    const [{ playback, captions }, { realTime }] = [this.run, this.moment];
-    const isHasty = realTime - this.#announcedAt < ANNOUNCE || 1 < playback.speed;
+    const [{ playback, captions }, { realTime, playing }] = [this.run, this.moment];
+    // While time is paused, no later frame would bring a sentence that is dropped.
+    const isHasty = playing && (realTime - this.#announcedAt < ANNOUNCE || 1 < playback.speed);
     const place = this.host.renderRoot.querySelector('[data-testid=announcer]');
     if (place === null || place.textContent === text || (isHasty && captions?.isChosen !== true) || !this.speaks())
       return;
