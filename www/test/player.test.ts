@@ -17,6 +17,7 @@ import { changesOf } from '../src/run/changes.ts';
 import type { ClusterRun } from '../src/run/cluster-run.ts';
 import type { Way } from '../src/run/run.ts';
 import { storedOn } from '../src/run/values.ts';
+import { sharedPanels } from '../src/screen/shared-panels.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { RecordedRun } from '../src/own-raft/recorded/recorded-run.ts';
 import { feedOf } from './feeds.ts';
@@ -27,6 +28,9 @@ initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm
 const requested: ((time: number) => void)[] = [];
 let realTime = 0;
 vi.stubGlobal('requestAnimationFrame', (callback: (time: number) => void) => requested.push(callback));
+// The core's budget for a frame never runs out, however busy the machine is.
+vi.spyOn(performance, 'now').mockReturnValue(0);
+vi.spyOn(Date, 'now').mockReturnValue(0);
 
 async function frames(count = 2) {
   for (let left = count; left > 0; left--) {
@@ -176,6 +180,26 @@ describe.each(['simulated', 'live'] as const)('actions in a %s run', (kind) => {
     expect([down(), run.commands.length]).toEqual([0, 1]);
   });
 
+  test('pasted requests are undone without the faults around them', async () => {
+    const { run, type } = await KINDS[kind]();
+    await type('loss 1\nput y 1\nloss 2');
+    await type('undo');
+    expect([run.loss, run.commands.length]).toEqual([1, 2]);
+  });
+
+  test('"So far" lists no later event of the same ms', async () => {
+    const { run, player, type } = await KINDS[kind]();
+    const list = { marks: run.marks };
+    const part = (_: string, show: (view: object, changes: object) => void) => () => show(list, {});
+    const { soFar } = sharedPanels({ player, part } as never);
+    await type('goto 1200\ncrash 1\ncrash 2\ngoto 1300');
+    const first = run.marks.find((mark) => mark.kind === 'crashed')!;
+    run.toEvent(first.event);
+    await frames();
+    soFar();
+    expect(list.marks.at(-1)).toEqual(first);
+  });
+
   test('a wrong line gets an error, and changes nothing', async () => {
     const { run, type } = await KINDS[kind]();
     const changes = changesOf(run);
@@ -197,4 +221,13 @@ describe.each(['simulated', 'live'] as const)('actions in a %s run', (kind) => {
     await type('reset');
     expect(changes()).toMatchObject({ run: true, jump: true, all: false });
   });
+});
+
+test('the note on a request ends when its client is removed', async () => {
+  const { run, player, type } = await KINDS.simulated();
+  await type('crash leader');
+  await player.send(2, { verb: 'get', key: 'x' });
+  expect(player.note).toContain('C2');
+  run.lab.configure({}, { servers: 5, clients: 1 });
+  expect(player.note).toBeUndefined();
 });

@@ -80,9 +80,9 @@ export function sharedPanels(
     ),
 
     soFar: screen.part('kvraft-so-far', (list, changes) => {
-      const { marks, captions, now } = run;
+      const { marks, captions, view } = run;
       if (changes.calls) list.calls = run.calls();
-      list.marks = marks.filter(({ tick }) => tick <= now);
+      list.marks = marks.filter(({ event }) => event < view.eventCount);
       list.captions =
         captions?.list
           .slice(0, captions.index + 1)

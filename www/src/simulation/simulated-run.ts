@@ -127,7 +127,7 @@ export class SimulatedRun implements ClusterRun, Branching {
   }
 
   isQueued(client: number): boolean {
-    return 0 < (this.lab.engine?.client(client).queued ?? 0);
+    return client <= this.view.clients.length && 0 < (this.lab.engine?.client(client).queued ?? 0);
   }
 
   logs(): Logs & {

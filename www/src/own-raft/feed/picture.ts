@@ -111,13 +111,13 @@ export class Picture {
     const logsVersion = this.view.logsVersion + Number(logs !== this.#logs);
     const clientVersion = latest.reduce((sum, call) => sum + (call ? 1 + call.call + (call.returned ?? 0) : 0), 0);
     this.#logs = logs;
-    this.view = { ...known, now, eventCount: record, logsVersion, clientVersion, servers, clients, messages };
+    this.view = { ...known, now, eventCount: record + 1, logsVersion, clientVersion, servers, clients, messages };
   }
 
   /** Reads the logs and the stores of the current view, which takes too long for each frame at high speed. */
   read(key: string | undefined, speech: Speech, name?: (text: string) => string): void {
     const [recording, { view }, stores] = [this.#recording, this, this.#scene?.stores ?? []];
-    const logs = recording.logs(view.eventCount, speech, this.moment && { ...this.moment, messages: [] }, name);
+    const logs = recording.logs(view.eventCount - 1, speech, this.moment && { ...this.moment, messages: [] }, name);
     this.#shift = 1 - (logs.partial?.firstIndex ?? 1);
     this.logs = { ...logs, read: (from, to) => withoutCrashed(logs.read(from, to), view) };
     this.hasStores = stores.every(({ is_whole, values }) => is_whole || values.length > 0);
