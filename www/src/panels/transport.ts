@@ -26,6 +26,8 @@ const BUTTONS = {
   'next-caption': [STEP, 'scenario.next-caption', 'plain'],
 } as const;
 export type TransportButton = keyof typeof BUTTONS;
+/** Texts that replace the usual texts of buttons. */
+export type TransportLabels = Partial<Record<TransportButton, string>>;
 const ALL: readonly TransportButton[] = ['reset', 'earlier', 'rewind', 'back', 'play', 'step', 'later'];
 
 export class KvraftTransport extends Translated {
@@ -34,6 +36,7 @@ export class KvraftTransport extends Translated {
 
   declare state: Pick<Playback, 'playing' | 'backwards' | 'speed' | 'isPaced' | 'late'> & {
     readonly buttons: readonly TransportButton[] | undefined;
+    readonly labels?: TransportLabels | undefined;
     readonly isReady: boolean;
   };
   timeText = timeText;
@@ -67,9 +70,9 @@ export class KvraftTransport extends Translated {
   }
 
   #button(id: TransportButton): TemplateResult {
-    const [[icon, key, look], { playing, backwards, isReady }] = [BUTTONS[id], this.state];
+    const [[icon, key, look], { playing, backwards, isReady, labels }] = [BUTTONS[id], this.state];
     const pauses = id === 'play' ? playing : id === 'rewind' && backwards;
-    const text = this.t(pauses && id === 'play' ? 'transport.pause' : key);
+    const text = labels?.[id] ?? this.t(pauses && id === 'play' ? 'transport.pause' : key);
     return html`<button class="${id} ${look}" part=${id} ?disabled=${!isReady} data-testid=${id} aria-label=${text} title=${withKey(text, id)} @click=${() => signal(this, 'lab-action', { id })}>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${pauses ? PAUSE : icon}></path></svg>
       ${id === 'play' ? html`<span class="label">${text}</span>` : nothing}

@@ -4,7 +4,7 @@ import { timeText } from '../i18n/translate.ts';
 import '../panels/scrubber.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
 import '../panels/transport.ts';
-import type { TransportButton } from '../panels/transport.ts';
+import type { TransportButton, TransportLabels } from '../panels/transport.ts';
 import { actionsOn, type ActionRuns } from '../player/actions.ts';
 import type { Player } from '../player/player.ts';
 import type { Signals } from '../ui/view-events.ts';
@@ -68,10 +68,10 @@ export class Controls<P extends Player = Player> implements ReactiveController {
   }
 
   /** The one transport bar: with some of its buttons in one row, or else with all. */
-  transport(buttons: readonly TransportButton[] | undefined, more?: unknown): TemplateResult {
+  transport(buttons: readonly TransportButton[] | undefined, more?: unknown, labels?: TransportLabels): TemplateResult {
     const { playback, isReady, timeText: text = timeText } = this.player.run;
     const { playing, backwards, speed, isPaced, late } = playback;
-    return html`<kvraft-transport ?brief=${buttons !== undefined} .state=${{ buttons, playing, backwards, speed, isPaced, late, isReady }} .timeText=${text}>
+    return html`<kvraft-transport ?brief=${buttons !== undefined} .state=${{ buttons, labels, playing, backwards, speed, isPaced, late, isReady }} .timeText=${text}>
       <kvraft-scrubber .disabled=${!isReady} .timeText=${text}></kvraft-scrubber>${more}
     </kvraft-transport>`;
   }

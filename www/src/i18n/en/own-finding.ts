@@ -25,6 +25,10 @@ export const ownFinding = {
 
   'story.cause': 'Here it goes wrong',
   'story.all': 'Show all {steps} steps',
+  'go.back.step': 'Previous step',
+  'go.next.step': 'Next step',
+  'go.back.line': 'One line back',
+  'go.next.line': 'One line forward',
   'story.count': 'Step {step} of {steps}',
   'shards.open': 'Open a group:',
   'shards.controller': 'Controller',

@@ -26,6 +26,10 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
 
   'story.cause': '错在这一步',
   'story.all': '显示全部 {steps} 步',
+  'go.back.step': '上一步',
+  'go.next.step': '下一步',
+  'go.back.line': '上一行',
+  'go.next.line': '下一行',
   'story.count': '第 {step} / {steps} 步',
   'shards.open': '打开一个组：',
   'shards.controller': '控制器',

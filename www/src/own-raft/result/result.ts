@@ -253,6 +253,8 @@ export class KvraftOwnResult extends LitElement {
       visit.step < 0
         ? nothing
         : html`<small slot="clock" data-testid="own-count">${speech.say('story.count', place)}</small>`;
+    const by = visit.explanation === undefined ? 'line' : 'step';
+    const labels = { 'previous-caption': speech.say(`go.back.${by}`), 'next-caption': speech.say(`go.next.${by}`) };
     const moment = visit.recording.core.moment(visit.record);
     return {
       visit,
@@ -266,7 +268,7 @@ export class KvraftOwnResult extends LitElement {
       found: this.#found,
       end: this.#run.end,
       isMoving: this.#run.playback.playing || this.controls.player.isDragged,
-      transport: html`<div class="transport">${this.controls.transport(['previous-caption', 'play', 'next-caption'], count)}</div>`,
+      transport: html`<div class="transport">${this.controls.transport(['previous-caption', 'play', 'next-caption'], count, labels)}</div>`,
       seek: this.#run.seek,
       choose: this.#choose,
       openAt: (run, time) => {
