@@ -1,14 +1,16 @@
 /** All branches of a run as plain data, so that they outlast a reload. A link holds only the current branch. */
 import type { BranchView, Session } from '../../../wasm/pkg/page/kvraft_wasm.js';
 
-/** A line of the reader, with the branch, the tick and the number of events at which it was run. */
+/** A line of the reader, with the branch, the tick and the numbers of events and actions at which it was run. */
 export interface PlacedLine {
   readonly line: string;
   readonly branch: number;
   readonly tick: number;
   readonly events: number;
+  /** An action may have no event, such as a request that is queued. */
+  readonly actions: number;
   /** How far the branch had been simulated, if the line began another branch. */
-  readonly end?: number | undefined;
+  readonly seen?: BranchView | undefined;
 }
 
 export interface BranchRecord {
@@ -19,26 +21,41 @@ export interface BranchRecord {
 
 /** Repeats a record in a session that began as the recorded one did. Throws if a line is refused. */
 export function repeatIn(session: Session, { lines, branches, current }: BranchRecord): void {
-  for (const { line, branch, tick, events, end } of lines) {
-    if (branch !== session.branch()) session.switch_branch(branch);
-    if (end !== undefined) session.seek(end);
-    goTo(session, tick, events);
+  for (const { line, branch, tick, seen, ...counts } of lines) {
+    switchTo(session, branch);
+    if (seen !== undefined) goTo(session, seen.end, seen);
+    goTo(session, tick, counts);
     session.run(line);
   }
-  for (const { id, name, end, events } of branches) {
-    session.switch_branch(id);
+  const repeated = session.branches();
+  for (const { id, name, end, ...counts } of branches) {
     session.name_branch(id, name);
-    goTo(session, end, events);
+    if (repeated[id]?.end === end && repeated[id].events === counts.events) continue;
+    switchTo(session, id);
+    goTo(session, end, counts);
   }
-  session.switch_branch(current);
+  switchTo(session, current);
+}
+
+/** A switch completes the current tick in the other branch, which may end in the middle of that tick. */
+function switchTo(session: Session, branch: number): void {
+  if (branch === session.branch()) return;
+  toStart(session);
+  session.switch_branch(branch);
+}
+
+/** Time may have passed without an event, and tick 0 may have events. */
+function toStart(session: Session): void {
+  if (session.now() > 0) session.seek(0);
+  session.seek_event(0);
 }
 
 /** The place may be in the middle of its tick. Passing it would make it the past, where a line begins a branch. */
-function goTo(session: Session, tick: number, events: number): void {
-  if (session.now() !== tick || events < session.event_count()) {
-    if (tick === 0) session.seek_event(0);
+function goTo(session: Session, tick: number, { events, actions }: Pick<PlacedLine, 'events' | 'actions'>): void {
+  if (session.now() !== tick || events < session.event_count() || actions < session.action_count()) {
+    if (tick === 0) toStart(session);
     else session.seek(tick - 1);
   }
   while (session.event_count() < events && session.now() <= tick) if (!session.step()) break;
-  if (session.now() < tick) session.seek(tick);
+  if (session.now() < tick || session.action_count() < actions) session.seek(tick);
 }

@@ -221,7 +221,7 @@ export class Engine {
   }
   /** Executes one line of the action language now. Throws `LabError`. */
   run(line: string): Outcome {
-    const place = { branch: this.branch(), tick: this.now(), events: this.#session.event_count(), end: this.inPast() ? this.end() : undefined };
+    const place = { branch: this.branch(), tick: this.now(), events: this.#session.event_count(), actions: this.actionCount(), seen: this.inPast() ? this.branches()[this.branch()] : undefined };
     const outcome = guard(() => this.#session.run(line));
     this.#lines.push({ line, ...place });
     return outcome;
