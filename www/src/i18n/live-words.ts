@@ -69,7 +69,7 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-7-repair':
     '{g} 成为领导者，各日志的差异与图 7 一样。它必须补齐 {a} 和 {b} 的日志，并替换 {e} 多出的条目（§5.3）。',
   'staged-7-heal': '{c}、{d} 和 {f} 回来了。它们多出的条目从未提交，必须删除。',
-  'staged-7-kept': '你的代码做到了论文所说的：七台服务器都应用了领导者的日志，多出的条目一个也没有应用。',
+  'staged-7-kept': '你的代码做到了论文所说的。七台服务器都应用了领导者的日志，多出的条目一个也没有应用。',
 
   'staged-8-title': '图 8：已在多数派上，却未提交',
   'staged-8': '较早任期的一个条目到达了五台中的三台。不能靠数副本来提交它。',
@@ -83,9 +83,9 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-8-d-commit': '{e} 替换 `put y=1`。只有从未有人提交过它，这样做才是安全的。',
   'staged-8-e-commit': '{c} 成为领导者，并替换 `put y=2`。',
   'staged-8-d-kept':
-    '你的代码做到了论文所说的：`put y=1` 曾在多数派上，但没有服务器应用它，所以它可以被替换（§5.4.2）。',
+    '你的代码做到了论文所说的。`put y=1` 曾在多数派上，但没有服务器应用它，所以它可以被替换（§5.4.2）。',
   'staged-8-e-kept':
-    '你的代码做到了论文在情形 (e) 中所说的：领导者自己任期的条目保护了 `put y=1`。情形 (d) 没有出现，因为你的领导者把两者一起发出。',
+    '你的代码做到了论文在情形 (e) 中所说的。领导者自己任期的条目保护了 `put y=1`。情形 (d) 没有出现，因为你的领导者把两者一起发出。',
 
   'staged-split-title': '选票被瓜分',
   'staged-split': '四台服务器中有两台在同一任期成为候选人，各得两票。谁也不能成为领导者，之后的选举必须成功。',
@@ -93,7 +93,7 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-split-vote': '{a} 的请求先到达 {c}，{b} 的请求先到达 {d}。每台服务器只有一票。',
   'staged-split-again': '二比二：这个任期没有领导者。下一次选举要靠随机的选举超时来分出胜负（§5.2）。',
   'staged-split-kept':
-    '你的代码做到了论文所说的：每台服务器只投了一票，没有人凭四票中的两票当选，之后的任期有了领导者。',
+    '你的代码做到了论文所说的。每台服务器只投了一票，没有人凭四票中的两票当选，之后的任期有了领导者。',
 
   'staged-lost-title': '丢失的回复',
   'staged-lost': '请求已经执行，发送方却不知道，于是重试。它只能生效一次。',
@@ -103,12 +103,12 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-lost-more': '所有服务器又应用了一条命令。',
   'staged-lost-late': '现在被拦住的 AppendEntries 到达 {b}。它不能删除在其后到来的条目（图 2，规则 3）。',
   'staged-lost-kept':
-    '你的代码做到了论文所说的：`put y=1` 在收到响应之后才提交，并且只应用了一次。迟到的请求没有删除任何条目。',
+    '你的代码做到了论文所说的。`put y=1` 在收到响应之后才提交，并且只应用了一次。迟到的请求没有删除任何条目。',
   'staged-lost-put': '客户端把 `a` 写入 `x`。',
   'staged-lost-append': '客户端追加 `b`。',
   'staged-lost-reply': '领导者已经应用了这个请求，但回复丢失了。Clerk 必须重试，服务必须认出重复的请求（§8）。',
   'staged-lost-get': '请求已返回。客户端读取 `x`，结果必须是 `ab`。',
-  'staged-lost-call-kept': '你的代码做到了论文所说的：Clerk 重试了，而 `b` 只追加了一次。',
+  'staged-lost-call-kept': '你的代码做到了论文所说的。Clerk 重试了，而 `b` 只追加了一次。',
 
   'staged-late-title': '迟到的快照',
   'staged-late': '快照到达时，跟随者已经超过了它。它不能让这台跟随者倒退。',
@@ -116,7 +116,7 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-late-send': '{c} 回来了，需要这个快照。这个 InstallSnapshot 有一份副本被拦住。',
   'staged-late-more': '{c} 已安装快照。所有服务器又应用了一条命令。',
   'staged-late-arrives': '现在被拦住的快照到达 {c}，而它已应用的内容比快照里的多（图 13，规则 6）。',
-  'staged-late-kept': '你的代码做到了论文所说的：迟到的快照没有让 {c} 倒退，也没有让它与其他服务器不一致。',
+  'staged-late-kept': '你的代码做到了论文所说的。迟到的快照没有让 {c} 倒退，也没有让它与其他服务器不一致。',
 
   'staged-found': '你的代码在这个场景中出了错。详情见下面的发现。',
   'staged-wrong-winner':
@@ -129,16 +129,16 @@ export const LIVE_WORDS: Readonly<Record<string, string>> = {
   'staged-owes-return':
     '回复丢失后，请求在 {seconds} s 内没有返回。请检查你的 Clerk 如何重试，以及服务如何回复重复的请求。',
 
-  'staged-no-leader': '没能达到那个局面：能互相通信的服务器在 {seconds} s 内没有选出领导者。',
-  'staged-no-apply': '没能达到那个局面：能互相通信的服务器在 {seconds} s 内没有都应用一条命令。',
-  'staged-no-start': '没能达到那个局面：领导者没有接受命令。',
-  'staged-no-copy': '没能达到那个局面：领导者在 {seconds} s 内没有把条目复制给跟随者。',
-  'staged-deposed': '没能达到那个局面：中途发生了一次选举。请换一个种子。',
-  'staged-no-split': '没能达到那个局面：在 {seconds} s 内，从未有两位候选人在同一任期向其他所有服务器请求投票。',
-  'staged-no-tie': '没能达到那个局面：选票不是二比二。',
-  'staged-no-snapshot': '没能达到那个局面：{c} 不是靠 InstallSnapshot 赶上的。这个场景需要快照。',
-  'staged-no-reply': '没能达到那个局面：客户端在 {seconds} s 内没有得到领导者的回复。',
-  'staged-untold': '没能达到那个局面：轨迹中看不到场景要检查的结果。',
-  'staged-ended': '没能达到那个局面：这次运行达到了上限。',
-  'staged-taken-over': '没能达到那个局面：你接手了这次运行。',
+  'staged-no-leader': '没能达到那个局面。能互相通信的服务器在 {seconds} s 内没有选出领导者。',
+  'staged-no-apply': '没能达到那个局面。能互相通信的服务器在 {seconds} s 内没有都应用一条命令。',
+  'staged-no-start': '没能达到那个局面。领导者没有接受命令。',
+  'staged-no-copy': '没能达到那个局面。领导者在 {seconds} s 内没有把条目复制给跟随者。',
+  'staged-deposed': '没能达到那个局面。中途发生了一次选举。请换一个种子。',
+  'staged-no-split': '没能达到那个局面。在 {seconds} s 内，从未有两位候选人在同一任期向其他所有服务器请求投票。',
+  'staged-no-tie': '没能达到那个局面。选票不是二比二。',
+  'staged-no-snapshot': '没能达到那个局面。{c} 不是靠 InstallSnapshot 赶上的。这个场景需要快照。',
+  'staged-no-reply': '没能达到那个局面。客户端在 {seconds} s 内没有得到领导者的回复。',
+  'staged-untold': '没能达到那个局面。轨迹中看不到场景要检查的结果。',
+  'staged-ended': '没能达到那个局面。这次运行达到了上限。',
+  'staged-taken-over': '没能达到那个局面。你接手了这次运行。',
 };

@@ -84,9 +84,7 @@ function inScenario(scenario: Scenario, now: number, speech: Speech): Headline {
   const isOver = outcome !== undefined && outcome.at <= now;
   const told = isOver ? outcome.text : captions[at]?.text;
   const text = plain(told === undefined ? name : speech.tell(told));
-  // An ending is a verdict, a colon, and its grounds.
-  const [, verdict, grounds] = (isOver ? /^(.+?(?:: |：))(.+)$/s.exec(text) : null) ?? [];
-  const [first, rest] = verdict === undefined ? firstSentence(text) : [verdict.trim(), grounds ?? ''];
+  const [first, rest] = firstSentence(text);
   const note = at < 0 ? '' : speech.t('scenario.place', { number: at + 1, all: Math.max(scenario.stages, at + 1) });
   return {
     title: first,
