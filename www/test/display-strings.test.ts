@@ -57,6 +57,18 @@ async function decisions() {
   return { all, sample: lab.engine?.events(0, 1)[0]?.text };
 }
 
+test('the entries of a message and the cut of a value arrive as data', async () => {
+  const { lab, at } = await directed();
+  const engine = lab.engine!;
+  const carried = () =>
+    engine.view().messages.flatMap(({ id }) => engine.fields(id).flatMap(({ entry = [] }) => [...entry]));
+  at(1000, 'put x a…', `put y ${'a'.repeat(201)}`);
+  while (carried().length === 0 && engine.now() < 1500) engine.step();
+  expect(carried().slice(0, 2)).toEqual([2, 1]);
+  at(2000);
+  expect(engine.inspect(1).store.map((pair) => pair.is_cut)).toEqual([undefined, true]);
+});
+
 test('scrambled texts change no situation, mark or button', async () => {
   const plain = await decisions();
   const methods = Session.prototype as unknown as Record<string, (...given: unknown[]) => unknown>;

@@ -73,6 +73,23 @@ impl Session {
         out
     }
 
+    /// The index and the term of an entry in a message on its way. `position` counts the message's
+    /// entries from 0. Empty if there is no such entry.
+    pub fn carried_entry(&self, message: f64, position: u32) -> Vec<f64> {
+        let id = MessageId(from_number(message));
+        let found = self.core.world().messages().find(|each| each.id == id);
+        let Some(Packet::Raft(Envelope {
+            message: Message::AppendEntries { prev, entries, .. },
+            ..
+        })) = found.map(|each| &each.parcel)
+        else {
+            return Vec::new();
+        };
+        let index = prev.index.0 + 1 + u64::from(position);
+        let entry = entries.get(position as usize);
+        entry.map_or_else(Vec::new, |entry| vec![number(index), number(entry.term.0)])
+    }
+
     /// The events that caused the message sent at tick `sent`, oldest first, then its arrival or
     /// loss, if the branch has been seen that far, and the immediate consequences. None if the past
     /// can no longer be reached.

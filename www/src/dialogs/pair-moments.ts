@@ -2,7 +2,7 @@
 import type { EventView, ViolationView } from '../engine/engine.ts';
 import { traitsOf } from '../engine/event-codes.ts';
 import { beside as english } from '../i18n/en/beside.ts';
-import type { Say, Translate } from '../i18n/translate.ts';
+import type { Params, Say, TextKey, Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { commandText } from '../run/command.ts';
@@ -44,14 +44,23 @@ export function momentsOf({ parting, violation, lost }: Pair, say: Say<typeof en
   return moments;
 }
 
+/** Translates like `t`, but says "a message" instead of a message's id. */
+function withoutIds(say: Say<typeof english>, t: Translate): Translate {
+  const message = say('message');
+  const translate = (key: TextKey, params: Params = {}): string => {
+    const { from = '', what = '', to = '' } = params;
+    return key === 'story.sent' ? say('sent', { from, what, to }) : t(key, { ...params, message, copy: message });
+  };
+  return Object.assign(translate, t);
+}
+
 function partingWords(parting: Parting, say: Say<typeof english>, t: Translate): Pick<PairMoment, 'title' | 'more'> {
   const events = [parting.broken, parting.correct];
   const isDecision = (event: EventView | undefined): boolean => event !== undefined && 0 < traitsOf(event.kind).weight;
   // If one run decides something, the messages of the other explain nothing. Nor do the numbers of messages.
   const [broken, correct] = events.map((event) => {
     if (event === undefined || (!isDecision(event) && events.some(isDecision))) return undefined;
-    const { text } = narrate(event, { leads: false }, t);
-    return text.replace(/\s*[(（]m\d+[)）]/, '').replace(/\bm\d+/, say('message'));
+    return narrate(event, { leads: false }, withoutIds(say, t)).text;
   });
   const more = say('parting.first');
   if (broken === undefined)

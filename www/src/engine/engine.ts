@@ -84,6 +84,9 @@ export interface Trouble {
   readonly why: LabError;
 }
 
+/** A field of a message. A log entry also has its index and its term. */
+export type MessageField = readonly [name: string, value: string] & { readonly entry?: Iterable<number> };
+
 export interface MessageStory {
   /** The events that led to its sending, oldest first. */
   readonly cause: readonly EventView[];
@@ -252,10 +255,14 @@ export class Engine {
     const logs = this.#session.logs(from, to);
     return { ...logs, committedTerms: termsOf(this.#given, logs).map((given, i) => this.#session.committed_term(logs.from + i) ?? given) };
   }
-  /** Every field of a message under way, as [name, value]; none once it has arrived. */
-  fields(message: number): readonly (readonly [string, string])[] {
+  /** Every field of a message under way; none once it has arrived. */
+  fields(message: number): readonly MessageField[] {
     const flat = this.#session.fields(message);
-    return Array.from({ length: flat.length / 2 }, (_, i) => [flat[2 * i] ?? '', flat[2 * i + 1] ?? '']);
+    let position = 0;
+    return Array.from({ length: flat.length / 2 }, (_, i) => {
+      const [name = '', value = ''] = flat.slice(2 * i);
+      return Object.assign([name, value] as const, { entry: name === 'entry' ? this.#session.carried_entry(message, position++) : [] });
+    });
   }
   /** The causes and effects of the message that was sent at a tick; undefined if that part of the past is gone. */
   story(message: number, sent: number): MessageStory | undefined {

@@ -172,7 +172,7 @@ export class KvraftLearn extends Sheet {
     const entries = (this.lessons ?? []).filter(({ track }) => (track === 'lab') === ofLab);
     return entries.map((entry, at) => {
       const kept = recalledLesson(entry.id);
-      const state = kept === undefined ? '' : sayIn(this)(kept.finished ? 'lesson.done' : 'lesson.begun');
+      const state = kept === undefined ? undefined : kept.finished ? 'lesson.done' : 'lesson.begun';
       return this.#entry('lesson', entry, String(at + 1), state, entry.about[this.language] ?? entry.about['en']);
     });
   }
@@ -183,7 +183,7 @@ export class KvraftLearn extends Sheet {
     if (entries.length === 0) return nothing;
     return html`<h3 class="level">${say(`level.${level}`)}</h3>
       <ul>
-        ${entries.map((entry) => this.#entry('challenge', entry, '', isSolved(entry.id) ? say('challenge.solved') : '', undefined))}
+        ${entries.map((entry) => this.#entry('challenge', entry, '', isSolved(entry.id) ? 'challenge.solved' : undefined, undefined))}
       </ul>`;
   }
 
@@ -191,12 +191,12 @@ export class KvraftLearn extends Sheet {
     place: 'lesson' | 'challenge',
     { id, title }: LessonEntry | ChallengeEntry,
     number: string,
-    state: string,
+    state: 'lesson.begun' | 'lesson.done' | 'challenge.solved' | undefined,
     about: string | undefined,
   ): TemplateResult {
     const say = sayIn(this);
     const name = title[this.language] ?? title['en'] ?? id;
-    const done = state === say('lesson.done') || state === say('challenge.solved');
+    const done = state === 'lesson.done' || state === 'challenge.solved';
     return html`<li>
       <button
         class="plain"
@@ -206,7 +206,7 @@ export class KvraftLearn extends Sheet {
       >
         <span class="number" aria-hidden="true">${done ? '✓' : number}</span>
         <span class="name">${name}</span>
-        ${state === '' ? nothing : html`<span class="state">${state}</span>`}
+        ${state === undefined ? nothing : html`<span class="state">${say(state)}</span>`}
         ${about === undefined ? nothing : html`<span class="about">${about}</span>`}
       </button>
       ${copyButton(say('copy.address', { name }), () => void this.#copy(place, id))}

@@ -2,7 +2,7 @@
  * Reads what the inspector shows about the selected thing: after changes, and in portions if the core must simulate the
  * run again.
  */
-import type { EntryLife, Engine, ServerView, MessageStory } from '../engine/engine.ts';
+import type { EntryLife, Engine, ServerView, MessageField, MessageStory } from '../engine/engine.ts';
 import { fateOf, rowOf } from '../run/entry-fate.ts';
 import { leaderOf, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { decodeMoments, isOver, stationsOf, type LifeMoment } from '../engine/entry-moments.ts';
@@ -22,7 +22,7 @@ interface Reading {
 
 interface Telling {
   readonly key: string;
-  fields: readonly (readonly [string, string])[];
+  fields: readonly MessageField[];
   story: MessageStory | undefined;
   underWay: boolean;
 }

@@ -1,6 +1,6 @@
 /** The details of a message: its fields, its causes and its effects. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { EventView, MessageStory } from '../engine/engine.ts';
+import type { EventView, MessageField, MessageStory } from '../engine/engine.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
 import { link } from './entry-life.ts';
@@ -8,11 +8,11 @@ import { signal } from '../ui/view-events.ts';
 
 /** The fields with the names in the paper; each entry has its own line. */
 export function messageFields(
-  fields: readonly (readonly [string, string])[],
+  fields: readonly MessageField[],
   t: Translate,
 ): TemplateResult | typeof nothing {
   if (fields.length === 0) return nothing;
-  const entries = fields.filter(([name]) => name === 'entry').map(([, value]) => value);
+  const entries = fields.filter(([name]) => name === 'entry');
   const plain = fields.filter(([name]) => name !== 'entry');
   return html`<section data-testid="fields">
     <h3>${t('story.fields')} <small>${t('story.fields.note')}</small></h3>
@@ -25,11 +25,7 @@ export function messageFields(
           </div>`,
       )}
     </dl>
-    ${entries.map((text) => {
-      const index = Number.parseInt(text, 10);
-      const term = Number.parseInt(text.slice(text.indexOf('@') + 1), 10);
-      return html`<p class="carried">${link({ kind: 'entry', index, term }, text)}</p>`;
-    })}
+    ${entries.map(({ 1: text, entry: [index = 0, term = 0] = [] }) => html`<p class="carried">${link({ kind: 'entry', index, term }, text)}</p>`)}
   </section>`;
 }
 

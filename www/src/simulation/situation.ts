@@ -106,11 +106,11 @@ function doubled({ servers, logs }: Values, t: Translate): Pick<Situation, 'name
     const [write] = again;
     const pair = store.find(({ key }) => key === write?.key);
     if (again.length !== 1 || write?.command === undefined || pair === undefined) continue;
-    const params = { c: `C${write.client}`, command: commandText(write.command), s: `S${id}`, ...pair };
+    const params = { c: `C${write.client}`, command: commandText(write.command), s: `S${id}`, key: pair.key, value: pair.value };
     // The correct value is known only while the second append is the last write of its key.
     const { verb, value: added = '' } = write.command;
     const isLast = write === writes.filter(({ key }) => key === pair.key).at(-1);
-    if (isLast && verb === 'append' && added !== '' && !pair.value.endsWith('…') && pair.value.endsWith(added)) {
+    if (isLast && verb === 'append' && added !== '' && !pair.is_cut && pair.value.endsWith(added)) {
       return { name: 'broken.append', params: { ...params, correct: pair.value.slice(0, -added.length) } };
     }
     return { name: 'broken.twice', params: { text: t('calm.twice', params) } };

@@ -100,6 +100,9 @@ pub struct PairView {
     /// The whole key, only if `key` is cut.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub whole_key: Option<String>,
+    /// Present only if `value` is cut.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_cut: Option<bool>,
 }
 
 /// One row of the duplicate table: a client's last applied request and its cached result.
@@ -173,6 +176,7 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
                 key: cut(key, VALUE_SHOWN),
                 value: cut(value, VALUE_SHOWN),
                 whole_key: key.char_indices().nth(VALUE_SHOWN).map(|_| String::from(&**key)),
+                is_cut: value.char_indices().nth(VALUE_SHOWN).map(|_| true),
             })
             .collect(),
         sessions: server

@@ -17,6 +17,7 @@ export const beside = {
   'only.correct': 'Only without the bug: {text}',
   'parting.order': 'The same events happen in another order.',
   'parting.first': 'This is the first difference between the two runs.',
+  sent: '{from} sends {what} to {to}.',
   message: 'a message',
   'parting.fields': 'Without the bug this happens, too, but with other content.',
   entry: '{index} (term {term})',

@@ -18,6 +18,7 @@ export const beside: Readonly<Record<keyof typeof english, string>> = {
   'only.correct': '只在没有缺陷时：{text}',
   'parting.order': '同样的事件以不同的顺序发生。',
   'parting.first': '这是两边的第一个不同之处。',
+  sent: '{from} 向 {to} 发送 {what}。',
   message: '一条消息',
   'parting.fields': '没有缺陷时也会如此，但内容不同。',
   entry: '{index}（任期 {term}）',
