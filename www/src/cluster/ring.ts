@@ -298,6 +298,10 @@ export class KvraftRing extends Translated {
       signal(this, 'lab-select', { selection: { kind: 'message', message: next } });
   }
 
+  /**
+   * All that the ring's texts show. `Changes` cannot replace this key: most events change no text, and a highlight
+   * needs to know which server has changed and when.
+   */
   #factsKey(view: ClusterView): string {
     const { values } = this;
     const parts = [values?.key, values && JSON.stringify(tallyOf(view, values))];

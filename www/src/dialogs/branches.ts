@@ -12,7 +12,6 @@ import { Sheet } from '../ui/sheet.ts';
 
 export interface FuturesActions {
   readonly read: () => readonly Branch[];
-  readonly current: () => number;
   readonly now: () => number;
   readonly switchTo: (id: number) => void;
   readonly name: (id: number, name: string) => void;
@@ -35,13 +34,13 @@ export class KvraftFutures extends Sheet {
   static override styles = [...Sheet.styles, futuresStyles];
   static override properties = {
     act: { attribute: false },
-    /** Changes when there is something new to show. */
-    version: { attribute: false },
+    current: { attribute: false },
     pair: { state: true },
   };
 
   declare act: FuturesActions;
-  declare version: string;
+  /** The id of the current branch. */
+  declare current: number;
   /** The compared branches, up to two; undefined until the reader chooses. */
   declare pair: readonly number[] | undefined;
 
@@ -49,7 +48,7 @@ export class KvraftFutures extends Sheet {
 
   constructor() {
     super();
-    this.version = '';
+    this.current = 0;
     this.pair = undefined;
   }
 
@@ -76,9 +75,8 @@ export class KvraftFutures extends Sheet {
   }
 
   override render(): TemplateResult {
-    const { t } = this;
+    const { t, current } = this;
     const branches = this.act.read();
-    const current = this.act.current();
     const twigs = treeOf(branches);
     const pair = this.#pair(branches, current);
     const [one, other] = pair;

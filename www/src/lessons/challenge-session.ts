@@ -26,7 +26,6 @@ export class ChallengeSession {
   readonly #core: ReturnType<Core['challenge']>;
   /** The number of actions that belong to the start of the challenge. */
   readonly #own: number;
-  #looked = '';
   #closed = false;
   #engine: Engine | undefined;
 
@@ -55,7 +54,6 @@ export class ChallengeSession {
 
   /** Starts the attempt again, after the run was restarted. */
   follow(): void {
-    this.#looked = '';
     this.attempt = undefined;
     this.look();
     this.onchange();
@@ -78,13 +76,10 @@ export class ChallengeSession {
     return (this.#lab.engine?.actionCount() ?? 0) - this.#own;
   }
 
-  /** Updates the progress if there are new events. */
+  /** Updates the progress. Call it after new events, an action or a jump. */
   look(): void {
-    const { engine, view } = this.#lab;
+    const { engine } = this.#lab;
     if (engine === undefined) return;
-    const now = `${view.eventCount} ${engine.branch()} ${this.#lab.timeJumpCount}`;
-    if (now === this.#looked) return;
-    this.#looked = now;
     const before = `${this.reached} ${this.spoiled} ${this.moves}`;
     this.reached = Math.min(engine.told().length, this.view.goals.length);
     const failed = engine.expectations().findIndex(({ verdict }) => verdict === 'failed');

@@ -179,7 +179,7 @@ export class KvraftApp extends LitElement implements PageState {
     if (recalledLevel() === 'expert') this.#actions.speakTo('expert');
     if (new URLSearchParams(location.search).has('speed')) this.#run.playback.speed = options.speed;
     addSimulatorPanels(this.#screen, this);
-    this.#screen.eachFrame.push(() => this.guide?.kind === 'challenge' && this.guide.look());
+    this.#screen.eachFrame.push(({ events, action }) => (events || action) && this.guide?.kind === 'challenge' && this.guide.look());
     onSignal(this, 'lab-widen', () => (this.wide = !this.wide));
     onSignal(this, 'lab-found', (found) => (this.found = found));
     this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#layout);

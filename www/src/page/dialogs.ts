@@ -161,7 +161,7 @@ export function dialogs(
       role="dialog"
       aria-label=${t('futures.label')}
       .act=${act.futures}
-      .version=${`${lab.travel.branch} ${lab.travel.branches}`}
+      .current=${lab.travel.branch}
       @beforetoggle=${onToggle}
     ></kvraft-futures>
     <kvraft-settings

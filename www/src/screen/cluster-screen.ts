@@ -21,7 +21,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   readonly run: R;
   /** The updates that take turns a few times a second, and those of every frame. A host may add its own. */
   readonly lists: (() => void)[];
-  readonly eachFrame: (() => void)[];
+  readonly eachFrame: ((changes: Changes) => void)[];
   /** Changes a headline, so that it offers only steps that make sense on this screen. */
   adapt = (said: Headline): Headline => said;
   /** Called after each headline. */
@@ -128,7 +128,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     if (isUrgent || !(moment.playing || this.player.isDragged)) this.#budget.all(work, moment.realTime);
     // While the reader drags, frames come only with the pointer's movements.
     else if (!this.#budget.share(work, moment.realTime, playback)) playback.invalidate();
-    for (const show of this.eachFrame) show();
+    for (const show of this.eachFrame) show(changes);
   }
 
   #paintRing(withTexts: boolean): void {

@@ -106,7 +106,6 @@ function scene({ run, controls: { player }, shown, selection }: LiveScreen): Sce
 function branches(steering: Steering, { playhead, t }: LiveRun): TemplateResult {
   const actions = (): FuturesActions => ({
     read: () => steering.branches,
-    current: () => steering.branch,
     now: () => playhead.now,
     name: (id, name) => steering.name(id, name),
     switchTo: (id) => {
@@ -115,5 +114,5 @@ function branches(steering: Steering, { playhead, t }: LiveRun): TemplateResult 
     },
   });
   return html`<kvraft-futures id="futures" popover role="dialog" aria-label=${t('futures.label')} .act=${guard([steering], actions)}
-    .version=${`${steering.branch} ${steering.branches.length}`}></kvraft-futures>`;
+    .current=${steering.branch}></kvraft-futures>`;
 }
