@@ -100,8 +100,13 @@ async function play(screen, { length, every, actions, turn }) {
     const begun = performance.now();
     const down = run.view.servers.filter(({ status }) => status !== 'up');
     const lines = line === 'repair' ? down.map(({ id }) => `restart ${id + (run.view.first ?? 1) - 1}`) : [line];
-    // A write is refused while there is no leader.
-    for (const each of lines) await run.act(each, false).catch(() => undefined);
+    try {
+      for (const each of lines) await run.act(each, false);
+    } catch (error) {
+      // An action that is refused for lack of a leader has done no work to measure.
+      if (/** @type {{ code?: string }} */ (error).code === 'live-no-leader') return;
+      throw error;
+    }
     await frame();
     answers.push(performance.now() - begun);
   };
