@@ -5,6 +5,12 @@ test.use({ reducedMotion: 'reduce' });
 
 const moment = (lab: LabPage) => lab.ask((app) => [app.hash, app.time, app.branch, app.playing]);
 
+/** A typed `goto` beyond the end of the run takes several frames. */
+async function momentAt(lab: LabPage, time: number): ReturnType<typeof moment> {
+  await expect.poll(() => lab.ask((app) => app.time)).toBe(time);
+  return moment(lab);
+}
+
 async function openScenario({ page }: LabPage, id: string): Promise<void> {
   await page.locator('#stories').evaluate((list: HTMLElement) => list.showPopover());
   await page.locator(`[data-story=${id}]`).first().click();
@@ -14,7 +20,7 @@ async function openScenario({ page }: LabPage, id: string): Promise<void> {
 test('Back and × return to the reader’s run with its branches, and Forward to the step', async ({ lab, page }) => {
   await still(lab);
   await lab.type('goto 600\ncrash 1\ngoto 700');
-  const own = await moment(lab);
+  const own = await momentAt(lab, 700);
   await openScenario(lab, 'figure-8');
   await page.getByTestId('next-caption').click();
   await expect(page).toHaveURL(/caption=2/);
@@ -70,8 +76,10 @@ test('× returns to the latest state of the reader’s run, whatever was done in
   await still(lab);
   await openScenario(lab, 'figure-8');
   await page.goBack();
+  await expect(page.getByTestId('slide')).toBeHidden();
+  await momentAt(lab, 800);
   await lab.type('goto 600\ncrash 2\ngoto 900');
-  const own = await moment(lab);
+  const own = await momentAt(lab, 900);
   await page.goForward();
   await expect(page.getByTestId('slide')).toBeVisible();
   for (let round = 0; round < 5; round++)
@@ -83,7 +91,7 @@ test('× returns to the latest state of the reader’s run, whatever was done in
 test('Back returns to the attempt at a challenge', async ({ lab, page }) => {
   await lab.open('?challenge=elect-s5&lang=en');
   await lab.type('partition 1 2 | 3 4 5\ngoto 50');
-  const attempt = await moment(lab);
+  const attempt = await momentAt(lab, 50);
   await openScenario(lab, 'figure-8');
   await page.goBack();
   await expect.poll(() => moment(lab)).toEqual(attempt);
@@ -103,8 +111,10 @@ test('the run outlasts a reload in the room, and one after Forward', async ({ la
   await reloadAndReturn(await moment(lab));
   await openScenario(lab, 'figure-8');
   await page.goBack();
+  await expect(page.getByTestId('slide')).toBeHidden();
+  await momentAt(lab, 800);
   await lab.type('crash 2\ngoto 900');
-  const own = await moment(lab);
+  const own = await momentAt(lab, 900);
   await page.goForward();
   await expect(page.getByTestId('slide')).toBeVisible();
   await reloadAndReturn(own);
@@ -123,7 +133,7 @@ for (const query of ['?seed=42&lang=en', '?challenge=elect-s5&lang=en'])
   test(`a reload keeps all branches of ${query}, also those behind Back`, async ({ lab, page }) => {
     await lab.open(query);
     await lab.type('partition 1 2 | 3 4 5\ngoto 90\ngoto 50\nheal\ngoto 70');
-    const own = await moment(lab);
+    const own = await momentAt(lab, 70);
     expect(own[2]).toBeGreaterThan(0);
     await page.reload();
     await lab.ask((app) => app.ready);

@@ -59,13 +59,20 @@ test('a live run has the keys that its help lists', async ({ page }) => {
   const clock = live.screen.getByTestId('clock');
   await live.open();
   await live.drop(NODE);
-  await live.type('goto 3000', 'put x 1');
-  for (const key of ['[', 'Shift+E', 'Shift+C']) {
+  await live.type('goto 3000', 'put x 1', 'goto 4000', 'cut 0 1', 'heal');
+  const time = async (): Promise<number> => Number.parseInt((await clock.innerText()).replace(/\s/g, ''), 10);
+  // The repair, the first election, and the commit of the Put.
+  for (const [key, from, to] of [
+    ['[', 4000, 4000],
+    ['Shift+E', 1, 2999],
+    ['Shift+C', 3001, 3999],
+  ] as const) {
     await live.type('goto 5000');
     await expect(clock).toHaveText(/^5\s000/);
     await live.headline.click();
     await page.keyboard.press(key);
-    await expect(clock).not.toHaveText(/^5\s000/);
+    await expect.poll(time, key).toBeLessThanOrEqual(to);
+    expect(await time(), key).toBeGreaterThanOrEqual(from);
   }
   await page.keyboard.press('?');
   await page.getByTestId('help-keys').locator('summary').click();

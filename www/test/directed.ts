@@ -10,8 +10,6 @@ import { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { wordsOf } from '../src/simulation/situation.ts';
 import { runLines } from '../src/player/console.ts';
 
-vi.setConfig({ testTimeout: 60_000 });
-
 let frame: ((time: number) => void) | undefined;
 
 beforeAll(() => {

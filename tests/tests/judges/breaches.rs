@@ -251,10 +251,13 @@ fn the_subjects_are_the_servers_and_the_client_in_the_sentence() {
             word.strip_prefix(['S', 'C']).is_some_and(|number| number.parse::<u32>().is_ok())
         };
         let words = text.split(|sign: char| !sign.is_alphanumeric());
-        let named: BTreeSet<_> = words.filter(is_name).map(String::from).collect();
+        let mut seen = BTreeSet::new();
+        let mut named: Vec<_> = words.filter(is_name).filter(|name| seen.insert(*name)).collect();
+        // The servers keep the sentence's order, and the client comes last.
+        named.sort_by_key(|name| name.starts_with('C'));
         let servers = subjects.servers.iter().map(NodeId::to_string);
         let client = subjects.client.map(|client| client.to_string());
-        assert_eq!(named, servers.chain(client).collect(), "{text}");
+        assert_eq!(named, servers.chain(client).collect::<Vec<_>>(), "{text}");
     }
 }
 
