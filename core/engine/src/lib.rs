@@ -6,6 +6,10 @@ pub mod kv;
 pub mod raft;
 pub mod types;
 
+// Public for the simulator.
+#[doc(hidden)]
+pub mod reason;
+
 // Containers, hashes, random numbers and texts that are the same on every machine.
 #[cfg(feature = "lab")]
 pub mod canon;

@@ -5,6 +5,7 @@
 use super::command::{Answer, Command, ReadMode, Reply, Request};
 use super::effects::Op;
 use super::session_id::SessionId;
+use crate::reason::{Count, Reason};
 use crate::types::{ClientId, NodeId, RequestNumber};
 use std::sync::Arc;
 
@@ -155,12 +156,29 @@ impl Clerk {
     /// The only way to change the Clerk. What follows from `input` is added to `effects`.
     #[inline]
     pub fn step(&mut self, input: ClerkInput, effects: &mut Vec<ClerkEffect>) {
+        self.step_with_reason(input, effects);
+    }
+
+    /// [`Clerk::step`] that returns its reason; none if there was nothing to decide.
+    #[inline]
+    #[doc(hidden)]
+    pub fn step_with_reason(
+        &mut self,
+        input: ClerkInput,
+        effects: &mut Vec<ClerkEffect>,
+    ) -> Option<Reason> {
         match input {
-            ClerkInput::Call(command) => self.start_call(command, effects),
-            ClerkInput::Reply { from, number, reply } => {
-                self.handle_reply(from, number, reply, effects);
+            ClerkInput::Call(command) => {
+                self.start_call(command, effects);
+                Some(Reason::Called)
             }
-            ClerkInput::AskAgain { server } => self.ask_again(server, effects),
+            ClerkInput::Reply { from, number, reply } => {
+                Some(self.handle_reply(from, number, reply, effects))
+            }
+            ClerkInput::AskAgain { server } => {
+                self.ask_again(server, effects);
+                self.call.is_some().then_some(Reason::Retries)
+            }
             ClerkInput::Tick { elapsed } => self.tick(elapsed, effects),
         }
     }
@@ -271,12 +289,12 @@ impl Clerk {
         number: RequestNumber,
         reply: Reply,
         effects: &mut Vec<ClerkEffect>,
-    ) {
+    ) -> Reason {
         // Replies to earlier calls may still arrive, and so may replies from servers that this call
         // no longer waits for.
-        let Some(call) = &mut self.call else { return };
+        let Some(call) = &mut self.call else { return Reason::LateReply };
         if call.sent().number != number {
-            return;
+            return Reason::LateReply;
         }
         let is_opening = call.instead.as_ref().is_some_and(|it| it.is_opening());
         match reply {
@@ -287,9 +305,10 @@ impl Clerk {
                 (self.session, call.instead) = (Session::Open(id), Some(call.in_session(id)));
                 self.prefer(from);
                 self.ask(effects);
+                Reason::SessionOpened
             }
             // A Get that reads again has the number of its first attempt, which this refuses.
-            Reply::NoSession if call.sent().command.bypasses_log() => {}
+            Reply::NoSession if call.sent().command.bypasses_log() => Reason::LateReply,
             Reply::NoSession => match self.session {
                 // The request named no session, so no copy of it is ever executed.
                 Session::Closed { last } => {
@@ -298,27 +317,28 @@ impl Clerk {
                     call.instead = Some(Arc::new(opening));
                     self.prefer(from);
                     self.ask(effects);
+                    Reason::OpensSession
                 }
                 // The session was removed, and with it the knowledge whether this request was
                 // executed.
                 Session::Open(last) => {
                     self.session = Session::Closed { last };
-                    self.read_again_or_finish(None, effects);
+                    self.read_again_or_finish(None, effects)
                 }
             },
             // A server of an earlier release does not read again by itself.
             Reply::Executed(Answer::Maybe) => {
-                self.read_again_or_finish(Some(Answer::Maybe), effects);
+                self.read_again_or_finish(Some(Answer::Maybe), effects)
             }
             Reply::Executed(Answer::WrongVersion { .. }) if call.attempts > 1 => {
                 // An earlier attempt may have been executed and have made this version. (This
                 // assumes that the network itself does not duplicate messages, as TCP does not.)
                 self.prefer(from);
-                self.finish(Some(Answer::Maybe), effects);
+                self.finish(Some(Answer::Maybe), effects)
             }
             Reply::Executed(answer) => {
                 self.prefer(from);
-                self.finish(Some(answer), effects);
+                self.finish(Some(answer), effects)
             }
             Reply::WrongLeader { hint } if from == self.servers[self.target] && !call.pausing => {
                 call.refusals += 1;
@@ -332,39 +352,51 @@ impl Clerk {
                     // round begins with another server.
                     self.round = (self.round + 1) % self.servers.len();
                     self.target = self.round;
-                    return;
+                    return Reason::Pauses { ticks: Count(call.retry_in) };
                 }
-                match hint {
+                let reason = match hint {
                     Some(leader) if leader != from && self.servers.contains(&leader) => {
                         self.prefer(leader);
+                        Reason::FollowsHint
                     }
-                    _ => self.rotate(),
-                }
+                    _ => {
+                        self.rotate();
+                        Reason::TriesNext
+                    }
+                };
                 self.ask(effects);
+                reason
             }
             // The reply comes from a server asked earlier, or says that the answer was forgotten.
             // With one call at a time, only a former leader says that, to an opening.
-            Reply::WrongLeader { .. } | Reply::Outdated => {}
+            Reply::WrongLeader { .. } | Reply::Outdated => Reason::LateReply,
         }
     }
 
     /// The outcome of the call is lost. A Get reads again by ReadIndex, which needs no session.
     #[cold]
-    fn read_again_or_finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) {
-        let Some(call) = &mut self.call else { return };
+    fn read_again_or_finish(
+        &mut self,
+        answer: Option<Answer>,
+        effects: &mut Vec<ClerkEffect>,
+    ) -> Reason {
+        let Some(call) = &mut self.call else { return Reason::LateReply };
         let Command::Get { key, .. } = &call.request.command else {
             return self.finish(answer, effects);
         };
         let command = Command::Get { key: key.clone(), via: ReadMode::Index };
         call.instead = Some(Arc::new(Request { command, ..*call.request }));
         self.ask(effects);
+        Reason::ReadsAgain
     }
 
     /// Returns from a call that a server has replied to.
-    fn finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) {
+    fn finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) -> Reason {
         self.call = None;
         self.asked.clear();
+        let reason = if answer.is_some() { Reason::Returned } else { Reason::SessionLost };
         effects.push(ClerkEffect::Return { number: self.last_number, answer });
+        reason
     }
 
     /// Returns from a call whose time is over.
@@ -383,19 +415,29 @@ impl Clerk {
         effects.push(ClerkEffect::Return { number: self.last_number, answer: None });
     }
 
-    fn tick(&mut self, elapsed: u64, effects: &mut Vec<ClerkEffect>) {
-        let Some(call) = &mut self.call else { return };
+    fn tick(&mut self, elapsed: u64, effects: &mut Vec<ClerkEffect>) -> Option<Reason> {
+        let call = self.call.as_mut()?;
         call.age = call.age.saturating_add(elapsed);
         call.retry_in = call.retry_in.saturating_sub(elapsed);
         if self.config.give_up_after.is_some_and(|limit| call.age >= limit) {
+            let ticks = Count(call.age);
             self.give_up(effects);
+            Some(Reason::GaveUp { ticks })
         } else if call.retry_in == 0 {
             // A server that did not reply may be down. After a pause, the next server is already
             // chosen.
+            let mut reason = Reason::Retries;
             if !call.pausing {
+                reason = Reason::NoReply {
+                    silent: self.target(),
+                    ticks: Count(self.config.retry_after),
+                };
                 self.rotate();
             }
             self.ask(effects);
+            Some(reason)
+        } else {
+            None
         }
     }
 

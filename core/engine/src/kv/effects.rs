@@ -2,6 +2,7 @@
 
 use super::command::{Reply, Request};
 use crate::raft::{self, ConfigError, Input, Write, WriteId};
+use crate::reason::Reason;
 use crate::types::{ClientId, EntryId, RequestNumber, Term};
 use std::sync::Arc;
 
@@ -116,6 +117,18 @@ pub trait KvSink {
     fn applied(&mut self, id: EntryId, request: Option<&Op>, outcome: Execution, digest: u64) {
         let request = request.cloned();
         self.push(KvEffect::Applied(Applied { id, request, outcome, digest }));
+    }
+
+    /// Like [`raft::Sink::reason`], with the request that the decision is about.
+    #[inline]
+    #[doc(hidden)]
+    fn reason(
+        &mut self,
+        _request: Option<(ClientId, RequestNumber)>,
+        _reason: impl FnOnce() -> Reason,
+    ) where
+        Self: Sized,
+    {
     }
 }
 

@@ -11,6 +11,7 @@ use super::sessions::Sessions;
 use super::snapshot;
 use super::store::Store;
 use crate::raft::{self, Input, Limits, Payload, ReadId, ReadKind};
+use crate::reason::Reason;
 use crate::types::{ClientId, LogIndex, RequestNumber, Term};
 
 /// Maximum number of reads that may wait outside the log. The server refuses more, and their
@@ -125,6 +126,20 @@ impl KvServer {
         self.service.waiting.iter().map(|(index, waiting)| (*index, waiting))
     }
 
+    /// The reads that wait outside the log, each with the entry to be applied first, if that is known.
+    #[doc(hidden)]
+    pub fn reads(&self) -> impl Iterator<Item = (&Request, Option<LogIndex>)> {
+        self.service.reads.values().map(|read| (&*read.request, read.index))
+    }
+
+    /// Switches all teaching bugs off, to find out what a correct server does in this state.
+    #[cfg(feature = "lab")]
+    #[doc(hidden)]
+    pub fn forget_bugs(&mut self) {
+        self.raft.forget_bugs();
+        self.service.bugs = raft::BugSet::NONE;
+    }
+
     // A function of its own, so that `step` is small enough to be inlined. Most inputs are for
     // Raft.
     #[inline(never)]
@@ -136,14 +151,16 @@ impl KvServer {
         let reply = if self.raft.is_leader() {
             match self.service.answer_without_log(&request) {
                 Ok(()) => return self.propose(request, effects),
-                Err(None) => return,
+                Err(None) => {
+                    return effects.reason(Some((client, number)), || Reason::AlreadyWaiting);
+                }
                 Err(Some(Reply::Executed(_))) if self.reuses_number(&request) => Reply::Outdated,
                 Err(Some(reply)) => reply,
             }
         } else {
             Reply::WrongLeader { hint: self.raft.leader() }
         };
-        effects.push(KvEffect::Reply { client, number, reply });
+        reply_at_once(client, number, reply, effects);
     }
 
     /// Whether the client's last executed request has the number of this one, but another command.
@@ -176,7 +193,7 @@ impl KvServer {
         }
         under_way.remove(client, number);
         match reply {
-            Some(reply) => effects.push(KvEffect::Reply { client, number, reply }),
+            Some(reply) => reply_at_once(client, number, reply, effects),
             // A new leader may not have applied the opening yet, and a former leader may never hear
             // of it. So the missing session is confirmed like a read.
             None => self.handle_read(request, effects),
@@ -205,6 +222,7 @@ impl KvServer {
             && !rules::confirms_reads(self.raft.bugs())
             && command.bypasses_log()
         {
+            effects.reason(Some((client, number)), || Reason::ReadUnconfirmed);
             let reply = Reply::Executed(store.execute(command));
             return effects.push(KvEffect::Reply { client, number, reply });
         }
@@ -213,13 +231,14 @@ impl KvServer {
             ReadMode::Index | ReadMode::Log | ReadMode::Version => ReadKind::Index,
         };
         if reads.len() >= READS_MAX {
+            effects.reason(Some((client, number)), || Reason::ReadRefused);
             let reply = Reply::WrongLeader { hint: self.raft.leader() };
             return effects.push(KvEffect::Reply { client, number, reply });
         }
         self.last_read.0 += 1;
         let id = self.last_read;
         reads.insert(id, Read { request, index: None, due: self.raft.read_deadline() });
-        self.step_raft(Input::Read { id, kind }, effects);
+        self.step_raft_for(Some((client, number)), Input::Read { id, kind }, effects);
     }
 
     #[inline]
@@ -240,7 +259,7 @@ impl KvServer {
     }
 
     /// Steps Raft, applies what it commits, and emits everything else. `proposed` is the request
-    /// that waits for the entry, if the input proposes one.
+    /// that the input proposes or reads for, if any.
     fn step_raft_for(
         &mut self,
         proposed: Option<(ClientId, RequestNumber)>,
@@ -277,9 +296,25 @@ impl KvServer {
             let holds_sessions = rules::snapshots_sessions(self.raft.bugs());
             let sessions = if holds_sessions { &self.service.sessions } else { &none };
             let data = snapshot::encode(&self.service.store, sessions);
+            let (keys, sessions) = (self.store().len().into(), sessions.len().into());
             self.step_raft(Input::Compact { up_to, data }, effects);
+            if self.raft.log().base().index == up_to {
+                effects.reason(None, || Reason::SnapshotTaken { index: up_to, keys, sessions });
+            }
         }
     }
+}
+
+/// Replies to a request that gets no entry.
+fn reply_at_once(client: ClientId, number: RequestNumber, reply: Reply, effects: &mut impl KvSink) {
+    effects.reason(Some((client, number)), || match reply {
+        Reply::Executed(_) => Reason::Remembered,
+        Reply::WrongLeader { hint: Some(leader) } => Reason::NotLeader { leader },
+        Reply::WrongLeader { hint: None } => Reason::NoLeader,
+        Reply::Outdated => Reason::Outdated,
+        Reply::NoSession => Reason::NoSession,
+    });
+    effects.push(KvEffect::Reply { client, number, reply });
 }
 
 /// What a server that has stopped does with an input.
@@ -287,6 +322,9 @@ impl KvServer {
 fn refuse(input: &KvInput, effects: &mut impl KvSink) {
     if let KvInput::Request(request) = input {
         let (client, number) = (request.client, request.number);
+        effects.reason(Some((client, number)), || Reason::Stopped);
         effects.push(KvEffect::Reply { client, number, reply: Reply::WrongLeader { hint: None } });
+    } else {
+        effects.reason(None, || Reason::Stopped);
     }
 }

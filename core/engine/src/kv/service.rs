@@ -14,6 +14,7 @@ use super::store::Store;
 use crate::raft::{
     BugSet, Effect, NotLeader, Payload, ReadId, Server, Sink, Snapshot, Write, WriteId,
 };
+use crate::reason::Reason;
 use crate::sorted::SortedMap;
 use crate::table::Table;
 use crate::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
@@ -24,7 +25,7 @@ use std::collections::VecDeque;
 pub(super) struct Service {
     pub(super) config: KvConfig,
     pub(super) admission: Admission,
-    bugs: BugSet,
+    pub(super) bugs: BugSet,
     pub(super) store: Store,
     pub(super) sessions: Sessions,
     /// The requests that wait, by the index of their entry, ascending. Nearly all are added at the
@@ -184,6 +185,8 @@ impl Service {
     }
 
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>, effects: &mut impl KvSink) {
+        let EntryId { index, term } = id;
+        effects.reason(None, || Reason::Applied { index, term });
         let waiting = self.take_waiting(id.index);
         let mut reply = None;
         let (request, outcome) = match payload {
@@ -197,6 +200,9 @@ impl Service {
                 } else {
                     self.execute(request, id.index, waiting.is_some(), &mut reply)
                 };
+                effects.reason(Some((request.client, request.call())), || {
+                    self.why(outcome, request, index, waiting.is_some())
+                });
                 (Some(request), outcome)
             }
         };
@@ -204,13 +210,34 @@ impl Service {
             return self.displaced.extend(waiting);
         }
         effects.applied(id, request, outcome, self.store.digest());
-        let Some(waiting) = waiting else { return };
+        let Some(waiting @ Waiting { client, number, term: own }) = waiting else { return };
         match reply {
             Some(reply) if rules::is_the_awaited(self.bugs, waiting.term, id) => {
-                let Waiting { client, number, .. } = waiting;
+                effects.reason(Some((client, number)), || Reason::Woken { index });
                 effects.push(KvEffect::Reply { client, number, reply });
             }
-            _ => self.displaced.push(waiting),
+            _ => {
+                effects.reason(Some((client, number)), || Reason::Displaced { index, term, own });
+                self.displaced.push(waiting);
+            }
+        }
+    }
+
+    fn why(
+        &self,
+        outcome: Execution,
+        request: &Request,
+        index: LogIndex,
+        asked_here: bool,
+    ) -> Reason {
+        let is_checked =
+            request.command.uses_session() && rules::answers_duplicates(self.bugs, asked_here);
+        match outcome {
+            Execution::Executed if is_checked => Reason::Executed { index },
+            Execution::Executed => Reason::ExecutedUnchecked { index },
+            Execution::Duplicate => Reason::Duplicate { index },
+            Execution::Nothing if self.error.is_some() => Reason::Stopped,
+            Execution::Nothing => Reason::NoSession,
         }
     }
 
@@ -350,6 +377,11 @@ impl Service {
             } else {
                 return true;
             };
+            effects.reason(Some((client, number)), || match reply {
+                Reply::Executed(_) => Reason::ReadAnswered { index: raft.last_applied() },
+                Reply::NoSession => Reason::NoSession,
+                Reply::WrongLeader { .. } | Reply::Outdated => Reason::ReadRefused,
+            });
             effects.push(KvEffect::Reply { client, number, reply });
             false
         });
@@ -376,9 +408,10 @@ impl Service {
         effects: &mut impl KvSink,
     ) {
         let (bugs, under_way) = (self.bugs, &mut self.under_way);
-        self.waiting.retain(|&(_, Waiting { term, client, number })| {
+        self.waiting.retain(|&(index, Waiting { term, client, number })| {
             let keep = rules::keeps_waiting(bugs, term, leading);
             if !keep {
+                effects.reason(Some((client, number)), || Reason::Released { index, term });
                 under_way.remove(client, number);
                 let reply = Reply::WrongLeader { hint };
                 effects.push(KvEffect::Reply { client, number, reply });
@@ -397,7 +430,7 @@ fn decode(snapshot: &Snapshot) -> Result<(Store, Sessions), KvError> {
 /// others on.
 pub(super) struct Relay<'a, S> {
     pub(super) service: &'a mut Service,
-    /// The client and number of the request that is being proposed, if any.
+    /// The client and number of the request that is being proposed or read for, if any.
     pub(super) proposed: Option<(ClientId, RequestNumber)>,
     pub(super) effects: &'a mut S,
 }
@@ -420,11 +453,14 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
             Effect::ReadReady { id, index } => {
                 if let Some(read) = service.reads.get_mut(&id) {
                     read.index = Some(index);
+                    let Request { client, number, .. } = *read.request;
+                    effects.reason(Some((client, number)), || Reason::ReadConfirmed { index });
                 }
             }
             Effect::ReadRefused { id, refusal: NotLeader { leader: hint } } => {
                 if let Some(Read { request, .. }) = service.reads.remove(&id) {
                     let (client, number) = (request.client, request.number);
+                    effects.reason(Some((client, number)), || Reason::ReadRefused);
                     let reply = Reply::WrongLeader { hint };
                     effects.push(KvEffect::Reply { client, number, reply });
                 }
@@ -433,8 +469,12 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
             Effect::Proposed(outcome) => {
                 let Some((client, number)) = *proposed else { return };
                 match outcome {
-                    Ok(id) => service.wait(id.index, Waiting { term: id.term, client, number }),
+                    Ok(EntryId { index, term }) => {
+                        effects.reason(*proposed, || Reason::Started { index, term });
+                        service.wait(index, Waiting { term, client, number });
+                    }
                     Err(NotLeader { leader: hint }) => {
+                        effects.reason(*proposed, || Reason::Transferring);
                         service.under_way.remove(client, number);
                         let reply = Reply::WrongLeader { hint };
                         effects.push(KvEffect::Reply { client, number, reply });
@@ -453,6 +493,11 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
     #[inline]
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>) {
         self.service.apply(id, payload, self.effects);
+    }
+
+    #[inline]
+    fn reason(&mut self, reason: impl FnOnce() -> Reason) {
+        self.effects.reason(self.proposed, reason);
     }
 
     fn can_restore(&mut self, snapshot: &Snapshot) -> bool {

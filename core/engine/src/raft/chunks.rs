@@ -7,6 +7,7 @@ use super::progress::Pace;
 use super::role::Role;
 use super::server::Server;
 use super::switches;
+use crate::reason::{Count, Reason};
 use crate::types::{EntryId, LogIndex, NodeId};
 
 /// The number of needless copies of one chunk which shows that they queue on the link.
@@ -73,6 +74,7 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         let Role::Leader(leader) = &mut self.role else {
+            effects.reason(|| Reason::OnlyForLeader);
             return effects.event(Event::Ignored { from: follower, reason: Ignored::OldAnswer });
         };
         let Some(at) = leader.progress.iter().position(|one| one.server == follower) else {
@@ -89,16 +91,19 @@ impl<C: Clone> Server<C> {
                 // The same offset again responds to a chunk that was sent twice. Any other means
                 // progress, or a follower that starts again after a restart.
                 if *offset == next_offset {
+                    effects.reason(|| Reason::LateResponse);
                     catch_up.needless_copies = catch_up.needless_copies.saturating_add(1);
                     catch_up.is_congested |= catch_up.needless_copies >= COPIES_MAX;
                 } else {
                     *offset = next_offset;
+                    effects.reason(|| Reason::ChunkWanted { bytes: Count(next_offset) });
                     // A follower that starts again may as well receive the latest snapshot.
                     (catch_up.is_receiving, catch_up.needless_copies) = (next_offset > 0, 0);
                     self.send_to(follower, effects);
                 }
             }
             Pace::Probe { .. } | Pace::Replicate | Pace::Snapshot { .. } => {
+                effects.reason(|| Reason::LateResponse);
                 effects.event(Event::Ignored { from: follower, reason: Ignored::OldAnswer });
             }
         }

@@ -8,6 +8,7 @@
 use super::log::{Conflict, Entries, Payload, Snapshot};
 use super::membership::Membership;
 use super::message::{Envelope, ReadId};
+use crate::reason::Reason;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
 use std::sync::Arc;
 
@@ -394,6 +395,15 @@ pub trait Sink<C> {
     #[inline]
     fn event(&mut self, event: Event) {
         self.push(Effect::Event(event));
+    }
+
+    /// Takes the reason for a decision. Only a sink that wants it calls the function.
+    #[inline]
+    #[doc(hidden)]
+    fn reason(&mut self, _reason: impl FnOnce() -> Reason)
+    where
+        Self: Sized,
+    {
     }
 }
 

@@ -10,12 +10,14 @@ use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
 use super::switches;
+use crate::reason::Reason;
 use crate::types::{EntryId, NodeId, Term};
 use std::sync::Arc;
 
 impl<C: Clone> Server<C> {
     /// The election timer expired: no leader was heard for an election timeout.
     pub(super) fn time_out(&mut self, effects: &mut impl Sink<C>) {
+        effects.reason(|| Reason::TimerExpired);
         if !switches::may_stand(self.bugs, self.memberships.may_vote(self.id, self.commit_index)) {
             // Learners and removed servers wait until they hear a leader, however long that takes.
             // Until then they name none to clients.
@@ -144,13 +146,18 @@ impl<C: Clone> Server<C> {
             Role::PreCandidate { round, votes } if *round == answers => {
                 if granted && !votes.contains(&voter) {
                     votes.push(voter);
+                    effects.reason(|| Reason::PreVoteCounted { votes: votes.len().into() });
                     self.stand_if_winning(effects);
+                } else {
+                    effects
+                        .reason(|| if granted { Reason::VoteRepeated } else { Reason::VoteDenied });
                 }
             }
             Role::Follower { .. }
             | Role::PreCandidate { .. }
             | Role::Candidate { .. }
             | Role::Leader(_) => {
+                effects.reason(|| Reason::ElectionOver);
                 effects.event(Event::Ignored { from: voter, reason: Ignored::OldAnswer });
             }
         }
@@ -178,6 +185,7 @@ impl<C: Clone> Server<C> {
         if !switches::may_stand(self.bugs, self.membership().is_voter(self.id)) {
             return effects.event(Event::Ignored { from: leader, reason: Ignored::NoVote });
         }
+        effects.reason(|| Reason::TakesOver);
         self.start_election(Campaign::Transfer, effects);
     }
 
@@ -228,6 +236,10 @@ impl<C: Clone> Server<C> {
         match refusal {
             None => {
                 self.vote_for(candidate);
+                effects.reason(|| {
+                    let (EntryId { index, term }, own) = (last, self.log.last());
+                    Reason::VoteGranted { index, term, last: own.index, own: own.term }
+                });
                 effects.event(Event::VoteGranted { candidate, term });
             }
             Some(reason) => effects.event(Event::VoteRefused { candidate, term, reason }),
@@ -263,11 +275,15 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         let Role::Candidate { votes } = &mut self.role else {
+            effects.reason(|| Reason::ElectionOver);
             return effects.event(Event::Ignored { from: voter, reason: Ignored::OldAnswer });
         };
         if granted && rules::is_another_vote(self.bugs, votes, voter) {
             votes.push(voter);
+            effects.reason(|| Reason::VoteCounted { votes: votes.len().into() });
             self.become_leader_if_elected(effects);
+        } else {
+            effects.reason(|| if granted { Reason::VoteRepeated } else { Reason::VoteDenied });
         }
     }
 
@@ -291,6 +307,7 @@ impl<C: Clone> Server<C> {
         // the first heartbeat.
         if switches::begins_with_noop(self.bugs) {
             self.append_own(Payload::Noop, effects);
+            effects.reason(|| Reason::NoOp { index: last.next() });
         }
         self.send_heartbeats(effects);
     }

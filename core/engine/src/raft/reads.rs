@@ -9,6 +9,7 @@ use super::message::{Message, ReadId};
 use super::role::{Forwarded, PendingRead, Role};
 use super::rules;
 use super::server::Server;
+use crate::reason::Reason;
 use crate::types::{LogIndex, NodeId};
 
 /// The maximum number of forwarded reads a follower remembers. It refuses the oldest one if there
@@ -24,13 +25,19 @@ impl<C: Clone> Server<C> {
     pub(super) fn read(&mut self, id: ReadId, kind: ReadKind, effects: &mut impl Sink<C>) {
         match (&self.role, kind) {
             (Role::Leader(_), ReadKind::Lease) if self.holds_lease() => {
+                effects.reason(|| Reason::LeaseHeld { index: self.commit_index });
                 effects.push(Effect::ReadReady { id, index: self.commit_index });
             }
             (Role::Leader(_), ReadKind::Lease | ReadKind::Index) => {
+                effects.reason(|| match kind {
+                    ReadKind::Lease => Reason::NoLease,
+                    ReadKind::Index => Reason::ReadWaits,
+                });
                 self.queue_read(id, None, effects);
             }
             (Role::Follower { leader: Some(leader) }, ReadKind::Index) => {
                 let leader = *leader;
+                effects.reason(|| Reason::ReadForwarded { leader });
                 if self.forwarded.len() >= FORWARDED_MAX {
                     let oldest = self.forwarded.remove(0);
                     self.refuse_read(oldest.id, effects);
@@ -90,7 +97,10 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         if self.is_leader() {
+            effects.reason(|| Reason::ReadWaits);
             self.queue_read(id, Some(asker), effects);
+        } else {
+            effects.reason(|| Reason::OnlyForLeader);
         }
     }
 
@@ -104,6 +114,8 @@ impl<C: Clone> Server<C> {
         if let Some(at) = self.forwarded.iter().position(|read| read.sent_as == id) {
             let Forwarded { id, .. } = self.forwarded.remove(at);
             effects.push(Effect::ReadReady { id, index });
+        } else {
+            effects.reason(|| Reason::LateResponse);
         }
     }
 

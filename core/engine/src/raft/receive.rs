@@ -6,6 +6,7 @@ use super::message::{Campaign, Envelope, Message};
 use super::server::Server;
 use super::snapshot::Part;
 use super::switches;
+use crate::reason::Reason;
 use crate::types::{NodeId, Term};
 
 impl<C: Clone> Server<C> {
@@ -35,6 +36,7 @@ impl<C: Clone> Server<C> {
                 Message::RequestPreVote { .. } | Message::RequestPreVoteResponse { .. }
             );
             if switches::teaches_term(self.bugs, is_pre_vote) {
+                effects.reason(|| Reason::NewerTerm { own: self.current_term, term });
                 self.enter_term(term);
                 self.become_follower(None, effects);
             }
@@ -114,28 +116,34 @@ impl<C: Clone> Server<C> {
         message: &Message<C>,
         effects: &mut impl Sink<C>,
     ) {
+        let own = self.current_term;
         match *message {
             // A candidate of an earlier term: its vote is refused.
             Message::RequestVote { last, .. } => {
+                effects.reason(|| Reason::OldRequest { own, term });
                 self.handle_request_vote(from, term, last, effects);
             }
             // The same for a pre-vote.
             Message::RequestPreVote { last, round } => {
+                effects.reason(|| Reason::OldRequest { own, term });
                 self.handle_request_pre_vote(from, term, last, round, effects);
             }
             // A former leader: its entries are refused.
             Message::AppendEntries { prev, round, .. } => {
+                effects.reason(|| Reason::OldRequest { own, term });
                 let outcome = Err(self.mismatch(from, prev, effects));
                 let round = switches::round_of_old_request(self.bugs, round);
                 self.send(from, Message::AppendEntriesResponse { outcome, round }, effects);
             }
             // A former leader: its snapshot is not installed.
             Message::InstallSnapshot { last, .. } => {
+                effects.reason(|| Reason::OldRequest { own, term });
                 let answer = Message::InstallSnapshotResponse { last, next_offset: 0 };
                 self.send(from, answer, effects);
             }
             // The senders of these do not wait for a response.
             Message::TimeoutNow | Message::ReadIndex { .. } => {
+                effects.reason(|| Reason::OldMessage { own, term });
                 effects.event(Event::Ignored { from, reason: Ignored::OldRequest });
             }
             // A vote of an earlier election, which does not count in this one.
@@ -148,6 +156,7 @@ impl<C: Clone> Server<C> {
             | Message::AppendEntriesResponse { .. }
             | Message::InstallSnapshotResponse { .. }
             | Message::ReadIndexResponse { .. } => {
+                effects.reason(|| Reason::OldMessage { own, term });
                 effects.event(Event::Ignored { from, reason: Ignored::OldAnswer });
             }
         }

@@ -9,6 +9,7 @@ use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
 use super::switches;
+use crate::reason::{Count, Reason};
 use crate::types::{EntryId, LogIndex, NodeId};
 
 /// AppendEntries RPC, receiver implementation. Rule 1 is in `receive.rs`.
@@ -64,23 +65,29 @@ impl<C: Clone> Server<C> {
         }
         // Rule 2: refuse if the log has no entry that matches `prev`.
         if !rules::prev_matches(self.bugs, &self.log, prev) {
+            effects.reason(|| self.why_mismatch(prev));
             return Err(self.mismatch(leader, prev, effects));
         }
         // Rules 3 and 4: remove entries that conflict, and append the new ones.
-        if !entries.is_empty() {
-            if self.log.last_index() == prev.index && entries.len() == received.len() {
-                // The usual case: the whole message continues the log, so nothing can conflict.
-                self.log.adopt(received);
-                self.batch.receive(prev.index, received);
-                self.note_appended(prev, entries, effects);
-            } else {
-                self.append_missing(prev, entries, effects);
-            }
+        if entries.is_empty() {
+            effects.reason(|| match received.len() {
+                0 => Reason::Heartbeat { index: verified },
+                _ => Reason::AlreadyHas { index: verified },
+            });
+        } else if self.log.last_index() == prev.index && entries.len() == received.len() {
+            // The usual case: the whole message continues the log, so nothing can conflict.
+            self.log.adopt(received);
+            self.batch.receive(prev.index, received);
+            self.note_appended(prev, entries, effects);
+        } else {
+            self.append_missing(prev, entries, effects);
         }
         // Rule 5: commit what the leader has committed, as far as this request has verified the log.
         let last = self.log.last_index();
         let limit = rules::commit_limit(self.bugs, leader_commit, verified, last);
         if limit > self.commit_index {
+            let first = self.commit_index.next();
+            effects.reason(|| Reason::LearnsCommit { first, index: limit, commit: leader_commit });
             self.commit_up_to(limit, effects);
         }
         Ok(switches::acknowledged(self.bugs, verified, last))
@@ -105,6 +112,7 @@ impl<C: Clone> Server<C> {
                 }
             }
         }
+        effects.reason(|| Reason::AlreadyHas { index: known.index });
     }
 }
 
@@ -213,6 +221,7 @@ impl<C: Clone> Server<C> {
     ) {
         let last = self.log.last_index();
         let Role::Leader(leader) = &mut self.role else {
+            effects.reason(|| Reason::OnlyForLeader);
             return effects.event(Event::Ignored { from: follower, reason: Ignored::OldAnswer });
         };
         let Some(at) = leader.position(follower) else {
@@ -224,9 +233,11 @@ impl<C: Clone> Server<C> {
             Proof::ToBeTried(index) => {
                 one.heard = true;
                 one.set_back(index.next());
+                effects.reason(|| Reason::BacksUp { index: one.next_index });
                 return self.try_now(at, effects);
             }
             Proof::None => {
+                effects.reason(|| Reason::LateResponse);
                 let reason = Ignored::OldAnswer;
                 return effects.event(Event::Ignored { from: follower, reason });
             }
@@ -247,6 +258,7 @@ impl<C: Clone> Server<C> {
                 // A snapshot continues when the follower responds to its chunks.
                 let takes_snapshot = matches!(one.pace, Pace::Snapshot { .. });
                 if news {
+                    effects.reason(|| Reason::Matched { index });
                     // It has installed an earlier snapshot. It must get the end of this one, too.
                     one.catch_up.is_receiving |= takes_snapshot;
                     // One more copy of an entry below the commit index changes nothing.
@@ -254,6 +266,8 @@ impl<C: Clone> Server<C> {
                         self.advance_commit_index(effects);
                     }
                     self.advance_pending_change(effects);
+                } else {
+                    effects.reason(|| Reason::NothingNew { index, known: one.match_index });
                 }
                 if takes_snapshot {
                     self.note_response_in_transfer(at, index, round);
@@ -266,9 +280,11 @@ impl<C: Clone> Server<C> {
                 if switches::heeds_late_refusals(self.bugs) {
                     one.set_back(hint);
                 } else if !(is_trusted && one.refused(mismatch, hint)) {
+                    effects.reason(|| Reason::LateResponse);
                     let reason = Ignored::OldAnswer;
                     return effects.event(Event::Ignored { from: follower, reason });
                 }
+                effects.reason(|| Reason::BacksUp { index: one.next_index });
             }
         }
         self.send_to(follower, effects);
@@ -285,6 +301,13 @@ impl<C: Clone> Server<C> {
         // Most responses do not complete a majority, and the one that does often completes it for
         // the whole log. Neither case needs a sort.
         if !membership.has_majority_beyond(self.commit_index, self.reached(leader)) {
+            if self.commit_index < last {
+                effects.reason(|| {
+                    let index = self.commit_index.next();
+                    let (copies, voters) = self.copies_of(index, leader);
+                    Reason::NoMajority { index, copies, voters }
+                });
+            }
             return;
         }
         let is_next = last == self.commit_index.next();
@@ -298,6 +321,15 @@ impl<C: Clone> Server<C> {
             .log
             .term_at(index)
             .is_some_and(|term| rules::commits_by_counting(self.bugs, term, self.current_term));
+        effects.reason(|| {
+            let (first, (copies, voters)) =
+                (self.commit_index.next(), self.copies_of(index, leader));
+            if counts {
+                Reason::Committed { first, index, copies, voters }
+            } else {
+                Reason::OldEntry { index, own: self.current_term }
+            }
+        });
         if counts {
             self.commit_up_to(index, effects);
             self.membership_committed(effects);
@@ -324,6 +356,26 @@ impl<C: Clone> Server<C> {
         Mismatch { prev_index: prev.index, conflict }
     }
 
+    fn why_mismatch(&self, EntryId { index, term }: EntryId) -> Reason {
+        match self.log.term_at(index) {
+            Some(own) => Reason::PrevDiffers { index, term, own },
+            None => Reason::PrevMissing { index, last: self.log.last_index() },
+        }
+    }
+
+    /// The number of voters that the leader counts as holders of an entry, and that of all voters.
+    #[cold]
+    fn copies_of(&self, index: LogIndex, leader: &Leader) -> (Count, Count) {
+        let (mut reached, mut copies, mut voters) = (self.reached(leader), 0, 0);
+        for server in self.membership().members() {
+            if self.membership().is_voter(server) {
+                copies += u64::from(index <= reached(server));
+                voters += 1;
+            }
+        }
+        (Count(copies), Count(voters))
+    }
+
     /// Removes all entries from `from` on, if there are any.
     pub(super) fn truncate_from(&mut self, from: LogIndex, effects: &mut impl Sink<C>) {
         let last = self.log.last();
@@ -344,6 +396,8 @@ impl<C: Clone> Server<C> {
     fn note_appended(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
         self.log_changed(prev.index.next());
         effects.event(Event::Appended { prev, last: self.log.last() });
+        effects
+            .reason(|| Reason::Appended { first: prev.index.next(), index: self.log.last_index() });
         for (at, entry) in entries.iter().enumerate() {
             if let Payload::Membership(membership) = &entry.payload {
                 self.note_membership(prev.index.plus(at).next(), membership, effects);

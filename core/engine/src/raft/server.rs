@@ -9,6 +9,7 @@ use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::role::{Forwarded, Leader, Role};
 use super::switches;
+use crate::reason::Reason;
 use crate::rng::Rng;
 use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
@@ -261,6 +262,11 @@ impl<C: Clone> Server<C> {
         Self { limits, size_of: SizeOf(size_of), ..self }
     }
 
+    #[cfg(feature = "lab")]
+    pub(crate) fn forget_bugs(&mut self) {
+        self.bugs = BugSet::NONE;
+    }
+
     /// The way to change a server. What follows from `input` is added to `effects`.
     #[expect(clippy::inline_always, reason = "a service around it has a step of its own: one call")]
     #[inline(always)]
@@ -340,6 +346,7 @@ impl<C: Clone> Server<C> {
     }
 
     fn heartbeat_and_serve_reads(&mut self, effects: &mut impl Sink<C>) {
+        effects.reason(|| Reason::Heartbeats);
         self.send_heartbeats(effects);
         // If this server has become the only voter, no response will arrive to trigger this.
         self.serve_reads(effects);

@@ -9,6 +9,7 @@ use super::message::Message;
 use super::rules;
 use super::server::Server;
 use super::switches;
+use crate::reason::{Count, Reason};
 use crate::types::{EntryId, LogIndex, NodeId};
 use std::sync::Arc;
 
@@ -59,6 +60,7 @@ impl<C: Clone> Server<C> {
         if !rules::is_news(self.bugs, last.index, self.commit_index) {
             // This server was not behind, or has caught up by entries in the meantime. Everything
             // the snapshot covers is already committed here.
+            effects.reason(|| Reason::SnapshotOld { index: last.index, commit: self.commit_index });
             self.incoming = None;
             let answer = Message::AppendEntriesResponse { outcome: Ok(last.index), round: 0 };
             return self.send(leader, answer, effects);
@@ -81,7 +83,7 @@ impl<C: Clone> Server<C> {
             self.incoming = None;
             let snapshot = Arc::new(Snapshot { last, membership: membership.clone(), data });
             if !effects.can_restore(&snapshot) {
-                return;
+                return effects.reason(|| Reason::Stopped);
             }
             self.install(snapshot, effects);
             let answer = Message::AppendEntriesResponse { outcome: Ok(last.index), round: 0 };
@@ -90,6 +92,7 @@ impl<C: Clone> Server<C> {
         // Rule 4: respond, and wait for more. A chunk that arrives too early, or twice, is ignored.
         // The response says which one is missing.
         let next_offset = incoming.bytes.len() as u64;
+        effects.reason(|| Reason::SnapshotPartial { bytes: Count(next_offset) });
         self.send(leader, Message::InstallSnapshotResponse { last, next_offset }, effects);
     }
 
