@@ -10,6 +10,7 @@ pub(crate) mod frame;
 pub mod history;
 pub mod life;
 pub(crate) mod options;
+mod reasons;
 pub mod time;
 pub mod trace;
 pub mod view;
@@ -127,6 +128,17 @@ impl Session {
     /// Everything about one server.
     pub fn inspect(&self, server: u32) -> Result<Ts<ServerView>, JsValue> {
         to_js(&view::server(self.node(server)?, self.core.world().now()))
+    }
+
+    /// The content of the snapshot on a server's disk; none if there is none.
+    pub fn snapshot(&self, server: u32) -> Result<Option<Ts<view::SnapshotView>>, JsValue> {
+        self.core
+            .world()
+            .node(NodeId(server))
+            .and_then(view::snapshot)
+            .as_ref()
+            .map(to_js)
+            .transpose()
     }
 
     /// All logs from index `from` to `to`, limited to the entries that exist; with 0 and 0 the last

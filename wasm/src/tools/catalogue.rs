@@ -5,6 +5,7 @@ use crate::session::{event_kind, options};
 use crate::tools::history_file;
 use kvraft_debugger::node::HANDED_OVER;
 use kvraft_engine::raft::BugId;
+use kvraft_engine::reason::Reason;
 use kvraft_engine::sentence::Vocabulary;
 use kvraft_sim::{challenge, check, console, nemesis, scenario, sim};
 use serde::Serialize;
@@ -29,6 +30,8 @@ struct SimulatorCatalogue {
     errors: Vec<&'static str>,
     /// The codes of the words in errors.
     words: Vec<&'static str>,
+    /// The code of each reason, and the names of its values.
+    reasons: &'static [&'static str],
     /// The kinds of events.
     events: Vec<&'static str>,
     /// The id of each bug, and of the checker that reports it.
@@ -48,6 +51,7 @@ pub fn catalogue_of_simulator() -> Result<JsValue, JsValue> {
     let catalogue = SimulatorCatalogue {
         errors: VOCABULARIES.iter().flat_map(|one| one.codes.concat()).collect(),
         words: words.iter().map(|word| word.code).collect(),
+        reasons: Reason::SHAPES,
         events: event_kind::ALL.to_vec(),
         bugs: BugId::ALL.iter().map(|bug| (bug.id(), bug.documented_judge())).collect(),
         rules: nemesis::rules(),

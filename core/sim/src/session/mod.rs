@@ -18,6 +18,10 @@ mod reader;
 
 mod life;
 
+mod explain;
+
+mod stations;
+
 mod export;
 
 mod observed;
@@ -27,6 +31,8 @@ pub use long_run::CallWindow;
 pub use reader::{Difference, Reader};
 pub use record::{Happened, LineError, Recorded};
 pub use run::Place;
+#[doc(hidden)]
+pub use stations::Station;
 pub use timeline::{Branch, BranchId, MARKS_MAX, Mark, MarkKind};
 
 /// Deprecated: the earlier name of [`EntryStage`].

@@ -22,6 +22,12 @@ pub struct Place {
     pub events: u64,
 }
 
+impl Place {
+    /// After every place of any run.
+    pub(super) const END: Self =
+        Self { taken: u64::MAX, done: usize::MAX, tick: Tick(u64::MAX), events: u64::MAX };
+}
+
 /// A world with its judges and the script it follows.
 #[derive(Clone, Debug)]
 pub(super) struct Run {

@@ -162,10 +162,8 @@ impl MarkKind {
 /// A branch and all branches it came from, each with the place up to which it is identical with the
 /// first.
 pub(super) fn lineage(branches: &[Branch], branch: BranchId) -> Vec<(BranchId, Place)> {
-    const END: Place =
-        Place { taken: u64::MAX, done: usize::MAX, tick: Tick(u64::MAX), events: u64::MAX };
-    let mut lineage = vec![(branch, END)];
-    let mut limit = END;
+    let mut lineage = vec![(branch, Place::END)];
+    let mut limit = Place::END;
     let mut current = branch;
     while let Some((origin, place)) = branches[current.position()].origin {
         limit = limit.min(place);

@@ -23,14 +23,30 @@ impl World {
         let elapsed = self.now.since(client.clock);
         client.clock = self.now;
         if elapsed > 0 && !matches!(input, ClerkInput::Tick { .. }) {
-            client.clerk.step(ClerkInput::Tick { elapsed }, &mut self.clerk_effects);
+            self.step_clerk(at, ClerkInput::Tick { elapsed });
         }
-        client.clerk.step(input, &mut self.clerk_effects);
+        self.step_clerk(at, input);
         self.carry_out_clerk_effects(at);
         if self.clients[at].clerk.request().is_none() {
             self.call_next(at);
         }
         self.set_client_alarm(at);
+    }
+
+    #[inline]
+    fn step_clerk(&mut self, at: usize, input: ClerkInput) {
+        let (clerk, known) = (&mut self.clients[at].clerk, self.clerk_effects.len());
+        let reply = if let ClerkInput::Reply { from, number, .. } = input {
+            Some((from, number))
+        } else {
+            None
+        };
+        let reason = clerk.step_with_reason(input, &mut self.clerk_effects);
+        if let (Some(decisions), Some(reason)) = (&mut self.decisions, reason) {
+            decisions.peer = reply.map(|(from, _)| from.into());
+            let number = reply.map_or(clerk.last_number(), |(_, number)| number);
+            decisions.add_of_clerk((clerk.id(), number), reason, self.clerk_effects.get(known));
+        }
     }
 
     #[inline]
@@ -91,9 +107,9 @@ impl World {
     }
 
     fn call(&mut self, at: usize, command: Command) {
+        self.clients[at].clock = self.now;
+        self.step_clerk(at, ClerkInput::Call(command.clone()));
         let client = &mut self.clients[at];
-        client.clock = self.now;
-        client.clerk.step(ClerkInput::Call(command.clone()), &mut self.clerk_effects);
         client.operation = Some(self.history.len());
         let (id, number) = (client.clerk.id(), client.clerk.last_number());
         let operation = Operation {

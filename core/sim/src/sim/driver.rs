@@ -5,9 +5,10 @@ use super::event::Event;
 use super::message::{Address, Packet};
 use super::rules;
 use super::world::World;
-use kvraft_engine::kv::{Applied, KvEffect, KvSink, Op, Reply, Request};
+use kvraft_engine::kv::{Applied, Execution, KvEffect, KvSink, Op, Reply, Request};
 use kvraft_engine::raft::{self, Envelope, Write, WriteId};
-use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
+use kvraft_engine::reason::Reason;
+use kvraft_engine::types::{ClientId, LogIndex, NodeId, RequestNumber};
 use std::collections::VecDeque;
 
 /// The surroundings of a server during one step.
@@ -17,6 +18,7 @@ pub(super) struct Driver<'a> {
     pub(super) server: NodeId,
     pub(super) disk: &'a mut Disk,
     pub(super) outbox: &'a mut VecDeque<(WriteId, Address, Packet)>,
+    pub(super) skipped: &'a mut Vec<LogIndex>,
     pub(super) effects_until_crash: &'a mut Option<u64>,
     /// Whether the server has crashed in this step. Its further effects are discarded.
     pub(super) has_crashed: bool,
@@ -38,9 +40,28 @@ impl KvSink for Driver<'_> {
             }
         }
     }
+
+    #[inline]
+    fn reason(
+        &mut self,
+        request: Option<(ClientId, RequestNumber)>,
+        reason: impl FnOnce() -> Reason,
+    ) {
+        if self.world.decisions.is_some() {
+            self.decide(request, reason());
+        }
+    }
 }
 
 impl Driver<'_> {
+    #[cold]
+    #[inline(never)]
+    fn decide(&mut self, request: Option<(ClientId, RequestNumber)>, reason: Reason) {
+        if let (Some(decisions), false) = (&mut self.world.decisions, self.has_crashed) {
+            decisions.add(self.server.into(), request, reason);
+        }
+    }
+
     /// A server that cannot write must stop, because it could not keep its promises.
     #[inline(never)]
     fn write(&mut self, id: WriteId, write: Write<Op>) {
@@ -81,13 +102,25 @@ impl Driver<'_> {
 
     #[inline(never)]
     fn reply(&mut self, client: ClientId, number: RequestNumber, reply: Reply) {
-        if self.may_act() {
+        if self.has_crashed {
+            return;
+        }
+        let message = self.may_act().then(|| self.world.next_message());
+        if let Some(decisions) = &mut self.world.decisions {
+            decisions.add_reply((client, number.call()), &reply, message);
+        }
+        if message.is_some() {
             self.world.transmit(self.server.into(), client.into(), Packet::Reply { number, reply });
         }
     }
 
     #[inline(never)]
     fn report(&mut self, event: raft::Event) {
+        if self.world.decisions.is_some()
+            && let Some(reason) = Reason::of(&event)
+        {
+            self.decide(None, reason);
+        }
         if !self.has_crashed {
             self.world.elections += u64::from(matches!(event, raft::Event::ElectionStarted { .. }));
             self.world.journal.raft(self.world.now, self.server, event);
@@ -96,6 +129,9 @@ impl Driver<'_> {
 
     #[inline]
     fn report_applied(&mut self, mut applied: Applied) {
+        if applied.outcome == Execution::Duplicate {
+            self.note_skipped(applied.id.index);
+        }
         if let Some(request) = &mut applied.request
             && request.number.call() != request.number
         {
@@ -104,6 +140,15 @@ impl Driver<'_> {
         if !self.has_crashed {
             self.world.journal.applied(self.world.now, self.server, applied);
         }
+    }
+
+    /// Entries in a snapshot are forgotten, so that the list does not outgrow the log.
+    #[cold]
+    fn note_skipped(&mut self, index: LogIndex) {
+        if let Some(snapshot) = &self.disk.durable().snapshot {
+            self.skipped.retain(|earlier| snapshot.last.index < *earlier && *earlier < index);
+        }
+        self.skipped.push(index);
     }
 
     /// Whether the server lives to carry out one more effect on its disk or the network.

@@ -109,7 +109,10 @@ impl World {
 
     #[inline(never)]
     fn lose(&mut self, slot: usize, loss: Loss) {
-        let Some(InFlight { id, from, to, .. }) = self.messages[slot] else { return };
+        let Some(InFlight { id, from, to, ref parcel, .. }) = self.messages[slot] else { return };
+        if let Some(decisions) = &mut self.decisions {
+            decisions.add_unhandled((from, to), parcel, Some(loss));
+        }
         self.messages[slot] = None;
         self.free_slots.push(slot);
         self.emit(Event::Dropped { message: id, from, to, loss });
@@ -137,6 +140,9 @@ impl World {
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(super) fn hand_to_server(&mut self, at: usize, from: Address, parcel: Packet) {
         if self.nodes[at].status == Status::Paused {
+            if let Some(decisions) = &mut self.decisions {
+                decisions.add_unhandled((from, self.nodes[at].id.into()), &parcel, None);
+            }
             return self.nodes[at].inbox.push_back((from, parcel));
         }
         match parcel {

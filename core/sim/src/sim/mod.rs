@@ -40,6 +40,8 @@ mod agenda;
 
 mod journal;
 
+mod decisions;
+
 mod world;
 
 mod trial;
@@ -69,6 +71,8 @@ pub use action::{Action, DiskFault, MessageAction, Outcome, Shares, Work};
 pub use action_error::ActionError;
 pub use action_text::quoted;
 pub use client::{Client, Keys, Operation, Workload};
+#[doc(hidden)]
+pub use decisions::Decision;
 pub use disk::{Disk, DiskMode};
 pub use event::Event;
 pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};

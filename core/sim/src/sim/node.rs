@@ -5,7 +5,7 @@ use super::message::{Address, Packet};
 use super::options::Options;
 use kvraft_engine::kv::{KvServer, Op};
 use kvraft_engine::raft::{self, WriteId};
-use kvraft_engine::types::{NodeId, Tick};
+use kvraft_engine::types::{LogIndex, NodeId, Tick};
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -49,6 +49,8 @@ pub struct Node {
     pub(super) effects_until_crash: Option<u64>,
     /// Messages that arrived during a pause, oldest first.
     pub(super) inbox: VecDeque<(Address, Packet)>,
+    /// The entries that it has skipped as duplicates since its start, ascending, for display.
+    pub(super) skipped: Vec<LogIndex>,
 }
 
 impl Node {
@@ -70,6 +72,12 @@ impl Node {
     /// The options of its next start.
     pub(crate) fn options(&self) -> &Options {
         &self.options
+    }
+
+    /// Whether it has applied this entry of its log without executing it, as a duplicate.
+    #[doc(hidden)]
+    pub fn has_skipped(&self, index: LogIndex) -> bool {
+        self.skipped.binary_search(&index).is_ok()
     }
 
     /// Its disk.

@@ -10,6 +10,7 @@ use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
 use super::world::{Due, World};
 use kvraft_engine::kv::{KvInput, KvServer};
 use kvraft_engine::raft::{self, Input};
+use kvraft_engine::reason::Reason;
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::NodeId;
 use std::sync::Arc;
@@ -92,9 +93,12 @@ impl World {
         if self.nodes[at].status == Status::Crashed {
             return;
         }
+        if let Some(decisions) = &mut self.decisions {
+            decisions.begin_input(&input);
+        }
         // The nodes are set aside, so that the effects can change the rest of the world.
         let mut nodes = std::mem::take(&mut self.nodes);
-        let Node { id, server, disk, outbox, effects_until_crash, timer_started, .. } =
+        let Node { id, server, disk, outbox, skipped, effects_until_crash, timer_started, .. } =
             &mut nodes[at];
         let ticked = server.raft().timer().saturating_sub(elapsed);
         let mut driver = Driver {
@@ -102,6 +106,7 @@ impl World {
             server: *id,
             disk,
             outbox,
+            skipped,
             effects_until_crash,
             has_crashed: false,
         };
@@ -151,6 +156,11 @@ impl World {
             Synced::Durable { first, last } => (first, last),
         };
         self.journal.persisted(now, server, last);
+        if let Some(decisions) = &mut self.decisions {
+            let (index, term) = (node.disk.last_index(), node.disk.durable().current_term);
+            decisions.peer = None;
+            decisions.add(server.into(), None, Reason::Persisted { index, term });
+        }
         if node.disk.wants_sync() {
             self.start_sync(at);
         }
@@ -205,12 +215,16 @@ impl World {
         node.effects_until_crash = None;
         node.outbox.clear();
         node.inbox.clear();
+        node.skipped.clear();
         node.alarm = None;
         self.reboot(at);
         // Crashes count even without an action at this moment: a planned one, or one because of a
         // full disk.
         self.disturbances.0 += 1;
         self.disturbances.1 = self.now;
+        if let Some(decisions) = &mut self.decisions {
+            decisions.add(id.into(), None, Reason::Crashed);
+        }
         self.emit(Event::Crashed { server: id });
         if lost > 0 {
             self.emit(Event::WritesLost { server: id, count: lost });
@@ -231,6 +245,12 @@ impl World {
         (node.clock, node.clock_rest) = (self.now, 0);
         node.timer_started = self.now;
         let server = node.id;
+        if let Some(decisions) = &mut self.decisions {
+            let raft = node.raft();
+            let (index, term, commit) =
+                (raft.log().last_index(), raft.current_term(), raft.commit_index());
+            decisions.add(server.into(), None, Reason::Restarted { index, term, commit });
+        }
         self.emit(Event::Restarted { server });
         self.set_alarm(at);
     }

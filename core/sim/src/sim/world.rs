@@ -3,6 +3,7 @@
 
 use super::agenda::Agenda;
 use super::client::{Client, Operation, Values, Workload};
+use super::decisions::{Decision, Decisions};
 use super::disk::Disk;
 use super::event::Event;
 use super::journal::Journal;
@@ -12,7 +13,7 @@ use super::node::{Node, Status};
 use super::options::Options;
 use super::setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
 use kvraft_engine::kv::{Clerk, ClerkEffect};
-use kvraft_engine::raft::ChangeRefused;
+use kvraft_engine::raft::{BugSet, ChangeRefused};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::tape::Tape;
 use kvraft_engine::types::{ClientId, NodeId, Tick};
@@ -80,6 +81,8 @@ pub struct World {
     pub(super) history: Tape<Operation>,
     pub(super) compaction: Compaction,
     pub(super) journal: Journal,
+    /// None unless they are collected.
+    pub(super) decisions: Option<Decisions>,
     /// See [`Counts`].
     pub(super) rpcs: u64,
     pub(super) elections: u64,
@@ -141,6 +144,7 @@ impl World {
             history: Tape::default(),
             compaction: Compaction::default(),
             journal: Journal::default(),
+            decisions: None,
             rpcs: 0,
             elections: 0,
             disturbances: (0, Tick(0)),
@@ -169,6 +173,7 @@ impl World {
                 outbox: VecDeque::new(),
                 effects_until_crash: None,
                 inbox: VecDeque::new(),
+                skipped: Vec::new(),
             });
             world.set_alarm(position(id));
         }
@@ -276,6 +281,22 @@ impl World {
 
     pub(super) fn emit(&mut self, event: Event) {
         self.journal.add(self.now, event);
+    }
+}
+
+/// For the explanation of a step.
+impl World {
+    /// The decisions since the last call. The first call begins to collect them.
+    pub(crate) fn take_decisions(&mut self) -> Vec<Decision> {
+        self.decisions.replace(Decisions::default()).unwrap_or_default().list
+    }
+
+    /// Switches all teaching bugs off, and keeps the state.
+    pub(crate) fn forget_bugs(&mut self) {
+        self.setup.bugs = BugSet::NONE;
+        for node in &mut self.nodes {
+            node.server.forget_bugs();
+        }
     }
 }
 

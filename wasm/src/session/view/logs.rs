@@ -48,6 +48,9 @@ pub struct EntryView {
     /// The new members, if the entry changes them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub members: Option<MembersView>,
+    /// True if this server has applied the entry without executing it, because it is a duplicate.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub is_skipped: Option<bool>,
 }
 
 /// The members of the cluster.
@@ -89,7 +92,13 @@ fn log(node: &Node, from: u64, to: u64) -> LogView {
         commit_index: raft.commit_index().0,
         last_applied: raft.last_applied().0,
         durable_index: node.disk().last_index().0.min(raft.log().last_index().0),
-        entries: entries.iter().map(entry).collect(),
+        entries: (start.0 + 1..)
+            .zip(entries.iter())
+            .map(|(index, one)| EntryView {
+                is_skipped: node.has_skipped(LogIndex(index)).then_some(true),
+                ..entry(one)
+            })
+            .collect(),
     }
 }
 

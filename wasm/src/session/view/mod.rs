@@ -20,10 +20,11 @@ pub(crate) use self::client::result;
 pub use self::client::{ClientView, OperationView, OutcomeName, client, operation};
 pub use self::command::{AnswerView, CommandView};
 pub use self::logs::{EntryView, LogView, LogsView, MembersView, logs};
-pub(crate) use self::numbers::{id, party};
+pub(crate) use self::numbers::{asked, id, party};
 pub use self::server::{
     DiskView, PairView, PeerView, RoleName, ServerView, SessionView, Status, WaitingView, server,
 };
+pub(crate) use self::server::{SnapshotView, snapshot};
 pub use self::text::answer;
 pub(crate) use self::text::{VALUE_SHOWN, command, cut};
 

@@ -21,7 +21,7 @@ pub(crate) fn party(address: Address) -> f64 {
 
 /// The number of a request; none for an entry that was in the log at the start, because it has no
 /// client.
-pub(super) fn asked(number: RequestNumber) -> Option<u64> {
+pub(crate) fn asked(number: RequestNumber) -> Option<u64> {
     Some(number.call().0).filter(|&number| number != u64::MAX)
 }
 

@@ -2,7 +2,8 @@
 
 use super::numbers::{asked, id, ids, small};
 use super::text::{VALUE_SHOWN, answer, cut};
-use kvraft_engine::kv::Op;
+use kvraft_engine::kv::snapshot::decode;
+use kvraft_engine::kv::{Op, Sessions, Store};
 use kvraft_engine::raft::{self, Pace, Role, without_count};
 use kvraft_engine::types::{NodeId, Tick};
 use kvraft_sim::sim::Node;
@@ -65,6 +66,17 @@ pub struct ServerView {
     pub store_keys: u32,
     pub sessions: Vec<SessionView>,
     pub waiting: Vec<WaitingView>,
+    /// The reads that wait outside the log. Their `term` is 0, and so is `index` until it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reads: Option<Vec<WaitingView>>,
+}
+
+/// The content of a snapshot, cut like that of a server.
+#[derive(Debug, Clone, Serialize, Tsify)]
+pub struct SnapshotView {
+    pub store: Vec<PairView>,
+    pub store_keys: u32,
+    pub sessions: Vec<SessionView>,
 }
 
 #[derive(Debug, Clone, Serialize, Tsify)]
@@ -91,6 +103,9 @@ pub struct DiskView {
     pub queue: Vec<[u64; 4]>,
     /// Writes that the disk has reported as durable, but that a crash would lose.
     pub claimed: u32,
+    /// The snapshot on the disk: index and term of the last entry it covers, and its bytes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub snapshot: Option<[u64; 3]>,
 }
 
 #[derive(Debug, Clone, Serialize, Tsify)]
@@ -163,31 +178,23 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
             pending_writes: small(node.disk().pending()),
             queue: node.disk().queue().take(WRITES_SHOWN).map(write).collect(),
             claimed: small(node.disk().claimed()),
+            snapshot: durable.snapshot.as_deref().map(extent),
         },
-        snapshot: raft.snapshot().map(|snapshot| {
-            [snapshot.last.index.0, snapshot.last.term.0, snapshot.data.len() as u64]
-        }),
+        snapshot: raft.snapshot().map(|snapshot| extent(snapshot)),
         store_keys: small(server.store().len()),
-        store: server
-            .store()
-            .iter()
-            .take(KEYS_SHOWN)
-            .map(|(key, value)| PairView {
-                key: cut(key, VALUE_SHOWN),
-                value: cut(value, VALUE_SHOWN),
-                whole_key: key.char_indices().nth(VALUE_SHOWN).map(|_| String::from(&**key)),
-                is_cut: value.char_indices().nth(VALUE_SHOWN).map(|_| true),
-            })
-            .collect(),
-        sessions: server
-            .sessions()
-            .iter()
-            .map(|(client, number, result)| SessionView {
-                client: client.0,
-                number: asked(number).unwrap_or(0),
-                result: answer(result),
-            })
-            .collect(),
+        store: pairs(server.store()),
+        sessions: sessions(server.sessions()),
+        reads: Some(
+            server
+                .reads()
+                .map(|(request, index)| WaitingView {
+                    index: index.map_or(0, |index| index.0),
+                    term: 0,
+                    client: request.client.0,
+                    number: request.call().0,
+                })
+                .collect(),
+        ),
         waiting: server
             .waiting()
             .map(|(index, waiting)| WaitingView {
@@ -198,6 +205,44 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
             })
             .collect(),
     }
+}
+
+/// The snapshot on a server's disk; none if there is none, or if it cannot be decoded.
+pub(crate) fn snapshot(node: &Node) -> Option<SnapshotView> {
+    let (store, table) = decode(&node.disk().durable().snapshot.as_ref()?.data)?;
+    Some(SnapshotView {
+        store: pairs(&store),
+        store_keys: small(store.len()),
+        sessions: sessions(&table),
+    })
+}
+
+fn extent(snapshot: &raft::Snapshot) -> [u64; 3] {
+    [snapshot.last.index.0, snapshot.last.term.0, snapshot.data.len() as u64]
+}
+
+fn pairs(store: &Store) -> Vec<PairView> {
+    store
+        .iter()
+        .take(KEYS_SHOWN)
+        .map(|(key, value)| PairView {
+            key: cut(key, VALUE_SHOWN),
+            value: cut(value, VALUE_SHOWN),
+            whole_key: key.char_indices().nth(VALUE_SHOWN).map(|_| String::from(&**key)),
+            is_cut: value.char_indices().nth(VALUE_SHOWN).map(|_| true),
+        })
+        .collect()
+}
+
+fn sessions(table: &Sessions) -> Vec<SessionView> {
+    table
+        .iter()
+        .map(|(client, number, result)| SessionView {
+            client: client.0,
+            number: asked(number).unwrap_or(0),
+            result: answer(result),
+        })
+        .collect()
 }
 
 fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> [u64; 4] {
