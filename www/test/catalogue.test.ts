@@ -12,6 +12,10 @@ import { SETTINGS } from '../src/engine/settings.ts';
 import type { LineView } from '../src/engine/evidence.ts';
 import { DEBUGGER_WORDS, tellDebugger } from '../src/i18n/debugger-words.ts';
 import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
+import { reasons } from '../src/i18n/en/reasons.ts';
+import { reasonText } from '../src/simulation/reason-text.ts';
+import { decisionOf } from '../src/engine/decisions.ts';
+import { translator } from '../src/i18n/translate.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
 import { lineWords } from '../src/own-raft/trace/line-text.ts';
 import { speechIn } from '../src/own-raft/speech.ts';
@@ -83,4 +87,14 @@ test("the museum has the core's bugs, each with the same judge", () => {
   const exhibits = JSON.parse(exhibitFiles().get('index.json') ?? '[]') as readonly Exhibit[];
   expect(simulator.bugs.length).toBeGreaterThan(50);
   expect(new Map(exhibits.map(({ id, judge }) => [id, judge]))).toEqual(new Map(simulator.bugs));
+});
+
+test('each reason of the core has its sentences, which use only its values', () => {
+  const parties = { party: 1, peer: 2, to: 3, client: 1, number: 1, reply: 0, answer: undefined, step: undefined };
+  const decisions = simulator.reasons.map((shape) => decisionOf({ ...parties, shape, values: [] }));
+  const keys = Object.keys(reasons).filter((key) => !/^(part|bug)\./.test(key));
+  expect(keys.sort()).toEqual(decisions.flatMap(({ code }) => [code, `${code}.why`]).sort());
+  for (const language of ['en', 'zh-CN'] as const)
+    for (const decision of decisions)
+      expect(Object.values(reasonText(decision, translator(language))).join()).not.toMatch(/[{}]/);
 });

@@ -51,11 +51,11 @@ function toStart(session: Session): void {
 }
 
 /** The place may be in the middle of its tick. Passing it would make it the past, where a line begins a branch. */
-function goTo(session: Session, tick: number, { events, actions }: Pick<PlacedLine, 'events' | 'actions'>): void {
-  if (session.now() !== tick || events < session.event_count() || actions < session.action_count()) {
+export function goTo(session: Session, tick: number, { events, actions }: { events: number; actions?: number }): void {
+  if (session.now() !== tick || events < session.event_count() || (actions ?? Infinity) < session.action_count()) {
     if (tick === 0) toStart(session);
     else session.seek(tick - 1);
   }
   while (session.event_count() < events && session.now() <= tick) if (!session.step()) break;
-  if (session.now() < tick || session.action_count() < actions) session.seek(tick);
+  if (session.now() < tick || session.action_count() < (actions ?? 0)) session.seek(tick);
 }

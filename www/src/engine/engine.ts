@@ -25,11 +25,13 @@ import type {
   ScenarioView,
   ServerView,
   Session,
+  SnapshotView,
   ToldView,
   ViolationView,
 } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
-import { repeatIn, type BranchRecord, type PlacedLine } from './branch-record.ts';
+import { goTo, repeatIn, type BranchRecord, type PlacedLine } from './branch-record.ts';
+import { decisionOf, stationOf, type Decision, type Station } from './decisions.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
 import { givenCommit, termsOf, type PastCommit } from './past-commit.ts';
@@ -58,6 +60,7 @@ export type {
   ScenarioView,
   ServerView,
   ShrinkView,
+  SnapshotView,
   ToldView,
   ViolationView,
 };
@@ -274,6 +277,16 @@ export class Engine {
     const causes = end < 0 ? events.length : end;
     return { cause: events.slice(0, causes), effects: events.slice(causes) };
   }
+  /** The decisions in the step that has this event; if `isCorrect`, those of servers without bugs. */
+  decisions(event: number, isCorrect = false): readonly Decision[] {
+    return this.#session.decisions(event, isCorrect).map(decisionOf);
+  }
+  stations({ client, number }: Pick<OperationView, 'client' | 'number'>): readonly Station[] {
+    return this.#session.stations(client, number).map(stationOf);
+  }
+  snapshot(server: number): SnapshotView | undefined {
+    return this.#session.snapshot(server);
+  }
   /** What happened to an entry; undefined if that part of the past is gone. */
   life(index: number, term: number): EntryLife | undefined {
     const session = this.#session;
@@ -368,6 +381,10 @@ export class Engine {
   /** Goes to the moment at which this many events have happened. */
   seekEvent(events: number): void {
     this.#session.seek_event(events);
+  }
+  /** The same at a known tick, also in the future. */
+  goTo(tick: number, events: number): void {
+    goTo(this.#session, tick, { events });
   }
   stepBack(): boolean {
     return this.#session.step_back();

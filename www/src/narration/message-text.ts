@@ -95,7 +95,8 @@ export function fieldsOf(
       return [
         term,
         yesNo('field.accepted', message.a === 1),
-        [t(message.a === 1 ? 'field.match' : 'field.conflict'), String(message.b)],
+        // A refusal has a conflictIndex even if only its term was too old. The inspector gives the real reason.
+        ...(message.a === 1 ? [[t('field.match'), String(message.b)] as const] : []),
       ];
     case 'client-request':
       return [[t('field.number'), String(message.a)]];

@@ -292,9 +292,10 @@ export class KvraftApp extends LitElement implements PageState {
   override render(): TemplateResult {
     const lab = this.#lab;
     const { t } = lab;
+    const { server } = this.#layout;
     const isLesson = !this.#layout.isShown;
     return html`
-      ${(isLesson && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
+      ${((isLesson || server.shown) && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.own ? nothing : this.#lessons.wayBack(t)}
@@ -302,7 +303,7 @@ export class KvraftApp extends LitElement implements PageState {
         ${isLesson || this.own ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
       ${announcer}
-      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : wholePage(this, this.#layout, this.#contents(t))}</main>
+      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : (server.shown?.render(server.close) ?? wholePage(this, this.#layout, this.#contents(t)))}</main>
       ${this.#parts < PARTS ? nothing : this.#above(t)}
     `;
   }
@@ -361,7 +362,7 @@ export class KvraftApp extends LitElement implements PageState {
       },
       'so-far': { view: html`<kvraft-so-far></kvraft-so-far>`, beside: this.#promises(t) },
       inspect: {
-        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} store-first ?closable=${!this.#layout.choices.has('inspect')}></kvraft-inspector>`),
+        view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} opens ?closable=${!this.#layout.choices.has('inspect')}></kvraft-inspector>`),
       },
       'space-time': { view: html`<kvraft-spacetime .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>` },
       history: { view: html`${this.#fileBar(t)}<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },

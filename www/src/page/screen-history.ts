@@ -17,6 +17,8 @@ interface Entry {
   readonly home?: number | undefined;
   /** The experiment of the lesson in the entry before. */
   readonly experiment?: Experiment;
+  /** Whether a server of this run is open. */
+  readonly isServerOpen?: boolean;
 }
 
 export const historyEntry = (): Entry => (history.state as Entry | null) ?? {};

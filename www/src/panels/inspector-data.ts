@@ -2,12 +2,30 @@
  * Reads what the inspector shows about the selected thing: after changes, and in portions if the core must simulate the
  * run again.
  */
-import type { EntryLife, Engine, ServerView, MessageField, MessageStory } from '../engine/engine.ts';
+import type { ClientView, EntryLife, Engine, MessageField, MessageStory } from '../engine/engine.ts';
 import { fateOf, rowOf } from '../run/entry-fate.ts';
 import { leaderOf, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { decodeMoments, isOver, stationsOf, type LifeMoment } from '../engine/entry-moments.ts';
-import type { Subject } from './inspector.ts';
+import { readServer, type ServerState } from './server/server-state.ts';
+import { explainStep, type ExplainedStep } from '../simulation/reason-text.ts';
+import type { EntrySubject } from './entry-life.ts';
 import type { Selection } from '../ui/view-events.ts';
+
+/** The selected thing with all its facts. */
+export type Subject =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'server'; readonly server: ServerState; readonly chosen: boolean }
+  | { readonly kind: 'client'; readonly client: ClientView }
+  | EntrySubject
+  | {
+      readonly kind: 'message';
+      readonly message: MessageInFlight;
+      readonly underWay: boolean;
+      readonly fields: readonly MessageField[];
+      readonly story: MessageStory | undefined;
+      /** The steps of its cause and of its arrival. */
+      readonly reasons: readonly (ExplainedStep | undefined)[];
+    };
 
 /** Real ms per update for reading an entry's life; and events read at a time. */
 const BUDGET = 8;
@@ -24,6 +42,7 @@ interface Telling {
   readonly key: string;
   fields: readonly MessageField[];
   story: MessageStory | undefined;
+  reasons?: readonly (ExplainedStep | undefined)[];
   underWay: boolean;
 }
 
@@ -65,7 +84,7 @@ export class Inspection {
         return { kind: 'client', client: engine.client(selection.id) };
       case 'server':
         if (view.servers.length < selection.id) break;
-        return { kind: 'server', server: inspect(engine, view, selection.id), chosen: true };
+        return { kind: 'server', server: readServer(engine, selection.id), chosen: true };
       case undefined:
         break;
       default:
@@ -74,7 +93,7 @@ export class Inspection {
     const leader = leaderOf(view);
     return leader === undefined
       ? { kind: 'none' }
-      : { kind: 'server', server: inspect(engine, view, leader.id), chosen: false };
+      : { kind: 'server', server: readServer(engine, leader.id), chosen: false };
   }
 
   #message(
@@ -92,10 +111,11 @@ export class Inspection {
       // Both change only when the message arrives.
       if (underWay) telling.fields = engine.fields(selected.id);
       telling.story = engine.story(selected.id, message.sent);
+      telling.reasons = [telling.story?.cause[0], telling.story?.effects[0]].map((event) => event && explainStep(engine, event.sequence));
       telling.underWay = underWay;
     }
     this.#telling = telling;
-    return { kind: 'message', message, underWay, fields: telling.fields, story: telling.story };
+    return { kind: 'message', message, underWay, fields: telling.fields, story: telling.story, reasons: telling.reasons ?? [] };
   }
 
   #entry(
@@ -158,10 +178,4 @@ export class Inspection {
     this.#reading?.life?.free();
     this.#reading = undefined;
   }
-}
-
-/** The timer as in the ring, because the core's own value is only as recent as the server's last event. */
-function inspect(engine: Engine, view: ClusterView, id: number): ServerView {
-  const due = view.servers[id - 1]?.timerDue ?? -1;
-  return { ...engine.inspect(id), timer: due < 0 ? undefined : Math.max(0, due - view.now) };
 }

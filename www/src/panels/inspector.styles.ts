@@ -34,10 +34,8 @@ export const inspectorStyles = css`
     font-size: var(--size-1);
     color: var(--muted);
   }
-  .pair {
-    display: grid;
-    grid-template-columns: 1fr 1fr;
-    gap: 0 var(--gap-5);
+  kvraft-server {
+    margin-top: var(--gap-1);
   }
   section {
     margin-top: var(--gap-3);
@@ -66,7 +64,6 @@ export const inspectorStyles = css`
     justify-content: space-between;
     align-items: baseline;
     gap: 0.625rem;
-    /* As high as a row with a link, so that two lists side by side stay level. */
     min-height: calc(1.5rem + 2px);
     line-height: 1.5rem;
     padding: 1px 0.25rem;
@@ -92,13 +89,6 @@ export const inspectorStyles = css`
   }
   td {
     overflow-wrap: anywhere;
-  }
-  /* A change of mode must not change the widths of the columns. */
-  .peers {
-    table-layout: fixed;
-  }
-  .peers th:last-child {
-    width: 34%;
   }
   td.number,
   th.number {
@@ -187,9 +177,6 @@ export const inspectorStyles = css`
     white-space: normal;
   }
   @media (pointer: coarse), (max-width: 999px) {
-    .pair h3 small {
-      flex-basis: 100%;
-    }
     dl div {
       align-items: center;
       min-height: 2.125rem;

@@ -1,32 +1,22 @@
 /** Shows everything about one server, client, entry or message. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { ClientView, ServerView, MessageStory } from '../engine/engine.ts';
+import type { ClientView } from '../engine/engine.ts';
 import type { MessageInFlight, Party } from '../engine/frame.ts';
-import { grouped, isTextKey, timeText } from '../i18n/translate.ts';
+import { timeText } from '../i18n/translate.ts';
 import { messageItems } from '../cluster/menu-items.ts';
 import { describe, fieldsOf, messageName, partyName } from '../narration/message-text.ts';
 import { Translated } from '../ui/translated.ts';
 import { inspectorStyles } from './inspector.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { entryPage, link, tickLink, type EntrySubject } from './entry-life.ts';
+import { entryPage, link, tickLink } from './entry-life.ts';
 import { messageFields, messageStory } from './message-story.ts';
+import './server/server.ts';
+import type { ServerState } from './server/server-state.ts';
+import { sayIn } from './server/texts.ts';
+import type { CallId } from '../run/command.ts';
+import { Inspection, type Subject } from './inspector-data.ts';
 import { signal } from '../ui/view-events.ts';
-
-/** The selected thing with all its facts. */
-export type Subject =
-  | { readonly kind: 'none' }
-  | { readonly kind: 'server'; readonly server: ServerView; readonly chosen: boolean }
-  | { readonly kind: 'client'; readonly client: ClientView }
-  | EntrySubject
-  | {
-      readonly kind: 'message';
-      readonly message: MessageInFlight;
-      readonly underWay: boolean;
-      /** The message's fields, as [name, value]. */
-      readonly fields: readonly (readonly [string, string])[];
-      readonly story: MessageStory | undefined;
-    };
 
 /** Virtual ms during which a changed value stays highlighted. */
 const FRESH = 60;
@@ -46,6 +36,9 @@ export class KvraftInspector extends Translated {
   /** The messages in flight, as text for readers who do not see the ring. */
   declare flight: readonly MessageInFlight[];
   declare now: number;
+
+  /** Reads the subject. It belongs to this view, so that both are fetched together. */
+  readonly inspection = new Inspection();
 
   #shown = '';
   #values = new Map<string, { value: string; tick: number }>();
@@ -74,13 +67,14 @@ export class KvraftInspector extends Translated {
         return this.#message(subject);
       case 'entry':
         this.#remember('entry');
-        return html`${entryPage(subject, this.#followButton(), t)} ${this.#flight()}`;
+        return html`${entryPage(subject, this.#followButton(), t)}
+          ${subject.fate?.entry.number ? this.#callLink(subject.fate.entry, sayIn(t)('follow')) : nothing} ${this.#flight()}`;
       default:
         return subject satisfies never;
     }
   }
 
-  /** After another selection or a jump in time, no value counts as changed. */
+  /** After another selection, no value counts as changed. */
   #remember(subject: string): void {
     if (subject !== this.#shown) this.forget();
     this.#shown = subject;
@@ -102,11 +96,16 @@ export class KvraftInspector extends Translated {
     return this.now - (this.#values.get(label)?.tick ?? 0) < FRESH;
   }
 
-  #server(server: ServerView, chosen: boolean): TemplateResult {
+  readonly #fresh = (name: string, value: unknown): string => (this.#changed(name, String(value)) ? 'changed' : '');
+
+  /** A button that follows a call, where the host can open a server. */
+  #callLink({ client, number }: CallId, text: string): TemplateResult | undefined {
+    if (!this.hasAttribute('opens')) return undefined;
+    return html`<button class="go" data-testid="follow-call" title=${sayIn(this)('follow')} @click=${() => signal(this, 'lab-follow', { client, number })}>${text}</button>`;
+  }
+
+  #server(server: ServerState, chosen: boolean): TemplateResult {
     const { t } = this;
-    const storeFirst = this.hasAttribute('store-first');
-    const none = t('inspect.none');
-    const name = (id: number | null | undefined): string => (id == null ? none : `S${id}`);
     return html`
       <div class="title" data-hue=${hueOf(server.current_term)}>
         S${server.id}
@@ -114,65 +113,11 @@ export class KvraftInspector extends Translated {
           >${t(server.status === 'up' ? `role.${server.role}` : `status.${server.status}`)}</span
         >
         <span class="term">${t('ring.term', { term: server.current_term })}</span>
+        <button data-testid="enlarge" ?hidden=${!this.hasAttribute('opens')} @click=${() => signal(this, 'lab-open', { server: server.id })}>${sayIn(t)('enlarge')}</button>
         ${chosen ? this.#followButton() : nothing}
       </div>
       ${chosen ? nothing : html`<p class="auto">${t('inspect.auto')}</p>`}
-      ${storeFirst ? this.#store(server) : nothing}
-      <div class="pair">
-        ${this.#facts(t('inspect.durable'), t('inspect.durable.note'), [
-          ['currentTerm', String(server.current_term)],
-          ['votedFor', name(server.voted_for)],
-          [
-            t('inspect.log'),
-            server.last_index < server.first_index
-              ? t('inspect.log.none')
-              : t('inspect.log.range', { first: server.first_index, last: server.last_index }),
-          ],
-          [t('inspect.disk'), String(server.disk.last_index)],
-          [
-            t('inspect.snapshot'),
-            server.snapshot == null
-              ? none
-              : t('inspect.snapshot.size', {
-                  last: server.snapshot[0],
-                  count: server.snapshot[2],
-                  bytes: grouped(server.snapshot[2]),
-                }),
-          ],
-        ])}
-        ${this.#facts(t('inspect.volatile'), t('inspect.volatile.note'), [
-          ['commitIndex', String(server.commit_index), entryLink(server.commit_index)],
-          ['lastApplied', String(server.last_applied), entryLink(server.last_applied)],
-          [
-            t('role.leader'),
-            name(server.leader),
-            server.leader == null ? none : partyLink(server.leader),
-          ],
-          server.role === 'candidate'
-            ? [t('inspect.votes'), server.votes.map((id) => `S${id}`).join(' ')]
-            : [
-                t('inspect.timer'),
-                server.timer == null ? none : t('inspect.timer.value', { ms: server.timer }),
-              ],
-        ])}
-      </div>
-      ${this.#disk(server)}
-      ${server.peers.length === 0 ? nothing : this.#peers(server)}
-      ${storeFirst ? nothing : this.#store(server)} ${this.#sessions(server)}
-      ${
-        server.waiting.length === 0
-          ? nothing
-          : html`<section>
-              <h3>${t('inspect.waiting')}</h3>
-              ${server.waiting.map(
-                ({ client, number, index, term }) =>
-                  html`<p class="note">
-                    ${link({ kind: 'client', id: client }, t('entry.asked', { client, number }))} →
-                    ${link({ kind: 'entry', index, term }, t('life.entry.term', { index, term }))}
-                  </p>`,
-              )}
-            </section>`
-      }
+      <kvraft-server .inside=${{ server }} .link=${link} .fresh=${this.#fresh}></kvraft-server>
       ${this.#flight()}
     `;
   }
@@ -188,147 +133,13 @@ export class KvraftInspector extends Translated {
       <h3>${title} ${note === undefined ? nothing : html`<small>${note}</small>`}</h3>
       <dl>
         ${rows.map(([label, value, shown]) => {
-          // The timer changes constantly, so it is never highlighted.
-          const quiet = typeof value !== 'string' || label === this.t('inspect.timer');
-          const changed = !quiet && this.#changed(`${title} ${label}`, value);
+          const changed = typeof value === 'string' && this.#changed(`${title} ${label}`, value);
           return html`<div class=${changed ? 'changed' : ''}>
             <dt>${label}</dt>
             <dd>${shown ?? value}</dd>
           </div>`;
         })}
       </dl>
-    </section>`;
-  }
-
-  /** The disk's write queue in order, and writes that were confirmed too early. The row stays when it is empty. */
-  #disk(server: ServerView): TemplateResult {
-    const { t } = this;
-    const { queue, pending_writes: pending, claimed } = server.disk;
-    return html`<section data-testid="disk-queue">
-      <h3>${t('inspect.disk.queue')} <small>${t('inspect.disk.queue.note')}</small></h3>
-      ${pending === 0 ? html`<p class="note">${t('inspect.disk.empty')}</p>` : nothing}
-      ${queue.map(([kind, first, last, due]) => {
-        const what = [
-          t(last === 0 ? 'inspect.disk.term' : 'inspect.disk.vote', { term: first, server: last }),
-          t(first === last ? 'inspect.disk.entry' : 'inspect.disk.log', { first, last }),
-          t('inspect.disk.snapshot', { last: first, count: last, bytes: grouped(last) }),
-        ][kind];
-        const when = due === 0 ? t('inspect.disk.waits') : t('inspect.disk.due', { time: timeText(due) });
-        return html`<p class="note"><b>${what}</b> ${when}</p>`;
-      })}
-      ${
-        queue.length < pending
-          ? html`<p class="note">${t('inspect.disk.more', { count: pending - queue.length })}</p>`
-          : nothing
-      }
-      ${claimed === 0 ? nothing : html`<p>${t('inspect.disk.claimed', { count: claimed })}</p>`}
-    </section>`;
-  }
-
-  #peers(server: ServerView): TemplateResult {
-    const { t } = this;
-    return html`<section>
-      <h3>${t('inspect.peers')}</h3>
-      <table class="peers">
-        <thead>
-          <tr>
-            <th scope="col">${t('inspect.server')}</th>
-            <th scope="col" class="number">${t('inspect.next')}</th>
-            <th scope="col" class="number">${t('inspect.match')}</th>
-            <th scope="col">${t('inspect.mode')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          ${server.peers.map((peer) => {
-            const key = `peer ${peer.server}`;
-            const changed = this.#changed(key, `${peer.next_index} ${peer.match_index}`);
-            return html`<tr class=${changed ? 'changed' : ''}>
-              <td>${partyLink(peer.server)}</td>
-              <td class="number">${peer.next_index}</td>
-              <td class="number">${entryLink(peer.match_index)}</td>
-              <td>${this.#mode(peer.state)}</td>
-            </tr>`;
-          })}
-        </tbody>
-      </table>
-    </section>`;
-  }
-
-  #mode(state: string): string {
-    const key = `inspect.mode.${state}`;
-    return isTextKey(key) ? this.t(key) : state;
-  }
-
-  #store(server: ServerView): TemplateResult {
-    const { t } = this;
-    return html`<section>
-      <h3>
-        ${t('inspect.store')}
-        ${
-          server.store.length < server.store_keys
-            ? html`<small
-                >${t('inspect.store.part', {
-                  shown: server.store.length,
-                  count: server.store_keys,
-                  all: grouped(server.store_keys),
-                })}</small
-              >`
-            : nothing
-        }
-      </h3>
-      ${
-        server.store.length === 0
-          ? html`<p class="note">${t('inspect.store.empty')}</p>`
-          : html`<table data-testid="store">
-              <thead>
-                <tr>
-                  <th scope="col">${t('inspect.key')}</th>
-                  <th scope="col">${t('inspect.value')}</th>
-                </tr>
-              </thead>
-              <tbody>
-                ${server.store.map(
-                  (pair) =>
-                    html`<tr class=${this.#changed(`key ${pair.key}`, pair.value) ? 'changed' : ''}>
-                      <td class="mono">${pair.key}</td>
-                      <td class="mono">${pair.value}</td>
-                    </tr>`,
-                )}
-              </tbody>
-            </table>`
-      }
-    </section>`;
-  }
-
-  #sessions(server: ServerView): TemplateResult {
-    const { t } = this;
-    return html`<section>
-      <h3>${t('inspect.sessions')} <small>${t('inspect.sessions.note')}</small></h3>
-      ${
-        server.sessions.length === 0
-          ? html`<p class="note">${t('inspect.sessions.empty')}</p>`
-          : html`<table>
-              <thead>
-                <tr>
-                  <th scope="col">${t('inspect.client')}</th>
-                  <th scope="col" class="number">${t('inspect.number')}</th>
-                  <th scope="col">${t('inspect.result')}</th>
-                </tr>
-              </thead>
-              <tbody>
-                ${server.sessions.map(
-                  (each) =>
-                    html`<tr
-                      class=${this.#changed(`session ${each.client}`, String(each.number)) ? 'changed' : ''}
-                    >
-                      <td>${partyLink(-each.client)}</td>
-                      <td class="number">${each.number}</td>
-                      <td class="mono">${each.result}</td>
-                    </tr>`,
-                )}
-              </tbody>
-            </table>`
-      }
     </section>`;
   }
 
@@ -370,7 +181,7 @@ export class KvraftInspector extends Translated {
                   ${[...client.history].reverse().map(
                     (each) =>
                       html`<tr>
-                        <td class="number">${each.number}</td>
+                        <td class="number">${this.#callLink(each, String(each.number)) ?? each.number}</td>
                         <td class="mono">${each.command}</td>
                         <td class="mono">${each.outcome === 'pending' ? '…' : each.result}</td>
                         <td class="number">${tickLink(each.call, t)}</td>
@@ -387,7 +198,7 @@ export class KvraftInspector extends Translated {
     `;
   }
 
-  #message({ message, underWay, fields, story }: Subject & { kind: 'message' }): TemplateResult {
+  #message({ message, underWay, fields, story, reasons }: Subject & { kind: 'message' }): TemplateResult {
     const { t } = this;
     const due = t(message.lost ? 'inspect.dies' : 'inspect.due');
     const about = message.held
@@ -414,7 +225,7 @@ export class KvraftInspector extends Translated {
           ? this.#deeds(message)
           : html`<p class="note">${t(message.lost ? 'inspect.was-lost' : 'inspect.arrived')}</p>`
       }
-      ${messageFields(fields, t)} ${messageStory(story, message.id, t)} ${this.#flight()}
+      ${messageFields(fields, t)} ${messageStory(story, message.id, reasons, t)} ${this.#flight()}
     `;
   }
 
@@ -449,11 +260,6 @@ function partyLink(party: Party): TemplateResult {
   const selection =
     party < 0 ? ({ kind: 'client', id: -party } as const) : ({ kind: 'server', id: party } as const);
   return link(selection, partyName(party));
-}
-
-/** A button that selects the entry at an index, if there is one. */
-function entryLink(index: number): TemplateResult | string {
-  return index < 1 ? String(index) : link({ kind: 'entry', index }, String(index));
 }
 
 customElements.define('kvraft-inspector', KvraftInspector);

@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { EventView, MessageField, MessageStory } from '../engine/engine.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
+import { stepText, type ExplainedStep } from '../simulation/reason-text.ts';
 import { link } from './entry-life.ts';
 import { signal } from '../ui/view-events.ts';
 
@@ -32,16 +33,20 @@ export function messageFields(
 export function messageStory(
   story: MessageStory | undefined,
   message: number,
+  steps: readonly (ExplainedStep | undefined)[],
   t: Translate,
 ): TemplateResult | typeof nothing {
   if (story === undefined) return nothing;
   const { cause, effects } = story;
+  const [sent, arrived] = steps.map((step) => step && stepText(step, t)).map((said) => said && html`<p><b>${said.title}</b> ${said.more}</p>`);
   return html`<section data-testid="cause">
       <h3>${t('story.cause')}</h3>
+      ${sent}
       ${cause.length === 0 ? html`<p class="note">${t('story.timer')}</p>` : cause.map((each) => line(each, t))}
     </section>
     <section data-testid="effects">
       <h3>${t('story.effects')}</h3>
+      ${arrived}
       ${
         effects.length === 0
           ? html`<p class="note">${t('story.under-way')}</p>`

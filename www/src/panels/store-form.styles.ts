@@ -20,6 +20,9 @@ export const storeFormStyles = css`
     font-size: var(--size-3);
     font-weight: 600;
   }
+  .follow {
+    border-color: var(--ink);
+  }
   [aria-disabled='true'] {
     opacity: 0.5;
   }
@@ -92,7 +95,7 @@ export const storeFormStyles = css`
     border-radius: var(--round-2);
     background: var(--raised);
   }
-  @container (width < 600px) {
+  @container (width < 680px) {
     .form {
       gap: var(--gap-1);
       padding: var(--gap-1);
@@ -102,7 +105,7 @@ export const storeFormStyles = css`
       font-size: var(--size-2);
     }
   }
-  @container (width < 460px) {
+  @container (width < 500px) {
     .form {
       flex-wrap: wrap;
     }

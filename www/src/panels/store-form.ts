@@ -1,8 +1,9 @@
 /** The form with which a client puts, appends or gets. It only collects the request; its host sends it. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import type { Command } from '../run/command.ts';
+import type { CallId, Command } from '../run/command.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
+import { signal } from '../ui/view-events.ts';
 import { storeFormStyles } from './store-form.styles.ts';
 
 export const VERBS = ['put', 'append', 'get'] as const;
@@ -18,6 +19,7 @@ export class KvraftStoreForm extends Translated {
     clients: { attribute: false },
     key: { attribute: false },
     note: { attribute: false },
+    ownCall: { attribute: false },
     allows: { attribute: false },
     client: { state: true },
   };
@@ -31,6 +33,8 @@ export class KvraftStoreForm extends Translated {
   declare note: string | undefined;
   declare allows: ((verb: Verb) => boolean) | undefined;
   declare send: (client: number, command: Command) => unknown;
+  /** The reader's latest call, in a run whose calls can be followed. */
+  declare ownCall: (() => CallId | undefined) | undefined;
   declare choose: (key: string) => void;
   declare client: number;
 
@@ -73,6 +77,7 @@ export class KvraftStoreForm extends Translated {
             ${t(`form.${verb}`)}
           </button>`,
       )}
+      ${this.ownCall && html`<button class="follow" data-testid="follow" title=${t('form.follow.hint')} @click=${this.#follow}>${t('form.follow')}</button>`}
       <p role="status">${this.note === undefined ? nothing : html`<span>${this.note}</span>`}</p>
     </div>`;
   }
@@ -116,6 +121,17 @@ export class KvraftStoreForm extends Translated {
     if (event.target === value) this.#send('put');
     value.focus();
     value.select();
+  };
+
+  override focus(options?: FocusOptions): void {
+    void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.follow')?.focus(options));
+  }
+
+  /** A reader who has sent nothing yet follows a Put. */
+  readonly #follow = (): void => {
+    if (this.ownCall?.() === undefined) this.#send('put');
+    const call = this.ownCall?.();
+    if (call !== undefined) signal(this, 'lab-follow', call);
   };
 
   #send(verb: Verb): void {

@@ -51,9 +51,9 @@ export class ClusterPlayer<R extends ClusterRun = ClusterRun> extends Player<R> 
     run.playback.changed();
   };
 
-  /** Sends a request, and lets time run. */
-  readonly send = (client: number, command: Command): Soon<void> =>
-    after(this.#attempt(client, command), (note) => {
+  /** Sends a request, first to `server` if that is given, and lets time run. */
+  readonly send = (client: number, command: Command, server?: number): Soon<void> =>
+    after(this.#attempt(client, command, server), (note) => {
       this.#follow();
       this.#note = note;
       this.run.playback.changed();
@@ -66,9 +66,9 @@ export class ClusterPlayer<R extends ClusterRun = ClusterRun> extends Player<R> 
     this.run.playback.changed();
   };
 
-  #attempt(client: number, command: Command): Soon<() => string | false> {
+  #attempt(client: number, command: Command, server?: number): Soon<() => string | false> {
     const { run } = this;
-    const [line, leader] = [requestLine(run.view, client, command), leaderOf(run.view)?.id];
+    const [line, leader] = [requestLine(run.view, client, command, server), leaderOf(run.view)?.id];
     if (command.key === '') return () => run.t('form.no-key');
     if (!run.isReady) return () => !run.isReady && run.t('console.not-ready');
     if (!run.allows(line)) return () => run.t('form.forbidden');

@@ -9,10 +9,11 @@ import type { Step } from '../run/step.ts';
 export const RANDOM_REQUESTS = 'work 20 50 keys words gets 40 puts 50 appends 10';
 
 /** A new client is sent to the leader, because it would first try the servers one by one. */
-export function requestLine(view: ClusterView, client: number, command: Command): string {
+export function requestLine(view: ClusterView, client: number, command: Command, server?: number): string {
   const leader = leaderOf(view);
   const isNew = leader !== undefined && view.clients[client - 1]?.number === 0;
-  return `c${client} ${lineOf(command)}${isNew ? ` @${leader.id}` : ''}`;
+  const first = server ?? (isNew ? leader.id : undefined);
+  return `c${client} ${lineOf(command)}${first ? ` @${first}` : ''}`;
 }
 
 /** An instructive partition for a newcomer: the leader with a minority on one side. */

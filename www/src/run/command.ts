@@ -5,6 +5,8 @@ export type Command = CommandView;
 /** A reader's own service, or a real server, may name other errors. */
 export type Answer = AnswerView | { readonly kind: 'error'; readonly value: string };
 
+export type CallId = Pick<OperationView, 'client' | 'number'>;
+
 export interface Call {
   /** Counted from 1. */
   readonly client: number;

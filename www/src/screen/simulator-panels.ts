@@ -1,7 +1,6 @@
 /** Fills the views that need the simulator: its events, its checkers, the inspector and the diagrams. */
 import type { FileHistory } from '../diagrams/run-reader.ts';
 import type { Look } from '../diagrams/time-plot.ts';
-import { Inspection } from '../panels/inspector-data.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Selection } from '../ui/view-events.ts';
@@ -19,7 +18,6 @@ interface Choices {
 
 export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices: Choices): void {
   const { lab, narrator, playback } = screen.run;
-  const inspection = new Inspection();
   let countedAt = -Infinity;
 
   const events = screen.part('kvraft-events', (list, { all }) => {
@@ -39,6 +37,7 @@ export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices:
 
   const inspector = screen.part('kvraft-inspector', (view, { jump }) => {
     if (canWait(view, playback)) return 'later';
+    const { inspection } = view;
     if (jump) for (const each of [view, inspection]) each.forget();
     view.now = lab.view.now;
     view.subject = inspection.read(choices.selection, lab.view, lab.engine);

@@ -1,7 +1,7 @@
 /** The controls around a cluster. Each host arranges them, and its `ClusterScreen` keeps them up to date. */
 import { html, nothing, type TemplateResult } from 'lit';
 import '../panels/headline.ts';
-import { VERBS, type Verb } from '../panels/store-form.ts';
+import { VERBS, type KvraftStoreForm, type Verb } from '../panels/store-form.ts';
 import '../panels/store-key.ts';
 import '../panels/stores.ts';
 import type { ClusterPlayer } from '../player/cluster-player.ts';
@@ -19,10 +19,16 @@ const FORK = 'M3.5 14V2.5M3.5 10.5c0 -4 8 -1.5 8 -8M8.7 5L11.5 2.2L14.3 5';
 
 export const announcer = html`<div class="hidden-text" role="status" data-testid="announcer"></div>`;
 
-export function storeForm({ run, note, send, choose }: ClusterPlayer): TemplateResult | typeof nothing {
+/** With `ownCall`, the reader's latest call, it has a button that follows that call. */
+export function storeForm(
+  player: ClusterPlayer,
+  ownCall?: KvraftStoreForm['ownCall'],
+  send: KvraftStoreForm['send'] = player.send,
+): TemplateResult | typeof nothing {
+  const { run, note, choose } = player;
   const allows = (verb: Verb): boolean => run.allows(verb === 'get' ? 'get x' : `${verb} x 1`);
   if (run.clients === 0 || !VERBS.some(allows)) return nothing;
-  return html`<kvraft-store-form .clients=${run.clients} .allows=${VERBS.every(allows) ? undefined : allows} .note=${note} .send=${send} .choose=${choose}></kvraft-store-form>`;
+  return html`<kvraft-store-form .clients=${run.clients} .allows=${VERBS.every(allows) ? undefined : allows} .note=${note} .send=${send} .ownCall=${ownCall} .choose=${choose}></kvraft-store-form>`;
 }
 
 export const storeTable = ({ choose }: ClusterPlayer): TemplateResult =>

@@ -9,6 +9,7 @@ import type { KvraftInspector } from '../panels/inspector.ts';
 import type { KvraftJudges } from '../panels/judges.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
+import type { KvraftServer } from '../panels/server/server.ts';
 import type { KvraftSoFar } from '../panels/so-far.ts';
 import type { KvraftStoreForm } from '../panels/store-form.ts';
 import type { KvraftKeyChoice } from '../panels/store-key.ts';
@@ -26,6 +27,7 @@ export interface Views {
   readonly 'kvraft-logs': KvraftLogs;
   readonly 'kvraft-ring': KvraftRing;
   readonly 'kvraft-scrubber': KvraftScrubber;
+  readonly 'kvraft-server': KvraftServer;
   readonly 'kvraft-so-far': KvraftSoFar;
   readonly 'kvraft-spacetime': KvraftSpacetime;
   readonly 'kvraft-store-form': KvraftStoreForm;

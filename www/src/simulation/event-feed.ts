@@ -224,9 +224,7 @@ function teller(source: EventSource, view: ClusterView): (event: EventView) => H
   };
 }
 
-/** The most important event at the latest tick that has any; of equals, the first, which caused the others. */
-export function lastStepOf(source: EventSource, view: ClusterView): Happening | undefined {
-  const events = source.events(Math.max(0, view.eventCount - GLIMPSE), view.eventCount);
-  const latest = events.filter(({ tick }) => tick === events.at(-1)?.tick).map(teller(source, view));
-  return latest.sort((a, b) => b.weight - a.weight)[0];
+/** The latest event, for a step in which no server or Clerk has decided anything. */
+export function lastEventOf(source: EventSource, view: ClusterView): Happening | undefined {
+  return source.events(view.eventCount - 1, view.eventCount).map(teller(source, view))[0];
 }

@@ -76,7 +76,7 @@ export class Introduction {
     const { key } = this.#run;
     if (next.line !== undefined) void runLine(this.#run, next.line);
     // Only the reader chooses a key.
-    this.#run.key = key;
+    [this.#run.key, this.#lab.ownCall] = [key, undefined];
     this.#beat++;
     this.#own = this.#counts();
   }

@@ -9,6 +9,7 @@ import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { CLIENTS_MAX, SERVERS_MAX } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
+import type { CallId } from '../run/command.ts';
 import { Playback, SPEED_DEFAULT } from '../run/playback.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import { KEPT_EVENTS_MAX, type KeptRun } from './browser-storage.ts';
@@ -97,6 +98,8 @@ export class Lab {
   onstop: (() => void) | undefined;
   /** The key that the servers show. */
   key: string | undefined;
+  /** The reader's latest call. */
+  ownCall: CallId | undefined;
 
   /** A tick at which playing stops once, in addition to the end of a scenario. */
   until: number | undefined;
@@ -448,7 +451,7 @@ export class Lab {
     this.touched = false;
     this.actedAt = undefined;
     this.linesOfActions.clear();
-    this.onstop = this.key = undefined;
+    this.onstop = this.key = this.ownCall = undefined;
     if (this.guide?.place !== 'challenge') this.rules = undefined;
     else engine.keepWhole(); // a challenge counts every action
     this.#hasToldCompaction = false;

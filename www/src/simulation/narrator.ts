@@ -11,7 +11,7 @@ import type { ClusterRun, Waiting } from '../run/cluster-run.ts';
 import type { Headline } from '../run/headline.ts';
 import type { Moment } from '../run/playback.ts';
 import type { Step } from '../run/step.ts';
-import { lastStepOf, type Happening } from './event-feed.ts';
+import { lastEventOf, type Happening } from './event-feed.ts';
 import { Introduction } from './introduction.ts';
 import type { Lab } from './lab.ts';
 import { inScenario } from './scenario-words.ts';
@@ -25,6 +25,13 @@ const DWELL_SURPRISE = 4000;
 const URGENT = /^(two-leaders|stuck|lost|candidates|elected|committed|read)\b/;
 /** The real ms for which a new branch is announced while time runs. */
 const BRANCH_NEWS = 6000;
+
+let reasons: typeof import('./reason-text.ts') | undefined;
+
+/** Fetches the reasons of single steps. Until then, a step names its last event. */
+export async function fetchReasons(): Promise<void> {
+  reasons ??= await import('./reason-text.ts').catch(() => undefined);
+}
 
 export class Narrator {
   level: Level = 'newcomer';
@@ -91,10 +98,28 @@ export class Narrator {
     ];
     const second = remark ?? (this.level === 'expert' && !isAlarm ? this.latest() : more);
     const told = inScenario({ title, more: second, isAlarm, why, next }, this.#lab, this.violation?.tick);
-    const stepped = playback.hasStepped && actedAt !== view.now ? lastStepOf(engine, view) : undefined;
+    const stepped = playback.hasStepped && actedAt !== view.now ? this.#lastStep(engine) : undefined;
     const usual = this.#hasBranched(moment, changes) ? t('calm.branch') : told.more;
     const accused = this.wipes ? [] : namedIn(this.violation);
-    return { ...told, more: stepped ? this.textOf(stepped) : usual, accused, stuck, invites: name === 'turn' };
+    // A violation keeps the large line.
+    const words = stepped && isAlarm ? { more: `${stepped.title ?? ''} ${stepped.more}`.trim() } : stepped;
+    return {
+      ...told,
+      more: usual,
+      ...(words && { ...words, isTold: false, explained: title }),
+      accused,
+      stuck,
+      invites: name === 'turn',
+    };
+  }
+
+  #lastStep(engine: Engine): { readonly title?: string; readonly more: string } | undefined {
+    const { view, t, playback } = this.#lab;
+    if (reasons === undefined) void fetchReasons().then(() => reasons && playback.invalidate());
+    if (view.eventCount === 0) return undefined;
+    const said = reasons?.stepText(reasons.explainStep(engine, view.eventCount - 1), t);
+    const event = said ? undefined : lastEventOf(engine, view);
+    return said ?? (event && { more: this.textOf(event) });
   }
 
   #read(engine: Engine, { realTime, playing }: Moment, changes: Changes): void {

@@ -178,6 +178,7 @@ export class SimulatedRun implements ClusterRun, Branching {
       lab.linesOfActions.set(`${now} ${outcome.line}`, (this.#lines = joins ? this.#lines + 1 : 1));
       return outcome;
     }
+    lab.ownCall = outcome;
     lab.key = engine.actions().at(-1)?.command?.key;
     const { patience } = engine.client(outcome.client);
     const note = leaderOf(lab.view) === undefined ? 'no-leader' : this.playback.playing ? undefined : 'paused';

@@ -1,6 +1,7 @@
 /** Events from the views to the page. They bubble through shadow roots and have typed details. */
 import type { MessageInFlight } from '../engine/frame.ts';
 import type { ActionId } from '../player/actions.ts';
+import type { CallId } from '../run/command.ts';
 
 /** The selected thing, which the inspector shows. Without a selection it shows the leader. */
 export type Selection =
@@ -33,6 +34,9 @@ export interface Signals {
   /** The reader points at a name in a text, or no longer. */
   'lab-point': { readonly named: Named | undefined };
   'lab-action': { readonly id: ActionId };
+  /** Opens a server on the whole page, or follows a call through the servers. */
+  'lab-open': { readonly server: number };
+  'lab-follow': CallId;
   'lab-pause': null;
   /** The reader takes the scrubber, drags it to a tick, and releases it. */
   'lab-hold': { readonly holds: boolean };

@@ -52,21 +52,5 @@ export const entry = {
   'story.timer': 'A timer expired.',
   'story.effects': 'Effects',
   'story.under-way': 'It is still on its way.',
-  'inspect.snapshot.size':
-    '{last, plural, one {entry 1} other {entries 1–{last}}}, {count, plural, one {{bytes} byte} other {{bytes} bytes}}',
-  'inspect.store.part': '{shown} of {count, plural, one {{all} key} other {{all} keys}}',
-  'inspect.disk.queue': 'Disk queue',
-  'inspect.disk.queue.note': 'lost in a crash',
-  'inspect.disk.empty': 'Nothing is waiting to be written.',
-  'inspect.disk.term': 'term {term}',
-  'inspect.disk.vote': 'term {term}, vote for S{server}',
-  'inspect.disk.entry': 'entry {first}',
-  'inspect.disk.log': 'entries {first}–{last}',
-  'inspect.disk.snapshot': 'snapshot up to {last}, {count, plural, one {{bytes} byte} other {{bytes} bytes}}',
-  'inspect.disk.waits': 'waiting',
-  'inspect.disk.due': 'done at {time}',
-  'inspect.disk.more': 'and {count} more',
-  'inspect.disk.claimed':
-    '{count, plural, one {{count} write is} other {{count} writes are}} only in the disk’s cache, although the disk reports success.',
   'inspect.called': 'At',
 } as const;

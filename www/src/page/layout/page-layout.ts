@@ -8,6 +8,7 @@ import type { Lab } from '../../simulation/lab.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import type { PageState } from '../page-state.ts';
 import type { ScenarioSlide } from '../scenario-slide.ts';
+import { ServerHost } from '../server-host.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import { SimulatedPanels } from './shown-panels.ts';
 import { ViewChoices } from './view-choices.ts';
@@ -27,6 +28,7 @@ export class PageLayout implements ReactiveController {
   readonly screen: ClusterScreen<SimulatedRun>;
   readonly choices: ViewChoices;
   readonly shown: SimulatedPanels;
+  readonly server: ServerHost;
   readonly diagrams: DiagramChoices;
   /** The number of checked properties, and of those that are violated. */
   properties = { all: 0, broken: 0 };
@@ -42,7 +44,11 @@ export class PageLayout implements ReactiveController {
     [this.#page, this.screen, this.#lab, this.#open] = [page, screen, screen.run.lab, open];
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices);
-    this.shown.onreveal = this.takeOver;
+    this.server = new ServerHost(page, screen);
+    this.shown.onreveal = () => {
+      this.server.close();
+      this.takeOver();
+    };
     this.diagrams = new DiagramChoices(page, this.choices);
     screen.adapt = (said) => this.#adapt(said);
     screen.ontold = (changes) => this.#follow(changes);
@@ -89,7 +95,7 @@ export class PageLayout implements ReactiveController {
     if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
       return { title: this.#lab.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
     }
-    if (this.isSlide) return { ...said, scenario: undefined, next: undefined };
+    if (this.isSlide || this.server.shown) return { ...said, scenario: undefined, next: undefined };
     if (said.scenario?.ways !== undefined && said.next !== 'beside' && said.next !== 'scenarios')
       return { ...said, next: 'present' };
     return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;

@@ -1,0 +1,71 @@
+/** What is inside one server: at a moment of the run, or at a station in the middle of a step. No DOM. */
+import type { Station } from '../../engine/decisions.ts';
+import type { Engine, ServerView, SnapshotView } from '../../engine/engine.ts';
+import type { EntryView } from '../../run/entry-fate.ts';
+
+/** The number of entries that are drawn. */
+const ENTRIES = 5;
+
+export interface ServerState extends ServerView {
+  readonly entries: readonly (EntryView & { readonly index: number })[];
+  /** The content of the snapshot on its disk. */
+  readonly saved: SnapshotView | undefined;
+}
+
+/** Reads the latest entries, unless the entry at `index` would not be among them. */
+export function readServer(engine: Engine, id: number, index = Infinity): ServerState {
+  const server = engine.inspect(id);
+  const last = index + ENTRIES <= server.last_index ? Math.max(index, server.first_index) : server.last_index;
+  const first = Math.max(server.first_index, last - ENTRIES + 1);
+  const entries = last < first ? [] : (engine.logs(first, last).servers[id - 1]?.entries ?? []);
+  const saved = server.disk.snapshot && savedOn(server, engine);
+  const state = { ...server, saved, entries: entries.map((entry, at) => ({ ...entry, index: first + at })) };
+  // The core reports a crashed server as it will be after its restart.
+  return server.status === 'crashed' ? { ...state, entries: [], store: [], store_keys: 0, sessions: [] } : state;
+}
+
+/** Decoding a large snapshot takes too long for each update, so the latest one is kept. */
+const decoded = new WeakMap<Engine, { readonly key: string; readonly content: SnapshotView | undefined }>();
+
+function savedOn({ id, disk }: ServerView, engine: Engine): SnapshotView | undefined {
+  const key = [engine.branch(), id, disk.snapshot].join();
+  if (decoded.get(engine)?.key !== key) decoded.set(engine, { key, content: engine.snapshot(id) });
+  return decoded.get(engine)?.content;
+}
+
+/** The fields that stations change. */
+const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (keyof ServerState)[]])[] = [
+  [['persisted'], ['disk', 'saved']],
+  [['committed', 'learns-commit'], ['commit_index']],
+  [['applied'], ['last_applied']],
+  [
+    ['executed', 'executed-unchecked', 'duplicate'],
+    ['store', 'store_keys', 'sessions'],
+  ],
+  [['woken', 'displaced', 'released'], ['waiting']],
+  [['read-answered'], ['reads']],
+];
+
+/**
+ * The core has a state only before and after a step. In between, each field is as before the step until the station
+ * that changes it: at "commit", commitIndex is new and the store is still old.
+ */
+export function stateBetween(
+  before: ServerState,
+  after: ServerState,
+  done: readonly Station[],
+  coming: readonly Station[],
+): ServerState {
+  const has = (stations: readonly Station[], codes: readonly string[]): boolean =>
+    stations.some(({ party, code }) => party === after.id && codes.includes(code));
+  if (has(coming, ['crashed'])) return before;
+  const old = CHANGED.flatMap(([codes, fields]) => (has(coming, codes) && !has(done, codes) ? fields : []));
+  // A snapshot is taken at the end of a step.
+  if (before.first_index < after.first_index && has(done, ['committed']))
+    old.push('entries', 'first_index', 'snapshot', 'disk', 'saved');
+  const applied = done.filter(({ party, code }) => party === after.id && code === 'applied').at(-1)?.facts['index'];
+  const skips = new Set(coming.flatMap(({ code, facts }) => (code === 'duplicate' ? facts['index'] : [])));
+  const state: ServerState = { ...after, ...Object.fromEntries(old.map((field) => [field, before[field]])) };
+  const entries = state.entries.map((entry) => (skips.has(entry.index) ? { ...entry, is_skipped: false } : entry));
+  return { ...state, entries, last_applied: applied ?? state.last_applied };
+}

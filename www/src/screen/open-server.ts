@@ -1,0 +1,152 @@
+/** Fills the panel `server` of the page, a slide or a figure, and follows a call through it. Fetched on demand. */
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import type { Engine } from '../engine/engine.ts';
+import { leaderOf } from '../engine/frame.ts';
+import type { Inside } from '../panels/server/drawing.ts';
+import { Following } from '../panels/server/following.ts';
+import { kindOf, pathOf } from '../panels/server/request-path.ts';
+import { readServer } from '../panels/server/server-state.ts';
+import '../panels/server/server.ts';
+import '../panels/server/stations.ts';
+import { sayIn } from '../panels/server/texts.ts';
+import { runLines } from '../player/console.ts';
+import { changesOf, type Changes } from '../run/changes.ts';
+import type { CallId } from '../run/command.ts';
+import { isCut } from '../run/majority.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { ClusterScreen } from './cluster-screen.ts';
+
+export class OpenServer {
+  following: Following | undefined;
+  /** The servers and clients that a scenario's step is about. */
+  subject = (): readonly number[] => [];
+
+  readonly #host: LitElement;
+  readonly #screen: ClusterScreen<SimulatedRun>;
+  readonly #run: SimulatedRun;
+  readonly #changes: () => Changes;
+  /** The server that the reader has opened, with the scenario's step at that time, and the server that is shown. */
+  #chosen: { readonly id: number; readonly caption: number | undefined } | undefined;
+  #shown = 1;
+
+  constructor(host: LitElement, screen: ClusterScreen<SimulatedRun>) {
+    [this.#host, this.#screen, this.#run, this.#changes] = [host, screen, screen.run, changesOf(screen.run)];
+    const { adapt } = screen;
+    screen.adapt = (said) => {
+      this.#update();
+      return this.following?.headline(said) ?? adapt(said);
+    };
+    screen.lists.push(
+      screen.part('kvraft-server', (view) => {
+        this.#update();
+        const { engine } = this.#run.lab;
+        [view.inside, view.open] = [engine && this.#read(engine), this.open];
+      }),
+    );
+  }
+
+  readonly open = (id: number): void => {
+    this.#chosen = { id, caption: this.#run.captions?.index };
+    this.#run.playback.changed();
+  };
+
+  /** Goes to the first station of a call. */
+  follow(call: CallId): void {
+    const { lab } = this.#run;
+    if (lab.engine === undefined) return;
+    lab.playback.pause();
+    const following = (this.following = new Following(lab, lab.engine, call));
+    const move = (way: 1 | -1) => () => this.#go(following.next(way));
+    Object.assign(this.#screen.ownActions, { 'previous-caption': move(-1), 'next-caption': move(1) });
+    this.#go(0);
+    void this.#host.updateComplete.then(() =>
+      this.#host.renderRoot.querySelector<HTMLElement>('kvraft-stations')?.focus(),
+    );
+  }
+
+  stop(): void {
+    const { 'previous-caption': _back, 'next-caption': _next, ...others } = this.#screen.ownActions;
+    [this.following, this.#screen.ownActions] = [undefined, others];
+    this.open(this.#shown);
+  }
+
+  /** The stations of the followed call, with the faults if the reader `acts`. */
+  bar(acts = true): TemplateResult | undefined {
+    const [{ following }, { t, playback }] = [this, this.#run];
+    if (following === undefined) return undefined;
+    const { stations, at, step } = following;
+    const track = { kinds: stations.map(kindOf), at, step, back: following.next(-1), next: following.next(1) };
+    return html`<kvraft-stations .track=${track} .go=${this.#go}>
+      ${acts ? this.faults() : nothing}
+      <button class="plain" data-testid="play-on" @click=${() => playback.play()}>${sayIn(t)('play')}</button>
+    </kvraft-stations>`;
+  }
+
+  /** The buttons that act on the open server. */
+  faults(): unknown {
+    const [run, id, reply] = [this.#run, this.#shown, this.following?.reply];
+    const [{ view }, say] = [run, sayIn(run.t)];
+    const server = view.servers[id - 1];
+    const button = (
+      name: 'crash' | 'restart' | 'isolate' | 'heal' | 'drop' | 'compact',
+      line: string,
+      isPossible = true,
+    ): TemplateResult => {
+      const isOffered = isPossible && run.allows(line);
+      return html`<button class="fault" data-testid="fault-${name}" aria-disabled=${!isOffered} title=${name === 'drop' ? say('drop.hint') : nothing}
+        @click=${({ detail }: MouseEvent) => isOffered && detail < 2 && runLines(run, [line])}>${say(name, { s: `S${id}` })}</button>`;
+    };
+    const isDivided = view.servers.some((other) => isCut(view, id, other.id));
+    return [
+      server?.status === 'crashed' ? button('restart', `restart ${id}`) : button('crash', `crash ${id}`),
+      isDivided ? button('heal', 'heal') : button('isolate', `isolate ${id}`, 1 < view.servers.length),
+      this.following
+        ? button('drop', `drop m${reply}`, reply !== undefined)
+        : button('compact', `compact ${id}`, server?.status === 'up'),
+    ];
+  }
+
+  readonly #go = (at: number | undefined): void => {
+    if (at === undefined) return;
+    this.following?.go(at);
+    this.#chosen = undefined;
+    // This move is no reason to look for the stations again.
+    this.#changes();
+    this.#run.playback.changed();
+  };
+
+  #update(): void {
+    const [{ following }, { lab, playback }, { run, action, jump, events }] = [this, this.#run, this.#changes()];
+    if (following !== undefined && (following.engine !== lab.engine || playback.playing)) this.stop();
+    else if (following !== undefined && (action || events)) {
+      following.update(action || jump);
+      this.#host.requestUpdate();
+    }
+    if (run && following !== undefined) this.#chosen = undefined;
+  }
+
+  #read(engine: Engine): Inside {
+    const [{ following }, { view, captions }, subject] = [this, this.#run, this.subject()];
+    const chosen = this.#chosen?.caption === captions?.index || !captions?.isChosen ? this.#chosen?.id : undefined;
+    const wanted = [chosen, following?.server, ...subject, leaderOf(view)?.id, this.#shown];
+    const id = wanted.find((each) => view.servers[(each ?? 0) - 1]) ?? 1;
+    if (id !== this.#shown) this.#host.requestUpdate();
+    this.#shown = id;
+
+    const named = subject.map((party) => view.clients[-party - 1]).find(Boolean);
+    const latest =
+      named ?? view.clients.find(({ waiting }) => waiting) ?? view.clients[(this.#run.lab.ownCall?.client ?? 1) - 1];
+    const { client, number } = following?.call ?? { client: latest?.id, number: latest?.number };
+    const call = client ? engine.client(client).history.find((each) => each.number === number) : undefined;
+    // A scenario's step shows the way of its call so far.
+    const passed =
+      following?.passed ??
+      (call && captions?.isChosen ? engine.stations(call).filter(({ after }) => after <= view.eventCount) : undefined);
+    const path =
+      call &&
+      passed &&
+      pathOf(call, passed, id, following ? following.current !== undefined : passed.at(-1)?.tick === view.now);
+    const server = readServer(engine, id, path?.index);
+    return { server: following?.stateOf(server) ?? server, view, call, path, isNumbered: following !== undefined };
+  }
+}
