@@ -79,8 +79,8 @@ test('names in a caption are underlined', async ({ webkit }) => {
 test('a slide dims the same entries and servers after PageDown as when its URL opens it', async ({ webkit }) => {
   const looks = () =>
     webkit.all('.row .cell, [data-server]', (element) => {
-      const { color, opacity } = getComputedStyle(element);
-      return `${color} ${opacity}`;
+      const { color, opacity, scale } = getComputedStyle(element);
+      return `${color} ${opacity} ${scale}`;
     });
   await webkit.open('?scenario=figure-8&caption=7&lang=en');
   await webkit.shows('.dims .meant');

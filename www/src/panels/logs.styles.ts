@@ -33,9 +33,6 @@ export const logsStyles = css`
   .large .cell {
     border-width: 2px;
   }
-  .large + footer {
-    font-size: var(--size-2);
-  }
   /* Until the box and the servers are known, whatever is drawn would move. */
   .unsettled > * {
     visibility: hidden;
@@ -90,13 +87,9 @@ export const logsStyles = css`
     border: 1.5px solid var(--muted);
     border-radius: var(--round-1);
   }
+  /* Colour, fill and border all have meanings, so the other entries recede by their size. */
   .dims .row:not(.lit) .cell:not(.meant) {
-    --hue: var(--muted);
-    border-color: var(--hatch);
-    color: var(--muted);
-  }
-  .dims .row:not(.lit) .cell:is(.committed, .snapshot):not(.meant) {
-    background: var(--line);
+    scale: 0.82;
   }
   .row.quiet .slot {
     filter: grayscale(1);
@@ -183,7 +176,7 @@ export const logsStyles = css`
     grid-template: 'verb term' auto 'text text' auto / minmax(0, 1fr) auto;
     place-content: center stretch;
     padding: 0 0.3em 0 0.4em;
-    font-size: var(--text);
+    font-size: clamp(min(0.75rem, var(--text)), var(--column) / 5.5, var(--text));
     text-align: start;
   }
   .command::before {
@@ -363,9 +356,9 @@ export const logsStyles = css`
     display: flex;
     align-items: center;
     gap: var(--gap-2);
-    min-height: 2rem;
+    min-height: 2lh;
     font-size: var(--size-1);
-    line-height: 1rem;
+    line-height: calc(4 / 3);
   }
   /* Its height is a whole number of lines, so a sign that does not fit is left out whole. */
   .legend {
@@ -375,7 +368,7 @@ export const logsStyles = css`
     flex-wrap: wrap;
     column-gap: var(--gap-3);
     min-width: 0;
-    max-height: 2rem;
+    max-height: 2lh;
     overflow: hidden;
     color: var(--muted);
   }
@@ -387,7 +380,7 @@ export const logsStyles = css`
     display: flex;
     align-items: center;
     gap: 0.3125rem;
-    height: 1rem;
+    height: 1lh;
     white-space: nowrap;
   }
   :where(.legend i) {
@@ -426,10 +419,10 @@ export const logsStyles = css`
   }
   @container (max-height: 190px) {
     footer {
-      min-height: 1rem;
+      min-height: 1lh;
     }
     .legend {
-      max-height: 1rem;
+      max-height: 1lh;
     }
   }
   .over {
