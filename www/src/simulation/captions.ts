@@ -1,5 +1,5 @@
 /** The captions of a scenario: when each is said, which one holds now, and the way from one to another. No DOM. */
-import type { Core, Engine } from '../engine/engine.ts';
+import type { Core, Engine, LogsView } from '../engine/engine.ts';
 import type { Language } from '../i18n/language.ts';
 import { spreadAt } from './caption-moment.ts';
 import { textIn, type Texts } from './scenario.ts';
@@ -11,6 +11,8 @@ export interface Caption {
   readonly show: string | undefined;
   /** The part of a figure that begins here: a letter in brackets such as `(a)`, at the start of the text. */
   readonly part: string | undefined;
+  /** The ends of the logs at its tick. Only the first `SPREAD_MAX` captions have them. */
+  readonly logs?: LogsView | undefined;
 }
 
 /** The run that the captions belong to. */
@@ -28,11 +30,15 @@ export interface CaptionedRun {
 const PATIENCE = 300;
 /** The captions after so many stay at the ticks of their steps, because moving them would take too long. */
 const SPREAD_MAX = 40;
+/** The number of indexes that a caption keeps of the logs. */
+const INDEXES = 64;
 const NONE: readonly Caption[] = [];
 
 export class Captions {
   /** Whether the page shows one step at a time. False once the reader has taken over. */
   isPresented = true;
+  /** The scenario with each action at a fixed time, if it has captions and was played to its end. */
+  recording: string | undefined;
 
   readonly #run: CaptionedRun;
   #known = NONE;
@@ -50,6 +56,7 @@ export class Captions {
     this.#known = NONE;
     this.#isPartial = false;
     this.isPresented = true;
+    this.recording = undefined;
     if (scenario?.json.includes('"say"') !== true) return;
     const { core, json, until, delay, isTrusted } = scenario;
     const engine = core.play(json);
@@ -57,6 +64,7 @@ export class Captions {
     else engine.advance(until, PATIENCE);
     const [told, end] = [toldBy(engine), engine.now()];
     this.#isPartial = until === 0 || end < until;
+    if (!this.#isPartial) this.recording = engine.export();
     let before = 0;
     this.#known = told.map((caption, index) => {
       const { wait } = JSON.parse(caption.show ?? '{}') as { readonly wait?: number };
@@ -64,7 +72,8 @@ export class Captions {
       const within = (ticks: number): number => Math.min(latest, caption.tick + ticks);
       const tick =
         wait !== undefined || SPREAD_MAX <= index ? within(wait ?? 0) : spreadAt(engine, caption.tick, within(delay));
-      return { ...caption, tick: (before = Math.max(before, tick)) };
+      before = Math.max(before, tick);
+      return { ...caption, tick: before, logs: index < SPREAD_MAX ? logsAt(engine, before) : undefined };
     });
     engine.free();
   }
@@ -131,6 +140,12 @@ export class Captions {
   forgetGoal(): void {
     this.#chosen.isOnItsWay = false;
   }
+}
+
+function logsAt(engine: Engine, tick: number): LogsView {
+  engine.seek(tick);
+  const last = Math.max(0, ...engine.view().servers.map(({ lastIndex }) => lastIndex));
+  return engine.logs(Math.max(1, last - INDEXES + 1), Math.max(1, last));
 }
 
 function toldBy(engine: Engine): readonly Caption[] {

@@ -13,7 +13,7 @@ import type { CallId } from '../run/command.ts';
 import { Playback, SPEED_DEFAULT } from '../run/playback.ts';
 import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import { KEPT_EVENTS_MAX, type KeptRun } from './browser-storage.ts';
-import { storyOf, withSeed, textIn, type Story } from './scenario.ts';
+import { storyOf, withSeed, withoutCaptions, textIn, type Story } from './scenario.ts';
 import { Transcript } from '../run/transcript.ts';
 import { Travel } from './time-travel.ts';
 
@@ -202,7 +202,11 @@ export class Lab {
       this.#run({ ...this.#start, ...size, settings: trimmed(settings) });
       return;
     }
-    const json = withSettings(origin.json, settings);
+    let json = withSettings(origin.json, settings);
+    if (json !== withSettings(origin.json, this.#settings)) {
+      // The captions tell another run now, and a step may wait for something that no longer happens.
+      json = withoutCaptions(withSettings(this.captions.recording ?? json, settings), this.t('scenario.changed'));
+    }
     const engine = this.#core.play(json);
     this.#beginAgain(engine, { kind: 'file', json, link: engine.scriptLink() });
   }
@@ -373,8 +377,8 @@ export class Lab {
       throw mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.');
     }
     this.playFile(found.text, id);
-    if (0 < Object.keys(settings).length) this.configure({ ...this.settings, ...settings });
     if (seed !== undefined) this.restart({ seed });
+    if (0 < Object.keys(settings).length) this.configure({ ...this.settings, ...settings });
     return true;
   }
 

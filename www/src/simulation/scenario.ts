@@ -58,3 +58,9 @@ export function withSeed(json: string, seed: string): string {
   const file = JSON.parse(json) as Record<string, unknown>;
   return JSON.stringify({ ...file, seed });
 }
+
+/** A scenario file whose steps say nothing, with `caption` as its description. */
+export function withoutCaptions(json: string, caption: string): string {
+  const file = JSON.parse(json, (key, value: unknown) => (key === 'say' || key === 'show' ? undefined : value)) as object;
+  return JSON.stringify({ ...file, caption, source: undefined });
+}
