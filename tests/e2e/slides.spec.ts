@@ -1,6 +1,7 @@
 /** Scenarios and lessons, one step at a time. */
 import { readFileSync } from 'node:fs';
 
+import type { KvraftApp } from '../../www/src/page/app.ts';
 import { problems } from './axe.ts';
 import { LEADER, expect, overlap, test, type Page } from './lab.ts';
 
@@ -23,11 +24,9 @@ async function expectFreeLabels(page: Page, count: number): Promise<void> {
 test('a step shows its panel and labels, has a URL, and can be taken over @journey', async ({ lab, page }) => {
   await lab.open(`${STEP_7}&lang=en`);
   await expect(page.getByTestId('headline')).toContainText('still not committed');
-  await expect(page.locator('kvraft-ring, kvraft-stores')).toHaveCount(0);
+  await expect(page.locator('kvraft-stores')).toHaveCount(0);
   await expect(page.locator('[data-log="5"] .meant')).toHaveText('3');
   await expect(page.getByTestId('label').first()).toContainText('S2, entry 2 · On 3 of 5');
-  await expectFreeLabels(page, 2);
-  await page.getByTestId('all-panels').click();
   await expect(page.locator('kvraft-ring')).toBeVisible();
   await expectFreeLabels(page, 2);
 
@@ -90,8 +89,8 @@ test("a teacher's step gets its picture from its words, keeps its labels in a li
     await app.openScenario(JSON.stringify({ format: 1, title: 'Mine', servers: 3, steps, until: 300 }));
     app.pause();
   });
-  await expect(page.locator('li.placed')).toHaveText([/<b>votes<\/b>/]);
-  await expect(page.locator('kvraft-labels li:not(.placed)')).toContainText('S1, entry 9 · Not there');
+  await expect(page.locator('li.joined')).toHaveText([/<b>votes<\/b>/]);
+  await expect(page.locator('[data-testid=label]:not(.joined)')).toContainText('S1, entry 9 · Not there');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.goto(await page.getByTestId('link').inputValue());
   await page.reload();
@@ -119,7 +118,7 @@ test('a step waits until its messages have left their sender', async ({ lab, pag
 
 test('the first step has its labels and names, and a step keeps its point after a violation', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&caption=3&lang=en');
-  await expect(page.locator('li.placed')).toHaveCount(2);
+  await expect(page.getByTestId('label')).toHaveCount(2);
   await expect(page.locator('.what:visible', { hasText: 'RequestVote' })).not.toHaveCount(0);
   await lab.open('?scenario=index-reused-broken&caption=9&lang=en');
   await expect(page.getByTestId('headline')).toHaveText('C2 believes that b is 2.');
@@ -205,4 +204,65 @@ test('the dare ends with an account of the value, and opens no checker', async (
   });
   await expect(page.getByTestId('subline')).toContainText(/You wiped (S\d, ){4}S\d, so no copy is left/);
   await expect(page.locator('.pane#judges')).toHaveCount(0);
+});
+
+for (const [width, height] of [
+  [1366, 768],
+  [390, 844],
+] as const) {
+  test(`the panels and the room for labels hold still at ${width} px`, async ({ lab, page }) => {
+    await page.setViewportSize({ width, height });
+    await lab.open('?scenario=put-through-the-log&caption=1&lang=en');
+    const layouts = new Set<string>();
+    for (let step = 1; step <= 9; step++) {
+      await page.getByTestId('slide-step').fill(String(step));
+      await expect(page.getByTestId('slide-place')).toHaveText(`${step} of 9`);
+      const parts = await page.locator('kvraft-ring, kvraft-logs, kvraft-labels').all();
+      layouts.add(JSON.stringify(await Promise.all(parts.map((part) => part.boundingBox()))));
+    }
+    expect(layouts.size).toBe(1);
+  });
+}
+
+test('a dimmed entry keeps the colour of its term', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-7&caption=3&lang=en');
+  const dimmed = page.locator('.dims .row:not(.lit) .cell:not(.meant)');
+  await expect(dimmed.first()).toBeVisible();
+  const looks = await dimmed.evaluateAll((cells) => cells.map((cell) => getComputedStyle(cell).borderColor));
+  expect(new Set(looks).size).toBe(new Set(await dimmed.allTextContents()).size);
+});
+
+test('a removed entry stays for one step, struck out beside its successor', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8&caption=10&lang=en');
+  const slot = page.locator('[data-log="2"] [data-index="2"]');
+  await expect(slot.locator('.cell')).toHaveText(['2', '3']);
+  await expect(slot).toHaveAccessibleName(/term 3.*term 2.*removed/);
+  await page.getByTestId('slide-step').fill('11');
+  await expect(slot.locator('.cell')).toHaveText(['3']);
+  await lab.open('?scenario=figure-7&caption=7&lang=en');
+  await expect(page.locator('[data-log="6"] .removed')).toHaveText(['4', '4']);
+});
+
+test('the lines of a large legend do not collide', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await lab.open(`${STEP_7}&lang=zh-CN`);
+  const sign = page.locator('.large + footer .legend span').first();
+  const spacing = await sign.evaluate((it) => it.clientHeight / parseFloat(getComputedStyle(it).fontSize));
+  expect(spacing).toBeGreaterThan(1.2);
+});
+
+test('labels on a large and full stage do not freeze the slide', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('?seed=42&lang=en');
+  const file = readFileSync('../core/cli/gallery/scenarios/index-reused.json', 'utf8');
+  const full = file.replaceAll(/"panel": "\w+"/g, '"panel": ["cluster", "logs", "stores"]');
+  await page.locator('kvraft-app').evaluate((app: KvraftApp, json) => app.openScenario(json), full);
+  await page.getByTestId('slide').waitFor();
+  const session = await page.context().newCDPSession(page);
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+  await page.getByTestId('slide-step').fill('6');
+  await expectFreeLabels(page, 2);
+  const { metrics } = await session.send('Performance.getMetrics');
+  expect(metrics.find(({ name }) => name === 'ScriptDuration')?.value).toBeLessThan(0.5);
 });

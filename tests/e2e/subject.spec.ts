@@ -48,11 +48,17 @@ function makeChecker() {
       ...inside('kvraft-stores', '[data-store]'),
       ...root.querySelectorAll('.reply button:enabled, .time'),
     ];
+    const labels = inside('kvraft-labels', '[data-testid=label]');
+    const isCovering = (label: Element): boolean =>
+      [...labels, ...pictured, ...inside('kvraft-logs', '.cell')].some((other) => {
+        const [a, b] = [label.getBoundingClientRect(), other.getBoundingClientRect()];
+        return other !== label && a.left < b.right && b.left < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom;
+      });
     return [
       ...(pictured.length + others.length === 1 ? ['the picture'] : []),
-      ...inside('kvraft-labels', 'li:not(.placed)').map((label) => `room for ${label.textContent}`),
+      ...labels.filter(isCovering).map((label) => `room for ${label.textContent}`),
       ...(words.clientHeight < words.scrollHeight ? ['the end of the text'] : []),
-      ...[...pictured, ...others]
+      ...[...pictured, ...others, ...labels]
         .filter((each) => !isSeen(each))
         .map((each) => (each.cloneNode() as Element).outerHTML.slice(0, 60)),
       ...entries.filter((entry) => !isSeen(inside('kvraft-logs', entry)[0])),

@@ -1,14 +1,16 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 
 import { beforeAll, expect, test, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { withBugs } from '../src/engine/settings.ts';
 import { inScenario } from '../src/simulation/scenario-words.ts';
 import { placesOf } from '../src/panels/scrubber-marks.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
 import { runLine } from '../src/player/console.ts';
 import { Lab } from '../src/simulation/lab.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { panelsFor, stageOf } from '../src/slides/step-picture.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -91,4 +93,36 @@ test.each([
 test('numbers on the time line keep their distance and stay on it', () => {
   expect(placesOf([0, 400, 400, 410, 990, 1000], 1000, 0.125)).toEqual([0, 0.4, 0.525, 0.65, 0.875, 1]);
   expect(placesOf([1000, 1000, 1000, 1000], 1000, 0.5)).toEqual([0.25, 0.5, 0.75, 1]);
+});
+
+test.each(['sessions-in-snapshots', 'lost-reply-broken'])('without its bug, %s keeps its actions only', async (id) => {
+  const lab = await playing(id);
+  const played = (): unknown => {
+    lab.moved((engine) => engine.seek(lab.story?.until ?? 0));
+    return lab.engine?.recording();
+  };
+  const [actions, { length }] = [played(), lab.captions.list];
+  lab.configure({ ...lab.settings });
+  expect(lab.captions.list).toHaveLength(length);
+  lab.configure(withBugs(lab.settings, []));
+  expect(lab.captions.list).toHaveLength(0);
+  expect(played()).toEqual(actions);
+  expect([lab.view.violations, lab.view.clients[0]?.waiting]).toEqual([0, false]);
+  lab.playLink(lab.link());
+  expect(inScenario(USUAL, lab, undefined).scenario?.note).toMatch(/^changed by you/);
+});
+
+test('the stage of every scenario has the panels that its steps call for', async () => {
+  const names = readdirSync(new URL('../../core/cli/gallery/scenarios', import.meta.url));
+  const missing = new Set<string>();
+  for (const id of names.flatMap((name) => /^(?!index\.)(.*)\.json$/.exec(name)?.[1] ?? [])) {
+    const { list } = (await playing(id)).captions;
+    const panels = stageOf(list, 'en').panels.join().replace('terms', 'logs').replace('majority', 'cluster');
+    const unnamed = list.filter(({ show }) => !show?.includes('"panel"')).flatMap(panelsFor);
+    const hasEntries = list.some(({ say }) => /\b(entry|entries|index) \d/i.test(say.get('en') ?? ''));
+    for (const panel of hasEntries ? [...unnamed, 'logs'] : unnamed) {
+      if (!panels.includes(panel)) missing.add(`${id}: ${panel}`);
+    }
+  }
+  expect([...missing]).toEqual([]);
 });

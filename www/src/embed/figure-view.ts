@@ -24,8 +24,8 @@ import {
 } from '../screen/templates.ts';
 import { addressOf } from '../simulation/run-address.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
-import type { StepPicture } from '../slides/step-picture.ts';
-import { currentPicture, showPicture, shows } from '../slides/step-views.ts';
+import type { Stage } from '../slides/step-picture.ts';
+import { currentStage, showStep, shows } from '../slides/step-views.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { Selection } from '../ui/view-events.ts';
 import type { KvraftView } from './api.ts';
@@ -39,10 +39,7 @@ const LEAST = 120;
 
 export class FigureView extends LitElement {
   static override properties = Object.fromEntries(
-    ['options', 'problems', 'scheme', 'selection', 'hasAllPanels', 'hasAllControls'].map((name) => [
-      name,
-      { state: true },
-    ]),
+    ['options', 'problems', 'scheme', 'selection', 'hasAllControls'].map((name) => [name, { state: true }]),
   );
 
   /** Undefined while a message takes the figure's place. */
@@ -50,7 +47,6 @@ export class FigureView extends LitElement {
   declare problems: readonly InvalidAttribute[];
   declare scheme: 'light' | 'dark';
   declare selection: Selection | undefined;
-  declare hasAllPanels: boolean | undefined;
   declare hasAllControls: boolean | undefined;
   /** The page for the link "open in KVRaft Lab". */
   declare page: () => string;
@@ -58,18 +54,16 @@ export class FigureView extends LitElement {
   readonly screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, new SimulatedRun());
   readonly #lab = this.screen.run.lab;
   readonly #provider = new ContextProvider(this, { context: textsContext });
-  /** The picture of a scenario's step. */
-  #picture: StepPicture | undefined;
+  /** The stage that is rendered. */
+  #stage: Stage | undefined;
 
   constructor() {
     super();
     addSimulatorPanels(this.screen, this);
     this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
     this.screen.ontold = () => {
-      const before = [this.#views, !this.#picture].join();
-      this.#picture = currentPicture(this.#lab, this.screen.run.values);
-      showPicture(this, this.#picture, this.#lab);
-      if ([this.#views, !this.#picture].join() !== before) this.requestUpdate();
+      showStep(this, this.#lab, this.screen.run.values);
+      if (this.#stage !== currentStage(this.#lab)) this.requestUpdate();
     };
   }
 
@@ -95,10 +89,11 @@ export class FigureView extends LitElement {
 
   protected override willUpdate(): void {
     this.#provider.setValue(this.#lab.t);
+    this.#stage = currentStage(this.#lab);
   }
 
   protected override updated(): void {
-    showPicture(this, this.#picture, this.#lab);
+    showStep(this, this.#lab, this.screen.run.values);
     for (const width of ['narrow', 'wide'] as const) {
       const rows = rowsOf(this.#views, width).map(({ view, height }) =>
         view === 'form' ? 'auto' : `minmax(${LEAST}px, ${height}fr)`,
@@ -108,18 +103,16 @@ export class FigureView extends LitElement {
     if (this.options !== undefined) this.#lab.playback.invalidate();
   }
 
-  /** The views of the attribute, or else those of the scenario's step. */
+  /** The views of the attribute, or else those of the scenario. */
   get #views(): readonly KvraftView[] {
-    const [{ view = [], hasView = true } = {}, picture] = [this.options, this.#picture];
-    if (hasView || picture === undefined) return view;
+    const [{ view = [], hasView = true } = {}, stage] = [this.options, this.#stage];
+    if (hasView || stage === undefined) return view;
     const own = {
-      ring: shows(picture, 'cluster', 'majority'),
-      log: shows(picture, 'logs', 'terms'),
-      stores: shows(picture, 'stores'),
+      ring: shows(stage, 'cluster', 'majority'),
+      log: shows(stage, 'logs', 'terms'),
+      stores: shows(stage, 'stores'),
     };
-    return (['ring', 'stores', 'log'] as const).filter(
-      (each) => own[each] || (this.hasAllPanels && view.includes(each)),
-    );
+    return (['ring', 'stores', 'log'] as const).filter((each) => own[each]);
   }
 
   readonly #act = (step: Step): void =>
@@ -127,20 +120,19 @@ export class FigureView extends LitElement {
 
   protected override render(): TemplateResult | typeof nothing {
     if (this.options === undefined) return nothing;
-    const [{ view: asked, hasView, controls }, views, { player }] = [this.options, this.#views, this.screen];
+    const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
     const { t, language, title, bugs, start, view } = this.#lab;
-    const panels = html`<button class="plain" data-testid="all-panels" aria-pressed=${this.hasAllPanels === true} @click=${() => (this.hasAllPanels = !this.hasAllPanels)}>${t('view.panels')}</button>`;
     const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
     return html`<div class="face" data-controls=${controls}>
       <div class="head" part="head">
         <strong class="title" part="title" data-testid="title">${title || say(language, 'run')}</strong>
-        ${hasView || this.#picture === undefined || controls === 'none' ? nothing : panels} ${this.#hasPage ? this.#link() : nothing}
+        ${this.#hasPage ? this.#link() : nothing}
       </div>
       ${this.problems.length === 0 ? nothing : this.#notice()}
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
       <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
-      <div class="stage"><div class="views ${this.#picture !== undefined && views.length === 1 ? 'alone' : ''}" part="stage">
+      <div class="stage ${this.#stage?.labels.length && views.length === 1 ? 'alone' : ''}"><div class="views" part="stage">
         ${inRows(views).map((each) => this.#panel(each, ['left', 'right', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
         ${controls === 'full' ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels></div>

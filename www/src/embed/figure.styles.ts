@@ -145,15 +145,6 @@ export const embedStyles = css`
   kvraft-labels {
     margin-inline: 14px;
   }
-  .head > button {
-    flex: none;
-    min-height: 24px;
-    margin-inline-start: auto;
-    font-size: var(--size-1);
-  }
-  .head > [aria-pressed='true'] {
-    background: var(--tint);
-  }
   .views {
     position: relative;
     flex: 1;
@@ -268,11 +259,14 @@ export const embedStyles = css`
       grid-column: 1 / -1;
     }
     /* The room beside a single panel is for its labels. */
-    .alone :is(kvraft-logs, kvraft-stores) {
-      margin-inline-end: 32%;
+    .alone {
+      flex-direction: row;
     }
-    .alone kvraft-ring {
-      margin-inline: 17%;
+    .alone kvraft-labels {
+      width: 30%;
+      margin: 0;
+      padding-inline: 14px;
+      border-block-start: 1px solid var(--line);
     }
     .panel.left {
       grid-column: 1;

@@ -28,7 +28,7 @@ import { goroutines } from './scene-goroutines.ts';
 import { sidePanels } from './scene-panels.ts';
 import { ring, viewOf } from './scene-ring.ts';
 import { sceneStyles } from './scene.styles.ts';
-import { explained, type Scene } from './scene.ts';
+import { explained, labelsOf, type Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;
@@ -144,6 +144,7 @@ export class KvraftLesson extends Translated {
     const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
     const { t, act } = this;
     const { parts, title } = session.lesson;
+    const labels = parts.map(({ block }) => labelsOf(block)).filter(({ length }) => length > 0);
     const top = { list: t('learn.label'), title, close: sayIn(this)('close'), step: session.step, steps: parts.length };
     return html`<kvraft-slide .top=${top} .act=${{ ...act, go: (step: number) => session.go(step) }}>
       <div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
@@ -153,7 +154,7 @@ export class KvraftLesson extends Translated {
       </div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
         ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
-        <kvraft-labels .labels=${explained(scene).labels}></kvraft-labels>
+        <kvraft-labels .labels=${explained(scene).labels} .steps=${labels} ?hidden=${labels.length === 0}></kvraft-labels>
       </div>
       <div class="reply" @click=${ONLY_FIRST_CLICKS}>
         <div class="answers">${answerRow(scene)}</div>

@@ -5,6 +5,7 @@ export const sceneStyles = css`
   .stage {
     --hue: var(--muted);
     --label-size: clamp(0.875rem, min(1.3vw, 2.4vh), 1.5rem);
+    --side: clamp(14rem, 20vw, 20rem);
     position: relative;
     display: grid;
     grid-template: minmax(min-content, 1fr) / minmax(0, 1fr);
@@ -19,6 +20,24 @@ export const sceneStyles = css`
   kvraft-labels {
     grid-column: 1 / -1;
   }
+  /* Cards, ballots and goroutines replace the whole picture, and need its room. */
+  kvraft-labels:not(.side + *)::part(room) {
+    display: none;
+  }
+  @media (min-width: 1000px) and (min-height: 501px) {
+    .side + kvraft-labels {
+      grid-area: var(--labels-row, 1) / 2 / 3;
+      align-self: stretch;
+      width: var(--side);
+      padding-inline-start: var(--gap-3);
+    }
+    .stage:has(.side > :not([hidden])) {
+      --labels-row: 2;
+    }
+    .logs:has(~ kvraft-labels:not([hidden])) {
+      grid-column: 1;
+    }
+  }
   /* A quiz is not about the picture. */
   .aside > * {
     filter: grayscale(1);
@@ -31,7 +50,7 @@ export const sceneStyles = css`
     grid-area: 1 / 2;
     flex-wrap: wrap;
     gap: var(--gap-3);
-    width: clamp(14rem, 20vw, 20rem);
+    width: var(--side);
     padding-inline-start: var(--gap-3);
   }
   .side:not(:has(> :not([hidden]))) {

@@ -1,7 +1,7 @@
 /** What the pictures of a lesson need to know of a moment. Pure. */
 import type { MessageInFlight } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { namedBy, type StepPicture } from '../slides/step-picture.ts';
+import { namedBy, type Label, type StepPicture } from '../slides/step-picture.ts';
 import type { Named } from '../ui/view-events.ts';
 import type { Shot } from './film.ts';
 import type { LessonSession } from './lesson-session.ts';
@@ -29,8 +29,12 @@ export function explained({ session, phase, shot }: Scene): Pick<StepPicture, 'l
   if (block === undefined || phase !== 'told' || shot !== film.last || session.broken !== undefined || session.strayed) {
     return { labels: [], subject: [] };
   }
-  const labels = block.labels.map(({ on, text }) => ({ on: namedBy(on), text }));
+  const labels = labelsOf(block);
   return { labels, subject: 0 < block.look.length ? block.look.map(namedBy) : labels.map(({ on }) => on) };
+}
+
+export function labelsOf(block: LessonSession['block']): readonly Label[] {
+  return block?.labels.map(({ on, text }) => ({ on: namedBy(on), text })) ?? [];
 }
 
 /** The servers whose stores are hidden. The end of the step before would give the answer away, too. */

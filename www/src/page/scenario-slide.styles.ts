@@ -23,36 +23,29 @@ export const scenarioSlideStyles = css`
     position: relative;
     display: flex;
     flex: 1;
-    flex-direction: column;
+    column-gap: var(--gap-5);
     padding-block: var(--gap-2);
   }
   .slide .views {
     display: flex;
     flex: 1;
     gap: var(--gap-5);
+    min-width: 0;
     min-height: 13rem;
   }
-  /* The room beside a panel is for its labels. */
+  .slide kvraft-labels {
+    width: 20%;
+  }
   .slide kvraft-ring {
     flex: 1;
     min-width: 0;
-    margin-inline: 18%;
   }
   .slide .tables {
     display: flex;
-    flex: 0 0 66%;
+    flex: 1.1;
     flex-direction: column;
     justify-content: center;
     min-width: 0;
-  }
-  .slide kvraft-ring:has(+ .tables:not([hidden])) {
-    margin: 0;
-  }
-  .slide kvraft-ring + .tables {
-    flex: 0 0 38%;
-    margin-inline-end: 15%;
-  }
-  .slide .tables {
     --size-1: clamp(0.75rem, min(1.05vw, 1.9vh), 1.25rem);
     --size-2: calc(1.08 * var(--size-1));
     --size-3: calc(1.25 * var(--size-1));
@@ -92,10 +85,6 @@ export const scenarioSlideStyles = css`
     padding: 0;
     border-radius: 50%;
   }
-  .slide [aria-pressed='true'] {
-    background: var(--tint);
-    color: var(--ink);
-  }
   .slide :is(.previous-caption, .next-caption) {
     padding-inline: var(--gap-4);
     font-weight: 650;
@@ -108,17 +97,19 @@ export const scenarioSlideStyles = css`
     .slide kvraft-headline {
       --fixed: 11rem;
     }
-    .slide .views {
+    .slide kvraft-labels {
+      width: auto;
+    }
+    .slide :is(.stage, .views) {
       flex-direction: column;
       gap: 0;
+      min-height: auto;
     }
     .slide kvraft-ring {
-      min-height: 17rem;
-      margin: 0;
+      min-height: 15rem;
     }
     .slide .views > .tables {
-      flex: 1 0 12rem;
-      margin: 0;
+      flex: 1 0 11rem;
     }
     .slide kvraft-logs {
       min-height: 11rem;

@@ -10,8 +10,7 @@ import { storeTable } from '../screen/templates.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import '../slides/slide.ts';
-import type { StepPicture } from '../slides/step-picture.ts';
-import { currentPicture, showPicture, shows } from '../slides/step-views.ts';
+import { currentStage, showStep, shows } from '../slides/step-views.ts';
 import { withKey } from '../player/actions.ts';
 import type { PageState } from './page-state.ts';
 import { scenarioSlideStyles } from './scenario-slide.styles.ts';
@@ -27,10 +26,8 @@ export class ScenarioSlide {
   readonly #page: PageState;
   readonly #lab: Lab;
   readonly #layout: SlideLayout;
-  #picture: StepPicture | undefined;
-  /** What the last update has shown. */
-  #shown = '';
-  #hasAllPanels = false;
+  /** The step that the page has rendered. */
+  #step = -1;
 
   constructor(page: PageState, layout: SlideLayout) {
     this.#page = page;
@@ -42,12 +39,9 @@ export class ScenarioSlide {
 
   /** Call it with each update of the texts, and after the page has rendered. */
   follow(): void {
-    const lab = this.#lab;
-    this.#picture = currentPicture(lab, this.#layout.screen.run.values);
-    const shown = JSON.stringify([lab.captions.index, this.#picture?.panels]);
-    if (shown !== this.#shown) this.#page.requestUpdate();
-    this.#shown = shown;
-    showPicture(this.#page.renderRoot, this.#picture, lab);
+    if (this.#step !== this.#lab.captions.index) this.#page.requestUpdate();
+    this.#step = this.#lab.captions.index;
+    showStep(this.#page.renderRoot, this.#lab, this.#layout.screen.run.values);
   }
 
   render(headline: unknown, ofPage: Record<'language' | 'close', () => void>, t: Translate): TemplateResult {
@@ -72,7 +66,6 @@ export class ScenarioSlide {
         <button class="play" data-testid="play" aria-label=${play} title=${withKey(play, 'play')} @click=${() => playback.toggle()}>
           <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>
         </button>
-        <button class="plain" data-testid="all-panels" aria-pressed=${this.#hasAllPanels} @click=${this.#togglePanels}>${t('view.panels')}</button>
         <button class="plain" data-testid="take-over" title=${t('scenario.take-over.note')} @click=${this.#layout.takeOver}>${t('scenario.take-over')}</button>
         ${captionWays(captions.ways, t)}
       </div>
@@ -80,10 +73,10 @@ export class ScenarioSlide {
   }
 
   #stage(t: Translate): TemplateResult {
-    const [picture, all] = [this.#picture, this.#hasAllPanels];
-    const hasStores = shows(picture, 'stores') || (all && this.#lab.start.clients > 0);
-    const hasLogs = all || shows(picture, 'logs', 'terms');
-    const hasRing = all || shows(picture, 'cluster', 'majority') || !(hasLogs || hasStores);
+    const stage = currentStage(this.#lab);
+    const hasRing = shows(stage, 'cluster', 'majority');
+    const hasLogs = shows(stage, 'logs', 'terms');
+    const hasStores = shows(stage, 'stores');
     // A click on a server must not open the inspector in front of an audience.
     return html`<div class="stage" @lab-select=${(event: Event) => event.stopPropagation()}>
       <div class="views">
@@ -93,12 +86,7 @@ export class ScenarioSlide {
           ${hasStores ? html`<h3>${t('tab.stores')}</h3>${storeTable(this.#layout.screen.player)}` : nothing}
         </div>
       </div>
-      <kvraft-labels></kvraft-labels>
+      <kvraft-labels ?hidden=${!stage?.labels.length}></kvraft-labels>
     </div>`;
   }
-
-  readonly #togglePanels = (): void => {
-    this.#hasAllPanels = !this.#hasAllPanels;
-    this.#page.requestUpdate();
-  };
 }

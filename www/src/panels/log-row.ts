@@ -15,11 +15,14 @@ export type Peer = Pick<ServerView['peers'][number], 'server' | 'next_index' | '
 
 /** What a host says about the entries from `index` to `to`, or without them about a whole row. */
 export interface LogMark {
-  readonly kind: 'lit' | 'quiet' | 'conflict' | 'choice' | 'picked' | 'broken' | 'lost' | 'lacks';
+  readonly kind: 'lit' | 'quiet' | 'conflict' | 'choice' | 'picked' | 'broken' | 'lost' | 'lacks' | 'removed';
   readonly server: number;
   readonly index?: number | undefined;
   readonly to?: number | undefined;
-  /** The entry that is missing. If it is `lost`, it is drawn struck out; if the log `lacks` it, the row's note names it. */
+  /**
+   * The entry that is missing. If it is `lost`, it is struck out as a fault; if `removed`, it is struck out beside its
+   * successor; if the log `lacks` it, the row's note names it.
+   */
   readonly entry?: EntryView | undefined;
 }
 
@@ -101,19 +104,22 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
       ({ kind, index = 0, to = index }) =>
         !plan.isBars && kinds.includes(kind) && includes({ from: index, to }, own.from),
     );
-  const [lost, choice] = [markOf('lost'), markOf('choice', 'picked')];
+  const [lost, removed, choice] = [markOf('lost'), markOf('removed'), markOf('choice', 'picked')];
+  const pieceOf = (gone: EntryView | undefined): Piece =>
+    gone === undefined ? own : { ...own, kind: 'open', term: gone.term, entry: gone, look: undefined };
   const entry = lost?.entry;
-  const piece: Piece = entry === undefined ? own : { ...own, kind: 'open', term: entry.term, entry, look: undefined };
+  const piece = pieceOf(entry);
   const isSelected =
     selection?.kind === 'entry' &&
     selection.index === piece.from &&
     piece.entry !== undefined &&
     (selection.term ?? piece.term) === piece.term;
   const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''} ${markOf('lit') ? 'meant' : ''}`;
-  const cell = cellOf(piece, log, looks, drawing);
+  const cell = [removed && cellOf(pieceOf(removed.entry), log, 'removed', drawing), cellOf(piece, log, looks, drawing)];
   const words =
     entry === undefined
-      ? wordsOf(piece, log, drawing)
+      ? wordsOf(piece, log, drawing) +
+        (removed?.entry ? t('logs.gone', { text: removed.entry.text, term: removed.entry.term }) : '')
       : t('logs.lost', { text: entry.text, index: piece.from + drawing.offset });
   return html`<span
     role=${drawing.isPlain ? 'cell' : 'gridcell'}

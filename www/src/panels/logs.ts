@@ -47,7 +47,7 @@ export class KvraftLogs extends Translated {
     partial: { attribute: false },
     range: { attribute: false, hasChanged: differs },
     label: { attribute: false },
-    marks: { attribute: false },
+    marks: { attribute: false, hasChanged: differs },
     lit: { attribute: false },
     subject: { attribute: false, hasChanged: differs },
     hidesPeers: { attribute: false },

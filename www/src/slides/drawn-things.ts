@@ -1,85 +1,49 @@
-/** Measures what the cluster, the logs and the stores have drawn, so that labels can find their things and avoid the rest. */
-import type { Box, Point } from '../cluster/geometry.ts';
+/** Finds the thing of a label in the cluster, the stores or the logs. */
 import type { Named } from '../ui/view-events.ts';
-import type { Thing } from './label-place.ts';
 
 export const VIEWS = 'kvraft-ring, kvraft-logs, kvraft-stores';
+/** What a label's line must not cross: beside the view of its thing, and inside that view. */
+const BESIDE = `${VIEWS}, .side > *, .panel`;
+const INSIDE = '.server, .client, .dial, .what, .cell, .note:not(:empty)';
 
-/** What a label must not cover, by view. */
-const SOLID: Readonly<Record<string, string>> = {
-  'kvraft-ring': '.server, .client, .dial, .message, .what, .broken-mark, .handle',
-  'kvraft-logs': '.name, .cell, .note:not(:empty), .indexes span, .signs small, .legend span, .tools > *',
-  'kvraft-stores': 'tr',
-};
-/** What stands between the views, such as headings and buttons. */
-const BETWEEN = 'h3, p, .corner, .form, .stop, .panel > :not(.scene, kvraft-logs, kvraft-stores)';
-const LINES = '.link, .asking, .wall, .broken';
-/** The distance between the measured points of a line, in its own units. */
-const ALONG = 8;
-
-function inside<E extends Element>(view: Element, selector: string): E[] {
-  return [...(view.shadowRoot?.querySelectorAll<E>(selector) ?? [])];
+/** The point at which a label's line ends. */
+export interface Anchor {
+  readonly x: number;
+  readonly y: number;
+  /** Whether a level line reaches the labels' room without crossing anything. */
+  readonly isFree: boolean;
+  /** The colour of the thing's term; empty without one. */
+  readonly color: string;
 }
 
-function boxesOf(elements: readonly Element[]): DOMRect[] {
-  return elements.map((each) => each.getBoundingClientRect()).filter(({ width }) => width > 0);
-}
-
-export function solidIn(stage: Element): Box[] {
-  const drawn = [...stage.querySelectorAll(VIEWS)].flatMap((view) => inside(view, SOLID[view.localName] ?? '*'));
-  return boxesOf([...drawn, ...stage.querySelectorAll(BETWEEN)]);
-}
-
-export function linesIn(stage: Element): Point[] {
-  const lines = [...stage.querySelectorAll('kvraft-ring')].flatMap((ring) => inside<SVGGeometryElement>(ring, LINES));
-  return lines.flatMap((line) => {
-    const matrix = line.getScreenCTM() ?? undefined;
-    const at = (i: number): Point => DOMPoint.fromPoint(line.getPointAtLength(i * ALONG)).matrixTransform(matrix);
-    return Array.from({ length: Math.ceil(line.getTotalLength() / ALONG) }, (_, i) => at(i));
+/** Prefers a drawing of the thing that a line from the right can reach. Undefined if no view shows the thing. */
+export function anchorIn(stage: Element, named: Named, room: DOMRect): Anchor | undefined {
+  const anchors = [...stage.querySelectorAll(VIEWS)].flatMap((view) => {
+    const inside = (selector: string): Element[] => [...(view.shadowRoot?.querySelectorAll(selector) ?? [])];
+    const things = inside(selectorOf(named)).filter((each) => each.getBoundingClientRect().width > 0);
+    const [first, last] = [things[0], things.at(-1)];
+    if (first === undefined || last === undefined) return [];
+    const boxes = [...stage.querySelectorAll(BESIDE), ...inside(INSIDE)]
+      .filter((each) => !each.contains(view) && !each.contains(last))
+      .map((each) => each.getBoundingClientRect());
+    const { right: x, top, bottom } = last.getBoundingClientRect();
+    const color = first.matches('[data-hue="-1"]') ? '' : getComputedStyle(first).getPropertyValue('--hue');
+    // The second line passes below the later entries of a row.
+    return [(top + bottom) / 2, ...(named.indexes ? [bottom + 2] : [])].map((y) => {
+      return {
+        x,
+        y,
+        color,
+        isFree: room.top < y && !boxes.some((box) => x < box.right && box.top < y && y < box.bottom),
+      };
+    });
   });
+  return anchors.find(({ isFree }) => isFree) ?? anchors[0];
 }
 
-/**
- * The place of a thing, and the colour of its term if it has one; undefined if no view shows it. A server is looked for in the
- * cluster first. In a row, the box reaches to the last cell, so that a line from the side crosses no entry.
- */
-export function thingIn(
-  stage: Element,
-  { servers: [party = 0], indexes }: Named,
-): (Thing & { readonly color: string }) | undefined {
-  const find = (view: string, selector: string): Element[] =>
-    [...stage.querySelectorAll(view)].flatMap((each) => inside(each, selector));
+function selectorOf({ servers: [party = 0], indexes }: Named): string {
   const row = `[data-log="${party}"]`;
-  const ways =
-    indexes === undefined
-      ? [
-          find('kvraft-ring', party < 0 ? `[data-client="${-party}"]` : `[data-server="${party}"]`),
-          find('kvraft-stores', `[data-store="${party}"]`),
-          find('kvraft-logs', `${row} :is(.name, .cell, .note:not(:empty))`),
-        ]
-      : [
-          entriesFrom(
-            indexes[0] ?? 0,
-            find('kvraft-logs', `${row} .slot`),
-            find('kvraft-logs', `${row} .note:not(:empty)`),
-          ),
-        ];
-  const found = ways.find((elements) => boxesOf(elements).length > 0);
-  if (found?.[0] === undefined) return undefined;
-  const boxes = boxesOf(found);
-  const all = (side: keyof Box & keyof DOMRect): number[] => boxes.map((box) => box[side]);
-  const [left, top] = [Math.min(...all('left')), Math.min(...all('top'))];
-  const last = indexes && entriesFrom(indexes.at(-1) ?? 0, find('kvraft-logs', `${row} .slot`), []);
-  return {
-    box: { left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) },
-    end: last?.[1] && last[0]?.getBoundingClientRect().right,
-    color: found[0].matches('[data-hue="-1"]') ? '' : getComputedStyle(found[0]).getPropertyValue('--hue'),
-  };
-}
-
-/** The cells of a row from the one that covers `index`, and its note. None if the row does not show that index. */
-function entriesFrom(index: number, slots: readonly Element[], note: readonly Element[]): Element[] {
-  const at = slots.filter((slot) => Number(slot.getAttribute('data-index')) <= index).length - 1;
-  if (!slots[at]?.querySelector('.cell')) return [];
-  return [...slots.slice(at).flatMap((slot) => slot.querySelector('.cell') ?? []), ...note];
+  if (indexes) return `${row} :is(${indexes.map((index) => `[data-index="${index}"]`).join()}) .cell:last-child`;
+  if (party < 0) return `[data-client="${-party}"]`;
+  return `[data-server="${party}"], [data-store="${party}"], ${row} :is(.name, .cell:last-child, .note:not(:empty))`;
 }

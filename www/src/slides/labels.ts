@@ -1,56 +1,49 @@
 /**
- * The labels of a step. Put it last into the positioned element that has the views. Each label stands beside its thing,
- * with a line to it. A label for which there is no room is listed below the views, with the name of its thing.
+ * The labels of a step, in room of their own. Put it last into the positioned element that has the views. Below the views
+ * it is a list. To their right, each label is level with its thing, and has a line to it if nothing is in the way.
  */
-import { css, html, svg, type PropertyValues, type TemplateResult } from 'lit';
+import { css, html, svg, type TemplateResult } from 'lit';
 
-import type { Box, Point } from '../cluster/geometry.ts';
 import { partyName } from '../narration/message-text.ts';
 import { firstSentence } from '../simulation/captions.ts';
 import { Translated } from '../ui/translated.ts';
 import { differs } from '../ui/view-events.ts';
-import { VIEWS, linesIn, solidIn, thingIn } from './drawn-things.ts';
-import { lineTo, placeLabel, pointsBetween } from './label-place.ts';
+import { VIEWS, anchorIn } from './drawn-things.ts';
 import type { Label } from './step-picture.ts';
-
-/** The widths that are tried for a label, in em. A narrower one must be this many px nearer to be chosen. */
-const WIDTHS = [26, 15, 10, 7.5];
-const NARROWER = 60;
-/** A label stays listed after this many misses. One is not enough: a view may not have its size yet. */
-const MISSES_MAX = 3;
 
 export class KvraftLabels extends Translated {
   static override properties = {
     labels: { attribute: false, hasChanged: differs },
+    steps: { attribute: false, hasChanged: differs },
   };
   static override styles = css`
     :host {
-      display: block;
+      display: grid;
+      flex: none;
       color: var(--ink);
-      font-size: var(--label-size, clamp(0.875rem, min(1.6vw, 2.9vh), 2rem));
+      font-size: var(--label-size, clamp(0.875rem, min(1.4vw, 2.6vh), 2rem));
       line-height: 1.2;
     }
     ul {
+      display: grid;
+      grid-area: 1 / 1;
+      grid-template-columns: repeat(auto-fit, minmax(min(100%, 14em), 1fr));
+      align-items: start;
+      align-self: start;
+      column-gap: 1em;
       margin: 0;
       padding: 0;
       list-style: none;
     }
+    [part='room'] {
+      visibility: hidden;
+    }
     li {
-      box-sizing: border-box;
-      margin-block: 0.2em;
-      padding-inline-start: 0.5em;
-      border-inline-start: 3px solid;
+      padding: 0.25em 0 0.25em 0.6em;
+      background: linear-gradient(currentcolor 0 0) left / 3px calc(100% - 0.5em) no-repeat;
       overflow-wrap: anywhere;
     }
-    li.placed {
-      position: absolute;
-      width: max-content;
-      margin: 0;
-      padding: 0 0.3em;
-      border: 0;
-      pointer-events: none;
-    }
-    .placed .name {
+    .joined .name {
       position: absolute;
       width: 1px;
       height: 1px;
@@ -60,10 +53,10 @@ export class KvraftLabels extends Translated {
     .name,
     small {
       color: var(--muted);
+      font-size: max(0.75rem, 0.8em);
     }
     small {
       display: block;
-      font-size: max(0.75rem, 0.8em);
     }
     svg {
       position: absolute;
@@ -73,20 +66,23 @@ export class KvraftLabels extends Translated {
       pointer-events: none;
       fill: none;
       stroke-width: 2;
+      stroke-dasharray: 0 5;
+      stroke-linecap: round;
     }
   `;
 
   declare labels: readonly Label[];
+  /** The labels of all steps. The element is as high as the step that needs the most room. */
+  declare steps: readonly (readonly Label[])[];
 
   readonly #sizes = new ResizeObserver(() => this.#placeSoon());
   readonly #changes = new MutationObserver(() => this.#placeSoon());
   #frame = 0;
-  /** How often each label has found no room at this width. The list changes the room, so trying must end. */
-  #misses = { width: 0, counts: [] as number[] };
 
   constructor() {
     super();
     this.labels = [];
+    this.steps = [];
   }
 
   override disconnectedCallback(): void {
@@ -95,22 +91,21 @@ export class KvraftLabels extends Translated {
   }
 
   override render(): TemplateResult {
-    const items = this.labels.map(({ on: { servers, indexes = [] }, text }) => {
+    const words = ({ on: { servers, indexes = [] }, text }: Label): TemplateResult => {
       const [first, last] = [indexes[0], indexes.at(-1) ?? 0];
       const entries =
         first === last ? this.t('logs.entry', { index: last }) : this.t('logs.entries', { first: first ?? 0, last });
       const name = [partyName(servers[0] ?? 0), ...(first === undefined ? [] : [entries])].join(this.t('list.comma'));
       const [point, more] = firstSentence(text);
-      return html`<li class="placed" data-testid="label"><span class="name">${name} · </span><b>${point}</b> <small>${more}</small></li>`;
-    });
+      return html`<span class="name">${name} · </span><b>${point}</b> <small>${more}</small>`;
+    };
     return html`<svg aria-hidden="true">${this.labels.map(() => svg`<polyline></polyline>`)}</svg>
-      <ul ?hidden=${items.length === 0}>${items}</ul>`;
+      <ul>${this.labels.map((label) => html`<li data-testid="label">${words(label)}</li>`)}</ul>
+      ${this.steps.map((labels) => html`<ul part="room">${labels.map((label) => html`<li>${words(label)}</li>`)}</ul>`)}`;
   }
 
-  protected override updated(changed: PropertyValues<this>): void {
-    if (!changed.has('labels') && !changed.has('t')) return;
+  protected override updated(): void {
     this.#stop();
-    this.#misses.counts = [];
     this.#placeSoon();
   }
 
@@ -130,40 +125,28 @@ export class KvraftLabels extends Translated {
     const stage = this.parentElement;
     if (stage === null || stage.offsetWidth === 0) return;
     this.#follow(stage);
-    if (this.#misses.width !== stage.offsetWidth) this.#misses = { width: stage.offsetWidth, counts: [] };
-    const { counts } = this.#misses;
-    const staysListed = (i: number): boolean => MISSES_MAX <= (counts[i] ?? 0);
-    const room = stage.getBoundingClientRect();
+    const [whole, room] = [stage.getBoundingClientRect(), this.getBoundingClientRect()];
+    const isBeside = room.width < whole.width / 2;
     // Presentation tools scale whole slides.
-    const zoom = room.width / stage.offsetWidth;
-    const local = ({ x, y }: Point): Point => ({ x: (x - room.left) / zoom, y: (y - room.top) / zoom });
-    const items = [...this.renderRoot.querySelectorAll('li')];
-    const lines = this.renderRoot.querySelectorAll('polyline');
-    const listed = items.filter((_, i) => staysListed(i)).map((item) => item.getBoundingClientRect());
-    const around = { room, solid: [...solidIn(stage), ...listed] as Box[], thin: linesIn(stage) };
-    for (const [i, item] of items.entries()) {
-      const thing = thingIn(stage, this.labels[i]?.on ?? { servers: [] });
-      item.className = 'placed';
-      const tries = WIDTHS.flatMap((width, narrowness) => {
-        if (thing === undefined || staysListed(i)) return [];
-        item.style.maxWidth = `${width}em`;
-        const placed = placeLabel(item.getBoundingClientRect(), thing.box, around);
-        return placed === undefined ? [] : { ...placed, width, cost: placed.cost + NARROWER * narrowness };
-      });
-      const [best] = tries.sort((a, b) => a.cost - b.cost);
-      const color = thing?.color || 'var(--ink)';
-      const { x, y } = local({ x: best?.box.left ?? 0, y: best?.box.top ?? 0 });
-      Object.assign(item.style, { color, left: `${x}px`, top: `${y}px`, maxWidth: best ? `${best.width}em` : '' });
-      const points = best && thing ? lineTo(thing, best.line).map(local) : [];
-      lines[i]?.setAttribute('points', points.map((point) => `${point.x},${point.y}`).join(' '));
-      lines[i]?.style.setProperty('stroke', color);
-      if (best === undefined) {
-        item.className = '';
-        if (thing !== undefined) counts[i] = (counts[i] ?? 0) + 1;
-      } else {
-        around.solid.push(best.box);
-        around.thin.push(...pointsBetween(...best.line));
-      }
+    const zoom = whole.width / stage.offsetWidth;
+    const point = (x: number, y: number): string => `${(x - whole.left) / zoom},${(y - whole.top) / zoom}`;
+    const em = parseFloat(getComputedStyle(this).fontSize) * zoom;
+    const [items, lines] = [this.renderRoot.querySelectorAll('li'), this.renderRoot.querySelectorAll('polyline')];
+    const all = this.labels.map(({ on }, i) => {
+      const [item, anchor] = [items.item(i), anchorIn(stage, on, room)];
+      item.style.translate = '';
+      item.className = isBeside && anchor?.isFree ? 'joined' : '';
+      return { item, line: lines.item(i), anchor, box: item.getBoundingClientRect(), y: anchor?.y ?? room.bottom };
+    });
+    // From the top down: each label is below the one before, and leaves room for the rest.
+    let [least, most] = [room.top, all.reduce((bottom, { box }) => bottom - box.height, room.bottom)];
+    for (const { item, line, anchor, box, y } of all.sort((a, b) => a.y - b.y)) {
+      const top = Math.max(least, Math.min(most, y - em));
+      [least, most] = [top + box.height, most + box.height];
+      if (isBeside) item.style.translate = `0 ${(top - box.top) / zoom}px`;
+      item.style.color = line.style.stroke = anchor?.color || 'var(--ink)';
+      const points = [point(anchor?.x ?? 0, y), point(box.left - em, y), point(box.left, top + em)];
+      line.setAttribute('points', item.matches('.joined') ? points.join(' ') : '');
     }
   }
 

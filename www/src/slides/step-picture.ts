@@ -14,11 +14,19 @@ export interface Label {
 }
 
 export interface StepPicture {
+  /** The panels that the step itself names. */
   readonly panels: readonly StepPanel[];
   readonly subject: readonly Named[];
   readonly labels: readonly Label[];
   /** Whether the logs show the leader's nextIndex and matchIndex. */
   readonly hasPeers: boolean;
+}
+
+/** What stays the same through a scenario. */
+export interface Stage {
+  readonly panels: readonly StepPanel[];
+  /** The labels of each step that has any. */
+  readonly labels: readonly (readonly Label[])[];
 }
 
 /** The field `show` of a step. The core has checked it. */
@@ -34,22 +42,41 @@ const ABOUT_NETWORK =
 /** The most entries that one name means. */
 const ENTRIES_MAX = 100;
 
-/**
- * What a file leaves out comes from the text. For example, "S2 has entry 3" shows the logs with entry 3 as the subject,
- * and "C1 asks S2" shows the cluster with those two.
- */
-export function pictureOf({ say, show }: Caption, language: Language, pictured: Pictured): StepPicture {
-  const given = JSON.parse(show ?? '{}') as Show;
-  const text = textIn(say, 'en');
-  const labels = (given.labels ?? []).map(({ on, say: words }) => ({
-    on: namedBy(on),
-    text: typeof words === 'string' ? words : textIn(new Map(Object.entries(words)), language),
-  }));
-  const chosen = given.subject === undefined ? labels.map(({ on }) => on) : [given.subject].flat().map(namedBy);
-  const subject = given.subject !== undefined || labels.length > 0 ? chosen : subjectIn(text, pictured);
-  const panels = [given.panel ?? []].flat();
+/** The stage has every panel that a step names. If no step names one, it has those that the words call for. */
+export function stageOf(captions: readonly Caption[], language: Language): Stage {
+  const given = captions.map((caption) => givenIn(caption, language));
+  const named = given.flatMap(({ panels }) => panels);
+  return {
+    panels: [...new Set(named.length > 0 ? named : captions.flatMap(panelsFor))],
+    labels: given.map(({ labels }) => labels).filter(({ length }) => length > 0),
+  };
+}
+
+/** A subject that the file leaves out comes from the text: entry 3 for "S2 has entry 3", and both for "C1 asks S2". */
+export function pictureOf(caption: Caption, language: Language, pictured: Pictured): StepPicture {
+  const text = textIn(caption.say, 'en');
+  const { panels, labels, subject = subjectIn(text, pictured) } = givenIn(caption, language);
   const hasPeers = /nextIndex|matchIndex/.test([text, ...labels.map((label) => label.text)].join());
-  return { panels: panels.length > 0 ? panels : panelsFor(text, subject), subject, labels, hasPeers };
+  return { panels, subject, labels, hasPeers };
+}
+
+function givenIn(
+  { show }: Caption,
+  language: Language,
+): { panels: StepPanel[]; labels: Label[]; subject: Named[] | undefined } {
+  const {
+    panel = [],
+    labels = [],
+    subject = labels[0] && labels.map(({ on }) => on),
+  } = JSON.parse(show ?? '{}') as Show;
+  return {
+    panels: [panel].flat(),
+    subject: subject === undefined ? undefined : [subject].flat().map(namedBy),
+    labels: labels.map(({ on, say }) => ({
+      on: namedBy(on),
+      text: typeof say === 'string' ? say : textIn(new Map(Object.entries(say)), language),
+    })),
+  };
 }
 
 /** The thing that a name such as `S1`, `C2`, `S1:2` or `S1:2-4` means. */
@@ -71,7 +98,9 @@ function subjectIn(text: string, pictured: Pictured): readonly Named[] {
   return named.length === 0 ? [] : [...named, ...(text.match(/\bC\d+\b/g) ?? []).map(namedBy)];
 }
 
-function panelsFor(text: string, subject: readonly Named[]): readonly StepPanel[] {
+/** The panels that a step's words and subject call for. */
+export function panelsFor(caption: Caption): readonly StepPanel[] {
+  const [text, { subject = [] }] = [textIn(caption.say, 'en'), givenIn(caption, 'en')];
   if (!ABOUT_LOGS.test(text) && subject.every(({ indexes }) => indexes === undefined)) return ['cluster'];
   return ABOUT_NETWORK.test(text) ? ['cluster', 'logs'] : ['logs'];
 }

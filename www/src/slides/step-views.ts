@@ -6,16 +6,27 @@ import type { Lab } from '../simulation/lab.ts';
 import type { Values } from '../run/values.ts';
 import './labels.ts';
 import type { KvraftLabels } from './labels.ts';
-import { pictureOf, type StepPanel, type StepPicture } from './step-picture.ts';
+import { removedAt, removedStyles } from './removed-entries.ts';
+import { pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
 
 /** The least and the most indexes for which the logs show all of them, and the most with commands in the cells. */
 const COLUMNS = { least: 3, most: 14, commands: 6 };
+
+const stages = new WeakMap<object, Partial<Record<Lab['language'], Stage>>>();
+
+/** The same object through a scenario; undefined without captions. */
+export function currentStage({ captions: { list }, language }: Lab): Stage | undefined {
+  if (list.length === 0) return undefined;
+  const known = stages.get(list) ?? {};
+  stages.set(list, known);
+  return (known[language] ??= stageOf(list, language));
+}
 
 /**
  * The picture of the current step; undefined outside a scenario. Its subject and labels hold only at the step's own
  * moment, and only with the file's seed, because another seed may elect another server.
  */
-export function currentPicture(lab: Lab, values: Values): StepPicture | undefined {
+function currentPicture(lab: Lab, values: Values): StepPicture | undefined {
   const { captions, language, view, engine, origin } = lab;
   const caption = captions.list[captions.index];
   if (caption === undefined) return undefined;
@@ -29,31 +40,42 @@ export function currentPicture(lab: Lab, values: Values): StepPicture | undefine
   return view.now === caption.tick && !isReseeded ? picture : { ...picture, subject: [], labels: [] };
 }
 
-export function shows(picture: StepPicture | undefined, ...panels: readonly StepPanel[]): boolean {
+export function shows(picture: Stage | StepPicture | undefined, ...panels: readonly StepPanel[]): boolean {
   return picture?.panels.some((panel) => panels.includes(panel)) ?? false;
 }
 
-/** Without a picture, the views are as usual. */
-export function showPicture(root: ParentNode, picture: StepPicture | undefined, { view, t }: Lab): void {
+/** Outside a scenario, the views are as usual. */
+export function showStep(root: ParentNode, lab: Lab, values: Values): void {
+  const [{ view, captions, t }, stage, picture] = [lab, currentStage(lab), currentPicture(lab, values)];
   const give = <E extends Element>(name: string, facts: Partial<E>): void => {
     const element = root.querySelector(name);
     if (element !== null) Object.assign(element, facts);
   };
   const { subject = [], labels = [], hasPeers = true } = picture ?? {};
-  const last = Math.max(COLUMNS.least, ...view.servers.map(({ lastIndex }) => lastIndex));
+  const isAtStep = captions.list[captions.index]?.tick === view.now;
+  const marks = isAtStep ? removedAt(captions, subject) : [];
+  const ends = [...view.servers.map(({ lastIndex }) => lastIndex), ...marks.map(({ index = 0 }) => index)];
+  const last = Math.max(COLUMNS.least, ...ends);
   const isWhole = picture !== undefined && last <= COLUMNS.most;
-  const hasCommands = view.clients.length > 0 && last <= COLUMNS.commands;
+  const hasTerms = shows(stage, 'terms') && !shows(picture, 'logs');
+  const hasCommands = !hasTerms && view.clients.length > 0 && last <= COLUMNS.commands;
+  // The columns of the other steps are there too, as far as they fit, so that the cells keep their places.
+  const most = hasCommands ? COLUMNS.commands : COLUMNS.most;
+  const to = Math.max(last, ...captions.list.map(({ logs }) => logs?.to ?? 0).filter((end) => end <= most));
+  const [sheets, { styleSheet }] = [root.querySelector('kvraft-logs')?.shadowRoot?.adoptedStyleSheets, removedStyles];
+  if (styleSheet && sheets?.includes(styleSheet) === false) sheets.push(styleSheet);
   give<KvraftRing>('kvraft-ring', {
     subject,
     hides: picture === undefined || shows(picture, 'majority') ? [] : ['dial'],
   });
   give<KvraftStores>('kvraft-stores', { subject });
-  give<KvraftLabels>('kvraft-labels', { labels, t });
+  give<KvraftLabels>('kvraft-labels', { labels, steps: stage?.labels ?? [], t });
   give<KvraftLogs>('kvraft-logs', {
     subject,
+    marks,
     plain: picture !== undefined,
     hidesPeers: !hasPeers,
-    range: isWhole ? { from: 1, to: last } : undefined,
-    label: shows(picture, 'terms') || (isWhole && !hasCommands) ? 'term' : isWhole ? 'command' : undefined,
+    range: isWhole ? { from: 1, to } : undefined,
+    label: hasTerms || (isWhole && !hasCommands) ? 'term' : isWhole ? 'command' : undefined,
   });
 }

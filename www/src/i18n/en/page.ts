@@ -112,6 +112,7 @@ export const page = {
   'logs.volatile': 'not on disk yet',
   'logs.index': 'index',
   'logs.idle': 'committed, changes no value',
+  'logs.gone': '; {text}, term {term}, was removed',
   'logs.lost': '{text}, entry {index}, lost',
   'logs.cell.applied': 'committed and applied',
   'logs.cell.known': 'committed, not applied yet',

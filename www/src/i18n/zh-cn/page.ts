@@ -113,6 +113,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'logs.volatile': '尚未落盘',
   'logs.index': '索引',
   'logs.idle': '已提交，不改变任何值',
+  'logs.gone': '；{text}，任期 {term}，已被删除',
   'logs.lost': '{text}，条目 {index}，已丢失',
   'logs.cell.applied': '已提交并应用',
   'logs.cell.known': '已提交，尚未应用',
