@@ -22,7 +22,7 @@ use crate::session::view::{
     ActionView, ClientView, CommandView, JudgeView, LogsView, OperationView, Outcome, ServerView,
     SessionOptions, ViolationView,
 };
-use kvraft_engine::types::{ClientId, LogIndex, NodeId};
+use kvraft_engine::types::{ClientId, LogIndex, NodeId, Term};
 use kvraft_sim::check::Property;
 use kvraft_sim::session::Session as Core;
 use kvraft_sim::sim::{self, Node};
@@ -151,6 +151,12 @@ impl Session {
     /// that knew it has crashed since; none if there is no such entry.
     pub fn committed_term(&self, index: f64) -> Option<f64> {
         self.core.committed_term(LogIndex(from_number(index))).map(|term| number(term.0))
+    }
+
+    /// Whether an entry of a log that differs from `committed_term` was committed too. That takes a
+    /// bug or a lost disk.
+    pub fn is_committed_rival(&self, index: f64, term: f64) -> bool {
+        self.core.is_committed_rival(LogIndex(from_number(index)), Term(from_number(term)))
     }
 
     /// One client and its last calls.

@@ -68,6 +68,8 @@ export type {
 export interface LogsView extends CoreLogsView {
   /** The term of the committed entry at each index from `from` on, whether or not a server still knows of the commit. */
   readonly committedTerms?: readonly (number | undefined)[];
+  /** At each index, the terms of other entries in these logs that were committed too. That takes a bug or a lost disk. */
+  readonly rivalTerms?: readonly (readonly number[] | undefined)[];
 }
 
 /** The life of an entry, read piece by piece; see `Life` in wasm/src/session/life.rs. */
@@ -256,7 +258,17 @@ export class Engine {
   }
   logs(from: number, to: number): LogsView {
     const logs = this.#session.logs(from, to);
-    return { ...logs, committedTerms: termsOf(this.#given, logs).map((given, i) => this.#session.committed_term(logs.from + i) ?? given) };
+    const committedTerms = termsOf(this.#given, logs).map((given, i) => this.#session.committed_term(logs.from + i) ?? given);
+    const rivalTerms: number[][] = [];
+    for (const log of logs.servers) {
+      let i = Math.max(0, log.first_index - logs.from);
+      for (const { term } of log.entries) {
+        const differs = term !== (committedTerms[i] ?? term);
+        if (differs && this.#session.is_committed_rival(logs.from + i, term)) (rivalTerms[i] ??= []).push(term);
+        i += 1;
+      }
+    }
+    return { ...logs, committedTerms, rivalTerms };
   }
   /** Every field of a message under way; none once it has arrived. */
   fields(message: number): readonly MessageField[] {

@@ -197,7 +197,8 @@ export class KvraftLogs extends Translated {
         marks.unshift({ kind: 'conflict', server, index: difference.from, to: node.lastIndex });
       }
       for (const index of broken) {
-        const isBroken = index <= log.commit_index && logs.row(index).broken;
+        const row = logs.row(index);
+        const isBroken = row.broken && row.committed.includes(row.entries[server - 1]?.term ?? 0);
         if (isBroken) marks.push({ kind: 'broken', server, index });
       }
       let note = log === led ? t('logs.server.leader') : '';

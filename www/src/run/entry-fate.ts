@@ -18,6 +18,8 @@ export interface Row {
   readonly entries: readonly (EntryView | undefined)[];
   /** The committed entry, if any server knows of it, or knew before a crash. */
   readonly settled: EntryView | undefined;
+  /** The terms of the entries here that were ever committed: at most one in a correct run. */
+  readonly committed: readonly number[];
   /** The entry to show if there is room for only one: the committed one, or else the one with the highest term. */
   readonly best: EntryView | undefined;
   /** Whether logs differ at this index. */
@@ -60,7 +62,7 @@ export function entryAt(log: LogView, index: number, from: number): EntryView | 
 
 /** Whether an entry is committed, even if its server does not know. */
 export function isCommittedIn(logs: LogsView, { index, term }: EntryRef): boolean {
-  return rowOf(logs, index).settled?.term === term;
+  return rowOf(logs, index).committed.includes(term);
 }
 
 export function rowOf(logs: LogsView, index: number): Row {
@@ -68,26 +70,27 @@ export function rowOf(logs: LogsView, index: number): Row {
   let settled: EntryView | undefined;
   let best: EntryView | undefined;
   let splits = false;
-  let broken = false;
+  const committed: number[] = [];
+  const at = index - logs.from;
   for (let i = 0; i < entries.length; i++) {
     const entry = entries[i];
     if (entry === undefined) continue;
     if (best !== undefined && best.term !== entry.term) splits = true;
     if (best === undefined || best.term < entry.term) best = entry;
-    if (index <= (logs.servers[i]?.commit_index ?? 0)) {
-      if (settled !== undefined && settled.term !== entry.term) broken = true;
+    const wasCommitted = entry.term === logs.committedTerms?.[at] || logs.rivalTerms?.[at]?.includes(entry.term) === true;
+    if (wasCommitted || index <= (logs.servers[i]?.commit_index ?? 0)) {
+      if (!committed.includes(entry.term)) committed.push(entry.term);
       settled ??= entry;
     }
   }
-  settled ??= entries.find((entry) => entry !== undefined && entry.term === logs.committedTerms?.[index - logs.from]);
-  return { index, entries, settled, best: settled ?? best, splits, broken };
+  return { index, entries, settled, committed, best: settled ?? best, splits, broken: 1 < committed.length };
 }
 
 export function entryLookOf(row: Row, log: LogView, entry: EntryView): EntryLook {
   if (row.index <= log.last_applied) return 'applied';
   if (row.index <= log.commit_index) return 'known';
   if (row.settled === undefined) return 'pending';
-  return row.settled.term === entry.term ? 'unaware' : 'doomed';
+  return row.committed.includes(entry.term) ? 'unaware' : 'doomed';
 }
 
 /** The fate of the entry with this term in a row; undefined if no log has it. */

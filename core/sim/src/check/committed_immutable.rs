@@ -16,6 +16,9 @@ use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommittedImmutable {
     committed: FirstEntries,
+    /// For each term, its last entry that was committed at an index that already had a committed
+    /// entry. Empty in a correct run. No verdict depends on it, so it is not in the canonical form.
+    rivals: Vec<EntryId>,
 }
 
 impl CommittedImmutable {
@@ -26,6 +29,18 @@ impl CommittedImmutable {
     pub(super) fn term_at(&self, index: LogIndex) -> Option<Term> {
         let (_, id) = self.committed.get(usize::try_from(index.0.checked_sub(1)?).ok()?)?;
         (id != EntryId::ZERO).then_some(id.term)
+    }
+
+    pub(super) fn has_rival(&self, id: EntryId) -> bool {
+        self.rivals.iter().any(|last| last.term == id.term && id.index <= last.index)
+    }
+
+    #[cold]
+    fn add_rival(&mut self, id: EntryId) {
+        match self.rivals.iter_mut().find(|last| last.term == id.term) {
+            Some(last) => last.index = last.index.max(id.index),
+            None => self.rivals.push(id),
+        }
     }
 
     pub(super) fn observe(
@@ -50,6 +65,15 @@ impl CommittedImmutable {
             // judges, or in the next step.
             let known = LogIndex(self.committed.len() as u64);
             let first = from.max(known.min(to.previous()));
+            // Rivals among the skipped entries are at their end, also by Log Matching.
+            let mut skipped = first;
+            while from < skipped {
+                match (log.id_at(skipped), self.term_at(skipped)) {
+                    (Some(id), Some(term)) if id.term != term => self.add_rival(id),
+                    _ => break,
+                }
+                skipped = skipped.previous();
+            }
             for id in first.up_to(to).filter_map(|index| log.id_at(index)) {
                 self.compare(server, id, report);
             }
@@ -61,6 +85,7 @@ impl CommittedImmutable {
         let at = usize::try_from(id.index.previous().0).expect("logs fit into memory");
         match self.committed.get(at) {
             Some((first, first_id)) if first_id != id && first_id != EntryId::ZERO => {
+                self.add_rival(id);
                 report.breach(Breach::CommittedDifferent { server, id, first, first_id });
             }
             Some(_) => {}

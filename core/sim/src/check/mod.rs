@@ -181,6 +181,10 @@ impl Checker {
         self.committed_immutable.term_at(index)
     }
 
+    pub(crate) fn is_committed_rival(&self, index: LogIndex, term: Term) -> bool {
+        self.committed_immutable.has_rival(EntryId { index, term })
+    }
+
     /// Approximate memory that a clone needs in addition to these judges, in bytes.
     pub fn own_bytes(&self) -> u64 {
         self.log_matching.own_bytes()

@@ -319,6 +319,12 @@ impl Session {
         self.run.checker.committed_term(index)
     }
 
+    /// Whether an entry of a log that differs from [`Self::committed_term`] was committed too.
+    #[doc(hidden)]
+    pub fn is_committed_rival(&self, index: LogIndex, term: Term) -> bool {
+        self.run.checker.is_committed_rival(index, term)
+    }
+
     /// What the judges have found.
     pub fn report(&self) -> &Report {
         self.run.checker.report()
