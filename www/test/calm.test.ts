@@ -148,7 +148,7 @@ test('after a cut the next steps lead to the old leader, and back', async () => 
   expect([titles.at(-1), narrator.situation?.next]).toEqual(['Two leaders!', 'ask-old']);
   player.act('ask-old');
   watch(1);
-  expect([titles.at(-1), narrator.situation?.next]).toEqual(['C1 is stuck: S1 reaches only 2 of 5.', 'heal']);
+  expect([titles.at(-1), narrator.situation?.next]).toEqual(['C1 waits: S1 reaches only 2 of 5.', 'heal']);
   // The old leader's follower only sends the client back to it.
   watch(8);
   expect(titles.at(-2)).toBe('Two leaders!');

@@ -115,9 +115,9 @@ test('an answer is told while another client is stuck, and does not hide it', as
   const leader = run.values.servers.find(({ id, role }) => role === 'leader' && id !== 3)!.id;
   at(lab.view.now, `c2 get x @${leader}`);
   at(lab.view.now + 100);
-  expect(words()).toEqual({ title: 'C2 reads “1”.', more: 'C1 is stuck: S3 reaches only 2 of 5.' });
+  expect(words()).toEqual({ title: 'C2 reads “1”.', more: 'C1 waits: S3 reaches only 2 of 5.' });
   after();
-  expect(words().title).toBe('C1 is stuck: S3 reaches only 2 of 5.');
+  expect(words().title).toBe('C1 waits: S3 reaches only 2 of 5.');
 });
 
 test('the answer to the reader is told among busy clients', async () => {

@@ -52,10 +52,10 @@ export function situationOf(facts: Facts, t: Translate): Situation {
   const waiting = facts.view.clients.filter((each) => each.waiting).sort((a, b) => a.since - b.since);
   const [client] = waiting;
   const alarm = forgotten(facts, t) ?? wiped(facts) ?? broken(facts, t);
-  const pressing = alarm ?? waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined);
+  const pressing = alarm ?? withLeaders(waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined), facts, t);
   const own = answered(ownReply(facts), facts, t);
   if (pressing === undefined) {
-    return own ?? leaderless(facts, t) ?? (client && request(client, facts)) ?? answered(newsOf(facts), facts, t) ?? divided(facts) ?? latest(facts, t);
+    return own ?? leaderless(facts, t) ?? withLeaders(client && request(client, facts), facts, t) ?? answered(newsOf(facts), facts, t) ?? divided(facts) ?? latest(facts, t);
   }
   // The reader's answer is told while another client is stuck, or after a wipe, but it does not hide that.
   if (own === undefined || (alarm !== undefined && alarm.name !== 'broken.disk')) return pressing;
@@ -130,7 +130,8 @@ function stuck(client: ClientNode, { view }: Facts): Situation | undefined {
   const leader = leaderBehind(client.target, view) ?? (canAgree(view) ? undefined : leaderOf(view));
   if (leader === undefined) return canAgree(view) ? undefined : { ...told, name: 'stuck.leaderless' };
   if (reachesMajority(leader, view)) return undefined;
-  return { ...told, name: 'stuck', params: { ...told.params, ...reachFacts(leader, view) } };
+  const hasWayOut = view.servers.some((each) => reachesMajority(each, view) && !isCut(view, -client.id, each.id));
+  return { ...told, name: hasWayOut ? 'minority' : 'stuck', params: { ...told.params, ...reachFacts(leader, view) } };
 }
 
 function leaderless({ view, events }: Facts, t: Translate): Situation | undefined {
@@ -171,6 +172,13 @@ function divided({ view }: Facts): Situation | undefined {
   if (leader === undefined || old === undefined) return undefined;
   const params = { s: `S${leader.id}`, old: `S${old.id}` };
   return { name: 'two-leaders', params, why: 'partitioned', next: old.commitIndex < old.lastIndex ? repair(view) : 'ask-old' };
+}
+
+/** A waiting client has the headline, so its second line reports a second leader. */
+function withLeaders(told: Situation | undefined, { view }: Facts, t: Translate): Situation | undefined {
+  const [leader, old] = inRole(view, 'leader');
+  if (told === undefined || leader === undefined || old === undefined) return told;
+  return { ...told, more: t('calm.both-lead', { s: `S${leader.id}`, old: `S${old.id}`, text: wordsOf(told, t).more }) };
 }
 
 function newsOf({ events }: Facts): Happening | undefined {

@@ -67,7 +67,7 @@ export const story = {
   'say.paused': '{s} freezes: it neither responds nor notices that time passes.',
   'say.resumed': '{s} wakes up again and does not know how long it slept.',
   'say.cut': 'The link from {s} to {p} is cut.',
-  'say.partitioned': 'The network splits: {sides}. Nothing passes between the sides.',
+  'say.partitioned': 'The network splits: {sides}. This separates servers, not clients.',
   'say.mended': 'The link from {s} to {p} is healed.',
   'say.healed': 'The network is whole again.',
   'say.tuned': 'The environment changes: the network, a disk or a client.',

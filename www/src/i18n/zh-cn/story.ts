@@ -62,7 +62,7 @@ export const story: Readonly<Record<keyof typeof english, string>> = {
   'say.paused': '{s} 被冻结：不响应，也察觉不到时间流逝。',
   'say.resumed': '{s} 醒来，不知道自己睡了多久。',
   'say.cut': '从 {s} 到 {p} 的链路被切断。',
-  'say.partitioned': '网络分裂：{sides}。各侧之间互不相通。',
+  'say.partitioned': '网络分裂：{sides}。这只隔开服务器，不隔开客户端。',
   'say.mended': '从 {s} 到 {p} 的链路已恢复。',
   'say.healed': '网络已恢复。',
   'say.tuned': '环境改变了：网络、磁盘或客户端。',
