@@ -112,6 +112,14 @@ test.describe('with all panels', () => {
     });
   }
 
+  test('a client crosses a wall on a bridge', async ({ lab, page }) => {
+    await still(lab);
+    for (const line of ['isolate 1', 'put z 9 @1']) await lab.type(line);
+    await expect(page.locator('kvraft-ring .bridge')).toBeVisible();
+    await lab.type('heal');
+    await expect(page.locator('kvraft-ring .bridge')).toHaveCount(0);
+  });
+
   test('a stuck request is explained, and Play beckons after an action', async ({ lab, page }) => {
     await still(lab);
     await expect(page.getByTestId('play')).toHaveCSS('animation-name', 'none');

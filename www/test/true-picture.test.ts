@@ -4,12 +4,18 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { bridgesOf } from '../src/cluster/bridges.ts';
+import { distance, pointsOf } from '../src/cluster/geometry.ts';
+import { laneOf, layout } from '../src/cluster/ring-layout.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { entryLookOf, fateOf, isCommittedIn, rowOf } from '../src/run/entry-fate.ts';
+import { wordsOf } from '../src/simulation/situation.ts';
 import { directed } from './directed.ts';
 
 const FOLDER = new URL('../../core/cli/gallery/scenarios/', import.meta.url);
-const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) => /(?<!index)\.json$/.test(name));
+const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) =>
+  /(?<!index)\.json$/.test(name),
+);
 
 /** Plays a scenario event by event. */
 async function play(file: string, look: (engine: Engine) => void, atEnd?: typeof look): Promise<void> {
@@ -65,7 +71,11 @@ test('three entries that wiped disks let commit at one index stay committed, unt
     for (const line of lines) engine.run(line);
     engine.seek(engine.now() + 2000);
   };
-  const up = () => engine.view().servers.filter(({ status }) => status === 'up').map(({ id }) => id);
+  const up = () =>
+    engine
+      .view()
+      .servers.filter(({ status }) => status === 'up')
+      .map(({ id }) => id);
   run();
   for (const keeper of [1, 2]) {
     run(`crash ${keeper}`);
@@ -84,4 +94,53 @@ test('three entries that wiped disks let commit at one index stay committed, unt
   expect(row.broken).toBe(true);
   engine.seek(1000);
   expect(rowOf(engine.logs(1, 1), 1).broken).toBe(false);
+});
+
+const [DESKTOP, PHONE] = [
+  { width: 733, height: 440 },
+  { width: 366, height: 300 },
+];
+
+test.each(FILES)('messages of clients cross walls only on bridges in %s', async (file) => {
+  const seen = new Set<string>();
+  await play(file, (engine) => {
+    const view = engine.view();
+    for (const { from, to, lost } of view.cuts.length === 0 ? [] : view.messages) {
+      if (0 < from * to || lost) continue;
+      const key = JSON.stringify([from, to, view.cuts]);
+      if (seen.has(key)) continue;
+      seen.add(key);
+      for (const scene of [layout(view, DESKTOP), layout(view, PHONE)]) {
+        const walls = scene.walls.flatMap((wall) => pointsOf(wall, 200));
+        const deck = [...bridgesOf(view, scene).matchAll(/[ML](\S+) ([^ML]+)/g)].map(([, x, y]) => ({
+          x: Number(x),
+          y: Number(y),
+        }));
+        const onWall = pointsOf(laneOf(from, to, scene)!, 200).filter((at) =>
+          walls.some((each) => distance(each, at) < 3),
+        );
+        expect(onWall.filter((at) => deck.every((each) => 12 < distance(each, at)))).toEqual([]);
+      }
+    }
+  });
+});
+
+test('a cut link of a client has a cross, and no bridge', async () => {
+  const { lab, at } = await directed();
+  at(300, 'isolate 1', 'c1 detach 1', 'c1 put x 1 @1');
+  const scene = layout(lab.view, DESKTOP);
+  expect([scene.broken.length, bridgesOf(lab.view, scene)]).toEqual([1, '']);
+  at(301, 'c2 put x 2 @1');
+  expect(bridgesOf(lab.view, scene)).not.toBe('');
+});
+
+test('a client at the old leader is stuck only if it cannot reach the majority', async () => {
+  const { lab, narrator, at } = await directed();
+  const said = (): string => Object.values(wordsOf(narrator.situation!, lab.t)).join(' ');
+  at(300, 'partition 1 2 | 3 4 5', 'c1 retry 5000', 'put x 1 @1');
+  expect(said()).toBe('C1 waits: S1 reaches only 2 of 5. C1 reaches both sides, and will retry elsewhere.');
+  at(2000);
+  expect(said()).toMatch(/retry elsewhere. Two leaders: S1 and S[345]/);
+  at(2001, 'c1 detach 3', 'c1 detach 4', 'c1 detach 5');
+  expect(said()).toMatch(/^C1 is stuck.* A commit needs 3.* Two leaders/);
 });

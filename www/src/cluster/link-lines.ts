@@ -6,19 +6,21 @@ import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { laneOf, type Scene } from './ring-layout.ts';
 
-/** The visible lines, below everything that moves: from leaders and candidates, and from clients that wait. */
-export function linkLines({ servers, clients }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
+/** The visible lines, below everything that moves: from leaders and candidates. */
+export function linkLines({ servers }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
   const used = scene.links.filter(({ from, to }) => {
     const [sender, receiver] = [servers[from.id - 1], servers[to.id - 1]];
     return sender?.role !== 'follower' && sender?.status === 'up' && receiver?.status !== 'crashed';
   });
+  return used.map(
+    ({ from, to, stop = to }) => svg`<line class="link" x1=${from.x} y1=${from.y} x2=${stop.x} y2=${stop.y}></line>`,
+  );
+}
+
+/** The lines from clients that wait. They lie above walls and bridges. */
+export function askingLines({ clients }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
   const lanes = clients.flatMap(({ id, waiting, target }) => (waiting && laneOf(-id, target, scene)) || []);
-  return [
-    ...used.map(
-      ({ from, to, stop = to }) => svg`<line class="link" x1=${from.x} y1=${from.y} x2=${stop.x} y2=${stop.y}></line>`,
-    ),
-    ...lanes.map((lane) => svg`<path class="asking" d=${pathOf(lane)}></path>`),
-  ];
+  return lanes.map((lane) => svg`<path class="asking" d=${pathOf(lane)}></path>`);
 }
 
 /** The lines that react. Servers in rows have none: hundreds of links would only be in the way. */

@@ -121,6 +121,7 @@ export const ringStyles = css`
     fill: none;
     stroke: var(--paper);
   }
+  .bridge,
   .wall {
     fill: none;
     stroke: var(--ink);

@@ -28,7 +28,7 @@ import { clientNode } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { gestureDrawing, gestureText, wishOf } from './gesture-preview.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
-import { linkHits, linkLines } from './link-lines.ts';
+import { askingLines, linkHits, linkLines } from './link-lines.ts';
 import { MessagePool } from './message-pool.ts';
 import { Motion } from './moving-layer.ts';
 import { Painter, type PaintTarget } from './painter.ts';
@@ -115,6 +115,7 @@ export class KvraftRing extends Translated {
   #size: Size = { width: 0, height: 0 };
   #zoom = 1;
   #scene: Scene = layout(EMPTY_VIEW, this.#size);
+  #bridges: typeof import('./bridges.ts') | undefined;
   #sceneKey = '';
   #key = '';
   #pool: MessagePool | undefined;
@@ -255,7 +256,13 @@ export class KvraftRing extends Translated {
       this.style.setProperty('--scale', String(scaleOf(this.#scene.servers[0]?.radius ?? 36)));
       this.#pool?.clear();
       this.requestUpdate();
+      if (0 < this.#scene.walls.length) void this.#loadBridges();
     }
+  }
+
+  async #loadBridges(): Promise<void> {
+    this.#bridges ??= await import('./bridges.ts').catch(() => undefined);
+    this.requestUpdate();
   }
 
   #look(view: ClusterView): void {
@@ -304,7 +311,7 @@ export class KvraftRing extends Translated {
    */
   #factsKey(view: ClusterView): string {
     const { values } = this;
-    const parts = [values?.key, values && JSON.stringify(tallyOf(view, values))];
+    const parts = [values?.key, values && JSON.stringify(tallyOf(view, values)), this.#bridges?.bridgesOf(view, this.#scene)];
     for (const s of view.servers) {
       const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.labels ?? s.disk).join()}`;
       const before = this.#changed.get(s.id);
@@ -422,6 +429,9 @@ export class KvraftRing extends Translated {
     return html`
       <svg viewBox=${box} .style=${size} role="none">
         ${linkLines(view, scene)}
+        ${wallLines(scene, view.first, t)}
+        ${this.#bridges?.bridgeLine(this.#bridges.bridgesOf(view, scene), view.clients.length)}
+        ${askingLines(view, scene)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>
@@ -443,7 +453,6 @@ export class KvraftRing extends Translated {
         @contextmenu=${(event: MouseEvent) => this.acts && this.#hand.context(event)}
       >
         ${this.acts ? guard([scene, t], () => linkHits(scene, view, t)) : nothing}
-        ${wallLines(scene, view.first, t)}
         <g class="flows" aria-hidden="true"></g>
         <g class="messages" aria-hidden="true"></g>
         ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}

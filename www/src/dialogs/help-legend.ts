@@ -2,6 +2,7 @@
 import { css, html, type TemplateResult } from 'lit';
 import { sampleMessage as message } from '../cluster/sample.ts';
 import { serverNode } from '../cluster/server-node.ts';
+import { bridgeLine } from '../cluster/bridges.ts';
 import { cutLine, wallLine } from '../cluster/wall-lines.ts';
 import { EMPTY_VIEW, PLAIN_SERVER, type ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
@@ -69,6 +70,7 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     ],
     [row(message({ kind: 'heartbeat' }, 0, 'dying')), 'sign.lost'],
     [row(wall, cut), 'sign.wall'],
+    [row(wallLine({ from: at(-38), bend: at(0), to: at(38) }, 3), bridgeLine('M0 -12V12', 1)), 'sign.bridge'],
   ];
 }
 

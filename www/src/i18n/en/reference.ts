@@ -93,6 +93,7 @@ export const reference = {
   'sign.read': 'ReadIndex and its response',
   'sign.client': "client's request and reply",
   'sign.lost': 'lost on the way',
+  'sign.bridge': 'a client’s bridge: a partition separates only servers',
   'sign.wall': 'partition; cut in one direction',
   'sign.term': 'A number on a colour is a term: one colour, one term.',
   'key.palette': 'everything you can do, with search',

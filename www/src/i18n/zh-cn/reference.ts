@@ -93,6 +93,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'sign.read': 'ReadIndex 及其响应',
   'sign.client': '客户端的请求和回复',
   'sign.lost': '途中丢失',
+  'sign.bridge': '客户端的桥：分区只隔开服务器',
   'sign.wall': '分区；单向切断',
   'sign.term': '颜色上的数字是任期：一种颜色，一个任期。',
   'key.palette': '所有操作，可以搜索',
