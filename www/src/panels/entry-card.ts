@@ -38,6 +38,7 @@ export function fateText(fate: Fate, t: Translate, informed?: readonly number[])
     t('entry.rival', { term, servers: names(servers) }),
   );
   const gone = fate.gone.length === 0 ? [] : [t('entry.gone', { servers: names(fate.gone) })];
+  const skipped = fate.skipped.length === 0 ? [] : [t('entry.skipped', { servers: names(fate.skipped) })];
   const [rival] = fate.rivals;
   switch (fate.state) {
     case 'broken':
@@ -45,7 +46,7 @@ export function fateText(fate: Fate, t: Translate, informed?: readonly number[])
     case 'doomed':
       return t('entry.doomed', { term: rival?.term ?? 0 });
     case 'committed':
-      return [committedText(fate, informed, t), ...rivals, ...gone].join(' ');
+      return [committedText(fate, informed, t), ...skipped, ...rivals, ...gone].join(' ');
     case 'pending':
       return [pendingText(fate, t), ...rivals, ...gone].join(' ');
     default:

@@ -48,6 +48,7 @@ export function cellOf(
     look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
   }
   if (entry !== undefined && !plan.isBars && changesMembers(entry)) look += ' members';
+  if (entry?.is_skipped && !plan.isBars) look += ' idle skipped';
   // prettier-ignore
   return html`<span class=${look} data-hue=${hueOf(term)} data-verb=${verb} data-term=${corner}><b>${text || verb}</b></span>`;
 }
@@ -61,7 +62,8 @@ export function wordsOf(piece: Piece, log: LogView, drawing: Drawing): string {
     first === last ? t('logs.entry', { index: first }) : t('logs.entries', { first, last }),
     term === 0 || plan.label === 'command-only' ? '' : t('ring.term', { term }),
   ];
-  if (look !== undefined && look !== 'pending') words.push(t(`logs.cell.${look}`));
+  if (entry?.is_skipped) words.push(t('logs.skipped'));
+  else if (look !== undefined && look !== 'pending') words.push(t(`logs.cell.${look}`));
   else words.push(kind === 'unknown' ? (partial?.unknown ?? '') : t(`logs.${kind}`));
   if (entry !== undefined && log.durable_index < piece.from) {
     words.push(partial?.copy ?? t('logs.volatile'));

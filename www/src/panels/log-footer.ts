@@ -20,6 +20,7 @@ export function logLegend(rows: readonly LogRow[], { plan, partial, view, isPlai
   const isIdle = ({ kind, entry }: Piece): boolean =>
     kind === 'committed' && entry !== undefined && briefOf(entry).isIdle;
   const hasIdle = plan.label !== 'term' && rows.some(({ pieces }) => pieces.some(isIdle));
+  const hasSkipped = !plan.isBars && rows.some(({ pieces }) => pieces.some(({ entry }) => entry?.is_skipped));
   const hasCommit = rows.some(({ log }) => 0 < log.commit_index);
   const peers = rows.flatMap(({ peer, showsPeer }) => (showsPeer ? (peer ?? []) : []));
   const hasMatch = peers.some((peer) => 0 < peer.match_index);
@@ -27,7 +28,7 @@ export function logLegend(rows: readonly LogRow[], { plan, partial, view, isPlai
   const marks = new Set(isPlain ? rows.flatMap(({ node }) => marksOf(node, view)) : []);
   return html`<p class="legend" aria-hidden="true">
     ${sign('committed', t('logs.committed'))} ${sign('open', t('logs.open'))}
-    ${sign('unknown', partial?.unknown ?? '', hasUnknown)}
+    ${sign('unknown', partial?.unknown ?? '', hasUnknown)} ${sign('idle skipped', t('logs.skipped'), hasSkipped)}
     ${sign('commit', 'commitIndex', hasCommit)} ${sign('conflict', t('logs.foreign'), hasConflict)}
     ${plan.label === 'term' ? html`<span>${t('logs.terms')}</span>` : nothing}
     ${sign('copy', partial?.copy ?? '', hasCopy && partial !== undefined)}

@@ -216,6 +216,12 @@ export const logsStyles = css`
     background: color-mix(in oklab, var(--hue) 20%, var(--surface));
     color: var(--ink);
   }
+  .skipped b {
+    text-decoration: line-through 2px;
+  }
+  .legend .skipped {
+    background-image: linear-gradient(transparent 42%, var(--ink) 0 58%, transparent 0);
+  }
   .cell.open,
   .legend .open {
     border-style: dashed;

@@ -49,6 +49,8 @@ export interface Fate {
   readonly durable: readonly number[];
   readonly known: readonly number[];
   readonly applied: readonly number[];
+  /** The servers that have applied it without executing it, as a duplicate. */
+  readonly skipped: readonly number[];
   /** The servers whose snapshots include this index. */
   readonly gone: readonly number[];
   /** Other entries at this index. */
@@ -121,6 +123,7 @@ export function fateOf(logs: LogsView, row: Row, term: number): Fate | undefined
     durable: where((log) => index <= log.durable_index),
     known,
     applied: where((log) => index <= log.last_applied),
+    skipped: where((log) => row.entries[log.server - 1]?.is_skipped === true),
     gone: logs.servers.filter((log) => index < log.first_index).map((log) => log.server),
     rivals: [...rivals].map(([at, servers]) => ({ term: at, servers })),
   };

@@ -15,6 +15,7 @@ export const entry = {
   'entry.doomed': 'Will be overwritten: the entry of term {term} is committed here.',
   'entry.broken': 'Two different entries are committed at this index: a property of Raft is violated.',
   'entry.rival': 'Term {term} on {servers} instead.',
+  'entry.skipped': 'Skipped by {servers}: its request was already in the session table.',
   'entry.gone': 'In the snapshot of {servers}.',
   'entry.answered': 'Reply after {time}: {result}.',
   'entry.answered-again': 'The client retried elsewhere: {result} after {time}.',

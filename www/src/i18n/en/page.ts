@@ -111,6 +111,7 @@ export const page = {
   'logs.snapshot.to': 'snapshot up to {last}',
   'logs.volatile': 'not on disk yet',
   'logs.index': 'index',
+  'logs.skipped': 'skipped duplicate',
   'logs.idle': 'committed, changes no value',
   'logs.gone': '; {text}, term {term}, was removed',
   'logs.lost': '{text}, entry {index}, lost',

@@ -15,6 +15,7 @@ export const entry = {
   'entry.doomed': '将被覆盖：此处已提交任期 {term} 的条目。',
   'entry.broken': '同一索引提交了两个不同的条目：Raft 的性质已被违反。',
   'entry.rival': '{servers} 处是任期 {term} 的条目。',
+  'entry.skipped': '{servers} 跳过了它：该请求已在会话表中。',
   'entry.gone': '在 {servers} 的快照中。',
   'entry.answered': '{time}后收到回复 {result}。',
   'entry.answered-again': '客户端已在别处重试：{time}后收到回复 {result}。',

@@ -112,6 +112,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'logs.snapshot.to': '快照，到 {last} 为止',
   'logs.volatile': '尚未落盘',
   'logs.index': '索引',
+  'logs.skipped': '被跳过的重复请求',
   'logs.idle': '已提交，不改变任何值',
   'logs.gone': '；{text}，任期 {term}，已被删除',
   'logs.lost': '{text}，条目 {index}，已丢失',
