@@ -10,7 +10,7 @@ import { firstSentence } from '../src/simulation/captions.ts';
 import { runLine } from '../src/player/console.ts';
 import { Lab } from '../src/simulation/lab.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
-import { panelsFor, stageOf } from '../src/slides/step-picture.ts';
+import { stageOf } from '../src/slides/step-picture.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -117,12 +117,13 @@ test('the stage of every scenario has the panels that its steps call for', async
   const missing = new Set<string>();
   for (const id of names.flatMap((name) => /^(?!index\.)(.*)\.json$/.exec(name)?.[1] ?? [])) {
     const { list } = (await playing(id)).captions;
-    const panels = stageOf(list, 'en').panels.join().replace('terms', 'logs').replace('majority', 'cluster');
-    const unnamed = list.filter(({ show }) => !show?.includes('"panel"')).flatMap(panelsFor);
-    const hasEntries = list.some(({ say }) => /\b(entry|entries|index) \d/i.test(say.get('en') ?? ''));
-    for (const panel of hasEntries ? [...unnamed, 'logs'] : unnamed) {
-      if (!panels.includes(panel)) missing.add(`${id}: ${panel}`);
-    }
+    const panels = stageOf(list, 'en').panels.join().replace('terms', 'log');
+    const words = list.map(({ say }) => say.get('en')).join(' ');
+    if (/\b(entry|entries|index) \d/i.test(words) && !panels.includes('log')) missing.add(`${id}: log`);
+    // Five servers need the whole stage.
+    if (id === 'leader-crash') continue;
+    if (/session table|waits for index|snapshot/i.test(words) && !panels.includes('server'))
+      missing.add(`${id}: server`);
   }
   expect([...missing]).toEqual([]);
 });

@@ -58,9 +58,9 @@ test.each([
 });
 
 test('only the unknown words in a list of views are reported', () => {
-  const { options, problems } = wish({ view: 'ring logs console' });
+  const { options, problems } = wish({ view: 'cluster lgs console' });
   expect(options.view).toEqual(['ring', 'console']);
-  expect(problems).toEqual([{ name: 'view', value: 'logs', expected: 'expected.view' }]);
+  expect(problems).toEqual([{ name: 'view', value: 'lgs', expected: 'expected.view' }]);
   expect(wish({ view: 'nothing' }).options.view).toEqual(['ring', 'log']);
 });
 

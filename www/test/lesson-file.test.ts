@@ -48,7 +48,7 @@ test.each([
   ['until { "term": 1 }', 'until { "term": 1 }\nuntil { "term": 2 }', 16, 'twice'],
   ['until', 'till', 15, '`till` is unknown'],
   ['until { "term": 1 }', 'do', 15, 'must follow'],
-  ['? Who?', 'show everything', 10, 'one of logs'],
+  ['? Who?', 'show everything', 10, 'one of ring, log'],
   ['? Who?', 'look S1 leader', 10, 'found `leader`'],
   ['? Who?', 'because so', 10, 'below an answer'],
   ['? Who?', 'ready now', 10, 'Nothing may follow'],

@@ -56,9 +56,9 @@ test('stored progress with stray actions continues at its step, without them', (
 
 test('a panel that would give the answer away arrives with the answer', () => {
   const session = open(lessonOf('clients'), 1);
-  expect(session.panels.has('sessions')).toBe(false);
+  expect(session.panels.has('server')).toBe(false);
   session.choose(0);
-  expect(session.panels.has('sessions')).toBe(true);
+  expect(session.panels.has('server')).toBe(true);
 });
 
 test('a command that the core refuses is explained, and not kept', () => {
@@ -90,7 +90,7 @@ test('a lesson in the first syntax plays with any seed, and time never goes back
       expect(session.film.length).toBeLessThan(8000);
       now = session.film.last.view.now;
     }
-    expect([stored?.finished, session.panels.has('logs')]).toEqual([true, true]);
+    expect([stored?.finished, session.panels.has('log')]).toEqual([true, true]);
     return leader;
   });
   expect(new Set(leaders).size).toBeGreaterThan(1);

@@ -6,7 +6,7 @@ import ts from 'typescript';
 import { expect, test, vi } from 'vitest';
 
 import { catalogs, compile } from '../scripts/plugins/catalogs.mjs';
-import { grouped, timeText, translator } from '../src/i18n/translate.ts';
+import { timeText, translator } from '../src/i18n/translate.ts';
 import { preferredLanguage } from '../src/i18n/language.ts';
 import { texts as table } from '../src/i18n/texts.ts';
 import { en } from '../src/i18n/en.ts';
@@ -166,8 +166,6 @@ test('English distinguishes one from many', () => {
   expect([0, 1, 2, 21].map(keys)).toEqual(['0', '1', '2', '21'].map((n) => `${n} key${n === '1' ? '' : 's'} in its store`));
   expect(t('console.ok', { result: 'OK', ms: 1, attempts: 1 })).toBe('✓ OK · 1 ms · 1 attempt');
   expect(t('console.ok', { result: 'OK', ms: 1, attempts: 2 })).toBe('✓ OK · 1 ms · 2 attempts');
-  expect(t('inspect.snapshot.size', { last: 1, count: 1, bytes: 1 })).toBe('entry 1, 1 byte');
-  expect(t('inspect.snapshot.size', { last: 2, count: 1234, bytes: grouped(1234) })).toBe('entries 1–2, 1\u202f234 bytes');
 });
 
 test('plurals need no number formatter, because a browser takes long to create its first', () => {

@@ -4,7 +4,7 @@
  */
 
 /** The parts of a run that can be shown, in the order of the attribute. */
-export type KvraftView = 'ring' | 'log' | 'spacetime' | 'history' | 'inspector' | 'console' | 'stores' | 'form';
+export type KvraftView = 'ring' | 'log' | 'spacetime' | 'history' | 'inspector' | 'console' | 'stores' | 'form' | 'server';
 /** `full`: the reader can act on the run; `playback`: only move through time; `none`: only look. */
 export type KvraftControls = 'full' | 'playback' | 'none';
 export type KvraftTheme = 'auto' | 'light' | 'dark';

@@ -1,9 +1,10 @@
 /** Reads the attributes of `<kvraft-lab>`. An invalid value is reported and replaced by the default. Pure. */
+import { PANELS, panelNamed } from '../panels/panel-names.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { parseName, parseServers, parseTheme, parseTick } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftTheme, KvraftView } from './api.ts';
 
-export const VIEWS: readonly KvraftView[] = ['ring', 'stores', 'form', 'log', 'spacetime', 'history', 'inspector', 'console'];
+export const VIEWS: readonly KvraftView[] = [...PANELS, 'form', 'spacetime', 'history', 'inspector', 'console'];
 const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
 
 /** The source of a run. */
@@ -20,7 +21,7 @@ export interface FigureOptions {
   readonly servers: number;
   /** At least one view, without repetitions. */
   readonly view: readonly KvraftView[];
-  /** Whether the attribute names the views. Otherwise each step of a scenario chooses its own. */
+  /** Whether the attribute names the views. Otherwise a scenario chooses its own. */
   readonly hasView: boolean;
   /** The key that the servers show at first. */
   readonly watch: string | undefined;
@@ -116,7 +117,7 @@ const DEFAULT_VIEW: Views = { views: ['ring', 'log'], unknown: '' };
 
 /** Reads words separated by spaces or commas. Unknown words are reported, and the other views are shown. */
 function parseView(text: string): Views {
-  const words = text.toLowerCase().split(/[\s,]+/).filter((word) => word !== '');
+  const words = text.toLowerCase().split(/[\s,]+/).filter((word) => word !== '').map(panelNamed);
   const views = VIEWS.filter((view) => words.includes(view));
   views.sort((a, b) => words.indexOf(a) - words.indexOf(b));
   const unknown = words.filter((word) => !VIEWS.some((view) => view === word)).join(' ');

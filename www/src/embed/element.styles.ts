@@ -19,7 +19,7 @@ export const shellStyles = `
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   box-sizing: border-box;
-  block-size: var(--kvraft-height, var(--height, min(var(--narrow), var(--room, var(--narrow)))));
+  block-size: var(--kvraft-height, var(--height, min(var(--narrow) + var(--added, 0px), var(--room, 9999px))));
   overflow: hidden;
   border: 1px solid var(--line, rgb(128 128 128 / 0.35));
   border-radius: var(--kvraft-radius, 10px);
@@ -27,7 +27,7 @@ export const shellStyles = `
 }
 @container (min-width: 640px) {
   .root {
-    block-size: var(--kvraft-height, var(--height, min(var(--wide), var(--room, var(--wide)))));
+    block-size: var(--kvraft-height, var(--height, min(var(--wide) + var(--added, 0px), var(--room, 9999px))));
   }
 }
 .root[data-scheme='dark'] {

@@ -1,7 +1,7 @@
 /** The layout of a figure. It renders into the element's shadow root, so that `::part` reaches it. */
 import { ContextProvider } from '@lit/context';
 
-import { LitElement, nothing, html, type TemplateResult } from 'lit';
+import { LitElement, nothing, html, type PropertyValues, type TemplateResult } from 'lit';
 import '../cluster/ring.ts';
 import { timeText } from '../i18n/translate.ts';
 import { fetchNotation } from '../narration/event-text.ts';
@@ -12,6 +12,7 @@ import { PAUSE, PLAY } from '../panels/transport.ts';
 import { isPossible } from '../player/steps.ts';
 import type { Step } from '../run/step.ts';
 import { ClusterScreen } from '../screen/cluster-screen.ts';
+import type { OpenServer } from '../screen/open-server.ts';
 import { addSimulatorPanels } from '../screen/simulator-panels.ts';
 import {
   announcer,
@@ -25,9 +26,9 @@ import {
 import { addressOf } from '../simulation/run-address.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Stage } from '../slides/step-picture.ts';
-import { currentStage, showStep, shows } from '../slides/step-views.ts';
+import { currentStage, partiesOfStep, showStep, shows } from '../slides/step-views.ts';
 import { textsContext } from '../ui/translated.ts';
-import type { Selection } from '../ui/view-events.ts';
+import { onSignal, type Selection } from '../ui/view-events.ts';
 import type { KvraftView } from './api.ts';
 import type { FigureOptions, InvalidAttribute } from './attributes.ts';
 import { say } from './failure-texts.ts';
@@ -56,10 +57,12 @@ export class FigureView extends LitElement {
   readonly #provider = new ContextProvider(this, { context: textsContext });
   /** The stage that is rendered. */
   #stage: Stage | undefined;
+  #server: OpenServer | undefined;
 
   constructor() {
     super();
     addSimulatorPanels(this.screen, this);
+    onSignal(this, 'lab-follow', (call) => this.#server?.follow(call));
     this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
     this.screen.ontold = () => {
       showStep(this, this.#lab, this.screen.run.values);
@@ -78,6 +81,16 @@ export class FigureView extends LitElement {
     return !['', 'none'].includes(this.page());
   }
 
+  /** Fetches the code of the view `server`. */
+  async loadServer(): Promise<void> {
+    const { OpenServer } = await import('../screen/open-server.ts');
+    if (this.#server !== undefined) return;
+    this.#server = new OpenServer(this, this.screen);
+    this.#server.subject = () => partiesOfStep(this.#lab, this.screen.run.values);
+    this.requestUpdate();
+    this.screen.refill();
+  }
+
   renderNow(): void {
     this.requestUpdate();
     this.performUpdate();
@@ -87,9 +100,12 @@ export class FigureView extends LitElement {
     return this;
   }
 
-  protected override willUpdate(): void {
+  protected override willUpdate(changed: PropertyValues<this>): void {
     this.#provider.setValue(this.#lab.t);
     this.#stage = currentStage(this.#lab);
+    // Without its code the panel stays empty, and the others work.
+    if (this.#addsServer) this.loadServer().catch(() => undefined);
+    if (changed.has('selection') && this.selection?.kind === 'server') this.#server?.open(this.selection.id);
   }
 
   protected override updated(): void {
@@ -103,13 +119,18 @@ export class FigureView extends LitElement {
     if (this.options !== undefined) this.#lab.playback.invalidate();
   }
 
+  /** Whether the scenario has an open server, for which the element has reserved no height. */
+  get #addsServer(): boolean {
+    return this.options?.hasView === false && shows(this.#stage, 'server');
+  }
+
   /** The views of the attribute, or else those of the scenario. */
   get #views(): readonly KvraftView[] {
     const [{ view = [], hasView = true } = {}, stage] = [this.options, this.#stage];
     if (hasView || stage === undefined) return view;
     const own = {
-      ring: shows(stage, 'cluster', 'majority'),
-      log: shows(stage, 'logs', 'terms'),
+      ring: shows(stage, 'ring', 'majority'),
+      log: shows(stage, 'log', 'terms'),
       stores: shows(stage, 'stores'),
     };
     return (['ring', 'stores', 'log'] as const).filter((each) => own[each]);
@@ -122,6 +143,7 @@ export class FigureView extends LitElement {
     if (this.options === undefined) return nothing;
     const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
     const { t, language, title, bugs, start, view } = this.#lab;
+    const hasServer = this.#addsServer || views.includes('server');
     const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
     return html`<div class="face" data-controls=${controls}>
       <div class="head" part="head">
@@ -132,9 +154,10 @@ export class FigureView extends LitElement {
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
       <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
-      <div class="stage ${this.#stage?.labels.length && views.length === 1 ? 'alone' : ''}"><div class="views" part="stage">
+      <div class="stage ${this.#stage?.labels.length && views.length === 1 && !hasServer ? 'alone' : ''}"><div class="views" part="stage">
         ${inRows(views).map((each) => this.#panel(each, ['left', 'right', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
-        ${controls === 'full' ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
+        ${this.#addsServer ? this.#panel('server', 0 < views.length ? 'added' : '') : nothing}
+        ${controls === 'full' && !this.#server?.following ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels></div>
       ${controls === 'full' && asked.includes('ring') ? html`<div class="scene try" data-testid="try">${actionBar(player, has)}</div>` : nothing}
       ${controls === 'none' ? nothing : this.#bar()}
@@ -169,7 +192,14 @@ export class FigureView extends LitElement {
       this,
       this.options?.controls === 'full',
     ];
-    if (view === 'form') return html`<div class="form" part="form">${storeForm(player)}</div>`;
+    const ownCall = this.#views.includes('server') ? () => this.#lab.ownCall : undefined;
+    if (view === 'form') return html`<div class="form" part="form">${storeForm(player, ownCall)}</div>`;
+    if (view === 'server') {
+      const faults = acts && !this.#addsServer ? html`<div class="faults">${this.#server?.faults()}</div>` : nothing;
+      return html`<div class="panel server ${side}" part="server">
+        <kvraft-server ?bare=${side === 'added'}></kvraft-server>${this.#server?.bar(acts) ?? faults}
+      </div>`;
+    }
     const corners = acts && view === 'ring' ? [keyChoice(player), cornerButtons(player)] : nothing;
     const panels = {
       ring: [

@@ -191,6 +191,18 @@ export const embedStyles = css`
     margin-inline-end: 4px;
     color: var(--ink);
   }
+  .server { padding: 4px 6px; }
+  .server > :not(kvraft-server) { flex: none; }
+  .faults { display: flex; flex-wrap: wrap; gap: 4px 8px; padding: 4px; }
+  .fault[aria-disabled='true'] { opacity: 0.5; cursor: default; }
+  kvraft-server { --most: 1rem; }
+  /* A scenario's open server makes the figure higher. If the height is fixed and too small, the other panels keep it. */
+  .root:has(.added) { --added: 570px; }
+  .panel.added { height: var(--added); }
+  @container views (height < 540px) or ((width < 600px) and (height < 900px)) { .panel.added { display: none; }
+  }
+  @media screen { .views:has(.panel + .added) { container: views / size; }
+  }
   .form {
     grid-column: 1 / -1;
   }
@@ -249,6 +261,9 @@ export const embedStyles = css`
     }
   }
   @container (min-width: 640px) {
+    .root:has(.added) {
+      --added: 390px;
+    }
     .says {
       height: 84px;
     }
@@ -309,6 +324,10 @@ export const embedStyles = css`
     .panel {
       height: 300px;
     }
+    .panel.server {
+      height: auto;
+    }
+    .faults,
     .open,
     .try,
     .form,

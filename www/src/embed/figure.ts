@@ -110,7 +110,7 @@ export class Figure {
     let failure: Failure | undefined;
     const begin = async (): Promise<boolean> => {
       try {
-        await Promise.all([loadLanguage(language), ...options.view.map(loadView)]);
+        await Promise.all([loadLanguage(language), ...options.view.map((view) => loadView(view, this.#view))]);
         lab.t = translator(language);
         this.setSpeed(options.speed);
         lab.present({ ...(await readSource(source)), seed, servers, clients: CLIENTS });
@@ -178,7 +178,7 @@ export class Figure {
   show(options: FigureOptions, language: Language, scheme: 'light' | 'dark'): void {
     this.#view.scheme = scheme;
     if (this.#running) this.#view.options = options;
-    void Promise.all([loadLanguage(language), ...options.view.map(loadView)]).then(() => {
+    void Promise.all([loadLanguage(language), ...options.view.map((view) => loadView(view, this.#view))]).then(() => {
       this.#lab.t = translator(language);
       return this.#view.requestUpdate();
     });
@@ -371,7 +371,8 @@ export class Figure {
   }
 }
 
-async function loadView(view: KvraftView): Promise<void> {
+async function loadView(view: KvraftView, figure: FigureView): Promise<void> {
+  if (view === 'server') await figure.loadServer();
   if (view === 'spacetime') await loadStage('space-time');
   if (view === 'history') await loadStage('history');
 }

@@ -9,6 +9,7 @@ const HEIGHTS: Readonly<Record<KvraftView, { readonly narrow: number; readonly w
   stores: { narrow: 160, wide: 210 },
   form: { narrow: 104, wide: 56 },
   log: { narrow: 200, wide: 330 },
+  server: { narrow: 760, wide: 520 },
   inspector: { narrow: 240, wide: 330 },
   spacetime: { narrow: 260, wide: 280 },
   history: { narrow: 240, wide: 240 },

@@ -2,6 +2,7 @@
 import type { ClientView, ServerView, ViolationView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import { glyphOf } from '../narration/message-text.ts';
+import type { Inside } from '../panels/server/drawing.ts';
 import type { Values } from '../run/values.ts';
 import type { ProgramState } from './goroutines.ts';
 
@@ -11,6 +12,8 @@ export interface Shot {
   readonly values: Values;
   readonly servers: readonly ServerView[];
   readonly clients: readonly ClientView[];
+  /** The open server, in a lesson that shows one. */
+  readonly inside?: Inside | undefined;
   readonly violation: ViolationView | undefined;
   /** The ticks of the marked moments so far. */
   readonly marks: readonly number[];

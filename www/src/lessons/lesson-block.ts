@@ -1,11 +1,12 @@
 /** Reads one code block of a lesson: what a step does, shows and asks. Pure. */
+import { PANELS, panelNamed } from '../panels/panel-names.ts';
 import type { Lines } from './block-lines.ts';
 import { STATEMENTS_MAX, type Goroutine } from './goroutines.ts';
 import { FACTS, isFact } from './lesson-facts.ts';
 
 export const KINDS = ['run', 'ask', 'try', 'quiz', 'order'] as const;
-const PANELS = ['logs', 'terms', 'stores', 'timers', 'calls', 'next', 'match', 'sessions', 'members'] as const;
-export type Panel = (typeof PANELS)[number];
+const SHOWN = [...PANELS, 'terms', 'timers', 'calls', 'next', 'match', 'members'] as const;
+export type Panel = (typeof SHOWN)[number];
 
 /** One stretch of a run. */
 export interface Course {
@@ -167,7 +168,9 @@ export function readBlock(kind: Block['kind'], line: number, body: Lines): Reado
       }
       case 'show':
       case 'reveal':
-        block[word].push(...(each(new RegExp(`^(${PANELS.join('|')})$`), `one of ${PANELS.join(', ')}`) as Panel[]));
+        for (const name of rest.split(/\s+/).map(panelNamed)) {
+          block[word].push(like(new RegExp(`^(${SHOWN.join('|')})$`), `one of ${SHOWN.join(', ')}`, name) as Panel);
+        }
         break;
       case 'dial':
         block.dial = Number(like(/^\d+$/, 'an index'));

@@ -4,7 +4,9 @@
  */
 import type { Engine, ActionView } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
+import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
 import { readValues } from '../run/values.ts';
+import { namedBy } from '../slides/step-picture.ts';
 import { Film, type Shot, type Shots } from './film.ts';
 import { worstSchedule } from './goroutines.ts';
 import type { Block, Course } from './lesson-block.ts';
@@ -73,6 +75,8 @@ class Recorder {
   #marks: readonly number[] = [];
   /** The shots of the current recording; undefined while earlier steps are played. */
   #shots: [Shot, ...Shot[]] | undefined;
+  /** The servers and clients that the step is about, if it shows an open server. */
+  #parties: readonly number[] | undefined;
   #reached = true;
   #error: LabError | undefined;
 
@@ -84,6 +88,8 @@ class Recorder {
   take(step: number): Take {
     const { lesson, acts } = this.#script;
     const block = lesson.parts[step]?.block;
+    const shown = lesson.parts.slice(0, step + 1).flatMap((part) => [part.block?.show, part.block?.reveal].flat());
+    if (shown.includes('server')) this.#parties = block?.look.flatMap((name) => namedBy(name).servers) ?? [];
     // The answer to an `order` is the whole run once more.
     let whole: Shots | undefined;
     for (const [at, { block: earlier }] of lesson.parts.slice(0, step).entries()) {
@@ -189,11 +195,13 @@ class Recorder {
     const engine = this.#engine;
     const view = engine.view();
     const values = readValues(engine, view);
+    const parties = this.#parties;
     return {
       view,
       values,
       servers: values.servers,
       clients: view.clients.map(({ id }) => engine.client(id)),
+      inside: parties && withPath(engine, view, serverAmong(parties, view) ?? 1, callAmong(parties, engine, view)),
       violation: view.violations === 0 ? undefined : engine.violations()[0],
       marks: this.#marks,
     };

@@ -15,7 +15,7 @@ import { keepLesson, recalledLesson, type Progress } from './saved-progress.ts';
 /** In place of an answer: the reader gave none of the lesson's. */
 export const NO_ANSWER = -1;
 /** The panels of a lesson that names none. */
-const USUAL: readonly Panel[] = ['logs', 'terms', 'stores', 'timers', 'calls'];
+const USUAL: readonly Panel[] = ['log', 'terms', 'stores', 'timers', 'calls'];
 
 export interface Surroundings {
   readonly play: Script['play'];

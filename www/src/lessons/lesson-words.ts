@@ -31,7 +31,7 @@ export function picturedIn({ session, shot: { view, values } }: Scene): Pictured
     const { from, to, term } = request;
     return { servers: view.servers.flatMap((each) => (each.id === from ? { ...each, term } : each.id === to ? each : [])) };
   }
-  return { servers: view.servers, newest: panels.has('logs') ? values.window : undefined };
+  return { servers: view.servers, newest: panels.has('log') ? values.window : undefined };
 }
 
 export function cards({ session }: Scene): TemplateResult | undefined {

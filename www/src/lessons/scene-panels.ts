@@ -1,11 +1,11 @@
-/** The panels beside the cluster in a lesson: logs, stores, members, calls, sessions, and what a judge reports. */
+/** The panels beside the cluster in a lesson: logs, stores, members, calls, an open server, and what a judge reports. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { leaderOf, serversOf } from '../engine/frame.ts';
-import type { Translate } from '../i18n/translate.ts';
 import { breachText } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { LogMark } from '../panels/logs.ts';
+import '../panels/server/server.ts';
 import '../panels/stores.ts';
 import { sayIn } from './learn-texts.ts';
 import { coveredIn, explained, type Scene } from './scene.ts';
@@ -20,15 +20,15 @@ export function sidePanels(scene: Scene): TemplateResult {
   const { session, shot, t } = scene;
   const { panels } = session;
   const { violation } = shot;
-  // A single store has nothing to be compared with.
-  const hasStores = panels.has('stores') && 1 < shot.servers.length;
+  // A single store has nothing to be compared with. Beside an open server, only the ring has room for the values.
+  const hasStores = panels.has('stores') && !panels.has('server') && 1 < shot.servers.length;
   const leader = shot.servers[(leaderOf(shot.view)?.id ?? 0) - 1];
-  return html`${panels.has('logs') ? logs(scene, leader) : nothing}
+  return html`${panels.has('log') ? logs(scene, leader) : nothing}
+  ${panels.has('server') ? openServer(scene) : nothing}
   <div class="side">
     ${hasStores ? stores(scene) : nothing}
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
-    ${panels.has('sessions') && leader !== undefined ? sessions(leader, scene.t) : nothing}
     ${
       violation === undefined
         ? nothing
@@ -113,22 +113,13 @@ function calls({ shot, t }: Scene): TemplateResult {
     .flatMap(({ history }) => history)
     .sort((a, b) => a.call - b.call)
     .slice(-CALLS);
-  const rows = latest.map(
-    ({ client, command, outcome, result }) => [client, command, outcome === 'pending' ? '…' : result] as const,
-  );
-  return list(sayIn(t)('calls'), rows);
-}
-
-function sessions({ id, sessions: table }: ServerView, t: Translate): TemplateResult {
-  const rows = table.map(
-    ({ client, number, result }) => [client, sayIn(t)('sessions.row', { number }), result] as const,
-  );
-  return list(sayIn(t)('sessions', { s: `S${id}` }), rows);
-}
-
-function list(title: string, rows: readonly (readonly [number, string, string])[]): TemplateResult {
-  return html`<div class="list" ?hidden=${rows.length === 0}>
-    <h3>${title}</h3>
-    ${rows.map(([client, request, reply]) => html`<p><b>C${client}</b> ${request} → <b>${reply}</b></p>`)}
+  return html`<div class="list" ?hidden=${latest.length === 0}>
+    <h3>${sayIn(t)('calls')}</h3>
+    ${latest.map(({ client, command, outcome, result }) => html`<p><b>C${client}</b> ${command} → <b>${outcome === 'pending' ? '…' : result}</b></p>`)}
   </div>`;
+}
+
+function openServer(scene: Scene): TemplateResult {
+  const { inside } = scene.shot;
+  return html`<kvraft-server bare .inside=${inside && { ...inside, isCovered: coveredIn(scene).includes(inside.server.id) }}></kvraft-server>`;
 }

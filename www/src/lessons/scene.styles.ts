@@ -38,6 +38,31 @@ export const sceneStyles = css`
       grid-column: 1;
     }
   }
+  kvraft-server {
+    --most: 1.7vh;
+    flex: none;
+    order: 1;
+  }
+  /* An open server has the whole width, below the ring and the logs. */
+  @media (min-width: 1000px) and (min-height: 501px) {
+    .stage:has(kvraft-server) {
+      --row: clamp(1.5rem, 5.5vh, 4rem);
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+    .stage .logs:has(~ kvraft-server) {
+      grid-area: 1 / 2;
+    }
+    kvraft-server {
+      grid-area: 2 / 1 / 3 / 3;
+    }
+    kvraft-server ~ .side,
+    kvraft-server ~ .side + kvraft-labels {
+      grid-area: auto / 1 / auto / 3;
+      order: 2;
+      width: auto;
+      padding: 0;
+    }
+  }
   /* A quiz is not about the picture. */
   .aside > * {
     filter: grayscale(1);

@@ -6,20 +6,24 @@ import { captionWays } from '../panels/headline.ts';
 import '../panels/logs.ts';
 import { PAUSE, PLAY } from '../panels/transport.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
+import type { OpenServer } from '../screen/open-server.ts';
 import { storeTable } from '../screen/templates.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import '../slides/slide.ts';
-import { currentStage, showStep, shows } from '../slides/step-views.ts';
+import { currentStage, partiesOfStep, showStep, shows } from '../slides/step-views.ts';
 import { withKey } from '../player/actions.ts';
+import type { Selection } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
 import { scenarioSlideStyles } from './scenario-slide.styles.ts';
+import type { ServerHost } from './server-host.ts';
 
 /** What a slide needs of the layout that shows it. */
 interface SlideLayout {
   readonly screen: ClusterScreen<SimulatedRun>;
   readonly act: (step: 'scenarios') => void;
   readonly takeOver: () => void;
+  readonly server: ServerHost;
 }
 
 export class ScenarioSlide {
@@ -28,6 +32,7 @@ export class ScenarioSlide {
   readonly #layout: SlideLayout;
   /** The step that the page has rendered. */
   #step = -1;
+  #server: Promise<OpenServer | undefined> | undefined;
 
   constructor(page: PageState, layout: SlideLayout) {
     this.#page = page;
@@ -72,20 +77,38 @@ export class ScenarioSlide {
     </kvraft-slide>`;
   }
 
+  async #fetchServer(): Promise<OpenServer | undefined> {
+    const { screen, server } = this.#layout;
+    // The page has a note for a part that cannot be fetched.
+    const panel = (await server.fetch().catch(() => undefined))?.panel;
+    if (panel) panel.subject = () => partiesOfStep(this.#lab, screen.run.values);
+    screen.refill();
+    return panel;
+  }
+
+  /** A click on a server opens it on the slide. It must not open the inspector in front of an audience. */
+  readonly #select = (event: CustomEvent<{ selection: Selection | undefined }>): void => {
+    const { selection } = event.detail;
+    event.stopPropagation();
+    if (selection?.kind === 'server') void this.#server?.then((panel) => panel?.open(selection.id));
+  };
+
   #stage(t: Translate): TemplateResult {
     const stage = currentStage(this.#lab);
-    const hasRing = shows(stage, 'cluster', 'majority');
-    const hasLogs = shows(stage, 'logs', 'terms');
+    const hasRing = shows(stage, 'ring', 'majority');
+    const hasLogs = shows(stage, 'log', 'terms');
     const hasStores = shows(stage, 'stores');
-    // A click on a server must not open the inspector in front of an audience.
-    return html`<div class="stage" @lab-select=${(event: Event) => event.stopPropagation()}>
-      <div class="views">
+    const hasServer = shows(stage, 'server');
+    if (hasServer) this.#server ??= this.#fetchServer();
+    return html`<div class="stage ${hasServer ? 'inside' : ''}" @lab-select=${this.#select}>
+      <div class="views" ?hidden=${!hasRing && !hasLogs && !hasStores}>
         ${hasRing ? html`<kvraft-ring .acts=${false}></kvraft-ring>` : nothing}
         <div class="tables" ?hidden=${!hasLogs && !hasStores}>
           ${hasLogs ? html`<kvraft-logs></kvraft-logs>` : nothing}
           ${hasStores ? html`<h3>${t('tab.stores')}</h3>${storeTable(this.#layout.screen.player)}` : nothing}
         </div>
       </div>
+      ${hasServer ? html`<kvraft-server ?bare=${hasRing}></kvraft-server>` : nothing}
       <kvraft-labels ?hidden=${!stage?.labels.length}></kvraft-labels>
     </div>`;
   }

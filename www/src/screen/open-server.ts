@@ -1,13 +1,13 @@
 /** Fills the panel `server` of the page, a slide or a figure, and follows a call through it. Fetched on demand. */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 import type { Engine } from '../engine/engine.ts';
-import { leaderOf } from '../engine/frame.ts';
 import type { Inside } from '../panels/server/drawing.ts';
 import { Following } from '../panels/server/following.ts';
 import { kindOf, pathOf } from '../panels/server/request-path.ts';
 import { readServer } from '../panels/server/server-state.ts';
 import '../panels/server/server.ts';
 import '../panels/server/stations.ts';
+import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
 import { sayIn } from '../panels/server/texts.ts';
 import { runLines } from '../player/console.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
@@ -126,27 +126,19 @@ export class OpenServer {
   }
 
   #read(engine: Engine): Inside {
-    const [{ following }, { view, captions }, subject] = [this, this.#run, this.subject()];
+    const [{ following }, { view, captions, lab, playback }, subject] = [this, this.#run, this.subject()];
     const chosen = this.#chosen?.caption === captions?.index || !captions?.isChosen ? this.#chosen?.id : undefined;
-    const wanted = [chosen, following?.server, ...subject, leaderOf(view)?.id, this.#shown];
-    const id = wanted.find((each) => view.servers[(each ?? 0) - 1]) ?? 1;
+    const id = serverAmong([chosen, following?.server, ...subject], view) ?? Math.min(this.#shown, view.servers.length);
     if (id !== this.#shown) this.#host.requestUpdate();
     this.#shown = id;
 
-    const named = subject.map((party) => view.clients[-party - 1]).find(Boolean);
-    const latest =
-      named ?? view.clients.find(({ waiting }) => waiting) ?? view.clients[(this.#run.lab.ownCall?.client ?? 1) - 1];
-    const { client, number } = following?.call ?? { client: latest?.id, number: latest?.number };
-    const call = client ? engine.client(client).history.find((each) => each.number === number) : undefined;
-    // A scenario's step shows the way of its call so far.
-    const passed =
-      following?.passed ??
-      (call && captions?.isChosen ? engine.stations(call).filter(({ after }) => after <= view.eventCount) : undefined);
-    const path =
-      call &&
-      passed &&
-      pathOf(call, passed, id, following ? following.current !== undefined : passed.at(-1)?.tick === view.now);
-    const server = readServer(engine, id, path?.index);
-    return { server: following?.stateOf(server) ?? server, view, call, path, isNumbered: following !== undefined };
+    if (following === undefined) {
+      const call = callAmong(subject, engine, view, lab.ownCall?.client);
+      const isAtStep = !playback.playing && captions?.list[captions.index]?.tick === view.now;
+      return isAtStep ? withPath(engine, view, id, call) : { server: readServer(engine, id), view, call };
+    }
+    const call = engine.client(following.call.client).history.find(({ number }) => number === following.call.number);
+    const path = call && pathOf(call, following.passed, id, following.current !== undefined);
+    return { server: following.stateOf(readServer(engine, id, path?.index)), view, call, path, isNumbered: true };
   }
 }

@@ -1,12 +1,13 @@
 /** The picture of a step: its panels, its subject and its labels. They come from its file, or from its words. Pure. */
 import type { Language } from '../i18n/language.ts';
 import { namesIn, type Pictured } from '../panels/names.ts';
+import { panelNamed, type PanelName } from '../panels/panel-names.ts';
 import type { Caption } from '../simulation/captions.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Named } from '../ui/view-events.ts';
 
 /** `majority` is the cluster with its count of votes or copies. `terms` is the logs with only the term in each cell. */
-export type StepPanel = 'cluster' | 'majority' | 'logs' | 'terms' | 'stores';
+export type StepPanel = PanelName | 'majority' | 'terms';
 
 export interface Label {
   readonly on: Named;
@@ -31,7 +32,7 @@ export interface Stage {
 
 /** The field `show` of a step. The core has checked it. */
 interface Show {
-  readonly panel?: StepPanel | readonly StepPanel[];
+  readonly panel?: string | readonly string[];
   readonly subject?: string | readonly string[];
   readonly labels?: readonly { readonly on: string; readonly say: string | Record<string, string> }[];
 }
@@ -42,12 +43,11 @@ const ABOUT_NETWORK =
 /** The most entries that one name means. */
 const ENTRIES_MAX = 100;
 
-/** The stage has every panel that a step names. If no step names one, it has those that the words call for. */
+/** The stage has the panels of all steps. */
 export function stageOf(captions: readonly Caption[], language: Language): Stage {
   const given = captions.map((caption) => givenIn(caption, language));
-  const named = given.flatMap(({ panels }) => panels);
   return {
-    panels: [...new Set(named.length > 0 ? named : captions.flatMap(panelsFor))],
+    panels: [...new Set(captions.flatMap(panelsFor))],
     labels: given.map(({ labels }) => labels).filter(({ length }) => length > 0),
   };
 }
@@ -70,7 +70,7 @@ function givenIn(
     subject = labels[0] && labels.map(({ on }) => on),
   } = JSON.parse(show ?? '{}') as Show;
   return {
-    panels: [panel].flat(),
+    panels: [panel].flat().map(panelNamed) as StepPanel[],
     subject: subject === undefined ? undefined : [subject].flat().map(namedBy),
     labels: labels.map(({ on, say }) => ({
       on: namedBy(on),
@@ -98,9 +98,10 @@ function subjectIn(text: string, pictured: Pictured): readonly Named[] {
   return named.length === 0 ? [] : [...named, ...(text.match(/\bC\d+\b/g) ?? []).map(namedBy)];
 }
 
-/** The panels that a step's words and subject call for. */
-export function panelsFor(caption: Caption): readonly StepPanel[] {
-  const [text, { subject = [] }] = [textIn(caption.say, 'en'), givenIn(caption, 'en')];
-  if (!ABOUT_LOGS.test(text) && subject.every(({ indexes }) => indexes === undefined)) return ['cluster'];
-  return ABOUT_NETWORK.test(text) ? ['cluster', 'logs'] : ['logs'];
+/** The panels that a step names, or else those that its words and subject call for. */
+function panelsFor(caption: Caption): readonly StepPanel[] {
+  const [text, { panels, subject = [] }] = [textIn(caption.say, 'en'), givenIn(caption, 'en')];
+  if (panels.length > 0) return panels;
+  if (!ABOUT_LOGS.test(text) && subject.every(({ indexes }) => indexes === undefined)) return ['ring'];
+  return ABOUT_NETWORK.test(text) ? ['ring', 'log'] : ['log'];
 }

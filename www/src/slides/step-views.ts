@@ -23,10 +23,10 @@ export function currentStage({ captions: { list }, language }: Lab): Stage | und
 }
 
 /**
- * The picture of the current step; undefined outside a scenario. Its subject and labels hold only at the step's own
- * moment, and only with the file's seed, because another seed may elect another server.
+ * The picture of the current step; undefined outside a scenario. Its subject and labels hold only with the file's
+ * seed, because another seed may elect another server.
  */
-function currentPicture(lab: Lab, values: Values): StepPicture | undefined {
+function stepPicture(lab: Lab, values: Values): StepPicture | undefined {
   const { captions, language, view, engine, origin } = lab;
   const caption = captions.list[captions.index];
   if (caption === undefined) return undefined;
@@ -37,7 +37,13 @@ function currentPicture(lab: Lab, values: Values): StepPicture | undefined {
   };
   const picture = pictureOf(caption, language, pictured);
   const isReseeded = origin.kind === 'file' && origin.reseeded === true;
-  return view.now === caption.tick && !isReseeded ? picture : { ...picture, subject: [], labels: [] };
+  return isReseeded ? { ...picture, subject: [], labels: [] } : picture;
+}
+
+/** The servers and clients that the current step is about, the most important first. They hold until the next step. */
+export function partiesOfStep(lab: Lab, values: Values): readonly number[] {
+  const { subject = [], labels = [] } = stepPicture(lab, values) ?? {};
+  return [...subject, ...labels.map(({ on }) => on)].flatMap(({ servers }) => servers);
 }
 
 export function shows(picture: Stage | StepPicture | undefined, ...panels: readonly StepPanel[]): boolean {
@@ -46,18 +52,18 @@ export function shows(picture: Stage | StepPicture | undefined, ...panels: reado
 
 /** Outside a scenario, the views are as usual. */
 export function showStep(root: ParentNode, lab: Lab, values: Values): void {
-  const [{ view, captions, t }, stage, picture] = [lab, currentStage(lab), currentPicture(lab, values)];
+  const [{ view, captions, t }, stage, picture] = [lab, currentStage(lab), stepPicture(lab, values)];
   const give = <E extends Element>(name: string, facts: Partial<E>): void => {
     const element = root.querySelector(name);
     if (element !== null) Object.assign(element, facts);
   };
-  const { subject = [], labels = [], hasPeers = true } = picture ?? {};
   const isAtStep = captions.list[captions.index]?.tick === view.now;
+  const { subject = [], labels = [] } = (isAtStep ? picture : undefined) ?? {};
   const marks = isAtStep ? removedAt(captions, subject) : [];
   const ends = [...view.servers.map(({ lastIndex }) => lastIndex), ...marks.map(({ index = 0 }) => index)];
   const last = Math.max(COLUMNS.least, ...ends);
   const isWhole = picture !== undefined && last <= COLUMNS.most;
-  const hasTerms = shows(stage, 'terms') && !shows(picture, 'logs');
+  const hasTerms = shows(stage, 'terms') && !shows(picture, 'log');
   const hasCommands = !hasTerms && view.clients.length > 0 && last <= COLUMNS.commands;
   // The columns of the other steps are there too, as far as they fit, so that the cells keep their places.
   const most = hasCommands ? COLUMNS.commands : COLUMNS.most;
@@ -74,7 +80,7 @@ export function showStep(root: ParentNode, lab: Lab, values: Values): void {
     subject,
     marks,
     plain: picture !== undefined,
-    hidesPeers: !hasPeers,
+    hidesPeers: picture?.hasPeers === false,
     range: isWhole ? { from: 1, to } : undefined,
     label: hasTerms || (isWhole && !hasCommands) ? 'term' : isWhole ? 'command' : undefined,
   });

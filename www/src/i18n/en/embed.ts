@@ -46,7 +46,7 @@ export const embed = {
   'expected.scenario': 'the name of a scenario, or the URL of one',
   'expected.seed': 'a seed is a whole number from 0 to 18446744073709551615',
   'expected.servers': 'a whole number from 1 to 9',
-  'expected.view': 'a list of ring, stores, form, log, spacetime, history, inspector, console',
+  'expected.view': 'a list of ring, log, stores, server, form, spacetime, history, inspector, console',
   'expected.watch': 'a key',
   'expected.controls': 'full, playback or none',
   'expected.autoplay': 'the attribute takes no value',

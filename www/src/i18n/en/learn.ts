@@ -53,8 +53,6 @@ export const learn = {
   carries: 'index {index}',
   members: 'Voters, according to the log of {s}',
   calls: 'Calls',
-  sessions: 'Session table of {s}',
-  'sessions.row': 'request {number}',
   'ballot.you': 'You',
   'ballot.asks': 'asks for your vote',
   'ballot.term': 'Term',

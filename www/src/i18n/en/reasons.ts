@@ -148,7 +148,7 @@ export const reasons = {
   'outdated.why': '{s}’s session table has a later request of {c} (§8).',
   'no-session': '{s} does not execute {request}.',
   'no-session.why':
-    'The request names no session that {s} has, so {s} could not detect a duplicate (dissertation §6.3).',
+    'The request names no session that {s} has, so a duplicate could not be detected (dissertation §6.3).',
   started: 'Start() returns index {index}.',
   'started.why': '{s} leads term {term}, and appends {request} to its log. The handler waits for index {index} (§5.3).',
   applied: 'applyCh delivers entry {index}.',
@@ -213,5 +213,5 @@ export const reasons = {
   'lost-when-down.why': '{s} is down.',
   'index-reused': 'Index {index} now holds another entry.',
   'index-reused.why':
-    'The request had this index in term {own}, but {s} applies an entry of term {term} there. Start() promises no commit (§5.3).',
+    'The request had this index in term {own}, but {s} applies an entry of term {term} there. Start() does not guarantee a commit (§5.3).',
 } as const;

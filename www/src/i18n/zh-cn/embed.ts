@@ -45,7 +45,7 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'expected.scenario': '应为场景的名称或 URL',
   'expected.seed': '种子应为 0 到 18446744073709551615 的整数',
   'expected.servers': '应为 1 到 9 的整数',
-  'expected.view': '应为 ring、stores、form、log、spacetime、history、inspector、console 的列表',
+  'expected.view': '应为 ring、log、stores、server、form、spacetime、history、inspector、console 的列表',
   'expected.watch': '应为一个键',
   'expected.controls': '应为 full、playback 或 none',
   'expected.autoplay': '此属性不带值',

@@ -53,8 +53,6 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   carries: '索引 {index}',
   members: '{s} 的日志里记录的投票成员',
   calls: '调用',
-  sessions: '{s} 的会话表',
-  'sessions.row': '请求 {number}',
   'ballot.you': '你',
   'ballot.asks': '请求你投票',
   'ballot.term': '任期',

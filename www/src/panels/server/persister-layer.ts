@@ -31,7 +31,12 @@ export function persisterLayer(ofMemory: Drawing): TemplateResult {
     ${
       last === 0
         ? card(drawing, 'snapshot', nothing, html`<p class="muted">${say('snapshot.none')}</p>`)
-        : card(drawing, 'snapshot', say('snapshot.size', { last, bytes: grouped(bytes) }), copies)
+        : card(
+            drawing,
+            'snapshot',
+            say('snapshot.size', { range: rangeText(1, last, say), bytes: grouped(bytes) }),
+            copies,
+          )
     }
   </div>`;
 }
@@ -42,7 +47,7 @@ function queue({ server, say, t }: Drawing): TemplateResult {
     const what = [
       last === 0 ? t('ring.term', { term: first }) : say('queue.vote', { term: first, server: last }),
       rangeText(first, last, say),
-      `${say('snapshot')}: ${say('snapshot.size', { last: first, bytes: grouped(last) })}`,
+      `${say('snapshot')}: ${say('snapshot.size', { range: rangeText(1, first, say), bytes: grouped(last) })}`,
     ][kind];
     return html`<p><b>${what}</b> <small>${due === 0 ? say('queue.waits') : say('queue.due', { time: timeText(due) })}</small></p>`;
   });

@@ -50,14 +50,14 @@ function log(drawing: Drawing): TemplateResult {
     <div class="indexes">${fact(drawing, 'commitIndex', commit, indexLink(drawing, commit))} ${fact(drawing, 'lastApplied', applied, indexLink(drawing, applied))}</div>`;
 }
 
-function cell(entry: ServerState['entries'][number], { server, path, say, t }: Drawing): TemplateResult {
+function cell(entry: ServerState['entries'][number], { path, say, t }: Drawing): TemplateResult {
   const [{ index, term, client, number, is_skipped: isSkipped }, { verb, text, isIdle }] = [entry, briefOf(entry)];
-  const isPending = server.commit_index < index;
+  const isPending = !entry.isCommitted;
   const look = `${isPending ? 'pending' : isIdle || isSkipped ? 'idle' : ''} ${isSkipped ? 'skipped' : ''} ${index === path?.index ? 'own' : ''}`;
   return html`<li class=${look} data-hue=${hueOf(term)}>
     <small><b>${index}</b> ${isSkipped ? say('skipped') : t('ring.term', { term })}</small>
     <p title=${entry.text}><b>${text || verb}</b> ${client === 0 ? nothing : html`<small>C${client} #${number}</small>`}
-      <span class="hidden-text">${isPending ? say('pending') : nothing}</span></p>
+      <span class="hidden-text">${isPending ? t('logs.open') : nothing}</span></p>
   </li>`;
 }
 

@@ -1,13 +1,14 @@
 /** What is inside one server: at a moment of the run, or at a station in the middle of a step. No DOM. */
 import type { Station } from '../../engine/decisions.ts';
 import type { Engine, ServerView, SnapshotView } from '../../engine/engine.ts';
-import type { EntryView } from '../../run/entry-fate.ts';
+import { isCommittedIn, type EntryView } from '../../run/entry-fate.ts';
 
 /** The number of entries that are drawn. */
 const ENTRIES = 5;
 
 export interface ServerState extends ServerView {
-  readonly entries: readonly (EntryView & { readonly index: number })[];
+  /** As in the logs, an entry is committed even if this server does not know it. */
+  readonly entries: readonly (EntryView & { readonly index: number; readonly isCommitted: boolean })[];
   /** The content of the snapshot on its disk. */
   readonly saved: SnapshotView | undefined;
 }
@@ -17,9 +18,12 @@ export function readServer(engine: Engine, id: number, index = Infinity): Server
   const server = engine.inspect(id);
   const last = index + ENTRIES <= server.last_index ? Math.max(index, server.first_index) : server.last_index;
   const first = Math.max(server.first_index, last - ENTRIES + 1);
-  const entries = last < first ? [] : (engine.logs(first, last).servers[id - 1]?.entries ?? []);
+  const logs = engine.logs(first, Math.max(first, last));
+  const entries = (logs.servers[id - 1]?.entries ?? []).map((entry, at) => {
+    return { ...entry, index: first + at, isCommitted: isCommittedIn(logs, { index: first + at, term: entry.term }) };
+  });
   const saved = server.disk.snapshot && savedOn(server, engine);
-  const state = { ...server, saved, entries: entries.map((entry, at) => ({ ...entry, index: first + at })) };
+  const state = { ...server, saved, entries };
   // The core reports a crashed server as it will be after its restart.
   return server.status === 'crashed' ? { ...state, entries: [], store: [], store_keys: 0, sessions: [] } : state;
 }
@@ -66,6 +70,10 @@ export function stateBetween(
   const applied = done.filter(({ party, code }) => party === after.id && code === 'applied').at(-1)?.facts['index'];
   const skips = new Set(coming.flatMap(({ code, facts }) => (code === 'duplicate' ? facts['index'] : [])));
   const state: ServerState = { ...after, ...Object.fromEntries(old.map((field) => [field, before[field]])) };
-  const entries = state.entries.map((entry) => (skips.has(entry.index) ? { ...entry, is_skipped: false } : entry));
+  const entries = state.entries.map((entry) => ({
+    ...entry,
+    ...(skips.has(entry.index) && { is_skipped: false }),
+    ...(has(coming, ['committed']) && state.commit_index < entry.index && { isCommitted: false }),
+  }));
   return { ...state, entries, last_applied: applied ?? state.last_applied };
 }

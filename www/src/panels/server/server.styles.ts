@@ -64,6 +64,8 @@ export const serverStyles = css`
     li { flex-basis: 8em; }
 .service .row { font-size: 1.1em; }
   }
+  :host([bare]) .all { grid-template: 1fr / minmax(0, 1fr); font-size: clamp(var(--size-1), min(1.8cqw, var(--most, 1.9vh)), 1.5rem); }
+  :host([bare]) .commit { margin-left: -0.7em; }
   /* In the inspector: one column that scrolls as a whole. */
   .all.alone { display: block; padding: 0; font-size: var(--size-2); }
   .alone .layer { display: flex; flex-direction: column; gap: 0.4em; padding: 0.4em; }

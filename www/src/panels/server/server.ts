@@ -17,10 +17,12 @@ import { serviceLayer } from './service-layer.ts';
 import { sayIn } from './texts.ts';
 
 export class KvraftServer extends Translated {
-  static override properties = { inside: { attribute: false } };
+  static override properties = { inside: { attribute: false }, bare: { type: Boolean } };
   static override styles = [shared, layerStyles, arrowStyles, serverStyles];
 
   declare inside: Inside | undefined;
+  /** Leaves out the Clerk and the other servers, for a host that shows the ring. */
+  declare bare: boolean;
   declare open: ((server: number) => void) | undefined;
   link: Drawing['link'] = (_, text) => text;
   fresh: Drawing['fresh'] = () => '';
@@ -33,7 +35,7 @@ export class KvraftServer extends Translated {
     if (inside === undefined) return nothing;
     const [drawing, { server, view }] = [{ ...inside, t, say: sayIn(t), link, fresh }, inside];
     return html`<div class="all ${view ? '' : 'alone'}">
-      ${view && html`<div class="outside">${view.clients.length === 0 ? nothing : clerk(drawing)} ${this.#servers(drawing, view)}</div>`}
+      ${!view || this.bare ? nothing : html`<div class="outside">${view.clients.length === 0 ? nothing : clerk(drawing)} ${this.#servers(drawing, view)}</div>`}
       <div class="machine ${server.status} ${server.role}" data-hue=${hueOf(server.status === 'crashed' ? 0 : server.current_term)}>
         ${serviceLayer(drawing)} ${raftLayer(drawing)} ${persisterLayer(drawing)}
       </div>

@@ -226,7 +226,7 @@ static LABEL: Shape = Shape::Record(&[
 ]);
 
 fn panels() -> Vec<&'static str> {
-    vec!["cluster", "majority", "logs", "terms", "stores", "server", "ring", "log"]
+    vec!["ring", "log", "stores", "server", "majority", "terms", "cluster", "logs"]
 }
 
 static RULE: Shape = Shape::Record(&[
