@@ -1,7 +1,7 @@
 /** Commitment is a fact about the run, whichever servers crash afterwards. */
 import { readFileSync } from 'node:fs';
 
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, test, vi } from 'vitest';
 
 import { initSync, Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { isSafe } from '../src/cluster/message-pool.ts';
@@ -55,6 +55,50 @@ test('in a recorded run', async () => {
   const recording = new Recording(evidence, evidence.runs[0] as JudgedRun);
   const at = (time: number): string => committed(recording.logs(recording.recordAt(time), speech).read(1, 3));
   expect([7, 5, 3, 1].map(at)).toEqual(['130', '130', '130', '000']);
+});
+
+async function recorded(lines: object[]): Promise<Recording> {
+  const text = [{ e: 'run', servers: 3, first: 0 }, ...lines].map((line) => `${JSON.stringify(line)}\n`);
+  const evidence = await readEvidence(new Blob(text));
+  return new Recording(evidence, evidence.runs[0] as JudgedRun);
+}
+
+test.each([
+  ['crashes', 1, { t: 3, e: 'crash', s: 0 }],
+  ['crashes with a long log', 300, { t: 3, e: 'crash', s: 0 }],
+  ['overwrites its entry', 1, { ...state(3, 0, [1, 3], 1), term: 4 }],
+])('in a recorded Figure 8 in which the first server to commit %s', async (_, count, loss) => {
+  const log = (term: number): number[] => [1, ...Array<number>(count).fill(term)];
+  const recording = await recorded([
+    state(1, 1, log(2)),
+    state(1, 2, log(3)),
+    state(2, 0, log(2), count + 1),
+    loss,
+    { t: 4, e: 'start', s: 0 },
+    state(4, 0, [1]),
+    state(5, 2, log(3), count + 1),
+    { t: 6, e: 'crash', s: 2 },
+    { t: 7, e: 'start', s: 2 },
+    state(7, 2, log(3)),
+  ]);
+  const at = (time: number) => rowOf(recording.logs(recording.recordAt(time), speech).read(2, 2), 2).committed;
+  expect([7, 5, 4, 1].map(at)).toEqual([[2, 3], [2, 3], [2], []]);
+});
+
+test('thousands of crashes are read once, and not each with its whole log', async () => {
+  const log = Array<number>(200).fill(1);
+  const lives = Array.from({ length: 2000 }, (_, t) => [
+    state(t, 0, log, log.length),
+    { t, e: 'crash', s: 0 },
+    { t, e: 'start', s: 0 },
+  ]);
+  const recording = await recorded([state(0, 1, log), ...lives.flat()]);
+  const reads = vi.spyOn(recording.core, 'logs');
+  for (const most of [80 * lives.length, 300]) {
+    reads.mockClear();
+    expect(committed(recording.logs(recording.last, speech).read(1, 3))).toBe('111');
+    expect(reads.mock.calls.reduce((sum, [, , count]) => sum + count, 0)).toBeLessThan(most);
+  }
 });
 
 test('in the logs and the chips of a live run', async () => {

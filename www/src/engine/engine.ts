@@ -68,7 +68,7 @@ export type {
 export interface LogsView extends CoreLogsView {
   /** The term of the committed entry at each index from `from` on, whether or not a server still knows of the commit. */
   readonly committedTerms?: readonly (number | undefined)[];
-  /** At each index, the terms of other entries in these logs that were committed too. That takes a bug or a lost disk. */
+  /** At each index, more terms that were committed; may repeat `committedTerms`. Two terms take a bug or a lost disk. */
   readonly rivalTerms?: readonly (readonly number[] | undefined)[];
 }
 

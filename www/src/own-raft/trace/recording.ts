@@ -302,7 +302,8 @@ export class Recording {
         }
         return log;
       });
-      return { from, to, servers, committedTerms: termsOf(pastCommit, { from, to, servers }) };
+      const committedTerms = termsOf(pastCommit, { from, to, servers });
+      return { from, to, servers, committedTerms, rivalTerms: committedTerms.map((_, i) => this.#forgotten.termsAt(record, from + i - shift)) };
     };
     const view = this.view(record, speech, moment);
     const leaders = moment.servers.filter(({ role, is_down }) => role?.[0] === 'leader' && !is_down);
