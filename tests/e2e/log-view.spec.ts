@@ -321,3 +321,9 @@ test('the logs of many servers scroll, and stay high enough to be read', async (
   await expect(cell(page, 31, 1)).toBeInViewport();
   expect((await cell(page, 31, 1).boundingBox())?.height).toBeGreaterThanOrEqual(12);
 });
+
+test('a slide marks two different committed entries at one index', async ({ page }) => {
+  await page.goto('?scenario=figure-8-broken&caption=10');
+  await expect(page.getByTestId('slide').locator('kvraft-logs[plain]')).toBeVisible();
+  await expect(page.locator('kvraft-logs .outline.broken')).toHaveCount(2);
+});

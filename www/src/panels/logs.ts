@@ -186,7 +186,7 @@ export class KvraftLogs extends Translated {
     const breaks = differences.map((difference) => difference?.from ?? 0);
     const pieces = piecesOf(logs, plan, plan.isBars, breaks);
     // Logs that were seen at different times prove no violation.
-    const broken = plan.isBars || logs.isPartial || plain ? [] : indexesOf(plan);
+    const broken = plan.isBars || logs.isPartial ? [] : indexesOf(plan);
     return this.view.servers.flatMap((node, i) => {
       const [log, server] = [servers[i], node.id];
       if (log === undefined) return [];
@@ -197,6 +197,8 @@ export class KvraftLogs extends Translated {
         marks.unshift({ kind: 'conflict', server, index: difference.from, to: node.lastIndex });
       }
       for (const index of broken) {
+        // A slide marks only the entries that it names: the mark's fill would hide a removed entry in other logs.
+        if (plain && !marks.some((mark) => mark.kind === 'lit' && mark.index === index)) continue;
         const row = logs.row(index);
         const isBroken = row.broken && row.committed.includes(row.entries[server - 1]?.term ?? 0);
         if (isBroken) marks.push({ kind: 'broken', server, index });
