@@ -70,6 +70,25 @@ test('each station of a write changes its own part of the server, forwards and b
   }
 });
 
+test('in a step that applies several entries, each station has the tables after its own entry', async () => {
+  const { lab, act } = await followed('append x A', { clients: 3 });
+  for (const line of ['c2 append x B', 'c3 append x C', 'cut 2 1', 'cut 3 1']) act(line);
+  lab.moved((engine) => engine.seek(560));
+  act('heal');
+  const following = new Following(lab, lab.engine!, { client: 2, number: 1 });
+  const tables = ['commit', 'apply', 'execute', 'reply'].map((kind) => {
+    following.go(following.stations.findIndex((station) => kindOf(station) === kind));
+    const { last_applied, store, sessions, waiting } = following.stateOf(readServer(lab.engine!, 1));
+    return [last_applied, store[0]?.value, sessions.length, waiting.map(({ index }) => index).join()];
+  });
+  expect(tables).toEqual([
+    [1, undefined, 0, '2,3,4'],
+    [3, 'A', 1, '3,4'],
+    [3, 'AB', 2, '3,4'],
+    [4, 'ABC', 3, ''],
+  ]);
+});
+
 test('a fault takes effect at the end of the step, and a lost reply leads to the remembered result', async () => {
   const { following, kinds, to, act, said } = await followed('append x A');
   expect(following.reply).toBeUndefined();

@@ -130,12 +130,17 @@ impl Session {
         to_js(&view::server(self.node(server)?, self.core.world().now()))
     }
 
-    /// The content of the snapshot on a server's disk; none if there is none.
-    pub fn snapshot(&self, server: u32) -> Result<Option<Ts<view::SnapshotView>>, JsValue> {
+    /// The content of the snapshot on a server's disk; none if there is none. With `last`, that of
+    /// the snapshot that it would take after applying the rest of its log up to this index.
+    pub fn snapshot(
+        &self,
+        server: u32,
+        last: Option<f64>,
+    ) -> Result<Option<Ts<view::SnapshotView>>, JsValue> {
         self.core
             .world()
             .node(NodeId(server))
-            .and_then(view::snapshot)
+            .and_then(|node| view::snapshot(node, last.map(from_number).map(LogIndex)))
             .as_ref()
             .map(to_js)
             .transpose()

@@ -296,8 +296,8 @@ export class Engine {
   stations({ client, number }: Pick<OperationView, 'client' | 'number'>): readonly Station[] {
     return this.#session.stations(client, number).map(stationOf);
   }
-  snapshot(server: number): SnapshotView | undefined {
-    return this.#session.snapshot(server);
+  snapshot(server: number, last?: number): SnapshotView | undefined {
+    return this.#session.snapshot(server, last);
   }
   /** What happened to an entry; undefined if that part of the past is gone. */
   life(index: number, term: number): EntryLife | undefined {

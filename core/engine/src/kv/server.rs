@@ -132,6 +132,23 @@ impl KvServer {
         self.service.reads.values().map(|read| (&*read.request, read.index))
     }
 
+    /// The store and the sessions as they will be after the entry at `last` of its log. One step
+    /// applies many entries, and this shows the state between two of them.
+    #[cfg(feature = "lab")]
+    #[doc(hidden)]
+    pub fn applied_up_to(&self, last: LogIndex) -> (Store, Sessions) {
+        let mut service = self.service.clone();
+        for index in self.raft.last_applied().up_to(last.min(self.raft.log().last_index())) {
+            if let Some(Payload::Command(request)) =
+                self.raft.log().entry(index).map(|it| &it.payload)
+            {
+                let asked_here = service.waiting.iter().any(|(at, _)| *at == index);
+                service.apply_request(request, index, asked_here, &mut None);
+            }
+        }
+        (service.store, service.sessions)
+    }
+
     /// Switches all teaching bugs off, to find out what a correct server does in this state.
     #[cfg(feature = "lab")]
     #[doc(hidden)]

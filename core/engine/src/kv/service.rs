@@ -195,11 +195,7 @@ impl Service {
                 if self.config.max_raft_state.is_some() {
                     self.applied_bytes += request.size();
                 }
-                let outcome = if self.admission.concerns(request, id.index, &self.sessions) {
-                    self.admit(request, id.index, waiting.is_some(), &mut reply)
-                } else {
-                    self.execute(request, id.index, waiting.is_some(), &mut reply)
-                };
+                let outcome = self.apply_request(request, index, waiting.is_some(), &mut reply);
                 effects.reason(Some((request.client, request.call())), || {
                     self.why(outcome, request, index, waiting.is_some())
                 });
@@ -220,6 +216,21 @@ impl Service {
                 effects.reason(Some((client, number)), || Reason::Displaced { index, term, own });
                 self.displaced.push(waiting);
             }
+        }
+    }
+
+    #[inline]
+    pub(super) fn apply_request(
+        &mut self,
+        request: &Request,
+        at: LogIndex,
+        asked_here: bool,
+        reply: &mut Option<Reply>,
+    ) -> Execution {
+        if self.admission.concerns(request, at, &self.sessions) {
+            self.admit(request, at, asked_here, reply)
+        } else {
+            self.execute(request, at, asked_here, reply)
         }
     }
 

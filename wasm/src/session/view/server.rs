@@ -5,7 +5,7 @@ use super::text::{VALUE_SHOWN, answer, cut};
 use kvraft_engine::kv::snapshot::decode;
 use kvraft_engine::kv::{Op, Sessions, Store};
 use kvraft_engine::raft::{self, Pace, Role, without_count};
-use kvraft_engine::types::{NodeId, Tick};
+use kvraft_engine::types::{LogIndex, NodeId, Tick};
 use kvraft_sim::sim::Node;
 use serde::Serialize;
 use tsify::Tsify;
@@ -207,9 +207,12 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
     }
 }
 
-/// The snapshot on a server's disk; none if there is none, or if it cannot be decoded.
-pub(crate) fn snapshot(node: &Node) -> Option<SnapshotView> {
-    let (store, table) = decode(&node.disk().durable().snapshot.as_ref()?.data)?;
+/// The snapshot on a server's disk, or the one that it would take after the entry at `last`.
+pub(crate) fn snapshot(node: &Node, last: Option<LogIndex>) -> Option<SnapshotView> {
+    let (store, table) = match last {
+        Some(last) => node.server().applied_up_to(last),
+        None => decode(&node.disk().durable().snapshot.as_ref()?.data)?,
+    };
     Some(SnapshotView {
         store: pairs(&store),
         store_keys: small(store.len()),

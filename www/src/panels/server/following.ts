@@ -7,7 +7,7 @@ import type { Way } from '../../run/run.ts';
 import type { Lab } from '../../simulation/lab.ts';
 import { decisionText, explainStep, type ExplainedStep } from '../../simulation/reason-text.ts';
 import { kindOf, serverOf } from './request-path.ts';
-import { readServer, stateBetween, type ServerState } from './server-state.ts';
+import { readBefore, stateBetween, type ServerState } from './server-state.ts';
 import { sayIn } from './texts.ts';
 
 export class Following {
@@ -72,7 +72,10 @@ export class Following {
       if (station === this.stations.at(-1) && kindOf(station) !== 'return') this.stations = engine.stations(this.call);
       if (this.stations[at + 1]?.after !== after || station.party < 0) return;
       engine.seekEvent(before);
-      this.#before = readServer(engine, station.party, station.facts['index']);
+      this.#before = readBefore(
+        engine,
+        this.passed.filter((each) => each.after === after),
+      );
       engine.goTo(tick, after);
     });
   }
@@ -87,9 +90,9 @@ export class Following {
 
   /** A server at the current station, given its state at the end of the step. */
   stateOf(after: ServerState): ServerState {
-    const [{ stations, at }, [first, last]] = [this, this.step];
+    const [{ stations, at }, [, last]] = [this, this.step];
     if (this.#before?.id !== after.id) return after;
-    return stateBetween(this.#before, after, stations.slice(first, at + 1), stations.slice(at + 1, last + 1));
+    return stateBetween(this.#before, after, stations.slice(at + 1, last + 1));
   }
 
   headline(usual: Headline): Headline {

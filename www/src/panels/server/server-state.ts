@@ -37,43 +37,55 @@ function savedOn({ id, disk }: ServerView, engine: Engine): SnapshotView | undef
   return decoded.get(engine)?.content;
 }
 
-/** The fields that stations change. */
+/** The fields that stations change. The tables of the KVServer change with every entry; see `readBefore`. */
 const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (keyof ServerState)[]])[] = [
   [['persisted'], ['disk', 'saved']],
   [['committed', 'learns-commit'], ['commit_index']],
-  [['applied'], ['last_applied']],
   [
-    ['executed', 'executed-unchecked', 'duplicate'],
-    ['store', 'store_keys', 'sessions'],
+    ['applied', 'executed', 'executed-unchecked', 'duplicate', 'woken'],
+    ['last_applied', 'store', 'store_keys', 'sessions', 'waiting'],
   ],
-  [['woken', 'displaced', 'released'], ['waiting']],
+  [['displaced', 'released'], ['waiting']],
   [['read-answered'], ['reads']],
 ];
 
 /**
- * The core has a state only before and after a step. In between, each field is as before the step until the station
- * that changes it: at "commit", commitIndex is new and the store is still old.
+ * Reads a server before a step, with its tables as at the last of the step's stations that are `done`. One step may
+ * apply the entries of many clients: at the station of entry 7, entry 6 is executed and entry 8 is not.
  */
-export function stateBetween(
-  before: ServerState,
-  after: ServerState,
-  done: readonly Station[],
-  coming: readonly Station[],
-): ServerState {
-  const has = (stations: readonly Station[], codes: readonly string[]): boolean =>
-    stations.some(({ party, code }) => party === after.id && codes.includes(code));
-  if (has(coming, ['crashed'])) return before;
-  const old = CHANGED.flatMap(([codes, fields]) => (has(coming, codes) && !has(done, codes) ? fields : []));
+export function readBefore(engine: Engine, done: readonly Station[]): ServerState {
+  const { party = 0, code, facts } = done.at(-1) ?? {};
+  const server = readServer(engine, party, facts?.['index']);
+  const applied = done.filter((each) => each.party === party && each.code === 'applied').at(-1)?.facts['index'];
+  if (applied === undefined) return server;
+  const waiting = server.waiting.filter(({ index }) => applied < index || (index === applied && code !== 'woken'));
+  return {
+    ...server,
+    ...engine.snapshot(party, code === 'applied' ? applied - 1 : applied),
+    waiting,
+    last_applied: applied,
+  };
+}
+
+/**
+ * In the middle of a step, a field is as `before` while a station that changes it is still to come: at "commit",
+ * commitIndex is new and the store is still old.
+ */
+export function stateBetween(before: ServerState, after: ServerState, coming: readonly Station[]): ServerState {
+  const has = (codes: readonly string[]): boolean =>
+    coming.some(({ party, code }) => party === after.id && codes.includes(code));
+  if (has(['crashed'])) return before;
+  const old = CHANGED.flatMap(([codes, fields]) => (has(codes) ? fields : []));
   // A snapshot is taken at the end of a step.
-  if (before.first_index < after.first_index && has(done, ['committed']))
+  if (before.first_index < after.first_index && old.includes('store'))
     old.push('entries', 'first_index', 'snapshot', 'disk', 'saved');
-  const applied = done.filter(({ party, code }) => party === after.id && code === 'applied').at(-1)?.facts['index'];
   const skips = new Set(coming.flatMap(({ code, facts }) => (code === 'duplicate' ? facts['index'] : [])));
   const state: ServerState = { ...after, ...Object.fromEntries(old.map((field) => [field, before[field]])) };
   const entries = state.entries.map((entry) => ({
     ...entry,
-    ...(skips.has(entry.index) && { is_skipped: false }),
-    ...(has(coming, ['committed']) && state.commit_index < entry.index && { isCommitted: false }),
+    ...((skips.has(entry.index) || state.last_applied < entry.index) && { is_skipped: false }),
+    ...(has(['committed']) && { isCommitted: false }),
+    ...(entry.index <= state.commit_index && { isCommitted: true }),
   }));
-  return { ...state, entries, last_applied: applied ?? state.last_applied };
+  return { ...state, entries };
 }
