@@ -104,9 +104,9 @@ test('writes wait in the queue of a slow disk', async ({ lab, page }) => {
   });
   await lab.server(4).click();
   await page.getByTestId('menu-inspect').click();
-  const queue = page.getByTestId('disk-queue');
+  const queue = page.getByTestId('server-queue');
   await expect(queue).toContainText(/entry 2 done at \d+ ms/);
-  await expect(page.locator('kvraft-inspector')).toContainText(/C\d · request 1/);
+  await expect(page.getByTestId('server-waiting')).toContainText(/C\d, request 1/);
 });
 
 test('the inspector still explains a selected entry after it was overwritten', async ({ lab, page }) => {

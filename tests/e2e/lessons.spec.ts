@@ -31,7 +31,7 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   const words = page.getByTestId('lesson-words');
   await lab.open('?lang=en');
   await lab.dialog('learn');
-  await expect(page.getByTestId('lab-lessons').locator('li')).toHaveCount(6);
+  await expect(page.getByTestId('lab-lessons').locator('li')).toHaveCount(7);
   await page.locator('[data-entry="lesson/one-server"]').click();
   await expect(page).toHaveURL(/lesson=one-server/);
   await expect(words.locator('h2')).toBeFocused();

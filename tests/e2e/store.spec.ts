@@ -39,7 +39,7 @@ for (const [name, size] of SIZES) {
     await settle(lab);
     await choose(lab, 5, 'Isolate');
     await choose(lab, 5, 'Inspect');
-    await expect(page.locator('kvraft-inspector')).toContainText(/Store.*sky\s*rain/s);
+    await expect(page.getByTestId('server-store')).toContainText('sky = rain');
     await page.getByRole('button', { name: 'Close Inspector' }).click();
     for (const verb of ['Append', 'Get']) {
       await send(lab, verb, 'sky', 'bow');

@@ -92,6 +92,14 @@ test('a slide dims the same entries and servers after PageDown as when its URL o
   await expect.poll(looks).toEqual(byUrl);
 });
 
+test('a request is followed through a server', async ({ webkit }) => {
+  await webkit.open(PAUSED);
+  await webkit.click(id('store-follow'));
+  for (let i = 0; i < 5; i++) await webkit.click(id('station-next'));
+  await webkit.shows(id('server-store'), /hello/);
+  expect(Math.min(...(await webkit.all('.layer .card', (card) => card.clientHeight)))).toBeGreaterThan(60);
+});
+
 test('a lesson goes on, and explains an answer', async ({ webkit }) => {
   await webkit.open('?lesson=one-server&lang=en');
   await webkit.click(id('lesson-go'));

@@ -81,7 +81,7 @@ test.each([
     { t: 7, e: 'start', s: 2 },
     state(7, 2, log(3)),
   ]);
-  const at = (time: number) => rowOf(recording.logs(recording.recordAt(time), speech).read(2, 2), 2).committed;
+  const at = (time: number) => rowOf(recording.logs(recording.recordAt(time), speech).read(2, 2)!, 2).committed;
   expect([7, 5, 4, 1].map(at)).toEqual([[2, 3], [2, 3], [2], []]);
 });
 

@@ -21,7 +21,7 @@ const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter(
 async function play(file: string, look: (engine: Engine) => void, atEnd?: typeof look): Promise<void> {
   const { lab } = await directed();
   lab.playFile(readFileSync(new URL(file, FOLDER), 'utf8'), file);
-  const until = lab.story!.until;
+  const until = lab.story!.until!;
   lab.moved((engine) => {
     engine.seek(0);
     while (engine.now() < until && engine.step()) look(engine);

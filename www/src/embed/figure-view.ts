@@ -192,7 +192,7 @@ export class FigureView extends LitElement {
       this,
       this.options?.controls === 'full',
     ];
-    const ownCall = this.#views.includes('server') ? () => this.#lab.ownCall : undefined;
+    const ownCall = this.#views.includes('server') ? () => this.#lab.callToFollow() : undefined;
     if (view === 'form') return html`<div class="form" part="form">${storeForm(player, ownCall)}</div>`;
     if (view === 'server') {
       const faults = acts && !this.#addsServer ? html`<div class="faults">${this.#server?.faults()}</div>` : nothing;

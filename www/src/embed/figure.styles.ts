@@ -191,17 +191,41 @@ export const embedStyles = css`
     margin-inline-end: 4px;
     color: var(--ink);
   }
-  .server { padding: 4px 6px; }
-  .server > :not(kvraft-server) { flex: none; }
-  .faults { display: flex; flex-wrap: wrap; gap: 4px 8px; padding: 4px; }
-  .fault[aria-disabled='true'] { opacity: 0.5; cursor: default; }
-  kvraft-server { --most: 1rem; }
-  /* A scenario's open server makes the figure higher. If the height is fixed and too small, the other panels keep it. */
-  .root:has(.added) { --added: 570px; }
-  .panel.added { height: var(--added); }
-  @container views (height < 540px) or ((width < 600px) and (height < 900px)) { .panel.added { display: none; }
+  .server {
+    padding: 4px 6px;
   }
-  @media screen { .views:has(.panel + .added) { container: views / size; }
+  .server > :not(kvraft-server) {
+    flex: none;
+  }
+  .faults {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 8px;
+    padding: 4px;
+  }
+  .fault[aria-disabled='true'] {
+    opacity: 0.5;
+    cursor: default;
+  }
+  kvraft-server {
+    --font-size-max: 1rem;
+  }
+  /* A scenario's open server makes the figure higher. If the height is fixed and too small, the other panels keep it. */
+  .root:has(.added) {
+    --added: 570px;
+  }
+  .panel.added {
+    height: var(--added);
+  }
+  @container views (height < 540px) or ((width < 600px) and (height < 900px)) {
+    .panel.added {
+      display: none;
+    }
+  }
+  @media screen {
+    .views:has(.panel + .added) {
+      container: views / size;
+    }
   }
   .form {
     grid-column: 1 / -1;

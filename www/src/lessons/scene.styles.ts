@@ -39,17 +39,21 @@ export const sceneStyles = css`
     }
   }
   kvraft-server {
-    --most: 1.7vh;
+    --font-size-max: calc(2.4vh - 6px);
     flex: none;
     order: 1;
   }
   /* An open server has the whole width, below the ring and the logs. */
   @media (min-width: 1000px) and (min-height: 501px) {
     .stage:has(kvraft-server) {
-      --row: clamp(1.5rem, 5.5vh, 4rem);
+      --row: clamp(1.5rem, 4.6vh, 4rem);
       grid-template-columns: repeat(2, minmax(0, 1fr));
     }
+    kvraft-ring:has(~ kvraft-server) {
+      min-height: 12rem;
+    }
     .stage .logs:has(~ kvraft-server) {
+      padding-inline-start: var(--gap-3);
       grid-area: 1 / 2;
     }
     kvraft-server {

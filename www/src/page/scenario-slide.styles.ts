@@ -128,16 +128,46 @@ export const scenarioSlideStyles = css`
       line-height: 1.1;
     }
   }
-  /* An open server has the right of the stage. Where that is too narrow, it follows the other panels and the labels. */
-  .slide .stage.inside { flex-direction: column; }
-  .slide .inside kvraft-labels { width: auto; }
-  .slide kvraft-server { flex: none; order: 1; }
+  /* An open server has the right of the stage. Where that is too narrow, it is between the ring and the logs. */
+  .slide .stage.inside {
+    flex-direction: column;
+  }
+  .slide .inside kvraft-labels {
+    width: auto;
+  }
+  .slide kvraft-server {
+    flex: none;
+    order: 1;
+  }
+  @media (max-width: 999px) and (orientation: portrait) {
+    .slide .inside .views {
+      display: contents;
+    }
+    .slide .inside .tables {
+      order: 2;
+    }
+  }
   @media (min-width: 1000px) {
-    .slide .stage.inside { display: grid; grid-template: 1fr auto / minmax(0, 1fr) minmax(38rem, 1.7fr); column-gap: var(--gap-3); padding: 0; }
-    .slide .inside .views { flex-direction: column; gap: 0; }
-    .slide .inside kvraft-ring { flex: 1.6; min-height: 0; }
-    .slide kvraft-server { order: 0; }
-    .slide .inside > :is(kvraft-labels, [hidden] + *) { grid-column: 1 / -1; }
+    .slide .stage.inside {
+      display: grid;
+      grid-template: 1fr auto / minmax(0, 1fr) minmax(38rem, 1.7fr);
+      column-gap: var(--gap-3);
+      padding: 0;
+    }
+    .slide .inside .views {
+      flex-direction: column;
+      gap: 0;
+    }
+    .slide .inside kvraft-ring {
+      flex: 1.6;
+      min-height: 0;
+    }
+    .slide kvraft-server {
+      order: 0;
+    }
+    .slide .inside > :is(kvraft-labels, [hidden] + *) {
+      grid-column: 1 / -1;
+    }
   }
   @media (max-height: 500px) {
     .slide .ways {

@@ -39,6 +39,7 @@ export class ServerScreen {
     const [screen, { panel }] = [this.#screen, this];
     const [{ run, player }, say] = [screen, sayIn(screen.run.t)];
     return html`<div class="opened" data-testid="opened">
+      <h1 class="hidden-text">${say('inside')}</h1>
       <div class="top">
         ${this.#callChoice(say)}
         <button data-testid="close-server" @click=${close}>${say('close')}</button>
@@ -47,7 +48,7 @@ export class ServerScreen {
       <kvraft-server role="region" aria-label=${say('inside')}></kvraft-server>
       ${
         panel.bar() ??
-        html`<div class="tools">${storeForm(player, () => run.lab.ownCall, this.#send)} ${run.clients === 0 ? nothing : this.#choices(say)}</div>
+        html`<div class="tools">${storeForm(player, () => run.lab.callToFollow(), this.#send)} ${run.clients === 0 ? nothing : this.#choices(say)}</div>
           <div class="tools"><div class="transport">${screen.transport(['back', 'play', 'step'], branchButton(run))}</div>${panel.faults()}</div>`
       }
     </div>`;

@@ -217,7 +217,8 @@ export const logsStyles = css`
     color: var(--ink);
   }
   .skipped b {
-    text-decoration: line-through 2px;
+    text-decoration: line-through;
+    text-decoration-thickness: 2px;
   }
   .legend .skipped {
     background-image: linear-gradient(transparent 42%, var(--ink) 0 58%, transparent 0);

@@ -38,6 +38,9 @@ export class KvraftStoreForm extends Translated {
   declare choose: (key: string) => void;
   declare client: number;
 
+  /** Whether the value was changed since the last request. */
+  #isEdited = false;
+
   constructor() {
     super();
     this.client = 1;
@@ -60,6 +63,7 @@ export class KvraftStoreForm extends Translated {
           autocorrect="off"
           spellcheck="false"
           enterkeyhint=${name === 'key' ? 'next' : 'send'}
+          @input=${() => (this.#isEdited ||= name === 'value')}
           @keydown=${this.#onKey}
           @change=${name === 'key' ? this.#onKeyTyped : nothing}
         />
@@ -77,7 +81,7 @@ export class KvraftStoreForm extends Translated {
             ${t(`form.${verb}`)}
           </button>`,
       )}
-      ${this.ownCall && html`<button class="follow" data-testid="follow" title=${t('form.follow.hint')} @click=${this.#follow}>${t('form.follow')}</button>`}
+      ${this.ownCall && html`<button class="follow" data-testid="store-follow" title=${t('form.follow.hint')} @click=${this.#follow}>${t('form.follow')}</button>`}
       <p role="status">${this.note === undefined ? nothing : html`<span>${this.note}</span>`}</p>
     </div>`;
   }
@@ -127,15 +131,16 @@ export class KvraftStoreForm extends Translated {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.follow')?.focus(options));
   }
 
-  /** A reader who has sent nothing yet follows a Put. */
+  /** A reader who has sent nothing yet, or has typed another value, follows a Put. */
   readonly #follow = (): void => {
-    if (this.ownCall?.() === undefined) this.#send('put');
+    if (this.#isEdited || this.ownCall?.() === undefined) this.#send('put');
     const call = this.ownCall?.();
     if (call !== undefined) signal(this, 'lab-follow', call);
   };
 
   #send(verb: Verb): void {
     const key = this.#typedKey;
+    this.#isEdited = false;
     if (key === '') this.#field('key').focus();
     this.send(this.client, verb === 'get' ? { verb, key } : { verb, key, value: this.#field('value').value });
   }

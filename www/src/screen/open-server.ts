@@ -13,6 +13,7 @@ import { runLines } from '../player/console.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
 import type { CallId } from '../run/command.ts';
 import { isCut } from '../run/majority.ts';
+import { explainStep, stepText, type ExplainedStep } from '../simulation/reason-text.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
@@ -28,13 +29,17 @@ export class OpenServer {
   /** The server that the reader has opened, with the scenario's step at that time, and the server that is shown. */
   #chosen: { readonly id: number; readonly caption: number | undefined } | undefined;
   #shown = 1;
+  /** The step of the reader's latest fault, and the number of events after it. */
+  #fault: { readonly step: ExplainedStep; readonly events: number } | undefined;
 
   constructor(host: LitElement, screen: ClusterScreen<SimulatedRun>) {
     [this.#host, this.#screen, this.#run, this.#changes] = [host, screen, screen.run, changesOf(screen.run)];
     const { adapt } = screen;
     screen.adapt = (said) => {
       this.#update();
-      return this.following?.headline(said) ?? adapt(said);
+      if (this.#fault?.events !== this.#run.view.eventCount) this.#fault = undefined;
+      const usual = (this.#fault && !said.isAlarm ? stepText(this.#fault.step, this.#run.t) : undefined) ?? said;
+      return this.following?.headline(usual) ?? adapt(usual);
     };
     screen.lists.push(
       screen.part('kvraft-server', (view) => {
@@ -86,24 +91,40 @@ export class OpenServer {
   faults(): unknown {
     const [run, id, reply] = [this.#run, this.#shown, this.following?.reply];
     const [{ view }, say] = [run, sayIn(run.t)];
-    const server = view.servers[id - 1];
+    const [server, client] = [view.servers[id - 1], view.clients[(this.following?.call.client ?? 0) - 1]];
     const button = (
-      name: 'crash' | 'restart' | 'isolate' | 'heal' | 'drop' | 'compact',
+      name: 'crash' | 'restart' | 'isolate' | 'heal' | 'drop' | 'retry' | 'compact',
       line: string,
       isPossible = true,
     ): TemplateResult => {
       const isOffered = isPossible && run.allows(line);
       return html`<button class="fault" data-testid="fault-${name}" aria-disabled=${!isOffered} title=${name === 'drop' ? say('drop.hint') : nothing}
-        @click=${({ detail }: MouseEvent) => isOffered && detail < 2 && runLines(run, [line])}>${say(name, { s: `S${id}` })}</button>`;
+        @click=${({ detail }: MouseEvent) => isOffered && detail < 2 && this.#act(line)}>${say(name, { s: `S${id}` })}</button>`;
     };
     const isDivided = view.servers.some((other) => isCut(view, id, other.id));
     return [
       server?.status === 'crashed' ? button('restart', `restart ${id}`) : button('crash', `crash ${id}`),
       isDivided ? button('heal', 'heal') : button('isolate', `isolate ${id}`, 1 < view.servers.length),
       this.following
-        ? button('drop', `drop m${reply}`, reply !== undefined)
+        ? [
+            button('drop', `drop m${reply}`, reply !== undefined),
+            button(
+              'retry',
+              `c${client?.id} again @${id}`,
+              client?.waiting === true && client.number === this.following.call.number,
+            ),
+          ]
         : button('compact', `compact ${id}`, server?.status === 'up'),
     ];
+  }
+
+  #act(line: string): void {
+    const { lab, view } = this.#run;
+    void runLines(this.#run, [line]);
+    this.#fault = lab.engine && {
+      step: explainStep(lab.engine, view.eventCount),
+      events: lab.engine.view().eventCount,
+    };
   }
 
   readonly #go = (at: number | undefined): void => {

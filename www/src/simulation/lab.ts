@@ -132,6 +132,12 @@ export class Lab {
     return this.#core === undefined && this.load.kind === 'loading';
   }
 
+  /** The reader's latest call; without one, a call of the scenario that is under way. */
+  callToFollow(): CallId | undefined {
+    const client = this.story && this.view.clients.find(({ waiting }) => waiting);
+    return this.ownCall ?? (client && { client: client.id, number: client.number });
+  }
+
   get start(): StartOptions {
     return this.#start;
   }

@@ -22,7 +22,7 @@ import { WipeReader, type Wipes } from './wipes.ts';
 const DWELL = 1400;
 const DWELL_SURPRISE = 4000;
 /** Headlines that do not wait for that, because the picture already shows them. */
-const URGENT = /^(two-leaders|stuck|lost|candidates|elected|committed|read)\b/;
+const URGENT = /^(two-leaders|stuck|minority|lost|candidates|elected|committed|read)\b/;
 /** The real ms for which a new branch is announced while time runs. */
 const BRANCH_NEWS = 6000;
 

@@ -87,7 +87,7 @@ export const reasons = {
   'already-has.why': '{s} already has the entries from {p}, up to index {index} (Figure 2, rule 4).',
   'learns-commit': '{s} raises commitIndex to {index}.',
   'learns-commit.why':
-    '{p} has committed up to index {commit}. {s} follows as far as this request has checked its log (Figure 2, rule 5).',
+    '{p} has committed up to index {commit}. {s} follows as far as this AppendEntries has checked its log (Figure 2, rule 5).',
   matched: '{p} has confirmed entry {index}.',
   'matched.why': '{s} sets {p}’s matchIndex to {index} (Figure 2, leaders).',
   'nothing-new': '{s} keeps {p}’s matchIndex at {known}.',
@@ -150,19 +150,21 @@ export const reasons = {
   'no-session.why':
     'The request names no session that {s} has, so a duplicate could not be detected (dissertation §6.3).',
   started: 'Start() returns index {index}.',
-  'started.why': '{s} leads term {term}, and appends {request} to its log. The handler waits for index {index} (§5.3).',
+  'started.why':
+    '{s} leads term {term}, appends {request} to its log, and starts to replicate it. The handler waits for index {index} (§5.3).',
   applied: 'applyCh delivers entry {index}.',
-  'applied.why': 'commitIndex is greater than lastApplied, so Raft gives the next entry to {s}’s KVServer (Figure 2).',
+  'applied.why':
+    'The entry is committed, so Raft advances lastApplied to {index}, and gives the entry to {s}’s KVServer (Figure 2).',
   executed: '{s} executes entry {index}.',
   'executed.why':
-    '{request} was not in the session table. {s} runs the command, and records the request with its result (§8).',
+    '{request} was not in {s}’s session table. Each server runs the command once on its own store, and records the result (§8).',
   'executed-unchecked': '{s} executes entry {index} without a check for duplicates.',
   'executed-unchecked.why': 'This command does not use {s}’s session table, because repeating it changes nothing.',
   duplicate: '{s} skips entry {index}: it is a duplicate.',
   'duplicate.why': 'The session table has {request} or a later one already, so {s} leaves the store alone (§8).',
   woken: '{s} wakes index {index}, and replies {result}.',
   'woken.why':
-    '{request} waits at this index. The entry has the term that Start() returned, so {s} knows that it is the same request.',
+    '{request} was waiting at this index, and the entry has the term that Start() returned. {s} removes it from the waiting table.',
   displaced: '{s} replies ErrWrongLeader.',
   'displaced.why':
     '{request} waited for entry {index} of term {own}, but {s} has applied an entry of term {term} there.',

@@ -48,7 +48,7 @@ export function wholePage(
         picture: [contents.cluster, keyChoice(player), cornerButtons(player, true)],
         past: pastNotice(player),
         legend: choices.has('signs') ? ringKey(t) : nothing,
-        form: storeForm(player, () => lab.ownCall),
+        form: storeForm(player, () => lab.callToFollow()),
         // The form writes.
         actions: actionBar(player, (step) => step !== 'write'),
       },

@@ -8,6 +8,9 @@ import { kindOf, type Arrow, type Card, type RequestPath } from './request-path.
 import type { ServerState } from './server-state.ts';
 import type { Say } from './texts.ts';
 
+/** A card with more rows may have to scroll, so it shows their number. */
+const ROWS = 2;
+
 /** All that `<kvraft-server>` shows. */
 export interface Inside {
   readonly server: ServerState;
@@ -37,9 +40,10 @@ export function card(
   part: Exclude<Card, 'clerk'>,
   labName: unknown,
   content: unknown,
+  rows = 0,
 ): TemplateResult {
   return html`<div class="card ${part} ${path?.lit.includes(part) ? 'lit' : ''}" data-testid="server-${part}">
-    <p class="name"><b>${say(part)}</b> <small>${labName}</small></p>
+    <p class="name"><b>${say(part)}</b>${ROWS < rows ? ` (${rows})` : nothing} <small>${labName}</small></p>
     <div class="scroll" tabindex="0" role="group" aria-label=${say(part)}>${content}</div>
   </div>`;
 }

@@ -8,7 +8,7 @@ export function persisterLayer(ofMemory: Drawing): TemplateResult {
   // The memory has values of the same names.
   const drawing: Drawing = { ...ofMemory, fresh: (name, value) => ofMemory.fresh(`disk ${name}`, value) };
   const {
-    server: { disk, saved },
+    server: { disk, saved, snapshot },
     say,
     isCovered,
   } = drawing;
@@ -30,7 +30,12 @@ export function persisterLayer(ofMemory: Drawing): TemplateResult {
     ${card(drawing, 'state', nothing, state)}
     ${
       last === 0
-        ? card(drawing, 'snapshot', nothing, html`<p class="muted">${say('snapshot.none')}</p>`)
+        ? card(
+            drawing,
+            'snapshot',
+            nothing,
+            html`<p class="muted">${say(snapshot ? 'snapshot.unwritten' : 'snapshot.none')}</p>`,
+          )
         : card(
             drawing,
             'snapshot',

@@ -15,10 +15,10 @@ export function raftLayer(drawing: Drawing): TemplateResult {
   return html`<div class="layer raft" role="group" aria-label="Raft">
     <div class="facts"><p class="label"><b>Raft</b> <small>${say(isDown ? 'lost' : 'memory')}</small></p>${isDown ? nothing : facts(drawing)}</div>
     ${card(drawing, 'log', range + compacted, isDown ? nothing : log(drawing))}
-    ${card(drawing, 'peers', nothing, server.peers.length === 0 ? html`<p class="muted">${say('none')}</p>` : peers(drawing))}
+    ${card(drawing, 'peers', nothing, server.peers.length === 0 ? html`<p class="muted">${say('none')}</p>` : peers(drawing), server.peers.length)}
     ${arrow(drawing, 'commit', isForwarded ? 'ReadIndex' : 'AppendEntries', copies && say('arrow.commit', { copies, voters }))}
     ${arrow(drawing, 'persist', 'persist()')}
-    ${drawing.view && html`<p class="arrow save ${server.snapshot && !isDown ? 'passed' : ''}" aria-hidden="true"><i></i><span><b>Snapshot()</b></span></p>`}
+    ${drawing.view && html`<p class="arrow save ${server.snapshot?.[0] === server.last_applied && !isDown ? 'passed' : ''}" aria-hidden="true"><i></i><span><b>${say('arrow.snapshot')}</b></span></p>`}
   </div>`;
 }
 

@@ -1,8 +1,8 @@
 /** One server, opened into its three layers, with the Clerk and the other servers beside it. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ClusterView } from '../../engine/frame.ts';
-import { answerText, commandText, quotedIfNeeded, shortened } from '../../run/command.ts';
-import { isCut } from '../../run/majority.ts';
+import { commandText, quotedIfNeeded, shortened } from '../../run/command.ts';
+import { isCut, reachesMajority } from '../../run/majority.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { hueOf } from '../../ui/tokens.ts';
 import { Translated } from '../../ui/translated.ts';
@@ -53,8 +53,12 @@ export class KvraftServer extends Translated {
   }
 
   #servers({ server, say, t }: Drawing, view: ClusterView): TemplateResult {
-    const buttons = view.servers.map(({ id, status, role, term }) => {
-      const isAway = isCut(view, server.id, id) || isCut(view, id, server.id);
+    const buttons = view.servers.map((node) => {
+      const { id, status, role, term } = node;
+      const isAway =
+        status === 'up' &&
+        !reachesMajority(node, view) &&
+        view.servers.some((other) => isCut(view, id, other.id) || isCut(view, other.id, id));
       return html`<button class="${status} ${role} ${isAway ? 'away' : ''}" data-hue=${hueOf(term)} data-testid="open-S${id}" aria-current=${id === server.id} @click=${() => this.open?.(id)}>
         <b>S${id}</b> <small>${t(status === 'up' ? `role.${role}` : `status.${status}`)}</small> ${isAway ? html`<small>${say('cut-off')}</small>` : nothing}
       </button>`;
@@ -78,7 +82,7 @@ function clerk(drawing: Drawing): TemplateResult {
     </div>
     <div class="wires">
       ${arrow(drawing, 'request', say(`station.${sent}`))}
-      ${arrow(drawing, 'reply', reply?.answer ? shortened(answerText(reply.answer), 10) : say(`station.${reply ? kindOf(reply) : 'reply'}`))}
+      ${arrow(drawing, 'reply', reply?.answer?.kind === 'ok' ? 'OK' : say(`station.${reply && !reply.answer ? kindOf(reply) : 'reply'}`))}
     </div>`;
 }
 

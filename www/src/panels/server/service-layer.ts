@@ -16,11 +16,11 @@ export function serviceLayer(drawing: Drawing): TemplateResult {
   return html`<div class="layer service" role="group" aria-label="KVServer">
     <p class="label"><b>KVServer</b> <small>${say(isDown ? 'lost' : 'memory')}</small>
       ${view && html`<strong data-testid="server-title">${title}</strong>`}</p>
-    ${card(drawing, 'waiting', 'waitApplyCh', waitingRows(drawing))}
+    ${card(drawing, 'waiting', 'waitApplyCh', waitingRows(drawing), server.waiting.length + (server.reads?.length ?? 0))}
     ${arrow(drawing, 'wake', say('wake'))}
-    ${card(drawing, 'sessions', say('sessions.lab'), sessionRows(drawing, server))}
+    ${card(drawing, 'sessions', say('sessions.lab'), sessionRows(drawing, server), server.sessions.length)}
     ${arrow(drawing, 'execute', say(`station.${executed ? kindOf(executed) : 'execute'}`))}
-    ${card(drawing, 'store', 'kvDB', isCovered ? '?' : storeRows(drawing, server))}
+    ${card(drawing, 'store', 'kvDB', isCovered ? '?' : storeRows(drawing, server), server.store_keys)}
     ${
       isRead
         ? arrow(drawing, 'start', start.code === 'lease-held' ? 'Lease' : 'ReadIndex')
