@@ -31,6 +31,9 @@ const CASES = [
   ['a frame at 10× under load', '&speed=10', (page) => load(page).then(() => frames(page))],
   ['a frame of a live run at 1×', '#own-raft', (page) => runLive(page).then(() => frames(page))],
   ['an input at 1× under load', '&speed=1', (page) => load(page).then(() => inputs(page))],
+  ['a frame of an open server at 1× under load', '&speed=1', (page) => inServer(page, 'frames')],
+  ['a frame of an open server at 10× under load', '&speed=10', (page) => inServer(page, 'frames')],
+  ['a move to the next station', '&speed=1', (page) => inServer(page, 'inputs')],
 ];
 
 const browser = await launch(values.browser);
@@ -47,9 +50,10 @@ try {
         await page.close();
       }
     }
-    const cells = turns.map(
-      ({ times }) =>
-        `${[50, 95, 99].map((p) => Number(percentile(times, p)).toFixed(1)).join(' · ')} (of ${times.length})`,
+    const cells = turns.map(({ times }) =>
+      times.length === 0
+        ? ''
+        : `${[50, 95, 99].map((p) => Number(percentile(times, p)).toFixed(1)).join(' · ')} (of ${times.length})`,
     );
     say(`| ${name} | ${cells.join(' | ')} |`);
   }
@@ -81,6 +85,22 @@ async function runLive(page) {
     setInterval(() => type('put x 1'), 1000);
   });
   await page.waitForTimeout(1500);
+}
+
+/**
+ * Follows a Put, and then plays on with the server open. A build without that view has no times.
+ * @param {Page} page
+ * @param {keyof Times} measured
+ */
+async function inServer(page, measured) {
+  await load(page);
+  if ((await page.getByTestId('store-follow').count()) === 0) return [];
+  await page.getByTestId('store-follow').click();
+  await page.getByTestId(measured === 'frames' ? 'play-on' : 'station-next').click();
+  if (measured === 'frames') return frames(page);
+  const times = await page.evaluateHandle(record);
+  for (let i = 0; i < 18; i++) await page.keyboard.press(i % 12 < 6 ? 'ArrowRight' : 'ArrowLeft', { delay: 100 });
+  return (await times.jsonValue()).inputs;
 }
 
 /** @param {Page} page */

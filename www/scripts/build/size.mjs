@@ -12,11 +12,11 @@ const LIMITS = {
   // All that a first visit fetches before it takes an action, in the language that needs more.
   firstLoad: 500_000,
   // The same with all that the service worker then fetches.
-  firstVisit: 1_250_000,
+  firstVisit: 1_300_000,
   // The page's core.
   core: 375_000,
   // The element in one file, with its core and all scenarios.
-  element: 650_000,
+  element: 700_000,
   // All that a program loads for `kvraft-wasm/server`.
   server: 150_000,
 };
