@@ -89,7 +89,7 @@ impl KvServer {
     #[inline(always)]
     pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
         match input {
-            _ if self.service.error.is_some() => refuse(&input, effects),
+            _ if self.service.error.is_some() => refuse(input, effects),
             KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}
             KvInput::Raft(input) => self.step_raft(input, effects),
             KvInput::Request(request) => self.handle_request(request, effects),
@@ -336,7 +336,7 @@ fn reply_at_once(client: ClientId, number: RequestNumber, reply: Reply, effects:
 
 /// What a server that has stopped does with an input.
 #[cold]
-fn refuse(input: &KvInput, effects: &mut impl KvSink) {
+fn refuse(input: KvInput, effects: &mut impl KvSink) {
     if let KvInput::Request(request) = input {
         let (client, number) = (request.client, request.number);
         effects.reason(Some((client, number)), || Reason::Stopped);

@@ -219,7 +219,8 @@ impl Service {
         }
     }
 
-    #[inline]
+    #[expect(clippy::inline_always, reason = "it only chooses a function, for every entry")]
+    #[inline(always)]
     pub(super) fn apply_request(
         &mut self,
         request: &Request,

@@ -99,7 +99,7 @@ impl Decisions {
         match (self.list.last_mut(), effect) {
             (Some(last), Some(ClerkEffect::Send { to, .. })) => last.to = Some((*to).into()),
             (Some(last), Some(ClerkEffect::Return { answer, .. })) => {
-                last.answer.clone_from(answer)
+                last.answer.clone_from(answer);
             }
             _ => {}
         }

@@ -154,30 +154,34 @@ impl World {
             setup,
         };
         for id in servers {
-            let durable = world.setup.disks.get(&id).cloned().unwrap_or_default();
-            let disk = Disk::new(durable, world.setup.disk);
-            let options = Arc::new(Options::of(id, &world.setup));
-            let server = world.boot(id, 0, &disk, &options);
-            world.nodes.push(Node {
-                id,
-                server,
-                options,
-                disk,
-                status: Status::Up,
-                incarnation: 0,
-                clock_percent: 100,
-                clock: Tick(0),
-                clock_rest: 0,
-                timer_started: Tick(0),
-                alarm: None,
-                outbox: VecDeque::new(),
-                effects_until_crash: None,
-                inbox: VecDeque::new(),
-                skipped: Vec::new(),
-            });
-            world.set_alarm(position(id));
+            world.add_node(id);
         }
         world
+    }
+
+    fn add_node(&mut self, id: NodeId) {
+        let durable = self.setup.disks.get(&id).cloned().unwrap_or_default();
+        let disk = Disk::new(durable, self.setup.disk);
+        let options = Arc::new(Options::of(id, &self.setup));
+        let server = self.boot(id, 0, &disk, &options);
+        self.nodes.push(Node {
+            id,
+            server,
+            options,
+            disk,
+            status: Status::Up,
+            incarnation: 0,
+            clock_percent: 100,
+            clock: Tick(0),
+            clock_rest: 0,
+            timer_started: Tick(0),
+            alarm: None,
+            outbox: VecDeque::new(),
+            effects_until_crash: None,
+            inbox: VecDeque::new(),
+            skipped: Vec::new(),
+        });
+        self.set_alarm(position(id));
     }
 
     /// Executes the next thing that is due. Returns false if nothing is scheduled.
