@@ -12,7 +12,7 @@ const CORE: [&str; 3] = ["core/engine/src", "core/sim/src", "core/debugger/src"]
 
 /// Each module of the engine and the simulator, with the modules that it may name. All arrows point
 /// up this list.
-const ARROWS: [(&str, &[&str]); 27] = [
+const ARROWS: [(&str, &[&str]); 28] = [
     ("types", &[]),
     ("sentence", &[]),
     ("sniff", &[]),
@@ -23,9 +23,13 @@ const ARROWS: [(&str, &[&str]); 27] = [
     ("sorted", &[]),
     ("table", &["sorted"]),
     ("canon", &["types"]),
-    ("raft", &["types", "rng", "tape", "sorted", "canon"]),
-    ("kv", &["types", "raft", "hash", "table", "sorted", "canon"]),
-    ("sim", &["types", "sentence", "rng", "hash", "tape", "sorted", "canon", "raft", "kv"]),
+    ("reason", &["types"]),
+    ("raft", &["types", "reason", "rng", "tape", "sorted", "canon"]),
+    ("kv", &["types", "reason", "raft", "hash", "table", "sorted", "canon"]),
+    (
+        "sim",
+        &["types", "reason", "sentence", "rng", "hash", "tape", "sorted", "canon", "raft", "kv"],
+    ),
     (
         "check",
         &["types", "sentence", "hash", "tape", "table", "sorted", "canon", "raft", "kv", "sim"],
@@ -39,7 +43,10 @@ const ARROWS: [(&str, &[&str]); 27] = [
     ("document", &["encoding", "sentence", "history", "scenario", "sniff"]),
     (
         "session",
-        &["types", "sentence", "tape", "raft", "kv", "sim", "check", "console", "scenario"],
+        &[
+            "types", "reason", "sentence", "tape", "raft", "kv", "sim", "check", "console",
+            "scenario",
+        ],
     ),
     ("challenge", &["types", "sentence", "sim", "scenario", "session"]),
     ("export", &["types", "raft", "kv", "sim", "trace", "session"]),

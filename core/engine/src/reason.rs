@@ -3,7 +3,6 @@
 //! A reason is reported at the line that decides, so it is also true with a teaching bug. Reasons
 //! are no effects: they are built only for a sink that asks, and no trace hash includes them.
 
-use crate::raft::{Event, Ignored, VoteRefusal, without_count};
 use crate::types::{LogIndex, NodeId, Term};
 
 /// Declares the enum with a code for each variant, and gives its fields by name.
@@ -107,7 +106,7 @@ reasons! {
     "read-forwarded" ReadForwarded { leader: NodeId },
     "read-confirmed" ReadConfirmed { index: LogIndex },
     "read-answered" ReadAnswered { index: LogIndex },
-    "read-unconfirmed" ReadUnconfirmed,
+    "read-at-once" ReadAtOnce,
     "read-refused" ReadRefused,
 
     // The service.
@@ -151,52 +150,4 @@ reasons! {
     "lost-at-cut" LostAtCut,
     "lost-when-down" LostWhenDown,
     "index-reused" IndexReused { index: LogIndex, term: Term, own: Term },
-}
-
-impl Reason {
-    /// The reason in an event; none if the event lacks values, so that one is reported beside it.
-    pub fn of(event: &Event) -> Option<Self> {
-        Some(match *event {
-            Event::ElectionStarted { term } => Self::ElectionStarted { term },
-            Event::PreVoteStarted { .. } => Self::PreVoteStarted,
-            Event::PreVoteGranted { .. } => Self::PreVoteGranted,
-            Event::PreVoteRefused { term, reason, .. }
-            | Event::VoteRefused { term, reason, .. } => match reason {
-                VoteRefusal::OldTerm => return None,
-                VoteRefusal::AlreadyVoted(vote) => match without_count(Some(vote)) {
-                    Some(candidate) if candidate == vote => Self::AlreadyVoted { term, candidate },
-                    Some(_) | None => Self::MayHaveVoted { term },
-                },
-                VoteRefusal::LeaderAlive(_) => Self::ProtectsLeader,
-                VoteRefusal::LogBehind { own, candidates: its } => Self::LogBehind {
-                    index: its.index,
-                    term: its.term,
-                    last: own.index,
-                    own: own.term,
-                },
-            },
-            Event::BecameLeader { term } => Self::BecameLeader { term },
-            Event::SteppedDown { term, .. } => Self::SteppedDown { term },
-            Event::QuorumLost { .. } => Self::QuorumLost,
-            Event::Truncated { from, last } => Self::Truncated { first: from, index: last.index },
-            Event::SnapshotInstalled { last } => Self::SnapshotInstalled { index: last.index },
-            Event::Ignored { reason, .. } => match reason {
-                Ignored::Misdirected | Ignored::Stranger => Self::Stranger,
-                Ignored::LeaderAlive => Self::ProtectsLeader,
-                Ignored::RivalLeader => Self::RivalLeader,
-                Ignored::Impossible => Self::Impossible,
-                Ignored::NoVote => Self::NoVote,
-                Ignored::OldAnswer | Ignored::OldRequest => return None,
-            },
-            Event::VoteGranted { .. }
-            | Event::TransferStarted { .. }
-            | Event::TransferAbandoned { .. }
-            | Event::Appended { .. }
-            | Event::MembershipEntered { .. }
-            | Event::ChangeAbandoned
-            | Event::Compacted { .. }
-            | Event::AppendRefused { .. }
-            | Event::Committed { .. } => return None,
-        })
-    }
 }

@@ -31,7 +31,7 @@ fn a_wrong_picture_is_refused_with_its_place() {
         let error = with_steps(&json!([{ "say": "x", "show": { "subject": [name] } }]));
         assert!(error.is_err_and(|it| it.contains("steps[0].show.subject[0]")), "{name}");
     }
-    let error = with_steps(&json!([{ "say": "x", "show": { "panel": "log" } }]));
-    assert!(error.is_err_and(|it| it.contains("`logs`")));
+    let error = with_steps(&json!([{ "say": "x", "show": { "panel": "servers" } }]));
+    assert!(error.is_err_and(|it| it.contains("`server`")));
     assert!(with_steps(&json!([{ "show": {} }])).is_err_and(|it| it.contains("needs `say`")));
 }

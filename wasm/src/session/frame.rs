@@ -2,7 +2,7 @@
 //! second. The layout is documented at [`Session::frame`](crate::session::Session::frame).
 
 use crate::convert::number;
-use crate::session::view::party;
+use crate::session::view::{call_of, party};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::kv::Reply;
 use kvraft_engine::raft::{Membership, Message, Role, without_count, without_start_id};
@@ -147,11 +147,6 @@ fn push_client(out: &mut Vec<f64>, world: &World, client: &Client) {
         number(since.0),
         f64::from(clerk.attempts()),
     ]);
-}
-
-/// When the client made its current call.
-pub fn call_of(world: &World, client: &Client) -> Option<Tick> {
-    client.operation().and_then(|at| world.history().get(at)).map(|operation| operation.call)
 }
 
 fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {

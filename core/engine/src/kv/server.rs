@@ -239,7 +239,7 @@ impl KvServer {
             && !rules::confirms_reads(self.raft.bugs())
             && command.bypasses_log()
         {
-            effects.reason(Some((client, number)), || Reason::ReadUnconfirmed);
+            effects.reason(Some((client, number)), || Reason::ReadAtOnce);
             let reply = Reply::Executed(store.execute(command));
             return effects.push(KvEffect::Reply { client, number, reply });
         }

@@ -177,6 +177,8 @@ mod reads;
 
 mod ids;
 
+mod event_reason;
+
 mod snapshot;
 
 mod chunks;

@@ -3,7 +3,7 @@
 use super::command::{AnswerView, CommandView};
 use super::numbers::small;
 use super::text::{VALUE_SHOWN, answer_within, command};
-use crate::session::frame::call_of;
+use kvraft_engine::types::Tick;
 use kvraft_sim::sim::{Client, Operation, World};
 use serde::Serialize;
 use tsify::Tsify;
@@ -109,4 +109,9 @@ pub(crate) fn result(operation: &Operation, most: usize) -> (String, OutcomeName
         (None, Some(_)) => ("ErrTimeout".to_owned(), OutcomeName::Unknown),
         (None, None) => (String::new(), OutcomeName::Pending),
     }
+}
+
+/// When the client made its current call.
+pub(crate) fn call_of(world: &World, client: &Client) -> Option<Tick> {
+    client.operation().and_then(|at| world.history().get(at)).map(|operation| operation.call)
 }

@@ -16,6 +16,7 @@ mod text;
 pub use self::action::{ActionView, Outcome, TuningView};
 pub(crate) use self::action::{action, percent, tuning};
 pub use self::checks::{JudgeView, ViolationView, judge, violation};
+pub(crate) use self::client::call_of;
 pub(crate) use self::client::result;
 pub use self::client::{ClientView, OperationView, OutcomeName, client, operation};
 pub use self::command::{AnswerView, CommandView};

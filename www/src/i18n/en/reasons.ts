@@ -130,8 +130,8 @@ export const reasons = {
   'read-answered': '{s} reads its store, and replies {result}.',
   'read-answered.why':
     '{s} has applied up to entry {index}. A read outside the log needs no session (dissertation §6.4).',
-  'read-unconfirmed': '{s} replies {result} at once.',
-  'read-unconfirmed.why': '{s} does not check that it is still the leader (§8).',
+  'read-at-once': '{s} replies {result} at once.',
+  'read-at-once.why': '{s} does not check that it is still the leader (§8).',
   'read-refused': '{s} replies ErrWrongLeader.',
   'read-refused.why': '{s} cannot confirm that its store is up to date, so the Clerk must retry (§8).',
   'not-leader': '{s} replies ErrWrongLeader.',

@@ -22,7 +22,7 @@ const KINDS = {
   refuse: ['not-leader no-leader transferring outdated displaced released read-refused stopped', []],
   check: ['read-waits no-lease read-forwarded lease-held', ['start']],
   confirm: ['read-confirmed', ['commit']],
-  read: ['read-answered read-unconfirmed', ['store']],
+  read: ['read-answered read-at-once', ['store']],
   return: ['returned session-lost gave-up', ['clerk']],
   lost: ['lost lost-at-cut lost-when-down', []],
   crash: ['crashed', []],

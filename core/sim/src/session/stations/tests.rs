@@ -67,8 +67,7 @@ fn every_message_has_a_reason_and_every_call_ends_in_its_reply() {
             calls += 1;
         }
     }
-    println!("{messages} messages, {calls} calls");
-    assert!(messages > 100_000 && calls > 5000);
+    assert!(messages > 100_000 && calls > 5000, "{messages} messages, {calls} calls");
 }
 
 #[test]
