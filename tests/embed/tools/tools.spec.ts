@@ -70,7 +70,7 @@ for (const language of ['en', 'zh-CN'] as const) {
       await expect(page.locator('html')).toHaveAttribute('lang', language);
       for (const figure of await page.locator('kvraft-lab').all()) {
         await figure.scrollIntoViewIfNeeded();
-        await expect(figure.locator('[data-server]')).not.toHaveCount(0);
+        await expect(figure.locator('[data-server], [data-testid=server-title]')).not.toHaveCount(0);
       }
       expect(await notes.errors()).toEqual([]);
       onlyOurs(notes, page);
