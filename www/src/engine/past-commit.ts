@@ -1,4 +1,4 @@
-/** Commits that no judge has seen: those before a scenario's start, and those in a recorded run. */
+/** Commits before a scenario's start, which no judge has seen. */
 import type { LogsView, Session } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ClusterView } from './frame.ts';
 

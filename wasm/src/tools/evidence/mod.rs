@@ -3,6 +3,7 @@
 
 mod account;
 mod catalogue;
+mod commits;
 mod diagram;
 mod file;
 mod growing;

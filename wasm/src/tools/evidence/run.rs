@@ -1,6 +1,7 @@
 //! One run of a file, or one that grows.
 
 use super::account::OverviewView;
+use super::commits::Commits;
 use super::judged::{Explained, Judged};
 use super::line::LineView;
 use super::moment::{MomentView, SeenLogView};
@@ -8,7 +9,7 @@ use super::report::{ReportView, opening};
 use super::source::{
     self, ChangeView, ExcerptView, SectionView, SendingView, SourceView, WriteView,
 };
-use super::{diagram, milliseconds};
+use super::{diagram, milliseconds, signed};
 use crate::convert::{list, to_js};
 use crate::tools::history_file::HistoryFile;
 use kvraft_debugger::evidence::picture::{Picture, Replay};
@@ -24,7 +25,10 @@ use wasm_bindgen::prelude::*;
 /// A recorded run. A moment of it is the position of a record, and includes that record.
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct RecordedRun(Origin);
+pub struct RecordedRun {
+    origin: Origin,
+    commits: Commits,
+}
 
 #[derive(Debug)]
 enum Origin {
@@ -35,36 +39,37 @@ enum Origin {
 impl RecordedRun {
     pub(super) fn new(judged: Rc<RefCell<Judged>>, at: usize) -> Self {
         let replay = Replay::new(&judged.borrow().file.runs[at], &judged.borrow().file.entries);
-        Self(Origin::File { judged, at, replay: Box::new(replay.into()) })
+        let origin = Origin::File { judged, at, replay: Box::new(replay.into()) };
+        Self { origin, commits: Commits::default() }
     }
 
     pub(super) fn following(growing: Rc<RefCell<GrowingRun>>) -> Self {
-        Self(Origin::Growing(growing))
+        Self { origin: Origin::Growing(growing), commits: Commits::default() }
     }
 
     fn file(&self) -> Ref<'_, Evidence> {
-        match &self.0 {
+        match &self.origin {
             Origin::File { judged, .. } => Ref::map(judged.borrow(), |judged| &judged.file),
             Origin::Growing(growing) => Ref::map(growing.borrow(), GrowingRun::file),
         }
     }
 
     fn run(&self) -> Ref<'_, TestRun> {
-        match &self.0 {
+        match &self.origin {
             Origin::File { at, .. } => Ref::map(self.file(), |file| &file.runs[*at]),
             Origin::Growing(growing) => Ref::map(growing.borrow(), GrowingRun::run),
         }
     }
 
     fn replay(&self) -> Ref<'_, Replay> {
-        match &self.0 {
+        match &self.origin {
             Origin::File { replay, .. } => replay.borrow(),
             Origin::Growing(growing) => Ref::map(growing.borrow(), GrowingRun::replay),
         }
     }
 
     fn explained(&self) -> Explained {
-        match &self.0 {
+        match &self.origin {
             Origin::File { judged, at, .. } => judged.borrow().explained(*at).clone(),
             Origin::Growing(growing) => {
                 let mut growing = growing.borrow_mut();
@@ -77,9 +82,25 @@ impl RecordedRun {
         }
     }
 
+    /// Reads the commits up to a record, if they have not been read yet.
+    fn read_commits(&mut self, record: usize) {
+        let mut commits = std::mem::take(&mut self.commits);
+        if let Origin::Growing(growing) = &self.origin
+            && growing.borrow().edition() != commits.edition
+        {
+            commits = Commits::new(growing.borrow().edition());
+        }
+        let end = self.run().records.len().min(record.saturating_add(1));
+        while commits.records < end {
+            self.seek(commits.records + 1);
+            commits.add(self.replay().picture(), &self.file().entries);
+        }
+        self.commits = commits;
+    }
+
     /// Goes to the moment after a number of records.
     fn seek(&self, records: usize) {
-        match &self.0 {
+        match &self.origin {
             Origin::File { replay, .. } => {
                 replay.borrow_mut().seek(&self.run(), &self.file().entries, records);
             }
@@ -116,6 +137,13 @@ impl RecordedRun {
         let replay = self.replay();
         let servers = replay.picture().servers.iter();
         list(servers.map(|server| SeenLogView::new(server, &self.file().entries, indexes.clone())))
+    }
+
+    /// The terms of the entries at an index that any server has committed up to a moment, even if
+    /// it has forgotten that. A correct run has at most one.
+    pub fn committed_terms(&mut self, record: usize, index: i32) -> Vec<f64> {
+        self.read_commits(record);
+        self.commits.terms(index.into(), record).map(signed).collect()
     }
 
     /// A record with its line; undefined if there is none.
@@ -190,7 +218,7 @@ impl RecordedRun {
     pub fn changes(&self, record: usize) -> Result<Vec<Ts<ChangeView>>, JsValue> {
         let names = self.run().names.clone();
         let views = |all: Vec<Change<'_>>| list(all.iter().map(|it| ChangeView::new(&names, it)));
-        match &self.0 {
+        match &self.origin {
             Origin::File { .. } => views(self.file().changes(&self.run(), record)),
             Origin::Growing(growing) => views(growing.borrow_mut().changes(record)),
         }

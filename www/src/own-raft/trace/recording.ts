@@ -5,11 +5,9 @@ import type { LogsView } from '../../engine/engine.ts';
 import { GRANTED } from '../../engine/event-codes.ts';
 import type { ChangeView, Evidence, GrowingRun, GrowthView, JudgedRun, KnownServerView, MomentView, PhraseView, RecordedRun, ReportView, SourceView, Variable } from '../../engine/evidence.ts';
 import { EMPTY_VIEW, MESSAGE_KINDS, PLAIN_SERVER, bitsOf, type ClusterView, type MessageInFlight, type ServerNode } from '../../engine/frame.ts';
-import { termsOf } from '../../engine/past-commit.ts';
 import { grouped, timeText } from '../../i18n/translate.ts';
 import type { KvraftLogs } from '../../panels/logs.ts';
 import { entryIn, spelled } from './commands.ts';
-import { ForgottenCommits } from './forgotten-commits.ts';
 import { serverName } from './groups.ts';
 import { lineWords, type LineWords } from './line-text.ts';
 import { variablesOf } from './source-text.ts';
@@ -57,7 +55,6 @@ export class Recording {
   /** They take long in a long run, and are made when they are first needed. */
   #history: FileHistory | undefined;
   #changes: { readonly record: number; readonly all: readonly ChangeView[] } | undefined;
-  #forgotten = new ForgottenCommits(this);
 
   /** The recording of a run that grows. It has the new lines after each `follow`. */
   static following(growing: GrowingRun): Recording {
@@ -94,7 +91,6 @@ export class Recording {
     this.run = { ...this.run, ...this.growing.test() };
     if (isOther) {
       [this.#times, this.#changes, this.#told, this.report] = [new Float64Array(), undefined, new Map(), NO_REPORT];
-      this.#forgotten = new ForgottenCommits(this);
       this.judge();
     }
     if (isOther || before.records === 0 || before.sources !== now.sources) this.#readProgram();
@@ -281,8 +277,6 @@ export class Recording {
     const { say } = speech;
     const shift = this.shiftAt(record);
     const row = (index: number | undefined): number => (index === undefined ? 0 : Math.min(INDEX_MAX, index + shift));
-    const forgotten = this.#forgotten.at(record, moment);
-    const pastCommit = forgotten && { ...forgotten, index: row(forgotten.index) };
     const read = (from: number, to: number): LogsView => {
       const servers = this.core.logs(record, from - shift, to - from + 1).map(({ first, entries }, i) => {
         const { base, last, commit, applied } = moment.servers[i] as KnownServerView;
@@ -302,8 +296,8 @@ export class Recording {
         }
         return log;
       });
-      const committedTerms = termsOf(pastCommit, { from, to, servers });
-      return { from, to, servers, committedTerms, rivalTerms: committedTerms.map((_, i) => this.#forgotten.termsAt(record, from + i - shift)) };
+      const rivalTerms = Array.from({ length: to - from + 1 }, (_, i) => [...this.core.committed_terms(record, from + i - shift)]);
+      return { from, to, servers, committedTerms: rivalTerms.map(([term]) => term), rivalTerms };
     };
     const view = this.view(record, speech, moment);
     const leaders = moment.servers.filter(({ role, is_down }) => role?.[0] === 'leader' && !is_down);
