@@ -12,7 +12,18 @@ import { directed } from './directed.ts';
 const read = (name: string): string =>
   readFileSync(new URL(`../../core/cli/gallery/scenarios/${name}.json`, import.meta.url), 'utf8');
 /** The fields and methods with such texts. All texts below them count. */
-const DISPLAY = new Set(['text', 'command', 'result', 'request', 'about', 'recording', 'fields', 'line', 'facts']);
+const DISPLAY = new Set([
+  'text',
+  'long_text',
+  'command',
+  'result',
+  'request',
+  'about',
+  'recording',
+  'fields',
+  'line',
+  'facts',
+]);
 const STEPS = ['crash', 'write', 'cut', 'lose', 'read', 'work', 'repair'] as const;
 const LINES = `put x 1; get x; get y; isolate 2; append x "a b"; cas x 1 2; get x via version; delete y; loss 20; calm; heal;
   all work 20 50; all rest; partition 1 2 | 3 4 | 5; put z 1; heal; wipe 1; wipe 2; wipe 3; wipe 4; wipe 5; get x`;

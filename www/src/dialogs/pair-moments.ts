@@ -22,10 +22,11 @@ export function momentsOf({ parting, violation, lost }: Pair, say: Say<typeof en
   if (parting !== undefined && parting.tick < violation.tick) {
     moments.push({ name: 'parting', tick: parting.tick, ...partingWords(parting, say, t) });
   }
-  const plain = (found: ViolationView): string =>
-    breachText(found, t)
-      .replace(/^./, (letter) => letter.toUpperCase())
-      .replace(/(\d+)@(\d+)/g, (_, index: string, term: string) => say('entry', { index, term }));
+  const plain = ({ code, facts, text, long_text = text, entries = [] }: ViolationView): string => {
+    const named = Object.fromEntries(entries.map(([name, index, term]) => [name, say('entry', { index, term })]));
+    const said = breachText({ code, text: long_text, facts: { ...facts, ...named } }, t);
+    return said.charAt(0).toUpperCase() + said.slice(1);
+  };
   const otherwise = lost?.isSafe === undefined ? '' : say(lost.isSafe ? 'loss.safe' : 'loss.open');
   const key = `harm.${violation.judge}`;
   moments.push({

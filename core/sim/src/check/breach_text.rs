@@ -18,6 +18,8 @@ pub struct Subjects {
     pub index: Option<LogIndex>,
     /// The term of that entry, if the sentence has it.
     pub term: Option<Term>,
+    /// The facts of the sentence that are entries, by name.
+    pub entries: Vec<(&'static str, EntryId)>,
 }
 
 /// A value of a violation that its sentence can mention.
@@ -26,6 +28,10 @@ trait ToFact {
 
     /// Adds the servers or the client that it names.
     fn add_to(&self, _: &mut Subjects) {}
+
+    fn entry(&self) -> Option<EntryId> {
+        None
+    }
 }
 
 macro_rules! to_fact {
@@ -42,7 +48,17 @@ macro_rules! to_fact {
         })*
     };
 }
-to_fact!(Term LogIndex Tick, RequestNumber EntryId String);
+to_fact!(Term LogIndex Tick, RequestNumber String);
+
+impl ToFact for EntryId {
+    fn to_fact(&self) -> Fact {
+        Fact::name(self)
+    }
+
+    fn entry(&self) -> Option<EntryId> {
+        Some(*self)
+    }
+}
 
 impl ToFact for NodeId {
     fn to_fact(&self) -> Fact {
@@ -349,10 +365,12 @@ impl Breach {
             ),
         };
         let mut subjects = Subjects::default();
-        for value in values {
+        let facts = facts_of(template, values);
+        for (value, (name, _)) in values.iter().zip(&facts) {
             value.add_to(&mut subjects);
+            subjects.entries.extend(value.entry().map(|entry| (*name, entry)));
         }
-        (code, Sentence::new(template, facts_of(template, values)), subjects)
+        (code, Sentence::new(template, facts), subjects)
     }
 }
 

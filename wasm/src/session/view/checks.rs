@@ -2,7 +2,7 @@
 
 use super::numbers::ids;
 use crate::error::by_name;
-use kvraft_engine::sentence::Sentence;
+use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_sim::check::{self, Property, Report};
 use serde::Serialize;
 use tsify::Tsify;
@@ -43,6 +43,12 @@ pub struct ViolationView {
     /// The term of that entry, if the sentence has it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub term: Option<u64>,
+    /// The facts that are entries: the fact's name, the index and the term.
+    #[tsify(optional)]
+    pub entries: Vec<(&'static str, u64, u64)>,
+    /// `text` with `2 (term 1)` in place of `2@1`.
+    #[tsify(optional)]
+    pub long_text: String,
 }
 
 /// One judge.
@@ -60,6 +66,14 @@ pub fn violation(violation: &check::Violation) -> ViolationView {
     let facts = breach.sentence();
     let (judge, text) = (breach.property().id(), facts.to_string());
     let subjects = breach.subjects();
+    let entries: Vec<_> =
+        subjects.entries.iter().map(|(name, id)| (*name, id.index.0, id.term.0)).collect();
+    let mut long = breach.sentence();
+    for (name, fact) in &mut long.facts {
+        if let Some((_, index, term)) = entries.iter().find(|(entry, ..)| entry == name) {
+            *fact = Fact::name(&format_args!("{index} (term {term})"));
+        }
+    }
     ViolationView {
         judge,
         tick: tick.0,
@@ -70,5 +84,7 @@ pub fn violation(violation: &check::Violation) -> ViolationView {
         clients: subjects.client.map_or(Vec::new(), |client| vec![client.0]),
         index: subjects.index.map(|index| index.0),
         term: subjects.term.map(|term| term.0),
+        entries,
+        long_text: long.to_string(),
     }
 }
