@@ -44,13 +44,8 @@ const LOGGED: &[(&str, &str)] = &[
     ),
 ];
 
-/// The tests that hunt a planted bug, and expect its kind of finding.
-const HUNTS: [&str; 4] = [
-    "tap/hunt_kinds_test.go",
-    "tests/nodes/hunt.rs",
-    "tests/nodes/hunt_command.rs",
-    "tests/nodes/story.rs",
-];
+/// The kinds of findings that the tap does not have. The tests in `nodes` expect them.
+const ONLY_OF_NODES: [&str; 3] = ["endless-loop", "protocol", "stale-tail"];
 
 /// A file, by its path from `tests/`.
 fn read(path: &str) -> String {
@@ -112,10 +107,11 @@ fn each_piece_of_advice_has_a_run() {
 }
 
 #[test]
-fn each_kind_of_the_hunt_is_expected_by_a_test_that_hunts() {
-    let (catalogue, tests) = (catalogue(), HUNTS.map(read).concat());
+fn each_kind_of_the_tap_is_expected_by_a_test_that_hunts() {
+    let (catalogue, tests) = (catalogue(), read("tap/hunt_kinds_test.go"));
     let hunted = list(&catalogue["kinds"]).filter(|kind| kind["family"] == "hunted");
     let mut lacking: BTreeSet<_> = hunted.map(|kind| text(&kind["code"])).collect();
+    lacking.retain(|code| !ONLY_OF_NODES.contains(code));
     for literal in tests.lines().flat_map(|line| line.split('"').skip(1).step_by(2)) {
         lacking.retain(|code| literal.split(' ').all(|word| word != *code));
     }
@@ -141,9 +137,8 @@ fn the_tap_has_the_kinds_and_sentences_of_the_catalogue() {
     let of_tap = english.iter().filter(|(code, _)| code.starts_with("tap-"));
     let mut expected: BTreeSet<_> =
         of_tap.map(|(code, text)| compared(&format!("{{{code:?}, {text:?}}}"))).collect();
-    let only_of_nodes = ["endless-loop", "protocol", "stale-tail"];
     for kind in list(&catalogue["kinds"]) {
-        if kind["family"] == "hunted" && !only_of_nodes.contains(&text(&kind["code"])) {
+        if kind["family"] == "hunted" && !ONLY_OF_NODES.contains(&text(&kind["code"])) {
             let (harm, title) = (text(&kind["harm"]), english[text(&kind["title"])]);
             expected.insert(format!("{{{}, {}, {title:?}}}", kind["code"], harm.to_lowercase()));
         }
