@@ -1,4 +1,5 @@
 /** An open server: following a request in the page, and the panel on slides, in lessons and in figures. */
+import type { KvraftApp } from '../../www/src/page/app.ts';
 import { problems } from './axe.ts';
 import { expect, test, type Page } from './lab.ts';
 
@@ -112,3 +113,20 @@ for (const [width, height, look] of [
     expect(await problems(page)).toEqual([]);
   });
 }
+
+test('the headline of a fault does not stay in another branch with as many events', async ({ lab, page }) => {
+  await lab.open(PAUSED);
+  const leader = await lab.leader();
+  await page.getByTestId('store-follow').click();
+  await next(page, 7);
+  await page.getByTestId('fault-crash').click();
+  await expect(page.getByTestId('headline')).toContainText(`S${leader} crashes`);
+  await page.locator('kvraft-app').evaluate(
+    (app: KvraftApp, other) => {
+      app.undo();
+      void app.run(`crash ${other}`);
+    },
+    (leader % 5) + 1,
+  );
+  await expect(page.getByTestId('headline')).not.toContainText(`S${leader} crashes`);
+});

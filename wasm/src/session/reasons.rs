@@ -16,7 +16,7 @@ pub struct DecisionView {
     /// between them. New codes and names may be added.
     shape: &'static str,
     values: Vec<u64>,
-    /// Who has decided; for a lost message, its receiver.
+    /// The server or client that decided. For a lost message, this is its receiver.
     party: f64,
     /// The sender of the message that it is about.
     peer: f64,

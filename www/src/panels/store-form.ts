@@ -131,7 +131,7 @@ export class KvraftStoreForm extends Translated {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.follow')?.focus(options));
   }
 
-  /** A reader who has sent nothing yet, or has typed another value, follows a Put. */
+  /** Sends a Put first if there is no call yet, or if the value in the form has changed. */
   readonly #follow = (): void => {
     if (this.#isEdited || this.ownCall?.() === undefined) this.#send('put');
     const call = this.ownCall?.();

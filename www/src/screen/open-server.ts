@@ -13,7 +13,6 @@ import { runLines } from '../player/console.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
 import type { CallId } from '../run/command.ts';
 import { isCut } from '../run/majority.ts';
-import { explainStep, stepText, type ExplainedStep } from '../simulation/reason-text.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
@@ -29,17 +28,13 @@ export class OpenServer {
   /** The server that the reader has opened, with the scenario's step at that time, and the server that is shown. */
   #chosen: { readonly id: number; readonly caption: number | undefined } | undefined;
   #shown = 1;
-  /** The step of the reader's latest fault, and the number of events after it. */
-  #fault: { readonly step: ExplainedStep; readonly events: number } | undefined;
 
   constructor(host: LitElement, screen: ClusterScreen<SimulatedRun>) {
     [this.#host, this.#screen, this.#run, this.#changes] = [host, screen, screen.run, changesOf(screen.run)];
     const { adapt } = screen;
     screen.adapt = (said) => {
       this.#update();
-      if (this.#fault?.events !== this.#run.view.eventCount) this.#fault = undefined;
-      const usual = (this.#fault && !said.isAlarm ? stepText(this.#fault.step, this.#run.t) : undefined) ?? said;
-      return this.following?.headline(usual) ?? adapt(usual);
+      return this.following?.headline(said) ?? adapt(said);
     };
     screen.lists.push(
       screen.part('kvraft-server', (view) => {
@@ -119,12 +114,10 @@ export class OpenServer {
   }
 
   #act(line: string): void {
-    const { lab, view } = this.#run;
+    const { playback, view } = this.#run;
     void runLines(this.#run, [line]);
-    this.#fault = lab.engine && {
-      step: explainStep(lab.engine, view.eventCount),
-      events: lab.engine.view().eventCount,
-    };
+    // The headline then gives the fault's reason, as after a step.
+    playback.hasStepped = !playback.playing && view.eventCount < this.#run.view.eventCount;
   }
 
   readonly #go = (at: number | undefined): void => {

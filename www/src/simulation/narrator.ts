@@ -85,7 +85,7 @@ export class Narrator {
   }
 
   headline(moment: Moment, { pending, remark }: Waiting): Headline {
-    const { engine, view, playback, actedAt, t } = this.#lab;
+    const { engine, playback, t } = this.#lab;
     if (engine === undefined || !this.#run.isReady) return { title: this.latest(), more: '' };
     const changes = this.#changes();
     if (0 < pending.length) this.#introduction = undefined;
@@ -98,7 +98,7 @@ export class Narrator {
     ];
     const second = remark ?? (this.level === 'expert' && !isAlarm ? this.latest() : more);
     const told = inScenario({ title, more: second, isAlarm, why, next }, this.#lab, this.violation?.tick);
-    const stepped = playback.hasStepped && actedAt !== view.now ? this.#lastStep(engine) : undefined;
+    const stepped = playback.hasStepped ? this.#lastStep(engine) : undefined;
     const usual = this.#hasBranched(moment, changes) ? t('calm.branch') : told.more;
     const accused = this.wipes ? [] : namedIn(this.violation);
     // A violation keeps the large line.

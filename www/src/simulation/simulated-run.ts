@@ -171,7 +171,7 @@ export class SimulatedRun implements ClusterRun, Branching {
     lab.rules?.check(line);
     const outcome = engine.run(line);
     const { now } = (lab.view = engine.view());
-    [lab.touched, lab.actedAt] = [true, now];
+    [lab.touched, lab.actedAt, lab.playback.hasStepped] = [true, now, false];
     this.acted++;
     if (this.branch !== branch) this.transcript.abandon(now);
     if (outcome.kind === 'done') {

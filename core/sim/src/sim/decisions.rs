@@ -11,7 +11,7 @@ use kvraft_engine::types::{ClientId, RequestNumber};
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Decision {
-    /// Who has decided; for a lost message, its receiver.
+    /// The server or client that decided. For a lost message, this is its receiver.
     pub party: Address,
     /// The decision with its values.
     pub reason: Reason,

@@ -26,9 +26,9 @@ export function callAmong(
 
 /** A server with the way that a call has taken through it so far. A call that ended earlier has none. */
 export function withPath(engine: Engine, view: ClusterView, id: number, call: OperationView | undefined): Inside {
-  const passed = call ? engine.stations(call).filter(({ after }) => after <= view.eventCount) : [];
+  if (!call || (call.returned ?? view.now) < view.now) return { server: readServer(engine, id), view, call };
+  const passed = engine.stations(call).filter(({ after }) => after <= view.eventCount);
   const isNow = passed.at(-1)?.tick === view.now;
-  if (!call || !(isNow || call.outcome === 'pending')) return { server: readServer(engine, id), view, call };
   // The parts that gave the result are lit, not those that passed it on.
   const { lit } = pathOf(
     call,
