@@ -37,6 +37,8 @@ interface TimerLook {
 
 /** The most looks that are cached. Then all are dropped, because each scene creates some that are never used again. */
 const MOST_LOOKS = 400;
+/** The real ms between two checks for a new theme. Reading a computed style is too slow for every frame. */
+const INK_EVERY = 200;
 
 export class Motion {
   readonly #canvas: HTMLCanvasElement;
@@ -51,6 +53,7 @@ export class Motion {
   #anew = true;
   #scene: Scene | undefined;
   #ink = '';
+  #inkReadAt = -Infinity;
   /** The current content of the canvas; the same picture is not painted twice. */
   #shown: Picture | undefined;
 
@@ -77,7 +80,7 @@ export class Motion {
   }
 
   paint(moving: Moving, size: Size, zoom: number): void {
-    this.#follow(moving.scene);
+    this.#follow(moving);
     this.#stampTimers(moving);
     this.#stampFlows(moving);
     this.#stampMessages(moving);
@@ -107,9 +110,11 @@ export class Motion {
   }
 
   /** A new scene moves the flows, and a new theme changes all colours. */
-  #follow(scene: Scene): void {
+  #follow({ scene, realTime }: Moving): void {
     if (scene !== this.#scene) this.#sprites.flows.forgetGeometry();
     this.#scene = scene;
+    if (Math.abs(realTime - this.#inkReadAt) < INK_EVERY && this.#told.size < MOST_LOOKS) return;
+    this.#inkReadAt = realTime;
     const ink = this.#style.color;
     if (ink === this.#ink && this.#told.size < MOST_LOOKS) return;
     this.#ink = ink;

@@ -62,9 +62,15 @@ export class Controls<P extends Player = Player> implements ReactiveController {
     this.host.renderRoot.addEventListener(name, listener, { signal: this.#connected.signal });
   }
 
+  /** Every frame asks for several views. */
+  readonly #found: { [N in keyof Views]?: Views[N] | null } = {};
+
   /** Finds a view whose code has arrived. */
   find<N extends keyof Views>(name: N): Views[N] | null {
-    return this.host.renderRoot.querySelector(`${name}:defined`);
+    const found = this.#found[name];
+    return found?.isConnected
+      ? found
+      : (this.#found[name] = this.host.renderRoot.querySelector<Views[N]>(`${name}:defined`));
   }
 
   /** The one transport bar: with some of its buttons in one row, or else with all. */
