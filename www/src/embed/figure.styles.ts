@@ -35,7 +35,7 @@ export const embedStyles = css`
     --term-7: var(--kvraft-term-7, light-dark(oklch(0.48 0.16 285), oklch(0.76 0.12 285)));
     --font: var(
       --kvraft-font,
-      system-ui, -apple-system, 'Segoe UI', Roboto, 'PingFang SC', 'Hiragino Sans GB', 'Microsoft YaHei',
+      system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'DejaVu Sans', 'PingFang SC', 'Hiragino Sans GB', 'Microsoft YaHei',
       'Noto Sans SC', 'Noto Sans CJK SC', sans-serif
     );
     --mono: var(
