@@ -6,7 +6,7 @@ use crate::disk::cursor::Cursor;
 use crate::disk::folder::File;
 use crate::machine::{Image, Machine};
 use crate::reader::Reader;
-use crate::service::{Data, Purpose, Service};
+use crate::service::{Data, Extent, Purpose, Service};
 use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
@@ -33,8 +33,8 @@ impl<S: Service> Backup<S> {
 
     /// Its bytes, part by part.
     pub fn encode(self) -> io::Result<impl Iterator<Item = Vec<u8>> + Send + use<S>> {
-        let (state, later) = self.1.encode(Purpose::Backup)?;
-        let parts = [[MAGIC, &to_bytes(&self.0)].concat()].into_iter().chain(state).chain([later]);
+        let state = self.1.encode(Purpose::Backup)?;
+        let parts = [[MAGIC, &to_bytes(&self.0)].concat()].into_iter().chain(state);
         Ok(parts.map(Some).chain([None]).scan(Sha256::new(), |hash, part| {
             Some(
                 part.inspect(|part| hash.update(part))
@@ -44,7 +44,14 @@ impl<S: Service> Backup<S> {
     }
 }
 
-/// Checks a whole file. Returns its summary, and a reader of its state.
+/// Fails unless this program can restore the file.
+pub fn check<S: Service>(file: &dyn File) -> io::Result<Summary> {
+    let (summary, mut state) = open::<S>(file)?;
+    Machine::<S>::decode(Vec::new(), &mut state, Extent::Nothing)?;
+    Ok(summary)
+}
+
+/// Checks the checksum of a file. Returns its summary, and a reader of its state.
 pub fn open<S: Service>(file: &dyn File) -> io::Result<(Summary, Reader<'_>)> {
     match &Cursor(file, 0).read_up_to(MAGIC.len() as u64)?[..] {
         MAGIC => {}

@@ -7,6 +7,8 @@ use std::{fmt, io};
 pub enum Cause {
     /// A file may have lost votes or acknowledged entries.
     Damage,
+    /// The log names a format that this release does not read. Damage can look like that.
+    OtherFormat,
     /// The folder or its log belongs to another server.
     OtherServer,
     /// The list of servers does not fit the members in the folder.
@@ -39,7 +41,7 @@ impl Failure {
 /// Adds what the operator can do, if a server does not start because of damage.
 pub fn with_advice(error: io::Error, restore: &str) -> io::Error {
     match Failure::of(&error) {
-        Some(Failure { cause: Cause::Damage, words }) => Cause::Damage.error(format!(
+        Some(Failure { cause: Cause::Damage | Cause::OtherFormat, words }) => Cause::Damage.error(format!(
             "{words}. If you have the right file, put it back. Replace this server otherwise, by one \
              with a new id and an empty folder; if no majority is left, use `{restore}`"
         )),

@@ -47,6 +47,15 @@ impl<'a> Reader<'a> {
         Ok(bytes)
     }
 
+    /// Takes many bytes, without a second copy of them in the buffer.
+    pub fn take_owned(&mut self, count: usize) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        while bytes.len() < count {
+            bytes.extend_from_slice(self.take(PIECE.min(count - bytes.len()))?);
+        }
+        Ok(bytes)
+    }
+
     /// Takes a value of any length.
     pub fn value<T: DeserializeOwned>(&mut self) -> io::Result<T> {
         let mut count = 16;

@@ -1,7 +1,7 @@
 //! One server of a user's state machine.
 
-use crate::backup::Backup;
-use crate::disk::files::{cannot, wrong};
+use crate::backup::{self, Backup};
+use crate::disk::files::{cannot, not_read_back, wrong};
 use crate::disk::folder::Folder;
 use crate::disk::new_file::NewFile;
 use crate::disk::system::SystemFolder;
@@ -9,11 +9,12 @@ use crate::error::Error;
 use crate::handle::Handle;
 use crate::options::Options;
 use crate::own::Own;
+use crate::own::guarded::with_large_stack;
 use crate::restore::{Source, is_empty};
 use crate::route::Route;
 use crate::running::{Running, Stop};
 use crate::state_machine::StateMachine;
-use crate::{random, start};
+use crate::{identity, random, start};
 use std::io;
 use std::io::Write;
 use std::net::TcpListener;
@@ -32,7 +33,11 @@ impl<M: StateMachine> Replica<M> {
     ///
     /// It refuses the folder of another state machine, server or cluster, and one that is in use.
     pub fn start(options: Options, listener: TcpListener) -> io::Result<Self> {
-        let running = start::start(Own::default(), options, listener, Vec::new())?;
+        let runtime = tokio::runtime::Handle::current();
+        let running = with_large_stack(|| {
+            let _context = runtime.enter();
+            start::start(Own::default(), options, listener, Vec::new())
+        })?;
         Ok(Self { handle: Handle::new(Route::Local(running.inbox.clone())), running })
     }
 
@@ -43,7 +48,7 @@ impl<M: StateMachine> Replica<M> {
     }
 
     /// Writes a backup to a new file, with every command that has returned so far. Commands go on
-    /// meanwhile. The file gets its name only when it is whole and durable.
+    /// meanwhile. The file gets its name only when it is durable, and has been read back.
     pub async fn backup(&self, path: impl AsRef<Path>) -> io::Result<()> {
         let (path, read) =
             (path.as_ref().to_owned(), self.running.inbox.read(|it, at| Backup::of(it, at)));
@@ -51,27 +56,39 @@ impl<M: StateMachine> Replica<M> {
         let write = move || {
             let written = NewFile::create(&path).and_then(|mut new| {
                 backup.encode()?.try_for_each(|part| new.file.write_all(&part))?;
+                backup::check::<Own<M>>(&new.file).map_err(|error| not_read_back(&error))?;
                 new.finish()
             });
             written.map_err(|error| cannot("write", &path, &error))
         };
-        tokio::task::spawn_blocking(write).await?
+        tokio::task::spawn_blocking(|| with_large_stack(write))
+            .await?
+            .inspect_err(|error| log::error!("{error}"))
     }
 
     /// Makes the folder of one server of a new cluster. `sources` is one backup, or all folders that are
     /// left of the old cluster, of which the newest is used. Returns sentences on what may be missing.
+    /// A folder that is whole, but that this program cannot decode, is an error.
     ///
     /// Stop the old cluster first. Then call this for each new server, with the same sources and an
     /// empty folder. The new servers refuse the old ones, and those that had other sources.
     pub fn restore(sources: &[impl AsRef<Path>], options: &Options) -> io::Result<Vec<String>> {
         start::check_members(options)?;
-        let source = Source::<Own<M>>::of_paths(sources)?;
-        let folder = SystemFolder::create(&options.folder)?;
-        if !is_empty::<Own<M>>(&folder, |_| false) {
-            return Err(wrong(folder.path(), "is not empty, and is not overwritten"));
-        }
-        source.write(&folder, options, random::number()?)?;
-        Ok(source.caveats)
+        let sources: Vec<&Path> = sources.iter().map(AsRef::as_ref).collect();
+        with_large_stack(|| {
+            let source = Source::<Own<M>>::of_paths(&sources)?;
+            let folder = SystemFolder::create(&options.folder)?;
+            if !is_empty::<Own<M>>(&folder, |_| false) {
+                return Err(wrong(folder.path(), "is not empty, and is not overwritten"));
+            }
+            source
+                .write(&folder, options, random::number()?)
+                .inspect_err(|_| identity::give_up(&folder))?;
+            for caveat in &source.caveats {
+                log::warn!("{caveat}");
+            }
+            Ok(source.caveats)
+        })
     }
 
     /// Stops the server, and waits until it has released its folder. For up to three seconds, it first

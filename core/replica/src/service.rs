@@ -22,6 +22,8 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
     const RESTORE: &'static str;
     /// Whether chunks and records are so small that a short run has many.
     const IS_SIMULATED: bool;
+    /// The stack of a thread that encodes or decodes the data.
+    const STACK_BYTES: usize = 2 << 20;
 
     type Call: Request;
     type Done: Outcome;
@@ -61,8 +63,8 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
 /// For fields: with `S::Proposal` there, `derive(Default)` would demand a default proposal.
 pub type Proposal<S> = <S as Service>::Proposal;
 
-/// The data as bytes: the parts that end the first section of a snapshot, and whole later sections.
-pub type Encoded = (Box<dyn Iterator<Item = Vec<u8>> + Send>, Vec<u8>);
+/// The data as bytes: the parts that end the first section of a snapshot, and those of the later sections.
+pub type Encoded = (Box<dyn Iterator<Item = Vec<u8>> + Send>, Vec<Vec<u8>>);
 
 /// Encodes the data of an earlier moment. It may take long, so a worker calls it.
 pub type Encoder = Box<dyn FnOnce(Purpose) -> io::Result<Encoded> + Send>;
@@ -73,12 +75,12 @@ pub enum Purpose {
     Backup,
 }
 
-/// How much of a snapshot is decoded.
+/// How much of a snapshot is kept while it is decoded.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
     Whole,
-    /// The file is only checked, in little memory.
-    Checksums,
+    /// The file is only checked, in as little memory as the service allows.
+    Nothing,
 }
 
 /// The replicated state of a service. The default is that before the first entry.

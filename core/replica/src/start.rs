@@ -57,6 +57,9 @@ pub fn start<S: Service>(
     tokio::spawn(async move {
         let listening = tokio::spawn(net::listen(listener, local));
         let Err(stop) = take_turns(&mut driver, incoming).await;
+        if let Halt::Failed(error) = &stop {
+            log::error!("{id} stops: {error}");
+        }
         driver.end(&stop);
         listening.abort();
         let _ = listening.await;
@@ -100,7 +103,13 @@ fn start_worker<S: Service>(
 ) -> io::Result<(Sender<Job<S>>, JoinHandle<()>)> {
     let (sender, jobs) = channel::<Job<S>>();
     let work = move || jobs.into_iter().filter_map(|job| job()).for_each(|it| _ = inbox.send(it));
-    Ok((sender, thread::Builder::new().name(format!("{worker:?}")).spawn(work)?))
+    Ok((
+        sender,
+        thread::Builder::new()
+            .name(format!("{worker:?}"))
+            .stack_size(S::STACK_BYTES)
+            .spawn(work)?,
+    ))
 }
 
 struct Process<S: Service> {

@@ -109,6 +109,11 @@ pub fn cannot(verb: &str, path: &Path, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("cannot {verb} {}: {why}", path.display()))
 }
 
+/// The error for a file that this program has just written, and cannot decode.
+pub fn not_read_back(error: &io::Error) -> io::Error {
+    io::Error::new(error.kind(), format!("it cannot be read back: {error}"))
+}
+
 /// A file or folder that this server must not use.
 pub fn wrong(path: &Path, why: impl Display) -> io::Error {
     invalid(format!("{} {why}", path.display()))

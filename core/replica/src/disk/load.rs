@@ -4,7 +4,7 @@
 use super::LOG;
 use super::cursor::Cursor;
 use super::durable::{apply, base, last, without_entries};
-use super::files::{self, cannot, damaged};
+use super::files::{self, cannot, damaged, refused};
 use super::folder::{File, Folder};
 use super::header::{self, Header};
 use super::log_file::Content;
@@ -12,6 +12,7 @@ use super::mark::{MARK, Mark};
 use super::records::{self, Rest};
 use super::snapshots::{self, SnapshotFile};
 use crate::codec::from_bytes;
+use crate::failure::Cause;
 use crate::loss::Loss;
 use crate::machine::Machine;
 use crate::reader::Reader;
@@ -143,14 +144,16 @@ impl<S: Service> Loaded<S> {
                 Ok((0, 0))
             }
             // No checksum confirms the number of an unknown format: one wrong bit can change it.
-            _ if head.starts_with(b"KVRAFT-1") => Err(damaged(
+            _ if head.starts_with(b"KVRAFT-1") => Err(refused(
+                Cause::OtherFormat,
                 &path,
                 "was written by an earlier version of this program, and only that one reads it: go \
                  on with it, or start the whole cluster again with empty folders. If no such \
                  version has run on this folder, the file is damaged",
             )),
             _ if head.starts_with(b"KVRAFT-") && head.get(7) > header::MAGIC.last() => {
-                Err(damaged(
+                Err(refused(
+                    Cause::OtherFormat,
                     &path,
                     "was written by a later version of this program: use that one. If no such \
                      version has run on this folder, the file is damaged",

@@ -54,21 +54,17 @@ impl SnapshotFile {
         Self { index, chunk_bytes: chunk_bytes::<S>(), ..Self::default() }
     }
 
-    /// Writes the state after entry `index`, part by part.
+    /// Writes the state after entry `index`. The file gets its name only if it can be read back.
     pub fn write<S: Service>(
         folder: &dyn Folder,
         index: LogIndex,
         image: Image<S>,
     ) -> io::Result<Self> {
-        let (mut written, (state, later)) =
-            (Self::empty::<S>(index), image.encode(Purpose::Snapshot)?);
-        let later_bytes = later.len() as u64;
-        files::replace(folder, &name(index), |draft| {
-            let mut parts = state.chain([later]).inspect(|part| written.note(part));
-            parts.try_for_each(|part| draft.append(&part))
-        })?;
-        written.end_chunk();
-        Ok(Self { format3_bytes: written.bytes - later_bytes, rest: Vec::new(), ..written })
+        let written = files::replace(folder, &name(index), |draft| {
+            image.encode(Purpose::Snapshot)?.try_for_each(|part| draft.append(&part))?;
+            Self::check::<S>(&*draft.file, index).map_err(|error| files::not_read_back(&error))
+        });
+        Ok(written?.1)
     }
 
     /// Checks and decodes a file.
@@ -82,7 +78,7 @@ impl SnapshotFile {
 
     /// Only checks a file.
     pub fn check<S: Service>(file: &dyn File, index: LogIndex) -> io::Result<Self> {
-        Ok(Self::read_with::<S>(file, index, &Membership::default(), Extent::Checksums)?.0)
+        Ok(Self::read_with::<S>(file, index, &Membership::default(), Extent::Nothing)?.0)
     }
 
     fn read_with<S: Service>(

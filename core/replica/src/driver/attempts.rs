@@ -74,7 +74,7 @@ impl<S: Service> Driver<S> {
 
     /// Notes a write that will be proposed after `earlier` others, unless a limit is reached.
     fn admit(&mut self, call: &S::Call, ticket: u64, earlier: usize) -> Result<(), Trouble> {
-        let bytes_max = self.budget().waiting();
+        let (bytes_max, refusal) = (self.budget().waiting(), self.why_log_is_full());
         let (calls, last) = (&mut self.calls, self.raft.log().last_index());
         if calls.proposed.len() >= WAITING_MAX
             || calls.proposed_bytes >= bytes_max
@@ -84,11 +84,12 @@ impl<S: Service> Driver<S> {
         }
         let is_retry = || call.caller().is_some_and(|caller| calls.has_proposed(caller));
         // The retry of a write that is done adds nothing.
-        let growth = match self.machine.result_of(call) {
-            Some(_) => 0,
-            None => {
-                self.service.admit(&self.machine.data, call, calls.proposed_growth, is_retry)?
-            }
+        let growth = if self.machine.result_of(call).is_some() {
+            0
+        } else if let Some(why) = refusal.filter(|_| !is_retry()) {
+            return Err(Trouble::Invalid(why));
+        } else {
+            self.service.admit(&self.machine.data, call, calls.proposed_growth, is_retry)?
         };
         let id = EntryId::new(last.plus(earlier + 1), self.raft.current_term());
         let (bytes, caller) = (call.size(), call.caller());

@@ -22,6 +22,14 @@ impl<S: Service> Driver<S> {
             || log.is_some_and(|bytes| bytes >= self.log_budget().log())
     }
 
+    /// Why the log takes no more writes: it has its whole share, and no snapshot can replace it.
+    pub(super) fn why_log_is_full(&self) -> Option<String> {
+        let why = &self.snapshots.failed.as_ref()?.why;
+        (self.snapshots.applied_bytes >= self.log_budget().log()).then(|| {
+            format!("the log has filled its share of `memory_bytes`, because snapshots fail: {why}")
+        })
+    }
+
     /// The AppendEntries that Raft may receive. In congestion it has no entries. The leader replies
     /// to that by sending them again at once, so only two pass in each heartbeat interval.
     pub(super) fn throttle(

@@ -18,12 +18,15 @@ pub enum Problem {
     Unrestored(NodeId, &'static str),
     /// Without these members it has no majority. The reason is that for the first.
     Refused(Vec<NodeId>, String),
+    /// A snapshot has failed for this reason.
+    Snapshot(String),
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Disk => f.write_str("waits for its disk: a sync is overdue"),
+            Self::Snapshot(why) => write!(f, "keeps its log, because it {why}"),
             Self::Loss(Loss { last, .. }) => write!(
                 f,
                 "may have lost entries up to {}, and waits until a leader refills it",
@@ -49,8 +52,11 @@ impl<S: Service> Driver<S> {
         let (id, disk) = (self.options.id, self.is_disk_overdue().then_some(Problem::Disk));
         let unrestored = self.peers.restored.filter(|_| self.peers.is_joining);
         let unrestored = unrestored.map(|peer| Problem::Unrestored(peer, S::RESTORE));
-        let problem =
-            disk.or(unrestored).or_else(|| self.refusal()).or(self.open_loss().map(Problem::Loss));
+        let problem = disk
+            .or(unrestored)
+            .or_else(|| self.refusal())
+            .or(self.open_loss().map(Problem::Loss))
+            .or_else(|| Some(Problem::Snapshot(self.snapshots.failed.as_ref()?.why.clone())));
         match (&self.problem, &problem) {
             (before, Some(new)) if *before != problem => log::warn!("{id} {new}"),
             (Some(Problem::Disk), None) => log::info!("the disk of {id} works again"),

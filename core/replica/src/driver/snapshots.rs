@@ -1,7 +1,8 @@
 //! Keeps the log short, and the snapshot whole. A worker encodes and writes a copy of the state,
-//! while the server goes on. Raft hears of the snapshot when its file is durable.
+//! while the server goes on. Raft hears of the snapshot when its file is durable, and has been read
+//! back. If that fails, the log stays.
 
-use super::Driver;
+use super::{CHECK_TICKS, Driver};
 use crate::disk::snapshots::{self, SnapshotFile};
 use crate::host::Worker;
 use crate::inbox::Incoming;
@@ -16,6 +17,16 @@ const KEPT_BYTES: u64 = 64 << 20;
 
 /// The chunks that one check reads.
 const CHECKED_CHUNKS: u64 = 4;
+
+/// A snapshot that has failed is tried again after this many times its duration, and a second.
+const PAUSE_FACTOR: u64 = 20;
+
+/// A snapshot that could not be encoded or read back.
+pub struct Failed {
+    pub why: String,
+    /// The tick of the next attempt.
+    retry_at: u64,
+}
 
 #[derive(Default)]
 pub struct Snapshots {
@@ -33,6 +44,10 @@ pub struct Snapshots {
     is_postponed: bool,
     /// The snapshot that was begun, once it is durable.
     pub saved: Option<SnapshotFile>,
+    /// The tick at which the last snapshot began.
+    began: u64,
+    /// The first failure since the last snapshot.
+    pub failed: Option<Failed>,
     /// The number of chunks that were checked.
     checked: u64,
 }
@@ -49,7 +64,7 @@ impl Snapshots {
     }
 
     pub fn replace(&mut self, file: SnapshotFile) {
-        (self.file, self.is_damaged) = (Some(Arc::new(file)), false);
+        (self.file, self.is_damaged, self.failed) = (Some(Arc::new(file)), false, None);
     }
 }
 
@@ -77,16 +92,18 @@ impl<S: Service> Driver<S> {
         let needless = (data_bytes + applied_bytes).saturating_sub(2 * self.machine.bytes());
         let has_shrunk = self.machine.data.bytes().is_some_and(|bytes| bytes < data_bytes)
             && needless > self.options.snapshot_bytes;
-        if (applied_bytes > most.min(budget.compaction()) || has_shrunk || needs_repair)
-            && under_way.is_none()
-        {
+        let is_due = match &self.snapshots.failed {
+            Some(failed) => self.now >= failed.retry_at,
+            None => applied_bytes > most.min(budget.compaction()) || has_shrunk || needs_repair,
+        };
+        if is_due && under_way.is_none() {
             self.begin_snapshot();
         }
     }
 
     fn begin_snapshot(&mut self) {
         let snapshots = &mut self.snapshots;
-        snapshots.data_bytes = self.machine.bytes();
+        (snapshots.data_bytes, snapshots.began) = (self.machine.bytes(), self.now);
         snapshots.under_way = Some(std::mem::take(&mut snapshots.applied_bytes));
         let (folder, index, image) =
             (self.folder.clone(), self.raft.last_applied(), self.machine.image());
@@ -108,6 +125,15 @@ impl<S: Service> Driver<S> {
                 log::warn!("{error}. It is tried again");
                 snapshots.applied_bytes += snapshots.under_way.take().unwrap_or(0);
                 snapshots.is_postponed = true;
+            }
+            // The system's own errors have other kinds.
+            Err(error)
+                if [io::ErrorKind::Other, io::ErrorKind::InvalidData].contains(&error.kind()) =>
+            {
+                snapshots.applied_bytes += snapshots.under_way.take().unwrap_or(0);
+                let why = snapshots.failed.take().map_or_else(|| error.to_string(), |it| it.why);
+                let retry_at = self.now + CHECK_TICKS + PAUSE_FACTOR * (self.now - snapshots.began);
+                snapshots.failed = Some(Failed { why, retry_at });
             }
             Err(error) => return Err(error),
         }

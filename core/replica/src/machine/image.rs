@@ -30,18 +30,17 @@ pub struct Image<S: Service> {
 }
 
 impl<S: Service> Image<S> {
-    /// The parts of the first section, and the later sections.
+    /// Its bytes, part by part.
     pub fn encode(
         self,
         purpose: Purpose,
-    ) -> io::Result<(impl Iterator<Item = Vec<u8>> + Send + use<S>, Vec<u8>)> {
+    ) -> io::Result<impl Iterator<Item = Vec<u8>> + Send + use<S>> {
         let (parts, own) = (self.data)(purpose)?;
-        let mut later = sections::to_bytes(COMMANDS, to_bytes(&self.sessions.commands));
-        later.extend(own);
+        let commands = sections::to_bytes(COMMANDS, to_bytes(&self.sessions.commands));
         let mut head =
             if S::NAME.is_empty() { UNNAMED.into() } else { [NAMED, &to_bytes(&S::NAME)].concat() };
         put(&mut head, &(self.sessions, self.addresses, self.removed));
-        Ok((sections::encode(STATE, std::iter::once(head).chain(parts)), later))
+        Ok(sections::encode(STATE, std::iter::once(head).chain(parts)).chain([commands]).chain(own))
     }
 }
 

@@ -18,6 +18,7 @@ use std::io;
 const SECTION: [u8; 8] = *b"KVUSER-1";
 
 const ADVICE: &str = "This program may be older than its data, or its types may have changed";
+const ADVICE_AFTER_WRITING: &str = "Give `Snapshot` types that serde can read back";
 
 #[derive(Default)]
 pub struct Hosted<M> {
@@ -54,7 +55,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
                 .and_then(|it| encode(&it))
                 .map_err(|why| io::Error::other(format!("the state has no snapshot: {why}")))?;
             let section = sections::encode(SECTION, [to_bytes(&bytes.len()), bytes]);
-            Ok((Box::new(std::iter::empty()) as _, section.collect::<Vec<_>>().concat()))
+            Ok((Box::new(std::iter::empty()) as _, section.collect()))
         })
     }
 
@@ -65,14 +66,14 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
     fn decode_later(&mut self, reader: &mut Reader<'_>, extent: Extent) -> io::Result<()> {
         let bytes = sections::decode(reader, SECTION, |reader| {
             let length = reader.value()?;
-            reader.take(length).map(<[u8]>::to_vec)
+            reader.take_owned(length)
         })?;
-        if extent == Extent::Whole {
-            let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
-            let snapshot = decode(&bytes).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
-            self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
-            self.digest = fingerprint(&bytes);
-        }
+        let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
+        let advice = if extent == Extent::Whole { ADVICE } else { ADVICE_AFTER_WRITING };
+        self.digest = fingerprint(&bytes);
+        let snapshot = decode(&bytes).map_err(|why| failed(format!("{why}. {advice}")))?;
+        drop(bytes);
+        self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
         Ok(())
     }
 

@@ -25,6 +25,7 @@ impl<M: StateMachine, const IS_SIMULATED: bool> Service for Own<M, IS_SIMULATED>
     const BACKUP: &'static str = "Replica::backup";
     const RESTORE: &'static str = "Replica::restore";
     const IS_SIMULATED: bool = IS_SIMULATED;
+    const STACK_BYTES: usize = guarded::STACK_BYTES;
 
     type Call = Call;
     type Done = Done;

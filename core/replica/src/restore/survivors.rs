@@ -6,6 +6,7 @@ use crate::disk::files::wrong;
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load};
 use crate::disk::{self, LOG};
+use crate::failure::{Cause, Failure};
 use crate::identity::Identity;
 use crate::loss::{self, Loss};
 use crate::members::{ids, spell};
@@ -41,7 +42,15 @@ pub fn newest<S: Service>(folders: &[&dyn Folder]) -> io::Result<(Loaded<S>, Vec
                 problems.extend(survivor.damage.clone());
                 survivors.push(survivor);
             }
-            Err(error) => problems.push(error.to_string()),
+            Err(error) if is_lost(&error) => problems.push(error.to_string()),
+            Err(error) => {
+                let why = format!(
+                    "{} may have the newest data, but cannot be read: {error}. To restore without \
+                     its data, do not name it",
+                    folder.path().display()
+                );
+                return Err(io::Error::new(error.kind(), why));
+            }
         }
     }
     require_one_cluster(&survivors)?;
@@ -61,6 +70,12 @@ pub fn newest<S: Service>(folders: &[&dyn Folder]) -> io::Result<(Loaded<S>, Vec
     }
     lines.extend(missing(best, &survivors));
     Ok((read(best.folder)?.1, lines))
+}
+
+/// Whether a folder with this error has no data that another program or user could read.
+fn is_lost(error: &io::Error) -> bool {
+    error.kind() == io::ErrorKind::InvalidData
+        && Failure::of(error).is_none_or(|it| it.cause == Cause::Damage)
 }
 
 fn read<S: Service>(folder: &dyn Folder) -> io::Result<(Option<Identity>, Loaded<S>)> {

@@ -16,7 +16,7 @@ pub async fn run(client: &mut Client, path: &Path, patience: Duration) -> Result
     let failed = |error| unusable(path, &error);
     let new = NewFile::create(path).map_err(failed)?;
     download(client, &new.file, path, patience).await?;
-    let (Summary { index, count }, _) = backup::open::<KeyValue>(&new.file).map_err(failed)?;
+    let Summary { index, count } = backup::check::<KeyValue>(&new.file).map_err(failed)?;
     new.finish().map_err(failed)?;
     say(&format!(
         "Saved {}, as after entry {}, in {}.",

@@ -38,7 +38,7 @@ pub fn encoder(keys: &Keys) -> Encoder {
         // The cluster that is restored from a backup chooses its own versions.
         let has_offset = purpose == Purpose::Snapshot && version_offset != Some(0);
         let later = has_offset.then(|| sections::to_bytes(VERSIONS, to_bytes(&version_offset)));
-        Ok((Box::new(parts) as _, later.unwrap_or_default()))
+        Ok((Box::new(parts) as _, Vec::from_iter(later)))
     })
 }
 

@@ -30,9 +30,8 @@ impl Applier {
     }
 
     fn snapshot(&self) -> Vec<u8> {
-        let (state, commands) =
-            self.0.image().encode(Purpose::Snapshot).expect("keys can be encoded");
-        state.flatten().chain(commands).collect()
+        let parts = self.0.image().encode(Purpose::Snapshot).expect("keys can be encoded");
+        parts.flatten().collect()
     }
 
     fn decode(&self, data: &[u8]) -> Option<Machine> {
