@@ -6,6 +6,7 @@
 //! | log | 1/8 | entries since the snapshot, with the values that they have replaced |
 //! | kept | 1/16 | compacted entries for followers that catch up |
 //! | transit | 1/16 | requests that arrive, and responses that leave |
+//! | results | 1/32 | the long results that sessions keep for retries |
 //! | waiting | 1/32 | calls without a result; entries that wait for the disk or for a majority |
 //!
 //! The store has two more shares. The rest is for sessions, the program itself, a snapshot that is
@@ -16,6 +17,12 @@ pub const MEMORY_USUAL: u64 = 8 << 30;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Budget(pub u64);
+
+impl Default for Budget {
+    fn default() -> Self {
+        Self(MEMORY_USUAL)
+    }
+}
 
 impl Budget {
     /// The budget for the log of data of this size. The data may have grown beyond its share,
@@ -50,6 +57,10 @@ impl Budget {
 
     pub fn waiting(self) -> usize {
         self.share(32, 64 << 20)
+    }
+
+    pub fn results(self) -> usize {
+        self.share(32, 64 << 20).max(2 << 20)
     }
 
     /// The frames that wait for one peer. They share their values with the log and the calls.

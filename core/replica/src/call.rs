@@ -30,6 +30,14 @@ pub trait Outcome: Value {
 
     /// The length of its content.
     fn size(&self) -> usize;
+
+    /// Frees its content. The session still knows that the write was executed.
+    fn forget(&mut self);
+
+    /// What a retry of its write receives.
+    fn for_retry(&self) -> Result<Self, Trouble> {
+        Ok(self.clone())
+    }
 }
 
 /// A client and its number for a write. A client makes one write at a time, each with a higher

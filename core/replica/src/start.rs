@@ -87,9 +87,15 @@ async fn take_turns<S: Service>(
     let (mut clock, mut inputs) = (Clock::start(), Vec::new());
     driver.begin()?;
     loop {
+        let has_work_left = driver.has_work_left();
+        if has_work_left {
+            // The connections may share this thread.
+            tokio::task::yield_now().await;
+        }
         tokio::select! {
             biased;
             _ = inbox.recv_many(&mut inputs, TURN_MAX) => {}
+            () = std::future::ready(()), if has_work_left => {}
             () = clock.wait_until(driver.due()) => {}
         }
         driver.turn(clock.now(), inputs.drain(..))?;

@@ -126,4 +126,13 @@ impl Outcome for Done {
             | Answer::ValueTooLong => 0,
         }
     }
+
+    /// Only a Cas that has failed has a long answer.
+    fn forget(&mut self) {
+        self.answer = Answer::Maybe;
+    }
+
+    fn for_retry(&self) -> Result<Self, Trouble> {
+        if self.answer == Answer::Maybe { Err(Trouble::Forgotten) } else { Ok(self.clone()) }
+    }
 }

@@ -11,6 +11,7 @@ use super::log_file::Content;
 use super::mark::{MARK, Mark};
 use super::records::{self, Rest};
 use super::snapshots::{self, SnapshotFile};
+use crate::budget::Budget;
 use crate::codec::from_bytes;
 use crate::failure::Cause;
 use crate::loss::Loss;
@@ -46,6 +47,7 @@ pub struct Loaded<S: Service> {
     pub log: Log,
     /// The generation of the log, and the position up to which its header says that it was synced.
     pub synced: (u64, u64),
+    budget: Budget,
 }
 
 /// The state in which a log was found.
@@ -70,8 +72,18 @@ pub fn load<S: Service>(
     founders: Vec<NodeId>,
     seal: Option<u64>,
 ) -> io::Result<Loaded<S>> {
+    load_within(folder, founders, seal, Budget::default())
+}
+
+/// The same for a server with this much memory.
+pub fn load_within<S: Service>(
+    folder: &dyn Folder,
+    founders: Vec<NodeId>,
+    seal: Option<u64>,
+    budget: Budget,
+) -> io::Result<Loaded<S>> {
     let path = folder.path().join(LOG);
-    let mut loaded = Loaded { machine: Machine::new(founders), ..Loaded::default() };
+    let mut loaded = Loaded { machine: Machine::new(founders), budget, ..Loaded::default() };
     let Some(file) = files::open(folder, LOG)? else {
         return if snapshots::exist(folder) {
             Err(damaged(&path, "is missing"))
@@ -290,6 +302,7 @@ impl<S: Service> Loaded<S> {
         {
             *commit = commit.next();
             self.machine.apply(*commit, &entry.payload)?;
+            self.machine.sessions.trim(self.budget.results());
         }
         Ok(())
     }

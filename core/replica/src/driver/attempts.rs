@@ -17,17 +17,17 @@ impl<S: Service> Driver<S> {
 
     /// Whether this server has applied all that earlier leaders have committed.
     pub(super) fn has_committed_in_term(&self) -> bool {
-        self.raft.log().term_at(self.raft.commit_index()) == Some(self.raft.current_term())
+        self.raft.log().term_at(self.applying.last) == Some(self.raft.current_term())
     }
 
     /// Whether this leader, which has committed an entry of its term, may accept calls.
     fn settle_data(&mut self) -> bool {
-        let (data, commit) = (&self.machine.data, self.raft.commit_index());
+        let (data, applied) = (&self.machine.data, self.applying.last);
         if data.is_settled() {
             return true;
         }
-        if commit == self.raft.log().last_index() {
-            let proposal = data.settling(commit, self.host.microseconds(), &mut self.rng);
+        if applied == self.raft.log().last_index() {
+            let proposal = data.settling(applied, self.host.microseconds(), &mut self.rng);
             self.propose(Vec::from_iter(proposal));
         }
         false

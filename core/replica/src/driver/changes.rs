@@ -131,7 +131,7 @@ impl<S: Service> Driver<S> {
         let (raft, membership) = (&self.raft, self.raft.membership());
         let is_settled = self.accepts()
             && self.has_committed_in_term()
-            && raft.membership_at(raft.commit_index()) == membership
+            && raft.membership_at(self.applying.last) == membership
             && !membership.is_joint();
         let (old, new) = match &job.change {
             _ if !is_settled => return Ok(Move::Wait),
@@ -210,7 +210,7 @@ impl<S: Service> Driver<S> {
                 || self.machine.addresses.get(&id) != Some(new)
             {
                 // `added` may also have the addresses from an entry that an earlier leader has lost.
-                let entries = self.raft.log().after(commit, usize::MAX);
+                let entries = self.raft.log().after(self.applying.last, usize::MAX);
                 let is_on_its_way = entries.iter().any(|it| addresses_in(&it.payload) == Some(new));
                 Some(if is_on_its_way { Move::Wait } else { Move::Announce(new.clone()) })
             } else if !membership.contains(id) {

@@ -5,6 +5,7 @@
 //! the file itself, and pauses meanwhile.
 
 use super::Driver;
+use super::applying::Applying;
 use super::uploads::with_chunk;
 use crate::disk::files::{self, Draft, cannot};
 use crate::disk::folder::Folder;
@@ -139,6 +140,7 @@ impl<S: Service> Driver<S> {
         };
         let old = self.machine.replace(machine);
         self.free(Box::new(move || drop(old)));
+        self.applying = Applying::after(file.index);
         self.doubt_proposed(file.index);
         self.snapshots.replace(file);
         (self.snapshots.data_bytes, self.snapshots.applied_bytes) = (self.machine.bytes(), 0);

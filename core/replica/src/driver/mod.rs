@@ -31,6 +31,8 @@ mod calls;
 
 mod attempts;
 
+mod applying;
+
 mod pressure;
 
 mod reads;
@@ -55,11 +57,11 @@ use crate::host::{Host, Worker};
 use crate::inbox::{Incoming, Synced};
 use crate::machine::Machine;
 use crate::options::Options;
-use crate::proposal::size_of_payload;
 use crate::running::Halt;
 use crate::service::{Data, Service};
 use crate::status::Metrics;
 use crate::watcher::{View, Watcher};
+use applying::Applying;
 use calls::{Asker, Calls};
 use changes::Job;
 use download::Download;
@@ -95,6 +97,7 @@ pub struct Driver<S: Service> {
     rng: Rng,
     raft: Server<S::Proposal>,
     machine: Machine<S>,
+    applying: Applying<S>,
     /// The ticks from the start to this turn.
     now: u64,
     next_check: u64,
@@ -142,6 +145,7 @@ impl<S: Service> Driver<S> {
         now: u64,
         mut inputs: impl Iterator<Item = Incoming<S>>,
     ) -> Result<(), Halt> {
+        self.applying.begin_work();
         // Time comes first: a server that was suspended must notice that before it does anything
         // else.
         self.tell_time(now);
@@ -151,6 +155,9 @@ impl<S: Service> Driver<S> {
 
     /// The tick at which a turn is due even without inputs.
     pub fn due(&self) -> u64 {
+        if self.has_work_left() {
+            return self.now;
+        }
         self.next_check.min(self.now.saturating_add(self.raft.timer().min(self.until_review())))
     }
 
@@ -206,6 +213,7 @@ impl<S: Service> Driver<S> {
     }
 
     fn end_turn(&mut self) -> Result<(), Halt> {
+        self.apply_some();
         self.check_state()?;
         self.update_links()?;
         self.report_problem();
@@ -235,7 +243,7 @@ impl<S: Service> Driver<S> {
     /// A running sum that has drifted would refuse calls for ever, or never.
     fn assert_invariants(&self) {
         self.calls.assert_sums();
-        assert!(self.raft.last_applied() <= self.raft.commit_index());
+        assert!(self.applying.last <= self.raft.commit_index());
         let snapshot = self.snapshots.file.as_ref().map_or(LogIndex::ZERO, |file| file.index);
         assert_eq!(snapshot, self.raft.log().base().index, "the log continues its snapshot");
         debug_assert!(self.machine.data.is_consistent(), "the sums of the data are right");
@@ -267,6 +275,7 @@ impl<S: Service> Driver<S> {
     }
 
     pub fn add_watcher(&mut self, watcher: Box<dyn Watcher<S>>) {
+        self.apply_all();
         let view = View { raft: &self.raft, data: &self.machine.data, durable: self.durable };
         self.watchers.add(watcher, &view);
     }
@@ -288,14 +297,7 @@ impl<S: Service> Driver<S> {
                 }
             }
             Effect::Send { envelope, .. } => self.send(envelope),
-            Effect::Apply { .. } if self.failure.is_some() => {}
-            Effect::Apply { id, payload } => {
-                self.snapshots.applied_bytes += size_of_payload(&payload) as u64;
-                match self.machine.apply(id.index, &payload) {
-                    Ok(result) => self.applied(id, result),
-                    Err(error) => self.failure = Some(error),
-                }
-            }
+            Effect::Apply { id, payload } => self.committed(id, payload),
             Effect::Restore(snapshot) => self.restore(&snapshot.membership),
             Effect::ReadReady { id, index } => self.reads.confirm(id, index),
             Effect::ReadRefused { id, .. } => self.retry_reads(id),

@@ -1,5 +1,6 @@
 //! Makes a driver from the content of a folder.
 
+use super::applying::Applying;
 use super::calls::Calls;
 use super::peers::Peers;
 use super::raft::start_raft;
@@ -9,9 +10,10 @@ use super::votes::Votes;
 use super::watchers::Watchers;
 use super::writer::Writer;
 use super::{CHECK_TICKS, Driver};
+use crate::budget::Budget;
 use crate::disk::files::{damaged, refused};
 use crate::disk::folder::Folder;
-use crate::disk::load::{Loaded, Log, load};
+use crate::disk::load::{Loaded, Log, load_within};
 use crate::disk::{Disk, LOG};
 use crate::failure::{Cause, with_advice};
 use crate::host::Host;
@@ -59,6 +61,7 @@ impl<S: Service> Driver<S> {
         Ok(Self {
             metrics: Metrics { log_bytes: disk.log_bytes(), ..Metrics::default() },
             calls: Calls::new(rng.draw()),
+            applying: Applying::after(raft.last_applied()),
             reads: Reads::default(),
             writer: Writer::new(disk),
             service,
@@ -98,7 +101,12 @@ fn open_folder<S: Service>(
     let found = Identity::read(&**folder)?;
     found.iter().try_for_each(|it| it.require_service::<S>(&**folder))?;
     let founders = ids(found.as_ref().map_or(&options.members, |it| &it.founders));
-    let mut loaded = load(&**folder, founders, found.as_ref().map(Identity::seal))?;
+    let mut loaded = load_within(
+        &**folder,
+        founders,
+        found.as_ref().map(Identity::seal),
+        Budget(options.memory_bytes),
+    )?;
     if let Some((_, owner)) = loaded.format.filter(|(_, owner)| *owner != options.id) {
         let why = format!("belongs to {owner}, not to {}", options.id);
         return Err(refused(Cause::OtherServer, &options.folder.join(LOG), why));

@@ -1,4 +1,4 @@
-//! Keeps the log within its share of the memory. While the disk is behind, a leader lets writes
+//! Keeps the log within its share of the memory. While the disk or the state is behind, a leader lets writes
 //! wait, and a follower takes no entries.
 
 use super::Driver;
@@ -15,10 +15,11 @@ impl<S: Service> Driver<S> {
         self.budget().for_data(self.machine.bytes())
     }
 
-    /// Whether new entries must wait. It ends by itself, with a sync or a snapshot.
+    /// Whether new entries must wait. That ends by itself.
     pub(super) fn is_congested(&self) -> bool {
         let log = self.snapshots.unsaved_bytes().map(|it| it + self.calls.proposed_bytes as u64);
         self.writer.unsynced_bytes() >= self.budget().waiting() as u64
+            || self.applying.waiting_bytes >= self.budget().waiting()
             || log.is_some_and(|bytes| bytes >= self.log_budget().log())
     }
 

@@ -8,7 +8,7 @@ use crate::service::{Data, Service};
 use crate::wire::{Ask, Tell};
 use kvraft_engine::raft::{Input, ReadId, ReadKind};
 use kvraft_engine::types::LogIndex;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 /// Tickets in groups. A ticket's call may have ended.
 #[derive(Default)]
@@ -17,9 +17,15 @@ pub struct Reads {
     unconfirmed: BTreeMap<ReadId, Vec<u64>>,
     /// Each group waits until its entry is applied.
     confirmed: Vec<(LogIndex, Vec<u64>)>,
+    /// These wait only for time in a turn.
+    due: VecDeque<u64>,
 }
 
 impl Reads {
+    pub fn has_due(&self) -> bool {
+        !self.due.is_empty()
+    }
+
     pub fn confirm(&mut self, id: ReadId, index: LogIndex) {
         self.confirmed.extend(self.unconfirmed.remove(&id).map(|tickets| (index, tickets)));
     }
@@ -55,12 +61,18 @@ impl<S: Service> Driver<S> {
     }
 
     pub(super) fn answer_reads(&mut self) {
-        let applied = self.raft.last_applied();
+        let applied = self.applying.last;
         let is_over = |(index, tickets): &mut (LogIndex, Vec<u64>)| {
             *index <= applied || !tickets.iter().any(|&ticket| self.calls.contains(ticket))
         };
-        let over: Vec<_> = self.reads.confirmed.extract_if(.., is_over).collect();
-        for ticket in over.into_iter().flat_map(|(_, tickets)| tickets) {
+        let over = self.reads.confirmed.extract_if(.., is_over);
+        self.reads.due.extend(over.flat_map(|(_, tickets)| tickets));
+        // Reads have their own time, so that a burst of writes does not keep them waiting.
+        self.applying.begin_work();
+        while self.reads.has_due()
+            && self.may_work()
+            && let Some(ticket) = self.reads.due.pop_front()
+        {
             if let Some(Waiting { ask: Ask::Call(call), .. }) = self.calls.waiting.get(&ticket) {
                 let result = self.machine.data.read(call, applied);
                 self.finish(ticket, Some(result.map_or_else(Tell::Trouble, Tell::Done)));

@@ -114,7 +114,7 @@ impl<S: Service> Driver<S> {
             leader: raft.leader(),
             last: raft.log().last(),
             commit: raft.commit_index(),
-            applied: raft.last_applied(),
+            applied: self.applying.last,
             snapshot: raft.log().base().index,
             members: membership.members().into_iter().map(seat).collect(),
             problem: self.problem.as_ref().map(|problem| format!("{id} {problem}")),

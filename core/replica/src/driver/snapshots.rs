@@ -106,7 +106,7 @@ impl<S: Service> Driver<S> {
         (snapshots.data_bytes, snapshots.began) = (self.machine.bytes(), self.now);
         snapshots.under_way = Some(std::mem::take(&mut snapshots.applied_bytes));
         let (folder, index, image) =
-            (self.folder.clone(), self.raft.last_applied(), self.machine.image());
+            (self.folder.clone(), self.applying.last, self.machine.image());
         snapshots.is_rewrite = snapshots.file.as_ref().is_some_and(|file| file.index == index);
         let write = move || Some(Incoming::Saved(SnapshotFile::write(&*folder, index, image)));
         self.host.spawn(Worker::Snapshot, Box::new(write));

@@ -62,6 +62,7 @@ impl<S: Service> Machine<S> {
     ) -> io::Result<(Self, u64)> {
         let mut machine =
             sections::decode(reader, STATE, |it| Self::decode_state(members, it, extent))?;
+        machine.sessions.recount();
         let state_end = reader.position;
         if !reader.is_at_end()? {
             machine.sessions.commands = sections::decode(reader, COMMANDS, Reader::value)?;

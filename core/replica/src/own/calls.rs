@@ -75,6 +75,10 @@ impl Outcome for Done {
     fn size(&self) -> usize {
         self.result.as_ref().map_or(0, |bytes| bytes.len())
     }
+
+    fn forget(&mut self) {
+        self.result = Err("later outputs have taken its memory".into());
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
