@@ -36,12 +36,15 @@ impl<M: StateMachine> Handle<M> {
     /// [`secret`](crate::Options::secret). It connects at its first call. If a server does not answer
     /// within 2 s, the call goes to the next one, for 10 s in all. It sends 32 calls at once,
     /// and further ones wait.
+    ///
+    /// It stays with the first cluster that it reaches, and learns the addresses of that cluster's
+    /// members. A restored cluster is another one, and needs a new handle.
     pub fn remote(
         addresses: impl IntoIterator<Item = impl Into<String>>,
         secret: Option<&[u8]>,
     ) -> Self {
         let addresses = addresses.into_iter().map(Into::into).collect();
-        Self::new(Route::Remote(Servers::new(addresses, secret.map(Vec::from))))
+        Self::new(Route::Remote(Servers::new(addresses, secret.map(Vec::from)).into()))
     }
 
     /// Replicates a command, and returns its output. It takes effect exactly once, although it may be

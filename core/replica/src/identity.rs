@@ -176,7 +176,7 @@ impl Identity {
     }
 
     /// The names of the cluster and of its service.
-    fn names(&self) -> (&str, &str) {
+    pub fn names(&self) -> (&str, &str) {
         self.cluster.rsplit_once(SEPARATOR).unwrap_or((&self.cluster, ""))
     }
 
@@ -282,6 +282,15 @@ impl Identity {
             removed: Vec::new(),
         };
         if let Verdict::Refuse(why) = card(self).judge(&card(other)) { Some(why) } else { None }
+    }
+
+    /// Like [`Self::difference`], for identities from different times. A folder may have become
+    /// disputed in between.
+    pub fn is_of_same_cluster(&self, other: &Self) -> bool {
+        let [mut one, mut two] = [self.clone(), other.clone()];
+        one.folders.retain(|_, number| *number != DISPUTED);
+        two.folders.retain(|_, number| *number != DISPUTED);
+        one.difference(&two).is_none()
     }
 
     /// The other servers that it has heard of.

@@ -67,6 +67,12 @@ pub mod wire;
 #[doc(hidden)]
 pub mod inbox;
 
+mod news;
+
+mod error;
+
+mod watch;
+
 mod host;
 
 #[doc(hidden)]
@@ -94,7 +100,7 @@ mod state_machine;
 
 mod own;
 
-mod error;
+mod known_cluster;
 
 mod route;
 
@@ -118,6 +124,7 @@ pub use running::Stop;
 pub use simulation::{Failure, FailureKind, Simulation, Summary};
 pub use state_machine::StateMachine;
 pub use status::{Metrics, Seat, Status};
+pub use watch::Watch;
 
 /// A thread that has panicked leaves nothing half done under the locks of this crate.
 #[doc(hidden)]

@@ -16,6 +16,10 @@ pub struct Options {
     /// found a cluster, unless one of them already belongs to one: then this server waits until it
     /// is added. After that, the folder says who the members are.
     pub members: Vec<Member>,
+    /// Whether a server with an empty folder waits until a cluster adds it, and never founds one. Set
+    /// it for each server that is added: new servers that are a majority of their list would found a
+    /// second cluster while they cannot reach the first. With data in the folder, it has no effect.
+    pub only_joins: bool,
     /// Whether a list with other ids than the folder's is always refused. Otherwise it may be out
     /// of date, as long as it names a majority of the members.
     pub has_fixed_members: bool,
@@ -46,6 +50,7 @@ impl Options {
         Self {
             id,
             members,
+            only_joins: false,
             has_fixed_members: false,
             cluster: String::new(),
             folder: folder.into(),

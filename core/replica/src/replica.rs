@@ -14,6 +14,7 @@ use crate::restore::{Source, is_empty};
 use crate::route::Route;
 use crate::running::{Running, Stop};
 use crate::state_machine::StateMachine;
+use crate::watch::Watch;
 use crate::{identity, random, start};
 use std::io;
 use std::io::Write;
@@ -45,6 +46,11 @@ impl<M: StateMachine> Replica<M> {
     /// [`Options::call_timeout`].
     pub fn handle(&self) -> Handle<M> {
         self.handle.clone()
+    }
+
+    /// Waits for the changes at this server from now on.
+    pub fn watch(&self) -> Watch {
+        self.running.watch.renewed()
     }
 
     /// Writes a backup to a new file, with every command that has returned so far. Commands go on

@@ -3,15 +3,16 @@
 use crate::call::Trouble;
 use crate::error::Error;
 use crate::inbox::Inbox;
+use crate::known_cluster::KnownCluster;
 use crate::locked;
 use crate::net::Remote;
 use crate::own::Own;
 use crate::service::{Service, spell};
 use crate::state_machine::StateMachine;
 use crate::wire::{Ask, Tell};
+use std::collections::BTreeMap;
 use std::io;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicUsize, Ordering};
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 use tokio::sync::Semaphore;
 use tokio::time::{Instant, sleep, timeout_at};
@@ -30,16 +31,14 @@ const IDLE_MAX: usize = 8;
 pub enum Route<M: StateMachine> {
     /// The server itself retries and forwards.
     Local(Inbox<Own<M>>),
-    Remote(Servers),
+    Remote(Box<Servers>),
 }
 
 pub struct Servers {
-    addresses: Vec<String>,
+    cluster: Mutex<KnownCluster>,
     secret: Option<Vec<u8>>,
-    /// The position of the address to try first.
-    current: AtomicUsize,
-    /// The connections without a call, each with the position of its address.
-    idle: Mutex<Vec<(usize, Remote)>>,
+    /// The connections without a call, each with its address.
+    idle: Mutex<Vec<(Arc<str>, Remote)>>,
     free: Semaphore,
 }
 
@@ -65,8 +64,8 @@ impl<M: StateMachine> Route<M> {
 
 impl Servers {
     pub fn new(addresses: Vec<String>, secret: Option<Vec<u8>>) -> Self {
-        let (current, free) = (AtomicUsize::new(0), Semaphore::new(BUSY_MAX));
-        Self { addresses, secret, current, idle: Mutex::default(), free }
+        let cluster = KnownCluster::new(addresses.into_iter().map(Arc::from).collect()).into();
+        Self { cluster, secret, idle: Mutex::default(), free: Semaphore::new(BUSY_MAX) }
     }
 
     async fn ask<M: StateMachine>(&self, ask: &Ask<Own<M>>) -> Result<Tell<Own<M>>, Error> {
@@ -75,13 +74,13 @@ impl Servers {
         let Ok(_permit) = timeout_at(end, self.free.acquire()).await else {
             return Err(Error::of(Trouble::Busy));
         };
-        let mut why = "the handle has no addresses".to_owned();
-        let mut at = self.current.load(Ordering::Relaxed);
+        let mut reasons = BTreeMap::new();
+        let mut next = locked(&self.cluster).current.clone();
         while Instant::now() < end
-            && let Some(address) = self.addresses.get(at)
+            && let Some(address) = next
         {
             let mut is_sent = false;
-            let attempt = self.attempt(at, ask, &mut is_sent);
+            let attempt = self.attempt(&address, ask, &mut is_sent);
             let outcome = timeout_at(end.min(Instant::now() + one), attempt).await;
             let (words, may_have_worked) = match outcome.unwrap_or_else(|late| Err(late.into())) {
                 Err(error) => (error.to_string(), is_sent),
@@ -99,54 +98,82 @@ impl Servers {
                 }
                 Ok(tell) => return Ok(tell),
             };
-            why = format!("{address}: {words}");
-            locked(&self.idle).retain(|(to, _)| *to != at);
+            // The last attempt is cut short, and would hide the reason of the one before.
+            if Instant::now() < end || !reasons.contains_key(&address) {
+                reasons.insert(address.clone(), format!("{address}: {words}"));
+            }
+            locked(&self.idle).retain(|(to, _)| *to != address);
             is_in_doubt |= may_have_worked && ask.has_effect();
-            at = (at + 1) % self.addresses.len();
-            self.current.store(at, Ordering::Relaxed);
+            next = locked(&self.cluster).after(&address);
             sleep(PAUSE).await;
         }
+        let why = reasons.into_values().reduce(|all, one| format!("{all}; {one}"));
+        let why = why.unwrap_or_else(|| "the handle has no addresses".into());
         Err(if is_in_doubt { Error::Unknown(why) } else { Error::NotDone(why) })
     }
 
     async fn attempt<M: StateMachine>(
         &self,
-        at: usize,
+        address: &Arc<str>,
         ask: &Ask<Own<M>>,
         is_sent: &mut bool,
     ) -> io::Result<Tell<Own<M>>> {
-        let mut remote = match self.take_idle(at) {
-            Some(remote) => remote,
-            None => self.connect::<M>(at).await?,
-        };
+        let mut remote = self.connection::<M>(address).await?;
+        // A blank server may still become part of any cluster.
+        if remote.cluster.as_ref().is_some_and(|cluster| cluster.is_blank) {
+            return if *ask == Ask::Status {
+                remote.ask(ask).await
+            } else {
+                Ok(Tell::Trouble(Trouble::NoLeader))
+            };
+        }
+        self.learn(&mut remote)?;
         *is_sent = true;
-        let tell = remote.ask(ask).await?;
-        let mut idle = locked(&self.idle);
-        idle.push((at, remote));
-        idle.truncate(IDLE_MAX);
-        Ok(tell)
+        let tell = remote.ask(ask).await;
+        self.learn(&mut remote)?;
+        if tell.is_ok() {
+            let mut idle = locked(&self.idle);
+            idle.push((address.clone(), remote));
+            idle.truncate(IDLE_MAX);
+        }
+        tell
+    }
+
+    fn learn(&self, remote: &mut Remote) -> io::Result<()> {
+        remote.cluster.take().map_or(Ok(()), |cluster| locked(&self.cluster).learn(&cluster))
     }
 
     /// Closes the connections to other servers, which may have ended meanwhile.
-    fn take_idle(&self, at: usize) -> Option<Remote> {
+    fn take_idle(&self, address: &str) -> Option<Remote> {
         let mut idle = locked(&self.idle);
-        idle.retain(|(to, _)| *to == at);
+        idle.retain(|(to, _)| **to == *address);
         idle.pop().map(|(_, remote)| remote)
     }
 
-    async fn connect<M: StateMachine>(&self, at: usize) -> io::Result<Remote> {
-        let mut remote = Remote::connect(&self.addresses[at], self.secret.as_deref()).await?;
+    /// An idle connection that is still open, or a new one.
+    async fn connection<M: StateMachine>(&self, address: &str) -> io::Result<Remote> {
+        while let Some(mut remote) = self.take_idle(address) {
+            if remote.resume::<Own<M>>().await.is_ok() {
+                return Ok(remote);
+            }
+            // A server that was replaced has named its successor before it stopped.
+            self.learn(&mut remote)?;
+        }
+        let mut remote = Remote::connect::<Own<M>>(address, self.secret.as_deref()).await?;
         let own = spell(Own::<M>::NAME);
-        match remote.ask::<Own<M>>(&Ask::Status).await.map(Tell::status) {
-            Ok(Ok((name, _))) if name == M::NAME => Ok(remote),
-            Ok(Ok((name, _))) => {
-                Err(io::Error::other(format!("it runs {}, not {own}", spell(&name))))
-            }
-            Ok(Err(trouble)) => Err(io::Error::other(trouble)),
-            Err(error) if error.kind() == io::ErrorKind::InvalidData => {
-                Err(io::Error::other(format!("it does not run {own}")))
-            }
-            Err(error) => Err(error),
+        let name = match &remote.cluster {
+            Some(cluster) => cluster.identity.names().1.to_owned(),
+            None => match remote.ask::<Own<M>>(&Ask::Status).await {
+                Err(error) if error.kind() == io::ErrorKind::InvalidData => {
+                    return Err(io::Error::other(format!("it does not run {own}")));
+                }
+                told => told?.status().map_err(io::Error::other)?.0,
+            },
+        };
+        if name == M::NAME {
+            Ok(remote)
+        } else {
+            Err(io::Error::other(format!("it runs {}, not {own}", spell(&name))))
         }
     }
 }

@@ -3,6 +3,7 @@
 use crate::inbox::{Inbox, Incoming};
 use crate::service::Service;
 use crate::transit::Transit;
+use crate::watch::Watch;
 use std::io;
 use std::sync::Arc;
 use tokio::sync::watch;
@@ -54,6 +55,7 @@ impl Halt {
 pub struct Running<S: Service> {
     pub inbox: Inbox<S>,
     pub transit: Arc<Transit>,
+    pub(crate) watch: Watch,
     pub(crate) stop: watch::Receiver<Option<Stop>>,
 }
 

@@ -13,6 +13,7 @@ use crate::random;
 use crate::running::{Halt, Running};
 use crate::service::Service;
 use crate::transit::Transit;
+use crate::watch::Watch;
 use crate::watcher::Watcher;
 use kvraft_engine::types::NodeId;
 use std::convert::Infallible;
@@ -53,9 +54,11 @@ pub fn start<S: Service>(
         driver.add_watcher(watcher);
     }
     let (stopped, stop) = watch::channel(None);
-    let handle = Running { inbox: local.inbox.clone(), transit: local.transit.clone(), stop };
+    let (watch, cluster) = (Watch::of(&driver.news), driver.news.cluster.subscribe());
+    let handle =
+        Running { watch, inbox: local.inbox.clone(), transit: local.transit.clone(), stop };
     tokio::spawn(async move {
-        let listening = tokio::spawn(net::listen(listener, local));
+        let listening = tokio::spawn(net::listen(listener, local, cluster));
         let Err(stop) = take_turns(&mut driver, incoming).await;
         if let Halt::Failed(error) = &stop {
             log::error!("{id} stops: {error}");

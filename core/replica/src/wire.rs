@@ -1,10 +1,11 @@
 //! What the frames between processes contain.
 //!
 //! Servers are upgraded one at a time, so no field may be added to these types. A new variant goes
-//! to the end, and only to peers that have named their incarnation.
+//! to the end, and only to peers that know it: those that have named their incarnation know the frames
+//! of format 4, and those whose opening is marked know all.
 
 use crate::call::{Outcome, Request, Trouble};
-use crate::identity::Card;
+use crate::identity::{Card, Identity};
 use crate::loss::Loss;
 use crate::members::Change;
 use crate::proposal::size_of_payload;
@@ -32,6 +33,27 @@ pub enum Hello {
     Peer(Box<Card>),
     /// A client. It sends one [`Ask`] at a time, and receives a [`Tell`] for each.
     Client,
+    /// The same, but it receives [`ToHandle`]s. Only for a server whose opening is marked.
+    Handle,
+}
+
+/// What a server tells its clients about its cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Cluster {
+    pub identity: Identity,
+    /// A blank server belongs to no cluster yet.
+    pub is_blank: bool,
+    /// The `raft` addresses of the members.
+    pub addresses: Vec<String>,
+}
+
+/// What a server sends after [`Hello::Handle`].
+#[derive(Debug, Serialize, Deserialize)]
+#[serde(bound = "")]
+pub enum ToHandle<S: Service> {
+    Tell(Tell<S>),
+    /// The first frame. It comes again after each change, so that even an idle handle has it.
+    Cluster(Arc<Cluster>),
 }
 
 /// What one server sends to another.

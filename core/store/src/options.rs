@@ -16,6 +16,10 @@ pub struct Options {
     /// found a cluster, unless one of them already belongs to one: then this server waits until it
     /// is added. After that, the folder says who the members are.
     pub members: Vec<Member>,
+    /// Whether a server with an empty folder waits until a cluster adds it, and never founds one. Set
+    /// it for each server that is added: new servers that are a majority of their list would found a
+    /// second cluster while they cannot reach the first. With data in the folder, it has no effect.
+    pub only_joins: bool,
     /// Whether a list with other ids than the folder's is always refused. Otherwise it may be out
     /// of date, as long as it names a majority of the members.
     pub has_fixed_members: bool,
@@ -50,6 +54,7 @@ impl Options {
         Self {
             id,
             members: usual.members,
+            only_joins: usual.only_joins,
             has_fixed_members: usual.has_fixed_members,
             cluster: usual.cluster,
             folder: usual.folder,
@@ -67,6 +72,7 @@ impl Options {
     pub(crate) fn into_replica(self) -> kvraft_replica::Options {
         let mut options = kvraft_replica::Options::new(self.id, self.members, self.folder);
         options.has_fixed_members = self.has_fixed_members;
+        options.only_joins = self.only_joins;
         options.cluster = self.cluster;
         options.secret = self.secret;
         options.heartbeat = self.heartbeat;

@@ -84,7 +84,10 @@ impl<S: Service> Driver<S> {
         self.applying.last = id.index;
         self.snapshots.applied_bytes += bytes as u64;
         match self.machine.apply(id.index, &payload) {
-            Ok(result) => self.applied(id, result),
+            Ok(result) => {
+                self.state_changes += u64::from(result.is_some());
+                self.applied(id, result);
+            }
             Err(error) => return self.failure = Some(error),
         }
         self.machine.sessions.trim(self.budget().results());

@@ -141,6 +141,7 @@ impl<S: Service> Driver<S> {
         let old = self.machine.replace(machine);
         self.free(Box::new(move || drop(old)));
         self.applying = Applying::after(file.index);
+        self.state_changes += 1;
         self.doubt_proposed(file.index);
         self.snapshots.replace(file);
         (self.snapshots.data_bytes, self.snapshots.applied_bytes) = (self.machine.bytes(), 0);

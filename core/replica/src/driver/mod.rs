@@ -56,6 +56,7 @@ use crate::disk::folder::Folder;
 use crate::host::{Host, Worker};
 use crate::inbox::{Incoming, Synced};
 use crate::machine::Machine;
+use crate::news::{News, announce};
 use crate::options::Options;
 use crate::running::Halt;
 use crate::service::{Data, Service};
@@ -128,12 +129,15 @@ pub struct Driver<S: Service> {
     problem: Option<Problem>,
     watchers: Watchers<S>,
     metrics: Metrics,
+    pub(crate) news: News,
+    /// The value for `news.state`.
+    state_changes: u64,
 }
 
 impl<S: Service> Driver<S> {
     /// The first turn.
     pub fn begin(&mut self) -> Result<(), Halt> {
-        if self.is_only_voter() && !self.must_not_campaign() {
+        if self.is_only_voter() && !self.must_not_campaign() && !self.peers.is_joining {
             self.step(Input::ElectionTimeout);
         }
         self.end_turn()
@@ -164,6 +168,7 @@ impl<S: Service> Driver<S> {
     /// Ends the calls. The jobs that were begun still run.
     pub fn end(mut self, stop: &Halt) {
         self.give_up_calls(stop);
+        announce(&self.news.leader, None);
         match stop {
             Halt::Removed => self.watchers.removed(),
             Halt::Asked => {
@@ -232,6 +237,7 @@ impl<S: Service> Driver<S> {
             self.assert_invariants();
         }
         self.flush();
+        self.announce();
         self.watchers.end_turn();
         Ok(())
     }

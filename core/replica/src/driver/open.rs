@@ -20,6 +20,7 @@ use crate::host::Host;
 use crate::identity::Identity;
 use crate::machine::Machine;
 use crate::members::ids;
+use crate::news::News;
 use crate::options::Options;
 use crate::proposal::size_of_payload;
 use crate::service::Service;
@@ -51,6 +52,7 @@ impl<S: Service> Driver<S> {
             start_raft(&options, &identity, &*host, content.durable.clone(), rng.draw())?;
         raft.resume_after(content.commit);
         let mut peers = Peers::new(identity, content.is_blank(), machine.addresses.clone());
+        peers.is_joining = options.only_joins && peers.is_blank;
         peers.note_addresses(&content.durable.log);
         let (mut snapshots, mut votes) = (Snapshots::default(), Votes::default());
         let applied = raft.log().base().index.up_to(content.commit).zip(&content.durable.log);
@@ -87,6 +89,8 @@ impl<S: Service> Driver<S> {
             stopping: None,
             failure: None,
             problem: None,
+            news: News::default(),
+            state_changes: 0,
             watchers: Watchers::default(),
         })
     }

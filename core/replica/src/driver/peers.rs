@@ -27,8 +27,10 @@ pub struct Peers<S: Service> {
     identity: Identity,
     /// Whether this server has neither voted nor received an entry.
     pub is_blank: bool,
-    /// Whether it has met a cluster to which it has not been added yet.
+    /// Whether it waits to be added: it was told to, or has met a cluster.
     pub is_joining: bool,
+    /// Whether what clients are told about the cluster may have changed.
+    pub has_news: bool,
     /// The addresses in the log or the snapshot, committed or not. The next leader may need the
     /// votes of these servers.
     pub added: BTreeMap<NodeId, Member>,
@@ -58,6 +60,7 @@ impl<S: Service> Peers<S> {
             identity,
             is_blank,
             is_joining: false,
+            has_news: true,
             added,
             shown: BTreeMap::new(),
             lines: BTreeMap::new(),
@@ -105,6 +108,7 @@ impl<S: Service> Peers<S> {
     }
 
     pub fn note_write(&mut self, write: &Write<S::Proposal>) {
+        self.has_news |= self.is_blank;
         self.is_blank &= matches!(write, Write::HardState { voted_for: None, .. });
         self.is_joining &= self.is_blank;
         if let Write::Log { entries, .. } = write {
@@ -156,6 +160,7 @@ impl<S: Service> Driver<S> {
             return Err(Halt::Removed);
         }
         self.peers.linked_for = Some((membership.clone(), removed.len()));
+        self.peers.has_news = true;
         // A removed server dials again, and learns of its removal from this one's card.
         self.peers.hang_up(|_, peer| removed.contains(&peer));
         let committed = self.raft.membership_at(self.raft.commit_index()).members();
@@ -304,6 +309,7 @@ impl<S: Service> Driver<S> {
         self.peers.identity.learn(&card.identity, self.peers.is_blank);
         self.peers.hang_up(Identity::is_disputed);
         if self.peers.identity != before {
+            self.peers.has_news = true;
             self.writer.save(self.peers.identity.clone());
             let news = Frame::Card(Box::new(self.card()));
             for (_, link) in self.peers.links.values() {

@@ -1,10 +1,13 @@
-//! What a server tells about itself: lines of its log, and its status.
+//! What a server tells about itself: lines of its log, its news, and its status.
 
 use super::Driver;
+use crate::identity::Card;
 use crate::loss::Loss;
 use crate::members::spell;
+use crate::news::announce;
 use crate::service::Service;
 use crate::status::{Metrics, Seat, Status};
+use crate::wire::Cluster;
 use kvraft_engine::raft::{Event, Role};
 use kvraft_engine::types::NodeId;
 use std::fmt;
@@ -87,6 +90,16 @@ impl<S: Service> Driver<S> {
         } else if let Event::Compacted { last } | Event::SnapshotInstalled { last } = event {
             self.metrics.snapshots += 1;
             log::info!("{id} has a snapshot up to entry {}", last.index.0);
+        }
+    }
+
+    pub(super) fn announce(&mut self) {
+        announce(&self.news.state, self.state_changes);
+        announce(&self.news.leader, self.raft.leader().map(|id| (id, self.raft.current_term())));
+        if std::mem::take(&mut self.peers.has_news) {
+            let Card { identity, is_blank, members, .. } = self.card();
+            let addresses = members.into_iter().map(|id| self.member(id).raft).collect();
+            announce(&self.news.cluster, Some(Cluster { identity, is_blank, addresses }.into()));
         }
     }
 

@@ -5,7 +5,6 @@ use crate::transit::{Room, Transit};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::io;
-use std::time::Duration;
 use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader};
 
 /// The maximum length of a frame. A connection that announces a longer one is closed. The longest
@@ -13,9 +12,6 @@ use tokio::io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, BufReader};
 pub const FRAME_MAX: usize = 4 << 20;
 
 const HEAD: usize = 8;
-
-/// The time for which a frame that is still arriving may keep its room.
-const CONTENT_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Appends a frame to `bytes`.
 pub fn put(bytes: &mut Vec<u8>, value: &impl Serialize) {
@@ -66,7 +62,7 @@ impl<R: AsyncRead + Unpin> Frames<R> {
             return tokio::io::copy_buf(&mut content, &mut tokio::io::sink()).await.map(|_| None);
         };
         self.frame.reserve_exact(length as usize);
-        let value = tokio::time::timeout(CONTENT_TIMEOUT, self.content(head)).await??;
+        let value = self.content(head).await?;
         self.frame = Vec::new();
         Ok(Some((value, room)))
     }

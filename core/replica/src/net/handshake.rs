@@ -17,6 +17,10 @@ use tokio::net::TcpStream;
 /// It changes when earlier servers can no longer take part.
 const VERSION: [u8; 4] = *b"KVT3";
 
+/// From release 0.1.5 on, a challenge ends with these bytes. Earlier releases take them for random ones,
+/// and would refuse another [`VERSION`].
+const MARK: [u8; 4] = *b"KV15";
+
 /// The first sign of life to an admitted peer, which the sender's incarnation follows. A server of
 /// format 3 sends 0, and takes any byte for one more sign.
 pub const FIRST_SIGN: u8 = 4;
@@ -34,13 +38,14 @@ pub async fn in_time<T>(work: impl Future<Output = io::Result<T>>) -> io::Result
     tokio::time::timeout(PATIENCE, work).await?
 }
 
-/// Connects to the server `peer` at an address, or to any that is there.
+/// Connects to the server `peer` at an address, or to any that is there. Also returns whether its
+/// opening is marked.
 pub async fn connect(
     address: &str,
     id: NodeId,
     peer: Option<NodeId>,
     secret: &[u8],
-) -> io::Result<TcpStream> {
+) -> io::Result<(TcpStream, bool)> {
     let mut stream = TcpStream::connect(address).await?;
     // If no process listens at the port, the system may choose the same port for this side, and
     // connect it to itself.
@@ -49,8 +54,8 @@ pub async fn connect(
     }
     // Each frame is written as a whole, so waiting for more data would only cost time.
     stream.set_nodelay(true)?;
-    dial(&mut stream, id, peer, secret).await?;
-    Ok(stream)
+    let is_marked = dial(&mut stream, id, peer, secret).await?;
+    Ok((stream, is_marked))
 }
 
 /// The side that has opened the connection. Another server than `peer` gets no proof: a process at
@@ -60,7 +65,7 @@ pub async fn dial(
     id: NodeId,
     peer: Option<NodeId>,
     secret: &[u8],
-) -> io::Result<()> {
+) -> io::Result<bool> {
     let own = opening(id)?;
     stream.write_all(&own).await?;
     let theirs = read_opening(stream).await?;
@@ -69,7 +74,8 @@ pub async fn dial(
         return Err(invalid(format!("{found} is there instead")));
     }
     stream.write_all(&proof(secret, b"dial", &own, &theirs).finalize().into_bytes()).await?;
-    check(stream, proof(secret, b"answer", &own, &theirs)).await
+    check(stream, proof(secret, b"answer", &own, &theirs)).await?;
+    Ok(theirs.ends_with(&MARK))
 }
 
 /// The side that has accepted the connection.
@@ -96,6 +102,7 @@ fn opening(id: NodeId) -> io::Result<Opening> {
     opening[4..8].copy_from_slice(&id.0.to_le_bytes());
     let challenge = [random::number()?, random::number()?].map(u64::to_le_bytes);
     opening[8..].copy_from_slice(challenge.as_flattened());
+    opening[20..].copy_from_slice(&MARK);
     Ok(opening)
 }
 

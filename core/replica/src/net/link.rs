@@ -159,7 +159,7 @@ async fn open<S: Service>(
     peer: NodeId,
     address: &str,
 ) -> io::Result<Option<(Origin, Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
-    let stream = connect(address, local.id, Some(peer), &local.secret).await?;
+    let (stream, _) = connect(address, local.id, Some(peer), &local.secret).await?;
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);
     frames::send(&mut writer, &Hello::Peer(Box::new(local.inbox.card().await?))).await?;

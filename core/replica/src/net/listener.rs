@@ -1,27 +1,24 @@
 //! The connections that other processes open: peers, and clients that do not use HTTP.
 
+use super::clients::{Clients, ClusterNews};
 use super::frames::{self, Frames};
 use super::handshake::{FIRST_SIGN, answer, in_time};
 use super::local::Local;
-use crate::call::Trouble;
 use crate::codec::invalid;
 use crate::inbox::{Connection, Inbox, Incoming};
 use crate::service::Service;
-use crate::wire::{Ask, Frame, Hello, Origin, Tell};
+use crate::wire::{Frame, Hello, Origin};
 use std::io;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 use tokio::io::AsyncWriteExt;
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::{Semaphore, oneshot};
+use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
 /// The maximum number of connections. Further ones are closed at once.
 const CONNECTIONS_MAX: usize = 256;
-
-/// The maximum number of clients among them, so that there is room for the peers.
-const CLIENTS_MAX: usize = 192;
 
 /// The interval between the signs of life that a peer receives.
 const SIGN_INTERVAL: Duration = Duration::from_secs(1);
@@ -30,8 +27,8 @@ const SIGN_INTERVAL: Duration = Duration::from_secs(1);
 const COMPLAINT_INTERVAL: Duration = Duration::from_secs(30);
 
 /// Accepts connections. An error of one ends only that one; dropping this ends all.
-pub async fn listen<S: Service>(listener: TcpListener, local: Local<S>) {
-    let (mut connections, clients) = (JoinSet::new(), Arc::new(Semaphore::new(CLIENTS_MAX)));
+pub async fn listen<S: Service>(listener: TcpListener, local: Local<S>, cluster: ClusterNews) {
+    let (mut connections, clients) = (JoinSet::new(), Arc::new(Clients::new(cluster)));
     let mut complained: Option<Instant> = None;
     loop {
         tokio::select! {
@@ -60,15 +57,17 @@ pub async fn listen<S: Service>(listener: TcpListener, local: Local<S>) {
 async fn hear<S: Service>(
     mut stream: TcpStream,
     local: Local<S>,
-    clients: Arc<Semaphore>,
+    clients: Arc<Clients>,
 ) -> io::Result<()> {
     stream.set_nodelay(true)?;
     in_time(answer(&mut stream, local.id, &local.secret)).await?;
     let (reader, mut writer) = stream.into_split();
     let (mut reader, inbox) = (Frames::new(reader), &local.inbox);
-    let Hello::Peer(card) = in_time(reader.next()).await? else {
-        let _seat = clients.try_acquire().map_err(|_| invalid("there are too many clients"))?;
-        return hear_client(reader, writer, &local).await;
+    let card = match in_time(reader.next()).await? {
+        Hello::Peer(card) => card,
+        hello @ (Hello::Client | Hello::Handle) => {
+            return clients.serve(reader, writer, &local, hello == Hello::Handle).await;
+        }
     };
     let peer = card.identity.id;
     let is_admitted = inbox.admits(|reply| Connection::Accepted(card, reply)).await;
@@ -96,29 +95,6 @@ async fn hear<S: Service>(
         inbox.report(Connection::Lost(origin));
     }
     outcome
-}
-
-async fn hear_client<S: Service>(
-    mut reader: Frames<OwnedReadHalf>,
-    mut writer: OwnedWriteHalf,
-    Local { inbox, transit, .. }: &Local<S>,
-) -> io::Result<()> {
-    loop {
-        let (mut tell, mut room) = (Tell::<S>::Trouble(Trouble::Busy), None);
-        if let Some((ask, _room)) = reader.next_within::<Ask<S>>(transit).await? {
-            let has_effect = ask.has_effect();
-            let told = inbox.ask(ask).await.for_format3();
-            // The value, and its copy in the frame.
-            room = transit.take(2 * told.size());
-            if room.is_some() {
-                tell = told;
-            } else if has_effect {
-                tell = Tell::Trouble(Trouble::Unknown);
-            }
-        }
-        in_time(frames::send(&mut writer, &tell)).await?;
-        drop(room);
-    }
 }
 
 async fn hear_peer<S: Service>(

@@ -9,6 +9,8 @@ mod local;
 
 mod link;
 
+mod clients;
+
 mod listener;
 
 mod remote;

@@ -3,27 +3,84 @@
 use super::frames::{self, Frames};
 use super::handshake::{connect, in_time};
 use crate::service::Service;
-use crate::wire::{Ask, Hello, Tell};
+use crate::wire::{Ask, Cluster, Hello, Tell, ToHandle};
 use kvraft_engine::types::NodeId;
+use socket2::SockRef;
 use std::io;
+use std::mem::MaybeUninit;
+use std::sync::Arc;
 use tokio::net::TcpStream;
+use tokio::runtime;
 
 /// A connection to one server. After an error, or if a call was not awaited to its
 /// end, it must be dropped.
-pub struct Remote(Frames<TcpStream>);
+pub struct Remote {
+    frames: Frames<TcpStream>,
+    /// Only this runtime sees what arrives.
+    runtime: runtime::Id,
+    /// Whether the server tells its cluster. One of release 0.1.4 does not.
+    tells_cluster: bool,
+    /// What it has told last, until that is taken.
+    pub cluster: Option<Arc<Cluster>>,
+}
 
 impl Remote {
     /// Connects to a server's `raft` address.
-    pub async fn connect(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
-        let mut stream =
+    pub async fn connect<S: Service>(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
+        let (mut stream, tells_cluster) =
             in_time(connect(address, NodeId(0), None, secret.unwrap_or_default())).await?;
-        frames::send(&mut stream, &Hello::Client).await?;
-        Ok(Self(Frames::new(stream)))
+        frames::send(&mut stream, if tells_cluster { &Hello::Handle } else { &Hello::Client })
+            .await?;
+        let (frames, runtime) = (Frames::new(stream), runtime::Handle::current().id());
+        let mut remote = Self { frames, runtime, tells_cluster, cluster: None };
+        if tells_cluster && let Some(Tell::Trouble(why)) = in_time(remote.next::<S>()).await? {
+            return Err(io::Error::other(why));
+        }
+        Ok(remote)
     }
 
     /// After an error, the outcome is unknown.
     pub async fn ask<S: Service>(&mut self, ask: &Ask<S>) -> io::Result<Tell<S>> {
-        frames::send(self.0.stream.get_mut(), ask).await?;
-        self.0.next().await
+        frames::send(self.frames.stream.get_mut(), ask).await?;
+        loop {
+            if let Some(tell) = self.next().await? {
+                return Ok(tell);
+            }
+        }
+    }
+
+    /// Prepares an idle connection for a call on the current runtime, and reads what has arrived
+    /// meanwhile. It fails if the server has closed the connection.
+    pub async fn resume<S: Service>(&mut self) -> io::Result<()> {
+        let current = runtime::Handle::current().id();
+        if std::mem::replace(&mut self.runtime, current) != current {
+            let stream = self.frames.stream.get_mut();
+            let copy = SockRef::from(&*stream).try_clone()?;
+            copy.set_nonblocking(true)?;
+            *stream = TcpStream::from_std(copy.into())?;
+        }
+        while self.has_input() {
+            self.next::<S>().await?;
+        }
+        Ok(())
+    }
+
+    /// Asks the system, because the runtime may not have run since the input arrived.
+    fn has_input(&self) -> bool {
+        let peeked = SockRef::from(self.frames.stream.get_ref()).peek(&mut [MaybeUninit::uninit()]);
+        !self.frames.stream.buffer().is_empty()
+            || !peeked.is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock)
+    }
+
+    /// None for a frame about the cluster.
+    async fn next<S: Service>(&mut self) -> io::Result<Option<Tell<S>>> {
+        if !self.tells_cluster {
+            return self.frames.next().await.map(Some);
+        }
+        match self.frames.next().await? {
+            ToHandle::Tell(tell) => return Ok(Some(tell)),
+            ToHandle::Cluster(cluster) => self.cluster = Some(cluster),
+        }
+        Ok(None)
     }
 }

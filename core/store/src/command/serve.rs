@@ -4,6 +4,7 @@ use super::exit::{Exit, Failed};
 use super::listen::{self, Reach};
 use super::{folder, process};
 use crate::http;
+use crate::options::Options;
 use crate::watch::{self, TraceFile};
 use crate::watcher::Watcher;
 use kvraft_engine::types::NodeId;
@@ -32,6 +33,9 @@ pub struct Arguments {
     /// The id of this server in the configuration.
     #[arg(long, value_name = "N")]
     id: u32,
+    /// With an empty folder, waits to be added to a cluster, and never founds one.
+    #[arg(long)]
+    join: bool,
     /// Listens beyond loopback without a secret: every machine that reaches it can read and write.
     #[arg(long)]
     insecure: bool,
@@ -59,7 +63,8 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::append)?;
     let (recorder, tracing) = trace.map(|file| watch::trace_server(server.id, file)).unzip();
     let watchers = recorder.into_iter().map(|it| Box::new(it) as Box<dyn Watcher>).collect();
-    let handle = crate::start(config.options(server), for_peers, watchers)
+    let options = Options { only_joins: arguments.join, ..config.options(server) };
+    let handle = crate::start(options, for_peers, watchers)
         .map_err(|error| Exit::Unreadable.because(error.to_string()))?;
     let (id, data) = (server.id, server.data.display());
     log::info!(
