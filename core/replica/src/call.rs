@@ -16,6 +16,11 @@ pub trait Request: Value {
     /// With a caller, a write takes effect once, however often it is retried.
     fn caller(&self) -> Option<Caller>;
 
+    /// The version of a write's type.
+    fn version(&self) -> u32 {
+        0
+    }
+
     /// It tells a retry from another write with the same number.
     fn checksum(&self) -> u32;
 

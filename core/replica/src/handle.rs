@@ -2,14 +2,14 @@
 
 use crate::call::{Caller, Trouble};
 use crate::error::Error;
+use crate::guarded::decode;
 use crate::members::Change;
 use crate::own::calls::{Call, Done};
-use crate::own::guarded::{decode, encode};
 use crate::route::{Route, Servers};
 use crate::state_machine::StateMachine;
 use crate::status::Status;
 use crate::wire::Ask;
-use crate::{locked, random};
+use crate::{locked, random, stored};
 use serde::Serialize;
 use std::fmt;
 use std::sync::{Arc, Mutex};
@@ -50,7 +50,7 @@ impl<M: StateMachine> Handle<M> {
     /// Replicates a command, and returns its output. It takes effect exactly once, although it may be
     /// retried after a lost reply or a new leader. If you drop the future, the outcome is unknown.
     pub async fn execute(&self, command: M::Command) -> Result<M::Output, Error> {
-        let bytes = encoded(command)?;
+        let bytes = encoded(command, M::COMMAND_VERSION)?;
         let mut known = locked(&self.0.sessions).pop();
         loop {
             let caller = known.take().map_or_else(new_session, Ok)?;
@@ -69,7 +69,7 @@ impl<M: StateMachine> Handle<M> {
     /// Answers a query linearizably: it sees every command that has returned before it began. It
     /// makes no entry in the log.
     pub async fn query(&self, query: M::Query) -> Result<M::Answer, Error> {
-        let done = self.call(Call::Query(encoded(query)?)).await?.map_err(Error::of)?;
+        let done = self.call(Call::Query(encoded(query, 0)?)).await?.map_err(Error::of)?;
         let lost = |why| Error::NotDone(format!("its answer is lost: {why}"));
         done.result.and_then(|bytes| decode(&bytes)).map_err(lost)
     }
@@ -100,8 +100,9 @@ fn new_session() -> Result<Caller, Error> {
     Ok(Caller { client, number: 1 })
 }
 
-fn encoded(value: impl Serialize) -> Result<Vec<u8>, Error> {
-    encode(&value).map_err(|why| Error::NotDone(format!("it cannot be encoded: {why}")))
+fn encoded(value: impl Serialize, version: u32) -> Result<Vec<u8>, Error> {
+    stored::encode(&value, version)
+        .map_err(|why| Error::NotDone(format!("it cannot be encoded: {why}")))
 }
 
 impl<M: StateMachine> Clone for Handle<M> {

@@ -49,8 +49,8 @@ pub enum Connection {
     Show(oneshot::Sender<Card>),
     /// A peer that this server has dialled shows its card.
     Dialled(Box<Card>, oneshot::Sender<bool>),
-    /// That peer has admitted this server, too.
-    Reached(Origin),
+    /// That peer has admitted this server, too. From release 0.1.5 on, it names its version of commands.
+    Reached(Origin, Option<u32>),
     /// A peer has dialled this server, and shows its card.
     Accepted(Box<Card>, oneshot::Sender<bool>),
     /// That peer begins to send. Dropping the sender closes the connection.

@@ -96,6 +96,10 @@ pub mod restore;
 #[doc(hidden)]
 pub mod world;
 
+mod guarded;
+
+mod stored;
+
 mod state_machine;
 
 mod own;
@@ -124,6 +128,7 @@ pub use running::Stop;
 pub use simulation::{Failure, FailureKind, Simulation, Summary};
 pub use state_machine::StateMachine;
 pub use status::{Metrics, Seat, Status};
+pub use stored::Stored;
 pub use watch::Watch;
 
 /// A thread that has panicked leaves nothing half done under the locks of this crate.

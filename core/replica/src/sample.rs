@@ -1,9 +1,9 @@
 //! A small service for the tests of this crate.
 
 use crate::call::Caller;
+use crate::guarded::encode;
 use crate::own::Own;
 use crate::own::calls::{Call, Proposal};
-use crate::own::guarded::encode;
 use crate::state_machine::StateMachine;
 use std::sync::Arc;
 

@@ -1,5 +1,5 @@
 //! What the driver replicates. There are two services: the key/value store, and the one that runs a
-//! user's `StateMachine`. The methods with defaults are hooks that only the store needs.
+//! user's `StateMachine`. The items with defaults are needed by only one of them.
 
 use crate::call::{Outcome, Request, Trouble};
 use crate::codec::{Value, invalid};
@@ -22,6 +22,8 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
     const RESTORE: &'static str;
     /// Whether chunks and records are so small that a short run has many.
     const IS_SIMULATED: bool;
+    /// The latest [version](Request::version) of a write that this program can apply.
+    const COMMAND_VERSION: u32 = 0;
     /// The stack of a thread that encodes or decodes the data.
     const STACK_BYTES: usize = 2 << 20;
 

@@ -1,5 +1,6 @@
 //! The trait that users implement.
 
+use crate::stored::Stored;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -11,6 +12,14 @@ pub trait StateMachine: Default + Send + 'static {
     /// Folders, backups and servers with another name are refused. It must not be empty, and must
     /// never change.
     const NAME: &'static str;
+
+    /// It is stored with each snapshot and backup. Raise it when `Snapshot` gets another shape or
+    /// meaning, and convert in [`migrate_snapshot`](Self::migrate_snapshot). A later version is refused.
+    const SNAPSHOT_VERSION: u32 = 0;
+
+    /// The same for commands and [`migrate_command`](Self::migrate_command). A leader refuses a command
+    /// while a connected server has an earlier version than the command.
+    const COMMAND_VERSION: u32 = 0;
 
     /// A request to change the state. It may have 1 MiB when it is encoded, and so may a query, an
     /// output and an answer.
@@ -34,6 +43,18 @@ pub trait StateMachine: Default + Send + 'static {
     /// state, make the copy cheap: share its parts in `Arc`s, and change them with `Arc::make_mut`.
     fn snapshot(&self) -> Self::Snapshot;
 
-    /// Rebuilds the state from a snapshot.
+    /// Rebuilds the state from a snapshot. It must do nothing else: a running server also calls it on
+    /// another thread, to check its snapshots.
     fn restore(snapshot: Self::Snapshot) -> Self;
+
+    /// Converts a snapshot of any earlier version. By default, it is decoded as today's type.
+    fn migrate_snapshot(old: Stored<'_>) -> Result<Self::Snapshot, String> {
+        old.decode()
+    }
+
+    /// Converts a command of any earlier version, from a log or from an old client. The result must
+    /// have the effect that the command had. By default, it is decoded as today's type.
+    fn migrate_command(old: Stored<'_>) -> Result<Self::Command, String> {
+        old.decode()
+    }
 }

@@ -74,7 +74,8 @@ impl<S: Service> Driver<S> {
 
     /// Notes a write that will be proposed after `earlier` others, unless a limit is reached.
     fn admit(&mut self, call: &S::Call, ticket: u64, earlier: usize) -> Result<(), Trouble> {
-        let (bytes_max, refusal) = (self.budget().waiting(), self.why_log_is_full());
+        let bytes_max = self.budget().waiting();
+        let refusal = self.why_log_is_full().or_else(|| self.peers.why_too_new(call.version()));
         let (calls, last) = (&mut self.calls, self.raft.log().last_index());
         if calls.proposed.len() >= WAITING_MAX
             || calls.proposed_bytes >= bytes_max

@@ -43,6 +43,8 @@ pub struct Peers<S: Service> {
     links: BTreeMap<NodeId, (String, Box<dyn Link<S>>)>,
     /// The process that each link has reached last.
     reached: BTreeMap<NodeId, Origin>,
+    /// Its version of commands; none before release 0.1.5.
+    versions: BTreeMap<NodeId, Option<u32>>,
     /// The links that wait until this server has durably noted their peer.
     admitted: Vec<oneshot::Sender<bool>>,
     /// The membership and the number of removed servers for which `links` is right.
@@ -66,6 +68,7 @@ impl<S: Service> Peers<S> {
             lines: BTreeMap::new(),
             links: BTreeMap::new(),
             reached: BTreeMap::new(),
+            versions: BTreeMap::new(),
             admitted: Vec::new(),
             linked_for: None,
             complaints: BTreeMap::new(),
@@ -82,9 +85,18 @@ impl<S: Service> Peers<S> {
         self.links.values().any(|(_, link)| link.is_connected())
     }
 
-    /// Whether a peer knows all frames, unlike a server of format 3.
+    /// Whether a peer knows the frames of format 4.
     pub fn is_current(&self, peer: NodeId) -> bool {
         self.reached.get(&peer).is_some_and(|origin| origin.incarnation.is_some())
+    }
+
+    /// Why a command of this version must not enter the log: a connected server would stop at it.
+    pub fn why_too_new(&self, version: u32) -> Option<String> {
+        let mut all = self.versions.iter().map(|(&peer, known)| (peer, known.unwrap_or(0)));
+        let (peer, old) = all.find(|&(peer, known)| known < version && self.is_connected(peer))?;
+        Some(format!(
+            "the command has version {version}, and {peer} has {old}: upgrade {peer} first"
+        ))
     }
 
     pub fn hears(&self, origin: Origin) -> bool {
@@ -186,7 +198,10 @@ impl<S: Service> Driver<S> {
                     self.admit_when_saved();
                 }
             }
-            Connection::Reached(origin) => drop(self.peers.reached.insert(origin.id, origin)),
+            Connection::Reached(origin, version) => {
+                self.peers.reached.insert(origin.id, origin);
+                self.peers.versions.insert(origin.id, version);
+            }
             Connection::Accepted(card, reply) => drop(reply.send(self.accept(&card)?)),
             Connection::Opened(origin, line) => {
                 self.peers.lines.retain(|known, line| known.id != origin.id || !line.is_closed());

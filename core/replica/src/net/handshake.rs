@@ -21,8 +21,8 @@ const VERSION: [u8; 4] = *b"KVT3";
 /// and would refuse another [`VERSION`].
 const MARK: [u8; 4] = *b"KV15";
 
-/// The first sign of life to an admitted peer, which the sender's incarnation follows. A server of
-/// format 3 sends 0, and takes any byte for one more sign.
+/// The first sign of life to an admitted peer, which the sender's incarnation follows, and its version
+/// of commands if its opening is marked. A server of format 3 sends 0. Any further byte is one more sign.
 pub const FIRST_SIGN: u8 = 4;
 
 /// A connection is closed if its beginning takes this long, or if it is silent for this long.

@@ -122,7 +122,6 @@ async fn keep_up<S: Service>(
         let pause = match in_time(open(&local, peer, &address)).await {
             Ok(Some((origin, signs, writer))) => {
                 complaint.clear();
-                local.inbox.report(Connection::Reached(origin));
                 *shared.queue() = Some(Queue::default());
                 // The card may have changed since it was shown.
                 if let (Ok(card), Some(queue)) = (local.inbox.card().await, &mut *shared.queue()) {
@@ -159,7 +158,7 @@ async fn open<S: Service>(
     peer: NodeId,
     address: &str,
 ) -> io::Result<Option<(Origin, Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
-    let (stream, _) = connect(address, local.id, Some(peer), &local.secret).await?;
+    let (stream, is_marked) = connect(address, local.id, Some(peer), &local.secret).await?;
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);
     frames::send(&mut writer, &Hello::Peer(Box::new(local.inbox.card().await?))).await?;
@@ -174,6 +173,8 @@ async fn open<S: Service>(
         origin.incarnation = Some(reader.stream.read_u64_le().await?);
         frames::send(&mut writer, &Frame::<S>::Incarnation(local.incarnation)).await?;
     }
+    let version = if is_marked { Some(reader.stream.read_u32_le().await?) } else { None };
+    local.inbox.report(Connection::Reached(origin, version));
     Ok(Some((origin, reader, writer)))
 }
 

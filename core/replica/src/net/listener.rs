@@ -76,7 +76,9 @@ async fn hear<S: Service>(
     if !is_admitted {
         return Ok(());
     }
-    let sign = [&[FIRST_SIGN][..], &local.incarnation.to_le_bytes()].concat();
+    let sign =
+        [&[FIRST_SIGN][..], &local.incarnation.to_le_bytes(), &S::COMMAND_VERSION.to_le_bytes()]
+            .concat();
     in_time(writer.write_all(&sign)).await?;
     let (mut origin, (line, closed)) = (None, oneshot::channel());
     let hearing = async {

@@ -4,6 +4,7 @@
 use crate::call::{Caller, Outcome, Request};
 use crate::members::Member;
 use crate::proposal::{Logged, OVERHEAD};
+use crate::stored::Stored;
 use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -49,6 +50,10 @@ impl Request for Call {
 
     fn caller(&self) -> Option<Caller> {
         if let Self::Command(caller, _) = self { *caller } else { None }
+    }
+
+    fn version(&self) -> u32 {
+        Stored::of(self.bytes()).version()
     }
 
     fn checksum(&self) -> u32 {

@@ -1,13 +1,14 @@
 //! A user's state machine as the data of a service.
 
 use super::calls::{Call, Done, Proposal, excess};
-use super::guarded::{decode, encode, run};
 use crate::call::Trouble;
 use crate::codec::to_bytes;
+use crate::guarded::{decode, encode, run};
 use crate::reader::Reader;
 use crate::sections;
 use crate::service::{Data, Encoder, Extent};
 use crate::state_machine::StateMachine;
+use crate::stored::{self, Stored};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::types::LogIndex;
 use serde::Serialize;
@@ -28,6 +29,10 @@ pub struct Hosted<M> {
     digest: u64,
 }
 
+pub fn command<M: StateMachine>(bytes: &[u8]) -> Result<M::Command, String> {
+    Stored::of(bytes).read(M::COMMAND_VERSION, M::migrate_command)
+}
+
 fn done(index: LogIndex, result: &impl Serialize) -> Done {
     let result = encode(result).and_then(|bytes| excess(&bytes).map_or(Ok(bytes.into()), Err));
     Done { index, result }
@@ -36,7 +41,8 @@ fn done(index: LogIndex, result: &impl Serialize) -> Done {
 impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
     fn execute(&mut self, call: &Call, index: LogIndex) -> io::Result<Done> {
         let failed = |why| io::Error::other(format!("entry {} cannot be applied: {why}", index.0));
-        let command = decode(call.bytes()).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
+        let command =
+            command::<M>(call.bytes()).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
         let output = run("apply", || self.machine.apply(command)).map_err(failed)?;
         self.digest = fingerprint(&(self.digest, call.bytes()));
         Ok(done(index, &output))
@@ -52,7 +58,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         let snapshot = run("snapshot", || self.machine.snapshot());
         Box::new(move |_| {
             let bytes = snapshot
-                .and_then(|it| encode(&it))
+                .and_then(|it| stored::encode(&it, M::SNAPSHOT_VERSION))
                 .map_err(|why| io::Error::other(format!("the state has no snapshot: {why}")))?;
             let section = sections::encode(SECTION, [to_bytes(&bytes.len()), bytes]);
             Ok((Box::new(std::iter::empty()) as _, section.collect()))
@@ -71,7 +77,9 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
         let advice = if extent == Extent::Whole { ADVICE } else { ADVICE_AFTER_WRITING };
         self.digest = fingerprint(&bytes);
-        let snapshot = decode(&bytes).map_err(|why| failed(format!("{why}. {advice}")))?;
+        let snapshot = Stored::of(&bytes)
+            .read(M::SNAPSHOT_VERSION, M::migrate_snapshot)
+            .map_err(|why| failed(format!("{why}. {advice}")))?;
         drop(bytes);
         self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
         Ok(())

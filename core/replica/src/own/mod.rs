@@ -1,17 +1,15 @@
 //! The service that runs a user's own [`StateMachine`].
 
-pub mod guarded;
-
 pub mod calls;
 
 mod data;
 
+use crate::guarded::{self, decode};
 use crate::service::Service;
 use crate::state_machine::StateMachine;
 use crate::status::Status;
 use calls::{Call, Done, Proposal};
 pub use data::Hosted;
-use guarded::decode;
 use std::fmt;
 use std::marker::PhantomData;
 
@@ -25,6 +23,7 @@ impl<M: StateMachine, const IS_SIMULATED: bool> Service for Own<M, IS_SIMULATED>
     const BACKUP: &'static str = "Replica::backup";
     const RESTORE: &'static str = "Replica::restore";
     const IS_SIMULATED: bool = IS_SIMULATED;
+    const COMMAND_VERSION: u32 = M::COMMAND_VERSION;
     const STACK_BYTES: usize = guarded::STACK_BYTES;
 
     type Call = Call;
@@ -37,7 +36,7 @@ impl<M: StateMachine, const IS_SIMULATED: bool> Service for Own<M, IS_SIMULATED>
     /// A committed command that cannot be decoded would stop all servers.
     fn refusal(call: &Call) -> Option<String> {
         let why = match call {
-            Call::Command(_, bytes) => decode::<M::Command>(bytes).err(),
+            Call::Command(_, bytes) => data::command::<M>(bytes).err(),
             Call::Query(bytes) => decode::<M::Query>(bytes).err(),
             Call::Nothing => None,
         };

@@ -2,8 +2,8 @@
 
 use super::failure::{Failure, FailureKind, shown};
 use super::panics::users;
+use crate::guarded;
 use crate::own::calls::excess;
-use crate::own::guarded;
 use crate::state_machine::StateMachine;
 use serde::Serialize;
 use serde::de::DeserializeOwned;

@@ -1,7 +1,7 @@
 //! Catches the panics of a simulation without printing them. A report has the one that matters.
 
 use super::failure::{Failure, FailureKind};
-use crate::own::guarded::message_of;
+use crate::guarded::message_of;
 use std::cell::{Cell, RefCell};
 use std::panic::{self, AssertUnwindSafe};
 use std::sync::Once;

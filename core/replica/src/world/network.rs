@@ -77,7 +77,11 @@ impl<W: Workload> World<W> {
                 Ok(false) | Err(TryRecvError::Closed) => wire.phase = Phase::Closed,
                 Ok(true) => {
                     let (line, closed) = oneshot::channel();
-                    self.report(from, dialler, Connection::Reached(peer));
+                    self.report(
+                        from,
+                        dialler,
+                        Connection::Reached(peer, Some(W::Service::COMMAND_VERSION)),
+                    );
                     self.report(to, peer, Connection::Opened(dialler, line));
                     let card = self.card(from).map(Frame::Card);
                     locked(&wire.end).frames = Some(Vec::from_iter(card));
