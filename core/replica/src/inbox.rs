@@ -2,6 +2,7 @@
 //! send much more, and the driver empties the inbox in each turn, so it needs no limit of its own.
 
 use crate::call::Trouble;
+use crate::digest::Digest;
 use crate::disk::Cleanup;
 use crate::disk::folder::File;
 use crate::disk::snapshots::SnapshotFile;
@@ -29,6 +30,8 @@ pub enum Incoming<S: Service> {
     Synced(io::Result<Synced>),
     /// A snapshot is durable, or could not be written.
     Saved(io::Result<SnapshotFile>),
+    /// The digest of this server's state after this entry, if it has one.
+    Digested(LogIndex, Option<Digest>),
     /// A snapshot no longer has what was written.
     Unreadable(Arc<SnapshotFile>, io::Error),
     /// An InstallSnapshot whose chunk was read.

@@ -24,6 +24,8 @@ mod status;
 
 mod loss;
 
+mod digest;
+
 #[doc(hidden)]
 pub mod reader;
 

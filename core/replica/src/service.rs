@@ -3,6 +3,7 @@
 
 use crate::call::{Outcome, Request, Trouble};
 use crate::codec::{Value, invalid};
+use crate::digest::Digest;
 use crate::proposal::Logged;
 use crate::reader::Reader;
 use crate::sessions::Sessions;
@@ -22,6 +23,9 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
     const RESTORE: &'static str;
     /// Whether chunks and records are so small that a short run has many.
     const IS_SIMULATED: bool;
+    /// Whether its code is a user's, which may differ between servers and between starts. Then the
+    /// servers store their first state, and compare their states.
+    const IS_OF_USER: bool = false;
     /// The latest [version](Request::version) of a write that this program can apply.
     const COMMAND_VERSION: u32 = 0;
     /// The stack of a thread that encodes or decodes the data.
@@ -71,6 +75,9 @@ pub type Encoded = (Box<dyn Iterator<Item = Vec<u8>> + Send>, Vec<Vec<u8>>);
 /// Encodes the data of an earlier moment. It may take long, so a worker calls it.
 pub type Encoder = Box<dyn FnOnce(Purpose) -> io::Result<Encoded> + Send>;
 
+/// It returns none for a state that cannot be compared.
+pub type Digester = Box<dyn FnOnce() -> Option<Digest> + Send>;
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
     Snapshot,
@@ -103,7 +110,12 @@ pub trait Data<Call, Done, Proposal>: Default + Send + 'static {
     fn decode_later(&mut self, reader: &mut Reader<'_>, extent: Extent) -> io::Result<()>;
 
     /// The same on all servers that restore from one source, and different for other data.
-    fn digest(&self) -> u64;
+    fn fingerprint(&self) -> u64;
+
+    /// Keeps the present state, quickly. A worker then makes the digest that servers compare.
+    fn digester(&self) -> Digester {
+        Box::new(|| None)
+    }
 
     /// Applies an entry that is neither a write nor an address.
     fn apply_other(&mut self, _entry: &Proposal, _index: LogIndex, _sessions: &mut Sessions<Done>) {

@@ -5,13 +5,14 @@
 //! of format 4, and those whose opening is marked know all.
 
 use crate::call::{Outcome, Request, Trouble};
+use crate::digest::Digest;
 use crate::identity::{Card, Identity};
 use crate::loss::Loss;
 use crate::members::Change;
 use crate::proposal::size_of_payload;
 use crate::service::Service;
 use kvraft_engine::raft::{Envelope, Message};
-use kvraft_engine::types::{EntryId, NodeId};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -74,6 +75,8 @@ pub enum Frame<S: Service> {
     Vote(Envelope<S::Proposal>, Loss),
     /// The receiver has acknowledged this entry, and then refused it.
     Acknowledged(EntryId),
+    /// The digest of the sender's state after this entry.
+    Digest(LogIndex, Digest),
 }
 
 impl<S: Service> Frame<S> {
@@ -97,6 +100,7 @@ impl<S: Service> Frame<S> {
             | Self::Card(_)
             | Self::Incarnation(_)
             | Self::Vote(..)
+            | Self::Digest(..)
             | Self::Acknowledged(_) => 0,
         };
         size_of::<Self>() + content

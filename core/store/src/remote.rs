@@ -31,7 +31,7 @@ impl Remote {
                 net::Remote::connect::<KeyValue>(&self.address, self.secret.as_deref()).await?;
             match (&self.connection.cluster, &new.cluster) {
                 (Some(old), Some(now)) if old.identity.is_of_same_cluster(&now.identity) => {
-                    self.connection = new
+                    self.connection = new;
                 }
                 _ => return Err(closed),
             }

@@ -27,6 +27,8 @@ mod records;
 
 pub mod mark;
 
+pub mod differs;
+
 pub mod header;
 
 pub mod snapshots;

@@ -91,5 +91,8 @@ impl<S: Service> Driver<S> {
             Err(error) => return self.failure = Some(error),
         }
         self.machine.sessions.trim(self.budget().results());
+        if payload == Payload::Noop {
+            self.applied_noop(id);
+        }
     }
 }

@@ -114,10 +114,7 @@ impl<S: Service> Driver<S> {
             Err(trouble) => self.end_change(&Tell::Trouble(trouble)),
             Ok(Move::Done) => self.end_change(&Tell::Changed),
             Ok(Move::Wait | Move::CatchUp | Move::Reach(_)) => {}
-            Ok(Move::Probe) => {
-                self.raft.append_noop(&mut self.effects);
-                self.end_step(&[Input::Heartbeat]);
-            }
+            Ok(Move::Probe) => self.append_noop(),
             Ok(Move::Announce(new)) => self.propose(vec![Logged::of_addresses(Arc::new(new))]),
             Ok(Move::Enter { voters, learners }) => {
                 self.step(Input::ChangeMembership(raft::Change { voters, learners }));

@@ -5,6 +5,7 @@ use crate::running::Halt;
 use crate::service::Service;
 use kvraft_engine::raft::Input;
 use kvraft_engine::types::NodeId;
+use std::io;
 
 /// No sync counts as overdue before this many ticks, however short the election timeout is.
 const SYNC_TICKS_MIN: u64 = 1_000;
@@ -12,16 +13,22 @@ const SYNC_TICKS_MIN: u64 = 1_000;
 /// The longest time that a server takes to stop, in ticks.
 const STOP_TICKS_MAX: u64 = 3_000;
 
-/// A server that was asked to stop. It refuses new calls, and finishes the others.
+/// A server that stops. It refuses new calls, and finishes the others.
 pub struct Stopping {
     earliest: u64,
     latest: u64,
     has_successor: bool,
+    /// Why it stops, if it was not asked to.
+    error: Option<io::Error>,
 }
 
 impl Stopping {
     pub fn new(now: u64) -> Self {
-        Self { earliest: now, latest: now + STOP_TICKS_MAX, has_successor: false }
+        Self { earliest: now, latest: now + STOP_TICKS_MAX, has_successor: false, error: None }
+    }
+
+    pub fn failed(earliest: u64, error: io::Error) -> Self {
+        Self { error: Some(error), ..Self::new(earliest) }
     }
 }
 
@@ -49,14 +56,22 @@ impl<S: Service> Driver<S> {
             log::info!("{} transfers leadership to {to}", self.options.id);
             self.step(Input::TransferLeadership { to });
         }
+        let is_saving = self.lacks_first_snapshot();
         let Some(stopping) = &mut self.stopping else { return Ok(()) };
         stopping.has_successor |= successor.is_some();
         let awaits_election = stopping.has_successor && self.raft.leader().is_none();
         let can_finish = self.raft.is_leader() || self.peers.is_any_connected();
-        if successor.is_some() || (can_finish && (awaits_election || self.calls.len() > 0)) {
+        if is_saving
+            || successor.is_some()
+            || (can_finish && (awaits_election || self.calls.len() > 0))
+        {
             // Calls may still be on their way here, and the last results must leave.
             stopping.earliest = self.now + self.raft.config().heartbeat_interval;
         }
-        if self.now >= stopping.earliest.min(stopping.latest) { Err(Halt::Asked) } else { Ok(()) }
+        if self.now >= stopping.earliest.min(stopping.latest) {
+            Err(stopping.error.take().map_or(Halt::Asked, Halt::Failed))
+        } else {
+            Ok(())
+        }
     }
 }

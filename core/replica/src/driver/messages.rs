@@ -35,6 +35,7 @@ impl<S: Service> Driver<S> {
                 }
                 self.note_loss(Loss { last, is_certain: true });
             }
+            Frame::Digest(index, digest) => self.compare(peer, index, digest),
             Frame::Incarnation(_) => {}
         }
         Ok(())

@@ -43,6 +43,8 @@ mod handover;
 
 mod snapshots;
 
+mod comparison;
+
 mod uploads;
 
 mod download;
@@ -65,6 +67,7 @@ use crate::watcher::{View, Watcher};
 use applying::Applying;
 use calls::{Asker, Calls};
 use changes::Job;
+use comparison::Comparison;
 use download::Download;
 use handover::Stopping;
 use kvraft_engine::raft::{Effect, Effects, Envelope, Input, Server, WriteId};
@@ -120,6 +123,7 @@ pub struct Driver<S: Service> {
     /// The change that this server carries out as leader.
     job: Option<Job>,
     snapshots: Snapshots,
+    comparison: Comparison,
     uploads: BTreeMap<NodeId, Upload<S>>,
     download: Option<Download<S>>,
     stopping: Option<Stopping>,
@@ -209,6 +213,7 @@ impl<S: Service> Driver<S> {
             Incoming::Synced(synced) => self.synced(synced?),
             Incoming::Saved(outcome) => self.note_saved(outcome)?,
             Incoming::Unreadable(file, error) => self.note_unreadable(&file, &error),
+            Incoming::Digested(index, digest) => self.digested(index, digest),
             Incoming::Chunk(request) => self.transmit(request),
             Incoming::Received(number, received) => self.received(number, received?)?,
             Incoming::Watch(watcher) => self.add_watcher(watcher),
@@ -225,6 +230,7 @@ impl<S: Service> Driver<S> {
         self.hand_over()?;
         self.review();
         self.dispatch();
+        self.ask_for_comparison();
         self.check_state()?;
         self.answer_reads();
         self.keep_log_short();
@@ -266,6 +272,11 @@ impl<S: Service> Driver<S> {
         let seen: Vec<Input<S::Proposal>> = seen.iter().cloned().map(Input::Propose).collect();
         self.raft.propose_all(proposals, &mut self.effects);
         self.end_step(&seen);
+    }
+
+    fn append_noop(&mut self) {
+        self.raft.append_noop(&mut self.effects);
+        self.end_step(&[Input::Heartbeat]);
     }
 
     /// Carries out the effects of a step, and shows it to the watchers.

@@ -2,6 +2,7 @@
 
 use super::applying::Applying;
 use super::calls::Calls;
+use super::comparison::Comparison;
 use super::peers::Peers;
 use super::raft::start_raft;
 use super::reads::Reads;
@@ -14,7 +15,7 @@ use crate::budget::Budget;
 use crate::disk::files::{damaged, refused};
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load_within};
-use crate::disk::{Disk, LOG};
+use crate::disk::{Disk, LOG, differs};
 use crate::failure::{Cause, with_advice};
 use crate::host::Host;
 use crate::identity::Identity;
@@ -89,6 +90,7 @@ impl<S: Service> Driver<S> {
             stopping: None,
             failure: None,
             problem: None,
+            comparison: Comparison::default(),
             news: News::default(),
             state_changes: 0,
             watchers: Watchers::default(),
@@ -104,6 +106,9 @@ fn open_folder<S: Service>(
 ) -> io::Result<(Identity, Disk<S>, Loaded<S>)> {
     let found = Identity::read(&**folder)?;
     found.iter().try_for_each(|it| it.require_service::<S>(&**folder))?;
+    if let Some(what) = differs::read(&**folder)?.filter(|_| options.compares_states) {
+        return Err(differs::error(&**folder, &what));
+    }
     let founders = ids(found.as_ref().map_or(&options.members, |it| &it.founders));
     let mut loaded = load_within(
         &**folder,

@@ -90,6 +90,11 @@ impl<S: Service> Peers<S> {
         self.reached.get(&peer).is_some_and(|origin| origin.incarnation.is_some())
     }
 
+    /// The peers that know the frame with a digest.
+    pub fn with_digests(&self) -> impl Iterator<Item = NodeId> {
+        self.versions.iter().filter_map(|(&peer, version)| version.and(Some(peer)))
+    }
+
     /// Why a command of this version must not enter the log: a connected server would stop at it.
     pub fn why_too_new(&self, version: u32) -> Option<String> {
         let mut all = self.versions.iter().map(|(&peer, known)| (peer, known.unwrap_or(0)));
@@ -201,6 +206,7 @@ impl<S: Service> Driver<S> {
             Connection::Reached(origin, version) => {
                 self.peers.reached.insert(origin.id, origin);
                 self.peers.versions.insert(origin.id, version);
+                self.comparison.forget(origin.id);
             }
             Connection::Accepted(card, reply) => drop(reply.send(self.accept(&card)?)),
             Connection::Opened(origin, line) => {

@@ -20,6 +20,7 @@ impl<S: Service> Driver<S> {
         let log = self.snapshots.unsaved_bytes().map(|it| it + self.calls.proposed_bytes as u64);
         self.writer.unsynced_bytes() >= self.budget().waiting() as u64
             || self.applying.waiting_bytes >= self.budget().waiting()
+            || self.lacks_first_snapshot()
             || log.is_some_and(|bytes| bytes >= self.log_budget().log())
     }
 

@@ -1,5 +1,6 @@
 //! Reads by read index. Each server answers from its own state, once that has all that was committed
-//! when the read arrived. A follower that is behind passes a read to the leader instead.
+//! when the read arrived. A follower passes a read to the leader instead if it is behind, or if its state
+//! may be wrong.
 
 use super::Driver;
 use super::calls::{Asker, Waiting};
@@ -39,7 +40,7 @@ impl<S: Service> Driver<S> {
             && match waiting.asker {
                 _ if self.raft.is_leader() => true,
                 Asker::Peer(..) => false,
-                Asker::Client(_) => !is_behind(),
+                Asker::Client(_) => !is_behind() && self.comparison.difference.is_none(),
                 Asker::Reader(_) => true,
             }
     }

@@ -1,6 +1,7 @@
 //! What a server tells about itself: lines of its log, its news, and its status.
 
 use super::Driver;
+use super::comparison::Difference;
 use crate::identity::Card;
 use crate::loss::Loss;
 use crate::members::spell;
@@ -23,12 +24,14 @@ pub enum Problem {
     Refused(Vec<NodeId>, String),
     /// A snapshot has failed for this reason.
     Snapshot(String),
+    Differs(Difference),
 }
 
 impl fmt::Display for Problem {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Disk => f.write_str("waits for its disk: a sync is overdue"),
+            Self::Differs(difference) => difference.fmt(f),
             Self::Snapshot(why) => write!(f, "keeps its log, because it {why}"),
             Self::Loss(Loss { last, .. }) => write!(
                 f,
@@ -56,6 +59,7 @@ impl<S: Service> Driver<S> {
         let unrestored = self.peers.restored.filter(|_| self.peers.is_joining);
         let unrestored = unrestored.map(|peer| Problem::Unrestored(peer, S::RESTORE));
         let problem = disk
+            .or(self.comparison.difference.clone().map(Problem::Differs))
             .or(unrestored)
             .or_else(|| self.refusal())
             .or(self.open_loss().map(Problem::Loss))

@@ -8,6 +8,7 @@ use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::service::{Data, Service};
 use kvraft_engine::raft::Input;
+use kvraft_engine::types::LogIndex;
 use std::io;
 use std::sync::Arc;
 
@@ -69,6 +70,18 @@ impl Snapshots {
 }
 
 impl<S: Service> Driver<S> {
+    /// A later release may have another first state, so a server saves its state right after its
+    /// first entry. Further entries wait for that.
+    pub(super) fn lacks_first_snapshot(&self) -> bool {
+        let Snapshots { file, failed, .. } = &self.snapshots;
+        S::IS_OF_USER && file.is_none() && failed.is_none() && self.applying.last > LogIndex::ZERO
+    }
+
+    /// The memory has room for only one worker's copy at a time.
+    pub(super) fn has_copy_of_state(&self) -> bool {
+        self.snapshots.under_way.is_some() || self.comparison.is_under_way
+    }
+
     pub(super) fn keep_log_short(&mut self) {
         // The log may grow as large as the snapshot, so that a large store is not written again
         // and again for a few entries.
@@ -76,6 +89,8 @@ impl<S: Service> Driver<S> {
         let budget = self.log_budget();
         if let Some(file) = self.snapshots.saved.take() {
             let kept = most.max(KEPT_BYTES.min(self.service.bytes_max())).min(budget.kept());
+            // With the first entry, a late server would begin from its own first state.
+            let kept = if self.lacks_first_snapshot() { 0 } else { kept };
             self.raft.set_kept_bytes(usize::try_from(kept).unwrap_or(usize::MAX));
             self.snapshots.under_way = None;
             // A later snapshot may have come from the leader meanwhile.
@@ -87,7 +102,7 @@ impl<S: Service> Driver<S> {
                 self.step(Input::Compact { up_to, data: Arc::default() });
             }
         }
-        let Snapshots { data_bytes, applied_bytes, under_way, .. } = self.snapshots;
+        let Snapshots { data_bytes, applied_bytes, .. } = self.snapshots;
         let needs_repair = self.snapshots.is_damaged && !self.snapshots.is_postponed;
         let needless = (data_bytes + applied_bytes).saturating_sub(2 * self.machine.bytes());
         let has_shrunk = self.machine.data.bytes().is_some_and(|bytes| bytes < data_bytes)
@@ -96,7 +111,7 @@ impl<S: Service> Driver<S> {
             Some(failed) => self.now >= failed.retry_at,
             None => applied_bytes > most.min(budget.compaction()) || has_shrunk || needs_repair,
         };
-        if is_due && under_way.is_none() {
+        if (is_due || self.lacks_first_snapshot()) && !self.has_copy_of_state() {
             self.begin_snapshot();
         }
     }

@@ -3,15 +3,17 @@
 use super::calls::{Call, Done, Proposal, excess};
 use crate::call::Trouble;
 use crate::codec::to_bytes;
+use crate::digest::Digest;
 use crate::guarded::{decode, encode, run};
 use crate::reader::Reader;
 use crate::sections;
-use crate::service::{Data, Encoder, Extent};
+use crate::service::{Data, Digester, Encoder, Extent};
 use crate::state_machine::StateMachine;
 use crate::stored::{self, Stored};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::types::LogIndex;
 use serde::Serialize;
+use std::any::TypeId;
 use std::io;
 
 /// The last section of a snapshot: the length of the user's snapshot, and its bytes. They are decoded
@@ -26,11 +28,28 @@ pub struct Hosted<M> {
     pub machine: M,
     /// Of the snapshot that it was read from, and of the commands since then. The bytes of a new
     /// snapshot would not do: with a `HashMap`, they differ between processes.
-    digest: u64,
+    fingerprint: u64,
 }
 
 pub fn command<M: StateMachine>(bytes: &[u8]) -> Result<M::Command, String> {
     Stored::of(bytes).read(M::COMMAND_VERSION, M::migrate_command)
+}
+
+/// The digest of the parts of a snapshot that are the same after a restart. A correct machine may
+/// have others, such as a cache that `restore` empties.
+fn digest<M: StateMachine>(snapshot: M::Snapshot) -> Option<Digest> {
+    let of = |snapshot: &M::Snapshot| Digest::of(snapshot, M::SNAPSHOT_VERSION);
+    let (mut digest, bytes) = (of(&snapshot)?, encode(&snapshot).ok()?);
+    drop(snapshot);
+    let restored = M::restore(decode(&bytes).ok()?);
+    drop(bytes);
+    let again = of(&restored.snapshot())?;
+    // If each snapshot differs, it may have the time, whose seconds only seem to be stable.
+    if digest != again && again.agrees(&of(&restored.snapshot())?) == Some(false) {
+        return None;
+    }
+    digest.keep_common(&again);
+    Some(digest)
 }
 
 fn done(index: LogIndex, result: &impl Serialize) -> Done {
@@ -44,7 +63,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         let command =
             command::<M>(call.bytes()).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
         let output = run("apply", || self.machine.apply(command)).map_err(failed)?;
-        self.digest = fingerprint(&(self.digest, call.bytes()));
+        self.fingerprint = fingerprint(&(self.fingerprint, call.bytes()));
         Ok(done(index, &output))
     }
 
@@ -76,7 +95,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         })?;
         let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
         let advice = if extent == Extent::Whole { ADVICE } else { ADVICE_AFTER_WRITING };
-        self.digest = fingerprint(&bytes);
+        self.fingerprint = fingerprint(&bytes);
         let snapshot = Stored::of(&bytes)
             .read(M::SNAPSHOT_VERSION, M::migrate_snapshot)
             .map_err(|why| failed(format!("{why}. {advice}")))?;
@@ -85,7 +104,17 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         Ok(())
     }
 
-    fn digest(&self) -> u64 {
-        self.digest
+    fn digester(&self) -> Digester {
+        // In the user's own encoding, a new field would look like another state.
+        if [TypeId::of::<String>(), TypeId::of::<Vec<u8>>()].contains(&TypeId::of::<M::Snapshot>())
+        {
+            return Box::new(|| None);
+        }
+        let snapshot = run("snapshot", || self.machine.snapshot());
+        Box::new(|| run("restore", || digest::<M>(snapshot.ok()?)).ok()?)
+    }
+
+    fn fingerprint(&self) -> u64 {
+        self.fingerprint
     }
 }

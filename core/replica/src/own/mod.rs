@@ -24,6 +24,7 @@ impl<M: StateMachine, const IS_SIMULATED: bool> Service for Own<M, IS_SIMULATED>
     const RESTORE: &'static str = "Replica::restore";
     const IS_SIMULATED: bool = IS_SIMULATED;
     const COMMAND_VERSION: u32 = M::COMMAND_VERSION;
+    const IS_OF_USER: bool = true;
     const STACK_BYTES: usize = guarded::STACK_BYTES;
 
     type Call = Call;

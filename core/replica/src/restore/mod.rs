@@ -128,7 +128,7 @@ impl<S: Service> Source<S> {
         let (mut rng, last) =
             (Rng::new(seed), EntryId::new(self.index.plus(SKIPPED_INDEXES), Term(1)));
         let data = &self.machine.data;
-        let origin = fingerprint(&(self.index, data.digest(), data.is_settled()));
+        let origin = fingerprint(&(self.index, data.fingerprint(), data.is_settled()));
         let identity = Identity::restored::<S>(options, origin, rng.draw());
         let remove = |is_due: &dyn Fn(&str) -> bool| {
             let names = folder.names()?;

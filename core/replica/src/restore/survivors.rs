@@ -5,7 +5,7 @@ use crate::codec::invalid;
 use crate::disk::files::wrong;
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load};
-use crate::disk::{self, LOG};
+use crate::disk::{self, LOG, differs};
 use crate::failure::{Cause, Failure};
 use crate::identity::Identity;
 use crate::loss::{self, Loss};
@@ -29,6 +29,8 @@ struct Survivor<'a> {
     /// Whether `last` and `loss` tell all that its server has acknowledged.
     is_known: bool,
     damage: Option<String>,
+    /// How its state has differed from those of other servers.
+    difference: Option<String>,
 }
 
 pub const NONE_MISSING: &str = "No acknowledged write is missing, unless a folder is an old copy.";
@@ -56,11 +58,21 @@ pub fn newest<S: Service>(folders: &[&dyn Folder]) -> io::Result<(Loaded<S>, Vec
     require_one_cluster(&survivors)?;
     let usable = survivors.iter().rev().filter(|it| it.last > EntryId::ZERO);
     // Each server must choose the same one, in whatever order it is given the folders.
-    let Some(best) = usable.max_by_key(|it| (it.last, it.is_known, Reverse(it.owner))) else {
+    let Some(best) =
+        usable.max_by_key(|it| (it.last, it.difference.is_none(), it.is_known, Reverse(it.owner)))
+    else {
         let why = problems.join("; ");
         return Err(invalid(format!("{why}. Use another server's folder, or a backup")));
     };
     let mut lines: Vec<String> = problems.iter().map(|line| format!("{line}.")).collect();
+    if let Some(what) = &best.difference {
+        if folders.len() > 1 {
+            let why =
+                format!("is the newest, but {what}. Name only the folder whose state you want");
+            return Err(wrong(best.folder.path(), why));
+        }
+        lines.push(format!("{what}."));
+    }
     if folders.len() > 1 {
         let (path, EntryId { index, term }) = (best.folder.path().display(), best.last);
         lines.push(format!(
@@ -109,6 +121,7 @@ impl<'a> Survivor<'a> {
             // A blank server may have lost its disk.
             is_known: loaded.log != Log::BeyondRepair && !content.is_blank(),
             loss: content.loss,
+            difference: differs::read(folder)?,
             identity: identity.filter(|_| !content.is_blank()),
             folder,
             owner,

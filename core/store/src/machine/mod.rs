@@ -44,7 +44,7 @@ impl Data<Call, Done, Proposal> for Keys {
         image::decode_versions(self, reader)
     }
 
-    fn digest(&self) -> u64 {
+    fn fingerprint(&self) -> u64 {
         self.stores.iter().fold(0, |all, store| all ^ store.digest())
     }
 

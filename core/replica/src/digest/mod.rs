@@ -1,0 +1,49 @@
+//! A short summary of a state, by which servers notice that their states differ.
+//!
+//! Equal states can have different bytes, so the summary leaves out the order of items and of bytes.
+//! It has one sum for each *place* in the state's type, such as `jobs[*].worker`. Only the places that
+//! both servers have are compared, so a release may add or remove a field.
+
+mod walk;
+
+#[cfg(test)]
+mod tests;
+
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+use walk::{Sums, Walk};
+
+/// The default has no places, and so can be compared with none.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Digest {
+    /// By the hash of a place: the number of values there, and the sum of their hashes.
+    places: BTreeMap<u64, (u64, u64)>,
+    /// The number of all values. A text counts once more for each 32 bytes.
+    #[serde(skip)]
+    pub size: u64,
+}
+
+impl Digest {
+    /// Two versions of a type have no place in common. None if the value cannot be serialized.
+    pub fn of(value: &impl Serialize, version: u32) -> Option<Self> {
+        let mut sums = Sums::default();
+        value.serialize(Walk::new(&mut sums, version.into())).ok()?;
+        Some(Self { places: sums.places, size: sums.size })
+    }
+
+    /// Whether the states are equal as far as the digests show. None if they have no place in common.
+    ///
+    /// A place with different numbers of values is left out, because one release may skip a field
+    /// that the other writes. Any other cause shows at the list, map, option or enum above it.
+    pub fn agrees(&self, other: &Self) -> Option<bool> {
+        let compare = |(place, (count, sum)): (&u64, &(u64, u64))| {
+            other.places.get(place).filter(|it| it.0 == *count).map(|it| it.1 == *sum)
+        };
+        self.places.iter().filter_map(compare).min()
+    }
+
+    /// Leaves out the places at which another digest differs.
+    pub fn keep_common(&mut self, other: &Self) {
+        self.places.retain(|place, sum| other.places.get(place) == Some(sum));
+    }
+}
