@@ -1,13 +1,23 @@
 //! Repeats the calls of a run on copies outside the cluster. That finds the mistakes of a state
 //! machine where they are made, before any fault shows them, and with few calls.
 
+use super::equality::same;
 use super::failure::{Failure, FailureKind, contrasted, shown};
 use super::model::{self, Returned, Step, Testable};
 use super::panics::users;
+use crate::state_machine::StateMachine;
 use std::thread::sleep;
 use std::time::Duration;
 
-pub type Invariant<'a, M> = dyn Fn(&M) -> Result<(), String> + Sync + 'a;
+type OfState<'a, M> = dyn Fn(&M) -> bool + Sync + 'a;
+type OfCommand<'a, M> =
+    dyn Fn(&M, &<M as StateMachine>::Command, &<M as StateMachine>::Output, &M) -> bool + Sync + 'a;
+
+/// Each with its words.
+pub struct Invariants<'a, M: StateMachine> {
+    pub of_states: Vec<(&'a str, Box<OfState<'a, M>>)>,
+    pub of_commands: Vec<(&'a str, Box<OfCommand<'a, M>>)>,
+}
 
 /// A mistake that depends on chance is looked for so often.
 const REPETITIONS: usize = 12;
@@ -26,55 +36,76 @@ fn differ(how: &str, lines: &str) -> Failure {
     Failure::new(FailureKind::ReplicasDiffer, message)
 }
 
+fn broken(words: &str, lines: &str) -> Failure {
+    Failure::new(FailureKind::InvariantBroken, format!("the invariant is broken: {words}{lines}"))
+}
+
 /// Checks what must hold of any state.
 fn check_state<M: Testable>(
     [one, other]: &[M; 2],
-    invariant: &Invariant<'_, M>,
+    invariants: &Invariants<'_, M>,
 ) -> Result<(), Failure> {
-    if one != other {
+    if !same(one, other) {
         let lines = contrasted(["one copy", "another"], [one, other]);
         return Err(differ("the same commands have led to different states", &lines));
     }
     let restored = model::restored(one)?;
-    if restored != *other {
+    if !same(&restored, other) {
         let lines = contrasted(["original", "restored"], [other, &restored]);
         let message = format!("the snapshot loses state: `restore` returns another one.{lines}");
         return Err(Failure::new(FailureKind::SnapshotLosesState, message));
     }
-    users("invariant", || invariant(&restored))?.map_err(|why| {
-        let message = format!("the invariant is broken: {why}\n  state  {}", shown(one));
-        Failure::new(FailureKind::InvariantBroken, message)
+    let mut all = invariants.of_states.iter();
+    let found = users("invariant", || all.find(|(_, holds)| !holds(&restored)))?;
+    found.map_or(Ok(()), |(words, _)| Err(broken(words, &format!("\n  state  {}", shown(one)))))
+}
+
+fn check_command<M: Testable>(
+    [after, before]: &[M; 2],
+    command: &M::Command,
+    output: &M::Output,
+    invariants: &Invariants<'_, M>,
+) -> Result<(), Failure> {
+    let mut all = invariants.of_commands.iter();
+    let found = users("command_invariant", || {
+        all.find(|(_, holds)| !holds(before, command, output, after))
+    })?;
+    found.map_or(Ok(()), |(words, _)| {
+        Err(broken(words, &contrasted(["before", "after"], [before, after])))
     })
 }
 
 fn check_step<M: Testable>(
     step: &Step,
     copies: &mut [M; 2],
-    invariant: &Invariant<'_, M>,
+    invariants: &Invariants<'_, M>,
 ) -> Result<(), Failure> {
     let result = step.take(&mut copies[0])?;
-    if matches!(step, Step::Query(_)) && copies[0] != copies[1] {
+    if matches!(step, Step::Query(_)) && !same(&copies[0], &copies[1]) {
         let lines = contrasted(["before", "after"], [&copies[1], &copies[0]]);
         let message =
             format!("a query changes the state, on the one server that answers it.{lines}");
         return Err(Failure::new(FailureKind::QueryChangesState, message));
     }
+    if let (Step::Command(bytes), Returned::Output(output)) = (step, &result) {
+        check_command(copies, &model::decoded(bytes)?, output, invariants)?;
+    }
     let again = step.take(&mut copies[1])?;
-    if result != again {
+    if !same(&result, &again) {
         let lines = contrasted(["one copy", "another"], [&result, &again]);
         return Err(differ("the same call in equal states has had different results", &lines));
     }
-    if matches!(step, Step::Query(_)) { Ok(()) } else { check_state(copies, invariant) }
+    if matches!(step, Step::Query(_)) { Ok(()) } else { check_state(copies, invariants) }
 }
 
-fn examine<M: Testable>(steps: &[Step], invariant: &Invariant<'_, M>) -> Result<(), Found> {
+fn examine<M: Testable>(steps: &[Step], invariants: &Invariants<'_, M>) -> Result<(), Found> {
     let begin = || {
         let copies = [model::new()?, model::new()?];
-        check_state(&copies, invariant).map(|()| copies)
+        check_state(&copies, invariants).map(|()| copies)
     };
     let mut copies = begin().map_err(|failure| (0, failure))?;
     (1..).zip(steps).try_for_each(|(count, step)| {
-        check_step(step, &mut copies, invariant).map_err(|failure| (count, failure))
+        check_step(step, &mut copies, invariants).map_err(|failure| (count, failure))
     })
 }
 
@@ -82,10 +113,10 @@ fn examine<M: Testable>(steps: &[Step], invariant: &Invariant<'_, M>) -> Result<
 /// a mistake, such as a symptom in the cluster, they are repeated more often, and once slowly.
 pub fn diagnose<M: Testable>(
     steps: &[Step],
-    invariant: &Invariant<'_, M>,
+    invariants: &Invariants<'_, M>,
     has_symptom: bool,
 ) -> Option<Failure> {
-    let find = |repetitions| (0..repetitions).find_map(|_| examine(steps, invariant).err());
+    let find = |repetitions| (0..repetitions).find_map(|_| examine(steps, invariants).err());
     let first = find(1);
     if first.is_none() && !has_symptom {
         return None;
@@ -95,7 +126,7 @@ pub fn diagnose<M: Testable>(
         let once = first.map(|(count, it)| it.after(model::spell::<M>(&steps[..count])));
         return Earlier::<M>::of(steps).differs_after(SECOND).or(once);
     };
-    let (steps, mut failure) = shrink(steps, found, invariant);
+    let (steps, mut failure) = shrink(steps, found, invariants);
     if failure.kind == FailureKind::ReplicasDiffer {
         failure.message += guess::<M>(&steps);
     }
@@ -106,7 +137,7 @@ pub fn diagnose<M: Testable>(
 fn shrink<M: Testable>(
     steps: &[Step],
     (count, mut failure): Found,
-    invariant: &Invariant<'_, M>,
+    invariants: &Invariants<'_, M>,
 ) -> (Vec<Step>, Failure) {
     let (mut steps, kind, mut calls) = (steps[..count].to_vec(), failure.kind, 0);
     let repetitions = if kind == FailureKind::ReplicasDiffer { REPETITIONS } else { 1 };
@@ -116,8 +147,8 @@ fn shrink<M: Testable>(
         while at < steps.len() && calls < SHRINKING_CALLS_MAX {
             let fewer = [&steps[..at], &steps[steps.len().min(at + length)..]].concat();
             calls += fewer.len() * repetitions;
-            let same = |_| examine(&fewer, invariant).err().filter(|(_, it)| it.kind == kind);
-            match (0..repetitions).find_map(same) {
+            let again = |_| examine(&fewer, invariants).err().filter(|(_, it)| it.kind == kind);
+            match (0..repetitions).find_map(again) {
                 Some((count, found)) => (steps, failure) = (fewer[..count].to_vec(), found),
                 None => at += length,
             }
@@ -137,8 +168,8 @@ fn guess<M: Testable>(steps: &[Step]) -> &'static str {
         Some((results, machine))
     };
     let mut outcomes: Vec<_> = (0..4 * REPETITIONS).filter_map(outcome).collect();
-    outcomes.dedup();
-    if outcomes.iter().enumerate().any(|(at, one)| outcomes[..at].contains(one)) {
+    outcomes.dedup_by(|one, other| same(one, other));
+    if outcomes.iter().enumerate().any(|(at, one)| outcomes[..at].iter().any(|it| same(it, one))) {
         "\nThese calls always end in one of a few ways, so the cause may be the order of a `HashMap` or a `HashSet`."
     } else {
         "\nThese calls keep ending in new ways, so the cause may be the clock, a random number or a `static`."
@@ -163,7 +194,7 @@ impl<M: Testable> Earlier<M> {
         let mut machine = model::new::<M>().ok()?;
         self.0.iter().find_map(|(step, result, state)| {
             let (again, labels) = (step.take(&mut machine).ok()?, ["at first", "later"]);
-            let lines = match (again == *result, machine == *state) {
+            let lines = match (same(&again, result), same(&machine, state)) {
                 (true, true) => return None,
                 (true, false) => contrasted(labels, [state, &machine]),
                 (false, _) => contrasted(labels, [result, &again]),

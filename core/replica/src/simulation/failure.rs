@@ -22,6 +22,8 @@ pub enum FailureKind {
     Unencodable,
     /// The seeds are not valid, or the cluster itself has failed, which may be a bug of this library.
     Other,
+    /// A command, a query, an output or an answer is decoded as another value than was encoded.
+    EncodingChangesValue,
 }
 
 /// The first thing that a [`Simulation`](crate::Simulation) has found. `Debug` prints the same report

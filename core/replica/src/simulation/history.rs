@@ -3,6 +3,7 @@
 //! With that order, linearizability needs no search. It holds if each call has had the result that
 //! its place in the order gives it, and no call has its place before one that had already returned.
 
+use super::equality::same;
 use super::failure::{Failure, FailureKind, contrasted};
 use super::model::{self, Returned, Step, Testable};
 use std::collections::BTreeMap;
@@ -90,7 +91,7 @@ impl<M: Testable> History<M> {
             for call in calls {
                 let expected = call.step.take(&mut machine)?;
                 let Some((time, result)) = call.seen else { continue };
-                if *result != expected {
+                if !same(result, &expected) {
                     let lines = contrasted(["expected", "received"], [&expected, result]);
                     return Err(violation(
                         &format!("a result is wrong.{lines}"),
@@ -135,11 +136,11 @@ mod tests {
     use crate::sample::Texts;
 
     fn push(text: &str) -> Step {
-        Step::Command(model::sent("", &text.to_owned()).expect("it is short").0)
+        Step::Command(model::encoded("", &text.to_owned()).expect("it is short").into())
     }
 
     fn count(after: usize, answer: usize) -> Ended<Texts> {
-        let query = Step::Query(model::sent("", &()).expect("it is short").0);
+        let query = Step::Query(model::encoded("", &()).expect("it is short").into());
         Ended::Answered(after, query, Returned::Answer(answer))
     }
 

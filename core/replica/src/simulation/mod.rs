@@ -4,6 +4,8 @@ mod failure;
 
 mod panics;
 
+mod equality;
+
 mod model;
 
 mod examine;
@@ -18,7 +20,7 @@ use crate::locked;
 use crate::state_machine::StateMachine;
 use crate::world::World;
 use crate::world::run::{chosen_seeds, failing};
-use examine::{Earlier, Invariant, SECOND, diagnose};
+use examine::{Earlier, Invariants, SECOND, diagnose};
 pub use failure::{Failure, FailureKind};
 use kvraft_engine::rng::Rng;
 use model::Step;
@@ -38,9 +40,10 @@ use workload::{Calls, Generator};
 ///
 /// States are compared with `==` after each command, so it must compare all that matters.
 pub struct Simulation<'a, M: StateMachine> {
-    command: Box<Generator<'a, M::Command>>,
-    query: Box<Generator<'a, M::Query>>,
-    invariant: Box<Invariant<'a, M>>,
+    command: Box<Generator<'a, M, M::Command>>,
+    query: Box<Generator<'a, M, M::Query>>,
+    invariants: Invariants<'a, M>,
+    commands_min: usize,
     seeds: Range<u64>,
 }
 
@@ -74,17 +77,41 @@ where
         command: impl Fn(&mut Rng) -> M::Command + Sync + 'a,
         query: impl Fn(&mut Rng) -> M::Query + Sync + 'a,
     ) -> Self {
+        Self::with_state(move |rng, _| command(rng), move |rng, _| query(rng))
+    }
+
+    /// The same with generators that see the state, for example to name a job that is leased. It is the
+    /// latest state of any server, and other commands may change it before the call arrives.
+    pub fn with_state(
+        command: impl Fn(&mut Rng, &M) -> M::Command + Sync + 'a,
+        query: impl Fn(&mut Rng, &M) -> M::Query + Sync + 'a,
+    ) -> Self {
         let (command, query) = (Box::new(command), Box::new(query));
-        Self { command, query, invariant: Box::new(|_| Ok(())), seeds: 0..100 }
+        let invariants = Invariants { of_states: Vec::new(), of_commands: Vec::new() };
+        Self { command, query, invariants, commands_min: 0, seeds: 0..100 }
     }
 
     /// Adds something that must hold of the first state, and after each command. `words` say what that is.
-    pub fn invariant(self, words: &'a str, holds: impl Fn(&M) -> bool + Sync + 'a) -> Self {
-        let earlier = self.invariant;
-        let all = move |state: &M| {
-            earlier(state).and_then(|()| if holds(state) { Ok(()) } else { Err(words.into()) })
-        };
-        Self { invariant: Box::new(all), ..self }
+    pub fn invariant(mut self, words: &'a str, holds: impl Fn(&M) -> bool + Sync + 'a) -> Self {
+        self.invariants.of_states.push((words, Box::new(holds)));
+        self
+    }
+
+    /// Adds something that must hold of each command. `holds` receives the state before it, the
+    /// command, its output, and the state after it.
+    pub fn command_invariant(
+        mut self,
+        words: &'a str,
+        holds: impl Fn(&M, &M::Command, &M::Output, &M) -> bool + Sync + 'a,
+    ) -> Self {
+        self.invariants.of_commands.push((words, Box::new(holds)));
+        self
+    }
+
+    /// Makes each run apply at least this many commands, instead of about 150. The whole state is
+    /// checked after each, so use fewer seeds for thousands.
+    pub fn commands(self, at_least: usize) -> Self {
+        Self { commands_min: at_least, ..self }
     }
 
     /// Runs these seeds instead of `0..100`. The variable `KVRAFT_SEEDS=17..18` overrides both.
@@ -119,11 +146,14 @@ where
     fn run_seed(&self, seed: u64) -> Result<(u64, Vec<Step>), Failure> {
         let mut world = World::of_seed(seed, &Calls::<M>::new(&*self.command, &*self.query));
         let symptom = caught(FailureKind::Other, "the simulated cluster has failed", || {
+            while world.workload.history.order.len() < self.commands_min {
+                world.play_faults(false);
+            }
             world.play_faults(true);
             world.play_incident();
         });
         let steps = world.workload.history.steps();
-        diagnose(&steps, &*self.invariant, symptom.is_err()).map_or(symptom, Err)?;
+        diagnose(&steps, &self.invariants, symptom.is_err()).map_or(symptom, Err)?;
         Ok((world.workload.count, steps))
     }
 }

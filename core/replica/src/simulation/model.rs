@@ -1,6 +1,7 @@
 //! A copy of the user's state machine outside any server, which takes calls as they are encoded.
 
-use super::failure::{Failure, FailureKind, shown};
+use super::equality::same;
+use super::failure::{Failure, FailureKind, contrasted, shown};
 use super::panics::users;
 use crate::guarded;
 use crate::own::calls::excess;
@@ -54,13 +55,26 @@ fn unencodable(what: &str) -> impl Fn(String) -> Failure {
     move |why| Failure::new(FailureKind::Unencodable, format!("{what} cannot be sent: {why}"))
 }
 
-/// The bytes of a value that can be sent, and the value as it arrives.
-pub fn sent<T: Serialize + DeserializeOwned>(
+pub fn encoded(what: &str, value: &impl Serialize) -> Result<Vec<u8>, Failure> {
+    guarded::encode(value).and_then(|it| excess(&it).map_or(Ok(it), Err)).map_err(unencodable(what))
+}
+
+/// The bytes of a value that arrives unchanged, and the value as it arrives.
+pub fn sent<T: Serialize + DeserializeOwned + Debug>(
     what: &str,
     value: &T,
-) -> Result<(Arc<[u8]>, T), Failure> {
-    let bytes = guarded::encode(value).and_then(|it| excess(&it).map_or(Ok(it), Err));
-    bytes.and_then(|it| Ok((it[..].into(), guarded::decode(&it)?))).map_err(unencodable(what))
+    is_same: fn(&T, &T) -> bool,
+) -> Result<(Vec<u8>, T), Failure> {
+    let bytes = encoded(what, value)?;
+    let arrived = guarded::decode(&bytes).map_err(unencodable(what))?;
+    if is_same(value, &arrived) {
+        return Ok((bytes, arrived));
+    }
+    let lines = contrasted(["sent", "received"], [value, &arrived]);
+    Err(Failure::new(
+        FailureKind::EncodingChangesValue,
+        format!("{what} changes when it is encoded and decoded.{lines}"),
+    ))
 }
 
 pub fn decoded<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, Failure> {
@@ -73,11 +87,15 @@ impl Step {
         Ok(match self {
             Self::Command(bytes) => {
                 let command = decoded(bytes)?;
-                Returned::Output(sent("an output", &users("apply", || machine.apply(command))?)?.1)
+                Returned::Output(
+                    sent("an output", &users("apply", || machine.apply(command))?, same)?.1,
+                )
             }
             Self::Query(bytes) => {
                 let query = decoded(bytes)?;
-                Returned::Answer(sent("an answer", &users("query", || machine.query(query))?)?.1)
+                Returned::Answer(
+                    sent("an answer", &users("query", || machine.query(query))?, same)?.1,
+                )
             }
         })
     }

@@ -1,6 +1,7 @@
 //! The user's calls as the workload of a simulated cluster. Each server is compared with a copy that
 //! has had the same commands, and no queries or snapshots.
 
+use super::equality::{look_alike, same};
 use super::failure::{Failure, FailureKind, contrasted};
 use super::history::{Ended, History};
 use super::model::{self, Returned, Step, Testable};
@@ -19,34 +20,60 @@ use std::ops::Range;
 /// The queries with which each server is asked at the end.
 const LAST_QUERIES: usize = 5;
 
-pub type Generator<'a, T> = dyn Fn(&mut Rng) -> T + Sync + 'a;
+pub type Generator<'a, M, T> = dyn Fn(&mut Rng, &M) -> T + Sync + 'a;
 
 pub struct Calls<'a, M: Testable> {
-    command: &'a Generator<'a, M::Command>,
-    query: &'a Generator<'a, M::Query>,
+    command: &'a Generator<'a, M, M::Command>,
+    query: &'a Generator<'a, M, M::Query>,
     pub history: History<M>,
     /// The calls that have had a result.
     pub count: u64,
     /// For each process, the copy with the number of its commands.
     copies: BTreeMap<Origin, (usize, M)>,
+    /// The copy that the generators see.
+    latest: Option<(usize, M)>,
 }
 
 impl<'a, M: Testable> Calls<'a, M> {
-    pub fn new(command: &'a Generator<'a, M::Command>, query: &'a Generator<'a, M::Query>) -> Self {
-        Self { command, query, history: History::new(), count: 0, copies: BTreeMap::new() }
+    pub fn new(
+        command: &'a Generator<'a, M, M::Command>,
+        query: &'a Generator<'a, M, M::Query>,
+    ) -> Self {
+        Self {
+            command,
+            query,
+            history: History::new(),
+            count: 0,
+            copies: BTreeMap::new(),
+            latest: None,
+        }
+    }
+
+    /// The state after all commands that any server has applied.
+    fn latest(&mut self) -> Result<&M, Failure> {
+        let known = self.latest.take().map_or_else(|| Ok((0, model::new()?)), Ok)?;
+        let ((count, copy), History { commands, order, .. }) =
+            (self.latest.insert(known), &self.history);
+        for number in &order[std::mem::replace(count, order.len())..] {
+            commands[*number].take(copy)?;
+        }
+        Ok(copy)
     }
 
     fn command(&mut self, rng: &mut Rng, client: Option<u64>) -> Result<Call, Failure> {
-        let (number, command) =
-            (self.history.commands.len(), users("command", || (self.command)(rng))?);
-        self.history.commands.push(Step::Command(model::sent("a command", &command)?.0));
+        let (number, generate, state) = (self.history.commands.len(), self.command, self.latest()?);
+        let command = users("command", || generate(rng, state))?;
+        self.history
+            .commands
+            .push(Step::Command(model::sent("a command", &command, look_alike)?.0.into()));
         let caller = client.map(|client| Caller { client, number: number as u64 + 1 });
-        Ok(Call::Command(caller, model::sent("a command", &(number, command))?.0.to_vec()))
+        Ok(Call::Command(caller, model::encoded("a command", &(number, command))?))
     }
 
-    fn query(&self, rng: &mut Rng) -> Result<Call, Failure> {
-        let query = users("query", || (self.query)(rng))?;
-        Ok(Call::Query(model::sent("a query", &query)?.0.to_vec()))
+    fn query(&mut self, rng: &mut Rng) -> Result<Call, Failure> {
+        let (generate, state) = (self.query, self.latest()?);
+        let query = users("query", || generate(rng, state))?;
+        Ok(Call::Query(model::sent("a query", &query, look_alike)?.0))
     }
 
     fn ended(
@@ -90,7 +117,7 @@ impl<'a, M: Testable> Calls<'a, M> {
         for number in &server.applied[std::mem::replace(count, server.applied.len())..] {
             commands[*number].take(copy)?;
         }
-        if server.machine == *copy {
+        if same(&server.machine, copy) {
             return Ok(());
         }
         let lines = contrasted([&id.to_string(), "copy"], [&server.machine, &*copy]);
@@ -139,6 +166,7 @@ impl<M: Testable> Workload for Calls<'_, M> {
     }
 
     fn forget(&mut self) {
+        self.latest = None;
         self.history.order.clear();
         self.history.ended.clear();
     }

@@ -62,7 +62,8 @@ impl<W: Workload> World<W> {
         };
         let kinds: Vec<_> =
             FAULTS.into_iter().filter(is_allowed).filter(|_| self.rng.chance(500)).collect();
-        while self.now < time {
+        let end = self.now + time;
+        while self.now < end {
             let pause = if self.rng.chance(250) { 0 } else { self.rng.below(900) };
             self.run(pause);
             let any = self.any_server();
