@@ -70,14 +70,20 @@ fn the_bank_survives_faults() -> Result<(), Box<dyn Error>> {
     simulate()
 }
 
-/// Runs server `id`, counted from 1, until its standard input ends.
+/// Runs server `id`, counted from 1, until its standard input ends or it fails.
 async fn serve(id: u32, folder: &str, addresses: &[String]) -> Result<(), Box<dyn Error>> {
     let members = (1..).zip(addresses).map(|(id, at)| Member::new(NodeId(id), at, "")).collect();
-    let options = Options::new(NodeId(id), members, format!("{folder}/{id}"));
+    let mut options = Options::new(NodeId(id), members, format!("{folder}/{id}"));
+    // Three servers found the cluster. A later one waits until it is added.
+    options.only_joins = id > 3;
     let replica = Replica::<Bank>::start(options, TcpListener::bind(&addresses[id as usize - 1])?)?;
-    tokio::task::spawn_blocking(|| io::read_to_string(io::stdin())).await??;
-    replica.stop().await;
-    Ok(())
+    let (end, ended) = tokio::sync::oneshot::channel();
+    std::thread::spawn(|| end.send(io::read_to_string(io::stdin())));
+    let stop = tokio::select! {
+        stop = replica.stopped() => stop,
+        _ = ended => replica.stop().await,
+    };
+    if let kvraft_replica::Stop::Failed(why) = stop { Err(why.into()) } else { Ok(()) }
 }
 
 async fn demo() -> Result<(), Box<dyn Error>> {
@@ -117,7 +123,7 @@ async fn main() -> Result<(), Box<dyn Error>> {
     match &env::args().skip(1).collect::<Vec<_>>()[..] {
         [mode] if mode == "simulate" => simulate(),
         [mode] if mode == "demo" => demo().await,
-        [id, folder, addresses @ ..] if addresses.len() == 3 => {
+        [id, folder, addresses @ ..] if addresses.len() >= 3 => {
             serve(id.parse()?, folder, addresses).await
         }
         _ => Err("the argument is `simulate` or `demo`".into()),

@@ -1,7 +1,7 @@
 //! One server of a user's state machine.
 
 use crate::backup::{self, Backup};
-use crate::disk::files::{cannot, not_read_back, wrong};
+use crate::disk::files::{self, cannot, not_read_back, wrong};
 use crate::disk::folder::Folder;
 use crate::disk::new_file::NewFile;
 use crate::disk::system::SystemFolder;
@@ -10,12 +10,12 @@ use crate::guarded::with_large_stack;
 use crate::handle::Handle;
 use crate::options::Options;
 use crate::own::Own;
-use crate::restore::{Source, is_empty};
+use crate::restore::{Source, is_empty, is_of_server};
 use crate::route::Route;
 use crate::running::{Running, Stop};
 use crate::state_machine::StateMachine;
 use crate::watch::Watch;
-use crate::{identity, random, start};
+use crate::{random, start};
 use std::io;
 use std::io::Write;
 use std::net::TcpListener;
@@ -89,7 +89,7 @@ impl<M: StateMachine> Replica<M> {
             }
             source
                 .write(&folder, options, random::number()?)
-                .inspect_err(|_| identity::give_up(&folder))?;
+                .inspect_err(|_| files::remove(&folder, is_of_server))?;
             for caveat in &source.caveats {
                 log::warn!("{caveat}");
             }

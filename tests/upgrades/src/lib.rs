@@ -8,3 +8,7 @@ mod cluster;
 mod random;
 
 mod cases;
+
+mod jobs;
+
+mod replicas;

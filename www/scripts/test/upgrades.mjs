@@ -14,7 +14,7 @@ export async function testUpgrades() {
   for (const [release, commit] of Object.entries(ENGINES)) {
     const folder = join(root, 'target', 'released', release);
     mkdirSync(folder, { recursive: true });
-    await unpack(commit, ['Cargo.toml', 'core/engine'], folder);
+    await unpack(commit, ['Cargo.toml', 'core'], folder);
   }
   copyFileSync(join(root, 'Cargo.lock'), join(PACKAGE, 'Cargo.lock'));
   const options = { cwd: PACKAGE, env: { CARGO_TARGET_DIR: join(targetFolder(), 'upgrades') } };

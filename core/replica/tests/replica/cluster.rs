@@ -1,3 +1,4 @@
+use crate::logged;
 use crate::queue::{Cluster, Counter, Op, Queue, eventually, push, texts};
 use kvraft_replica::{Change, Error, Handle, NodeId, Replica, Stop};
 use std::time::Duration;
@@ -27,7 +28,7 @@ async fn concurrent_commands_at_all_servers_take_effect_once_and_survive_a_resta
 async fn a_new_server_gets_the_snapshot_and_replaces_an_old_one() {
     let mut cluster = Cluster::new("members");
     let old = cluster.start(1, &[1]);
-    while old.status().await.expect("it runs").snapshot.0 == 0 {
+    while old.status().await.expect("it runs").snapshot.0 < 5 {
         push(&old, "text").await;
     }
     let (before, new) = (texts(&old).await, cluster.start(2, &[1, 2]));
@@ -39,6 +40,7 @@ async fn a_new_server_gets_the_snapshot_and_replaces_an_old_one() {
 
 #[tokio::test]
 async fn errors_tell_a_call_that_was_not_done_from_an_unknown_outcome() {
+    logged::begin();
     let mut cluster = Cluster::new("errors");
     cluster.call_timeout = Duration::from_millis(100);
     let alone = cluster.start(1, &[1, 2]);
@@ -55,6 +57,7 @@ async fn errors_tell_a_call_that_was_not_done_from_an_unknown_outcome() {
     assert!(matches!(handle.execute(Op::Panic).await, Err(Error::Unknown(_))));
     let stop = cluster.servers[&1].stopped().await;
     assert!(matches!(&stop, Stop::Failed(why) if why.ends_with("`apply` panicked: as asked")));
+    assert!(logged::has("S1 stops: entry"));
 }
 
 #[tokio::test]
@@ -104,11 +107,11 @@ async fn a_cluster_is_restored_from_a_backup_or_from_its_folders() {
 #[tokio::test]
 async fn servers_agree_on_a_restore_whatever_the_order_of_the_folders() {
     let mut old = Cluster::new("ordered-old");
-    // Only the first takes snapshots, so the folders have the same state in different bytes.
+    // Only the first takes further snapshots, so the folders have the same state in different bytes.
     let (handle, mut options) = (old.start(1, &[1, 2]), old.options(2, &[1, 2]));
     options.snapshot_bytes = u64::MAX;
     old.servers.insert(2, old.start_with(options).expect("it starts"));
-    while handle.status().await.expect("it runs").snapshot.0 == 0 {
+    while handle.status().await.expect("it runs").snapshot.0 < 5 {
         push(&handle, "text").await;
     }
     let before = texts(&handle).await;
@@ -126,7 +129,8 @@ async fn servers_agree_on_a_restore_whatever_the_order_of_the_folders() {
 async fn a_burst_of_one_remote_handle_leaves_room_for_another() {
     // Without a majority, calls keep their connections.
     let mut cluster = Cluster::new("burst");
-    cluster.start(1, &[1, 2]);
+    push(&[1, 2].map(|id| cluster.start(id, &[1, 2]))[0], "a").await;
+    cluster.servers[&2].stop().await;
     let [busy, other] = [(); 2].map(|()| Handle::<Queue>::remote([cluster.member(1).raft], None));
     let mut calls = JoinSet::new();
     for handle in std::iter::repeat_n(busy, 200) {

@@ -1,7 +1,13 @@
 //! The crate as its users see it.
 
 mod cluster;
+mod handles;
 mod jobs;
+mod ledger;
+mod limits;
+mod logged;
 mod mistakes;
 mod queue;
+mod releases;
 mod stored;
+mod unreadable;

@@ -1,6 +1,6 @@
 //! A queue of texts, and a cluster of it in the test's own process, with real folders and ports.
 
-use kvraft_replica::{Error, Handle, Member, NodeId, Options, Replica, StateMachine};
+use kvraft_replica::{Error, Handle, Member, NodeId, Options, Replica, StateMachine, Status};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, VecDeque};
 use std::net::TcpListener;
@@ -18,6 +18,8 @@ pub enum Op {
     /// Returns a text of this length.
     Repeat(usize),
     Panic,
+    /// Takes this many ms.
+    Sleep(u64),
 }
 
 impl StateMachine for Queue {
@@ -33,6 +35,7 @@ impl StateMachine for Queue {
             Op::Push(text) => self.0.push_back(text),
             Op::Pop => return self.0.pop_front(),
             Op::Repeat(length) => return Some("r".repeat(length)),
+            Op::Sleep(ms) => std::thread::sleep(Duration::from_millis(ms)),
             Op::Panic => panic!("as asked"),
         }
         None
@@ -91,6 +94,20 @@ pub async fn eventually<T, F: Future<Output = Result<T, Error>>>(call: impl Fn()
             result => return result.expect("it succeeds"),
         }
     }
+}
+
+/// Waits until the status has something.
+pub async fn status_with<M: StateMachine, T>(
+    handle: &Handle<M>,
+    find: impl Fn(Status) -> Option<T>,
+) -> T {
+    eventually(|| async { find(handle.status().await?).ok_or(Error::NotDone("not yet".into())) })
+        .await
+}
+
+/// Fails instead of waiting for ever.
+pub async fn in_time<T>(work: impl Future<Output = T>) -> T {
+    tokio::time::timeout(Duration::from_mins(2), work).await.expect("it ends")
 }
 
 pub async fn push(handle: &Handle<Queue>, text: &str) {

@@ -155,3 +155,20 @@ fn the_longest_messages_fit_into_frames() {
         assert!(bytes.len() <= FRAME_MAX, "{}", bytes.len());
     }
 }
+
+#[test]
+fn a_cas_whose_long_answer_is_forgotten_is_not_executed_again() {
+    let mut log = Applier::default();
+    let put = |value: &str| Call::new(Command::Put { key: "k".into(), value: value.into() });
+    let cas =
+        Call::new(Command::Cas { key: "k".into(), expected: "old".into(), new: "new".into() });
+    let cas = Call { caller: Some(Caller { client: 1, number: 1 }), ..cas };
+    log.write(put(&"x".repeat(1_000))).expect("it has no caller");
+    let first = log.write(cas.clone());
+    log.write(put("old")).expect("it has no caller");
+    log.0 = log.decode(&log.snapshot()).expect("it is whole");
+    log.0.sessions.trim(1_000);
+    assert_eq!(log.write(cas.clone()), first);
+    log.0.sessions.trim(999);
+    assert_eq!(log.write(cas), Err(Trouble::Forgotten));
+}

@@ -1,0 +1,42 @@
+//! The memory for outputs, and the time of a turn.
+
+use crate::queue::{Cluster, Op, Queue, push, status_with};
+use std::collections::BTreeSet;
+use std::time::Duration;
+use tokio::task::JoinSet;
+
+#[tokio::test]
+async fn the_outputs_of_abandoned_calls_stay_within_their_share_also_after_a_restart() {
+    let cluster = Cluster::new("outputs");
+    let mut options = cluster.options(1, &[1]);
+    (options.memory_bytes, options.snapshot_bytes) = (64 << 20, u64::MAX);
+    for (name, calls) in [("running", 40), ("restarted", 0)] {
+        let server = cluster.start_with::<Queue>(options.clone()).expect("it starts");
+        let (handle, backup) = (server.handle(), cluster.folder.join(name));
+        for _ in 0..calls {
+            tokio::select! { biased; _ = handle.execute(Op::Repeat(200_000)) => {}, () = async {} => {} }
+        }
+        status_with(&handle, |it| (it.metrics.sessions == 40).then_some(())).await;
+        server.backup(&backup).await.expect("it is written");
+        let bytes = backup.metadata().expect("it is there").len();
+        assert!((2_000_000..2_200_000).contains(&bytes), "{name}: {bytes}");
+        server.stop().await;
+    }
+}
+
+#[tokio::test]
+async fn a_server_takes_other_input_during_a_burst_of_slow_commands() {
+    let mut cluster = Cluster::new("slow");
+    let (handle, mut calls) = (cluster.start(1, &[1]), JoinSet::new());
+    push(&handle, "a").await;
+    for handle in std::iter::repeat_n(handle.clone(), 200) {
+        calls.spawn(async move { handle.execute(Op::Sleep(5)).await });
+    }
+    let mut seen = BTreeSet::new();
+    while seen.last() < Some(&202) {
+        seen.insert(status_with(&handle, Some).await.applied.0);
+        tokio::time::sleep(Duration::from_millis(1)).await;
+    }
+    assert!(seen.len() > 20, "{seen:?}");
+    assert!(calls.join_all().await.iter().all(Result::is_ok));
+}

@@ -1,0 +1,122 @@
+//! Servers that run different releases of a user's program.
+
+use crate::ledger::{First, Op, Second, Third, execute, start, total};
+use crate::queue::{Cluster, eventually, in_time, status_with};
+use kvraft_replica::{Change, Error, NodeId, Replica, Stop};
+
+const THREE: [u32; 3] = [1, 2, 3];
+
+/// Waits until the leader has asked for two comparisons, so that the first has ended.
+async fn compare(server: &Replica<First>) {
+    let handle = server.handle();
+    for _ in 0..2 {
+        execute(server, Op::Add(0)).await;
+        let before = status_with(&handle, Some).await.applied;
+        // The no-op may have come right after the command.
+        let noop = status_with(&handle, |it| (it.applied > before).then_some(()));
+        let _ = tokio::time::timeout(std::time::Duration::from_secs(3), noop).await;
+    }
+}
+
+#[tokio::test]
+async fn another_default_changes_neither_a_restarted_nor_a_late_nor_a_new_server() {
+    let cluster = Cluster::new("default");
+    let old = [1, 2].map(|id| start::<First>(&cluster, id, &THREE));
+    execute(&old[1], Op::Add(1)).await;
+    assert_eq!(total(&start::<Second>(&cluster, 3, &THREE)).await, 101);
+    old[1].stop().await;
+    assert_eq!(total(&start::<Second>(&cluster, 2, &THREE)).await, 101);
+    let (new, handle) = (start::<Second>(&cluster, 4, &[1, 2, 3, 4]), old[0].handle());
+    eventually(|| handle.change(Change::Add(cluster.member(4)))).await;
+    assert_eq!(total(&new).await, 101);
+}
+
+#[tokio::test]
+async fn a_correct_upgrade_goes_on_and_a_server_that_differs_stops_for_good() {
+    let cluster = Cluster::new("differs");
+    let old = [1, 2].map(|id| start::<First>(&cluster, id, &THREE));
+    for _ in 0..30 {
+        execute(&old[0], Op::Add(1)).await;
+    }
+    let new = start::<Second>(&cluster, 3, &THREE);
+    assert_eq!(total(&new).await, 130);
+    compare(&old[0]).await;
+    assert_eq!(new.handle().query(()).await, Ok(130));
+
+    execute(&old[0], Op::Fee).await;
+    let words = "S3 has another state than S1, S2 after entry ";
+    let stop = in_time(new.stopped()).await;
+    assert!(matches!(&stop, Stop::Failed(why) if why.starts_with(words)), "{stop:?}");
+    let refusal = cluster.try_start::<Second>(3, &THREE).expect_err("it still differs");
+    assert!(refusal.to_string().starts_with(words), "{refusal}");
+    assert_eq!([total(&old[0]).await, total(&old[1]).await], [129; 2]);
+
+    let notes = Replica::<Second>::restore(&[cluster.folder.join("3")], &cluster.options(4, &[4]));
+    assert!(notes.expect("it was asked for").concat().contains(words));
+    let mut options = cluster.options(3, &THREE);
+    options.compares_states = false;
+    let unchecked = cluster.start_with::<Second>(options).expect("it is not compared");
+    compare(&old[0]).await;
+    assert!(unchecked.handle().status().await.is_ok());
+}
+
+#[tokio::test]
+async fn a_snapshot_with_the_time_stops_no_server() {
+    let cluster = Cluster::new("stamp");
+    let old = [1, 2].map(|id| start::<First>(&cluster, id, &THREE));
+    execute(&old[0], Op::Stamp).await;
+    let new = start::<Second>(&cluster, 3, &THREE);
+    assert_eq!(total(&new).await, 100);
+    compare(&old[0]).await;
+    assert_eq!(new.handle().query(()).await, Ok(100));
+}
+
+#[tokio::test]
+async fn without_a_majority_for_either_state_both_say_so_and_the_leader_answers() {
+    let cluster = Cluster::new("undecided");
+    let (one, two) = (start::<First>(&cluster, 1, &THREE), start::<Second>(&cluster, 2, &THREE));
+    status_with(&one.handle(), |it| it.problem.filter(|it| it.contains("another state than S2")))
+        .await;
+    status_with(&two.handle(), |it| it.problem.filter(|it| it.contains("another state than S1")))
+        .await;
+    assert_eq!(total(&one).await, total(&two).await);
+}
+
+#[tokio::test]
+async fn folders_backups_and_commands_are_migrated_one_server_at_a_time() {
+    let cluster = Cluster::new("migrated");
+    let (old, backup) =
+        (THREE.map(|id| start::<First>(&cluster, id, &THREE)), cluster.folder.join("backup"));
+    execute(&old[0], Op::Add(1)).await;
+    old[0].backup(&backup).await.expect("it is written");
+    old[0].stop().await;
+    let mut new = vec![start::<Third>(&cluster, 1, &THREE)];
+    let handle = new[0].handle();
+    compare(&old[2]).await;
+    for leader in [2, 1] {
+        eventually(|| handle.change(Change::Transfer(NodeId(leader)))).await;
+        let told = handle.execute(5).await;
+        assert!(
+            matches!(&told, Err(Error::NotDone(why)) if why.contains("has version 1")),
+            "{told:?}"
+        );
+        execute(&old[2], Op::Add(1)).await;
+    }
+    for server in &old[1..] {
+        server.stop().await;
+    }
+    new.push(start(&cluster, 2, &THREE));
+    execute(&new[0], 5).await;
+    assert_eq!([total(&new[0]).await, total(&new[1]).await], [10_305; 2]);
+    for server in new {
+        server.stop().await;
+    }
+
+    // The old release can read only the stale third folder.
+    let (folders, options) =
+        (["1", "2", "3"].map(|id| cluster.folder.join(id)), cluster.options(4, &[4]));
+    let refusal = Replica::<First>::restore(&folders, &options).expect_err("it would lose a write");
+    assert!(refusal.to_string().contains("has version 1, and this program has 0"), "{refusal}");
+    Replica::<Third>::restore(&[backup], &options).expect("it is migrated");
+    assert_eq!(total(&start::<Third>(&cluster, 4, &[4])).await, 10_100);
+}
