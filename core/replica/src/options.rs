@@ -41,9 +41,6 @@ pub struct Options {
     /// The memory that the server may use. Its log and its buffers are limited to shares of it, and
     /// calls beyond them wait or are refused. The state should take at most a quarter of it.
     pub memory_bytes: u64,
-    /// Whether the server [compares its state](crate#servers-that-differ) with the others, and stops if it
-    /// differs. Turn it off only if equal states of your machine can have different snapshots.
-    pub compares_states: bool,
 }
 
 impl Options {
@@ -63,7 +60,6 @@ impl Options {
             call_timeout: Duration::from_secs(5),
             snapshot_bytes: 16 << 20,
             memory_bytes: MEMORY_USUAL,
-            compares_states: true,
         }
     }
 }

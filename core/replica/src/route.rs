@@ -128,6 +128,7 @@ impl Servers {
             };
         }
         self.learn(&mut remote)?;
+        locked(&self.cluster).confirm(address);
         *is_sent = true;
         let tell = remote.ask(ask).await;
         self.learn(&mut remote)?;

@@ -88,7 +88,7 @@ pub enum Purpose {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
     Whole,
-    /// The file is only checked, in as little memory as the service allows.
+    /// The file is only checked, in little memory.
     Nothing,
 }
 
@@ -118,8 +118,12 @@ pub trait Data<Call, Done, Proposal>: Default + Send + 'static {
     }
 
     /// Applies an entry that is neither a write nor an address.
-    fn apply_other(&mut self, _entry: &Proposal, _index: LogIndex, _sessions: &mut Sessions<Done>) {
-    }
+    fn apply_other(
+        &mut self,
+        entry: &Proposal,
+        index: LogIndex,
+        sessions: &mut Sessions<Done>,
+    ) -> io::Result<()>;
 
     /// The snapshot of a folder of format 2.
     fn decode_format2(_bytes: &[u8]) -> io::Result<(Self, Sessions<Done>)> {
@@ -147,15 +151,12 @@ pub trait Data<Call, Done, Proposal>: Default + Send + 'static {
     /// It becomes the first state of a restored cluster.
     fn leave_cluster(&mut self) {}
 
-    /// False in a restored cluster, until the entry of [`Data::settling`] is applied. Calls wait for that.
-    fn is_settled(&self) -> bool {
-        true
-    }
+    /// False in a restored store, and in a new cluster of a user, until the entry of [`Data::settling`] is
+    /// applied. Calls wait for that.
+    fn is_settled(&self) -> bool;
 
     /// The entry that a leader proposes to settle the data, given its time since 1970.
-    fn settling(&self, _commit: LogIndex, _microseconds: u64, _rng: &mut Rng) -> Option<Proposal> {
-        None
-    }
+    fn settling(&self, commit: LogIndex, microseconds: u64, rng: &mut Rng) -> Proposal;
 }
 
 /// How messages name the service with this name.

@@ -4,7 +4,8 @@ use crate::stored::Stored;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-/// The state that every server keeps a copy of. Its [`Default`] is the state of a new cluster.
+/// The state that every server keeps a copy of. Its [`Default`] is the state of a new cluster, and
+/// is stored when the cluster is founded.
 ///
 /// [`apply`](Self::apply) must be [deterministic](crate#determinism). Its types are stored, so a later
 /// release may [change them](crate#changing-the-types) only in some ways.
@@ -20,6 +21,10 @@ pub trait StateMachine: Default + Send + 'static {
     /// The same for commands and [`migrate_command`](Self::migrate_command). A leader refuses a command
     /// while a connected server has an earlier version than the command.
     const COMMAND_VERSION: u32 = 0;
+
+    /// Whether a snapshot is [compared](crate#servers-that-differ) with those of the other servers, and
+    /// with what is read back from it. Turn it off only if equal states can have different snapshots.
+    const COMPARES_SNAPSHOTS: bool = true;
 
     /// A request to change the state. It may have 1 MiB when it is encoded, and so may a query, an
     /// output and an answer.

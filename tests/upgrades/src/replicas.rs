@@ -66,3 +66,30 @@ async fn servers_and_handles_of_both_releases_work_together() {
     }
     std::fs::remove_dir_all(folder).expect("it is there");
 }
+
+#[tokio::test]
+async fn both_releases_found_a_cluster_and_a_log_without_a_first_state_is_kept() {
+    let folder = std::env::temp_dir().join(format!("kvraft-founders-{}", std::process::id()));
+    let ports = [(); 2].map(|()| port());
+    let (first, second) =
+        (old::start(0, &ports, &folder, u64::MAX), new::start(1, &ports, &folder, u64::MAX));
+    let handle = second.handle();
+    handle.change(new::Change::Transfer(new::NodeId(2))).await.expect("it takes over");
+    assert_eq!(handle.execute((0, "a".into())).await, Ok(1));
+    first.stop().await;
+    let upgraded = new::start(0, &ports, &folder, u64::MAX);
+    assert_eq!(upgraded.handle().execute((0, "b".into())).await, Ok(2));
+    upgraded.stop().await;
+    second.stop().await;
+
+    let kept = folder.join("kept");
+    std::fs::create_dir(&kept).expect("it is new");
+    std::fs::rename(folder.join("0/raft.log.first"), kept.join("raft.log")).expect("it was kept");
+    let (id, restored) = (new::NodeId(1), folder.join("restored"));
+    let options = new::Options::new(id, vec![new::Member::new(id, "", "")], restored.join("0"));
+    new::Replica::<Jobs>::restore(&[kept], &options).expect("it is whole");
+    let server = Server::New(new::start(0, &[port()], &restored, u64::MAX));
+    assert_eq!(server.writes().await, 1);
+    server.stop().await;
+    std::fs::remove_dir_all(folder).expect("it is there");
+}

@@ -21,6 +21,9 @@ pub struct Digest {
     /// The number of all values. A text counts once more for each 32 bytes.
     #[serde(skip)]
     pub size: u64,
+    /// A hash of all values and places, for comparisons within one program.
+    #[serde(skip)]
+    pub total: (u64, u64),
 }
 
 impl Digest {
@@ -28,13 +31,17 @@ impl Digest {
     pub fn of(value: &impl Serialize, version: u32) -> Option<Self> {
         let mut sums = Sums::default();
         value.serialize(Walk::new(&mut sums, version.into())).ok()?;
-        Some(Self { places: sums.places, size: sums.size })
+        Some(Self {
+            places: sums.places,
+            size: sums.size,
+            total: (sums.all_places.0, sums.all_values.0),
+        })
     }
 
     /// Whether the states are equal as far as the digests show. None if they have no place in common.
     ///
     /// A place with different numbers of values is left out, because one release may skip a field
-    /// that the other writes. Any other cause shows at the list, map, option or enum above it.
+    /// that the other writes. Most other causes show at the list, map, option or enum above it.
     pub fn agrees(&self, other: &Self) -> Option<bool> {
         let compare = |(place, (count, sum)): (&u64, &(u64, u64))| {
             other.places.get(place).filter(|it| it.0 == *count).map(|it| it.1 == *sum)

@@ -67,6 +67,7 @@ fn differences_of_each_kind_are_seen() {
         agree(&BTreeMap::from([(1, 0)]), &BTreeMap::from([(1, 0), (2, 0)])),
         agree(&vec![1, 4], &vec![2, 3]),
         agree(&vec![1], &Vec::<i32>::new()),
+        agree(&Vec::from(new(2)), &Vec::from(new(2).map(|job| New { worker: None, ..job }))),
         agree(&(1, 2), &(2, 1)),
         agree(&"ad", &"bc"),
         agree(&Some(1), &None::<i32>),
@@ -74,7 +75,7 @@ fn differences_of_each_kind_are_seen() {
         agree(&0.1, &f64::NAN),
         agree(&u128::MAX, &(u128::MAX >> 1)),
     ];
-    assert_eq!(verdicts, [Some(false); 10]);
+    assert_eq!(verdicts, [Some(false); 11]);
 }
 
 #[test]

@@ -11,13 +11,16 @@ use std::num::Wrapping;
 /// A recursive type has ever more places. Those that are met after this many are left out.
 const PLACES_MAX: usize = 2_000;
 
+/// The kind of a field that is not written. Its count stays 1, so it is always compared.
+const SKIPPED: &str = "skipped";
+
 #[derive(Default)]
 pub struct Sums {
     pub places: BTreeMap<u64, (u64, u64)>,
     pub size: u64,
     /// The sums of the places and of the hashes of all values so far.
-    all_places: Wrapping<u64>,
-    all_values: Wrapping<u64>,
+    pub all_places: Wrapping<u64>,
+    pub all_values: Wrapping<u64>,
 }
 
 /// One value, or one compound value while its items are added.
@@ -52,7 +55,7 @@ impl<'a> Walk<'a> {
         *all_places += place;
         *all_values += value;
         if let Some((count, sum)) = places.get_mut(&place) {
-            (*count, *sum) = (*count + 1, sum.wrapping_add(value));
+            (*count, *sum) = (*count + u64::from(kind != SKIPPED), sum.wrapping_add(value));
         } else if places.len() < PLACES_MAX {
             places.insert(place, (1, value));
         }
@@ -239,6 +242,10 @@ macro_rules! fields {
                 let $walk = self;
                 $body
             }
+
+            $(fn skip_field(&mut self, $name: &str) -> fmt::Result {
+                self.inner($name).add(SKIPPED, ())
+            })?
 
             fn end(self) -> fmt::Result {
                 Ok(())

@@ -20,8 +20,9 @@ pub fn read(folder: &dyn Folder) -> io::Result<Option<String>> {
 
 pub fn error(folder: &dyn Folder, what: &str) -> io::Error {
     io::Error::other(format!(
-        "{what}. The servers may run releases that apply a command differently, or `apply` may not be \
-         deterministic. Correct the program. Then replace this server, or delete {} to compare again",
+        "{what}. Its release may apply a command differently or need a higher `SNAPSHOT_VERSION`, or \
+         `apply` may not be deterministic. Correct the program; if the states are equal, turn off \
+         `COMPARES_SNAPSHOTS`. Then replace this server, or delete {} to compare again",
         folder.path().join(FILE).display()
     ))
 }

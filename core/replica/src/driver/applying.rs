@@ -19,7 +19,9 @@ pub struct Applying<S: Service> {
     /// The last entry that the state has. Raft's `last_applied` also counts those that wait.
     pub last: LogIndex,
     waiting: VecDeque<(EntryId, Payload<Proposal<S>>)>,
-    pub waiting_bytes: usize,
+    waiting_bytes: usize,
+    /// The tick since which entries have been waiting.
+    waiting_since: u64,
     /// The number of entries or reads since `begin_work`, and the time of the first in µs.
     work: u32,
     began: u64,
@@ -41,6 +43,16 @@ impl<S: Service> Driver<S> {
         !self.applying.waiting.is_empty() || self.reads.has_due()
     }
 
+    /// Whether the server should take no further entries. With a long log that it has not applied, it
+    /// could become a leader that answers nothing.
+    pub(super) fn is_state_behind(&self) -> bool {
+        let (Applying { waiting, waiting_bytes, waiting_since, .. }, config) =
+            (&self.applying, self.raft.config());
+        (!waiting.is_empty() && self.now - waiting_since > config.heartbeat_interval)
+            || waiting.len() >= config.batch_max
+            || *waiting_bytes >= self.budget().waiting()
+    }
+
     /// Whether this turn has time for one more entry or read.
     pub(super) fn may_work(&mut self) -> bool {
         let (applying, now) = (&mut self.applying, self.host.microseconds());
@@ -58,6 +70,9 @@ impl<S: Service> Driver<S> {
     }
 
     pub(super) fn committed(&mut self, id: EntryId, payload: Payload<S::Proposal>) {
+        if self.applying.waiting.is_empty() {
+            self.applying.waiting_since = self.now;
+        }
         self.applying.waiting_bytes += size_of_payload(&payload);
         self.applying.waiting.push_back((id, payload));
         self.apply_some();

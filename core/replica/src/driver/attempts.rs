@@ -23,12 +23,13 @@ impl<S: Service> Driver<S> {
     /// Whether this leader, which has committed an entry of its term, may accept calls.
     fn settle_data(&mut self) -> bool {
         let (data, applied) = (&self.machine.data, self.applying.last);
-        if data.is_settled() {
+        // Beside a server of release 0.1.4, each server begins with its own first state.
+        if data.is_settled() || (S::IS_OF_USER && self.peers.has_unmarked()) {
             return true;
         }
         if applied == self.raft.log().last_index() {
             let proposal = data.settling(applied, self.host.microseconds(), &mut self.rng);
-            self.propose(Vec::from_iter(proposal));
+            self.propose(vec![proposal]);
         }
         false
     }

@@ -176,6 +176,14 @@ impl<S: Service> Driver<S> {
     }
 
     pub(super) fn asked_to_read(&mut self, reader: Reader<S>) {
+        if let Some(difference) =
+            self.comparison.difference.as_ref().filter(|_| !self.raft.is_leader())
+        {
+            return reader(Err(Trouble::Invalid(format!(
+                "{} {difference}; ask the leader",
+                self.options.id
+            ))));
+        }
         self.asked(Ask::Call(S::Call::any_read().into()), Asker::Reader(reader));
     }
 

@@ -1,6 +1,6 @@
 //! Notices servers whose states differ. Now and then the leader appends a no-op. Each server makes a
-//! [`Digest`] of its state at that entry, and sends it to the others. A server stops if those that
-//! differ from it leave it no majority.
+//! [`Digest`] of its state at that entry, and sends it to the others. A server stops if a majority has
+//! one other state. If no state has a majority, the servers report that, and only the leader answers.
 
 use super::Driver;
 use super::handover::Stopping;
@@ -10,7 +10,7 @@ use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::members::spell;
 use crate::running::Halt;
-use crate::service::{Data, Digester, Service};
+use crate::service::{Data, Service};
 use crate::wire::Frame;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 use std::collections::BTreeMap;
@@ -38,6 +38,8 @@ pub struct Comparison {
     /// The size of the state by that digest.
     size: u64,
     has_warned: bool,
+    /// Whether a peer has connected since this server last asked.
+    has_new_peer: bool,
     /// It lasts until a majority agrees with this server.
     pub difference: Option<Difference>,
 }
@@ -57,14 +59,17 @@ impl fmt::Display for Difference {
 impl Comparison {
     /// The peer may have restarted with another program.
     pub fn forget(&mut self, peer: NodeId) {
+        self.has_new_peer = true;
         self.rounds.values_mut().for_each(|round| _ = round.remove(&peer));
     }
 }
 
 impl<S: Service> Driver<S> {
     fn comparison_interval(&self) -> u64 {
-        INTERVAL
-            + (self.comparison.size / VALUES_PER_TICK).max(self.snapshots.bytes() / BYTES_PER_TICK)
+        let more =
+            (self.comparison.size / VALUES_PER_TICK).max(self.snapshots.bytes() / BYTES_PER_TICK);
+        // An upgraded server should be compared before the next one is upgraded.
+        INTERVAL + if self.comparison.has_new_peer { more / 10 } else { more }
     }
 
     /// A leader asks after the state has changed, and if a server has missed the last comparison.
@@ -76,8 +81,11 @@ impl<S: Service> Driver<S> {
         }
         let has_missed = |id| rounds.values().next_back().is_none_or(|it| !it.contains_key(&id));
         let is_outdated = *changes != self.state_changes || has_missed(self.options.id);
-        if self.peers.with_digests().any(|id| (is_outdated || has_missed(id)) && self.is_up(id)) {
+        if self.machine.data.is_settled()
+            && self.peers.with_digests().any(|id| (is_outdated || has_missed(id)) && self.is_up(id))
+        {
             self.comparison.asked = (self.now, self.state_changes);
+            self.comparison.has_new_peer = false;
             self.append_noop();
         }
     }
@@ -86,17 +94,17 @@ impl<S: Service> Driver<S> {
     /// Nor do those that a server passes quickly while it catches up.
     pub(super) fn applied_noop(&mut self, EntryId { index, term }: EntryId) {
         let is_first = self.raft.log().term_at(LogIndex(index.0 - 1)) != Some(term);
-        let is_early =
-            self.comparison.began.is_some_and(|at| self.now < at + self.comparison_interval() / 2);
-        if !S::IS_OF_USER || is_first || is_early || self.has_copy_of_state() {
+        let is_early = self.comparison.began.is_some_and(|at| self.now < at + INTERVAL / 2);
+        if !S::IS_OF_USER
+            || !self.machine.data.is_settled()
+            || is_first
+            || is_early
+            || self.has_copy_of_state()
+        {
             return;
         }
         (self.comparison.began, self.comparison.is_under_way) = (Some(self.now), true);
-        let digester: Digester = if self.options.compares_states {
-            self.machine.data.digester()
-        } else {
-            Box::new(|| Some(Digest::default()))
-        };
+        let digester = self.machine.data.digester();
         self.host
             .spawn(Worker::Snapshot, Box::new(move || Some(Incoming::Digested(index, digester()))));
     }
@@ -105,8 +113,8 @@ impl<S: Service> Driver<S> {
         let id = self.options.id;
         if digest.is_none() && !std::mem::replace(&mut self.comparison.has_warned, true) {
             log::warn!(
-                "{id} cannot compare its state with the other servers: its `Snapshot` is plain text or \
-                 bytes, differs each time, or cannot be read back"
+                "{id} does not compare its state with the other servers: `COMPARES_SNAPSHOTS` is off, or \
+                 its `Snapshot` is plain text or bytes, differs each time, or cannot be read back"
             );
         }
         let digest = digest.unwrap_or_default();
@@ -128,21 +136,26 @@ impl<S: Service> Driver<S> {
         let Some(own) = round.get(&self.options.id).filter(|_| self.stopping.is_none()) else {
             return;
         };
-        let voters_that = |agree: bool| -> Vec<NodeId> {
-            let found = round.iter().filter(|(_, it)| own.agrees(it) == Some(agree));
+        let voters_that = |agree: bool, with: &Digest| -> Vec<NodeId> {
+            let found = round.iter().filter(|(_, it)| with.agrees(it) == Some(agree));
             found.map(|(&id, _)| id).filter(|&id| membership.is_voter(id)).collect()
         };
-        let (same, peers) = (voters_that(true), voters_that(false));
-        let mut rest = membership.members();
-        rest.retain(|id| !peers.contains(id));
-        if membership.is_majority(&same) {
+        let peers = voters_that(false, own);
+        let is_outvoted = peers.iter().any(|peer| {
+            let mut alike = voters_that(true, &round[peer]);
+            alike.retain(|id| peers.contains(id));
+            membership.is_majority(&alike)
+        });
+        if membership.is_majority(&voters_that(true, own)) {
             self.comparison.difference = None;
+        } else if is_outvoted {
+            self.stop_for_difference(format!(
+                "{} {}",
+                self.options.id,
+                Difference { index, peers }
+            ));
         } else if !peers.is_empty() {
-            let difference = self.comparison.difference.insert(Difference { index, peers });
-            if !membership.is_majority(&rest) {
-                let what = format!("{} {difference}", self.options.id);
-                self.stop_for_difference(what);
-            }
+            self.comparison.difference.get_or_insert(Difference { index, peers });
         }
     }
 

@@ -12,7 +12,7 @@ use super::watchers::Watchers;
 use super::writer::Writer;
 use super::{CHECK_TICKS, Driver};
 use crate::budget::Budget;
-use crate::disk::files::{damaged, refused};
+use crate::disk::files::{self, damaged, refused};
 use crate::disk::folder::Folder;
 use crate::disk::load::{Loaded, Log, load_within};
 use crate::disk::{Disk, LOG, differs};
@@ -23,10 +23,10 @@ use crate::machine::Machine;
 use crate::members::ids;
 use crate::news::News;
 use crate::options::Options;
-use crate::proposal::size_of_payload;
+use crate::proposal::{Logged, size_of_payload};
 use crate::service::Service;
 use crate::status::Metrics;
-use kvraft_engine::raft::{Effects, WriteId};
+use kvraft_engine::raft::{Effects, Payload, WriteId};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::LogIndex;
 use std::collections::{BTreeMap, VecDeque};
@@ -106,7 +106,7 @@ fn open_folder<S: Service>(
 ) -> io::Result<(Identity, Disk<S>, Loaded<S>)> {
     let found = Identity::read(&**folder)?;
     found.iter().try_for_each(|it| it.require_service::<S>(&**folder))?;
-    if let Some(what) = differs::read(&**folder)?.filter(|_| options.compares_states) {
+    if let Some(what) = differs::read(&**folder)? {
         return Err(differs::error(&**folder, &what));
     }
     let founders = ids(found.as_ref().map_or(&options.members, |it| &it.founders));
@@ -130,6 +130,9 @@ fn open_folder<S: Service>(
         log::error!("{} {how}. If you have the right file, stop and put it back", path.display());
     }
     let identity = Identity::of(options, found, &loaded, rng.draw())?;
+    if S::IS_OF_USER && begins_without_state::<S>(&loaded) {
+        keep_first_log(&**folder)?;
+    }
     // An identity never exists without a log, nor a log with entries of a later format without one.
     if matches!(loaded.format, Some((2, _))) {
         identity.save(&**folder)?;
@@ -137,6 +140,26 @@ fn open_folder<S: Service>(
     let disk = Disk::open(folder.clone(), (options.id, identity.seal()), &mut loaded, rng.draw())?;
     identity.save(&**folder)?;
     Ok((identity, disk, loaded))
+}
+
+/// Whether the log has a write before any entry with the first state, as those of release 0.1.4 do.
+fn begins_without_state<S: Service>(loaded: &Loaded<S>) -> bool {
+    let durable = &loaded.content.durable;
+    let mut proposals = durable.log.iter().filter_map(|entry| match &entry.payload {
+        Payload::Command(proposal) => Some(proposal).filter(|it| it.as_addresses().is_none()),
+        Payload::Noop | Payload::Membership(_) => None,
+    });
+    durable.snapshot.is_none() && proposals.next().is_some_and(|it| it.as_write().is_some())
+}
+
+/// The first snapshot is about to replace that log, and is wrong if `Default` has changed.
+fn keep_first_log(folder: &dyn Folder) -> io::Result<()> {
+    let name = format!("{LOG}.first");
+    log::warn!(
+        "the log has no first state, so `Default` must be as when the cluster was founded. The log is kept as {}",
+        folder.path().join(&name).display()
+    );
+    files::copy(folder, LOG, &name)
 }
 
 /// Whether another server may be able to refill this one.

@@ -90,6 +90,11 @@ impl<S: Service> Peers<S> {
         self.reached.get(&peer).is_some_and(|origin| origin.incarnation.is_some())
     }
 
+    /// Whether a server of release 0.1.4 or earlier was the last that one of the links has reached.
+    pub fn has_unmarked(&self) -> bool {
+        self.versions.values().any(Option::is_none)
+    }
+
     /// The peers that know the frame with a digest.
     pub fn with_digests(&self) -> impl Iterator<Item = NodeId> {
         self.versions.iter().filter_map(|(&peer, version)| version.and(Some(peer)))

@@ -19,7 +19,7 @@ impl<S: Service> Driver<S> {
     pub(super) fn is_congested(&self) -> bool {
         let log = self.snapshots.unsaved_bytes().map(|it| it + self.calls.proposed_bytes as u64);
         self.writer.unsynced_bytes() >= self.budget().waiting() as u64
-            || self.applying.waiting_bytes >= self.budget().waiting()
+            || self.is_state_behind()
             || self.lacks_first_snapshot()
             || log.is_some_and(|bytes| bytes >= self.log_budget().log())
     }
@@ -28,7 +28,10 @@ impl<S: Service> Driver<S> {
     pub(super) fn why_log_is_full(&self) -> Option<String> {
         let why = &self.snapshots.failed.as_ref()?.why;
         (self.snapshots.applied_bytes >= self.log_budget().log()).then(|| {
-            format!("the log has filled its share of `memory_bytes`, because snapshots fail: {why}")
+            format!(
+                "the log is full, because snapshots fail: {why}. To make room for a command that \
+                 repairs the state, restart the servers with more `memory_bytes`"
+            )
         })
     }
 

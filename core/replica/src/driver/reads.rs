@@ -36,11 +36,12 @@ impl<S: Service> Driver<S> {
     /// Whether a call is a read that this server answers itself.
     pub(super) fn reads_here(&self, waiting: &Waiting<S>) -> bool {
         let is_behind = || waiting.is_late || self.lacks_snapshot() || self.is_disk_overdue();
+        let may_differ = self.comparison.difference.is_some() || !self.machine.data.is_settled();
         matches!(&waiting.ask, Ask::Call(call) if call.is_read())
             && match waiting.asker {
                 _ if self.raft.is_leader() => true,
                 Asker::Peer(..) => false,
-                Asker::Client(_) => !is_behind() && self.comparison.difference.is_none(),
+                Asker::Client(_) => !is_behind() && !may_differ,
                 Asker::Reader(_) => true,
             }
     }

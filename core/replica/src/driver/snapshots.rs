@@ -8,7 +8,6 @@ use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::service::{Data, Service};
 use kvraft_engine::raft::Input;
-use kvraft_engine::types::LogIndex;
 use std::io;
 use std::sync::Arc;
 
@@ -70,11 +69,11 @@ impl Snapshots {
 }
 
 impl<S: Service> Driver<S> {
-    /// A later release may have another first state, so a server saves its state right after its
-    /// first entry. Further entries wait for that.
+    /// The log lacks the first state if that is large, or if release 0.1.4 began the log. A later
+    /// program may have another, so a server takes its first snapshot at once. Entries wait for that.
     pub(super) fn lacks_first_snapshot(&self) -> bool {
         let Snapshots { file, failed, .. } = &self.snapshots;
-        S::IS_OF_USER && file.is_none() && failed.is_none() && self.applying.last > LogIndex::ZERO
+        S::IS_OF_USER && file.is_none() && failed.is_none() && self.machine.data.is_settled()
     }
 
     /// The memory has room for only one worker's copy at a time.

@@ -82,7 +82,7 @@ impl<S: Service> Machine<S> {
                 } else if let Some(member) = proposal.as_addresses() {
                     self.addresses.insert(member.id, member.clone());
                 } else {
-                    self.data.apply_other(proposal, index, &mut self.sessions);
+                    self.data.apply_other(proposal, index, &mut self.sessions)?;
                 }
             }
             Payload::Membership(membership) => {

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The maximum length of an encoded command, query, output or answer.
-const BYTES_MAX: usize = 1 << 20;
+pub const BYTES_MAX: usize = 1 << 20;
 
 /// Why a value is too long to be sent.
 pub fn excess(bytes: &[u8]) -> Option<String> {
@@ -90,6 +90,9 @@ impl Outcome for Done {
 pub enum Proposal {
     Write(Arc<Call>),
     Addresses(Arc<Member>),
+    /// The `Default` of a new cluster's leader, for all servers. With none, each keeps its own.
+    /// Release 0.1.4 does not know this entry; the first snapshot soon replaces it.
+    FirstState(Option<Arc<[u8]>>),
 }
 
 impl Logged for Proposal {
@@ -112,6 +115,10 @@ impl Logged for Proposal {
     }
 
     fn size(&self) -> usize {
-        self.as_write().map_or(OVERHEAD, Request::size)
+        match self {
+            Self::Write(call) => call.size(),
+            Self::FirstState(Some(bytes)) => OVERHEAD + bytes.len(),
+            Self::FirstState(None) | Self::Addresses(_) => OVERHEAD,
+        }
     }
 }

@@ -1,19 +1,20 @@
 //! A user's state machine as the data of a service.
 
 use super::calls::{Call, Done, Proposal, excess};
+use super::snapshot;
 use crate::call::Trouble;
 use crate::codec::to_bytes;
-use crate::digest::Digest;
 use crate::guarded::{decode, encode, run};
 use crate::reader::Reader;
 use crate::sections;
 use crate::service::{Data, Digester, Encoder, Extent};
+use crate::sessions::Sessions;
 use crate::state_machine::StateMachine;
-use crate::stored::{self, Stored};
+use crate::stored::Stored;
 use kvraft_engine::hash::fingerprint;
+use kvraft_engine::rng::Rng;
 use kvraft_engine::types::LogIndex;
 use serde::Serialize;
-use std::any::TypeId;
 use std::io;
 
 /// The last section of a snapshot: the length of the user's snapshot, and its bytes. They are decoded
@@ -21,7 +22,6 @@ use std::io;
 const SECTION: [u8; 8] = *b"KVUSER-1";
 
 const ADVICE: &str = "This program may be older than its data, or its types may have changed";
-const ADVICE_AFTER_WRITING: &str = "Give `Snapshot` types that serde can read back";
 
 #[derive(Default)]
 pub struct Hosted<M> {
@@ -29,27 +29,23 @@ pub struct Hosted<M> {
     /// Of the snapshot that it was read from, and of the commands since then. The bytes of a new
     /// snapshot would not do: with a `HashMap`, they differ between processes.
     fingerprint: u64,
+    /// False while the state is only this server's own `Default`.
+    is_settled: bool,
+}
+
+impl<M: StateMachine> Hosted<M> {
+    fn restore(&mut self, bytes: &[u8]) -> io::Result<()> {
+        let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
+        let snapshot =
+            snapshot::decode::<M>(bytes).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
+        self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
+        (self.fingerprint, self.is_settled) = (fingerprint(&bytes), true);
+        Ok(())
+    }
 }
 
 pub fn command<M: StateMachine>(bytes: &[u8]) -> Result<M::Command, String> {
     Stored::of(bytes).read(M::COMMAND_VERSION, M::migrate_command)
-}
-
-/// The digest of the parts of a snapshot that are the same after a restart. A correct machine may
-/// have others, such as a cache that `restore` empties.
-fn digest<M: StateMachine>(snapshot: M::Snapshot) -> Option<Digest> {
-    let of = |snapshot: &M::Snapshot| Digest::of(snapshot, M::SNAPSHOT_VERSION);
-    let (mut digest, bytes) = (of(&snapshot)?, encode(&snapshot).ok()?);
-    drop(snapshot);
-    let restored = M::restore(decode(&bytes).ok()?);
-    drop(bytes);
-    let again = of(&restored.snapshot())?;
-    // If each snapshot differs, it may have the time, whose seconds only seem to be stable.
-    if digest != again && again.agrees(&of(&restored.snapshot())?) == Some(false) {
-        return None;
-    }
-    digest.keep_common(&again);
-    Some(digest)
 }
 
 fn done(index: LogIndex, result: &impl Serialize) -> Done {
@@ -64,6 +60,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
             command::<M>(call.bytes()).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
         let output = run("apply", || self.machine.apply(command)).map_err(failed)?;
         self.fingerprint = fingerprint(&(self.fingerprint, call.bytes()));
+        self.is_settled = true;
         Ok(done(index, &output))
     }
 
@@ -76,9 +73,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
     fn encoder(&self) -> Encoder {
         let snapshot = run("snapshot", || self.machine.snapshot());
         Box::new(move |_| {
-            let bytes = snapshot
-                .and_then(|it| stored::encode(&it, M::SNAPSHOT_VERSION))
-                .map_err(|why| io::Error::other(format!("the state has no snapshot: {why}")))?;
+            let bytes = snapshot.and_then(snapshot::check::<M>).map_err(io::Error::other)?.bytes;
             let section = sections::encode(SECTION, [to_bytes(&bytes.len()), bytes]);
             Ok((Box::new(std::iter::empty()) as _, section.collect()))
         })
@@ -93,25 +88,37 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
             let length = reader.value()?;
             reader.take_owned(length)
         })?;
-        let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
-        let advice = if extent == Extent::Whole { ADVICE } else { ADVICE_AFTER_WRITING };
-        self.fingerprint = fingerprint(&bytes);
-        let snapshot = Stored::of(&bytes)
-            .read(M::SNAPSHOT_VERSION, M::migrate_snapshot)
-            .map_err(|why| failed(format!("{why}. {advice}")))?;
-        drop(bytes);
-        self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
-        Ok(())
+        // The encoder has already restored the bytes that a check finds.
+        if extent == Extent::Whole { self.restore(&bytes) } else { Ok(()) }
     }
 
     fn digester(&self) -> Digester {
-        // In the user's own encoding, a new field would look like another state.
-        if [TypeId::of::<String>(), TypeId::of::<Vec<u8>>()].contains(&TypeId::of::<M::Snapshot>())
+        let take = || run("snapshot", || self.machine.snapshot());
+        let copy = snapshot::is_comparable::<M>().then(take);
+        Box::new(|| snapshot::stable_digest::<M>(copy?.ok()?))
+    }
+
+    fn apply_other(
+        &mut self,
+        entry: &Proposal,
+        _: LogIndex,
+        _: &mut Sessions<Done>,
+    ) -> io::Result<()> {
+        if let Proposal::FirstState(Some(bytes)) = entry
+            && !self.is_settled
         {
-            return Box::new(|| None);
+            self.restore(bytes)?;
         }
-        let snapshot = run("snapshot", || self.machine.snapshot());
-        Box::new(|| run("restore", || digest::<M>(snapshot.ok()?)).ok()?)
+        self.is_settled = true;
+        Ok(())
+    }
+
+    fn is_settled(&self) -> bool {
+        self.is_settled
+    }
+
+    fn settling(&self, _: LogIndex, _: u64, _: &mut Rng) -> Proposal {
+        Proposal::FirstState(snapshot::for_entry(&self.machine).map(Into::into))
     }
 
     fn fingerprint(&self) -> u64 {

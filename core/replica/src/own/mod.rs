@@ -2,6 +2,8 @@
 
 pub mod calls;
 
+mod snapshot;
+
 mod data;
 
 use crate::guarded::{self, decode};

@@ -113,7 +113,7 @@ impl<S: Service> Source<S> {
             ));
         }
         loaded.commit(last)?;
-        if loaded.machine.data.is_settled() {
+        if S::IS_OF_USER || loaded.machine.data.is_settled() {
             return Ok(Self::new(loaded.machine, last, caveats));
         }
         // Its cluster has done nothing yet, so it is the source that it was restored from.

@@ -1,4 +1,4 @@
-//! Three releases of one program.
+//! Releases of one program.
 
 use crate::queue::{Cluster, eventually};
 use kvraft_replica::{Replica, StateMachine, Stored};
@@ -10,6 +10,7 @@ use std::time::SystemTime;
 pub type First = Ledger<1>;
 /// It has another `Default` and one more field, and applies `Fee` differently by mistake.
 pub type Second = Ledger<2>;
+pub type Uncompared = Ledger<4>;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Ledger<const RELEASE: u8> {
@@ -21,6 +22,7 @@ pub struct Ledger<const RELEASE: u8> {
     /// Once it is set, each snapshot has the time at which it was taken.
     saved_at: Option<SystemTime>,
     extra: Option<Extra>,
+    flag: Option<()>,
     #[serde(default, skip_serializing_if = "Ledger::<RELEASE>::lacks")]
     currency: String,
 }
@@ -42,6 +44,7 @@ pub enum Op {
     Fee,
     Worker,
     Nest(usize),
+    Flag,
     Clear,
     Stamp,
 }
@@ -61,6 +64,7 @@ impl<const RELEASE: u8> Default for Ledger<RELEASE> {
             cache: Vec::new(),
             saved_at: None,
             extra: None,
+            flag: None,
             currency: String::new(),
         }
     }
@@ -68,6 +72,7 @@ impl<const RELEASE: u8> Default for Ledger<RELEASE> {
 
 impl<const RELEASE: u8> StateMachine for Ledger<RELEASE> {
     const NAME: &'static str = "ledger";
+    const COMPARES_SNAPSHOTS: bool = RELEASE != 4;
     type Command = Op;
     type Output = ();
     type Query = ();
@@ -87,7 +92,8 @@ impl<const RELEASE: u8> StateMachine for Ledger<RELEASE> {
                 let inner = (0..depth).fold(Nested(Vec::new()), |inner, _| Nested(vec![inner]));
                 self.extra = Some(Extra::Nested { inner });
             }
-            Op::Clear => self.extra = None,
+            Op::Flag => self.flag = Some(()),
+            Op::Clear => (self.extra, self.flag) = (None, None),
             Op::Stamp => self.saved_at = Some(SystemTime::UNIX_EPOCH),
         }
     }

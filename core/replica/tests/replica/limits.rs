@@ -33,10 +33,27 @@ async fn a_server_takes_other_input_during_a_burst_of_slow_commands() {
         calls.spawn(async move { handle.execute(Op::Sleep(5)).await });
     }
     let mut seen = BTreeSet::new();
-    while seen.last() < Some(&202) {
+    while seen.last() < Some(&203) {
         seen.insert(status_with(&handle, Some).await.applied.0);
         tokio::time::sleep(Duration::from_millis(1)).await;
     }
     assert!(seen.len() > 20, "{seen:?}");
     assert!(calls.join_all().await.iter().all(Result::is_ok));
+}
+
+#[tokio::test]
+async fn a_follower_that_applies_slowly_does_not_take_the_whole_log() {
+    let (cluster, mut calls) = (Cluster::new("backlog"), JoinSet::new());
+    let start = |id| {
+        let mut options = cluster.options(id, &[1, 2, 3]);
+        options.snapshot_bytes = u64::MAX;
+        cluster.start_with::<Queue>(options).expect("it starts").handle()
+    };
+    let [handle, _] = [1, 2].map(start);
+    for (number, handle) in (0..6_000).zip(std::iter::repeat(handle)) {
+        calls.spawn(async move { handle.execute(Op::Sleep(u64::from(number < 500))).await });
+    }
+    calls.join_all().await;
+    let status = status_with(&start(3), |it| (it.applied.0 > 300).then_some(it)).await;
+    assert!(status.last.index.0 < status.applied.0 + 3_000, "{status:?}");
 }

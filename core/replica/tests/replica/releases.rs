@@ -1,6 +1,6 @@
 //! Servers that run different releases of a user's program.
 
-use crate::ledger::{First, Op, Second, Third, execute, start, total};
+use crate::ledger::{First, Op, Second, Third, Uncompared, execute, start, total};
 use crate::queue::{Cluster, eventually, in_time, status_with};
 use kvraft_replica::{Change, Error, NodeId, Replica, Stop};
 
@@ -53,9 +53,8 @@ async fn a_correct_upgrade_goes_on_and_a_server_that_differs_stops_for_good() {
 
     let notes = Replica::<Second>::restore(&[cluster.folder.join("3")], &cluster.options(4, &[4]));
     assert!(notes.expect("it was asked for").concat().contains(words));
-    let mut options = cluster.options(3, &THREE);
-    options.compares_states = false;
-    let unchecked = cluster.start_with::<Second>(options).expect("it is not compared");
+    std::fs::remove_file(cluster.folder.join("3/state-differs")).expect("it is there");
+    let unchecked = start::<Uncompared>(&cluster, 3, &THREE);
     compare(&old[0]).await;
     assert!(unchecked.handle().status().await.is_ok());
 }
@@ -74,12 +73,18 @@ async fn a_snapshot_with_the_time_stops_no_server() {
 #[tokio::test]
 async fn without_a_majority_for_either_state_both_say_so_and_the_leader_answers() {
     let cluster = Cluster::new("undecided");
-    let (one, two) = (start::<First>(&cluster, 1, &THREE), start::<Second>(&cluster, 2, &THREE));
+    let (one, two) = (start::<First>(&cluster, 1, &[1, 2]), start::<Second>(&cluster, 2, &[1, 2]));
+    execute(&one, Op::Add(1)).await;
+    assert_eq!(total(&one).await, total(&two).await, "the founders have one first state");
+    execute(&one, Op::Fee).await;
     status_with(&one.handle(), |it| it.problem.filter(|it| it.contains("another state than S2")))
         .await;
     status_with(&two.handle(), |it| it.problem.filter(|it| it.contains("another state than S1")))
         .await;
     assert_eq!(total(&one).await, total(&two).await);
+    let backups =
+        (one.backup(cluster.folder.join("a")).await, two.backup(cluster.folder.join("b")).await);
+    assert_ne!(backups.0.is_ok(), backups.1.is_ok());
 }
 
 #[tokio::test]

@@ -8,7 +8,7 @@ use kvraft_replica::{Error, Replica};
 #[tokio::test]
 async fn the_log_stays_and_no_backup_is_named_until_the_state_can_be_read() {
     logged::begin();
-    for mistake in [Op::Worker, Op::Nest(1_100)] {
+    for mistake in [Op::Worker, Op::Flag, Op::Nest(1_100)] {
         let cluster = Cluster::new("unreadable");
         let (server, backup) = (start::<First>(&cluster, 1, &[1]), cluster.folder.join("backup"));
         for op in [mistake].into_iter().chain([Op::Add(1); 20]) {

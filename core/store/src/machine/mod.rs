@@ -48,7 +48,12 @@ impl Data<Call, Done, Proposal> for Keys {
         self.stores.iter().fold(0, |all, store| all ^ store.digest())
     }
 
-    fn apply_other(&mut self, entry: &Proposal, index: LogIndex, sessions: &mut Sessions<Done>) {
+    fn apply_other(
+        &mut self,
+        entry: &Proposal,
+        index: LogIndex,
+        sessions: &mut Sessions<Done>,
+    ) -> io::Result<()> {
         match entry {
             Proposal::Format2(request) => write_as_format2(self, request, index, sessions),
             Proposal::FirstVersion(first) => {
@@ -56,6 +61,7 @@ impl Data<Call, Done, Proposal> for Keys {
             }
             Proposal::Write(_) | Proposal::Addresses(_) => {}
         }
+        Ok(())
     }
 
     fn decode_format2(bytes: &[u8]) -> io::Result<(Self, Sessions<Done>)> {
@@ -86,8 +92,8 @@ impl Data<Call, Done, Proposal> for Keys {
         self.version_offset.is_some()
     }
 
-    fn settling(&self, commit: LogIndex, microseconds: u64, rng: &mut Rng) -> Option<Proposal> {
-        Some(Proposal::FirstVersion(versions::first(self, commit, microseconds, rng)))
+    fn settling(&self, commit: LogIndex, microseconds: u64, rng: &mut Rng) -> Proposal {
+        Proposal::FirstVersion(versions::first(self, commit, microseconds, rng))
     }
 }
 
