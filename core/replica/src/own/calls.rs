@@ -20,8 +20,8 @@ pub fn excess(bytes: &[u8]) -> Option<String> {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Call {
-    Command(Option<Caller>, Vec<u8>),
-    Query(Vec<u8>),
+    Command(Option<Caller>, #[serde(with = "serde_bytes")] Vec<u8>),
+    Query(#[serde(with = "serde_bytes")] Vec<u8>),
     /// A read that only waits for the latest state.
     Nothing,
 }
