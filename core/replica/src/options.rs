@@ -39,7 +39,7 @@ pub struct Options {
     /// larger, the log grows by its size.
     pub snapshot_bytes: u64,
     /// The memory that the server may use. Its log and its buffers are limited to shares of it, and
-    /// calls beyond them wait or are refused. The state should take at most a quarter of it.
+    /// calls beyond them wait or are refused. The state should take at most a sixth of it.
     pub memory_bytes: u64,
 }
 
