@@ -155,10 +155,7 @@ impl Shown {
         }
         let Input::Receive(envelope) = input else { return None };
         if let Some(head) = Head::of(envelope) {
-            effects
-                .iter()
-                .filter_map(sent)
-                .find_map(|(_, it)| requests::is_granted(&it.message))?;
+            effects.iter().filter_map(sent).find_map(|(_, it)| head.response(it))?;
             out.push(Told::Message(head.number(), Way::Received));
             return Some(head);
         }
@@ -214,10 +211,9 @@ impl Shown {
         for (after, envelope) in effects.iter().filter_map(sent) {
             let leaving = if let Some(head) = Head::of(envelope) {
                 Leaving::Request(head, head.request(&envelope.message))
-            } else if let Some((head, is_granted)) =
-                handled.zip(requests::is_granted(&envelope.message))
+            } else if let Some(head) = handled
+                && let Some(response) = head.response(envelope)
             {
-                let response = Response { rpc: head.rpc, term: envelope.term.0, is_granted };
                 Leaving::Response(head.number(), response)
             } else {
                 continue;

@@ -9,7 +9,7 @@ use super::record::{Request, Response, Rpc};
 use crate::proposal::Proposal;
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::raft::{Envelope, Message};
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{LogIndex, NodeId};
 use std::collections::{BTreeMap, VecDeque};
 
 /// The number of entries of a request that are shown.
@@ -24,7 +24,7 @@ const OPEN_MAX: usize = 256;
 pub(super) struct Head {
     from: NodeId,
     to: NodeId,
-    pub(super) rpc: Rpc,
+    rpc: Rpc,
     term: u64,
     index: u64,
     index_term: u64,
@@ -85,6 +85,18 @@ impl Head {
         // A trace names the term of the election to come.
         let term = term + u64::from(rpc == Rpc::PreVote);
         Request { rpc, term, index, index_term, commit, count, entries }
+    }
+
+    /// What a message says about this request, if its receiver sent it in the same step. While that server
+    /// writes a snapshot, it first sends a response for index 0, which acknowledges nothing.
+    pub(super) fn response(&self, sent: &Envelope<Proposal>) -> Option<Response> {
+        let is_empty = matches!(
+            sent.message,
+            Message::AppendEntriesResponse { outcome: Ok(LogIndex::ZERO), .. }
+        );
+        let is_granted =
+            is_granted(&sent.message).filter(|_| !is_empty || self.is_answered_by(sent))?;
+        Some(Response { rpc: self.rpc, term: sent.term.0, is_granted })
     }
 
     /// Whether a response may be the one to this request. One of a later term refuses any request.
