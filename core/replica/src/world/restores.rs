@@ -9,6 +9,7 @@ use crate::disk::folder::{Access, Folder};
 use crate::inbox::Incoming;
 use crate::restore::Source;
 use crate::restore::survivors::NONE_MISSING;
+use crate::status::Status;
 use std::io;
 use std::sync::mpsc;
 
@@ -71,7 +72,7 @@ impl<W: Workload> World<W> {
     }
 
     /// The first leader is left with a long log of an old term. No write may be missing if the second
-    /// leader survives, or if `restore` says so.
+    /// leader survives with all committed entries on its disk, or if `restore` says so.
     fn lose_majority(&mut self, first: usize, _: usize) {
         self.isolate(first, u64::MAX);
         self.burst(first, 10);
@@ -79,6 +80,11 @@ impl<W: Workload> World<W> {
         self.require_writes(3);
         let count = 1 + small(self.rng.below(self.listed.len() as u64 - 1));
         let (leader, (mut survivors, _)) = (self.leader(), self.split(count));
+        // Its followers can be a majority before its own write is durable.
+        let has_all = |it: Status| {
+            it.members.iter().any(|seat| seat.member.id == it.id && seat.matched >= Some(it.commit))
+        };
+        let leader = leader.filter(|&at| self.status(at).is_some_and(has_all));
         survivors.push(first);
         let source = self.stop_and_read(&survivors).expect("they are whole");
         let is_whole = source.caveats.iter().any(|line| line == NONE_MISSING);

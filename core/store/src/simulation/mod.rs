@@ -71,6 +71,16 @@ fn a_server_whose_first_entries_are_not_written_yet_keeps_its_identity() {
 }
 
 #[test]
+fn a_follower_that_only_says_that_it_is_alive_acknowledges_no_entry_in_the_trace() {
+    run(11_536);
+}
+
+#[test]
+fn a_restore_from_a_leader_whose_write_was_not_durable_warns_of_missing_writes() {
+    run(12_530);
+}
+
+#[test]
 #[ignore = "it takes a minute"]
 fn the_same_holds_for_many_more_seeds() {
     for_seeds(20..400, |seed| drop(run(seed)));
