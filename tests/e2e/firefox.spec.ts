@@ -5,6 +5,7 @@ import { initSync, Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { findFirefox } from '../../www/scripts/browser.mjs';
 import { expect, test } from './lab.ts';
 import { LivePage, NODE } from './live.ts';
+import { KEEP_FILES, SAVED_LINES, expectFigure7 } from './step-picture.ts';
 
 // The main features of the page in another browser engine. All other tests run in Chromium only.
 
@@ -90,4 +91,13 @@ test('a dropped node runs live, and an action in its past makes a branch', async
   await live.type('goto 1500', 'put x 2', 'goto 2500');
   await expect(live.headline).toHaveText('x = 2 is committed.');
   await expect(live.screen.getByTestId('futures-button')).toHaveText('2');
+});
+
+test('the picture of a step has its whole caption and its logs', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-7&caption=4&lang=en');
+  await page.evaluate(KEEP_FILES);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByTestId('picture-png').click();
+  await expect(page.getByTestId('picture-said')).toContainText('Saved');
+  expectFigure7(await page.evaluate(SAVED_LINES), await page.getByTestId('told').innerText());
 });

@@ -279,7 +279,7 @@ test('the cluster is saved as a self-contained picture, in its colours', async (
   await expect(page.getByTestId('picture-said')).toHaveText('Saved as kvraft-cluster.svg.');
   const text = svg.bytes.toString();
   // One drawing has the links, the timers and everything else.
-  for (const word of ['S1', 'leader', 'term 1', 'fill:#', 'class="link"', 'class="arc"']) expect(text).toContain(word);
+  for (const word of ['S1', 'leader', 'term 1', 'fill="#', 'class="link"', 'class="arc"']) expect(text).toContain(word);
   expect(text.match(/<svg/g)).toHaveLength(1);
   expect(text).not.toMatch(/oklch|var\(/);
   expect(text).not.toContain('<!--');

@@ -1,6 +1,7 @@
 /** A short tour in Safari's engine, with the places where it differs from the other engines. */
 import { findWebKitDriver } from '../../www/scripts/browser.mjs';
 import { expect } from './lab.ts';
+import { KEEP_FILES, SAVED_LINES, expectFigure7 } from './step-picture.ts';
 import { KEY, test, type WebKit } from './webkit.ts';
 
 test.skip(findWebKitDriver() === undefined, 'no WebKit here: install webkit2gtk-driver and xvfb');
@@ -143,4 +144,14 @@ test('the fixture hears uncaught errors and unhandled rejections', async ({ webk
     const text = "Promise.reject(Error('rejected')); throw Error('thrown')";
     body.append(Object.assign(document.createElement('script'), { text }));
   });
+});
+
+test('the picture of a step has its whole caption and its logs', async ({ webkit }) => {
+  await webkit.open('?scenario=figure-7&caption=4&lang=en');
+  await webkit.evaluate(KEEP_FILES);
+  await webkit.click('[popovertarget=share]');
+  await webkit.click(id('picture-png'));
+  await webkit.shows(id('picture-said'), /Saved/);
+  const caption = await webkit.all(id('told'), (words) => words.innerText);
+  expectFigure7(await webkit.evaluate(SAVED_LINES), caption.join(''));
 });

@@ -12,7 +12,7 @@ const source = new URL('./service-worker.js', import.meta.url);
 const ONLINE = [/^docs\//, /^embed\//, /^examples\//, /^sw\.js$/, /^404\.html$/, /^robots\.txt$/, /^sitemap\.xml$/, /^(screenshot|og)\.png$/, /\.tgz$/];
 
 /** Files that are cached at their first use: the tools, the editor, the tap, the samples, and the icons for installing. */
-const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|editor|step-image|_virtual_sandbox-script)-|\.go$|^(sample|icon)-/;
+const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|editor|_virtual_sandbox-script)-|\.go$|^(sample|icon)-/;
 
 /** The files that the service worker caches at a first visit. */
 export function cachedAtOnce(folder) {

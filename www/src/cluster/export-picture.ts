@@ -41,11 +41,7 @@ export type Drawing = readonly [SVGSVGElement, ...SVGSVGElement[]];
 /** The drawing as an SVG file, with this background colour. */
 export function standing(drawing: Drawing, ground: string): string {
   const { width, height } = sizeOf(drawing);
-  const [copy, ...above] = drawing.map((layer) => {
-    const twin = layer.cloneNode(true) as SVGSVGElement;
-    inline(layer, twin);
-    return twin;
-  }) as [SVGSVGElement, ...SVGSVGElement[]];
+  const [copy, ...above] = drawing.map(styledCopy) as [SVGSVGElement, ...SVGSVGElement[]];
   for (const layer of above) copy.append(...layer.childNodes);
   copy.setAttribute('xmlns', 'http://www.w3.org/2000/svg');
   copy.setAttribute('width', String(width));
@@ -55,7 +51,21 @@ export function standing(drawing: Drawing, ground: string): string {
   sheet.setAttribute('height', '100%');
   sheet.setAttribute('fill', plainColor(ground));
   copy.prepend(sheet);
-  return new XMLSerializer().serializeToString(copy);
+  return svgText(copy);
+}
+
+/** A copy that needs no style sheet. */
+export function styledCopy(drawing: SVGSVGElement): SVGSVGElement {
+  const copy = drawing.cloneNode(true) as SVGSVGElement;
+  inline(drawing, copy);
+  return copy;
+}
+
+/** The text of an SVG file. XML forbids most control characters, so each becomes its symbol, such as ␇. */
+export function svgText(picture: SVGSVGElement): string {
+  return new XMLSerializer()
+    .serializeToString(picture)
+    .replace(/[^\t\n\r -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu, (sign) => (sign < ' ' ? String.fromCharCode(0x2400 + sign.charCodeAt(0)) : '\uFFFD'));
 }
 
 /** Paints the drawing, and the caption below it, on a canvas, which is resized to fit. */
@@ -113,15 +123,16 @@ function inline(shown: Element, copy: Element): void {
   const isGroup = shown instanceof SVGGElement || shown instanceof SVGSVGElement;
   const isText = shown instanceof SVGTextContentElement;
   const names = isGroup ? OF_GROUPS : isText ? [...OF_SHAPES, ...OF_TEXTS] : OF_SHAPES;
-  const said = names.map((name) => {
-    const value = style.getPropertyValue(name);
-    return `${name}:${name === 'fill' || name === 'stroke' ? plainColor(value) : value}`;
-  });
-  // The transform comes from a style sheet, not from an attribute.
-  if (!shown.hasAttribute('transform') && style.transform !== 'none') {
-    said.push(`transform:${style.transform}`, `transform-origin:${style.transformOrigin}`);
+  copy.removeAttribute('style');
+  for (const name of names) copy.setAttribute(name, plainValue(name, style.getPropertyValue(name)));
+  // librsvg ignores `pathLength`, which is the unit of a timer's dashes.
+  if (shown instanceof SVGGeometryElement && shown.hasAttribute('pathLength')) {
+    const unit = shown.getTotalLength() / shown.pathLength.baseVal;
+    copy.setAttribute('stroke-dasharray', style.strokeDasharray.replace(/[\d.]+/g, (dash) => (Number(dash) * unit).toFixed(2)));
+    copy.removeAttribute('pathLength');
   }
-  copy.setAttribute('style', said.join(';'));
+  // The transform comes from a style, not from an attribute.
+  if (!shown.hasAttribute('transform') && style.transform !== 'none') copy.setAttribute('transform', style.transform);
   // Remove Lit's marker comments.
   for (const node of [...copy.childNodes]) if (node.nodeType === Node.COMMENT_NODE) node.remove();
   const copies = [...copy.children];
@@ -131,7 +142,14 @@ function inline(shown: Element, copy: Element): void {
   });
 }
 
-async function imageOf(text: string): Promise<HTMLImageElement> {
+/** A computed value in the terms of SVG 1.1. */
+function plainValue(name: string, value: string): string {
+  if (name === 'font-weight') return String(Math.round(Number(value) / 100) * 100);
+  if (name !== 'fill' && name !== 'stroke') return value.replace(/calc\(([\d.]+px)\)/g, '$1');
+  return value === 'rgba(0, 0, 0, 0)' ? 'none' : plainColor(value);
+}
+
+export async function imageOf(text: string): Promise<HTMLImageElement> {
   const url = URL.createObjectURL(new Blob([text], { type: 'image/svg+xml' }));
   try {
     const image = new Image();

@@ -243,6 +243,7 @@ export class KvraftShareMore extends Translated {
           <button data-testid="picture-svg" @click=${() => void this.#picture('svg')}>${say('picture.svg')}</button>
           <button data-testid="picture-png" @click=${() => void this.#picture('png')}>${say('picture.png')}</button>
           ${canFilm() ? this.#film() : nothing}
+          <button data-testid="print-handout" ?hidden=${this.act.step() === null} @click=${() => print()}>${say('handout')}</button>
         </div>
         <span class="said" role="status" data-testid="picture-said">${this.saved}</span>
       </section>
@@ -312,7 +313,7 @@ export class KvraftShareMore extends Translated {
   async #picture(form: 'svg' | 'png'): Promise<void> {
     await this.#made(async () => {
       const step = this.act.step();
-      if (step !== null) return [await (await import('./step-image.ts')).stepImage(step, form), form];
+      if (step !== null) return [await (await import('../slides/export/step-file.ts')).stepFile(step, form), form];
       const drawing = this.act.drawing();
       if (drawing === undefined) return undefined;
       if (form === 'svg') {

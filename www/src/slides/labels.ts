@@ -117,10 +117,11 @@ export class KvraftLabels extends Translated {
   }
 
   #placeSoon(): void {
-    if (this.labels.length > 0) this.#frame ||= requestAnimationFrame(() => this.#place());
+    if (this.labels.length > 0) this.#frame ||= requestAnimationFrame(() => this.place());
   }
 
-  #place(): void {
+  /** Places the labels now, without waiting for a frame. */
+  place(): void {
     this.#frame = 0;
     const stage = this.parentElement;
     if (stage === null || stage.offsetWidth === 0) return;

@@ -1,0 +1,37 @@
+import { expect, test } from './lab.ts';
+import { KEEP_FILES, SAVED_LINES } from './step-picture.ts';
+
+const SCENARIO = {
+  format: 1,
+  servers: 9,
+  clients: 1,
+  until: 2000,
+  steps: [
+    { at: 1000, do: 'put <k> 值&amp;' },
+    {
+      at: 2000,
+      say: 'A <b> & \u0007 日志',
+      show: { panel: ['ring', 'log', 'stores'], labels: [{ on: 'S9:2', say: '</text>' }] },
+    },
+  ],
+};
+
+test('a step is plain SVG, with any text and with the rows that scroll on the screen', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await lab.open();
+  await page.evaluate(`document.querySelector('kvraft-app').openScenario(${JSON.stringify(JSON.stringify(SCENARIO))})`);
+  await page.getByTestId('slide').waitFor();
+  await lab.ask((app) => app.pause());
+  await page.keyboard.press('PageUp');
+  await expect(page.getByTestId('label')).toBeVisible();
+  await page.evaluate(KEEP_FILES);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByTestId('picture-svg').click();
+  await expect(page.getByTestId('picture-said')).toContainText('Saved');
+  const file = await page.evaluate<string>(`saved['image/svg+xml'].text()`);
+  expect(/foreignObject|[< ]style|pathLength|okl|(var|calc|color)\(|NaN/.exec(file)?.[0]).toBeUndefined();
+  const lines = await page.evaluate<string[]>(SAVED_LINES);
+  expect(lines).toEqual(expect.arrayContaining(['A <b> & ␇ 日志', '<k>', expect.stringContaining('</text>')]));
+  for (const cell of ['值&amp;', 'no-op']) expect(lines.filter((line) => line === cell)).toHaveLength(9);
+  await expect(page.locator('kvraft-pseudo, [data-replaced]')).toHaveCount(0);
+});
