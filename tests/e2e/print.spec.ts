@@ -1,5 +1,6 @@
 import { DRAWN, frames } from './frames.ts';
 import { elected, expect, test } from './lab.ts';
+import { printed, squeezed } from './pdf.ts';
 
 for (const [name, width, height] of [
   ['a slide', 1280, 720],
@@ -62,7 +63,7 @@ test('printing while time runs gives a drawing with dark ink, timers and message
   const picture = page.locator('kvraft-ring .picture');
   await expect(picture).toHaveClass(/moving/);
   // In one call: no frame may come between the event and the check.
-  const printed = await lab.ring((ring) => {
+  const drawn = await lab.ring((ring) => {
     window.dispatchEvent(new Event('beforeprint'));
     return {
       moving: ring.renderRoot.querySelector('.picture')!.classList.contains('moving'),
@@ -70,6 +71,33 @@ test('printing while time runs gives a drawing with dark ink, timers and message
       penned: getComputedStyle(ring.renderRoot.querySelector('canvas')!).visibility,
     };
   });
-  expect(printed).toEqual({ moving: false, timer: expect.any(Number), penned: 'hidden' });
-  expect(printed.timer).toBeGreaterThan(0);
+  expect(drawn).toEqual({ moving: false, timer: expect.any(Number), penned: 'hidden' });
+  expect(drawn.timer).toBeGreaterThan(0);
+});
+
+test('the PDF of a scenario has each step with its caption, labels and servers', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8&caption=7&lang=en');
+  await page.waitForLoadState('networkidle');
+  const moment = () => lab.ask((app) => [app.time, app.hash, location.search]);
+  const before = await moment();
+  const steps = (await printed(page)).split(/·\d+of11/).slice(1);
+  expect(steps).toHaveLength(11);
+  await frames(page, DRAWN);
+  expect(await moment()).toEqual(before);
+  for (const [i, step] of steps.entries()) {
+    await page.getByTestId('slide-step').fill(String(i + 1));
+    await frames(page, DRAWN);
+    const words = page.locator('[data-testid=told] p, [data-testid=label] :is(b, small)');
+    for (const text of await words.allTextContents()) expect(step).toContain(squeezed(text));
+    expect(step).toMatch(/S1term.*S2term.*S3term.*S4term.*S5term/);
+  }
+});
+
+test('Share prints all steps', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8&caption=7&lang=en');
+  await page.evaluate(() => void (window.print = () => void dispatchEvent(new Event('beforeprint'))));
+  await page.getByRole('button', { name: 'Share' }).click();
+  await expect(page.getByTestId('print-handout')).toHaveText('Print all steps');
+  await page.getByTestId('print-handout').click();
+  await expect(page.locator('.handout figure')).toHaveCount(11);
 });

@@ -20,7 +20,6 @@ export const printStyles = css`
     header,
     kvraft-headline,
     .notice,
-    .drop,
     .scene > :not(.picture),
     .past,
     .corner,

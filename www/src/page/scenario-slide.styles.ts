@@ -174,7 +174,14 @@ export const scenarioSlideStyles = css`
       min-height: 3rem;
     }
   }
+  /* Only until the code of the handout has arrived. */
   @media print {
+    .slide {
+      margin: 0;
+    }
+    .slide kvraft-headline {
+      display: block !important;
+    }
     .slide .ways {
       display: none;
     }

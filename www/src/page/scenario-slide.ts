@@ -40,6 +40,8 @@ export class ScenarioSlide {
     this.#layout = layout;
     const { styleSheet } = scenarioSlideStyles;
     if (styleSheet !== undefined) page.shadowRoot?.adoptedStyleSheets.push(styleSheet);
+    // The page has a note for a part that cannot be fetched.
+    import('./handout.ts').then(({ printAsHandout }) => printAsHandout(page, this.#lab)).catch(() => undefined);
   }
 
   /** Call it with each update of the texts, and after the page has rendered. */
