@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { DRAWN, frames, framesRequested } from '../e2e/frames.ts';
 import { screenshot } from '../e2e/screenshot.ts';
-import { FIGURE, expect, heardBy, test } from './notes.ts';
+import { FIGURE, expect, heardBy, keepBusy, test } from './notes.ts';
 
 const PLAIN = 'plain/course/week-3/index.html';
 const from = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
@@ -97,6 +97,7 @@ test('it opens at a moment, and plays until another one', async ({ notes, page }
 });
 
 test('while it stands it asks for no frames', async ({ notes, page }) => {
+  await keepBusy(page);
   await notes.open(PLAIN);
   await notes.ready();
   await notes.ask((figure) => figure.seek(9000));
@@ -105,6 +106,7 @@ test('while it stands it asks for no frames', async ({ notes, page }) => {
 });
 
 test('an eager one is ready before it is near; a language of its own is heeded', async ({ notes, page }) => {
+  await keepBusy(page);
   await notes.open('many/index.html');
   await page.evaluate(() => {
     document
@@ -366,7 +368,7 @@ test('on paper there is the figure and nothing to press', async ({ notes, page }
   await page.emulateMedia({ media: 'print' });
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   const figure = page.locator(FIGURE);
-  await expect(figure.locator('kvraft-ring')).toBeVisible();
+  await expect(figure.locator('.printed')).toBeVisible();
   await expect(figure.locator('kvraft-transport')).toBeHidden();
   for (const name of ['open', 'try', 'next-caption', 'log-follow']) await expect(figure.getByTestId(name)).toBeHidden();
   await expect(figure.locator('.moment')).toContainText('9 000 ms');
@@ -395,7 +397,8 @@ test('a named session outlives a reload, one without a name does not', async ({ 
   expect(await notes.ask((figure) => [figure.time, figure.state?.hash], '#own')).toEqual([1800, hash]);
 });
 
-test('ten figures cost nothing until they are seen, and share one core', async ({ notes, page }) => {
+test('ten figures cost nothing until they are seen or the page is idle, and share one core', async ({ notes, page }) => {
+  await keepBusy(page);
   await page.addInitScript(() => {
     const compiled: string[] = [];
     Object.assign(globalThis, { compiled });
@@ -429,6 +432,7 @@ test('ten figures cost nothing until they are seen, and share one core', async (
 });
 
 test('out of sight time stands, and no frame is asked for', async ({ notes, page }) => {
+  await keepBusy(page);
   await notes.open('many/index.html');
   await page.locator('#f1').scrollIntoViewIfNeeded();
   await notes.ready('#f1');
@@ -443,6 +447,7 @@ test('out of sight time stands, and no frame is asked for', async ({ notes, page
 });
 
 test('a figure that keeps the focus out of sight plays only when it is seen again', async ({ notes, page }) => {
+  await keepBusy(page);
   await notes.open('many/index.html');
   await page.locator('#f1').scrollIntoViewIfNeeded();
   await page.locator('#f1').getByRole('button', { name: 'Pause' }).click();
@@ -456,6 +461,7 @@ test('a figure that keeps the focus out of sight plays only when it is seen agai
 });
 
 test('on a slide it loads when the slide is shown, stands when it is left, and Space in it is its own', async ({ notes, page }) => {
+  await keepBusy(page);
   await notes.open('slides/index.html');
   await page.evaluate(() => customElements.whenDefined('kvraft-lab'));
   await frames(page);

@@ -54,5 +54,10 @@ export function heardBy(page: Page, what: 'errors' | 'policy'): Promise<readonly
   return page.evaluate((name) => (globalThis as unknown as { heard: Record<string, string[]> }).heard[name] ?? [], what);
 }
 
+/** The page is never idle, so a figure loads only when it comes near the window. */
+export async function keepBusy(page: Page): Promise<void> {
+  await page.addInitScript(() => void (window.requestIdleCallback = () => 0));
+}
+
 export { expect };
 export type { Page };

@@ -1,7 +1,7 @@
 /**
  * `<kvraft-lab>`: a figure in other people's pages. This part is small: it reserves the place, and fetches the rest
- * when the figure comes near the window. It never throws an error at the page around it; errors are shown inside and
- * reported by `kvraft-error`.
+ * when the figure comes near the window or the page is idle. It never throws an error at the page around it; errors
+ * are shown inside and reported by `kvraft-error`.
  */
 import type { Language } from '../i18n/translate.ts';
 import { shellStyles } from './element.styles.ts';
@@ -21,6 +21,7 @@ import type { Figure, FigureParts } from './figure.ts';
 import { heightOf } from './reserved-height.ts';
 import { languageOf, schemeOf } from './host-language-and-theme.ts';
 import { codeOf, say, tell, type Failure } from './failure-texts.ts';
+import { whenIdle } from './idle-queue.ts';
 import { roomInSlide } from './slide-room.ts';
 import { Watch, type Sight } from './visibility.ts';
 import { ATTRIBUTES, RUN_ATTRIBUTES, readAttributes, type AttributeName, type FigureOptions } from './attributes.ts';
@@ -304,9 +305,15 @@ export class KvraftLab extends Base implements KvraftApi {
     this.#dress();
     if (near) this.#fitSlide();
     if (near) void this.#load();
+    else if (this.#loading === undefined) whenIdle(this.#loadForPrint);
     if (seen) this.#figure?.resume();
     else this.#figure?.suspend();
   }
+
+  /** A figure without a box, as in a folded section, is not printed. */
+  readonly #loadForPrint = (): void => {
+    if (this.checkVisibility?.()) void this.#load();
+  };
 
   /** Without a `height`, the figure is no higher than the rest of its slide. */
   #fitSlide(): void {

@@ -329,15 +329,51 @@ export const embedStyles = css`
       --target: 40px;
     }
   }
+  /* The stage while its picture for paper is drawn. */
+  .stage.pictured {
+    flex: none;
+  }
+  .stage.pictured .views {
+    flex-basis: auto;
+    grid-template-rows: none;
+    container: none;
+  }
+  .stage.pictured.alone .views {
+    flex-basis: 0;
+  }
+  .pictured .panel.added {
+    height: auto;
+  }
+  .printed,
+  .pictured :is(.form, .spacetime, .history, .console) {
+    display: none;
+  }
   @media print {
+    .printed {
+      display: block;
+    }
+    .printed > svg {
+      display: block;
+      width: 100%;
+      height: auto;
+      max-height: 200mm;
+    }
+    .printed + .stage :is(kvraft-labels, .panel:not(.console)) {
+      display: none;
+    }
+    /* A grid would cut off a figure that is higher than a sheet. */
+    .root,
+    .face {
+      display: block !important;
+    }
+    .title {
+      white-space: normal;
+    }
     .root {
       --surface: #fff;
       block-size: auto !important;
       print-color-adjust: exact;
       -webkit-print-color-adjust: exact;
-    }
-    .face {
-      min-height: 380px;
     }
     .says {
       height: auto;

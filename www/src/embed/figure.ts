@@ -26,6 +26,7 @@ import type { Failure } from './failure-texts.ts';
 import { eventsOf } from './figure-events.ts';
 import { FigureView } from './figure-view.ts';
 import { embedStyles } from './figure.styles.ts';
+import { addPrintedPicture, removePrintedPicture } from './printed-picture.ts';
 import { failureOf, readScenario, readSource, type ScenarioParts } from './scenario-source.ts';
 
 /** The parts of a figure besides its scripts. */
@@ -91,6 +92,7 @@ export class Figure {
       root.addEventListener(type, (event) => isTyping(event) && event.stopPropagation(), { signal });
     }
     window.addEventListener('beforeprint', () => this.#print(), { signal });
+    window.addEventListener('afterprint', () => removePrintedPicture(root), { signal });
     window.addEventListener('pagehide', () => this.#keep(), { signal });
   }
 
@@ -334,6 +336,7 @@ export class Figure {
     if (!this.#running) return;
     this.#lab.playback.pause();
     this.#view.renderNow();
+    addPrintedPicture(this.#place.root, this.#lab.playback);
   }
 
   /** Stores the run for the next visit to this page. */
