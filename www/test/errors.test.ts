@@ -194,7 +194,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'contradiction': [
     scenario({ servers: 3, members: 5 }),
     scenario({ config: { election_timeout: 0 } }),
-    scenario({ logs: { S1: { entries: [2, 1] } } }),
+    scenario({ logs: { S1: { entries: [0, 1] } } }),
     scenario({ logs: { S1: { entries: [2], term: 1 } } }),
     scenario({ steps: [{ after: 3, do: 'heal' }] }),
   ],

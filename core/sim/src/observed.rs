@@ -19,7 +19,8 @@ pub struct Observed {
 impl Observed {
     /// Creates a world at tick 0.
     pub fn new(setup: Setup) -> Self {
-        Self { world: World::new(setup), checker: Checker::new() }
+        let world = World::new(setup);
+        Self { checker: Checker::of(&world), world }
     }
 
     /// The world.

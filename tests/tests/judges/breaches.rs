@@ -103,6 +103,11 @@ fn breaches(n: u32) -> Vec<Breach> {
             before: (term(2), index(3), index(4)),
             now: (term(5), index(6), index(7)),
         },
+        Breach::StateWentBack {
+            server: server(1),
+            before: (term(5), index(3), LogIndex(u64::MAX)),
+            now: (term(2), index(4), LogIndex(u64::MAX)),
+        },
         Breach::NextNotBehindMatch {
             leader: server(1),
             server: server(2),

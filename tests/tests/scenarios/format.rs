@@ -303,8 +303,8 @@ fn errors_name_the_place_and_what_was_expected() {
             "config.election_timeout: Expected [least, greatest], both whole numbers up to 3600000, the smaller first, found [300,150].",
         ),
         (
-            r#"{"format":1,"logs":{"S1":{"entries":[2,1]}}}"#,
-            "logs.S1.entries: The terms of a log begin with 1 or more and never decrease.",
+            r#"{"format":1,"logs":{"S1":{"entries":[0,1]}}}"#,
+            "logs.S1.entries: The terms of a log begin with 1.",
         ),
         (
             r#"{"format":1,"logs":{"S1":{"term":1,"entries":[2]}}}"#,

@@ -6,5 +6,7 @@ mod earlier_names;
 mod errors;
 mod format;
 mod gallery;
+mod given_logs;
 mod links;
 mod pictures;
+mod typed_logs;

@@ -27,11 +27,25 @@ fn a_picture_stays_with_its_caption_in_files_links_and_exports() {
 
 #[test]
 fn a_wrong_picture_is_refused_with_its_place() {
-    for name in ["S4", "C2", "C1:1", "S1:0", "S1:3-2", "S1:", "leader"] {
+    for name in ["C1:1", "S1:0", "S1:3-2", "S1:", "leader"] {
         let error = with_steps(&json!([{ "say": "x", "show": { "subject": [name] } }]));
         assert!(error.is_err_and(|it| it.contains("steps[0].show.subject[0]")), "{name}");
     }
     let error = with_steps(&json!([{ "say": "x", "show": { "panel": "servers" } }]));
     assert!(error.is_err_and(|it| it.contains("`server`")));
     assert!(with_steps(&json!([{ "show": {} }])).is_err_and(|it| it.contains("needs `say`")));
+}
+
+#[test]
+fn a_label_on_something_that_does_not_exist_is_only_reported() {
+    let labels =
+        ["S3", "S4", "C1", "C2", "S1:1", "S1:1-2"].map(|on| json!({ "on": on, "say": "here" }));
+    let steps = json!([
+        { "do": "timeout 1", "say": "Too early.", "show": { "subject": "S1:1" } },
+        { "at": 90, "say": "S1 leads.", "show": { "labels": labels } },
+    ]);
+    let mut session = Session::play(with_steps(&steps).expect("it opens").into());
+    session.advance(100, u64::MAX);
+    let missing = [(0, "S1:1"), (1, "S4"), (1, "C2"), (1, "S1:1-2")];
+    assert_eq!(session.missing_things(), missing.map(|(step, name)| (step, name.to_owned())));
 }

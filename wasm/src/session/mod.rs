@@ -6,6 +6,7 @@ pub mod console;
 pub mod document;
 pub mod event;
 pub(crate) mod event_kind;
+mod figures;
 pub(crate) mod frame;
 pub mod history;
 pub mod life;

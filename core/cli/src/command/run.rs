@@ -191,6 +191,7 @@ pub fn play(scenario: Scenario, until: u64, shown: Shown) -> ExitCode {
             "troubles": troubles.collect::<Vec<Value>>(),
             "violations": violations.collect::<Vec<Value>>(),
             "untaken": untaken(&session, &scenario),
+            "warnings": missing_things(&session),
         });
         say(&value.to_string());
     } else {
@@ -202,7 +203,7 @@ pub fn play(scenario: Scenario, until: u64, shown: Shown) -> ExitCode {
         for one in violations {
             say(&one.to_string());
         }
-        for one in untaken(&session, &scenario) {
+        for one in [untaken(&session, &scenario), missing_things(&session)].concat() {
             say(&one);
         }
         let (now, events) = (session.world().now(), session.event_count());
@@ -277,6 +278,19 @@ fn untaken(session: &Session, scenario: &Scenario) -> Vec<String> {
         _ => Some(format!("steps[{}] to steps[{last}] never came: they wait for it", next + 1)),
     };
     [format!("steps[{next}] {why}")].into_iter().chain(behind).collect()
+}
+
+/// The labels and subjects that name something that does not exist.
+fn missing_things(played: &Session) -> Vec<String> {
+    let has_pictures = |it: &&Arc<Scenario>| it.steps.iter().any(|step| step.show().is_some());
+    let Some(scenario) = played.scenario().filter(has_pictures) else { return Vec::new() };
+    // The search moves in time, so it has a session of its own.
+    let mut session = Session::play(scenario.clone());
+    session.advance(played.world().now().0, u64::MAX);
+    let warning = |(step, name)| {
+        format!("warning: steps[{step}].show names {name}, which does not exist then")
+    };
+    session.missing_things().into_iter().map(warning).collect()
 }
 
 /// Prints every event up to a tick, as a line or as an object.

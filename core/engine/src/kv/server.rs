@@ -97,6 +97,14 @@ impl KvServer {
         }
     }
 
+    /// Before the first step: it knows of this commit, and perhaps leads its term.
+    #[doc(hidden)]
+    pub fn assume(&mut self, commit: LogIndex, is_leader: bool, effects: &mut impl KvSink) {
+        let service = &mut self.service;
+        self.raft.assume(commit, is_leader, &mut Relay { service, proposed: None, effects });
+        self.led = is_leader.then(|| self.raft.current_term());
+    }
+
     /// Lets time pass if that has no effects. Otherwise does nothing and returns false.
     #[inline]
     #[doc(hidden)]

@@ -300,16 +300,24 @@ impl<C: Clone> Server<C> {
         if !switches::starts_with_whole_log(self.bugs) {
             self.truncate_from(self.commit_index.next(), effects);
         }
+        self.take_lead(Leader::default());
+        self.append_first_entry(effects);
+        self.send_heartbeats(effects);
+    }
+
+    pub(super) fn take_lead(&mut self, leader: Leader) {
         let last = self.log.last_index();
         let progress = self.peers().into_iter().map(|peer| Progress::new(peer, last)).collect();
-        self.role = Role::Leader(Leader { progress, ..Leader::default() });
-        // Once the no-op is committed, so is everything before it (paper §8, §5.4.2). It is also
-        // the first heartbeat.
+        self.role = Role::Leader(Leader { progress, ..leader });
+    }
+
+    /// Once the no-op is committed, so is everything before it (paper §8, §5.4.2). It is also the
+    /// first heartbeat.
+    pub(super) fn append_first_entry(&mut self, effects: &mut impl Sink<C>) {
         if switches::begins_with_noop(self.bugs) {
-            self.append_own(Payload::Noop, effects);
-            effects.reason(|| Reason::NoOp { index: last.next() });
+            let EntryId { index, .. } = self.append_own(Payload::Noop, effects);
+            effects.reason(|| Reason::NoOp { index });
         }
-        self.send_heartbeats(effects);
     }
 
     fn peers(&self) -> Vec<NodeId> {

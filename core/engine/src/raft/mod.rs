@@ -189,6 +189,8 @@ mod durability;
 
 mod operations;
 
+mod exercises;
+
 mod getters;
 
 mod quiet;

@@ -120,7 +120,7 @@ impl<C: Clone> Server<C> {
 impl<C: Clone> Server<C> {
     /// Marks the entries up to `index` as committed, and hands new ones to the state machine in
     /// order.
-    fn commit_up_to(&mut self, index: LogIndex, effects: &mut impl Sink<C>) {
+    pub(super) fn commit_up_to(&mut self, index: LogIndex, effects: &mut impl Sink<C>) {
         let from = self.commit_index;
         self.commit_index = index;
         effects.event(Event::Committed { from, to: index });

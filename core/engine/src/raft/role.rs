@@ -62,6 +62,8 @@ pub struct Leader {
     /// Whether it has asked another server to start an election. No voter will refuse that server,
     /// so this leader can no longer rely on its lease.
     pub(super) gave_up_lease: bool,
+    /// Whether it was made the leader of an exercise, and has sent no heartbeat yet.
+    pub(super) owes_noop: bool,
 }
 
 /// The number of rounds whose start a leader remembers. Acknowledgements of older rounds cannot

@@ -338,6 +338,7 @@ impl<C: Clone> Server<C> {
         if elapsed < self.timer {
             self.timer -= elapsed;
         } else if self.is_leader() {
+            self.append_owed_noop(effects);
             self.heartbeat_and_serve_reads(effects);
         } else {
             self.time_out(effects);

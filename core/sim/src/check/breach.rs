@@ -203,7 +203,19 @@ pub enum Breach {
     },
 }
 
+/// `Breach` cannot gain a variant. So `StateWentBack` with this applied index, which no server has, is a
+/// given log whose terms decrease. Its other numbers are the terms and the indexes of two entries.
+pub(super) const IN_LOG: LogIndex = LogIndex(u64::MAX);
+
 impl Breach {
+    pub(super) fn falling_terms(server: NodeId, before: EntryId, entry: EntryId) -> Self {
+        Self::StateWentBack {
+            server,
+            before: (before.term, before.index, IN_LOG),
+            now: (entry.term, entry.index, IN_LOG),
+        }
+    }
+
     /// The property that is violated.
     pub fn property(&self) -> Property {
         match self {

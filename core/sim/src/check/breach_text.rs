@@ -1,6 +1,6 @@
 //! The texts for violations: a code, and an English sentence with its facts.
 
-use super::breach::Breach;
+use super::breach::{Breach, IN_LOG};
 use kvraft_engine::kv::{self, Text};
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
@@ -169,6 +169,7 @@ impl Breach {
             | Self::CommittedDifferent { id, .. }
             | Self::MatchUntrue { last: id, .. }
             | Self::HopelessPreVote { candidates: id, .. } => (Some(id.index), Some(id.term)),
+            Self::StateWentBack { now: (term, index, IN_LOG), .. } => (Some(index), Some(term)),
             Self::LeaderRemoved { from: index, .. }
             | Self::CommittedRemoved { from: index, .. }
             | Self::StoresDiffer { index, .. }
@@ -284,6 +285,11 @@ impl Breach {
                 "state-disordered",
                 "{server}: snapshot up to {base}, applied {applied}, committed {committed}, last entry {last}: out of order.",
                 &[server, base, applied, committed, last],
+            ),
+            Self::StateWentBack { server, before, now: (term, index, IN_LOG) } => (
+                "terms-decrease",
+                "{server} has entry {index} of term {term} after an entry of term {before}. The terms of a log never decrease.",
+                &[server, index, term, &before.0],
             ),
             Self::StateWentBack { server, before, now } => (
                 "state-went-back",

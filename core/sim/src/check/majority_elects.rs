@@ -46,7 +46,7 @@ impl MajorityElects {
         }
     }
 
-    fn vote(&mut self, term: Term, candidate: NodeId, voter: NodeId) {
+    pub(super) fn vote(&mut self, term: Term, candidate: NodeId, voter: NodeId) {
         let terms = Arc::make_mut(&mut self.votes).get_or_default(candidate);
         let voters = terms.get_or_default(term);
         if !voters.contains(&voter) {

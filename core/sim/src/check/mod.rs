@@ -83,6 +83,8 @@ mod session_table;
 
 mod fresh_reads;
 
+mod start;
+
 mod calm;
 
 mod leader_elected;
@@ -165,6 +167,31 @@ impl Checker {
     /// start.
     pub fn new() -> Self {
         Self::default()
+    }
+
+    /// The same for a world that has not taken a step. They also check the logs that it begins with.
+    pub fn of(world: &World) -> Self {
+        let mut checker = Self::new();
+        let Self { log_matching, one_vote, majority_elects, report, .. } = &mut checker;
+        for node in
+            world.nodes().iter().filter(|node| world.setup().disks.get(&node.id()).is_some())
+        {
+            let (server, raft, memory) = (node.id(), node.raft(), world.setup().memory(node.id()));
+            let appended =
+                raft::Event::Appended { prev: raft.log().base(), last: raft.log().last() };
+            log_matching.observe(world, server, &appended, report);
+            start::terms(node, report);
+            start::commit(world, node, memory.commit, report);
+            if let Some(candidate) = raft.voted_for() {
+                one_vote.vote(server, raft.current_term(), candidate, report);
+            }
+            if memory.is_leader {
+                for voter in start::leader(world, node, report) {
+                    majority_elects.vote(raft.current_term(), server, voter);
+                }
+            }
+        }
+        checker
     }
 
     /// What they have found so far.

@@ -33,7 +33,13 @@ impl OneVote {
         }
     }
 
-    fn vote(&mut self, server: NodeId, term: Term, candidate: NodeId, report: &mut Report) {
+    pub(super) fn vote(
+        &mut self,
+        server: NodeId,
+        term: Term,
+        candidate: NodeId,
+        report: &mut Report,
+    ) {
         report.checked(Property::OneVote);
         let (known, first) = *self.votes.get(&server).unwrap_or(&(Term(0), candidate));
         if term == known && candidate != first {

@@ -102,6 +102,11 @@ impl Script {
         (self.next < self.scenario.steps.len()).then_some(self.next)
     }
 
+    /// When that step is due; none while it waits for its condition.
+    pub fn step_due(&self) -> Option<Tick> {
+        self.due
+    }
+
     /// The next tick at which a step must be done or an expectation judged. The second value says
     /// after how many of the things due at that tick; none means after all of them.
     pub fn due(&self) -> Option<(Tick, Option<u64>)> {

@@ -16,6 +16,9 @@ mod past;
 
 mod reader;
 
+#[cfg(feature = "json")]
+mod labels;
+
 mod life;
 
 mod explain;
@@ -360,6 +363,12 @@ impl Session {
     /// Its next step; none after the last one, and without a scenario.
     pub fn next_step(&self) -> Option<usize> {
         self.run.script.as_ref().and_then(Script::next_step)
+    }
+
+    /// When that step is due; none while it waits for its condition.
+    #[doc(hidden)]
+    pub fn next_step_due(&self) -> Option<Tick> {
+        self.run.script.as_ref()?.step_due()
     }
 
     /// What its narrator has said so far.

@@ -74,8 +74,8 @@ enum Next {
 impl Run {
     pub fn new(world: World, script: Option<Script>) -> Self {
         Self {
+            checker: Checker::of(&world),
             world,
-            checker: Checker::new(),
             script,
             done: 0,
             taken: 0,

@@ -7,6 +7,7 @@ use super::event::Event;
 use super::message::Packet;
 use super::node::{Node, Status};
 use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
+use super::setup::Memory;
 use super::world::{Due, World};
 use kvraft_engine::kv::{KvInput, KvServer};
 use kvraft_engine::raft::{self, Input};
@@ -96,6 +97,37 @@ impl World {
         if let Some(decisions) = &mut self.decisions {
             decisions.begin_input(&input);
         }
+        self.drive(
+            at,
+            elapsed,
+            #[inline(always)]
+            |server, driver| server.step(input, driver),
+        );
+    }
+
+    /// An action that came first may have crashed the server, or have begun another term.
+    #[cold]
+    pub(super) fn load_memory(&mut self, at: usize) {
+        let node = &self.nodes[at];
+        let Memory { commit, is_leader } = self.setup.memory(node.id);
+        let term = self.setup.disks.get(&node.id).map(|disk| disk.current_term);
+        if node.incarnation == 0
+            && node.status != Status::Crashed
+            && term == Some(node.raft().current_term())
+        {
+            self.drive(at, 0, |server, driver| server.assume(commit, is_leader, driver));
+            self.set_alarm(at);
+        }
+    }
+
+    /// Carries out the effects of `step`.
+    #[inline(always)]
+    fn drive(
+        &mut self,
+        at: usize,
+        elapsed: u64,
+        step: impl FnOnce(&mut KvServer, &mut Driver<'_>),
+    ) {
         // The nodes are set aside, so that the effects can change the rest of the world.
         let mut nodes = std::mem::take(&mut self.nodes);
         let Node { id, server, disk, outbox, skipped, effects_until_crash, timer_started, .. } =
@@ -110,7 +142,7 @@ impl World {
             effects_until_crash,
             has_crashed: false,
         };
-        server.step(input, &mut driver);
+        step(server, &mut driver);
         let (has_crashed, wants_sync) = (driver.has_crashed, disk.wants_sync());
         if server.raft().timer() != ticked {
             *timer_started = self.now;

@@ -4,7 +4,7 @@ use super::link::Link;
 use kvraft_engine::kv::{ClerkConfig, KvConfig, Op};
 use kvraft_engine::raft::{self, BugSet, Config, Membership};
 use kvraft_engine::sorted::SortedMap;
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{LogIndex, NodeId};
 
 /// Maximum number of servers in a world.
 pub const SERVERS_MAX: u32 = 31;
@@ -33,7 +33,8 @@ pub struct Setup {
     pub clerk: ClerkConfig,
     /// How all links behave at first.
     pub link: Link,
-    /// The initial content of disks that are not empty at the start.
+    /// The initial content of disks that are not empty at the start. If a scenario file gives a leader
+    /// or a commit index, that is here too, under an id that no server has.
     pub disks: SortedMap<NodeId, raft::Durable<Op>>,
     /// Minimum and maximum duration of a disk's sync at first, in ticks. If both are 0, writes are
     /// durable immediately.
@@ -42,7 +43,36 @@ pub struct Setup {
     pub bugs: BugSet,
 }
 
+/// What a server has in its memory at the start.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Memory {
+    pub commit: LogIndex,
+    pub is_leader: bool,
+}
+
 impl Setup {
+    /// `Setup` is released and cannot gain a field, so a memory is kept as the disk of this id.
+    fn memory_id(server: NodeId) -> NodeId {
+        NodeId(u32::MAX - server.0)
+    }
+
+    pub(crate) fn memory(&self, server: NodeId) -> Memory {
+        self.disks.get(&Self::memory_id(server)).map_or_else(Memory::default, |kept| Memory {
+            commit: LogIndex(kept.current_term.0),
+            is_leader: kept.voted_for.is_some(),
+        })
+    }
+
+    #[cfg(feature = "json")]
+    pub(crate) fn set_memory(&mut self, server: NodeId, memory: Memory) {
+        if memory != Memory::default() {
+            let (current_term, voted_for) =
+                (kvraft_engine::types::Term(memory.commit.0), memory.is_leader.then_some(server));
+            let kept = raft::Durable { current_term, voted_for, ..raft::Durable::default() };
+            self.disks.insert(Self::memory_id(server), kept);
+        }
+    }
+
     /// The members of the new cluster.
     pub(crate) fn founders(&self) -> Membership {
         Membership::new((1..=self.members.unwrap_or(self.servers)).map(NodeId))

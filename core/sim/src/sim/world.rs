@@ -11,7 +11,7 @@ use super::message::{InFlight, MessageId};
 use super::network::{Network, client_position, position};
 use super::node::{Node, Status};
 use super::options::Options;
-use super::setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
+use super::setup::{CLIENTS_MAX, Memory, SERVERS_MAX, Setup};
 use kvraft_engine::kv::{Clerk, ClerkEffect};
 use kvraft_engine::raft::{BugSet, ChangeRefused};
 use kvraft_engine::rng::Rng;
@@ -39,6 +39,8 @@ pub(super) enum Due {
     Snapshot(usize),
     /// A round of `compact auto` ends.
     RoundEnd,
+    /// The server at this position takes its given commit index and role.
+    Memory(usize),
 }
 
 /// The state of the rounds of `compact auto`.
@@ -182,6 +184,9 @@ impl World {
             skipped: Vec::new(),
         });
         self.set_alarm(position(id));
+        if self.setup.memory(id) != Memory::default() {
+            self.schedule(Tick(0), Due::Memory(position(id)));
+        }
     }
 
     /// Executes the next thing that is due. Returns false if nothing is scheduled.
@@ -195,6 +200,7 @@ impl World {
             Due::Inbox { server, incarnation } => self.read_inbox(server, incarnation),
             Due::Client(client) => self.look_at_client(client),
             Due::Snapshot(server) => self.take_snapshot(server),
+            Due::Memory(server) => self.load_memory(server),
             Due::RoundEnd => self.compaction.has_round_ended = true,
         }
         true

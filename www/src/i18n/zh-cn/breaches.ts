@@ -26,6 +26,7 @@ export const breaches: ErrorTexts['sentences'] = {
   'committed-removed': '{server} 删除了 {from} 到 {last} 的条目，它知道直到 {committed} 都已提交。',
   'committed-different': '{server} 认为已提交的是 {entry}，{first} 认为是 {other}。',
   'state-disordered': '{server}：快照到 {base}，应用到 {applied}，提交到 {committed}，最后一个条目 {last}：顺序错乱。',
+  'terms-decrease': '{server} 的条目 {index} 属于任期 {term}，却排在任期 {before} 的条目之后。日志中的任期从不减小。',
   'state-went-back':
     '{server} 从任期 {oldterm}、提交 {oldcommitted}、应用 {oldapplied} 倒退到任期 {term}、提交 {committed}、应用 {applied}。',
   'next-not-behind-match': '{leader} 下一个要向 {server} 发送 {next}，而对方已有直到 {match} 的全部条目。',

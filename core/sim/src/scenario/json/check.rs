@@ -48,7 +48,8 @@ pub(super) fn check(
         }
         Shape::Client => numbered(value, 'C').is_some_and(|id| id <= limits.clients),
         Shape::End => is_end(value, limits),
-        Shape::Subject => is_subject(value, limits),
+        // A label on something that does not exist is only warned of.
+        Shape::Subject => is_subject(value, Limits { servers: u32::MAX, clients: u32::MAX }),
         Shape::Line => return check_line(value, path),
         Shape::Texts => match value.as_object() {
             Some(texts) => match texts.keys().find(|tag| !is_language(tag)) {

@@ -58,7 +58,16 @@ pub(super) static SCENARIO: Shape = Shape::Record(&[
     field("clerk", &CLERK, "The Clerks' patience."),
     field("network", &NETWORK, "How all links are at first; steps can change single ones."),
     field("disks", &DISKS, "How all disks are at first."),
-    field("logs", &Shape::PerServer(&LOG), "What servers find on their disks at the start."),
+    field(
+        "logs",
+        &LOGS,
+        "The logs at the start: by server, or as a text such as `S1: 5 6 7; S2: 5 8`.",
+    ),
+    field(
+        "first_index",
+        &FIRST_INDEX,
+        "The index at which `logs` begin; a snapshot has the earlier entries.",
+    ),
     field("bugs", &Shape::Many(&Shape::Word(bugs)), "The servers' bugs."),
     field("steps", &Shape::Many(&STEP), "What is done, one after the other."),
     field("rules", &Shape::Many(&RULE), "What is done whenever something comes true."),
@@ -185,10 +194,16 @@ static DELAY: Shape = Shape::Range { max: DELAY_MAX };
 static DISKS: Shape =
     Shape::Record(&[field("sync", &DELAY, "Ticks (ms) a sync takes: least and greatest.")]);
 
+pub(super) const FIRST_INDEX_MAX: u64 = 100_000;
+static FIRST_INDEX: Shape = Shape::Integer { min: 1, max: FIRST_INDEX_MAX };
+static LOGS: Shape =
+    Shape::Either(&VALUE, &Shape::PerServer(&Shape::Either(&Shape::Many(&ENTRY), &LOG)));
 static LOG: Shape = Shape::Record(&[
     field("term", &TERM, "currentTerm; the last entry's if absent."),
     field("voted_for", &Shape::OrNull(&Shape::Server), "votedFor in that term."),
-    field("entries", &Shape::Many(&ENTRY), "The entries from index 1 on."),
+    field("entries", &Shape::Many(&ENTRY), "The entries from the first index on."),
+    field("leader", &Shape::Switch, "Whether it leads its term at the start."),
+    field("commit", &COUNT, "Its commitIndex at the start."),
 ]);
 static ENTRY: Shape = Shape::Either(&TERM, &PUT_ENTRY);
 static PUT_ENTRY: Shape = Shape::Record(&[
@@ -219,6 +234,11 @@ static SHOW: Shape = Shape::Record(&[
     field("panel", &Shape::OneOrMany(&Shape::Word(panels)), "The panels that are shown."),
     field("subject", &Shape::OneOrMany(&Shape::Subject), "What is highlighted."),
     field("labels", &Shape::Many(&LABEL), "Short texts beside the things that they are about."),
+    field(
+        "violations",
+        &Shape::Switch,
+        "Whether violations in the given logs are marked; true if absent.",
+    ),
 ]);
 static LABEL: Shape = Shape::Record(&[
     required("on", &Shape::Subject, "The thing."),

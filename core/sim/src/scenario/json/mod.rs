@@ -26,6 +26,10 @@ mod schema;
 
 mod shape;
 
+mod typed_row;
+
+mod typed_logs;
+
 mod write;
 
 pub use error::{FormatError, Problem};
@@ -72,5 +76,5 @@ pub fn schema() -> Value {
 #[doc(hidden)]
 pub const VOCABULARY: Vocabulary = Vocabulary {
     codes: &[error::CODES, link::CODES],
-    words: &[challenge::WORDS, check::WORDS, read::WORDS],
+    words: &[challenge::WORDS, check::WORDS, read::WORDS, typed_row::WORDS],
 };

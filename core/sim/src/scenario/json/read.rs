@@ -8,11 +8,11 @@ use crate::console;
 use crate::scenario::{
     Condition, Deadline, Expectation, MESSAGES, RoleName, Rule, Scenario, Step, Texts, Trigger,
 };
-use crate::sim::{self, Address, Setup, World};
-use kvraft_engine::kv::{Command, Op, Request};
-use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload};
+use crate::sim::{self, Address, Memory, Setup, World};
+use kvraft_engine::kv::{self, Command, Op, Request};
+use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload, Snapshot};
 use kvraft_engine::sentence::{Word, listed};
-use kvraft_engine::types::{ClientId, LogIndex, NodeId, RequestNumber, Term, Tick};
+use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use serde_json::Value;
 use std::sync::Arc;
 
@@ -31,8 +31,8 @@ listed!(
         "no-election-timeout",
         "An election timeout of 0 would leave no time for anything else.",
     );
-    const TERMS_OF_LOG: &Word =
-        &Word::new("terms-of-log", "The terms of a log begin with 1 or more and never decrease.");
+    const TERMS_OF_LOG: &Word = &Word::new("terms-of-log", "The terms of a log begin with 1.");
+    const COMMIT_BEYOND_LOG: &Word = &Word::new("commit-beyond-log", "The log has no such index.");
     const TERM_OF_SERVER: &Word = &Word::new(
         "term-of-server",
         "A server's term cannot be smaller than that of its last entry.",
@@ -77,6 +77,8 @@ pub(super) fn read_value(file: &Value) -> Result<Scenario, FormatError> {
     {
         return Err(FormatError::new("format", Problem::OtherVersion { found }));
     }
+    let expanded = super::typed_logs::expanded(file)?;
+    let file = expanded.as_ref().unwrap_or(file);
     check::check(file, &super::format::SCENARIO, "", limits(file))?;
     let scenario = scenario(file)?;
     rehearse(&scenario)?;
@@ -154,14 +156,7 @@ fn setup(file: &Value) -> Result<Setup, FormatError> {
     }
     let sync = file.get("disks").and_then(|disks| disks.get("sync")).and_then(range);
     setup.disk = sync.unwrap_or(setup.disk);
-    if let Some(map) = file.get("logs").and_then(Value::as_object) {
-        for (key, value) in map {
-            let durable = durable(value, &join("logs", key))?;
-            if let Some(server) = server_key(key) {
-                setup.disks.insert(NodeId(server), durable);
-            }
-        }
-    }
+    read_logs(file, &mut setup)?;
     let bugs = file.get("bugs").and_then(Value::as_array);
     let ids = bugs.into_iter().flatten().filter_map(Value::as_str);
     setup.bugs = ids.fold(BugSet::NONE, |bugs, id| bugs.with_id(id).unwrap_or(bugs));
@@ -200,8 +195,46 @@ fn config(mut config: Config, values: Option<&Value>, path: &str) -> Result<Conf
     Ok(config)
 }
 
+fn read_logs(file: &Value, setup: &mut Setup) -> Result<(), FormatError> {
+    let base = LogIndex(number(file, "first_index").unwrap_or(1) - 1);
+    for (key, value) in file.get("logs").and_then(Value::as_object).into_iter().flatten() {
+        let (path, server) = (join("logs", key), NodeId(server_key(key).unwrap_or_default()));
+        let mut durable = durable(value, &path)?;
+        let commit = LogIndex(number(value, "commit").unwrap_or(0));
+        if commit > base.plus(durable.log.len()) {
+            return Err(contradiction(&join(&path, "commit"), COMMIT_BEYOND_LOG));
+        }
+        let is_leader = value.get("leader").and_then(Value::as_bool) == Some(true);
+        if is_leader {
+            durable.current_term = durable.current_term.max(Term(1));
+            durable.voted_for.get_or_insert(server);
+        }
+        setup.disks.insert(server, durable);
+        setup.set_memory(server, Memory { commit, is_leader });
+    }
+    if base > LogIndex::ZERO {
+        let term = setup
+            .disks
+            .values()
+            .filter_map(|it| Some(it.log.get(0)?.term))
+            .min()
+            .unwrap_or(Term(1));
+        let snapshot = Arc::new(Snapshot {
+            last: EntryId::new(base, term),
+            membership: Arc::new(setup.founders()),
+            data: kv::snapshot::encode(&kv::Store::default(), &kv::Sessions::default()),
+        });
+        for server in 1..=setup.servers {
+            let disk = setup.disks.get_or_default(NodeId(server));
+            (disk.current_term, disk.snapshot) =
+                (disk.current_term.max(term), Some(snapshot.clone()));
+        }
+    }
+    Ok(())
+}
+
 fn durable(value: &Value, path: &str) -> Result<Durable<Op>, FormatError> {
-    let entries = value.get("entries").and_then(Value::as_array);
+    let entries = value.get("entries").unwrap_or(value).as_array();
     let mut log: Vec<Entry<Op>> = Vec::new();
     for value in entries.into_iter().flatten() {
         let term = value.as_u64().or_else(|| number(value, "term")).map_or(Term(0), Term);
@@ -219,11 +252,10 @@ fn durable(value: &Value, path: &str) -> Result<Durable<Op>, FormatError> {
         };
         log.push(Entry { term, payload });
     }
-    let terms = log.iter().map(|entry| entry.term);
-    if !terms.clone().is_sorted() || terms.clone().next() == Some(Term(0)) {
+    if log.iter().any(|entry| entry.term == Term(0)) {
         return Err(contradiction(&join(path, "entries"), TERMS_OF_LOG));
     }
-    let last = log.last().map_or(Term(0), |entry| entry.term);
+    let last = log.iter().map(|entry| entry.term).max().unwrap_or_default();
     let current_term = number(value, "term").map_or(last, Term);
     if current_term < last {
         return Err(contradiction(&join(path, "term"), TERM_OF_SERVER));

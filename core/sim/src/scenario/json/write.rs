@@ -56,8 +56,11 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
     put_if(file, "service", !service.is_empty(), || Value::Object(service));
     write_surroundings(setup, &default, file);
     let mut logs = Map::new();
-    for (server, durable) in &setup.disks {
-        put(&mut logs, &server.to_string(), log(durable));
+    for (server, durable) in setup.disks.iter().filter(|(server, _)| server.0 <= sim::SERVERS_MAX) {
+        put(&mut logs, &server.to_string(), log(durable, setup.memory(*server)));
+        if let Some(snapshot) = &durable.snapshot {
+            put(file, "first_index", json!(snapshot.last.index.next().0));
+        }
     }
     put_if(file, "logs", !logs.is_empty(), || Value::Object(logs));
     let bugs: Vec<&str> = setup.bugs.ids().collect();
@@ -120,7 +123,7 @@ pub(super) fn value_of(kind: &Kind, config: &Config) -> Value {
     }
 }
 
-fn log(durable: &Durable<Op>) -> Value {
+fn log(durable: &Durable<Op>, sim::Memory { commit, is_leader }: sim::Memory) -> Value {
     let entries = durable.log.iter().map(|entry| match &entry.payload {
         Payload::Command(request) if let Command::PutAt { key, value, .. } = &request.command => {
             object([
@@ -136,6 +139,8 @@ fn log(durable: &Durable<Op>) -> Value {
     if let Some(server) = durable.voted_for {
         put(&mut log, "voted_for", name(&server));
     }
+    put_if(&mut log, "leader", is_leader, || json!(true));
+    put_if(&mut log, "commit", commit.0 > 0, || json!(commit.0));
     put(&mut log, "entries", entries.collect());
     Value::Object(log)
 }

@@ -1,0 +1,64 @@
+//! Checks the state in which a run begins, as far as no event will show it. Passing does not prove that
+//! Raft can reach that state.
+
+use super::breach::Breach;
+use super::property::Property;
+use super::report::Report;
+use crate::sim::{Node, World};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId};
+
+/// The terms of a log never decrease, because those of a server and its leaders never do.
+pub(super) fn terms(node: &Node, report: &mut Report) {
+    let log = node.raft().log();
+    let mut before = log.base();
+    report.checked(Property::StateOrder);
+    for entry in before.index.up_to(log.last_index()).filter_map(|index| log.id_at(index)) {
+        if entry.term < before.term {
+            return report.breach(Breach::falling_terms(node.id(), before, entry));
+        }
+        before = entry;
+    }
+}
+
+/// A given commit is on a majority, and on the leader of the server's term. Events show the later leaders.
+pub(super) fn commit(world: &World, node: &Node, index: LogIndex, report: &mut Report) {
+    let Some(entry) = node.raft().log().id_at(index) else { return };
+    let (term, mut holders) = (node.raft().current_term(), Vec::new());
+    for other in world.nodes() {
+        let (leader, raft) = (other.id(), other.raft());
+        if raft.log().covers(entry) {
+            holders.push(other.id());
+        } else if world.setup().memory(leader).is_leader && raft.current_term() == term {
+            report.breach(Breach::CommittedMissing {
+                leader,
+                term,
+                committed: entry,
+                committed_in: term,
+            });
+        }
+    }
+    report.checked(Property::CommittedOnQuorum);
+    if !world.setup().founders().is_majority(&holders) {
+        report.breach(Breach::CommittedByTooFew { leader: node.id(), term, entry, holders });
+    }
+}
+
+/// A given leader has made all entries of its term, and still has them. Returns the servers whose terms and
+/// votes allow that they have elected it.
+pub(super) fn leader(world: &World, node: &Node, report: &mut Report) -> Vec<NodeId> {
+    let (leader, term, mut voters) = (node.id(), node.raft().current_term(), Vec::new());
+    for other in world.nodes() {
+        let raft = other.raft();
+        let last @ EntryId { index, .. } = raft.log().last();
+        if last.term == term && !node.raft().log().covers(last) {
+            let from = index.min(node.raft().log().last_index().next());
+            report.breach(Breach::LeaderRemoved { leader, term, from, last: index });
+        }
+        let has_vote =
+            raft.current_term() == term && raft.voted_for().is_none_or(|it| it == leader);
+        if has_vote || raft.current_term() > term {
+            voters.push(other.id());
+        }
+    }
+    voters
+}

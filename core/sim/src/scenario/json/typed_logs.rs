@@ -1,0 +1,141 @@
+//! Turns `"logs": "S1: 5 6 7; S2: 5 8"` into the keys `logs`, `servers` and `first_index` of a file.
+
+use super::error::FormatError;
+use super::format::FIRST_INDEX_MAX;
+use super::typed_row::{COMMIT, INDEXES, ROW, Row, SERVER, TERMS};
+use crate::sim::SERVERS_MAX;
+use serde_json::{Map, Value};
+
+/// None if the file's `logs` is no text.
+pub(super) fn expanded(file: &Value) -> Result<Option<Value>, FormatError> {
+    let (Some(text), Some(keys)) = (file.get("logs").and_then(Value::as_str), file.as_object())
+    else {
+        return Ok(None);
+    };
+    let (mut keys, all) = (keys.clone(), rows(text)?);
+    let has_names = all.iter().any(|row| row.has_name() && !row.numbers.is_empty());
+    let (mut logs, mut term, mut commit) = (Vec::new(), None, Row::default());
+    for row in all {
+        let counts_up = row.numbers.windows(2).all(|pair| pair[0] + 1 == pair[1]);
+        let is_above =
+            has_names && !row.has_name() && logs.iter().all(|it: &Row| it.numbers.is_empty());
+        if row.is_indexes || (is_above && counts_up && !row.numbers.is_empty()) {
+            let first = row
+                .numbers
+                .first()
+                .filter(|it| counts_up && !row.has_name() && (1..=FIRST_INDEX_MAX).contains(it));
+            keys.insert("first_index".into(), (*first.ok_or_else(|| row.error(INDEXES))?).into());
+        } else if row.has_name() || !row.numbers.is_empty() {
+            logs.push(row);
+            continue;
+        }
+        term = row.term.or(term);
+        if row.commit.is_some() {
+            commit = row;
+        }
+    }
+    let base = keys.get("first_index").and_then(Value::as_u64).map_or(0, |it| it.saturating_sub(1));
+    let mut logs = by_server(logs)?;
+    // Of several leaders, each leads the term of its own log.
+    if term.is_none() && logs.iter().filter(|log| log.is_leader).count() > 1 {
+        for log in logs.iter_mut().filter(|log| log.is_leader) {
+            log.term = log.term.or(Some(log.highest_term().max(1)));
+        }
+    }
+    give_commit(&mut logs, &commit, base)?;
+    keys.insert("logs".into(), written(&logs, term, base)?);
+    if !keys.contains_key("servers") {
+        keys.insert("servers".into(), logs.len().into());
+    }
+    Ok(Some(Value::Object(keys)))
+}
+
+/// Rows end at line breaks and semicolons. In a text of one line, an error counts the rows as lines.
+fn rows(text: &str) -> Result<Vec<Row<'_>>, FormatError> {
+    let (mut rows, has_lines) = (Vec::new(), text.trim().contains('\n'));
+    for (line, part) in (1..).zip(text.split('\n')) {
+        for (count, row) in (1..).zip(part.split([';', '；', '\r'])) {
+            rows.push(Row::read(row, if has_lines { line } else { count })?);
+        }
+    }
+    Ok(rows)
+}
+
+/// One row for each server. `leader S1` adds to the row of S1, and a row without a number takes the first
+/// free one. If there is an S0, all numbers count from 0.
+fn by_server(rows: Vec<Row<'_>>) -> Result<Vec<Row<'_>>, FormatError> {
+    let mut taken: Vec<u64> = rows.iter().filter_map(|row| row.server).collect();
+    let (first, mut logs) = (u64::from(!taken.contains(&0)), Vec::<Row>::new());
+    for mut row in rows {
+        let is_reference =
+            row.is_leader && matches!(row.numbers[..], [one] if taken.contains(&one));
+        if row.server.is_none() && is_reference {
+            row.server = row.numbers.pop();
+        }
+        let mut possible = (0..SERVERS_MAX as usize).zip(first..);
+        let found =
+            possible.find(|(_, id)| row.server.map_or_else(|| !taken.contains(id), |it| it == *id));
+        let (at, id) = found.ok_or_else(|| row.error(SERVER))?;
+        taken.push(id);
+        logs.resize_with(logs.len().max(at + 1), Row::default);
+        let log = &mut logs[at];
+        if log.numbers.is_empty() {
+            std::mem::swap(log, &mut row);
+        } else if !row.numbers.is_empty() {
+            return Err(row.error(SERVER));
+        }
+        log.is_leader |= row.is_leader;
+        (log.term, log.commit) = (log.term.or(row.term), log.commit.or(row.commit));
+    }
+    if logs.is_empty() { Err(Row::default().error(ROW)) } else { Ok(logs) }
+}
+
+/// A commit index in a row of its own is the leader's. Without a leader, it is that of the first server
+/// whose entry at that index has the most copies.
+fn give_commit(logs: &mut [Row<'_>], given: &Row<'_>, base: u64) -> Result<(), FormatError> {
+    let Some(index) = given.commit.filter(|index| *index > base) else { return Ok(()) };
+    let term = |log: &Row| log.numbers.get(usize::try_from(index - base - 1).ok()?).copied();
+    let copies =
+        |log| logs.iter().filter(|other| term(other).is_some() && term(other) == term(log)).count();
+    let best = (0..logs.len()).rev().max_by_key(|&at| (logs[at].is_leader, copies(&logs[at])));
+    let at = best.filter(|&at| term(&logs[at]).is_some()).ok_or_else(|| given.error(COMMIT))?;
+    logs[at].commit = Some(index);
+    Ok(())
+}
+
+/// The term of a server for which none is given: the leader's, or else the highest in any log. If the
+/// leader lacks an entry of that term, as in Figure 7, it leads the next one.
+fn usual_term(logs: &[Row<'_>]) -> u64 {
+    let highest = logs.iter().map(|log| log.term.unwrap_or(log.highest_term())).max().unwrap_or(0);
+    let Some(leader) = logs.iter().filter(|log| log.is_leader).max_by_key(|log| log.term) else {
+        return highest;
+    };
+    let end = |log: &Row| log.numbers.iter().rposition(|term| *term == highest);
+    let lacks_entry = logs.iter().any(|log| end(log) > end(leader));
+    leader.term.unwrap_or(highest + u64::from(lacks_entry)).max(1)
+}
+
+fn written(logs: &[Row<'_>], term: Option<u64>, base: u64) -> Result<Value, FormatError> {
+    let (mut all, usual) = (Map::new(), term.unwrap_or_else(|| usual_term(logs)));
+    let term_of = |log: &Row| log.term.unwrap_or(usual.max(log.highest_term()));
+    for (id, log) in (1..=SERVERS_MAX).zip(logs) {
+        let (term, commit) = (term_of(log), log.commit.unwrap_or(0));
+        if log.numbers.contains(&0) || term < log.highest_term() {
+            return Err(log.error(TERMS));
+        } else if commit.saturating_sub(base) > log.numbers.len() as u64 {
+            return Err(log.error(COMMIT));
+        }
+        let mut keys = Map::new();
+        keys.insert("entries".into(), log.numbers.iter().copied().collect());
+        keys.insert("term".into(), term.into());
+        keys.insert("commit".into(), commit.into());
+        keys.insert("leader".into(), log.is_leader.into());
+        // Otherwise a server of an earlier term could still win the leader's term.
+        let leader = logs.iter().position(|it| it.is_leader && term_of(it) == term);
+        if let Some(at) = leader.filter(|_| !log.is_leader) {
+            keys.insert("voted_for".into(), (at + 1).into());
+        }
+        all.insert(format!("S{id}"), Value::Object(keys));
+    }
+    Ok(Value::Object(all))
+}

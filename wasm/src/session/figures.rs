@@ -1,0 +1,78 @@
+//! What the page needs to make a figure, and to say who can be elected.
+
+use super::Session;
+use crate::convert::{number, to_js};
+use kvraft_engine::types::NodeId;
+use serde::Serialize;
+use tsify::{Ts, Tsify};
+use wasm_bindgen::prelude::*;
+
+/// What would happen if a server asked for votes in a new term.
+#[derive(Debug, Serialize, Tsify)]
+pub struct BallotView {
+    /// The term of its last entry.
+    last_term: u64,
+    /// The other servers that it would ask, and those whose logs let them vote for it.
+    asked: Vec<u32>,
+    votes: Vec<u32>,
+    wins: bool,
+}
+
+/// A name such as `S4:7`, and the position of its step in the scenario.
+#[derive(Debug, Serialize, Tsify)]
+pub struct MissingView {
+    step: usize,
+    name: String,
+}
+
+#[wasm_bindgen]
+impl Session {
+    /// The votes for a candidate by the present logs. Those of the `absent` servers do not count for `wins`.
+    pub fn ballot(
+        &self,
+        candidate: u32,
+        absent: &[u32],
+    ) -> Result<Option<Ts<BallotView>>, JsValue> {
+        let world = self.core.world();
+        let Some(raft) = world.node(NodeId(candidate)).map(kvraft_sim::sim::Node::raft) else {
+            return Ok(None);
+        };
+        let (last, asked, mut counted) = (raft.log().last(), raft.would_ask(), Vec::new());
+        let mut view = BallotView {
+            last_term: last.term.0,
+            asked: Vec::new(),
+            votes: Vec::new(),
+            wins: false,
+        };
+        for &voter in asked.iter().flatten() {
+            view.asked.push(voter.0);
+            if world.node(voter).is_some_and(|node| node.raft().would_vote_for(last)) {
+                view.votes.push(voter.0);
+                if !absent.contains(&voter.0) {
+                    counted.push(voter);
+                }
+            }
+        }
+        view.wins = asked.is_some() && raft.would_win(counted);
+        to_js(&view).map(Some)
+    }
+
+    /// The position of the scenario's next step; undefined after the last one.
+    pub fn next_step(&self) -> Option<usize> {
+        self.core.next_step()
+    }
+
+    /// The tick at which that step is due; undefined while it waits for its condition.
+    pub fn next_step_due(&self) -> Option<f64> {
+        self.core.next_step_due().map(|tick| number(tick.0))
+    }
+
+    /// The labels and subjects so far that name something that does not exist. The session moves in time.
+    pub fn missing_things(&mut self) -> Result<Vec<Ts<MissingView>>, JsValue> {
+        let mut views = Vec::new();
+        for (step, name) in self.core.missing_things() {
+            views.push(to_js(&MissingView { step, name })?);
+        }
+        Ok(views)
+    }
+}
