@@ -38,14 +38,29 @@ const MODULES = {
  * compress worse, and browsers inline the hot ones.
  */
 const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
-/** For the profile `small`, these rebuild the control flow and optimise again. That saves 1 % and takes longer. */
-const SHRINK = ['--flatten', '--rereloop', '-O', '-O', '--gufa', '-O', '--strip-producers', '--strip-target-features'];
+/**
+ * For the profile `small`, these rebuild the control flow and optimise again. That saves 1.5 % and takes longer. The first
+ * kilobyte of memory is the far end of the stack, so it is unused.
+ */
+const SHRINK = [
+  '--low-memory-unused',
+  '--flatten',
+  '--rereloop',
+  '-O',
+  '-O',
+  '--gufa',
+  '-O',
+  '--strip-producers',
+  '--strip-target-features',
+];
 
 /**
- * The engine's `#[inline]` hints are tuned for speed. Heeding fewer saves 13 kB with gzip, and costs up to 3 % of the speed.
- * Its functions that run for most messages are `inline(always)` in WebAssembly only: native code is slower with that.
+ * The engine's `#[inline]` hints are tuned for speed. Inlining less, and not copying the heads of loops, saves 24 kB with
+ * gzip, and costs about 12 % of the speed. Its functions that run for most messages are `inline(always)` in WebAssembly only:
+ * native code is slower with that.
  */
-const INLINE_LESS = 'build.rustflags=["-Cllvm-args=-inlinehint-threshold=100"]';
+const INLINE_LESS =
+  'build.rustflags=["-Cllvm-args=-inlinehint-threshold=45 -inline-threshold=15 -rotation-max-header-size=0"]';
 
 /**
  * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,
