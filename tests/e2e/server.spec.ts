@@ -124,7 +124,7 @@ test('the headline of a fault does not stay in another branch with as many event
   await page.locator('kvraft-app').evaluate(
     (app: KvraftApp, other) => {
       app.undo();
-      void app.run(`crash ${other}`);
+      app.run(`crash ${other}`);
     },
     (leader % 5) + 1,
   );

@@ -67,7 +67,7 @@ const DEBUGGER: &str = "course statement run finding read check released diagnos
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 18] = [
+const PAGE_ARROWS: [(&str, &str); 19] = [
     ("i18n", ""),
     ("engine", "i18n"),
     ("narration", "i18n engine"),
@@ -87,9 +87,10 @@ const PAGE_ARROWS: [(&str, &str); 18] = [
     ),
     (
         "dialogs",
-        "i18n engine narration run player simulation ui cluster diagrams lessons panels screen \
+        "i18n engine narration run player simulation ui cluster diagrams lessons panels slides screen \
          embed/api.ts embed/reserved-height.ts",
     ),
+    ("making", "i18n engine narration simulation ui slides"),
     (
         "own-raft",
         "i18n engine narration run player simulation ui cluster diagrams panels screen \
@@ -98,7 +99,7 @@ const PAGE_ARROWS: [(&str, &str); 18] = [
     (
         "page",
         "i18n engine narration run player simulation ui cluster diagrams lessons panels slides screen embed \
-         dialogs own-raft",
+         dialogs making own-raft",
     ),
     ("main.ts", "engine page"),
 ];

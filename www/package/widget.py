@@ -4,10 +4,20 @@
     KvraftLab(scenario="leader-crash")
 """
 
+import json
+import os
 import pathlib
 
 import anywidget
 import traitlets
+
+
+def _scenario_for_browser(value: str, _widget: object) -> str:
+    """The text of the file with that path, which the browser cannot fetch; any other value as it is."""
+    if not os.path.isfile(value):
+        return value
+    data = pathlib.Path(value).read_bytes()
+    return data.decode(json.detect_encoding(data))
 
 
 class KvraftLab(anywidget.AnyWidget):
@@ -15,10 +25,11 @@ class KvraftLab(anywidget.AnyWidget):
 
     _esm = pathlib.Path(__file__).parent / "kvraft-lab.anywidget.mjs"
 
-    scenario = traitlets.Unicode("").tag(sync=True)
+    scenario = traitlets.CUnicode("").tag(sync=True, to_json=_scenario_for_browser)
+    logs = traitlets.Unicode("").tag(sync=True)
     seed = traitlets.CUnicode("").tag(sync=True)
     servers = traitlets.Int(5).tag(sync=True)
-    view = traitlets.Unicode("ring log").tag(sync=True)
+    view = traitlets.Unicode("").tag(sync=True)
     watch = traitlets.Unicode("").tag(sync=True)
     controls = traitlets.Unicode("full").tag(sync=True)
     autoplay = traitlets.Bool(False).tag(sync=True)

@@ -66,6 +66,7 @@ const SAMPLES = {
     const quiet = { '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false } };
     writeFileSync(join(settings, 'overrides.json'), JSON.stringify(quiet));
     copied('jupyter', 'kvraft', join(built, 'jupyter'));
+    cpSync(join(built, 'jupyter', 'kvraft', 'scenarios', 'leader-crash.json'), join(built, 'jupyter', 'my-story.json'));
   },
 
   async sphinx() {

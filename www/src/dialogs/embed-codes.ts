@@ -33,7 +33,7 @@ export function frameCode({ folder, attributes, title, height }: Embedding): str
   // Commas and slashes have no special meaning in a query; without escapes they are easier to read.
   const options = query.toString().replaceAll('%2C', ',').replaceAll('%2F', '/');
   const source = `${folder}embed.html${options === '' ? '' : `?${options}`}${link}`;
-  return `<iframe src="${escaped(source)}" title="${escaped(title)}" width="100%" height="${height}" loading="lazy" style="border: 0"></iframe>`;
+  return `<iframe src="${escaped(source)}" title="${escaped(title)}" width="100%" height="${height}" style="border: 0"></iframe>`;
 }
 
 export function markdownCode({ title, address }: Embedding): string {

@@ -41,7 +41,7 @@ export type EntryAction =
   | { readonly kind: 'turn'; readonly turn: Turn; readonly way: 1 | -1 }
   | { readonly kind: 'forget'; readonly tick: number };
 
-export type SheetName = 'stories' | 'learn' | 'share' | 'futures' | 'settings' | 'museum' | 'explorer' | 'statistics';
+export type SheetName = 'stories' | 'learn' | 'share' | 'futures' | 'settings' | 'museum' | 'explorer' | 'statistics' | 'election';
 
 export interface PaletteEntry {
   /** Independent of the language, so that recent entries can be stored. */
@@ -307,6 +307,7 @@ function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly 
     ['museum', 'museum.label'],
     ['explorer', 'explore.label', 'explore.words'],
     ['statistics', 'events.statistics', 'statistics.words'],
+    ['election', 'calm.election'],
     ['share', 'share.label', 'share.words'],
   ];
   const all = 1 < branches ? [...sheets, ['futures', 'futures.label'] as const] : sheets;
@@ -332,6 +333,7 @@ function pageEntries({ language }: Circumstances, make: EntryBuilder): readonly 
   const themes: readonly Theme[] = ['auto', 'light', 'dark'];
   return [
     page(make.own('new-seed'), 'new-seed'),
+    page(make.page('calm.figure'), 'figure'),
     page(make.page('header.build'), 'build'),
     page([...make.page('header.own'), ...make.own('own.words')], 'own-raft'),
     ...themes.map((theme) =>

@@ -33,7 +33,9 @@ const VIEWS: readonly (readonly [Panel, KvraftView])[] = [
 
 /** The current run as a figure for other pages. */
 export function embeddingOf({ lab, page, shows, key }: SeenRun, atMoment: boolean): Embedding {
-  const { language, story, view } = lab;
+  const { language, story, view, captions } = lab;
+  // Slides have their own panels, and begin at their first caption.
+  const first = captions.isPresented ? captions.list[0] : undefined;
   const views: KvraftView[] = ['ring', ...VIEWS.flatMap(([panel, name]) => (shows(panel) ? name : []))];
   if (0 < view.clients.length) views.push('form');
   const title = story === undefined ? '' : textIn(story.title, language);
@@ -42,13 +44,15 @@ export function embeddingOf({ lab, page, shows, key }: SeenRun, atMoment: boolea
     folder: pinned(page, KVRAFT_SITE, KVRAFT_RELEASE),
     attributes: [
       ...runAttributes(lab),
-      ['view', views.join(' ')],
+      ...(first ? [] : [['view', views.join(' ')] as const]),
       ...(key === undefined ? [] : [['watch', key] as const]),
-      ...(atMoment && 0 < view.now ? [['at', String(view.now)] as const] : []),
+      ...(atMoment && (first?.tick ?? 0) < view.now ? [['at', String(view.now)] as const] : []),
     ],
     title: title === '' ? lab.t('title') : title,
-    address: addressOf(lab, page, language, atMoment),
-    height: heightOf(views, 'full', 'wide') + FRAME,
+    address: first
+      ? addressOf(lab, page, language, false).replace('?', `?caption=${atMoment ? Math.max(1, captions.index + 1) : 1}&`)
+      : addressOf(lab, page, language, atMoment),
+    height: heightOf(first ? ['ring', 'log'] : views, 'full', 'wide') + FRAME,
   };
 }
 

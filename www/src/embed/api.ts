@@ -171,6 +171,8 @@ export interface KvraftApi {
    * child `<script type="application/json">` takes precedence. Empty: a run without a scenario.
    */
   scenario: string;
+  /** Without a scenario: the logs at the start, such as `S1: 5 6 7; S2: 5 8; S3: 5 8`. */
+  logs?: string;
   /** An unsigned 64-bit integer, decimal. Empty: the scenario's own seed, or a random one. */
   seed: string;
   /** From 1 to 9, for a run without a scenario. */

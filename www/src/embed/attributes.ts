@@ -3,6 +3,7 @@ import { PANELS, panelNamed } from '../panels/panel-names.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { parseName, parseServers, parseTheme, parseTick } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftTheme, KvraftView } from './api.ts';
+import { say } from './failure-texts.ts';
 
 export const VIEWS: readonly KvraftView[] = [...PANELS, 'form', 'spacetime', 'history', 'inspector', 'console'];
 const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
@@ -39,6 +40,7 @@ export interface FigureOptions {
 
 export const ATTRIBUTES = [
   'scenario',
+  'logs',
   'seed',
   'servers',
   'view',
@@ -58,7 +60,7 @@ export const ATTRIBUTES = [
 export type AttributeName = (typeof ATTRIBUTES)[number];
 
 /** Changing one of these attributes starts another run. */
-export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'seed', 'servers', 'session'];
+export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'seed', 'servers', 'session'];
 
 /** An invalid attribute; `expected` is the key of a text in the element's catalog. */
 export interface InvalidAttribute {
@@ -86,8 +88,11 @@ export function readAttributes(
     return fallback;
   };
   const view = read('view', DEFAULT_VIEW, parseView);
+  const title = { en: say('en', 'given'), 'zh-CN': say('zh-CN', 'given') };
+  const clients = view.views.includes('form') || view.views.includes('console') ? 2 : 0;
+  const given = read('logs', '', (logs) => JSON.stringify({ format: 1, title, clients, logs }));
   const options: FigureOptions = {
-    source: inline === undefined ? sourceOf(get('scenario') ?? '') : { kind: 'inline', json: inline },
+    source: inline === undefined ? sourceOf(get('scenario') || given) : { kind: 'inline', json: inline },
     seed: read('seed', undefined as string | undefined, parseSeed),
     servers: read('servers', 5, parseServers),
     view: view.views,
@@ -136,10 +141,11 @@ function lengthOf(isLength: (text: string) => boolean): (text: string) => string
   };
 }
 
-/** Distinguishes names, addresses and links by their form. */
+/** Distinguishes names, addresses, links and whole files by their form. */
 export function sourceOf(scenario: string): Source {
   const text = scenario.trim();
   if (text === '') return { kind: 'own' };
+  if (text.startsWith('{')) return { kind: 'inline', json: text };
   const link = /#r=(\S*)/.exec(text)?.[1];
   if (link !== undefined) return { kind: 'link', link };
   // Treat anything else as an unknown name.

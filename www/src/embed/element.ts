@@ -133,6 +133,12 @@ export class KvraftLab extends Base implements KvraftApi {
   set scenario(value: string) {
     this.#write('scenario', value);
   }
+  get logs(): string {
+    return this.#text('logs');
+  }
+  set logs(value: string) {
+    this.#write('logs', value);
+  }
   get seed(): string {
     return this.#text('seed');
   }
@@ -310,9 +316,9 @@ export class KvraftLab extends Base implements KvraftApi {
     else this.#figure?.suspend();
   }
 
-  /** A figure without a box, as in a folded section, is not printed. */
+  /** A figure without a box, as in a folded section, is not printed. An explicit `lazy` still waits for the reader. */
   readonly #loadForPrint = (): void => {
-    if (this.checkVisibility?.()) void this.#load();
+    if (this.#text('loading') !== 'lazy' && this.checkVisibility?.()) void this.#load();
   };
 
   /** Without a `height`, the figure is no higher than the rest of its slide. */

@@ -27,6 +27,7 @@ import { addressOf } from '../simulation/run-address.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Stage } from '../slides/step-picture.ts';
 import { currentStage, partiesOfStep, showStep, shows } from '../slides/step-views.ts';
+import { warnings } from '../slides/warnings.ts';
 import { textsContext } from '../ui/translated.ts';
 import { onSignal, type Selection } from '../ui/view-events.ts';
 import type { KvraftView } from './api.ts';
@@ -151,6 +152,7 @@ export class FigureView extends LitElement {
         ${this.#hasPage ? this.#link() : nothing}
       </div>
       ${this.problems.length === 0 ? nothing : this.#notice()}
+      ${warnings(this.#lab)}
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
       <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}

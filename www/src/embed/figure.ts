@@ -138,6 +138,7 @@ export class Figure {
     const at = options.at ?? (source.kind === 'link' ? readLink(source.link).at : undefined);
     if (!back && at !== undefined) await lab.reach(at);
     else if (!back) this.#getReady(options);
+    lab.captions.isPresented ||= lab.captions.list.some(({ tick }) => tick === at);
     // A link has its author's actions, and the headline tells the reply to the last one first.
     if (source.kind === 'link') lab.actedAt = lab.engine?.actions().at(-1)?.tick;
     Object.assign(this.#view, { options, problems, selection: undefined });

@@ -5,6 +5,7 @@
 import type {
   ActionView,
   AnswerView,
+  BallotView,
   BranchView,
   Chronicle,
   AttemptView,
@@ -20,6 +21,7 @@ import type {
   JudgeView,
   LogsView as CoreLogsView,
   MarkView,
+  MissingView,
   OperationView,
   Outcome,
   ScenarioView,
@@ -55,6 +57,7 @@ export type {
   HistoryFile,
   JudgeView,
   MarkView,
+  MissingView,
   OperationView,
   Outcome,
   ScenarioView,
@@ -442,6 +445,18 @@ export class Engine {
   /** The same in short. */
   scriptLink(): string | undefined {
     return this.#session.script_link();
+  }
+  /** The position of the scenario's next step, and its tick unless it waits for a condition. */
+  nextStep(): readonly [position: number | undefined, due: number | undefined] {
+    return [this.#session.next_step(), this.#session.next_step_due()];
+  }
+  /** The labels and subjects so far whose things do not exist. Leaves the run at any tick. */
+  missingThings(): readonly MissingView[] {
+    return this.#session.missing_things();
+  }
+  /** The votes that a candidate would get in a new term. Those of the `absent` do not count for its win. */
+  ballot(candidate: number, absent: readonly number[] = []): BallotView | undefined {
+    return this.#session.ballot(candidate, new Uint32Array(absent));
   }
   told(): readonly ToldView[] {
     return this.#session.told();

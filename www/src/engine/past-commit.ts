@@ -19,10 +19,10 @@ export function termsOf(commit: PastCommit | undefined, { from, to, servers }: L
 }
 
 /** A scenario may start after a commit, as Figure 8 does: every disk has the entry, and no later term has begun. */
-export function givenCommit(session: Session, { servers }: ClusterView): PastCommit | undefined {
+export function givenCommit(session: Session, { servers, violations }: ClusterView): PastCommit | undefined {
   const index = Math.min(...servers.map(({ lastIndex }) => lastIndex));
   const term = Math.max(...servers.map((server) => server.term));
-  const isEverywhere = 0 < index && session.logs(index, index).servers.every(({ entries }) => entries[0]?.term === term);
+  const isEverywhere = 0 < index && violations === 0 && session.logs(index, index).servers.every(({ entries }) => entries[0]?.term === term);
   // This bug shows entries that no leader ever commits.
   return isEverywhere && session.scenario()?.bugs.includes('no-noop') !== true ? { server: 1, index, term } : undefined;
 }

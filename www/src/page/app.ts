@@ -45,6 +45,8 @@ import { OwnRaftHost } from './own-raft-host.ts';
 import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
+import type { FigureHost } from './figure-host.ts';
+import { historyEntry } from './screen-history.ts';
 import { startPage } from './startup.ts';
 import { wholePage, type Contents } from './layout/whole-page.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
@@ -143,6 +145,7 @@ export class KvraftApp extends LitElement implements PageState {
     layout: () => this.#layout,
   });
   readonly #layout: PageLayout;
+  #editor: FigureHost | undefined;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
   /** The bugs whose names were last requested. */
@@ -183,6 +186,7 @@ export class KvraftApp extends LitElement implements PageState {
     onSignal(this, 'lab-widen', () => (this.wide = !this.wide));
     onSignal(this, 'lab-found', (found) => (this.found = found));
     this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#layout);
+    if (historyEntry().isDraft) void this.makeFigure();
     const { beside, at } = options;
     if (beside !== undefined) void this.ready.then(() => this.#beside.openOrTell(beside, at));
   }
@@ -250,6 +254,11 @@ export class KvraftApp extends LitElement implements PageState {
     return this.#ownRaft.openPlace(true);
   }
 
+  async makeFigure(): Promise<void> {
+    const [{ FigureHost }] = await Promise.all([import('./figure-host.ts'), this.ready]);
+    (this.#editor ??= new FigureHost(this, this.#screen, this.#dialogs)).open();
+  }
+
   override connectedCallback(): void {
     super.connectedCallback();
     this.#connected = new AbortController();
@@ -311,6 +320,7 @@ export class KvraftApp extends LitElement implements PageState {
   /** All that opens above the page. */
   #above(t: Translate): TemplateResult {
     return html`
+      ${this.#editor?.render()}
       <kvraft-help></kvraft-help>
       <kvraft-palette .host=${this.#actions.palette}></kvraft-palette>
       ${dialogs(this, this.#lab, this.#dialogActions, this.#dialogs.onToggle, t)}
@@ -358,7 +368,9 @@ export class KvraftApp extends LitElement implements PageState {
       stores: { view: storeTable(this.#screen.player), beside: html`<span class="about">${t('stores.about')}</span>` },
       logs: {
         view: loaded(html`<kvraft-logs .selection=${selection}></kvraft-logs>`),
-        beside: html`<span class="about">${t('calm.logs.about')}</span>`,
+        beside: this.#lab.story?.logs
+          ? html`<button popovertarget="election">${t('calm.election')}</button>`
+          : html`<span class="about">${t('calm.logs.about')}</span>`,
       },
       'so-far': { view: html`<kvraft-so-far></kvraft-so-far>`, beside: this.#promises(t) },
       inspect: {
@@ -368,7 +380,7 @@ export class KvraftApp extends LitElement implements PageState {
       history: { view: html`${this.#fileBar(t)}<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },
       events: { view: html`${this.searching ? search : nothing} ${loaded(html`<kvraft-events></kvraft-events>`)}`, beside: this.#eventTools(t) },
       console: { view: loaded(html`<kvraft-console></kvraft-console>`) },
-      judges: { view: loaded(html`<kvraft-judges class="more" .act=${this.#actions.judges}></kvraft-judges>`) },
+      judges: { view: loaded(html`<kvraft-judges class="more" .act=${this.#actions.judges} .hasGivenLogs=${!!this.#lab.story?.logs}></kvraft-judges>`) },
     };
   }
 
@@ -377,7 +389,7 @@ export class KvraftApp extends LitElement implements PageState {
     const { properties: { all, broken }, shown } = this.#layout;
     return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')}
       ?hidden=${all === 0} @click=${() => (shown.isTabbed && !shown.has('judges') ? shown.call('judges') : shown.toggle('judges'))}>
-      ${broken === 0 ? t('calm.promises', { all }) : t('calm.promises.broken', { broken, all })}
+      ${broken === 0 ? t(this.#lab.story?.logs ? 'calm.promises.given' : 'calm.promises', { all }) : t('calm.promises.broken', { broken, all })}
     </button>`;
   }
 
@@ -443,6 +455,7 @@ export class KvraftApp extends LitElement implements PageState {
   protected override willUpdate(): void {
     this.#provider.setValue((this.#lab.t = translator(this.language)));
     this.#lessons.follow();
+    if (this.#lab.draft && !this.#editor) void this.makeFigure();
     this.guided = this.guide?.kind;
     const bugs = this.#lab.bugs.join(' ');
     if (bugs === this.#named) return;

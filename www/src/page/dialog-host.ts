@@ -71,6 +71,7 @@ export class DialogHost {
 
 /** The modules of the dialogs that are fetched on first use. */
 const SHEETS: Readonly<Record<string, () => Promise<unknown>>> = {
+  election: () => import('../dialogs/election.ts'),
   explorer: () => import('../dialogs/explore.ts'),
   futures: () => import('../dialogs/branches.ts'),
   museum: () => import('../dialogs/museum.ts'),

@@ -32,6 +32,7 @@ export interface DialogActions {
   readonly settings: SettingsActions;
   readonly museum: MuseumActions;
   readonly explorer: ExploreActions;
+  readonly election: ClusterScreen<SimulatedRun>;
 }
 
 export interface DialogNeeds {
@@ -96,6 +97,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
       hunt: () => page.renderRoot.querySelector<HTMLElement>('#explorer')?.showPopover(),
       beside: (bug) => beside.open(bug),
     },
+    election: screen,
     explorer: {
       openSeed: (seed, tick) => {
         const open = async (): Promise<void> => {
@@ -185,6 +187,14 @@ export function dialogs(
       .act=${act.museum}
       @beforetoggle=${onToggle}
     ></kvraft-museum>
+    <kvraft-election
+      id="election"
+      popover
+      role="dialog"
+      aria-label=${t('calm.election')}
+      .screen=${act.election}
+      @beforetoggle=${onToggle}
+    ></kvraft-election>
     <kvraft-explorer
       id="explorer"
       popover

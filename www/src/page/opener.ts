@@ -54,7 +54,7 @@ export class Opener {
   start(): void {
     const page = this.#page;
     const waits = reducedMotion.matches || page.own || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
-    if (!waits) this.#lab.playback.play();
+    if (!waits && !this.#lab.captions.isChosen) this.#lab.playback.play();
   }
 
   /** Opens dropped, pasted or typed content after recognising its kind. */

@@ -53,4 +53,6 @@ export interface PageState extends LitElement {
   /** Shows that room, with a file if one is given. */
   openOwnRaft(file?: File): Promise<void>;
   openBuild(): Promise<void>;
+  /** Opens the editor of figures. */
+  makeFigure(): Promise<void>;
 }

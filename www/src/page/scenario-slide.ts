@@ -10,7 +10,9 @@ import type { OpenServer } from '../screen/open-server.ts';
 import { storeTable } from '../screen/templates.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { givenLogs } from '../slides/given-logs.ts';
 import '../slides/slide.ts';
+import { warnings } from '../slides/warnings.ts';
 import { currentStage, partiesOfStep, showStep, shows } from '../slides/step-views.ts';
 import { withKey } from '../player/actions.ts';
 import type { Selection } from '../ui/view-events.ts';
@@ -45,7 +47,8 @@ export class ScenarioSlide {
   }
 
   /** Call it with each update of the texts, and after the page has rendered. */
-  follow(): void {
+  follow(isSlide: boolean): void {
+    if (!isSlide) return void Object.assign(this.#layout.screen.find('kvraft-logs') ?? {}, givenLogs(this.#lab));
     if (this.#step !== this.#lab.captions.index) this.#page.requestUpdate();
     this.#step = this.#lab.captions.index;
     showStep(this.#page.renderRoot, this.#lab, this.#layout.screen.run.values);
@@ -68,7 +71,7 @@ export class ScenarioSlide {
     const play = t(playback.playing ? 'transport.pause' : 'transport.play');
     return html`<kvraft-slide class="slide" .top=${top} .act=${act}>
       <button slot="tools" class="plain" popovertarget="share">${t('share.label')}</button>
-      <div class="sheet" data-testid="slide">${headline} ${this.#stage(t)}</div>
+      <div class="sheet" data-testid="slide">${warnings(this.#lab)} ${headline} ${this.#stage(t)}</div>
       <div class="ways">
         <button class="play" data-testid="play" aria-label=${play} title=${withKey(play, 'play')} @click=${() => playback.toggle()}>
           <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>

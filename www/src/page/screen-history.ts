@@ -19,6 +19,8 @@ interface Entry {
   readonly experiment?: Experiment;
   /** Whether a server of this run is open. */
   readonly isServerOpen?: boolean;
+  /** Whether the run is a figure that is being edited. */
+  readonly isDraft?: boolean;
 }
 
 export const historyEntry = (): Entry => (history.state as Entry | null) ?? {};

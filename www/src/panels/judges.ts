@@ -6,6 +6,7 @@ import { errorText, grouped, isTextKey, timeText } from '../i18n/translate.ts';
 import type { Expectation } from '../narration/condition-text.ts';
 import { Translated } from '../ui/translated.ts';
 import { judgesStyles } from './judges.styles.ts';
+import { sayIn } from '../narration/figure-texts.ts';
 import { shared } from '../ui/shared.styles.ts';
 
 const TICK = svg`<path d="M3 8.5L6.5 12L13 4.5" fill="none" stroke="currentColor" stroke-width="2.2" stroke-linecap="round" stroke-linejoin="round"></path>`;
@@ -60,6 +61,7 @@ export class KvraftJudges extends Translated {
     expect: { attribute: false },
     verdicts: { attribute: false },
     troubles: { attribute: false },
+    hasGivenLogs: { attribute: false },
     act: { attribute: false },
     open: { state: true },
   };
@@ -72,6 +74,7 @@ export class KvraftJudges extends Translated {
   declare expect: readonly Expectation[];
   declare verdicts: readonly ExpectationView[];
   declare troubles: readonly Trouble[];
+  declare hasGivenLogs: boolean | undefined;
   declare act: JudgeActions;
   /** The judge whose description is open. */
   declare open: string | undefined;
@@ -108,6 +111,7 @@ export class KvraftJudges extends Translated {
     if (this.judges.length === 0) return html`<div data-testid="judges"></div>`;
     return html`
       ${this.#finding()}
+      ${this.hasGivenLogs && this.violations.length === 0 ? html`<p class="muted">${sayIn(t)('no-proof')}</p>` : nothing}
       <div data-testid="judges">${GROUPS.map(({ id }) => this.#group(id))}</div>
       ${this.#meaning()}
       ${this.#expectations()}

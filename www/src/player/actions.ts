@@ -90,6 +90,7 @@ export const ACTIONS = {
   reset: { keys: [] },
   'new-seed': { keys: [] },
   level: { keys: [] },
+  figure: { keys: [] },
   build: { keys: [] },
   'own-raft': { keys: [] },
 } as const satisfies Readonly<Record<string, Action>>;

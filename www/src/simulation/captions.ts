@@ -1,5 +1,5 @@
 /** The captions of a scenario: when each is said, which one holds now, and the way from one to another. No DOM. */
-import type { Core, Engine, LogsView } from '../engine/engine.ts';
+import type { Core, Engine, ExpectationView, LogsView, MissingView, Trouble } from '../engine/engine.ts';
 import type { Language } from '../i18n/language.ts';
 import { spreadAt } from './caption-moment.ts';
 import { textIn, type Texts } from './scenario.ts';
@@ -15,6 +15,15 @@ export interface Caption {
   readonly logs?: LogsView | undefined;
 }
 
+/** What its author should know of a reader's own file, after it was played in advance. */
+export interface Rehearsal {
+  /** The position of the first step that never comes. */
+  readonly untaken: number | undefined;
+  readonly expectations: readonly ExpectationView[];
+  readonly troubles: readonly Trouble[];
+  readonly missing: readonly MissingView[];
+}
+
 /** The run that the captions belong to. */
 export interface CaptionedRun {
   readonly engine: Engine | undefined;
@@ -28,6 +37,8 @@ export interface CaptionedRun {
 
 /** Real ms for playing a reader's own file in advance. It may be a day long. */
 const PATIENCE = 300;
+/** A file without `until` is played in advance up to this tick, as `kvraft-lab run` plays it. */
+const USUAL_END = 60_000;
 /** The captions after so many stay at the ticks of their steps, because moving them would take too long. */
 const SPREAD_MAX = 40;
 /** The number of indexes that a caption keeps of the logs. */
@@ -39,13 +50,14 @@ export class Captions {
   isPresented = true;
   /** The scenario with each action at a fixed time, if it has captions and was played to its end. */
   recording: string | undefined;
+  rehearsal: Rehearsal | undefined;
 
   readonly #run: CaptionedRun;
   #known = NONE;
   /** Whether the run may have more captions than are known. */
   #isPartial = false;
   /** The caption that the reader went to, and the count of that jump. Several captions may share a tick. */
-  #chosen = { index: -1, jump: -1, isOnItsWay: false };
+  #chosen: { index: number; jump: number; isOnItsWay?: boolean; isUnread?: boolean } = { index: -1, jump: -1 };
 
   constructor(run: CaptionedRun) {
     this.#run = run;
@@ -56,15 +68,21 @@ export class Captions {
     this.#known = NONE;
     this.#isPartial = false;
     this.isPresented = true;
-    this.recording = undefined;
+    this.recording = this.rehearsal = undefined;
     if (scenario?.json.includes('"say"') !== true) return;
     const { core, json, until, delay, isTrusted } = scenario;
     const engine = core.play(json);
     if (isTrusted) engine.seek(until);
-    else engine.advance(until, PATIENCE);
+    else engine.advance(until || USUAL_END, PATIENCE);
     const [told, end] = [toldBy(engine), engine.now()];
     this.#isPartial = until === 0 || end < until;
     if (!this.#isPartial) this.recording = engine.export();
+    if (!isTrusted) {
+      const [next, due] = engine.nextStep();
+      const isLost = (until || USUAL_END) <= end && (0 < until || due === undefined);
+      const [expectations, troubles] = [engine.expectations(), engine.troubles()];
+      this.rehearsal = { untaken: isLost ? next : undefined, expectations, troubles, missing: engine.missingThings() };
+    }
     let before = 0;
     this.#known = told.map((caption, index) => {
       const { wait } = JSON.parse(caption.show ?? '{}') as { readonly wait?: number };
@@ -89,13 +107,19 @@ export class Captions {
 
   /** The place of the current caption in the list; -1 before the first. */
   get index(): number {
-    return this.isChosen || this.goal !== undefined
-      ? this.#chosen.index
-      : this.list.filter(({ tick }) => tick <= this.#run.view.now).length - 1;
+    if (this.#isAtChosen || this.goal !== undefined) return this.#chosen.index;
+    // Of several captions at this tick, the first comes first.
+    const [{ list }, { now }] = [this, this.#run.view];
+    const past = list.filter(({ tick }) => tick < now).length;
+    return list[past]?.tick === now ? past : past - 1;
   }
 
   /** Whether the reader went to a caption, and time has not moved since. */
   get isChosen(): boolean {
+    return this.#isAtChosen && !this.#chosen.isUnread;
+  }
+
+  get #isAtChosen(): boolean {
     const { index, jump } = this.#chosen;
     return jump === this.#run.timeJumpCount && this.list[index]?.tick === this.#run.view.now;
   }
@@ -123,7 +147,7 @@ export class Captions {
     if (tick === undefined) return false;
     this.#run.playback.pause();
     this.#run.moved((engine) => engine.seek(tick));
-    this.#chosen = { index, jump: this.#run.timeJumpCount, isOnItsWay: false };
+    this.#chosen = { index, jump: this.#run.timeJumpCount };
     return true;
   }
 
@@ -134,6 +158,14 @@ export class Captions {
       this.#chosen = { index, jump: this.#run.timeJumpCount, isOnItsWay: true };
       this.#run.playback.play();
     } else this.go(Math.max(0, Math.min(this.list.length - 1, index)));
+  }
+
+  /** While the run plays: shows the next caption of this tick. Returns false if there is none. */
+  turn(): boolean {
+    const index = this.index + 1;
+    if (this.list[index]?.tick !== this.#run.view.now) return false;
+    this.#chosen = { index, jump: this.#run.timeJumpCount, isUnread: true };
+    return true;
   }
 
   /** Forgets the goal of Next when the reader pauses on the way. */

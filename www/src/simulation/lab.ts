@@ -37,6 +37,8 @@ export type Origin =
       readonly link?: string | undefined;
       /** Whether the run uses another seed than the file. */
       readonly reseeded?: boolean;
+      /** Whether the reader is editing the file. */
+      readonly isDraft?: boolean;
     };
 
 /** The page's collections of files. */
@@ -209,12 +211,27 @@ export class Lab {
       return;
     }
     let json = withSettings(origin.json, settings);
+    if (origin.isDraft) return this.revise(json);
     if (json !== withSettings(origin.json, this.#settings)) {
       // The captions tell another run now, and a step may wait for something that no longer happens.
       json = withoutCaptions(withSettings(this.captions.recording ?? json, settings), this.t('scenario.changed'));
     }
     const engine = this.#core.play(json);
     this.#beginAgain(engine, { kind: 'file', json, link: engine.scriptLink() });
+  }
+
+  /** Plays a file that the reader is editing, in place of its last version. Throws as `playFile` does. */
+  revise(json: string): void {
+    const [engine, isAgain] = [this.#core?.play(json), this.draft !== undefined];
+    if (engine === undefined) return;
+    // The editor has its own Undo.
+    if (isAgain) this.touched = false;
+    this.#begin(engine, { kind: 'file', json, link: engine.scriptLink(), isDraft: true }, {}, isAgain);
+  }
+
+  /** That file. */
+  get draft(): string | undefined {
+    return this.origin.kind === 'file' && this.origin.isDraft ? this.origin.json : undefined;
   }
 
   #run(options: StartOptions): void {
@@ -403,10 +420,12 @@ export class Lab {
     const kept = this.#stashRun(isLeft);
     this.#take(engine, origin, settings);
     // The first picture belongs to the first words.
-    const [first] = this.captions.list;
+    const [first, second] = this.captions.list;
     if (first !== undefined) engine.seek(first.tick);
     if (kept) this.transcript.add({ kind: 'info', text: this.t('console.kept') });
     this.#arrived(engine, new Feed());
+    // A question waits for the reader, and so does a single picture.
+    if (first !== undefined && first.tick === (second?.tick ?? this.story?.until)) this.captions.go(0);
     this.playback.changed();
   }
 

@@ -77,6 +77,7 @@ export class SimulatorPace {
     this.#sentence = sentence;
     // A reader who went to this caption and then starts the run has read it.
     if (0 < this.#unread && view.now === list[index]?.tick && !captions.isChosen) return 0;
+    if (captions.turn()) return 0;
     // A part ends with the caption before the next part; the last one ends with the scenario.
     const ends = list.filter(
       (_, i) => list[i + 1]?.part !== undefined && list.slice(0, i + 1).some(({ part }) => part !== undefined),

@@ -24,8 +24,8 @@ export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefin
   if (brokenAt !== undefined) {
     // A caption from before the violation knows nothing of it.
     const isTold = caption !== undefined && brokenAt <= caption.tick;
-    // A slide keeps its own point. The first after the violation has the colour of one.
-    const isAlarm = (list[index - 1]?.tick ?? -1) < brokenAt;
+    // A slide keeps its own point. The first after the violation has the colour of one, unless that was given.
+    const isAlarm = (list[index - 1]?.tick ?? 0) < brokenAt;
     if (isTold && captions.isPresented)
       return { ...usual, title, more, scenario, isTold, isAlarm, explained: usual.title };
     return {

@@ -18,6 +18,9 @@ export interface Story {
   readonly pace: number;
   /** The mean delay of a message, in virtual ms. */
   readonly delay?: number;
+  /** The logs that it begins with, as in the file. */
+  readonly logs?: Readonly<Record<string, { readonly entries: readonly unknown[] }>> | undefined;
+  readonly firstIndex?: number | undefined;
   /** The scenario's expectations, as in the file. */
   readonly expect: readonly Expectation[];
 }
@@ -27,12 +30,14 @@ export function storyOf(engine: Engine): Story | undefined {
   const told = engine.scenario();
   const script = engine.script();
   if (told === undefined || script === undefined) return undefined;
-  const { expect = [], network } = JSON.parse(script) as {
+  const { expect = [], network, logs, first_index: firstIndex } = JSON.parse(script) as {
     readonly expect?: readonly Expectation[];
+    readonly logs?: Story['logs'];
+    readonly first_index?: number;
     readonly network?: { readonly delay?: readonly [number, number] };
   };
   const [least, most] = network?.delay ?? USUAL_DELAY;
-  return { ...told, until: told.until, expect, pace: paceFor(network?.delay), delay: (least + most) / 2 };
+  return { ...told, until: told.until, expect, logs, firstIndex, pace: paceFor(network?.delay), delay: (least + most) / 2 };
 }
 
 /** The core's delay of a message, if a file names none. */

@@ -47,3 +47,13 @@ function selectorOf({ servers: [party = 0], indexes }: Named): string {
   if (party < 0) return `[data-client="${-party}"]`;
   return `[data-server="${party}"], [data-store="${party}"], ${row} :is(.name, .cell:last-child, .note:not(:empty))`;
 }
+
+/** The name of the thing that an event has passed through, as a label has it: `S1`, `C1` or `S1:2`. */
+export function thingIn(path: readonly EventTarget[]): string | undefined {
+  const data = (name: string): string | undefined =>
+    path.map((each) => (each as HTMLElement).dataset?.[name]).find(Boolean);
+  const [server, client] = [data('log') ?? data('server') ?? data('store'), data('client')];
+  const isEntry = path.some((each) => (each as Element).matches?.('.slot:has(.cell)'));
+  if (server === undefined) return client && `C${client}`;
+  return isEntry ? `S${server}:${data('index')}` : `S${server}`;
+}

@@ -19,7 +19,7 @@ export function removedAt({ list, index }: Captions, subject: readonly Named[]):
 }
 
 /** The entries that were cut off or replaced. Those that a snapshot covers do not count. */
-function removedBetween(before: LogsView, after: LogsView): LogMark[] {
+export function removedBetween(before: LogsView, after: LogsView): LogMark[] {
   return before.servers.flatMap(({ server, first_index, entries }) =>
     entries.flatMap((entry, i): LogMark[] => {
       const [log, index, { term }] = [after.servers[server - 1], Math.max(before.from, first_index) + i, entry];
@@ -29,8 +29,13 @@ function removedBetween(before: LogsView, after: LogsView): LogMark[] {
   );
 }
 
-/** For the logs. A replaced entry shares its place with its successor: terms side by side, and commands one above the other. */
-export const removedStyles = css`
+export function styleRemoved(logs: Element | null): void {
+  const [sheets, { styleSheet }] = [logs?.shadowRoot?.adoptedStyleSheets, removedStyles];
+  if (styleSheet && sheets?.includes(styleSheet) === false) sheets.push(styleSheet);
+}
+
+/** A replaced entry shares its place with its successor: terms side by side, and commands one above the other. */
+const removedStyles = css`
   .cell.removed {
     border: 1px dotted var(--hue);
     background: linear-gradient(to top left, transparent calc(50% - 1px), var(--hue) 50%, transparent calc(50% + 1px));
@@ -52,6 +57,9 @@ export const removedStyles = css`
     flex: 1 1 0;
     grid-template-areas: 'text term';
     width: auto;
+  }
+  .removed + .cell:not(.command) {
+    min-width: max-content;
   }
   .cell.removed:not(:last-child)::before,
   .removed + .cell::before {

@@ -21,6 +21,8 @@ export interface StepPicture {
   readonly labels: readonly Label[];
   /** Whether the logs show the leader's nextIndex and matchIndex. */
   readonly hasPeers: boolean;
+  /** A question about given logs does not show its answer. */
+  readonly hidesViolations?: true;
 }
 
 /** What stays the same through a scenario. */
@@ -31,7 +33,9 @@ export interface Stage {
 }
 
 /** The field `show` of a step. The core has checked it. */
-interface Show {
+export interface Show {
+  readonly wait?: number;
+  readonly violations?: boolean | undefined;
   readonly panel?: string | readonly string[];
   readonly subject?: string | readonly string[];
   readonly labels?: readonly { readonly on: string; readonly say: string | Record<string, string> }[];
@@ -57,7 +61,8 @@ export function pictureOf(caption: Caption, language: Language, pictured: Pictur
   const text = textIn(caption.say, 'en');
   const { panels, labels, subject = subjectIn(text, pictured) } = givenIn(caption, language);
   const hasPeers = /nextIndex|matchIndex/.test([text, ...labels.map((label) => label.text)].join());
-  return { panels, subject, labels, hasPeers };
+  const { violations } = JSON.parse(caption.show ?? '{}') as Show;
+  return { panels, subject, labels, hasPeers, ...(violations === false && { hidesViolations: true }) };
 }
 
 function givenIn(

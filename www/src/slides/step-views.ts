@@ -4,9 +4,10 @@ import type { KvraftLogs } from '../panels/logs.ts';
 import type { KvraftStores } from '../panels/stores.ts';
 import type { Lab } from '../simulation/lab.ts';
 import type { Values } from '../run/values.ts';
+import { givenLogs } from './given-logs.ts';
 import './labels.ts';
 import type { KvraftLabels } from './labels.ts';
-import { removedAt, removedStyles } from './removed-entries.ts';
+import { removedAt, styleRemoved } from './removed-entries.ts';
 import { pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
 
 /** The least and the most indexes for which the logs show all of them, and the most with commands in the cells. */
@@ -61,27 +62,31 @@ export function showStep(root: ParentNode, lab: Lab, values: Values): void {
   const { subject = [], labels = [] } = (isAtStep ? picture : undefined) ?? {};
   const marks = isAtStep ? removedAt(captions, subject) : [];
   const ends = [...view.servers.map(({ lastIndex }) => lastIndex), ...marks.map(({ index = 0 }) => index)];
-  const last = Math.max(COLUMNS.least, ...ends);
-  const isWhole = picture !== undefined && last <= COLUMNS.most;
+  const given = givenLogs(lab, picture?.hidesViolations);
+  // The entries before a given first index take one column.
+  const before = Math.max(0, (lab.story?.firstIndex ?? 1) - 2);
+  const last = Math.max(before + COLUMNS.least, ...ends);
+  const isWhole = picture !== undefined && last <= before + COLUMNS.most;
   const hasTerms = shows(stage, 'terms') && !shows(picture, 'log');
-  const hasCommands = !hasTerms && view.clients.length > 0 && last <= COLUMNS.commands;
+  const hasCommands = !hasTerms && view.clients.length > 0 && last <= before + COLUMNS.commands;
   // The columns of the other steps are there too, as far as they fit, so that the cells keep their places.
-  const most = hasCommands ? COLUMNS.commands : COLUMNS.most;
+  const most = before + (hasCommands ? COLUMNS.commands : COLUMNS.most);
   const to = Math.max(last, ...captions.list.map(({ logs }) => logs?.to ?? 0).filter((end) => end <= most));
-  const [sheets, { styleSheet }] = [root.querySelector('kvraft-logs')?.shadowRoot?.adoptedStyleSheets, removedStyles];
-  if (styleSheet && sheets?.includes(styleSheet) === false) sheets.push(styleSheet);
+  styleRemoved(root.querySelector('kvraft-logs'));
   give<KvraftRing>('kvraft-ring', {
     subject,
     hides: picture === undefined || shows(picture, 'majority') ? [] : ['dial'],
+    ...(picture?.hidesViolations && { accused: [] }),
   });
   give<KvraftStores>('kvraft-stores', { subject });
   give<KvraftLabels>('kvraft-labels', { labels, steps: stage?.labels ?? [], t });
   give<KvraftLogs>('kvraft-logs', {
     subject,
-    marks,
+    marks: [...marks, ...given.marks],
+    notes: given.notes,
     plain: picture !== undefined,
     hidesPeers: picture?.hasPeers === false,
-    range: isWhole ? { from: 1, to } : undefined,
-    label: hasTerms || (isWhole && !hasCommands) ? 'term' : isWhole ? 'command' : undefined,
+    range: isWhole ? { from: before + 1, to } : undefined,
+    label: hasTerms || (isWhole && !hasCommands) ? 'term' : isWhole ? 'command' : given.label,
   });
 }

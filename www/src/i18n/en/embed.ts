@@ -47,6 +47,8 @@ export const embed = {
   'expected.seed': 'a seed is a whole number from 0 to 18446744073709551615',
   'expected.servers': 'a whole number from 1 to 9',
   'expected.view': 'a list of ring, log, stores, server, form, spacetime, history, inspector, console',
+  given: 'From given logs',
+  'expected.logs': 'rows such as S1: 5 6 7; S2: 5 8',
   'expected.watch': 'a key',
   'expected.controls': 'full, playback or none',
   'expected.autoplay': 'the attribute takes no value',

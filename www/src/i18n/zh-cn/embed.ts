@@ -46,6 +46,8 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'expected.seed': '种子应为 0 到 18446744073709551615 的整数',
   'expected.servers': '应为 1 到 9 的整数',
   'expected.view': '应为 ring、log、stores、server、form、spacetime、history、inspector、console 的列表',
+  given: '从给定的日志开始',
+  'expected.logs': '应为形如 S1: 5 6 7; S2: 5 8 的行',
   'expected.watch': '应为一个键',
   'expected.controls': '应为 full、playback 或 none',
   'expected.autoplay': '此属性不带值',

@@ -39,6 +39,7 @@ export class PageLayout implements ReactiveController {
   #caption: number | undefined;
   #slide: ScenarioSlide | undefined;
   #fetched: Promise<void> | undefined;
+  #hasFailed = false;
 
   constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, open: Openers) {
     [this.#page, this.screen, this.#lab, this.#open] = [page, screen, screen.run.lab, open];
@@ -73,13 +74,14 @@ export class PageLayout implements ReactiveController {
     return this.isSlide ? this.#slide : undefined;
   }
 
-  /** Fetches that code. Without it, scenarios play in the whole page. */
+  /** Fetches that code, which also marks given logs. Without it, scenarios play in the whole page. */
   fetchSlide(): Promise<void> {
     return (this.#fetched ??= import('../scenario-slide.ts')
       .then(({ ScenarioSlide }) => void (this.#slide = new ScenarioSlide(this.#page, this)))
       .catch(this.takeOver)
       .then(() => {
-        if (this.#slide === undefined) this.#fetched = undefined;
+        this.#hasFailed = this.#slide === undefined;
+        if (this.#hasFailed) this.#fetched = undefined;
         this.#page.requestUpdate();
       }));
   }
@@ -152,15 +154,15 @@ export class PageLayout implements ReactiveController {
   }
 
   hostUpdated(): void {
-    if (this.isSlide) void this.fetchSlide();
-    this.slide?.follow();
+    if (this.isSlide || (this.isShown && this.#lab.story?.logs && !this.#hasFailed)) void this.fetchSlide();
+    this.#slide?.follow(this.isSlide);
     if (!this.isShown) return;
     this.shown.fetch();
     this.choices.set('names', this.#page.names);
   }
 
   #follow({ violations }: Changes): void {
-    this.slide?.follow();
+    this.#slide?.follow(this.isSlide);
     if (this.caption !== this.#caption) this.#page.requestUpdate();
     this.#caption = this.caption;
     this.diagrams.follow();

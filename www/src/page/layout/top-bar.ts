@@ -20,7 +20,7 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
   const search = t(leave ? 'calm.find' : 'calm.search');
   const opens = (sheet: string, text: string, look = ''): TemplateResult =>
     html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
-  const runs = (id: 'own-raft' | 'build' | 'help') => (event: Event) => {
+  const runs = (id: 'own-raft' | 'build' | 'figure' | 'help') => (event: Event) => {
     (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
     act.run(id);
   };
@@ -54,10 +54,11 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
     <button class="plain" data-testid="more" popovertarget="more-menu">${t('calm.more')}</button>
     <div class="choices" id="more-menu" popover role="group" aria-label=${t('calm.more')}>
       ${places('narrow')}
+      ${leave ? nothing : html`<button class="plain" @click=${runs('figure')}>${t('calm.figure')}</button>`}
       ${
         leave
           ? html`<button class="plain" popovertarget="more-menu" @click=${leave}>${t('calm.leave')}</button>`
-          : [opens('share', t('share.label'), 'narrow'), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', t('calm.hunt'))]
+          : [opens('share', t('share.label'), 'narrow'), opens('election', t('calm.election')), opens('settings', t('settings.label')), opens('statistics', t('events.statistics')), opens('explorer', t('calm.hunt'))]
       }
       ${act.saveOffline && html`<button class="plain" popovertarget="more-menu" @click=${act.saveOffline}>${t('calm.offline')}</button>`}
       <button class="plain narrow" @click=${runs('help')}>${t('header.help')}</button>

@@ -9,8 +9,9 @@ import { finishAnimations, unfold } from './still-views.ts';
 import { numbers, overlap, shape, type Effects } from './svg-shapes.ts';
 import { TextWriter } from './text-writer.ts';
 
-/** Controls, what the pointer opens, and texts for screen readers. */
-const LEFT_OUT = 'select, input, .tools, .corner.end, .stop, .past, .faults, .menu, .tip, div.over, .hidden-text';
+/** Controls, warnings, what the pointer opens, and texts for screen readers. */
+const LEFT_OUT =
+  'select, input, .tools, .corner.end, .stop, .past, .faults, .menu, .tip, div.over, .notice, .hidden-text';
 
 interface Context extends Effects {
   readonly writer: TextWriter;

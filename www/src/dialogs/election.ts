@@ -1,0 +1,201 @@
+/** The sheet "Who can be elected?": the votes for each server with their reasons, and the outcome of a played election. */
+import { css, html, nothing, type TemplateResult } from 'lit';
+import type { Engine, LogsView } from '../engine/engine.ts';
+import { election as english } from '../i18n/en/election.ts';
+import { texts } from '../i18n/texts.ts';
+import { election as chinese } from '../i18n/zh-cn/election.ts';
+import '../panels/logs.ts';
+import type { KvraftLogs, LogMark } from '../panels/logs.ts';
+import type { ClusterScreen } from '../screen/cluster-screen.ts';
+import { reducedMotion } from '../screen/controls.ts';
+import { candidacies, playElection, type Candidacy, type Election } from '../simulation/election.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { removedBetween, styleRemoved } from '../slides/removed-entries.ts';
+import { Sheet } from '../ui/sheet.ts';
+
+const sayIn = texts(english, chinese);
+
+/** The indexes that the core gives at once. */
+const PORTION = 64;
+
+interface Played extends Election {
+  readonly engine: Engine;
+  readonly removed: readonly LogMark[];
+  /** The caption at the moment of the question, if the run had captions. */
+  readonly caption: { readonly index: number; readonly isChosen: boolean } | undefined;
+}
+
+export class KvraftElection extends Sheet {
+  static override properties = { played: { state: true } };
+  static override styles = [
+    ...Sheet.styles,
+    css`
+      :host {
+        /* It leaves the cluster in view, wherever its button is. */
+        inset: 3.5rem 0.5rem auto auto !important;
+        width: min(38rem, 100vw - 1rem);
+        max-height: calc(100dvh - 4rem) !important;
+        margin: 0;
+        --paper: var(--raised);
+        --surface: var(--raised);
+      }
+      kvraft-logs {
+        height: calc(var(--rows) * 1.9rem + 3.5rem);
+        margin-block: var(--gap-2);
+      }
+      b {
+        font-size: var(--size-3);
+      }
+      li:has(details) {
+        display: grid;
+        grid-template-columns: 1fr auto;
+        align-items: start;
+        gap: var(--gap-2);
+        padding-block: var(--gap-1);
+        border-top: 1px solid var(--line);
+      }
+      summary {
+        align-content: center;
+        min-height: var(--target);
+        cursor: pointer;
+      }
+      details p {
+        padding-inline-start: var(--gap-4);
+      }
+    `,
+  ];
+
+  declare screen: ClusterScreen<SimulatedRun>;
+  declare played: Played | undefined;
+  /** Whether the run is on its way to the end of that election. */
+  #isPlaying = false;
+
+  protected override opened(): void {
+    this.screen.run.playback.pause();
+    [this.played, this.#isPlaying] = [undefined, false];
+    this.requestUpdate();
+  }
+
+  protected override firstUpdated(): void {
+    this.screen.eachFrame.push(({ events, jump }) => {
+      const [{ run }, { played }] = [this.screen, this];
+      if (played?.engine !== run.identity || played?.branch !== run.branch) this.played = undefined;
+      else if (this.#isPlaying && played.end <= run.now) this.#finish();
+      if ((events || jump) && this.matches(':popover-open')) this.requestUpdate();
+    });
+  }
+
+  override render(): TemplateResult {
+    const [{ engine, guide }, { played }] = [this.screen.run.lab, this];
+    const title = html`<h2>${this.t('calm.election')}</h2>`;
+    if (engine === undefined) return title;
+    if (guide?.place === 'challenge') return html`${title}<p>${sayIn(this)('challenge')}</p>`;
+    return html`${title} ${played ? this.#outcome(played) : this.#question(candidacies(engine))}`;
+  }
+
+  protected override updated(): void {
+    const [{ run }, { played }, logs] = [this.screen, this, this.renderRoot.querySelector<KvraftLogs>('kvraft-logs')];
+    if (logs === null) return;
+    styleRemoved(logs);
+    const marks = played && played.end <= run.now ? played.removed : [];
+    Object.assign(logs, run.logs(), { marks, label: 'term', hidesPeers: true });
+  }
+
+  #question(all: readonly Candidacy[]): TemplateResult {
+    const [say, winners] = [sayIn(this), all.filter(({ verdict }) => verdict === 'wins').map(({ id }) => id)];
+    return html`<p data-testid="answer"><b>${winners.length === 0 ? say('nobody') : say('answer', { servers: this.#names(winners) })}</b></p>
+      <p class="muted">${say('rule')} ${this.screen.run.lab.bugs.length === 0 ? nothing : say('bugs')}</p>
+      <kvraft-logs plain></kvraft-logs>
+      <ul>${all.map((each) => this.#candidacy(each, all))}</ul>`;
+  }
+
+  #candidacy({ id, last, verdict, answers }: Candidacy, all: readonly Candidacy[]): TemplateResult {
+    const say = sayIn(this);
+    const votes = answers.filter(({ grants, isAbsent }) => grants && !(isAbsent && verdict === 'wins'));
+    const servers = this.#names([id, ...votes.map(({ voter }) => voter)].sort((a, b) => a - b));
+    const reasons = answers.map(({ voter, grants, isAbsent }) => {
+      const theirs = all[voter - 1]?.last ?? last;
+      const part = theirs.term === last.term ? 'index' : 'term';
+      const facts = { voter: `S${voter}`, candidate: `S${id}`, theirs: theirs[part], own: last[part] };
+      return html`<p>${say(grants ? 'grants' : 'refuses', facts)} ${say(part, facts)} ${isAbsent ? say('absent') : nothing}</p>`;
+    });
+    return html`<li data-testid="candidate">
+      <details><summary class=${verdict === 'wins' ? '' : 'muted'}><b>S${id}</b> ${say(verdict, { servers })}</summary>${reasons}</details>
+      <button aria-label=${say('play.label', { server: `S${id}` })} ?hidden=${verdict === 'no-voter'} @click=${() => this.#play(id)}>${say('play')}</button>
+    </li>`;
+  }
+
+  #outcome({ candidate, term, isWon, hasRestarted, removed, from, caption }: Played): TemplateResult {
+    const [{ t }, say] = [this, sayIn(this)];
+    const losses = [...new Set(removed.map(({ server }) => server))].map((server) => {
+      const own = removed.filter((mark) => mark.server === server);
+      const [first = 0, last = 0] = [own[0]?.index, own.at(-1)?.index];
+      const entries = first === last ? t('logs.entry', { index: last }) : t('logs.entries', { first, last });
+      return say('removed', { server: `S${server}`, entries });
+    });
+    return html`<p id="outcome" data-testid="outcome"><b>${say(isWon ? 'won' : 'lost', { server: `S${candidate}`, term })}</b> ${losses.join(' ') || say('none-removed')}</p>
+      ${hasRestarted ? html`<p class="muted">${say('restarted')}</p>` : nothing}
+      <kvraft-logs plain></kvraft-logs>
+      <div class="row">
+        <button aria-describedby="outcome" @click=${() => this.#return(from, caption)}>${say('back')}</button>
+        <button class="primary" @click=${this.#stay}>${say('stay')}</button>
+      </div>`;
+  }
+
+  #names(servers: readonly number[]): string {
+    return new Intl.ListFormat(this.language).format(servers.map((id) => `S${id}`));
+  }
+
+  #play(candidate: number): void {
+    const { run } = this.screen;
+    const { index, isChosen } = run.lab.captions;
+    const caption = run.captions && { index, isChosen };
+    const before = run.lab.engine ? uncommitted(run.lab.engine) : [];
+    const [election, { engine }] = [playElection(run, candidate), run.lab];
+    if (election === undefined || engine === undefined) return;
+    const removed = before.flatMap((logs) => removedBetween(logs, engine.logs(logs.from, logs.to)));
+    this.#show({ ...election, engine, removed, caption });
+    this.#isPlaying = !reducedMotion.matches;
+    if (!this.#isPlaying) return;
+    run.lab.moved(() => engine.seek(election.from.tick));
+    run.playback.play();
+  }
+
+  #finish(): void {
+    if (this.#isPlaying && this.played) void this.screen.run.reach(this.played.end);
+    this.#isPlaying = false;
+  }
+
+  readonly #stay = (): void => {
+    this.#finish();
+    this.close();
+  };
+
+  #return({ branch, tick, events }: Election['from'], caption: Played['caption']): void {
+    const { lab } = this.screen.run;
+    lab.playback.pause();
+    // A run with actions has no captions on any branch.
+    if (caption) lab.restart({});
+    else lab.travel.switchTo(branch);
+    if (caption?.isChosen) lab.captions.go(caption.index);
+    else lab.moved((engine) => engine.goTo(tick, events));
+    this.#show(undefined);
+  }
+
+  /** The pressed button disappears, and the focus must not. */
+  #show(played: Played | undefined): void {
+    this.played = played;
+    void this.updateComplete.then(() => this.renderRoot.querySelector('button')?.focus());
+  }
+}
+
+/** The entries that some server does not know to be committed, in portions. */
+function uncommitted(engine: Engine): readonly LogsView[] {
+  const [{ servers }, portions] = [engine.view(), [] as LogsView[]];
+  const last = Math.max(...servers.map(({ lastIndex }) => lastIndex));
+  for (let from = 1 + Math.min(...servers.map(({ commitIndex }) => commitIndex)); from <= last; from += PORTION)
+    portions.push(engine.logs(from, from + PORTION - 1));
+  return portions;
+}
+
+customElements.define('kvraft-election', KvraftElection);

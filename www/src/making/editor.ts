@@ -1,0 +1,119 @@
+/** The editor of figures. It is a panel beside the page, which shows the draft as it shows any scenario. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { toLabError } from '../engine/errors.ts';
+import { errorText } from '../i18n/translate.ts';
+import { download } from '../ui/download.ts';
+import { shared } from '../ui/shared.styles.ts';
+import { Translated } from '../ui/translated.ts';
+import { keptDraft, type Draft } from './draft.ts';
+import { editorStyles } from './editor.styles.ts';
+import { crossButton, type Form } from './fields.ts';
+import { logsField, panelsField, titleField } from './figure-fields.ts';
+import { stepList } from './step-list.ts';
+import { sayIn, type Say } from './texts.ts';
+
+export interface EditorActions {
+  readonly close: () => void;
+  readonly openSheet: (name: 'share' | 'election') => void;
+  /** The sentence that the page shows now. */
+  readonly headline: () => string;
+}
+
+export class KvraftFigureEditor extends Translated implements Form {
+  static override properties = { error: { state: true } };
+  static override styles = [shared, editorStyles];
+
+  declare draft: Draft;
+  declare act: EditorActions;
+  declare error: string | undefined;
+
+  get say(): Say {
+    return sayIn(this);
+  }
+
+  attempt(change: () => void, focus?: string): void {
+    this.error = undefined;
+    try {
+      change();
+      if (focus !== undefined) void this.focusOn(focus);
+    } catch (caught) {
+      const error = toLabError(caught);
+      const place = error.path && error.path !== 'logs' ? `${error.path}: ` : '';
+      this.error = place + errorText(error, this.language).replace(/`(.*?)`/g, '“$1”');
+    }
+  }
+
+  async focusOn(id: string): Promise<void> {
+    this.requestUpdate();
+    await this.updateComplete;
+    const field = this.renderRoot.querySelector<HTMLElement>(`#${id}`);
+    field?.focus();
+    if (id === 'caption') (field as HTMLTextAreaElement | null)?.select();
+  }
+
+  override render(): TemplateResult {
+    const { draft, say } = this;
+    const isOpen = draft.lab.draft !== undefined;
+    return html`<div class="row top">
+        <h2>${this.t('calm.figure')}</h2>
+        <button id="undo" class="plain" ?disabled=${!isOpen || !draft.canUndo} @click=${() => this.attempt(() => draft.undo())}>${say('undo')}</button>
+        ${crossButton(say('close'), this.act.close)}
+      </div>
+      <div class="fields scroll">${logsField(this)} ${isOpen ? [titleField(this), stepList(this), panelsField(this)] : this.#sources()}</div>
+      <div role="alert">${this.error && html`<p data-testid="draft-error">${this.error}</p>`}</div>
+      ${isOpen ? this.#tools() : nothing}`;
+  }
+
+  #sources(): TemplateResult {
+    const [{ draft, say }, kept] = [this, keptDraft()];
+    return html`${kept && html`<button @click=${() => this.attempt(() => draft.open(kept), 'add')}>${say('from-draft')}</button>`}
+      <button @click=${() => this.attempt(() => draft.takeRun(say('title.first')), 'add')}>${say('from-run')}</button>
+      <button @click=${() => this.renderRoot.querySelector<HTMLElement>('#file')?.click()}>${say('from-file')}</button>
+      <input id="file" type="file" hidden @change=${this.#openFile} />`;
+  }
+
+  #tools(): TemplateResult {
+    const { draft, say, act, t } = this;
+    const isActing = draft.shown === undefined;
+    const add = (): void => draft.addSlide(act.headline());
+    return html`<div class="tools">
+      ${isActing ? html`<small>${say('acting')}</small>` : nothing}
+      <button ?hidden=${isActing} @click=${() => this.attempt(this.#takeOver, 'add')}>${say('act')}</button>
+      <button @click=${() => act.openSheet('election')}>${t('calm.election')}</button>
+      <button id="add" class="primary" @click=${() => this.attempt(add, 'caption')}>${say('add')}</button>
+      <button @click=${this.#share}>${t('share.label')}</button>
+      <button @click=${this.#download}>${say('download')}</button>
+    </div>`;
+  }
+
+  readonly #takeOver = (): void => {
+    const { captions, playback } = this.draft.lab;
+    captions.isPresented = false;
+    playback.changed();
+  };
+
+  readonly #share = (): void => {
+    this.attempt(() => this.draft.go(0));
+    this.act.openSheet('share');
+  };
+
+  readonly #download = (): void => {
+    const json = `${JSON.stringify(this.draft.withActions(), undefined, 2)}\n`;
+    download(new Blob([json], { type: 'application/json' }), `${this.draft.lab.story?.id || 'figure'}.json`);
+  };
+
+  readonly #openFile = async ({ target }: Event): Promise<void> => {
+    const [input, { draft }] = [target as HTMLInputElement, this];
+    const file = input.files?.[0];
+    if (file === undefined) return;
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    input.value = '';
+    this.attempt(() => {
+      const { kind, text } = draft.lab.recognize(bytes);
+      if (kind === 'scenario') draft.open(text);
+      else this.error = this.say('not-scenario', { name: file.name });
+    }, 'add');
+  };
+}
+
+customElements.define('kvraft-figure-editor', KvraftFigureEditor);

@@ -1,0 +1,69 @@
+/** The fields for a figure as a whole: its logs, its title and its panels. */
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { sayIn as aboutLogs } from '../narration/figure-texts.ts';
+import { breachText } from '../narration/violation-text.ts';
+import { givenViolations } from '../slides/given-logs.ts';
+import { typed, type Form } from './fields.ts';
+import { fileOfLogs, reworded, rowsOf, wordsIn, type ScenarioFile } from './scenario-file.ts';
+
+const EXAMPLE = 'S1: 5 6 7\nS2: 5 8\nS3: 5 8';
+const PANELS = ['ring', 'majority', 'terms', 'log', 'stores', 'server'] as const;
+/** The logs are drawn in one of two ways. */
+const RIVALS: Readonly<Record<string, string>> = { terms: 'log', log: 'terms' };
+
+export function logsField(form: Form): TemplateResult | typeof nothing {
+  const [{ draft, say }, { lab, file }] = [form, form.draft];
+  const isNew = lab.draft === undefined;
+  const rows = isNew
+    ? ''
+    : rowsOf(typeof file.logs === 'object' ? (JSON.parse(lab.engine?.script() ?? '{}') as ScenarioFile) : file);
+  if (rows === undefined) return nothing;
+  const change = typed(form, (logs) => {
+    if (logs.trim() === '') return;
+    if (isNew) draft.open(JSON.stringify(fileOfLogs(logs, say('title.first'), say('caption.first'))), 'logs');
+    else draft.change({ ...file, logs, servers: undefined, first_index: undefined }, 'logs');
+  });
+  const { clients } = lab.start;
+  const toggleClient = (): void => draft.change({ ...draft.withActions(), clients: 1 - clients });
+  const [violation] = givenViolations(lab);
+  const verdict = violation
+    ? html`<b>${say('violated')}</b> ${breachText(violation, lab.t)}`
+    : aboutLogs(lab.t)('no-proof');
+  return html`<label for="logs">${say('logs')}</label>
+    <textarea id="logs" class="mono" rows=${Math.max(3, rows.split('\n').length)} wrap="off" spellcheck="false" aria-describedby="logs-help"
+      placeholder=${EXAMPLE} .value=${rows} @input=${change} @compositionend=${change}></textarea>
+    <small id="logs-help">${say('logs.help')}</small>
+    <small data-testid="verdict" role="status">${isNew ? nothing : verdict}</small>
+    <label class="switch" ?hidden=${isNew || 1 < clients}>
+      <input type="checkbox" .checked=${live(0 < clients)} @change=${() => form.attempt(toggleClient)} />${say('client')}
+    </label>`;
+}
+
+export function titleField(form: Form): TemplateResult {
+  const [{ draft, say }, { title }, { language }] = [form, form.draft.file, form.draft.lab];
+  const change = typed(form, (text) =>
+    draft.change({ ...draft.withActions(), title: reworded(title, text, language) }, 'title'),
+  );
+  return html`<label class="row">${say('title')}<input .value=${wordsIn(title, language)} @input=${change} @compositionend=${change} /></label>`;
+}
+
+/** A scenario draws the panels of all its steps, so that nothing moves from slide to slide. */
+export function panelsField(form: Form): TemplateResult {
+  const [{ draft, say }, { panels, file }] = [form, form.draft];
+  const boxes = PANELS.map((name) => {
+    const isOn = panels.includes(name);
+    const panel = isOn
+      ? panels.filter((each) => each !== name)
+      : [...panels.filter((each) => each !== RIVALS[name]), name];
+    const change = (): void =>
+      draft.change({
+        ...file,
+        steps: file.steps?.map((step) => (step.say ? { ...step, show: { ...step.show, panel } } : step)) ?? [],
+      });
+    return html`<label class="switch">
+      <input type="checkbox" .checked=${isOn} ?disabled=${panel.length === 0} @change=${() => form.attempt(change)} />${say(`panel.${name}`)}
+    </label>`;
+  });
+  return html`<fieldset ?hidden=${draft.shown === undefined}><legend>${say('panels')}</legend>${boxes}</fieldset>`;
+}

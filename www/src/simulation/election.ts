@@ -1,0 +1,152 @@
+/** Who can be elected at this moment, and playing one such election. The core decides each vote. No DOM. */
+import type { Engine } from '../engine/engine.ts';
+import type { ClusterView, MessageKind, ServerNode } from '../engine/frame.ts';
+import { runLines } from '../player/console.ts';
+import { isCut } from '../run/majority.ts';
+import type { SimulatedRun } from './simulated-run.ts';
+
+export interface Candidacy {
+  readonly id: number;
+  readonly last: { readonly term: number; readonly index: number };
+  /** `cut-off`: it would win if it could reach all servers. */
+  readonly verdict: 'wins' | 'cut-off' | 'loses' | 'no-voter';
+  readonly answers: readonly { readonly voter: number; readonly grants: boolean; readonly isAbsent: boolean }[];
+}
+
+export interface Election {
+  readonly candidate: number;
+  readonly term: number;
+  readonly isWon: boolean;
+  /** Whether the servers were restarted with other options. */
+  readonly hasRestarted: boolean;
+  /** Its branch, and the tick at which the logs have stopped changing. */
+  readonly branch: number;
+  readonly end: number;
+  /** The moment of the question. */
+  readonly from: { readonly branch: number; readonly tick: number; readonly events: number };
+}
+
+/** The options with which servers may turn a candidate down before they look at its log. */
+const GUARDS = ['pre_vote', 'leader_stickiness'];
+/** The most steps of the simulator for an election and the repair of the logs. */
+const STEPS = 3000;
+/** The most terms by which a candidate catches up. */
+const TERMS = 1000;
+/** The most steps for which a disk is waited for. */
+const WRITE_STEPS = 100;
+/** In ticks, for a run without a file. */
+const USUAL_DELAY = 14;
+const CHANGES_LOG = new Set<MessageKind>(['append-entries', 'install-snapshot', 'client-request', 'vote-response']);
+
+const isWriting = ({ status, pendingWrites }: ServerNode): boolean => status === 'up' && 0 < pendingWrites;
+
+const reachedBy = (candidate: number, view: ClusterView): ServerNode[] =>
+  view.servers.filter(({ id, status }) => id === candidate || (status === 'up' && !isCut(view, candidate, id)));
+
+export function candidacies(engine: Engine): readonly Candidacy[] {
+  const view = engine.view();
+  return view.servers.map(({ id, lastIndex }) => {
+    const { last_term: term = 0, asked = [], votes = [], wins = false } = engine.ballot(id) ?? {};
+    const reached = reachedBy(id, view).map((each) => each.id);
+    const absent = asked.filter((voter) => !reached.includes(voter));
+    const otherwise = wins ? 'cut-off' : asked.length === 0 ? 'no-voter' : 'loses';
+    return {
+      id,
+      last: { term, index: lastIndex },
+      verdict: engine.ballot(id, absent)?.wins ? 'wins' : otherwise,
+      answers: asked.map((voter) => ({ voter, grants: votes.includes(voter), isAbsent: absent.includes(voter) })),
+    };
+  });
+}
+
+/** Lets a server stand in a new term, on a new branch. Leaves the run paused at the end of that election. */
+export function playElection(run: SimulatedRun, candidate: number): Election | undefined {
+  const { lab } = run;
+  lab.playback.pause();
+  // This may replace the engine.
+  lab.onaction();
+  const { engine } = lab;
+  if (engine === undefined) return undefined;
+  const view = engine.view();
+  const from = { branch: engine.branch(), tick: view.now, events: view.eventCount };
+  // Only an action in the past begins a branch, and the first one may have to wait for a disk.
+  for (let left = WRITE_STEPS; 0 < left && engine.view().servers.some(isWriting); left--) engine.step();
+  engine.seek(engine.now() + 1);
+  engine.goTo(from.tick, from.events);
+
+  const isSwitchedOn = (name: string): boolean =>
+    lab.settings[`config.${name}`] === true || engine.actions().some(({ line }) => line.endsWith(`${name} on`));
+  const hasRestarted = GUARDS.some(isSwitchedOn);
+  const term = stand(run, engine, candidate, hasRestarted);
+
+  let isWon = false;
+  lab.moved(() => (isWon = runToOutcome(engine, candidate, term)));
+  return { candidate, term, isWon, hasRestarted, from, branch: engine.branch(), end: engine.now() };
+}
+
+/** Starts the election, and returns its term. In a busy run, the voters hear its requests before anything else. */
+function stand(run: SimulatedRun, engine: Engine, candidate: number, isGuarded: boolean): number {
+  const { now, servers, messages, clients } = engine.view();
+  const soon = now + (run.lab.story?.delay ?? USUAL_DELAY) * 3;
+  const due = servers.filter(({ status, timerDue }) => status === 'up' && timerDue < soon);
+  const isBusy = 0 < messages.length + due.length || clients.some(({ waiting }) => waiting) || servers.some(isWriting);
+  // A restart must not lose an entry.
+  dropUntil(run, engine, (view) => !view.servers.some(isWriting));
+  void runLines(run, preparations(candidate, engine.view(), isGuarded));
+
+  // A rival whose timer is about to expire takes the next term.
+  const hasRival = due.some(({ id, role }) => id !== candidate && role !== 'leader');
+  const term = Math.max(...engine.view().servers.map((each) => each.term)) + (hasRival ? 2 : 1);
+  const behind = Math.min(TERMS, term - engine.inspect(candidate).current_term);
+  void runLines(run, Array<string>(behind).fill(`timeout ${candidate}`));
+  if (!isBusy) return term;
+  dropUntil(run, engine, (view) => view.servers[candidate - 1]?.pendingWrites === 0);
+  const requests = engine
+    .view()
+    .messages.filter((each) => each.kind === 'request-vote' && each.term === term && !each.lost);
+  void runLines(
+    run,
+    requests.map(({ id }) => `deliver m${id}`),
+  );
+  return term;
+}
+
+/** Lets the disks write, while no message changes a log. */
+function dropUntil(run: SimulatedRun, engine: Engine, isDone: (view: ClusterView) => boolean): void {
+  for (let left = WRITE_STEPS, view = engine.view(); 0 < left && !isDone(view); left--, view = engine.view()) {
+    void runLines(
+      run,
+      view.messages.flatMap(({ id, kind }) => (CHANGES_LOG.has(kind) ? `drop m${id}` : [])),
+    );
+    engine.step();
+  }
+}
+
+/** A candidate has to be a running follower. */
+function preparations(candidate: number, view: ClusterView, isGuarded: boolean): string[] {
+  return reachedBy(candidate, view).flatMap(({ id, status, role }) => {
+    const options = isGuarded ? GUARDS.map((name) => `option ${id} ${name} off`) : [];
+    if (status === 'crashed') return [...options, `restart ${id}`];
+    if (isGuarded || (id === candidate && role === 'leader')) return [...options, `crash ${id}`, `restart ${id}`];
+    return status === 'paused' ? [`resume ${id}`] : [];
+  });
+}
+
+/** Runs until the candidate has lost, or all whom it reaches have its log. Returns whether it has won. */
+function runToOutcome(engine: Engine, candidate: number, term: number): boolean {
+  let isWon = false;
+  for (let left = STEPS; 0 < left; left--) {
+    const view = engine.view();
+    const [own, reached] = [engine.inspect(candidate), reachedBy(candidate, view)];
+    if (own.current_term !== term || own.status !== 'up') break;
+    isWon ||= own.role === 'leader';
+    const goesOn = isWon
+      ? own.peers.some(
+          ({ server, match_index: match }) => match < own.last_index && reached.some(({ id }) => id === server),
+        )
+      : view.messages.some((each) => each.term === term) || reached.some(isWriting);
+    if (!goesOn || !engine.step()) break;
+  }
+  engine.seek(engine.now());
+  return isWon;
+}

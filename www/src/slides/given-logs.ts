@@ -1,0 +1,35 @@
+/** The look of logs that a scenario begins with: terms in the cells, and marks where Raft cannot produce them. */
+import type { ViolationView } from '../engine/engine.ts';
+import { sayIn } from '../narration/figure-texts.ts';
+import { promiseName } from '../narration/violation-text.ts';
+import type { KvraftLogs, LogMark } from '../panels/logs.ts';
+import type { Lab } from '../simulation/lab.ts';
+
+/** The violations of the state at the start. */
+export function givenViolations({ story, engine }: Lab): readonly ViolationView[] {
+  return story?.logs && engine ? engine.violations().filter(({ tick }) => tick === 0) : [];
+}
+
+/** The marks last until time moves. */
+export function givenLogs(lab: Lab, hidesViolations = false): Pick<KvraftLogs, 'marks' | 'notes' | 'label'> {
+  const [{ story, view, t }, marks, notes] = [lab, [] as LogMark[], new Map<number, string>()];
+  for (const { judge, code, index, term, servers = [] } of hidesViolations || 0 < view.now
+    ? []
+    : givenViolations(lab)) {
+    // These two rules are about an entry and the one before it.
+    const before = code === 'terms-decrease' || judge === 'log-matching' ? 1 : 0;
+    // The checker names one log, but the fault may be in any log with that entry.
+    const logs = judge === 'log-matching' && index ? lab.engine?.logs(index, index).servers : undefined;
+    const holders = logs?.filter(({ entries }) => entries[0]?.term === term).map(({ server }) => server);
+    for (const server of holders ?? servers) {
+      if (index !== undefined) marks.push({ kind: 'broken', server, index: index - before, to: index });
+      if (code === 'terms-decrease') notes.set(server, sayIn(t)(code));
+      else if (!notes.has(server)) notes.set(server, promiseName(judge, t));
+    }
+  }
+  const hasOnlyTerms =
+    story?.logs &&
+    view.clients.every(({ number }) => number === 0) &&
+    Object.values(story.logs).every(({ entries }) => entries.every((entry) => typeof entry === 'number'));
+  return { marks, notes: notes.size === 0 ? undefined : notes, label: hasOnlyTerms ? 'term' : undefined };
+}
