@@ -25,6 +25,9 @@ fn rows_are_read_as_people_paste_them() {
         "(a) 5 6 7\n(b) 5 8\n(c) 5 8",
         "S0: 5\u{a0}6 7\nS1: 5 8\nS2: 5 8",
         "5 6 7\n5 8\n5 8",
+        "1) 5 6 7\n2) 5 8\n(3) 5 8",
+        "server | 1 | 2 | 3\n1 | 5 | 6 | 7\n2 | 5 | 8\n3 | 5 | 8",
+        "S1:\n5 6 7\n\nS2:\n\n5 8\nS3 terms: 5 8",
     ] {
         assert_eq!(read(text).as_ref(), Ok(&plain), "{text}");
     }
@@ -43,6 +46,18 @@ fn the_leader_its_term_the_commit_and_the_first_index_stay_in_files_and_links() 
 }
 
 #[test]
+fn the_leader_may_be_marked_in_several_ways() {
+    let plain = read("S1: 1; S2: 1 1 leader; S3: 1 1").expect("valid");
+    for text in [
+        "1; 1 1 *; 1 1",
+        "leader B; A: 1; B: 1 1; C: 1 1",
+        "(a) 1\nLeader for term 1\n1 1\n(b) 1 1",
+    ] {
+        assert_eq!(read(text).as_ref(), Ok(&plain), "{text}");
+    }
+}
+
+#[test]
 fn a_mistake_is_named_at_its_line() {
     for (row, expected) in [
         ("S2: 5 x", "a row such as"),
@@ -50,6 +65,14 @@ fn a_mistake_is_named_at_its_line() {
         ("S2: 5.5", "a row such as"),
         ("S2: 99999999999999999999", "a row such as"),
         ("S2: 5 commit", "a row such as"),
+        ("S2: (1,1) (2,1)", "a row such as"),
+        ("S2: 1:1 2:1", "a row such as"),
+        ("Follower 2 1 1", "a row such as"),
+        ("S2: - 3", "a row such as"),
+        ("S2\t\t3", "a row such as"),
+        ("1 2 3", "a row such as"),
+        ("commit 1; commit 1", "a row such as"),
+        ("S2 term: 1 1", "a row such as"),
         ("S2: 0", "terms from 1"),
         ("S2: 5 term 4", "terms from 1"),
         ("S1: 6", "one log for each server"),

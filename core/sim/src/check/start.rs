@@ -43,10 +43,13 @@ pub(super) fn commit(world: &World, node: &Node, index: LogIndex, report: &mut R
     }
 }
 
-/// A given leader has made all entries of its term, and still has them. Returns the servers whose terms and
-/// votes allow that they have elected it.
+/// A given leader has made all entries of its term, and still has them. Returns the servers whose terms,
+/// votes and logs allow that they have elected it.
 pub(super) fn leader(world: &World, node: &Node, report: &mut Report) -> Vec<NodeId> {
     let (leader, term, mut voters) = (node.id(), node.raft().current_term(), Vec::new());
+    let log = node.raft().log();
+    let entries = log.base().index.up_to(log.last_index()).filter_map(|index| log.id_at(index));
+    let as_candidate = entries.take_while(|entry| entry.term < term).last().unwrap_or(log.base());
     for other in world.nodes() {
         let raft = other.raft();
         let last @ EntryId { index, .. } = raft.log().last();
@@ -56,7 +59,10 @@ pub(super) fn leader(world: &World, node: &Node, report: &mut Report) -> Vec<Nod
         }
         let has_vote =
             raft.current_term() == term && raft.voted_for().is_none_or(|it| it == leader);
-        if has_vote || raft.current_term() > term {
+        // Only the leader has changed a voter's log since the vote.
+        let has_fitting_log =
+            last.term == term || log.covers(last) || raft.would_vote_for(as_candidate);
+        if (has_vote && has_fitting_log) || raft.current_term() > term {
             voters.push(other.id());
         }
     }

@@ -2,7 +2,7 @@
 
 use super::error::FormatError;
 use super::format::FIRST_INDEX_MAX;
-use super::typed_row::{COMMIT, INDEXES, ROW, Row, SERVER, TERMS};
+use super::typed_row::{COMMIT, Heading, INDEXES, ROW, Row, SERVER, TERMS};
 use crate::sim::SERVERS_MAX;
 use serde_json::{Map, Value};
 
@@ -15,21 +15,32 @@ pub(super) fn expanded(file: &Value) -> Result<Option<Value>, FormatError> {
     let (mut keys, all) = (keys.clone(), rows(text)?);
     let has_names = all.iter().any(|row| row.has_name() && !row.numbers.is_empty());
     let (mut logs, mut term, mut commit) = (Vec::new(), None, Row::default());
-    for row in all {
+    let mut heading = None;
+    for mut row in all {
         let counts_up = row.numbers.windows(2).all(|pair| pair[0] + 1 == pair[1]);
-        let is_above =
-            has_names && !row.has_name() && logs.iter().all(|it: &Row| it.numbers.is_empty());
-        if row.is_indexes || (is_above && counts_up && !row.numbers.is_empty()) {
-            let first = row
-                .numbers
-                .first()
-                .filter(|it| counts_up && !row.has_name() && (1..=FIRST_INDEX_MAX).contains(it));
-            keys.insert("first_index".into(), (*first.ok_or_else(|| row.error(INDEXES))?).into());
-        } else if row.has_name() || !row.numbers.is_empty() {
+        let is_bare = !row.has_name() && !row.is_leader && !row.numbers.is_empty();
+        let is_above = has_names && logs.iter().all(|it: &Row| it.numbers.is_empty());
+        if (row.heading.is_some() && !row.numbers.is_empty()) || (is_bare && is_above && counts_up)
+        {
+            let first = row.numbers[0];
+            if !counts_up || row.has_name() || !(1..=FIRST_INDEX_MAX).contains(&first) {
+                return Err(row.error(INDEXES));
+            }
+            keys.insert("first_index".into(), first.into());
+        } else if is_bare && has_names {
+            return Err(row.error(ROW));
+        } else if row.has_name() || row.is_leader || is_bare {
+            if heading == Some(Heading::NamesAndIndexes) && !has_names && !row.numbers.is_empty() {
+                row.server = Some(row.numbers.remove(0));
+            }
             logs.push(row);
             continue;
         }
-        term = row.term.or(term);
+        // A second one would be meant for a single server, and belongs in its row.
+        if term.and(row.term).or(commit.commit.and(row.commit)).is_some() {
+            return Err(row.error(ROW));
+        }
+        (heading, term) = (row.heading.or(heading), row.term.or(term));
         if row.commit.is_some() {
             commit = row;
         }
@@ -52,10 +63,25 @@ pub(super) fn expanded(file: &Value) -> Result<Option<Value>, FormatError> {
 
 /// Rows end at line breaks and semicolons. In a text of one line, an error counts the rows as lines.
 fn rows(text: &str) -> Result<Vec<Row<'_>>, FormatError> {
-    let (mut rows, has_lines) = (Vec::new(), text.trim().contains('\n'));
+    let (mut rows, has_lines) = (Vec::<Row>::new(), text.trim().contains('\n'));
     for (line, part) in (1..).zip(text.split('\n')) {
         for (count, row) in (1..).zip(part.split([';', '；', '\r'])) {
-            rows.push(Row::read(row, if has_lines { line } else { count })?);
+            let row = Row::read(row, if has_lines { line } else { count })?;
+            let has_only_numbers = !row.has_name()
+                && !row.is_leader
+                && row.heading.is_none()
+                && row.term.or(row.commit).is_none();
+            match rows.last_mut() {
+                // A name may stand above its entries.
+                Some(above)
+                    if has_only_numbers
+                        && above.numbers.is_empty()
+                        && above.has_name() != above.is_leader =>
+                {
+                    above.numbers = row.numbers;
+                }
+                _ => rows.push(row),
+            }
         }
     }
     Ok(rows)
@@ -66,7 +92,17 @@ fn rows(text: &str) -> Result<Vec<Row<'_>>, FormatError> {
 fn by_server(rows: Vec<Row<'_>>) -> Result<Vec<Row<'_>>, FormatError> {
     let mut taken: Vec<u64> = rows.iter().filter_map(|row| row.server).collect();
     let (first, mut logs) = (u64::from(!taken.contains(&0)), Vec::<Row>::new());
+    // `leader B` has to wait until B has its number.
+    let (mut later, mut rows): (Vec<_>, Vec<_>) = rows
+        .into_iter()
+        .partition(|row| row.is_leader && row.letter.is_some() && row.numbers.is_empty());
+    rows.append(&mut later);
     for mut row in rows {
+        if let Some(at) = logs.iter().position(|log| {
+            row.letter.is_some() && log.letter == row.letter && row.numbers.is_empty()
+        }) {
+            row.server = Some(first + at as u64);
+        }
         let is_reference =
             row.is_leader && matches!(row.numbers[..], [one] if taken.contains(&one));
         if row.server.is_none() && is_reference {
@@ -104,7 +140,8 @@ fn give_commit(logs: &mut [Row<'_>], given: &Row<'_>, base: u64) -> Result<(), F
 }
 
 /// The term of a server for which none is given: the leader's, or else the highest in any log. If the
-/// leader lacks an entry of that term, as in Figure 7, it leads the next one.
+/// leader lacks an entry of that term, as in Figure 7, it leads the next one if it can
+/// have won that. Otherwise it is the leader of an earlier term.
 fn usual_term(logs: &[Row<'_>]) -> u64 {
     let highest = logs.iter().map(|log| log.term.unwrap_or(log.highest_term())).max().unwrap_or(0);
     let Some(leader) = logs.iter().filter(|log| log.is_leader).max_by_key(|log| log.term) else {
@@ -112,7 +149,12 @@ fn usual_term(logs: &[Row<'_>]) -> u64 {
     };
     let end = |log: &Row| log.numbers.iter().rposition(|term| *term == highest);
     let lacks_entry = logs.iter().any(|log| end(log) > end(leader));
-    leader.term.unwrap_or(highest + u64::from(lacks_entry)).max(1)
+    let last = |log: &Row| (log.highest_term(), log.numbers.len());
+    let can_win = 2 * logs.iter().filter(|log| last(log) <= last(leader)).count() > logs.len();
+    leader
+        .term
+        .unwrap_or(if lacks_entry && can_win { highest + 1 } else { leader.highest_term() })
+        .max(1)
 }
 
 fn written(logs: &[Row<'_>], term: Option<u64>, base: u64) -> Result<Value, FormatError> {

@@ -19,7 +19,7 @@ listed!(
         &Word::new("log-indexes", "indexes without a gap, the first from 1 to 100000");
 );
 
-const SERVERS: &str = "s server n node 服务器 节点";
+const SERVERS: &str = "s server n node p peer r replica 服务器 节点";
 const FOLLOWERS: &str = "f follower 跟随者";
 const LEADERS: &str = "* ★ l leader leads 领导者";
 const TERM_WORDS: &str = "term currentterm 任期";
@@ -38,12 +38,22 @@ pub(super) struct Row<'a> {
     pub server: Option<u64>,
     /// Whether it has a name without such a number, as `(a)` or `follower 1` are.
     pub has_other_name: bool,
-    pub is_indexes: bool,
+    /// The letter of a name such as `(a)`.
+    pub letter: Option<u8>,
+    pub heading: Option<Heading>,
     pub is_leader: bool,
     pub term: Option<u64>,
     pub commit: Option<u64>,
     /// The terms of the entries, or the indexes.
     pub numbers: Vec<u64>,
+}
+
+/// A row of indexes.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Heading {
+    Indexes,
+    /// As in `server | 1 | 2`: the first column has the names.
+    NamesAndIndexes,
 }
 
 /// What the next number of a row is.
@@ -74,52 +84,84 @@ fn token(text: &str) -> &str {
     &text[..end.map_or(text.len(), |(at, _)| at)]
 }
 
+fn has_digit(text: &str) -> bool {
+    text.bytes().any(|it| it.is_ascii_digit())
+}
+
+/// Whether the first number of a row is its name, by what follows it: `1: 5 6` or `1) 5 6`.
+fn ends_name(rest: &str) -> bool {
+    rest.starts_with(':') || (rest.starts_with(')') && has_digit(rest) && !rest.contains('('))
+}
+
+fn is_number_next(rest: &str) -> bool {
+    rest.bytes().find(|it| !b" ,".contains(it)).is_some_and(|it| it.is_ascii_digit())
+}
+
 impl<'a> Row<'a> {
     pub fn read(text: &'a str, line: u64) -> Result<Self, FormatError> {
         let (mut row, lower) = (Self { line, text, ..Self::default() }, plain(text));
-        let (mut rest, mut next, mut has_gap) = (lower.as_str(), Next::Entry, false);
+        // No entry may follow an empty cell or a closed list, because its index would be a guess.
+        let (mut rest, mut next, mut has_ended) = (lower.as_str(), Next::Entry, false);
+        let (mut previous, mut opened_at) = ("", 0);
         while !rest.is_empty() {
             let word = token(rest);
             rest = &rest[word.len()..];
+            if word == " " {
+                continue;
+            }
+            let before = std::mem::replace(&mut previous, word);
             let is = |words: &str| words.split(' ').any(|it| it == word);
             let is_sign = |signs: &str| signs.chars().any(|it| word.starts_with(it));
             let is_first = row.numbers.is_empty() && row.server.is_none();
             if let Ok(number) = word.parse::<u32>().map(u64::from) {
                 match std::mem::replace(&mut next, Next::Entry) {
                     Next::Server if row.server.is_none() => row.server = Some(number),
-                    Next::PartOfName => {}
+                    Next::PartOfName => row.letter = None,
+                    // `term: 1 1 2` may mean the terms of the entries.
+                    Next::Term if before == ":" && is_number_next(rest) => {
+                        return Err(row.error(ROW));
+                    }
                     Next::Term => row.term = Some(number),
                     Next::Commit => row.commit = Some(number),
-                    Next::Entry if is_first && rest.starts_with(':') => row.server = Some(number),
-                    Next::Entry if !has_gap => row.numbers.push(number),
+                    Next::Entry if is_first && ends_name(rest) => row.server = Some(number),
+                    Next::Entry if !has_ended && !rest.starts_with(':') => row.numbers.push(number),
                     Next::Entry | Next::Server => return Err(row.error(ROW)),
                 }
             } else if is_sign(BLANKS) {
-                let is_minus =
-                    rest.starts_with(|it: char| it.is_ascii_digit()) && next == Next::Entry;
-                has_gap |= is_minus || !row.numbers.is_empty();
+                let is_minus = has_digit(token(rest)) && next == Next::Entry;
+                let is_cell = row.has_name() && matches!(before, ":" | "|" | "\t");
+                has_ended |= is_minus || is_cell || !row.numbers.is_empty();
             } else if is_sign(SEPARATORS) || word.trim().is_empty() || is(FILLERS) {
-                // Only a space may be between a name and its number: `server | 1 | 2` heads a table.
-                if word != " " && matches!(next, Next::Server | Next::PartOfName) {
+                match word {
+                    "(" | "[" | "<" | "{" => opened_at = row.numbers.len(),
+                    ")" | "]" | ">" | "}" => has_ended |= row.numbers.len() > opened_at + 1,
+                    "|" | "\t" => {
+                        has_ended |= before == word && row.has_name() && !lower.contains(':');
+                    }
+                    _ => {}
+                }
+                // Only a space may be between a name and its number.
+                if next == Next::Server && !row.has_name() {
+                    row.heading = Some(Heading::NamesAndIndexes);
+                }
+                if matches!(next, Next::Server | Next::PartOfName) {
                     next = Next::Entry;
                 }
             } else if is(INDEX_WORDS) {
-                row.is_indexes |= next != Next::Commit;
+                row.heading = row.heading.or((next != Next::Commit).then_some(Heading::Indexes));
             } else if matches!(next, Next::Term | Next::Commit) {
                 return Err(row.error(ROW));
             } else if is(SERVERS) {
                 next = Next::Server;
             } else if is(LEADERS) {
                 row.is_leader = true;
+                has_ended |= !row.numbers.is_empty();
             } else if is(TERM_WORDS) {
                 next = Next::Term;
             } else if is(COMMIT_WORDS) {
                 next = Next::Commit;
             } else if is(FOLLOWERS) || (is_first && matches!(word.as_bytes(), [b'a'..=b'z'])) {
-                row.has_other_name = true;
-                if rest.starts_with(|it: char| it.is_ascii_digit()) || rest.contains(':') {
-                    next = Next::PartOfName;
-                }
+                next = row.take_name(word, rest)?;
             } else {
                 return Err(Row { text: word, ..row }.error(ROW));
             }
@@ -127,8 +169,23 @@ impl<'a> Row<'a> {
         if matches!(next, Next::Term | Next::Commit) { Err(row.error(ROW)) } else { Ok(row) }
     }
 
+    /// Takes a letter, or a word for a follower.
+    fn take_name(&mut self, word: &str, rest: &str) -> Result<Next, FormatError> {
+        let is_first = !self.has_name() && self.numbers.is_empty();
+        self.has_other_name = true;
+        self.letter = word.bytes().next().filter(|_| word.len() == 1).or(self.letter);
+        if has_digit(token(rest)) || rest.contains(':') {
+            Ok(Next::PartOfName)
+        } else if is_first && self.letter.is_none() && is_number_next(rest) {
+            // In `follower 2 1 1`, the 2 may be its name or an entry.
+            Err(self.error(ROW))
+        } else {
+            Ok(Next::Entry)
+        }
+    }
+
     pub fn has_name(&self) -> bool {
-        self.server.is_some() || self.has_other_name || self.is_leader
+        self.server.is_some() || self.has_other_name
     }
 
     pub fn highest_term(&self) -> u64 {
