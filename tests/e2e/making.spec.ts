@@ -61,6 +61,7 @@ test('a mistake is named at its line, and a quiz can hide its violation', async 
   await expect(page.locator('.outline.broken')).toHaveCount(2);
   await page.getByLabel('Mark the violations').uncheck();
   await expect(page.locator('.outline.broken')).toHaveCount(0);
+  await expect(page.getByTestId('draft-error')).toBeVisible();
   await press(page, 'Act from here');
   await expect(page.locator('.outline.broken')).toHaveCount(2);
 });
@@ -70,6 +71,7 @@ test('the tag and the frame show the slides with their panels, and print unseen'
   await begin(page, LOGS);
   await page.getByLabel('Cluster', { exact: true }).last().uncheck();
   await press(page, 'Share');
+  await expect(page.getByTestId('link')).toHaveValue(/\?caption=1#r=/);
   const tag = await page.getByTestId('code').inputValue();
   await page.getByTestId('form-frame').click();
   const frame = await page.getByTestId('code').inputValue();

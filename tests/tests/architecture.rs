@@ -136,7 +136,7 @@ const NAME_BUGS: [(&str, &str); 7] = [
     ("core/sim/src/model/bugs.rs", "has the scope in which to search for each"),
     ("core/sim/src/model/scope.rs", "a bug that treats servers differently forbids symmetry"),
     ("core/sim/src/model/state.rs", "a bug that counts old votes makes them part of a state"),
-    ("www/src/dialogs/bug-catalog.ts", "sorts them into groups"),
+    ("www/src/dialogs/bug-groups.ts", "sorts them into groups"),
     ("www/src/engine/past-commit.ts", "without no-ops, an entry on every disk proves no commit"),
     ("www/src/engine/settings.ts", "shows the bug `no-noop` as a setting"),
     ("www/src/page/layout/page-layout.ts", "offers a first bug to try"),

@@ -105,3 +105,12 @@ test('the rows of written logs give the same logs', async () => {
   draft.change({ ...draft.file, logs: rowsOf(JSON.parse(script))! });
   expect(lab.engine!.script()).toBe(script);
 });
+
+test('a scenario in which the reader has acted keeps its later slides', async () => {
+  const { lab, at } = await directed();
+  lab.playFile(JSON.stringify({ format: 1, steps: [{ say: 'A.' }, { at: 90, say: 'B.' }] }));
+  at(5, 'crash 1');
+  const draft = new Draft(lab);
+  draft.takeRun('Mine');
+  expect(draft.file.steps).toMatchObject([{ say: { en: 'A.' } }, { do: ['crash 1'] }, { say: { en: 'B.' } }]);
+});

@@ -7,7 +7,8 @@ import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { isTextKey } from '../src/i18n/translate.ts';
 import { museum as en } from '../src/i18n/en/museum.ts';
 import { museum as zhCN } from '../src/i18n/zh-cn/museum.ts';
-import { GROUPS, bugName, type Exhibit } from '../src/dialogs/bug-catalog.ts';
+import { bugName, type Exhibit } from '../src/dialogs/bug-catalog.ts';
+import { GROUPS } from '../src/dialogs/bug-groups.ts';
 
 beforeAll(() => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);

@@ -55,12 +55,12 @@ const SHRINK = [
 ];
 
 /**
- * The engine's `#[inline]` hints are tuned for speed. Inlining less, and not copying the heads of loops, saves 24 kB with
+ * The engine's `#[inline]` hints are tuned for speed. Inlining less, and copying fewer blocks, saves 25 kB with
  * gzip, and costs about 12 % of the speed. Its functions that run for most messages are `inline(always)` in WebAssembly only:
  * native code is slower with that.
  */
 const INLINE_LESS =
-  'build.rustflags=["-Cllvm-args=-inlinehint-threshold=45 -inline-threshold=15 -rotation-max-header-size=0"]';
+  'build.rustflags=["-Cllvm-args=-inlinehint-threshold=45 -inline-threshold=5 -rotation-max-header-size=0 -jump-threading-threshold=2"]';
 
 /**
  * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,

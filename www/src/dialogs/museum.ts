@@ -7,16 +7,8 @@ import { texts } from '../i18n/texts.ts';
 import { isTextKey } from '../i18n/translate.ts';
 import { museum as english } from '../i18n/en/museum.ts';
 import { museum as chinese } from '../i18n/zh-cn/museum.ts';
-import {
-  FAMOUS,
-  GROUPS,
-  bugName,
-  fetchExhibits,
-  storyId,
-  type BugId,
-  type Exhibit,
-  type Group,
-} from './bug-catalog.ts';
+import { bugName, fetchExhibits, storyId, type Exhibit } from './bug-catalog.ts';
+import { FAMOUS, GROUPS, type BugId, type Group } from './bug-groups.ts';
 import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';

@@ -5,6 +5,7 @@ import type { KvraftView } from '../embed/api.ts';
 import { heightOf } from '../embed/reserved-height.ts';
 import type { Lab } from '../simulation/lab.ts';
 import { textIn } from '../simulation/scenario.ts';
+import { stageOf } from '../slides/step-picture.ts';
 import type { Panel } from '../ui/tabs.ts';
 
 /** The published site and its newest release, inserted by the build. Each is empty if it is not known. */
@@ -52,8 +53,13 @@ export function embeddingOf({ lab, page, shows, key }: SeenRun, atMoment: boolea
     address: first
       ? addressOf(lab, page, language, false).replace('?', `?caption=${atMoment ? Math.max(1, captions.index + 1) : 1}&`)
       : addressOf(lab, page, language, atMoment),
-    height: heightOf(first ? ['ring', 'log'] : views, 'full', 'wide') + FRAME,
+    height: heightOf(first ? roomFor(lab) : views, 'full', 'wide') + FRAME,
   };
+}
+
+/** A figure without `view` has the height of the usual views, and adds that of an open server. */
+function roomFor({ captions }: Lab): readonly KvraftView[] {
+  return stageOf(captions.list, 'en').panels.includes('server') ? ['ring', 'log', 'server'] : ['ring', 'log'];
 }
 
 /** The height of its upper and lower border together, in pixels. */

@@ -6,6 +6,8 @@ import { actionsIn } from './own-actions.ts';
 import { slidesOf, withInsertions, withStep, type FileStep, type ScenarioFile } from './scenario-file.ts';
 
 const KEY = 'figure';
+/** The figure that a new one has replaced. Undo leads back to it, also after a reload. */
+const REPLACED = 'figure.replaced';
 
 export const keptDraft = (): string | undefined => recall(KEY);
 
@@ -13,10 +15,11 @@ export const keptDraft = (): string | undefined => recall(KEY);
 export class Draft {
   readonly lab: Lab;
   /** Earlier versions, for Undo. */
-  readonly #earlier: string[] = [];
+  readonly #earlier = [recall(REPLACED) ?? []].flat();
   /** The field of the latest change. Typing in one field is undone as a whole. */
   #field: string | undefined;
   #panels: readonly StepPanel[] = [];
+  #parsed: { readonly json: string; readonly file: ScenarioFile } = { json: '{}', file: {} };
 
   constructor(lab: Lab) {
     this.lab = lab;
@@ -25,7 +28,9 @@ export class Draft {
   }
 
   get file(): ScenarioFile {
-    const file = JSON.parse(this.lab.draft ?? '{}') as ScenarioFile;
+    const json = this.lab.draft ?? '{}';
+    if (json !== this.#parsed.json) this.#parsed = { json, file: JSON.parse(json) as ScenarioFile };
+    const { file } = this.#parsed;
     // JavaScript rounds a large number.
     return Number(file['seed']) > Number.MAX_SAFE_INTEGER ? { ...file, seed: this.lab.start.seed } : file;
   }
@@ -57,7 +62,11 @@ export class Draft {
   takeRun(title: string): void {
     const { lab } = this;
     const [{ origin, touched, engine }, slide, { now }] = [lab, lab.captions.index, lab.view];
-    const json = origin.kind === 'file' && !touched ? origin.json : (engine?.export() ?? '');
+    if (engine === undefined) return;
+    let json = origin.kind === 'file' ? origin.json : engine.export();
+    // An export would lack the scenario's later steps.
+    if (origin.kind === 'file' && touched)
+      json = JSON.stringify(withInsertions(JSON.parse(engine.script() ?? json) as ScenarioFile, actionsIn(engine)));
     this.#play(lab.title ? json : JSON.stringify({ ...(JSON.parse(json) as ScenarioFile), title }));
     if (!lab.captions.go(slide)) void lab.reach(now);
   }
@@ -118,7 +127,9 @@ export class Draft {
     const { lab } = this;
     const isSameField = field !== undefined && field === this.#field && lab.draft !== undefined && !lab.touched;
     const before = lab.draft === undefined ? keptDraft() : JSON.stringify(this.withActions());
+    const replaces = lab.draft === undefined && before !== json;
     lab.revise(json);
+    if (replaces && before !== undefined) remember(REPLACED, before);
     lab.playback.pause();
     if (before !== undefined && before !== json && !isSameField) this.#earlier.push(before);
     this.#field = field;

@@ -2,7 +2,7 @@ import { css } from 'lit';
 
 /** For the page: the editor has the right edge of a wide window, and the bottom of a narrow one. */
 export const editorPlace = css`
-  @media screen and (max-width: 759px) {
+  @media screen and (max-width: 999px) {
     :host([editing]) {
       margin-bottom: 50dvh;
     }
@@ -18,10 +18,19 @@ export const editorPlace = css`
     inset: 50dvh 0 0;
     z-index: 8;
   }
-  @media screen and (min-width: 760px) {
+  @media screen and (min-width: 1000px) {
     :host([editing]) {
       margin: 0 21rem 0 0;
       --margin: 0.75rem;
+    }
+    :host([editing]) .bar .roomy {
+      display: none;
+    }
+    :host([editing]) .bar .narrow {
+      display: flex !important;
+    }
+    :host([editing]) .slide .stage.inside {
+      grid-template-columns: minmax(0, 1fr) minmax(0, 1.9fr);
     }
     kvraft-figure-editor {
       inset: 0 0 0 auto;

@@ -26,13 +26,16 @@ export class KvraftFigureEditor extends Translated implements Form {
   declare draft: Draft;
   declare act: EditorActions;
   declare error: string | undefined;
+  /** The error of the logs stays as long as their field has this text. */
+  #refused: { readonly logs: string; readonly error: string } | undefined;
 
   get say(): Say {
     return sayIn(this);
   }
 
   attempt(change: () => void, focus?: string): void {
-    this.error = undefined;
+    const logs = this.renderRoot.querySelector<HTMLTextAreaElement>('#logs');
+    this.error = logs?.value === this.#refused?.logs ? this.#refused?.error : undefined;
     try {
       change();
       if (focus !== undefined) void this.focusOn(focus);
@@ -40,6 +43,7 @@ export class KvraftFigureEditor extends Translated implements Form {
       const error = toLabError(caught);
       const place = error.path && error.path !== 'logs' ? `${error.path}: ` : '';
       this.error = place + errorText(error, this.language).replace(/`(.*?)`/g, '“$1”');
+      if (logs?.matches(':focus')) this.#refused = { logs: logs.value, error: this.error };
     }
   }
 
@@ -75,16 +79,21 @@ export class KvraftFigureEditor extends Translated implements Form {
   #tools(): TemplateResult {
     const { draft, say, act, t } = this;
     const isActing = draft.shown === undefined;
-    const add = (): void => draft.addSlide(act.headline());
     return html`<div class="tools">
       ${isActing ? html`<small>${say('acting')}</small>` : nothing}
       <button ?hidden=${isActing} @click=${() => this.attempt(this.#takeOver, 'add')}>${say('act')}</button>
       <button @click=${() => act.openSheet('election')}>${t('calm.election')}</button>
-      <button id="add" class="primary" @click=${() => this.attempt(add, 'caption')}>${say('add')}</button>
+      <button id="add" class="primary" @click=${() => this.attempt(this.#add, 'caption')}>${say('add')}</button>
       <button @click=${this.#share}>${t('share.label')}</button>
       <button @click=${this.#download}>${say('download')}</button>
     </div>`;
   }
+
+  readonly #add = (): void => {
+    const { touched, captions } = this.draft.lab;
+    this.draft.addSlide(this.act.headline());
+    if (touched && captions.ways.next) this.error = this.say('later');
+  };
 
   readonly #takeOver = (): void => {
     const { captions, playback } = this.draft.lab;
@@ -93,7 +102,11 @@ export class KvraftFigureEditor extends Translated implements Form {
   };
 
   readonly #share = (): void => {
-    this.attempt(() => this.draft.go(0));
+    const { draft } = this;
+    this.attempt(() => {
+      if (draft.lab.touched) draft.change(draft.withActions());
+      draft.go(0);
+    });
     this.act.openSheet('share');
   };
 

@@ -14,7 +14,8 @@ export interface Form {
 export const typed =
   (form: Form, change: (text: string) => void) =>
   (event: Event): void => {
-    if (!(event as InputEvent).isComposing) form.attempt(() => change((event.target as HTMLInputElement).value));
+    const field = event.target as HTMLInputElement;
+    if (!(event as InputEvent).isComposing && field.reportValidity()) form.attempt(() => change(field.value));
   };
 
 export function crossButton(label: string, press: () => void): TemplateResult {

@@ -38,7 +38,9 @@ function actions(form: Form, step: FileStep, position: number): TemplateResult {
 
 function time(form: Form, { at }: FileStep, position: number): TemplateResult | typeof nothing {
   if (at === undefined) return nothing;
-  return html`<input class="short" type="number" min="0" aria-label=${form.say('time', { number: position + 1 })} .value=${String(at)}
+  // Steps are taken in their order, whatever their times.
+  const { [position - 1]: before, [position + 1]: after } = form.draft.file.steps ?? [];
+  return html`<input class="short" type="number" required min=${before?.at ?? 0} max=${after?.at ?? nothing} aria-label=${form.say('time', { number: position + 1 })} .value=${String(at)}
     @change=${typed(form, (text) => form.draft.changeStep(position, { at: Number(text), after: undefined }))} />ms`;
 }
 

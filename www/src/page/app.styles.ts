@@ -45,6 +45,9 @@ export const appStyles = css`
       --target-row: 1.5rem;
     }
   }
+  .frame button[popovertarget='election'] {
+    padding-inline: var(--gap-2);
+  }
   kvraft-help,
   kvraft-palette {
     position: absolute;

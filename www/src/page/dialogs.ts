@@ -58,8 +58,9 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
     share: {
       seen: () => ({ lab, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: lab.key }),
       link: (atMoment) => {
-        // A link to a moment would open the whole page, so a slide is named by its step.
-        const step = atMoment && layout().isSlide ? `?caption=${Math.max(1, lab.captions.index + 1)}` : '';
+        // A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader.
+        const isNamed = layout().isSlide && (atMoment || lab.captions.index === 0);
+        const step = isNamed ? `?caption=${Math.max(1, lab.captions.index + 1)}` : '';
         return `${location.origin}${location.pathname}${step}${scenarioAddress(lab, atMoment && step === '')}`;
       },
       file: () => lab.file(),

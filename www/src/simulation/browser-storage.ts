@@ -107,7 +107,7 @@ export const mayKeepRuns = (): boolean => !isForgotten;
 /** Deletes everything stored. */
 export function forgetAll(): void {
   isForgotten = true;
-  for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts', 'figure', RUN]) forget(key);
+  for (const key of ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts', 'figure', 'figure.replaced', RUN]) forget(key);
   try {
     sessionStorage.removeItem(LEFT_RUNS);
     indexedDB.deleteDatabase(DATABASE);

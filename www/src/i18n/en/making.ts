@@ -35,6 +35,7 @@ export const making = {
   violations: 'Mark the violations on this slide',
   act: 'Act from here',
   acting: 'Act on the cluster, and stop at the moment that you want to show. A new slide keeps your actions.',
+  later: 'Your actions come before later slides, which may now show something else. Check them, or press Undo.',
   add: 'Add a slide',
   download: 'Save the file',
 } as const;

@@ -36,6 +36,7 @@ export const making: Texts<keyof typeof english> = {
   violations: '在这张幻灯片上标出违反之处',
   act: '从这里开始操作',
   acting: '操作集群，并停在想展示的时刻。添加幻灯片后，操作才会保留。',
+  later: '你的操作发生在后面的幻灯片之前，它们的画面可能已经改变。请检查，或按“撤销”。',
   add: '添加幻灯片',
   download: '保存文件',
 };
