@@ -74,6 +74,17 @@ fn a_given_leader_that_is_left_alone_is_not_accused() {
 }
 
 #[test]
+fn a_busy_run_after_a_first_index_is_not_accused() {
+    let steps =
+        json!([{ "do": "all work 1 9; crash 1" }, { "at": 2000, "do": "restart 1; compact 2" }]);
+    for first in [2, 10, 100_000] {
+        let file =
+            json!({ "logs": "S1: 3; S2: 3 4; S3: 3 5", "first_index": first, "steps": steps });
+        assert_eq!(violated(&played(file, 5000)), [""; 0], "{first}");
+    }
+}
+
+#[test]
 fn any_given_state_plays_to_its_end() {
     let mut rng = Rng::new(1);
     for _ in 0..1500 {

@@ -17,6 +17,13 @@ pub(super) struct FirstEntries {
 }
 
 impl FirstEntries {
+    /// Its first `len` positions have entries of no term.
+    pub fn after(len: usize) -> Self {
+        let mut entries = Self::default();
+        entries.push(NodeId(0), EntryId::ZERO);
+        Self { len, ..entries }
+    }
+
     pub fn len(&self) -> usize {
         self.len
     }
@@ -86,6 +93,11 @@ impl<T> Default for Sparse<T> {
 }
 
 impl<T: Clone> Sparse<T> {
+    /// It has forgotten its first `len` positions.
+    pub fn after(len: usize) -> Self {
+        Self { first: len, ..Self::default() }
+    }
+
     /// The number of positions, including the forgotten ones.
     pub fn len(&self) -> usize {
         self.first + self.latest.len()

@@ -172,6 +172,11 @@ impl Checker {
     /// The same for a world that has not taken a step. They also check the logs that it begins with.
     pub fn of(world: &World) -> Self {
         let mut checker = Self::new();
+        let base = world.nodes().iter().map(|node| node.raft().log().base().index).min();
+        if let Ok(len @ 1..) = usize::try_from(base.unwrap_or_default().0) {
+            checker.state_machine_safety = StateMachineSafety::after(len);
+            checker.replicas_equal = ReplicasEqual::after(len);
+        }
         let Self { log_matching, one_vote, majority_elects, report, .. } = &mut checker;
         for node in
             world.nodes().iter().filter(|node| world.setup().disks.get(&node.id()).is_some())

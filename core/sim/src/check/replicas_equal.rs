@@ -18,6 +18,11 @@ pub(super) struct ReplicasEqual {
 }
 
 impl ReplicasEqual {
+    /// For logs that begin after a snapshot of `len` entries.
+    pub(super) fn after(len: usize) -> Self {
+        Self { digests: Sparse::after(len) }
+    }
+
     pub(super) fn own_bytes(&self) -> u64 {
         self.digests.own_bytes() as u64
     }

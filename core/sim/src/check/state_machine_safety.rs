@@ -16,6 +16,11 @@ pub(super) struct StateMachineSafety {
 }
 
 impl StateMachineSafety {
+    /// For logs that begin after a snapshot of `len` entries.
+    pub(super) fn after(len: usize) -> Self {
+        Self { applied: FirstEntries::after(len) }
+    }
+
     pub(super) fn own_bytes(&self) -> u64 {
         self.applied.own_bytes() as u64
     }
@@ -30,7 +35,7 @@ impl StateMachineSafety {
                 report.breach(Breach::AppliedDifferent { server, id, first, first_id });
             }
             Some(_) => {}
-            // Servers apply entries in order from index 1 on, so the first server to apply this
+            // Servers apply entries in order, so the first server to apply this
             // index extends the list by one.
             None => self.applied.push(server, id),
         }
