@@ -12,19 +12,16 @@ use std::sync::Arc;
 /// end, it must be dropped.
 ///
 /// A full server closes the connection that was idle for longest. The next call then opens it again.
-pub struct Remote {
+pub struct Remote(Link);
+
+/// A connection, and what it takes to open it again.
+struct Link {
     connection: net::Remote,
     address: String,
     secret: Option<Vec<u8>>,
 }
 
-impl Remote {
-    /// Connects to a server's `raft` address.
-    pub async fn connect(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
-        let connection = net::Remote::connect::<KeyValue>(address, secret).await?;
-        Ok(Self { connection, address: address.into(), secret: secret.map(Vec::from) })
-    }
-
+impl Link {
     async fn ask(&mut self, ask: &Ask<KeyValue>) -> io::Result<Tell<KeyValue>> {
         if let Err(closed) = self.connection.resume::<KeyValue>().await {
             let new =
@@ -38,15 +35,23 @@ impl Remote {
         }
         self.connection.ask(ask).await
     }
+}
+
+impl Remote {
+    /// Connects to a server's `raft` address.
+    pub async fn connect(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
+        let connection = net::Remote::connect::<KeyValue>(address, secret).await?;
+        Ok(Self(Link { connection, address: address.into(), secret: secret.map(Vec::from) }))
+    }
 
     /// Like [`Handle::call`](crate::Handle::call). After an error of the connection, the outcome is
     /// unknown.
     pub async fn call(&mut self, call: Call) -> io::Result<Result<Done, Trouble>> {
-        self.ask(&Ask::Call(Arc::new(call))).await.map(Tell::done)
+        self.0.ask(&Ask::Call(Arc::new(call))).await.map(Tell::done)
     }
 
     /// Like [`Handle::status`](crate::Handle::status).
     pub async fn status(&mut self) -> io::Result<Status> {
-        self.ask(&Ask::Status).await?.status().map_err(io::Error::other)
+        self.0.ask(&Ask::Status).await?.status().map_err(io::Error::other)
     }
 }
