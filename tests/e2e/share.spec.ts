@@ -165,9 +165,9 @@ test('a scenario is embedded by its name, also in a frame', async ({ lab, page }
   });
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" view="ring log" at="9000">/);
+  await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" at="9000">/);
   await page.getByTestId('form-markdown').check();
-  await expect(code).toHaveValue(/^\[图 8[\s\S]*scenario=figure-8&lang=zh-CN&at=9000>\)$/);
+  await expect(code).toHaveValue(/^\[图 8[\s\S]*caption=5&scenario=figure-8&lang=zh-CN>\)$/);
   await page.getByTestId('form-json').check();
   expect(JSON.parse(await code.inputValue())).toMatchObject({ id: 'figure-8', title: { en: expect.any(String) } });
   await page.getByTestId('form-frame').check();
@@ -237,7 +237,7 @@ test('a QR reader gets the address of the run, and the code can fill the screen'
     return { width: size, height: size, data: [...on.getImageData(0, 0, size, size).data] };
   });
   const read = decode({ ...image, data: Uint8Array.from(image.data) });
-  expect(read).toBe(`${named(page)}?scenario=figure-8&lang=en&at=9000`);
+  expect(read).toBe(`${named(page)}?caption=5&scenario=figure-8&lang=en`);
   await screenshot(page, 'share-qr');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
