@@ -79,6 +79,7 @@ pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};
 pub use message::{Address, Direction, InFlight, Loss, MessageId, Packet, Summary};
 pub use network::Network;
 pub use node::{Node, Status};
+#[cfg(feature = "json")]
 pub(crate) use setup::Memory;
 pub use setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
 pub(crate) use trial::Spare;
