@@ -4,8 +4,9 @@ import { live } from 'lit/directives/live.js';
 import { sayIn as aboutLogs } from '../narration/figure-texts.ts';
 import { breachText } from '../narration/violation-text.ts';
 import { givenViolations } from '../slides/given-logs.ts';
+import { wordsIn } from '../slides/step-picture.ts';
 import { typed, type Form } from './fields.ts';
-import { fileOfLogs, reworded, rowsOf, wordsIn, type ScenarioFile } from './scenario-file.ts';
+import { fileOfLogs, reworded, rowsOf, type ScenarioFile } from './scenario-file.ts';
 
 const EXAMPLE = 'S1: 5 6 7\nS2: 5 8\nS3: 5 8';
 const PANELS = ['ring', 'majority', 'terms', 'log', 'stores', 'server'] as const;

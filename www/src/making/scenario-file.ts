@@ -1,10 +1,7 @@
 /** Changes to a scenario file. Each keeps all that it does not name. Pure. */
 import type { Language } from '../i18n/language.ts';
 import { textIn } from '../simulation/scenario.ts';
-import type { Show } from '../slides/step-picture.ts';
-
-/** One text, or one for each language. */
-export type Words = string | Record<string, string>;
+import type { Show, Words } from '../slides/step-picture.ts';
 
 export interface FileStep {
   readonly at?: number | undefined;
@@ -40,10 +37,6 @@ export interface Insertion {
   readonly due: number | undefined;
 }
 
-export function wordsIn(words: Words | undefined, language: Language): string {
-  return typeof words === 'string' ? words : textIn(new Map(Object.entries(words ?? {})), language);
-}
-
 /** Replaces the text that a reader of this language sees. */
 export function reworded(words: Words | undefined, text: string, language: Language): Words {
   if (typeof words !== 'object') return text;
@@ -51,7 +44,7 @@ export function reworded(words: Words | undefined, text: string, language: Langu
   return { ...words, [textIn(tags, language) || language]: text };
 }
 
-/** The election timeouts are long, so that the author chooses who stands. */
+/** The election timeouts are long, so that the author chooses the candidates. */
 export function fileOfLogs(logs: string, title: string, caption: string): ScenarioFile {
   const steps = [{ at: 0, say: caption, show: { panel: ['ring', 'terms'], wait: 0 } }];
   return { format: 1, title, clients: 0, config: { election_timeout: [4000, 5000] }, logs, steps, until: 0 };

@@ -1,8 +1,9 @@
 /** The steps of a draft. The slide that is shown has fields for its caption and its labels. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { givenViolations } from '../slides/given-logs.ts';
+import { wordsIn } from '../slides/step-picture.ts';
 import { crossButton, typed, type Form } from './fields.ts';
-import { reworded, slidesOf, wordsIn, type FileStep } from './scenario-file.ts';
+import { reworded, slidesOf, type FileStep } from './scenario-file.ts';
 
 export function stepList(form: Form): TemplateResult {
   const { file, shown } = form.draft;

@@ -32,13 +32,20 @@ export interface Stage {
   readonly labels: readonly (readonly Label[])[];
 }
 
+/** One text, or one for each language. */
+export type Words = string | Record<string, string>;
+
+export function wordsIn(words: Words | undefined, language: Language): string {
+  return typeof words === 'string' ? words : textIn(new Map(Object.entries(words ?? {})), language);
+}
+
 /** The field `show` of a step. The core has checked it. */
 export interface Show {
   readonly wait?: number;
   readonly violations?: boolean | undefined;
   readonly panel?: string | readonly string[];
   readonly subject?: string | readonly string[];
-  readonly labels?: readonly { readonly on: string; readonly say: string | Record<string, string> }[];
+  readonly labels?: readonly { readonly on: string; readonly say: Words }[];
 }
 
 const ABOUT_LOGS = /\b(logs?|entry|entries|index|indexes|no-op|snapshots?|\w+Index)\b|日志|条目|索引|快照/i;
@@ -79,7 +86,7 @@ function givenIn(
     subject: subject === undefined ? undefined : [subject].flat().map(namedBy),
     labels: labels.map(({ on, say }) => ({
       on: namedBy(on),
-      text: typeof say === 'string' ? say : textIn(new Map(Object.entries(say)), language),
+      text: wordsIn(say, language),
     })),
   };
 }
