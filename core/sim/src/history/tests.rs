@@ -1,6 +1,6 @@
 use super::*;
 use crate::check::linearizability::{
-    Judgement, MissingKey, Outcome, Verdict, check_calls, judge_calls, judge_calls_with,
+    Judgement, MissingKey, Outcome, Verdict, check_calls, judge_calls_with,
 };
 use kvraft_engine::kv::{Answer, Command};
 
@@ -387,6 +387,7 @@ fn bytes_are_read_in_any_pieces_and_an_end_too_early_is_told() {
 #[cfg(feature = "json")]
 mod json {
     use super::*;
+    use crate::check::linearizability::judge_calls;
 
     #[test]
     fn events_are_read_from_json_too() {
