@@ -22,3 +22,42 @@ for (const [question, sentence, url] of [
     await expect(page).toHaveURL(url);
   });
 }
+
+test.describe('without the texts of the search', () => {
+  const QUESTION = 'Does Raft need an odd number of nodes?';
+
+  test.beforeEach(async ({ lab, page }) => {
+    await page.route('**/search.json', (route) => route.fulfill({ body: '<p>Sign in to this network</p>' }));
+    await lab.open('?seed=42&at=400&lang=en');
+  });
+
+  test('Learn says that it searches only titles, until the texts arrive', async ({ lab, page }) => {
+    const [field, notice] = [page.getByTestId('learn-search'), page.getByText('Only titles are searched')];
+    await lab.dialog('learn');
+    await field.fill(QUESTION);
+    await expect(notice).toBeVisible();
+    await page.unroute('**/search.json');
+    await field.blur();
+    await field.focus();
+    await expect(page.getByTestId('answer')).toContainText('An even number works');
+    await expect(notice).toBeHidden();
+  });
+
+  test('Learn does not say that nothing matches while the texts load', async ({ lab, page }) => {
+    await page.route('**/search.json', () => undefined);
+    await lab.dialog('learn');
+    await page.getByTestId('learn-search').fill('Paxos');
+    await expect(page.getByTestId('learn-found')).toHaveText('Searching…');
+  });
+
+  test('the palette drops its notice while it tries again', async ({ page }) => {
+    const palette = page.getByTestId('palette');
+    await page.keyboard.press('Control+k');
+    await expect(palette).toContainText('could not be loaded');
+    await page.keyboard.press('Escape');
+    await page.route('**/search.json', () => undefined);
+    await page.keyboard.press('Control+k');
+    await page.getByTestId('palette-input').fill(QUESTION);
+    await expect(palette).toContainText('Searching…');
+  });
+});

@@ -116,6 +116,7 @@ export class KvraftPalette extends Translated {
     this.#words = this.host.complete('', 0);
     this.typed = '';
     this.at = 0;
+    this.#isLoading = this.#fetched.stories.length === 0 || this.#library.topics.length === 0;
     this.#gather();
     // Pause the run, because the possible actions depend on its state.
     signal(this, 'lab-wait', { waits: true });
@@ -130,7 +131,7 @@ export class KvraftPalette extends Translated {
     this.#dialog?.showModal();
     const entry = this.#shown()[0];
     if (entered && entry !== undefined) this.#choose(entry);
-    if (0 < this.#fetched.stories.length && 0 < this.#library.topics.length) return;
+    if (!this.#isLoading) return;
     const [stories, exhibits, library] = await Promise.all([
       fetchGallery(),
       fetchExhibits(),

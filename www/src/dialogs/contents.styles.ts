@@ -25,6 +25,7 @@ export const contentsStyles = css`
   li { display: grid; grid-template-columns: minmax(0, 1fr) auto; align-items: center; margin-inline: -0.75rem; }
   li > button.copy { justify-content: center; width: var(--target); padding: 0; color: var(--muted); }
   .said { overflow-wrap: anywhere; }
+  [role='alert']:has(p) { margin-top: var(--gap-2); }
   .words { flex: 1; }
   .name { display: block; font-weight: 600; }
   .about { color: var(--muted); font-size: var(--size-1); font-weight: 400; }

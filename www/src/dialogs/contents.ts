@@ -84,7 +84,8 @@ export class KvraftLearn extends Sheet {
     const { t, fetched, typed = '' } = this;
     const say = sayIn(this);
     const found = fetched && this.#search.find(typed, fetched.items);
-    const count = found && say(found.items.length === 0 ? 'found.none' : 'found', { count: found.items.length });
+    const none = this.#search.state === 'loading' ? 'searching' : 'found.none';
+    const count = found && say(found.items.length === 0 ? none : 'found', { count: found.items.length });
     return html`
       <h2>${t('learn.label')}</h2>
       ${this.story && !this.guide ? this.#current(this.story) : nothing}
@@ -100,6 +101,7 @@ export class KvraftLearn extends Sheet {
         <div role="alert">
           ${this.trouble && troubleText(this.trouble, this.language, t)}
           ${fetched?.isComplete === false ? html`<p>${say('unreachable')}</p>` : nothing}
+          ${found && this.#search.state === 'unreachable' ? html`<p>${say('search.titles')}</p>` : nothing}
         </div>
       </div>
       ${answerCard(found?.answer, this.language)}

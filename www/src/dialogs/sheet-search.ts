@@ -9,13 +9,23 @@ export class SheetSearch {
   readonly #host: ReactiveControllerHost;
   #library = new Library();
   #moments: readonly Moment[] = [];
+  #isLoading = true;
 
   constructor(host: ReactiveControllerHost) {
     this.#host = host;
   }
 
+  /** Unless the library is ready, only titles match. */
+  get state(): 'ready' | 'loading' | 'unreachable' {
+    if (0 < this.#library.topics.length) return 'ready';
+    return this.#isLoading ? 'loading' : 'unreachable';
+  }
+
   async load(): Promise<void> {
+    this.#isLoading = true;
+    this.#host.requestUpdate();
     this.#library = await fetchLibrary();
+    this.#isLoading = false;
     this.#host.requestUpdate();
   }
 
@@ -25,7 +35,7 @@ export class SheetSearch {
     return step === undefined ? step : { step, text: topic?.steps[step - 1] ?? {} };
   }
 
-  /** The matching items, the best first; undefined if nothing is asked. Without the library, only titles match. */
+  /** The matching items, the best first; undefined if nothing is asked. */
   find<T extends Pick<Topic, 'kind' | 'id' | 'title'>>(
     typed: string,
     items: readonly T[],
@@ -33,7 +43,7 @@ export class SheetSearch {
     this.#moments = [];
     if (termsOf(typed).length === 0) return undefined;
     const titles = items.map((item) => ({ ...item, about: {}, words: '', steps: [] }));
-    const library = 0 < this.#library.topics.length ? this.#library : new Library({ topics: titles });
+    const library = this.state === 'ready' ? this.#library : new Library({ topics: titles });
     const results = library.find(typed);
     this.#moments = results.flatMap((result) => library.momentsOf(result));
     const topics = new Set(this.#moments.map(({ topic }) => topic));

@@ -2,6 +2,8 @@
 export const contents = {
   search: 'Search lessons, scenarios, bugs and challenges',
   'search.hint': 'Search: Figure 8, split brain, applied twice…',
+  'search.titles': 'Only titles are searched, because the answers cannot be loaded. Are you offline?',
+  searching: 'Searching…',
   found: '{count} found',
   'found.none': 'Nothing matches.',
   loading: 'Loading the list…',

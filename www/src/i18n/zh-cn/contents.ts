@@ -3,6 +3,8 @@ import type { contents as english } from '../en/contents.ts';
 export const contents: Readonly<Record<keyof typeof english, string>> = {
   search: '搜索教程、场景、缺陷和挑战',
   'search.hint': '搜索：图 8、脑裂、重复执行……',
+  'search.titles': '无法加载答案，因此只搜索标题。是否离线？',
+  searching: '正在搜索……',
   found: '找到 {count} 项',
   'found.none': '没有匹配的内容。',
   loading: '正在加载列表……',
