@@ -31,7 +31,7 @@ test('switching on a bug starts a new run with it, and the page says so until th
 test('a bug shows its effect, and its judge reports a violation @tools @journey', async ({ lab, page }) => {
   await lab.open();
   await (await lab.topic('elections')).getByText('more bugs').click();
-  await page.getByRole('button', { name: 'See it bite: Half of four' }).click();
+  await page.getByRole('button', { name: 'Watch it fail: Half of four' }).click();
   await expect(page.locator('#learn')).toBeHidden();
   await expect(page.getByTestId('story')).toContainText('Half of four');
   await expect(page.getByTestId('broken')).toContainText('Half of four');
