@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 
 import type { KvraftLive } from '../../www/src/own-raft/live/screen.ts';
+import { DRAWN, frames } from './frames.ts';
 
 /** A whole Raft as a node. */
 export const NODE = readFileSync(new URL('../programs/raft.mjs', import.meta.url), 'utf8');
@@ -46,7 +47,7 @@ export class LivePage {
     return Number(await leader.getAttribute('data-server')) - 1;
   }
 
-  /** Types lines into the console, and waits until it has answered the last. */
+  /** Types lines into the console, and waits until the last is answered and its result is drawn. */
   async type(...lines: readonly string[]): Promise<void> {
     const input = this.screen.getByTestId('console-input');
     await expect(this.screen.getByTestId('play')).toBeEnabled(PATIENT);
@@ -57,6 +58,8 @@ export class LivePage {
     await input.press('Enter');
     await expect(echoes).toHaveCount(before + lines.length, PATIENT);
     await expect(this.output.locator('> :last-child')).not.toHaveAttribute('data-testid', 'console-echo', PATIENT);
+    // The frame that draws a jump in time closes any menu that was opened before it.
+    await frames(this.page, DRAWN);
   }
 
   async menu(item: string): Promise<void> {
