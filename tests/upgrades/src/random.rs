@@ -1,7 +1,7 @@
 //! A seed draws options and faults, and upgrades servers and Clerks one at a time while clients call.
 
 use crate::cluster::{Cluster, Faults, STEP};
-use crate::release::Release::{self, Today, V013, V014};
+use crate::release::Release::{self, Today, V013, V014, V015};
 use crate::release::{Input, Options, OwnNumbers};
 use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode};
 use kvraft_engine::rng::Rng;
@@ -26,7 +26,13 @@ struct Run {
 impl Run {
     fn new(seed: u64) -> Self {
         let mut rng = Rng::new(seed).fork(1);
-        let paths: [&[Release]; 3] = [&[V013, Today], &[V014, Today], &[V013, V014, Today]];
+        let paths: [&[Release]; 5] = [
+            &[V013, Today],
+            &[V014, Today],
+            &[V015, Today],
+            &[V013, V014, Today],
+            &[V013, V015, Today],
+        ];
         let path = *rng.pick(&paths).unwrap();
         let sessions_max = *rng.pick(&[None, None, Some(2), Some(3), Some(100)]).unwrap();
         let max_raft_state = rng.chance(600).then(|| rng.between(50, 2000));

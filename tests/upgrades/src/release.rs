@@ -11,6 +11,7 @@ use serde::de::DeserializeOwned;
 pub enum Release {
     V013,
     V014,
+    V015,
     Today,
 }
 
@@ -65,12 +66,12 @@ impl Release {
         start: u64,
     ) -> Box<dyn Server> {
         let start_id = options.start_ids_from.filter(|&first| first <= self).map(|_| start);
-        let make = [v013::server, v014::server, today::server][self as usize];
+        let make = [v013::server, v014::server, v015::server, today::server][self as usize];
         make(id, options, disk, start_id)
     }
 
     pub fn clerk(self, id: ClientId, servers: u32) -> Box<dyn Clerk> {
-        [v013::clerk, v014::clerk, today::clerk][self as usize](id, servers)
+        [v013::clerk, v014::clerk, v015::clerk, today::clerk][self as usize](id, servers)
     }
 }
 
@@ -224,6 +225,7 @@ macro_rules! release {
 
 release!(v013, engine_3, new);
 release!(v014, engine_4, start);
+release!(v015, engine_5, start);
 release!(today, kvraft_engine, start);
 
 /// A client that numbers its requests itself, for example by the time: `first + n * stride`.
