@@ -35,6 +35,9 @@ pub const DIGESTS: &str = include_str!("digests.txt");
 /// that draws differently needs a new [`kvraft_sim::nemesis::Version`].
 pub const DIGEST_V2: u64 = 0xA975_070A_EB3A_8DD2;
 
+/// The same for `v3:0..50`.
+pub const DIGEST_V3: u64 = 0x2FED_6376_2801_6B4D;
+
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {
     let mut session = Session::new(Setup::default());

@@ -4,7 +4,7 @@
 use kvraft_core::nemesis::{self, Nemesis};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
-use kvraft_tests::pinned::{DIGEST_V2, DIGESTS, RUNS, SEEDS_EACH};
+use kvraft_tests::pinned::{DIGEST_V2, DIGEST_V3, DIGESTS, RUNS, SEEDS_EACH};
 use std::sync::Arc;
 use std::thread;
 
@@ -41,9 +41,12 @@ fn a_thousand_seeds_have_their_digests() {
 }
 
 #[test]
-fn seeds_of_version_2_have_their_digest() {
-    let found = nemesis::Version::V2.digest(0..SEEDS_EACH as u64);
-    assert_eq!(format!("{found:016x}"), format!("{DIGEST_V2:016x}"));
+fn seeds_of_versions_2_and_3_have_their_digests() {
+    for (version, pinned) in [(nemesis::Version::V2, DIGEST_V2), (nemesis::Version::V3, DIGEST_V3)]
+    {
+        let found = version.digest(0..SEEDS_EACH as u64);
+        assert_eq!(format!("{found:016x}"), format!("{pinned:016x}"), "{version:?}");
+    }
 }
 
 /// A replay from any keyframe has the same end as a run without interruptions.

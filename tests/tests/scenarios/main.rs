@@ -9,4 +9,5 @@ mod gallery;
 mod given_logs;
 mod links;
 mod pictures;
+mod stored_runs;
 mod typed_logs;
