@@ -12,7 +12,7 @@ use crate::evidence::SERVERS_MAX;
 use kvraft_engine::kv::Text;
 use kvraft_engine::raft::{
     BugSet, Campaign, Config, Conflict, Durable, Effect, Effects, Entry, Envelope, Input, Limits,
-    Membership, Message, Mismatch, Payload, Progress, Role, Server, Snapshot, Write,
+    Membership, Message, Mismatch, Payload, Progress, Revision, Role, Server, Snapshot, Write,
 };
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
@@ -142,6 +142,8 @@ impl Life {
         // with every heartbeat.
         let mut limits = Limits::default();
         (limits.kept_bytes, limits.small_chunk) = (0, usize::MAX);
+        // People keep the names of runs with this node.
+        limits.revision = Revision::R1;
         let server = Server::new(me, (*members).clone(), config, bugs, durable, rng)
             .with_limits(limits, |command| command.len());
         Ok(Self { server, members, servers, clock: now })

@@ -1,6 +1,7 @@
 //! Limits in bytes. Commands are opaque to Raft, so the driver says how large one is.
 
 use super::log::{Entry, Payload};
+use super::revision::Revision;
 use std::hash::{Hash, Hasher};
 
 /// The bytes that an entry counts for besides its command: its term, its kind and a length.
@@ -32,11 +33,20 @@ pub struct Limits {
     /// costs little more than an empty heartbeat.
     #[doc(hidden)]
     pub small_chunk: usize,
+    /// By default the latest.
+    #[doc(hidden)]
+    pub revision: Revision,
 }
 
 impl Default for Limits {
     fn default() -> Self {
-        Self { message_bytes: None, lag_entries: 0, kept_bytes: 64 << 20, small_chunk: 256 }
+        Self {
+            message_bytes: None,
+            lag_entries: 0,
+            kept_bytes: 64 << 20,
+            small_chunk: 256,
+            revision: Revision::default(),
+        }
     }
 }
 

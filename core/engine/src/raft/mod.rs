@@ -119,8 +119,8 @@
 //!
 //! # Where to find what
 //!
-//! Types come first: `log`, `message`, `membership`, `progress`, `config`, `limits`, `effects`,
-//! `role`. `rules` has the conditions that decide safety, and `switches` the functions that only
+//! Types come first: `log`, `message`, `membership`, `progress`, `config`, `revision`, `limits`,
+//! `effects`, `role`. `rules` has the conditions that decide safety, and `switches` the functions that only
 //! switch a teaching bug. [`Server`] and its `step` are in `server`. Then there is one file per
 //! subject: `receive` (what each message means), `election`, `replication`, `sending` (batches of
 //! entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids` (of requests,
@@ -144,6 +144,8 @@ mod switches;
 pub mod rules;
 
 mod config;
+
+mod revision;
 
 mod limits;
 
@@ -208,5 +210,7 @@ pub use log::{Conflict, Entries, Entry, Log, Payload, Snapshot};
 pub use membership::Membership;
 pub use message::{Campaign, Envelope, Message, Mismatch, ReadId};
 pub use progress::{Pace, Progress};
+#[doc(hidden)]
+pub use revision::Revision;
 pub use role::{Leader, Role};
 pub use server::{Durable, Server};

@@ -3,7 +3,7 @@
 use super::action::Action;
 use super::setup::{SERVERS_MAX, Setup};
 use kvraft_engine::kv::KvConfig;
-use kvraft_engine::raft::{Config, Limits};
+use kvraft_engine::raft::{Config, Limits, Revision};
 use kvraft_engine::types::NodeId;
 
 /// The options of one server.
@@ -19,7 +19,9 @@ pub(crate) struct Options {
 impl Options {
     pub(super) fn of(server: NodeId, setup: &Setup) -> Self {
         let raft = setup.deviations.get(&server).unwrap_or(&setup.raft).clone();
-        Self { raft, kv: setup.kv.clone(), limits: Limits::default(), has_start_id: true }
+        let mut limits = Limits::default();
+        limits.revision = Revision::R1;
+        Self { raft, kv: setup.kv.clone(), limits, has_start_id: true }
     }
 }
 
@@ -59,7 +61,7 @@ fn size(value: u64) -> usize {
 }
 
 /// All options. A new one goes at the end, because the position of an option is part of trace hashes.
-pub(crate) const OPTIONS: [ServerOption; 19] = [
+pub(crate) const OPTIONS: [ServerOption; 20] = [
     option("election_timeout_min", TICKS, |to, value| {
         to.raft.election_timeout_min = value;
         to.raft.election_timeout_max = to.raft.election_timeout_max.max(value);
@@ -95,6 +97,9 @@ pub(crate) const OPTIONS: [ServerOption; 19] = [
     option("lag_entries", SIZE_OR_ZERO, |to, value| to.limits.lag_entries = size(value)),
     option("kept_bytes", SIZE_OR_ZERO, |to, value| to.limits.kept_bytes = size(value)),
     option("start_id", Values::Switch, |to, value| to.has_start_id = value != OFF),
+    option("revision", Values::Number(1, 2), |to, value| {
+        to.limits.revision = if value == 1 { Revision::R1 } else { Revision::R2 };
+    }),
 ];
 
 /// An action that changes an option of a server.

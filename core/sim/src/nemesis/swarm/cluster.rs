@@ -13,7 +13,7 @@ use super::scale::Scale;
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Options};
 use crate::sim::{Action, Link, Setup};
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
-use kvraft_engine::raft::{BugSet, Config, Limits};
+use kvraft_engine::raft::{BugSet, Config, Limits, Revision};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::NodeId;
@@ -45,7 +45,8 @@ impl Cluster {
         let timeout = (hop * rng.scale(5, 20)).max(rng.scale(20, 300));
         let has_sessions_max = rng.chance(350);
         let kv = KvConfig { sessions_max: has_sessions_max.then_some(1), ..KvConfig::default() };
-        let (raft, limits) = (Config::default(), Limits::default());
+        let (raft, mut limits) = (Config::default(), Limits::default());
+        limits.revision = Revision::R1;
         let mut cluster = Self {
             hop,
             timeout,
@@ -108,6 +109,7 @@ impl Cluster {
                 .map(|_| rng.scale_size(1, self.clients.into())),
         };
         let mut limits = Limits::default();
+        limits.revision = self.usual.limits.revision;
         limits.message_bytes = rng.chance(250).then(|| rng.scale_size(32, 2000));
         limits.lag_entries = if rng.chance(250) { rng.scale_size(1, 100) } else { 0 };
         if rng.chance(100) {
@@ -154,6 +156,7 @@ fn values(Options { raft, kv, limits, has_start_id }: &Options) -> [u64; OPTIONS
         limits.lag_entries as u64,
         limits.kept_bytes as u64,
         switch(*has_start_id),
+        limits.revision as u64 + 1,
     ]
 }
 
