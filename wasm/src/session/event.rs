@@ -383,9 +383,9 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
             set_ends(view, from, to);
             "link"
         }
-        Action::DiskLatency { .. } if let Some(server) = action.changes_option_of() => {
-            view.server = Some(server.0);
-            "option"
+        Action::DiskLatency { .. } if let Some(later) = action.later() => {
+            view.server = Some(later.server().0);
+            later.verb()
         }
         Action::DiskLatency { server, .. } => {
             view.server = id(*server);

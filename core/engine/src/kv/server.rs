@@ -10,7 +10,7 @@ use super::session_id;
 use super::sessions::Sessions;
 use super::snapshot;
 use super::store::Store;
-use crate::raft::{self, Input, Limits, Payload, ReadId, ReadKind};
+use crate::raft::{self, Input, Limits, Payload, ReadId, ReadKind, Revision};
 use crate::reason::Reason;
 use crate::types::{ClientId, LogIndex, RequestNumber, Term};
 
@@ -40,8 +40,10 @@ impl KvServer {
 
     /// [`KvServer::start`] for a simulation, which also shows servers that cannot work.
     #[doc(hidden)]
-    pub fn start_unchecked(raft: raft::Server<Op>, config: KvConfig) -> Self {
-        Self::around(raft, config, Decides::LeaderInLog)
+    pub fn start_unchecked(raft: raft::Server<Op>, config: KvConfig, limits: Limits) -> Self {
+        let is_stored = limits.revision == Revision::R1;
+        let decides = if is_stored { Decides::LeaderInLog } else { Decides::Leader };
+        Self::around(raft, config, decides).with_limits(limits)
     }
 
     /// Like [`KvServer::start`], which is the better choice. This function has two limits.

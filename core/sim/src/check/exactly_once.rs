@@ -4,6 +4,7 @@
 use super::breach::Breach;
 use super::property::Property;
 use super::report::Report;
+use crate::sim::has_clerk;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::{Applied, Command, Execution};
 use kvraft_engine::sorted::SortedMap;
@@ -29,6 +30,7 @@ impl ExactlyOnce {
         self.frontier = applied.id.index;
         if let (Some(request), Execution::Executed) = (&applied.request, applied.outcome)
             && request.command.uses_session()
+            && has_clerk(request.client)
             // Opening a session twice has the same effect as opening it once.
             && request.command != Command::OpenSession
         {

@@ -103,7 +103,7 @@ pub use breach_text::Subjects;
 pub use property::Property;
 pub use report::{Report, VIOLATIONS_KEPT, Violation};
 
-use crate::sim::{Address, Event, Node, Operation, Summary, World};
+use crate::sim::{Address, Event, Node, Operation, Summary, World, has_clerk};
 use calm::Calm;
 use committed_immutable::CommittedImmutable;
 use election_safety::ElectionSafety;
@@ -455,7 +455,7 @@ impl Checker {
         let news = self.exactly_once.applied(applied, &mut self.report);
         self.state_machine_safety.observe(server, applied, &mut self.report);
         self.replicas_equal.observe(server, applied, news, &mut self.report);
-        if let Some(request) = applied.request.as_ref().filter(|_| news) {
+        if let Some(request) = applied.request.as_ref().filter(|it| news && has_clerk(it.client)) {
             let (history, report) = (world.history(), &mut self.report);
             self.live.applied(world.now(), request, applied.outcome, history, report);
         }

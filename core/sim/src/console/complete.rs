@@ -68,9 +68,10 @@ fn expected(verb: &str, arguments: &[&str]) -> Expected {
             | "detach" | "lie" | "disorder" | "full",
             _,
         )
-        | ("clock" | "members" | "option", [])
+        | ("clock" | "members" | "option" | "request", [])
         | ("disk", [.., "on"]) => Expected::Servers,
         ("option", [_]) => Expected::Options,
+        ("request", [_, _, _]) => Expected::Words(&["open"]),
         ("members", _) => Expected::Members,
         ("cut" | "mend", [] | [_])
         | (

@@ -26,6 +26,9 @@ listed!(
     pub(super) const ORDER: &Word = &Word::new("order", "any or fifo");
     pub(super) const PERCENT_OF_TIME: &Word =
         &Word::new("percent-of-time", "a whole percentage of true time such as 50 or 200");
+    pub(super) const RAW_CLIENT: &Word =
+        &Word::new("raw-client-id", "the id of a client without a Clerk, such as 101");
+    pub(super) const REQUEST_NUMBER: &Word = &Word::new("request-number", "the request's number");
     pub(super) const READ_MODE: &Word = &Word::new("read-mode", "log, index, lease or version");
     pub(super) const SERVER: &Word = &Word::new("server", "a server");
     pub(super) const SERVER_NAME: &Word =

@@ -9,11 +9,12 @@ use super::verbs::{VERBS, verb_for};
 use super::words::{Token, client_of, split};
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Values};
 use crate::sim::{
-    Action, Address, Direction, DiskFault, MessageAction, MessageId, Order, Shape, Work,
+    Action, Address, Direction, DiskFault, LaterAction, MessageAction, MessageId, Order,
+    RawRequest, Shape, Work,
 };
 use kvraft_engine::kv::{Command, ReadMode, Text};
 use kvraft_engine::sentence::Word;
-use kvraft_engine::types::{ClientId, NodeId};
+use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// Parses one line without correcting anything.
 pub(super) fn strict(line: &str, leader: Option<NodeId>) -> Result<Action, ParseError> {
@@ -136,6 +137,7 @@ impl<'a> Reader<'a> {
         Ok(match verb {
             "crash" => return self.crash(server),
             "option" => return self.option(server),
+            "request" => return self.raw_request(server),
             "restart" => Action::Restart(server),
             "wipe" => Action::Wipe(server),
             "pause" => Action::Pause(server),
@@ -156,7 +158,15 @@ impl<'a> Reader<'a> {
             Values::NumberOrOff(..) if self.takes("off") => OFF,
             Values::Number(..) | Values::NumberOrOff(..) => self.number(expected::OPTION_NUMBER)?,
         };
-        Ok(OptionChange { server, option, value }.into())
+        Ok(LaterAction::Option(OptionChange { server, option, value }).into())
+    }
+
+    fn raw_request(&mut self, server: NodeId) -> Parsed<Action> {
+        let client = u32::try_from(self.number(expected::RAW_CLIENT)?).unwrap_or(u32::MAX);
+        let number = RequestNumber(self.number(expected::REQUEST_NUMBER)?);
+        let is_opening = self.takes("open");
+        let request = RawRequest { server, client: ClientId(client), number, is_opening };
+        Ok(LaterAction::Request(request).into())
     }
 
     fn crash(&mut self, server: NodeId) -> Parsed<Action> {

@@ -50,6 +50,7 @@ pub const VERBS: &[(&str, &str)] = &[
     ("patience", "MS"),
     ("retry", "MS"),
     ("again", ""),
+    ("request", "SERVER CLIENT NUMBER"),
 ];
 
 /// Each verb with its synonyms.

@@ -9,7 +9,7 @@
 //! Each seed has only some of the faults (Groce et al., "Swarm Testing", 2012): states that a
 //! cluster with all faults never reaches are reached with seeds that lack some of them.
 //!
-//! There are two versions of the search, and a [`Seed`] names one. Version 2 (`swarm`, `play`) finds
+//! The search has versions, and a [`Seed`] names one. From version 2 on (`swarm`, `play`) it finds
 //! far more, and also demands progress under load. Version 1 (`setup`, `fault`, `trouble`) stays as it
 //! is, so that the seeds that people have noted keep their runs.
 //!
@@ -139,7 +139,7 @@ impl Nemesis {
     pub fn of(seed: Seed, bugs: BugSet) -> Self {
         match seed.version {
             Version::V1 => Self::new(seed.number, bugs),
-            Version::V2 | Version::V3 => Self::swarm(seed, bugs),
+            Version::V2 | Version::V3 | Version::V4 => Self::swarm(seed, bugs),
         }
     }
 

@@ -15,6 +15,10 @@ pub enum Version {
     /// Like version 2, in which half of the clusters count their restarts in `votedFor`. Here every
     /// server gets a start id instead. Its seeds are written `v3:42`.
     V3,
+    /// Like version 3, but the servers start as in a program that calls `KvServer::start`. Their
+    /// `sessions_max` changes, and some clients have arbitrary request numbers. Its seeds are written
+    /// `v4:42`.
+    V4,
 }
 
 impl Version {
@@ -28,7 +32,9 @@ impl Version {
 
     /// The version with this number.
     pub fn numbered(number: u64) -> Option<Self> {
-        [Self::V1, Self::V2, Self::V3].into_iter().find(|version| version.number() == number)
+        [Self::V1, Self::V2, Self::V3, Self::V4]
+            .into_iter()
+            .find(|version| version.number() == number)
     }
 
     /// What is written before its seeds.
@@ -37,6 +43,7 @@ impl Version {
             Self::V1 => "",
             Self::V2 => "v2:",
             Self::V3 => "v3:",
+            Self::V4 => "v4:",
         }
     }
 
@@ -44,7 +51,7 @@ impl Version {
     pub fn split(text: &str) -> (Self, &str) {
         let split = |version: Self| Some((version, text.strip_prefix(version.prefix())?));
         let plain = (Self::V1, text.strip_prefix("v1:").unwrap_or(text));
-        [Self::V2, Self::V3].into_iter().find_map(split).unwrap_or(plain)
+        [Self::V2, Self::V3, Self::V4].into_iter().find_map(split).unwrap_or(plain)
     }
 }
 

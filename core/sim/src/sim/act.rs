@@ -4,6 +4,7 @@
 use super::action::{Action, Outcome};
 use super::action_error::{ActionError, quantity};
 use super::event::Event;
+use super::later::LaterAction;
 use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{QUEUE_MAX, World};
@@ -82,8 +83,9 @@ impl World {
             }
             Action::Order { link, order } => self.tune(*link, &|link| link.order = *order)?,
             Action::Bandwidth { link, bytes } => self.set_bandwidth(*link, *bytes)?,
-            Action::DiskLatency { server, min, max } => match action.option_change() {
-                Some(change) => self.set_option(change)?,
+            Action::DiskLatency { server, min, max } => match action.later() {
+                Some(LaterAction::Option(change)) => self.set_option(change)?,
+                Some(LaterAction::Request(request)) => self.deliver_raw_request(request)?,
                 None => self.set_disk_latency(*server, (*min, *max))?,
             },
             Action::Disk { server, fault, on } => self.set_disk_fault(*server, *fault, *on)?,

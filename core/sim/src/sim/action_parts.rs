@@ -3,6 +3,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "the other actions lack that part")]
 
 use super::action::Action;
+use super::later::LaterAction;
 use super::message::Direction;
 use kvraft_engine::types::{ClientId, NodeId};
 
@@ -45,7 +46,7 @@ impl Action {
             Self::Clock { .. } => "clock",
             Self::Reach { reachable: true, .. } => "attach",
             Self::Reach { reachable: false, .. } => "detach",
-            Self::DiskLatency { .. } if self.option_change().is_some() => "option",
+            Self::DiskLatency { .. } if let Some(later) = self.later() => later.verb(),
             Self::DiskLatency { .. } => "disk",
             Self::Disk { fault, .. } => fault.word(),
             Self::Message { deed, .. } => deed.word(),
@@ -74,7 +75,7 @@ impl Action {
             | Self::Disk { server, .. }
             | Self::Clock { server, .. } => Some(server),
             Self::Submit { first: server, .. } | Self::AskAgain { server, .. } => server,
-            Self::DiskLatency { server, .. } => self.changes_option_of().or(server),
+            Self::DiskLatency { server, .. } => self.later().map(LaterAction::server).or(server),
             _ => None,
         }
     }

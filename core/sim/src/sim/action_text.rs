@@ -1,9 +1,9 @@
 //! How actions print: as the line of the action language that does the same.
 
 use super::action::{Action, Shares, Work};
+use super::later::LaterAction;
 use super::link::Shape;
 use super::message::{Address, Direction};
-use super::options::OptionChange;
 use kvraft_engine::kv::Word;
 use kvraft_engine::types::{ClientId, NodeId};
 use std::fmt;
@@ -74,7 +74,7 @@ impl fmt::Display for Action {
                 let bytes = bytes.map_or("unlimited".to_owned(), |bytes| bytes.to_string());
                 write!(f, "bandwidth {bytes}{}", On(*link))
             }
-            Self::DiskLatency { .. } if let Some(change) = self.option_change() => change.fmt(f),
+            Self::DiskLatency { .. } if let Some(later) = self.later() => later.fmt(f),
             Self::DiskLatency { server: None, min, max } => write!(f, "disk {min} {max}"),
             Self::DiskLatency { server: Some(NodeId(id)), min, max } => {
                 write!(f, "disk {min} {max} on {id}")
@@ -88,12 +88,18 @@ impl fmt::Display for Action {
     }
 }
 
-impl fmt::Display for OptionChange {
+impl fmt::Display for LaterAction {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "option {} {} ", self.server.0, self.name())?;
-        match self.word() {
-            Some(word) => f.write_str(word),
-            None => self.value.fmt(f),
+        write!(f, "{} {} ", self.verb(), self.server().0)?;
+        match self {
+            Self::Option(change) => match change.word() {
+                Some(word) => write!(f, "{} {word}", change.name()),
+                None => write!(f, "{} {}", change.name(), change.value),
+            },
+            Self::Request(request) => {
+                let open = if request.is_opening { " open" } else { "" };
+                write!(f, "{} {}{open}", request.client.0, request.number.0)
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::disk::Disk;
 use super::event::Event;
 use super::message::{Address, Packet};
+use super::raw_request::has_clerk;
 use super::rules;
 use super::world::World;
 use kvraft_engine::kv::{Applied, Execution, KvEffect, KvSink, Op, Reply, Request};
@@ -102,7 +103,7 @@ impl Driver<'_> {
 
     #[inline(never)]
     fn reply(&mut self, client: ClientId, number: RequestNumber, reply: Reply) {
-        if self.has_crashed {
+        if self.has_crashed || !has_clerk(client) {
             return;
         }
         let message = self.may_act().then(|| self.world.next_message());

@@ -54,6 +54,10 @@ mod driver;
 
 mod servers;
 
+mod raw_request;
+
+mod later;
+
 mod act;
 
 mod act_faults;
@@ -75,10 +79,13 @@ pub use client::{Client, Keys, Operation, Workload};
 pub use decisions::Decision;
 pub use disk::{Disk, DiskMode};
 pub use event::Event;
+#[doc(hidden)]
+pub use later::LaterAction;
 pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};
 pub use message::{Address, Direction, InFlight, Loss, MessageId, Packet, Summary};
 pub use network::Network;
 pub use node::{Node, Status};
+pub(crate) use raw_request::{FIRST_RAW_CLIENT, RawRequest, has_clerk};
 #[cfg(feature = "json")]
 pub(crate) use setup::Memory;
 pub use setup::{CLIENTS_MAX, SERVERS_MAX, Setup};

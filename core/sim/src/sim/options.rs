@@ -1,7 +1,6 @@
 //! The options with which a server starts, and the action `option` that changes one of them.
 
-use super::action::Action;
-use super::setup::{SERVERS_MAX, Setup};
+use super::setup::Setup;
 use kvraft_engine::kv::KvConfig;
 use kvraft_engine::raft::{Config, Limits, Revision};
 use kvraft_engine::types::NodeId;
@@ -124,31 +123,5 @@ impl OptionChange {
             (Values::Switch, _) => Some("on"),
             (Values::Number(..) | Values::NumberOrOff(..), _) => None,
         }
-    }
-}
-
-impl From<OptionChange> for Action {
-    /// `Action` cannot gain a variant. So this is the latency of a disk that no server has.
-    fn from(OptionChange { server, option, value }: OptionChange) -> Self {
-        let server = Some(NodeId(u32::MAX - server.0.min(SERVERS_MAX + 1)));
-        Self::DiskLatency { server, min: option as u64, max: value }
-    }
-}
-
-impl Action {
-    #[doc(hidden)]
-    pub fn option_change(&self) -> Option<OptionChange> {
-        let Self::DiskLatency { server: Some(NodeId(id)), min, max: value } = *self else {
-            return None;
-        };
-        let server = Some(u32::MAX - id).filter(|&id| id <= SERVERS_MAX + 1).map(NodeId)?;
-        let option = usize::try_from(min).ok().filter(|&at| at < OPTIONS.len())?;
-        Some(OptionChange { server, option, value })
-    }
-
-    /// The server whose option this action changes, if it is a line such as `option 2 pre_vote on`.
-    /// Such an action looks like [`Action::DiskLatency`] with an id that no server has.
-    pub fn changes_option_of(&self) -> Option<NodeId> {
-        self.option_change().map(|change| change.server)
     }
 }

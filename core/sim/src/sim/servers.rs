@@ -38,7 +38,7 @@ impl World {
             Rng::new(self.setup.seed).fork(stream),
         );
         let raft = if options.has_start_id { raft.with_start_id(incarnation) } else { raft };
-        KvServer::start_unchecked(raft, options.kv.clone()).with_limits(options.limits)
+        KvServer::start_unchecked(raft, options.kv.clone(), options.limits)
     }
 
     /// Makes a server that is down what it will be right after its restart.

@@ -4,7 +4,7 @@ use super::command::CommandView;
 use super::numbers::{id, party};
 use crate::convert::number;
 use kvraft_engine::types::Tick;
-use kvraft_sim::sim::{Action, Work};
+use kvraft_sim::sim::{Action, LaterAction, Work};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -89,10 +89,13 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
         (view.from, view.to) = (Some(party(from)), Some(party(to)));
     }
     match *action {
-        _ if let Some(change) = action.option_change() => {
+        _ if let Some(LaterAction::Option(change)) = action.later() => {
             view.option = Some(change.name());
             view.word = change.word();
             view.value = view.word.is_none().then_some(number(change.value));
+        }
+        _ if let Some(LaterAction::Request(request)) = action.later() => {
+            view.value = Some(request.client.0.into());
         }
         Action::Delay { min, max, .. }
         | Action::DiskLatency { min, max, .. }

@@ -22,11 +22,16 @@ impl Nemesis {
                 self.attempt(Action::Restart(server));
             }
         }
-        for client in (1..=self.state().plan.workers).map(ClientId) {
-            self.give_work(client);
-        }
+        self.give_workers_work();
         for at in 0..self.state().plan.sources.len() {
             self.recur_later(at);
+        }
+        self.begin_sessions();
+    }
+
+    pub(super) fn give_workers_work(&mut self) {
+        for client in (1..=self.state().plan.workers).map(ClientId) {
+            self.give_work(client);
         }
     }
 
@@ -58,6 +63,13 @@ impl Nemesis {
                 Task::Act(action) => self.attempt(action),
                 Task::Restart(server) => self.restart(server),
                 Task::AwaitNext(held) => self.state_mut().watch.held.push(held),
+                Task::RawRequests => {
+                    let leader = self.session.world().leader();
+                    let server = leader.unwrap_or_else(|| self.any_server());
+                    self.send_raw_requests(server);
+                    self.send_raw_requests_later();
+                }
+                Task::StopClients => self.stop_clients(),
             }
         }
     }

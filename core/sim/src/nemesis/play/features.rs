@@ -112,10 +112,6 @@ impl Nemesis {
         self.attempt(Action::Message { message, deed: MessageAction::Deliver });
     }
 
-    fn has_sessions_max(&self) -> bool {
-        self.session.world().setup().kv.sessions_max.is_some()
-    }
-
     fn logs_are_short(&mut self, pair: Pair) -> bool {
         let Some(node) = self.session.world().node(pair.leader) else { return true };
         let (raft, log) = (node.raft(), node.raft().log());
@@ -131,12 +127,12 @@ impl Nemesis {
 
     fn clerk_follows_hint(&mut self, pair: Pair) -> bool {
         // To open a session takes two more requests.
-        let hops = if self.has_sessions_max() { 3 * CALL_HOPS } else { CALL_HOPS };
+        let hops = if self.has_openings() { 3 * CALL_HOPS } else { CALL_HOPS };
         self.call_in_time(put(), pair.follower, hops) == Some(pair.leader)
     }
 
     fn commit_is_noticed(&mut self, pair: Pair) -> bool {
-        if !self.raft(pair.leader).config().commit_notice || self.has_sessions_max() {
+        if !self.raft(pair.leader).config().commit_notice || self.has_openings() {
             return true;
         }
         let before = self.raft(pair.leader).log().base();
@@ -182,10 +178,15 @@ impl Nemesis {
         if is_alone || leader.limits().message_bytes.is_some() {
             return true;
         }
+        let before = leader.log().last_index();
         for client in self.clients() {
             self.call_at_once(client, put(), pair.leader);
         }
         let writes = self.clients().count();
+        // A leader may refuse a request without a session, and write no entry for it.
+        if self.has_openings() && self.raft(pair.leader).log().last_index() != before.plus(writes) {
+            return true;
+        }
         let expected = if coalesce { 1 + (writes - 1) / batch_max } else { writes };
         let has_entries =
             |summary: &Summary| matches!(summary, Summary::AppendEntries { count: 1.., .. });

@@ -161,7 +161,7 @@ impl Nemesis {
         let (setup, hop) = (self.session.world().setup(), self.state().cluster.hop);
         let (clients, usual) = (u64::from(setup.clients), setup.clerk.clone());
         // With `sessions_max`, a call takes up to three entries.
-        let entries = if setup.kv.sessions_max.is_some() { 3 } else { 1 };
+        let entries = if self.has_openings() { 3 } else { 1 };
         let least = 3 * clients * entries * self.ticks_per_entry(bandwidth);
         let think = self.rng.scale(least, 4 * least).min(DELAY_MAX / 2);
         let work = Work { think: (think / 2, think + think / 2), ..Work::default() };

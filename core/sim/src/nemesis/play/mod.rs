@@ -10,6 +10,8 @@ mod faults;
 
 mod triggers;
 
+mod sessions;
+
 mod operator;
 
 pub mod load;
@@ -22,10 +24,11 @@ use super::seed::{Seed, Version};
 use super::swarm::Swarm;
 use super::swarm::cluster::Cluster;
 use super::swarm::plan::Plan;
+use super::swarm::sessions::SessionPlan;
 use super::swarm::watch::{Watch, has_run_away};
 use super::{Finding, Nemesis};
 use crate::session::Session;
-use kvraft_engine::raft::BugSet;
+use kvraft_engine::raft::{BugSet, Revision};
 use kvraft_engine::rng::Rng;
 
 /// The random streams, by purpose. The world and version 1 have the lower ones.
@@ -33,15 +36,22 @@ const CLUSTER_STREAM: u64 = 11;
 const PLAN_STREAM: u64 = 12;
 const FAULTS_STREAM: u64 = 13;
 const DAMAGE_STREAM: u64 = 14;
+const SESSIONS_STREAM: u64 = 15;
 
 impl Nemesis {
-    /// The cluster of a seed of version 2 or 3.
+    /// The cluster of a seed of version 2 or later.
     pub(super) fn swarm(Seed { version, number: seed }: Seed, bugs: BugSet) -> Self {
         let root = Rng::new(seed);
         let (mut cluster, setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
         cluster.usual.has_start_id |= version >= Version::V3;
         let plan = Plan::draw(&cluster, &setup, &mut root.fork(PLAN_STREAM));
-        let watch = Watch::new(seed, &setup, &plan);
+        let mut sessions = SessionPlan::default();
+        if version >= Version::V4 {
+            cluster.usual.limits.revision = Revision::R2;
+            sessions = SessionPlan::draw(&cluster, &mut root.fork(SESSIONS_STREAM));
+        }
+        let mut watch = Watch::new(seed, &setup, &plan);
+        watch.follows_elections = sessions.raw_interval.is_some();
         let mut session = Session::new(setup);
         session.keep_events(0);
         session.keep_memory(0);
@@ -59,7 +69,7 @@ impl Nemesis {
             swarm: None,
         };
         let (agenda, target) = (Vec::new(), None);
-        nemesis.swarm = Some(Box::new(Swarm { cluster, plan, watch, agenda, target }));
+        nemesis.swarm = Some(Box::new(Swarm { cluster, plan, sessions, watch, agenda, target }));
         nemesis.begin();
         nemesis
     }

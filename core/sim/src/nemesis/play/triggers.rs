@@ -14,6 +14,7 @@ impl Nemesis {
     pub(super) fn follow(&mut self, cued: Cued) {
         match cued {
             Cued::Next(held) => self.deliver_held(held),
+            Cued::Elected(leader) => self.send_raw_requests(leader),
             Cued::Written => {
                 let (trigger, server) = (self.rearm(Cue::Written), self.straggling_server());
                 self.strike_after(&trigger, 0, server);

@@ -11,7 +11,7 @@
 
 use super::scale::Scale;
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Options};
-use crate::sim::{Action, Link, Setup};
+use crate::sim::{Action, LaterAction, Link, Setup};
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
 use kvraft_engine::raft::{BugSet, Config, Limits, Revision};
 use kvraft_engine::rng::Rng;
@@ -129,7 +129,8 @@ impl Cluster {
 pub fn changes(server: NodeId, before: &Options, after: &Options) -> Vec<Action> {
     let pairs = values(before).into_iter().zip(values(after)).enumerate();
     let changed = pairs.filter(|(_, (before, after))| before != after);
-    changed.map(|(option, (_, value))| OptionChange { server, option, value }.into()).collect()
+    let changes = changed.map(|(option, (_, value))| OptionChange { server, option, value });
+    changes.map(|change| LaterAction::Option(change).into()).collect()
 }
 
 /// The value of each of `OPTIONS`.

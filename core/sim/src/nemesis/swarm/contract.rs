@@ -7,7 +7,7 @@ use super::rule::{Breach, Rule, finding};
 use super::situations::Kind as MessageKind;
 use crate::nemesis::finding::{Finding, Kind};
 use crate::sim::{Address, Event, MessageId, Node, Packet, Setup, Status, Summary, World};
-use kvraft_engine::kv::Op;
+use kvraft_engine::kv::{KvError, Op};
 use kvraft_engine::raft::{self, Campaign, Conflict, Envelope, Message, Payload};
 use kvraft_engine::sentence::{Fact, Facts, listed};
 use kvraft_engine::sorted::SortedMap;
@@ -38,6 +38,11 @@ listed!(
         Kind::Diverged,
         "snapshot-undecodable",
         "{server} cannot decode a snapshot, and has stopped.",
+    );
+    const UNCERTAIN: Rule = (
+        Kind::Diverged,
+        "entry-uncertain",
+        "{server} is not certain what an entry of its log means, and has stopped.",
     );
     const MEMBERS: Rule = (
         Kind::Diverged,
@@ -259,8 +264,10 @@ impl Rules {
             if node.disk().has_misfit() {
                 self.report(world, MISFIT, node.id(), Facts::new());
             }
-            if node.server().error().is_some() {
-                self.report(world, STOPPED, node.id(), Facts::new());
+            if let Some(error) = node.server().error() {
+                let is_snapshot = matches!(error, KvError::BadSnapshot { .. });
+                let rule = if is_snapshot { STOPPED } else { UNCERTAIN };
+                self.report(world, rule, node.id(), Facts::new());
             }
         }
     }

@@ -18,6 +18,8 @@ pub mod cue;
 
 pub mod plan;
 
+pub mod sessions;
+
 pub mod rule;
 
 pub mod reads;
@@ -34,6 +36,7 @@ use cluster::Cluster;
 use kvraft_engine::raft::Membership;
 use kvraft_engine::types::{NodeId, Tick};
 use plan::{Plan, Source};
+use sessions::SessionPlan;
 use situations::Situations;
 use watch::{Held, Watch};
 
@@ -42,6 +45,7 @@ use watch::{Held, Watch};
 pub struct Swarm {
     pub cluster: Cluster,
     pub plan: Plan,
+    pub sessions: SessionPlan,
     pub watch: Watch,
     /// What is to be done at which tick. The last one is the next.
     pub agenda: Vec<(Tick, Task)>,
@@ -61,6 +65,10 @@ pub enum Task {
     Restart(NodeId),
     /// From now on, a held message arrives as soon as it can be mistaken for a later one.
     AwaitNext(Held),
+    /// The next requests of a client with arbitrary numbers.
+    RawRequests,
+    /// The clients stop, so that `sessions_max` can change.
+    StopClients,
 }
 
 impl Swarm {

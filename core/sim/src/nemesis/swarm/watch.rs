@@ -24,6 +24,8 @@ pub enum Cued {
     Sent(Sent),
     Inside(Cue, NodeId),
     Written,
+    /// This server has become leader, and has not applied the entries of earlier terms yet.
+    Elected(NodeId),
     /// The message was sent that this one is held for.
     Next(Held),
 }
@@ -80,6 +82,8 @@ pub struct Watch {
     rules: Rules,
     /// From which tick on each kind of event is a cue.
     pub armed: [Tick; Cue::COUNT],
+    /// Whether each election is followed.
+    pub follows_elections: bool,
     pub held: Vec<Held>,
     /// The events that have not been followed yet.
     pub cued: Vec<Cued>,
@@ -102,6 +106,7 @@ impl Watch {
             situations: Situations::default(),
             rules: Rules::new(seed, setup),
             armed: plan.triggers.map(|trigger| Tick(trigger.map_or(u64::MAX, |_| 0))),
+            follows_elections: false,
             held: Vec::new(),
             cued: Vec::new(),
             in_force: setup.founders().into(),
@@ -217,6 +222,9 @@ impl Watch {
         }
         self.rules.inside(world, server, event, MessageId(self.now().into()));
         self.note_term(world, server);
+        if self.follows_elections && matches!(event, raft::Event::BecameLeader { .. }) {
+            self.cued.push(Cued::Elected(server));
+        }
         if let raft::Event::MembershipEntered { index, membership } = event {
             self.note(server, |changes| &mut changes.membership);
             // The first server to have the entry is the leader that has made it.
@@ -245,7 +253,8 @@ impl Watch {
             }
         }
         let (Some(request), Some(node)) = (&applied.request, world.node(server)) else { return };
-        if self.sessions[request.client.0 as usize].0 || node.status() == Status::Crashed {
+        let has_session = self.sessions.get(request.client.0 as usize).is_some_and(|it| it.0);
+        if has_session || node.status() == Status::Crashed {
             return;
         }
         self.rules.applied_first_of_client(world, node);

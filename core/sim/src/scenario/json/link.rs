@@ -91,6 +91,7 @@ const WORDS: &[&str] = &[
     "again",
     "wipe",
     "option",
+    "request",
 ];
 
 const FIRST_WORD: u8 = 128;

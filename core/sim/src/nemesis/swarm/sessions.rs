@@ -1,0 +1,32 @@
+//! What a seed does about sessions, from version 4 on. `play/sessions.rs` carries it out.
+
+use super::cluster::Cluster;
+use super::scale::Scale;
+use kvraft_engine::rng::Rng;
+
+/// What happens to the way in which the cluster keeps sessions.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum SessionChange {
+    /// `sessions_max` is set on all servers or on none, at every start.
+    #[default]
+    None,
+    /// Once, while no call is under way, all servers restart with `sessions_max` switched on or off.
+    Option,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct SessionPlan {
+    pub change: SessionChange,
+    /// The mean ticks between the requests of clients with arbitrary numbers; none without those.
+    pub raw_interval: Option<u64>,
+}
+
+impl SessionPlan {
+    pub fn draw(cluster: &Cluster, rng: &mut Rng) -> Self {
+        let change = rng.one_of(&[SessionChange::None, SessionChange::Option]);
+        // A change of the option needs clients that keep the rules.
+        let has_raw_clients = change != SessionChange::Option && rng.chance(500);
+        let raw_interval = has_raw_clients.then(|| rng.scale(cluster.hop, 8 * cluster.timeout));
+        Self { change, raw_interval }
+    }
+}
