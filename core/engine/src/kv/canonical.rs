@@ -42,6 +42,9 @@ impl KvServer {
         }
         out.number(service.applied_bytes);
         self.led.write(out);
+        if let Some(rule) = self.session_rule() {
+            out.number(rule.number().into());
+        }
     }
 }
 

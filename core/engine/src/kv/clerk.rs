@@ -94,7 +94,7 @@ pub struct Clerk {
 /// What a Clerk knows about its session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Session {
-    /// It has none, and its requests name none. A service with `sessions_max` never executes those.
+    /// It has none, and its requests name none. With a limit on sessions, those are refused.
     Closed {
         /// The session that it had last, which the next opening replaces.
         last: SessionId,

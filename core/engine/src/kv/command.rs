@@ -51,6 +51,7 @@ pub enum Command {
         /// The key.
         key: Text,
         /// How the server prevents a stale read.
+        #[cfg_attr(feature = "serde", serde(deserialize_with = "super::wire::read_mode"))]
         via: ReadMode,
     },
     /// Sets the value.
@@ -83,8 +84,8 @@ pub enum Command {
     /// is told that it has no session.
     ///
     /// With request number 0 it opens a session without an id, and only on a server of
-    /// [`KvServer::new`](super::KvServer::new). If such a session is removed and opened again, a
-    /// late copy of a request can be executed twice.
+    /// [`KvServer::new`](super::KvServer::new) without a session rule. If such a session is removed
+    /// and opened again, a late copy of a request can be executed twice.
     OpenSession,
     /// Appends to the value; sets it if the key is missing.
     Append {
@@ -222,7 +223,7 @@ impl std::error::Error for CommandError {}
 
 /// A command as a client sends it. A retry is the same request, with the same number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 pub struct Request {
     /// The client.
     pub client: ClientId,
@@ -344,7 +345,10 @@ impl fmt::Display for Command {
 
 impl fmt::Display for Request {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}{} {}", self.client, self.call(), self.command)
+        match self.session_rule() {
+            Some(rule) => rule.fmt(f),
+            None => write!(f, "{}{} {}", self.client, self.call(), self.command),
+        }
     }
 }
 

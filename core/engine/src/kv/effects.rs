@@ -1,13 +1,26 @@
 //! The inputs and outputs of a KV server, and the options of the service.
 
 use super::command::{Reply, Request};
-use crate::raft::{self, ConfigError, Input, Write, WriteId};
+use crate::raft::{self, ConfigError, Input, Log, Payload, Write, WriteId};
 use crate::reason::Reason;
-use crate::types::{ClientId, EntryId, RequestNumber, Term};
+use crate::types::{ClientId, EntryId, LogIndex, RequestNumber, Term};
 use std::sync::Arc;
 
 /// The command type of this service: what its Raft log contains.
 pub type Op = Arc<Request>;
+
+/// The requests in a log after `index`, each with the index of its entry.
+pub(super) fn requests_after(
+    log: &Log<Op>,
+    index: LogIndex,
+) -> impl Iterator<Item = (LogIndex, &Request)> + Clone {
+    (index.0 + 1..=log.last_index().0).map(LogIndex).filter_map(|at| {
+        match &log.entry(at)?.payload {
+            Payload::Command(request) => Some((at, &**request)),
+            Payload::Noop | Payload::Membership(_) => None,
+        }
+    })
+}
 
 /// An input of a KV server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -26,13 +39,15 @@ pub struct KvConfig {
     /// The server takes a snapshot when the entries applied since the last one exceed this many
     /// bytes (`maxraftstate` of the lab). None: never.
     pub max_raft_state: Option<u64>,
-    /// Maximum number of sessions. The ones unused for longest are removed, and a client must open
-    /// a session before it writes. None: every client that ever wrote has a session (the lab's
-    /// way).
+    /// The maximum number of sessions, until the cluster has a [`SessionRule`](super::SessionRule).
+    /// Prefer that rule, which is the same on all servers and can change safely.
     ///
-    /// The leader writes its limit into the entry that opens a session, so the number may differ
-    /// between servers. Change between none and a limit only while no call is under way, and only
-    /// with [`KvServer::start`](super::KvServer::start). A limit above 2^26 - 1 counts as that.
+    /// With a limit, the sessions unused for longest are removed, and a client must open a session
+    /// before it writes. None: every client that ever wrote has a session (the lab's way). The number
+    /// may differ between servers, and one above 2^26 - 1 counts as that.
+    ///
+    /// Set it on all servers or on none, and do not switch it on or off: a write could be executed
+    /// twice. A server refuses to start if its log shows such a change.
     pub sessions_max: Option<usize>,
 }
 
@@ -155,8 +170,8 @@ pub struct Applied {
 /// The result of applying an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Execution {
-    /// Nothing was executed: the entry is a no-op, a membership, or a request whose client has no
-    /// session.
+    /// Nothing was executed: the entry is a no-op, a membership, a session rule, or a request whose
+    /// client has no session.
     Nothing,
     /// The command was executed.
     Executed,

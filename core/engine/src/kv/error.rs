@@ -26,6 +26,15 @@ pub enum KvError {
         /// The index of the entry.
         index: LogIndex,
     },
+    /// The cluster has no [`SessionRule`](super::SessionRule), and its log shows that `sessions_max`
+    /// was switched on or off.
+    #[non_exhaustive]
+    SessionsMaxChanged {
+        /// The entry that shows it.
+        index: LogIndex,
+        /// Whether this server has `sessions_max`.
+        is_set: bool,
+    },
 }
 
 impl fmt::Display for KvError {
@@ -44,6 +53,16 @@ impl fmt::Display for KvError {
                  program that wrote it, with the same options, stop the clients, and take a snapshot \
                  on every server. Then upgrade again; see \"Upgrading\" in the changelog"
             ),
+            Self::SessionsMaxChanged { index, is_set } => {
+                let (now, then) = if *is_set { ("set", "without") } else { ("not set", "with") };
+                write!(
+                    f,
+                    "`sessions_max` is {now}, but entry {index} is one that a leader {then} that \
+                     option writes. After such a change, a write could be executed twice. Start the \
+                     server as before. Then set the limit with `propose_session_rule`, or stop the \
+                     clients and take a snapshot on every server before the change"
+                )
+            }
         }
     }
 }

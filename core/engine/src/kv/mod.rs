@@ -9,9 +9,19 @@
 //! retry immediately with the same request number. That is harmless: the [`Sessions`] remember the
 //! answer to each client's last request (paper §8), so a retry is not executed again.
 //!
-//! With [`KvConfig::sessions_max`], sessions are removed, and a Clerk must open one before it
-//! writes. Each opening has an id that the requests carry (`session_id.rs`), so a request is never
-//! executed in two sessions. `admission.rs` decides that, also for the entries of earlier releases.
+//! To follow a request, read these functions:
+//!
+//! | the lab's | here |
+//! | --- | --- |
+//! | `Clerk.PutAppend` | `start_call` and `handle_reply` in `clerk.rs` |
+//! | `KVServer.PutAppend` | `handle_request` in `server.rs` |
+//! | the applier | `apply` in `service.rs`, and `apply_request` in `apply.rs` |
+//! | "have I seen this request?" | `verdict` in `rules.rs` |
+//!
+//! The log also holds a [`SessionRule`], which may limit the number of sessions (`session_rule.rs`).
+//! Then a Clerk must open a session before it writes. Each opening has an id that the requests carry
+//! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` reads the entries
+//! before that rule.
 
 mod command;
 
@@ -29,19 +39,26 @@ mod sessions;
 
 mod session_id;
 
+mod session_rule;
+
+#[cfg(feature = "serde")]
+mod wire;
+
 pub mod snapshot;
 
 mod effects;
 
-mod doubts;
-
-mod admission;
-
 mod service;
+
+mod apply;
 
 mod error;
 
 mod server;
+
+mod choose_rule;
+
+mod legacy;
 
 mod clerk;
 
@@ -59,5 +76,6 @@ pub use command::{
 pub use effects::{Applied, Execution, KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
 pub use error::KvError;
 pub use server::KvServer;
+pub use session_rule::{SessionRule, SessionRuleRefused};
 pub use sessions::{Seen, Sessions};
 pub use store::Store;

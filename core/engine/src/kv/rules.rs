@@ -3,7 +3,37 @@
 
 use super::session_id::SessionId;
 use crate::raft::{BugId, BugSet};
-use crate::types::{EntryId, LogIndex, Term};
+use crate::types::{EntryId, LogIndex, RequestNumber, Term};
+
+/// What a server does with the request in a committed entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Verdict {
+    /// Executes it, and keeps the answer in the client's session.
+    Execute,
+    /// Nothing, because the session has this request or a later one.
+    Duplicate,
+    /// Nothing, because the client does not have the session that the request names.
+    Refuse,
+}
+
+/// The verdict on a request (paper §8, diss. §6.3). `last` is the last number in its client's session;
+/// none if the client has none. With a limit on sessions, a client must open a session first.
+#[inline]
+pub(super) fn verdict(
+    number: RequestNumber,
+    last: Option<RequestNumber>,
+    has_limit: bool,
+) -> Verdict {
+    if number.session() != last.and_then(RequestNumber::session) {
+        Verdict::Refuse
+    } else if Some(number) <= last {
+        Verdict::Duplicate
+    } else if has_limit && number.session().is_none() {
+        Verdict::Refuse
+    } else {
+        Verdict::Execute
+    }
+}
 
 /// A request that was executed before is answered from the table of sessions and not executed again
 /// (paper §8). `asked_here` says whether this server received the request from the client.

@@ -1,12 +1,12 @@
 //! The KV server: a Raft server together with the service it replicates.
 
-use super::admission::Decides;
 use super::command::{ReadMode, Reply, Request};
 use super::effects::{KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
 use super::error::KvError;
+use super::legacy::{Decides, Unapplied};
 use super::rules;
 use super::service::{Read, Relay, Service};
-use super::session_id;
+use super::session_rule::SessionRule;
 use super::sessions::Sessions;
 use super::snapshot;
 use super::store::Store;
@@ -26,12 +26,20 @@ pub struct KvServer {
     /// The term this server led when it last released waiting requests; none if it was not leader.
     pub(super) led: Option<Term>,
     pub(super) last_read: ReadId,
+    /// The session rule that it writes if it leads a new cluster.
+    pub(super) first_rule: Option<SessionRule>,
+    /// While it leads: the rule by which its next entry will be applied.
+    pub(super) last_rule_in_log: Option<SessionRule>,
+    /// While it leads without a rule.
+    pub(super) unapplied: Unapplied,
 }
 
 impl KvServer {
     /// Starts or restarts a server around `raft`. Its store is volatile: it starts from the latest
     /// snapshot, and Raft then applies the rest of the log again. Fails if the snapshot cannot be
-    /// decoded, or if `config` is not valid.
+    /// decoded, or if `config` is not valid or does not fit the log.
+    ///
+    /// Call [`KvServer::with_session_rule`] next.
     pub fn start(raft: raft::Server<Op>, config: KvConfig) -> Result<Self, KvError> {
         config.validate().map_err(KvError::Config)?;
         let server = Self::around(raft, config, Decides::Leader);
@@ -50,16 +58,26 @@ impl KvServer {
     ///
     /// - It returns no error. If the snapshot cannot be decoded, the server is stopped from the
     ///   beginning, see [`KvServer::error`].
-    /// - The server's own `sessions_max` decides whether an entry without a session is executed. So
-    ///   that option must be set on all servers and at every start, or never. If the log was written
-    ///   in this way, take a snapshot on every server before you change to `start`.
+    /// - Until the cluster has a [`SessionRule`], the server's own `sessions_max` decides whether an
+    ///   entry without a session is executed. So that option must be set on all servers and at every
+    ///   start, or never. If the log was written in this way, take a snapshot on every server before
+    ///   you change to `start`.
     pub fn new(raft: raft::Server<Op>, config: KvConfig) -> Self {
         Self::around(raft, config, Decides::EachServer)
     }
 
     fn around(raft: raft::Server<Op>, config: KvConfig, decides: Decides) -> Self {
         let (service, limits) = (Service::new(config, decides, &raft), raft.limits());
-        Self { raft, service, led: None, last_read: ReadId(0) }.with_limits(limits)
+        let server = Self {
+            raft,
+            service,
+            led: None,
+            last_read: ReadId(0),
+            first_rule: None,
+            last_rule_in_log: None,
+            unapplied: Unapplied::default(),
+        };
+        server.with_limits(limits)
     }
 
     /// Before the first step: sets the limits of Raft. A command counts for [`Request::size`].
@@ -70,9 +88,9 @@ impl KvServer {
     }
 
     /// Why the server has stopped; none while it works. It stops at a snapshot that it cannot
-    /// decode, its own or the leader's, and at an entry whose meaning is not certain. From then on it
-    /// refuses every request and ignores all other inputs, so it neither votes nor writes. Its store
-    /// is not to be read.
+    /// decode, its own or the leader's, and at an entry before the session rule whose meaning is not
+    /// certain. From then on it refuses every request and ignores all other inputs, so it neither
+    /// votes nor writes. Its store is not to be read.
     pub fn error(&self) -> Option<KvError> {
         self.service.error
     }
@@ -148,13 +166,10 @@ impl KvServer {
     #[doc(hidden)]
     pub fn applied_up_to(&self, last: LogIndex) -> (Store, Sessions) {
         let mut service = self.service.clone();
-        for index in self.raft.last_applied().up_to(last.min(self.raft.log().last_index())) {
-            if let Some(Payload::Command(request)) =
-                self.raft.log().entry(index).map(|it| &it.payload)
-            {
-                let asked_here = service.waiting.iter().any(|(at, _)| *at == index);
-                service.apply_request(request, index, asked_here, &mut None);
-            }
+        let unapplied = super::effects::requests_after(self.raft.log(), self.raft.last_applied());
+        for (index, request) in unapplied.take_while(|(index, _)| *index <= last) {
+            let asked_here = service.waiting.iter().any(|(at, _)| *at == index);
+            service.apply_request(request, index, asked_here, &mut None);
         }
         (service.store, service.sessions)
     }
@@ -175,7 +190,10 @@ impl KvServer {
         if request.command.bypasses_log() {
             return self.handle_read(request, effects);
         }
-        let reply = if self.raft.is_leader() {
+        let reply = if request.session_rule().is_some() {
+            // No client may set the rule.
+            Reply::NoSession
+        } else if self.raft.is_leader() {
             match self.service.answer_without_log(&request) {
                 Ok(()) => return self.propose(request, effects),
                 Err(None) => {
@@ -201,48 +219,15 @@ impl KvServer {
 
     #[inline]
     fn propose(&mut self, request: Op, effects: &mut impl KvSink) {
-        let Service { admission, sessions, .. } = &self.service;
-        if admission.concerns(&request, self.raft.last_applied(), sessions) {
-            return self.propose_if_admitted(request, effects);
+        if self.is_proposal_before_rule(&request) {
+            return self.propose_before_rule(request, effects);
         }
         let proposed = Some((request.client, request.number));
         self.step_raft_for(proposed, Input::Propose(request), effects);
     }
 
-    #[inline(never)]
-    fn propose_if_admitted(&mut self, request: Op, effects: &mut impl KvSink) {
-        let Request { client, number, .. } = *request;
-        let (at, reply) = (self.raft.log().last_index().next(), self.reply_to_opening(&request));
-        let Service { admission, sessions, under_way, .. } = &mut self.service;
-        if reply.is_none() && admission.accepts(&request, at, sessions) {
-            let entry = admission.entry_for(request, at, sessions);
-            return self.step_raft_for(Some((client, number)), Input::Propose(entry), effects);
-        }
-        under_way.remove(client, number);
-        match reply {
-            Some(reply) => reply_at_once(client, number, reply, effects),
-            // A new leader may not have applied the opening yet, and a former leader may never hear
-            // of it. So the missing session is confirmed like a read.
-            None => self.handle_read(request, effects),
-        }
-    }
-
-    /// The reply to an opening that a leader of 0.1.3 may have put into the log already.
-    fn reply_to_opening(&self, request: &Request) -> Option<Reply> {
-        let Request { client, number, .. } = *request;
-        let Service { admission, sessions, .. } = &self.service;
-        if !(admission.limits_locally() && request.is_opening() && number.session().is_some()) {
-            return None;
-        }
-        if self.raft.log().term_at(self.raft.last_applied()) != Some(self.raft.current_term()) {
-            return Some(Reply::WrongLeader { hint: self.raft.leader() });
-        }
-        let (last, used) = (sessions.last_number(client)?, sessions.last_used(client));
-        session_id::opened_by_013(number, last, used).map(Reply::Executed)
-    }
-
     /// Handles a read that leaves no entry in the log.
-    fn handle_read(&mut self, request: Op, effects: &mut impl KvSink) {
+    pub(super) fn handle_read(&mut self, request: Op, effects: &mut impl KvSink) {
         let Request { client, number, ref command } = *request;
         let Service { store, reads, .. } = &mut self.service;
         if self.raft.is_leader()
@@ -287,7 +272,7 @@ impl KvServer {
 
     /// Steps Raft, applies what it commits, and emits everything else. `proposed` is the request
     /// that the input proposes or reads for, if any.
-    fn step_raft_for(
+    pub(super) fn step_raft_for(
         &mut self,
         proposed: Option<(ClientId, RequestNumber)>,
         input: Input<Op>,
@@ -301,14 +286,17 @@ impl KvServer {
         if !self.service.reads.is_empty() {
             self.service.answer_reads(&self.raft, effects);
         }
-        let Service { config, applied_bytes, .. } = &self.service;
-        if config.max_raft_state.is_some_and(|most| *applied_bytes > most) {
+        let Service { config, applied_bytes, needs_snapshot, .. } = &self.service;
+        if *needs_snapshot || config.max_raft_state.is_some_and(|most| *applied_bytes > most) {
             self.compact(effects);
         }
         let leading = self.raft.is_leader().then(|| self.raft.current_term());
         if self.led != leading {
             self.led = leading;
             self.service.release_waiting(leading, self.raft.leader(), effects);
+            if leading.is_some() {
+                self.begin_term(effects);
+            }
         }
     }
 
@@ -316,8 +304,9 @@ impl KvServer {
     #[cold]
     fn compact(&mut self, effects: &mut impl KvSink) {
         self.service.applied_bytes = 0;
+        self.service.needs_snapshot = false;
         let up_to = self.raft.last_applied();
-        let is_certain = self.error().is_none() && !self.service.admission.doubts.awaits_repeat;
+        let is_certain = self.error().is_none() && self.service.legacy.is_certain();
         if is_certain && up_to >= self.raft.log().first_index() {
             let none = Sessions::default();
             let holds_sessions = rules::snapshots_sessions(self.raft.bugs());
@@ -333,7 +322,12 @@ impl KvServer {
 }
 
 /// Replies to a request that gets no entry.
-fn reply_at_once(client: ClientId, number: RequestNumber, reply: Reply, effects: &mut impl KvSink) {
+pub(super) fn reply_at_once(
+    client: ClientId,
+    number: RequestNumber,
+    reply: Reply,
+    effects: &mut impl KvSink,
+) {
     effects.reason(Some((client, number)), || match reply {
         Reply::Executed(_) => Reason::Remembered,
         Reply::WrongLeader { hint: Some(leader) } => Reason::NotLeader { leader },

@@ -1,11 +1,9 @@
 //! The replicated state of the service, and the requests that wait for it.
 
-use super::admission::{Admission, Decides};
-use super::command::{Answer, Command, Reply, Request};
-use super::doubts::Verdict;
+use super::command::{Answer, Reply, Request};
 use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
 use super::error::KvError;
-use super::kept::Kept;
+use super::legacy::{Admission, Decides};
 use super::rules;
 use super::session_id;
 use super::sessions::{Seen, Sessions};
@@ -24,7 +22,8 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug)]
 pub(super) struct Service {
     pub(super) config: KvConfig,
-    pub(super) admission: Admission,
+    /// What the entries before the session rule mean.
+    pub(super) legacy: Admission,
     pub(super) bugs: BugSet,
     pub(super) store: Store,
     pub(super) sessions: Sessions,
@@ -41,6 +40,8 @@ pub(super) struct Service {
     /// Bytes of the entries applied since the last snapshot. Only counted if `max_raft_state` is
     /// set.
     pub(super) applied_bytes: u64,
+    /// Whether a snapshot is due at the end of this step, whatever the size of the log.
+    pub(super) needs_snapshot: bool,
     /// The state of the leader's snapshot, from its check until it is restored in the same step.
     decoded: Option<Box<(Store, Sessions)>>,
     /// Why the server has stopped; none while it works.
@@ -77,7 +78,7 @@ fn name(client: ClientId, number: RequestNumber) -> u64 {
     u64::from(client.0).rotate_left(32) ^ number.0
 }
 
-/// A read outside the log: a Get, or the check that the client of a request has no session.
+/// A read outside the log: a Get, or a request that gets no entry (`legacy/propose.rs`).
 #[derive(Clone, Debug)]
 pub(super) struct Read {
     pub(super) request: Op,
@@ -88,15 +89,17 @@ pub(super) struct Read {
 }
 
 impl Service {
-    /// The state that a snapshot holds; empty without one. If the snapshot cannot be decoded, the
-    /// service has an `error`.
+    /// The state that a snapshot holds; empty without one. If the server cannot start from its
+    /// disk, the service has an `error`.
     pub(super) fn new(config: KvConfig, decides: Decides, raft: &Server<Op>) -> Self {
         let ((store, sessions), error) = match raft.snapshot().map(|it| decode(it)).transpose() {
             Ok(state) => (state.unwrap_or_default(), None),
             Err(error) => (Default::default(), Some(error)),
         };
+        let legacy = Admission::new(decides, config.sessions_max, &sessions, raft.log());
+        let error = error.or_else(|| legacy.check_options(&sessions, raft.log()).err());
         Self {
-            admission: Admission::new(decides, config.sessions_max, &sessions, raft.log()),
+            legacy,
             config,
             bugs: raft.bugs(),
             store,
@@ -106,9 +109,15 @@ impl Service {
             displaced: Vec::new(),
             reads: SortedMap::new(),
             applied_bytes: 0,
+            needs_snapshot: false,
             decoded: None,
             error,
         }
+    }
+
+    /// Whether it has no key and no session.
+    pub(super) fn is_empty(&self) -> bool {
+        self.store.is_empty() && self.sessions.len() == 0
     }
 
     /// Tries to handle a request without a new entry in the log. Returns `Ok` if the request needs
@@ -118,20 +127,10 @@ impl Service {
         let Request { client, number, .. } = *request;
         if request.command.uses_session() && rules::answers_duplicates(self.bugs, true) {
             // An executed request is committed, so even a former leader may repeat its answer.
-            let is_plain = self.config.sessions_max.is_none() && number.session().is_none();
-            let seen = if is_plain {
-                self.sessions.look_up(client, number)
-            } else {
-                self.look_up(request)
-            };
-            match seen {
+            match self.look_up(request) {
                 // A snapshot has dropped the value of this Get, so it goes through the log again.
                 Seen::New | Seen::Answered(Answer::Maybe) => {}
                 Seen::Answered(answer) => return Err(Some(Reply::Executed(answer))),
-                // `sessions_max` was switched off, and the client does not know of its session.
-                Seen::Outdated if is_plain && self.has_session_id(client) => {
-                    return Err(Some(Reply::NoSession));
-                }
                 Seen::Outdated => return Err(Some(Reply::Outdated)),
             }
             // A retry of a request that is already waiting needs no second entry. One reply will
@@ -143,19 +142,18 @@ impl Service {
         Ok(())
     }
 
-    fn has_session_id(&self, client: ClientId) -> bool {
-        self.sessions.last_number(client).and_then(RequestNumber::session).is_some()
-    }
-
     /// What is known about a request in the session that it names.
-    #[inline(never)]
+    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each request")]
+    #[inline(always)]
     fn look_up(&self, request: &Request) -> Seen {
         let Request { client, number, .. } = *request;
-        let Some(last) = self.sessions.last_number(client) else { return Seen::New };
-        match number.session() {
-            Some(replaced) if request.is_opening() => session_id::opened_instead_of(replaced, last),
-            named if named == last.session() => self.sessions.look_up(client, number),
-            _ => Seen::New,
+        if number.session().is_some() && request.is_opening() {
+            return session_id::look_up_opening(request, &self.sessions);
+        }
+        let session = || self.sessions.last_number(client).and_then(RequestNumber::session);
+        match self.sessions.look_up(client, number) {
+            Seen::Outdated if session() != number.session() => Seen::New,
+            seen @ (Seen::New | Seen::Answered(_) | Seen::Outdated) => seen,
         }
     }
 
@@ -196,9 +194,11 @@ impl Service {
                     self.applied_bytes += request.size();
                 }
                 let outcome = self.apply_request(request, index, waiting.is_some(), &mut reply);
-                effects.reason(Some((request.client, request.call())), || {
-                    self.why(outcome, request, index, waiting.is_some())
-                });
+                if outcome != Execution::Nothing || request.session_rule().is_none() {
+                    effects.reason(Some((request.client, request.call())), || {
+                        self.why(outcome, request, index, waiting.is_some())
+                    });
+                }
                 (Some(request), outcome)
             }
         };
@@ -216,22 +216,6 @@ impl Service {
                 effects.reason(Some((client, number)), || Reason::Displaced { index, term, own });
                 self.displaced.push(waiting);
             }
-        }
-    }
-
-    #[expect(clippy::inline_always, reason = "it only chooses a function, for every entry")]
-    #[inline(always)]
-    pub(super) fn apply_request(
-        &mut self,
-        request: &Request,
-        at: LogIndex,
-        asked_here: bool,
-        reply: &mut Option<Reply>,
-    ) -> Execution {
-        if self.admission.concerns(request, at, &self.sessions) {
-            self.admit(request, at, asked_here, reply)
-        } else {
-            self.execute(request, at, asked_here, reply)
         }
     }
 
@@ -253,105 +237,6 @@ impl Service {
         }
     }
 
-    /// Like [`Service::execute`], for a request that may have no session, or may open one.
-    #[inline(never)]
-    fn admit(
-        &mut self,
-        request: &Request,
-        at: LogIndex,
-        asked_here: bool,
-        reply: &mut Option<Reply>,
-    ) -> Execution {
-        if self.error.is_some() {
-            return Execution::Nothing;
-        }
-        let (outcome, answer) = match self.admission.verdict(request, at, &self.sessions) {
-            Verdict::Execute => {
-                let outcome = self.execute(request, at, asked_here, reply);
-                if outcome == Execution::Executed
-                    && request.command.uses_session()
-                    && let Some(most) = self.admission.limit_after(request, at)
-                {
-                    self.sessions.forget_all_but(most);
-                }
-                return outcome;
-            }
-            Verdict::Open => self.open_session(request, at),
-            Verdict::Refuse => (Execution::Nothing, Reply::NoSession),
-            Verdict::Repeat(answer) => {
-                self.sessions.remember(request.client, request.number, answer.clone(), at);
-                (Execution::Duplicate, Reply::Executed(answer))
-            }
-            Verdict::Ambiguous => {
-                self.error = Some(KvError::AmbiguousEntry { index: at });
-                return Execution::Nothing;
-            }
-        };
-        *reply = Some(answer);
-        outcome
-    }
-
-    fn open_session(&mut self, request: &Request, at: LogIndex) -> (Execution, Reply) {
-        match self.look_up(request) {
-            Seen::Answered(answer) => (Execution::Duplicate, Reply::Executed(answer)),
-            Seen::Outdated => (Execution::Duplicate, Reply::Outdated),
-            Seen::New => {
-                let id = rules::session_id(self.bugs, at);
-                self.sessions.remember(request.client, id.opening(), Answer::Ok, at);
-                if let Some(most) = session_id::limit_in(request.number) {
-                    self.sessions.forget_all_but(most);
-                }
-                (Execution::Executed, Reply::Executed(id.answer()))
-            }
-        }
-    }
-
-    /// Executes a request, unless it is a duplicate. `reply` is set at least if the client
-    /// `asked_here`; the other servers need none.
-    // In WebAssembly, a second copy costs too many bytes.
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it runs for each entry on each server")
-    )]
-    fn execute(
-        &mut self,
-        request: &Request,
-        at: LogIndex,
-        asked_here: bool,
-        reply: &mut Option<Reply>,
-    ) -> Execution {
-        let Request { client, number, ref command } = *request;
-        if !command.uses_session() {
-            *reply = Some(Reply::Executed(self.store.execute(command)));
-            return Execution::Executed;
-        }
-        let execute = |kept: &mut Kept| self.store.execute_into(command, asked_here, kept);
-        let outcome = if !rules::answers_duplicates(self.bugs, asked_here) {
-            self.sessions.remember(client, number, self.store.execute(command), at);
-            Execution::Executed
-        } else if self.sessions.execute_in_place(client, number, at, execute) {
-            Execution::Executed
-        } else {
-            Execution::Duplicate
-        };
-        if asked_here {
-            *reply = Some(match self.sessions.look_up(client, number) {
-                Seen::Answered(Answer::Maybe) => self.read_again(command),
-                Seen::Answered(answer) => Reply::Executed(answer),
-                Seen::Outdated | Seen::New => Reply::Outdated,
-            });
-        }
-        outcome
-    }
-
-    /// The reply to a retry of a Get whose value a snapshot has dropped.
-    #[cold]
-    fn read_again(&mut self, command: &Command) -> Reply {
-        let is_get = matches!(command, Command::Get { .. });
-        if is_get { Reply::Executed(self.store.execute(command)) } else { Reply::Outdated }
-    }
-
     /// Decodes the leader's snapshot, before Raft installs it. If that fails, the server stops.
     fn prepare_restore(&mut self, snapshot: &Snapshot) -> bool {
         match decode(snapshot) {
@@ -364,7 +249,7 @@ impl Service {
     fn restore(&mut self, snapshot: &Snapshot, effects: &mut impl KvSink) {
         (self.store, self.sessions) = *self.decoded.take().expect("Raft asks `can_restore` first");
         self.applied_bytes = 0;
-        self.admission.restore(&self.sessions);
+        self.legacy.restore(&self.sessions);
         let (last, digest) = (snapshot.last, self.store.digest());
         effects.push(KvEffect::Restored { last, digest });
     }
@@ -372,20 +257,20 @@ impl Service {
     /// Answers the reads whose entry is applied. Refuses those that have waited too long: a follower
     /// that is cut off after the leader's response never gets that entry.
     pub(super) fn answer_reads(&mut self, raft: &Server<Op>, effects: &mut impl KvSink) {
-        let Self { store, sessions, admission, reads, error, .. } = self;
+        let mut reads = std::mem::take(&mut self.reads);
         reads.retain(|_, read| {
             let Request { client, number, ref command } = *read.request;
+            let has_stopped = self.error.is_some();
             let is_ready =
-                error.is_none() && read.index.is_some_and(|index| index <= raft.last_applied());
+                !has_stopped && read.index.is_some_and(|index| index <= raft.last_applied());
+            let retry = Reply::WrongLeader { hint: raft.leader() };
             let reply = if is_ready && command.bypasses_log() {
-                Reply::Executed(store.execute(command))
-            } else if is_ready
-                && sessions.last_number(client) != Some(number)
-                && !admission.accepts(&read.request, raft.log().last_index().next(), sessions)
-            {
-                Reply::NoSession
-            } else if is_ready || error.is_some() || read.due <= raft.uptime() {
-                Reply::WrongLeader { hint: raft.leader() }
+                Reply::Executed(self.store.execute(command))
+            } else if is_ready {
+                let at = raft.log().last_index().next();
+                self.reply_without_entry(&read.request, at).unwrap_or(retry)
+            } else if has_stopped || read.due <= raft.uptime() {
+                retry
             } else {
                 return true;
             };
@@ -397,6 +282,7 @@ impl Service {
             effects.push(KvEffect::Reply { client, number, reply });
             false
         });
+        self.reads = reads;
     }
 
     pub(super) fn has_displaced(&self) -> bool {

@@ -4,6 +4,7 @@
 
 use super::command::Answer;
 use super::kept::Kept;
+use super::session_rule::SessionRule;
 use crate::table::Table;
 use crate::types::{ClientId, LogIndex, RequestNumber};
 use std::cmp::Reverse;
@@ -13,8 +14,10 @@ use std::collections::BinaryHeap;
 #[derive(Clone, Debug, Default)]
 pub struct Sessions {
     last: Table<Session>,
-    /// Each session once, with the index of an entry that used it, which need not be the latest.
-    /// The index is corrected only when the search for the longest unused session finds it
+    /// None until an entry sets it.
+    rule: Option<SessionRule>,
+    /// Each removable session once, with the index of an entry that used it, which need not be the
+    /// latest. The index is corrected only when the search for the longest unused session finds it
     /// outdated. So using a session costs nothing here.
     by_use: BinaryHeap<Reverse<(LogIndex, ClientId)>>,
 }
@@ -23,18 +26,33 @@ pub struct Sessions {
 /// compared.
 impl PartialEq for Sessions {
     fn eq(&self, other: &Self) -> bool {
-        self.last == other.last
+        self.last == other.last && self.rule == other.rule
     }
 }
 
 impl Eq for Sessions {}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Session {
+pub(super) struct Session {
     client: ClientId,
     number: RequestNumber,
     kept: Kept,
     used: LogIndex,
+}
+
+impl Session {
+    /// The number of its last request.
+    #[inline]
+    pub(super) fn number(&self) -> RequestNumber {
+        self.number
+    }
+
+    /// Notes that entry `used` executes request `number`. Returns the place for its answer.
+    #[inline]
+    pub(super) fn advance(&mut self, number: RequestNumber, used: LogIndex) -> &mut Kept {
+        (self.number, self.used) = (number, used);
+        &mut self.kept
+    }
 }
 
 /// What is known about a request.
@@ -79,11 +97,42 @@ impl Sessions {
         used: LogIndex,
     ) {
         let session = Session { client, number, kept: Kept::Whole(answer), used };
-        if let Some(known) = self.last.get_mut(client.0.into(), of(client)) {
-            *known = session;
+        let earlier = if let Some(known) = self.session_mut(client) {
+            Some(std::mem::replace(known, session).number)
         } else {
             self.last.insert(client.0.into(), session);
+            None
+        };
+        if self.is_removable(number) && !earlier.is_some_and(|it| self.is_removable(it)) {
             self.by_use.push(Reverse((used, client)));
+        }
+    }
+
+    /// The limit of a rule never removes a session with plain numbers, see `session_rule.rs`.
+    fn is_removable(&self, last: RequestNumber) -> bool {
+        self.limit().is_none() || last.session().is_some()
+    }
+
+    pub(super) fn rule(&self) -> Option<SessionRule> {
+        self.rule
+    }
+
+    /// The maximum number of removable sessions, if a rule limits them.
+    #[inline]
+    pub(super) fn limit(&self) -> Option<usize> {
+        self.rule?.sessions_max().map(|most| most as usize)
+    }
+
+    /// Sets the rule, and removes the sessions beyond its limit.
+    pub(super) fn set_rule(&mut self, rule: SessionRule) {
+        self.rule = Some(rule);
+        for Reverse((used, client)) in std::mem::take(&mut self.by_use) {
+            if self.last_number(client).is_some_and(|last| self.is_removable(last)) {
+                self.by_use.push(Reverse((used, client)));
+            }
+        }
+        if let Some(most) = self.limit() {
+            self.forget_all_but(most);
         }
     }
 
@@ -106,31 +155,22 @@ impl Sessions {
         }
     }
 
-    /// Like [`Sessions::execute_once`], but `execute` writes the answer into the session. Returns
-    /// whether it was called. This runs for each entry on each server, so it searches once and
-    /// copies no answer.
+    /// A client's session, to be changed.
     #[inline]
-    pub(super) fn execute_in_place(
+    pub(super) fn session_mut(&mut self, client: ClientId) -> Option<&mut Session> {
+        self.last.get_mut(client.0.into(), of(client))
+    }
+
+    /// Gives a client a session for its request in entry `used`, whose answer is not known yet.
+    #[cold]
+    pub(super) fn add(
         &mut self,
         client: ClientId,
         number: RequestNumber,
         used: LogIndex,
-        execute: impl FnOnce(&mut Kept),
-    ) -> bool {
-        let session = match self.last.get_mut(client.0.into(), of(client)) {
-            Some(session) if session.number >= number => return false,
-            Some(session) => session,
-            None => self.open(client, number, used),
-        };
-        (session.number, session.used) = (number, used);
-        execute(&mut session.kept);
-        true
-    }
-
-    #[cold]
-    fn open(&mut self, client: ClientId, number: RequestNumber, used: LogIndex) -> &mut Session {
+    ) -> &mut Session {
         self.remember(client, number, Answer::Ok, used);
-        self.last.get_mut(client.0.into(), of(client)).expect("it was just added")
+        self.session_mut(client).expect("it was just added")
     }
 
     /// The number of sessions.
@@ -138,9 +178,10 @@ impl Sessions {
         self.last.len()
     }
 
-    /// Removes the sessions that have been unused for longest, until at most `most` are left.
+    /// Removes the sessions that have been unused for longest, until at most `most` are left. Those
+    /// that [`SessionRule::keep_at_most`] never removes are not counted.
     pub fn forget_all_but(&mut self, most: usize) {
-        while self.last.len() > most
+        while self.by_use.len() > most
             && let Some(Reverse((used, client))) = self.by_use.pop()
         {
             let since = self.last_used(client);

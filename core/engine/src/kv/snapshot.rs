@@ -4,23 +4,31 @@
 //!
 //! The format is `KV1`, then the pairs, then the sessions, each list preceded by its length.
 //! Lengths and numbers have 64 bits, little-endian. Texts are UTF-8, preceded by their length.
+//! With a session rule, `KV2` and the rule's limit replace `KV1`. The limit is 0 if there is none.
 //!
 //! A session does not keep a long value that its client has read, or each reader would add a copy.
 //! Its answer is [`Answer::Maybe`] instead, which every release decodes, and a retry reads again.
 
 use super::command::{Answer, Text};
+use super::session_rule::SessionRule;
 use super::sessions::Sessions;
 use super::store::Store;
 use crate::types::{ClientId, LogIndex, RequestNumber};
 use std::sync::Arc;
 
 const MAGIC: &[u8] = b"KV1";
+const MAGIC_WITH_RULE: &[u8] = b"KV2";
 
 /// Encodes a state.
 pub fn encode(store: &Store, sessions: &Sessions) -> Arc<[u8]> {
     // Enough for short texts.
     let mut bytes = Vec::with_capacity(64 * (1 + store.len() + sessions.len()));
-    bytes.extend_from_slice(MAGIC);
+    if let Some(rule) = sessions.rule() {
+        bytes.extend_from_slice(MAGIC_WITH_RULE);
+        put_number(&mut bytes, rule.number().into());
+    } else {
+        bytes.extend_from_slice(MAGIC);
+    }
     put_number(&mut bytes, store.len() as u64);
     for (key, value, version) in store.versions() {
         put_text(&mut bytes, key);
@@ -39,13 +47,18 @@ pub fn encode(store: &Store, sessions: &Sessions) -> Arc<[u8]> {
 
 /// Decodes a state; none if the bytes are not a valid one.
 pub fn decode(bytes: &[u8]) -> Option<(Store, Sessions)> {
-    let mut rest = bytes.strip_prefix(MAGIC)?;
+    let (magic, mut rest) = bytes.split_at_checked(MAGIC.len())?;
+    let mut sessions = Sessions::default();
+    if magic == MAGIC_WITH_RULE {
+        sessions.set_rule(SessionRule::from_number(take_number(&mut rest)?.try_into().ok()?));
+    } else if magic != MAGIC {
+        return None;
+    }
     let mut store = Store::default();
     for _ in 0..take_number(&mut rest)? {
         let (key, value) = (take_text(&mut rest)?, take_text(&mut rest)?);
         store.restore(&key, value, take_number(&mut rest)?);
     }
-    let mut sessions = Sessions::default();
     for _ in 0..take_number(&mut rest)? {
         let client = ClientId(u32::try_from(take_number(&mut rest)?).ok()?);
         let used = LogIndex(take_number(&mut rest)?);

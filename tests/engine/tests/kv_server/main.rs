@@ -1,9 +1,14 @@
-//! A KV server and its Clerks, driven by hand: sessions that are removed, options that change, and
-//! snapshots that cannot be decoded.
+//! A KV server and its Clerks, driven by hand: sessions that are removed, and snapshots that cannot be
+//! decoded.
+
+mod arbitrary;
+mod before_rule;
+mod rule;
+mod trio;
 
 use kvraft_engine::kv::{
     Answer, Clerk, ClerkConfig, ClerkEffect, ClerkInput, Command, KvConfig, KvEffect, KvError,
-    KvInput, KvServer, Op, Reply, Request,
+    KvInput, KvServer, Op, Reply, Request, SessionRule,
 };
 use kvraft_engine::raft::{
     Config, Durable, Envelope, Input, Membership, Message, Server, Snapshot,
@@ -54,6 +59,18 @@ impl Single {
         replies
     }
 
+    /// Proposes a session rule, and commits it unless it is refused.
+    fn propose_rule(&mut self, rule: SessionRule) {
+        let mut effects = Vec::new();
+        _ = self.server.propose_session_rule(rule, &mut effects);
+        for effect in effects {
+            if let KvEffect::Persist { id, write } = effect {
+                self.disk.apply(&write);
+                self.step(KvInput::Raft(Input::Persisted(id)));
+            }
+        }
+    }
+
     /// Makes a call over a perfect network.
     fn call(&mut self, clerk: &mut Clerk, command: Command) -> Option<Answer> {
         let mut input = ClerkInput::Call(command);
@@ -86,15 +103,24 @@ fn append(value: &str) -> Command {
     Command::Append { key: "x".into(), value: value.into() }
 }
 
-/// Every message that was ever sent may arrive again, at any time.
+/// Every message that was ever sent may arrive again, at any time. Two of three clusters get a session
+/// rule on the way, which then changes.
 #[test]
 fn a_write_takes_effect_at_most_once_whatever_is_replayed() {
     let (mut acknowledged, mut unknown) = (0, 0);
-    for seed in 0..200 {
-        let (mut rng, mut single) = (Rng::new(seed), Single::start(Durable::default(), Some(2)));
+    for seed in 0..600 {
+        let (sessions_max, changes) = [(Some(2), 0), (Some(2), 10), (None, 10)][seed % 3];
+        let mut rng = Rng::new(seed as u64);
+        let mut single = Single::start(Durable::default(), sessions_max);
         let (mut clerks, mut requests) = ([1, 2, 3].map(clerk), Vec::<Op>::new());
         let (mut replies, mut done) = ([const { Vec::new() }; 3], Vec::new());
         for _ in 0..600 {
+            if rng.chance(changes) {
+                let limit = *rng.pick(&[0, 1, 2]).expect("there are three");
+                single.propose_rule(
+                    SessionRule::keep_at_most(limit).unwrap_or(SessionRule::KEEP_ALL),
+                );
+            }
             let at = usize::try_from(rng.below(3)).expect("small");
             let name = |number: u64| format!("{at}.{number},");
             let recent = if rng.chance(700) { requests.len().saturating_sub(3) } else { 0 };
@@ -124,26 +150,6 @@ fn a_write_takes_effect_at_most_once_whatever_is_replayed() {
         acknowledged += done.len();
     }
     assert!(acknowledged > 1000 && unknown > 1000, "{acknowledged} and {unknown}");
-}
-
-#[test]
-fn the_log_means_the_same_whatever_sessions_max_a_server_restarts_with() {
-    let limits = [None, Some(1), Some(2), Some(9)];
-    for (before, after) in limits.into_iter().flat_map(|before| limits.map(|it| (before, it))) {
-        let (mut single, mut clerks) =
-            (Single::start(Durable::default(), before), [1, 2, 3].map(clerk));
-        for (at, value) in [0, 1, 2, 0, 0, 1, 2, 2].into_iter().zip('a'..) {
-            single.call(&mut clerks[at], append(&value.to_string()));
-        }
-        let mut restarted = Single::start(single.disk.clone(), after);
-        assert_eq!(restarted.value(), single.value(), "{before:?} to {after:?}");
-        assert_eq!(restarted.server.sessions(), single.server.sessions());
-        for clerk in &mut clerks {
-            // The first call may find that its session is gone.
-            restarted.call(clerk, Command::get("x"));
-            assert_eq!(restarted.call(clerk, append("z")), Some(Answer::Ok));
-        }
-    }
 }
 
 #[test]

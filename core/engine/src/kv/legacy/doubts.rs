@@ -8,9 +8,10 @@
 //! - *A large ordinary number.* 0.1.3 executed it, and 0.1.4 refused it. Then the client may go on
 //!   with small numbers, which would look like duplicates here.
 
-use super::command::{Answer, Request};
-use super::session_id::SessionId;
-use super::sessions::{Seen, Sessions};
+use super::numbers::is_below_session;
+use crate::kv::command::{Answer, Request};
+use crate::kv::session_id::SessionId;
+use crate::kv::sessions::{Seen, Sessions};
 use crate::sorted::SortedMap;
 use crate::types::{ClientId, RequestNumber};
 
@@ -62,20 +63,13 @@ impl Doubts {
         self.large.get_or_insert(client, sessions.last_number(client).unwrap_or_default());
     }
 
-    /// Whether the request has a small number, and its client has used a large one.
-    pub(super) fn is_below_large_number(&self, request: &Request) -> bool {
-        request.number < SessionId::NONE.opening() && self.large.contains_key(&request.client)
-    }
-
     /// Whether only an executed large number makes this request a duplicate.
     pub(super) fn follows_large_number(&self, request: &Request, sessions: &Sessions) -> bool {
         let Request { client, number, ref command } = *request;
-        let hides = |last: RequestNumber| last.session().is_some() && number < last;
         self.large.get(&client).is_some_and(|&before| before < number)
             && command.uses_session()
             && !request.is_opening()
-            && number.session().is_none()
-            && sessions.last_number(client).is_some_and(hides)
+            && is_below_session(number, sessions.last_number(client))
     }
 
     /// The final verdict on a request, for a server of `KvServer::start` with `sessions_max`.

@@ -16,23 +16,24 @@
 //!
 //! A leader proposes only requests that every server is going to execute, see [`Admission::accepts`].
 
-use super::command::Request;
 use super::doubts::{Doubts, Verdict};
-use super::effects::Op;
-use super::session_id::{SessionId, limit_in};
-use super::sessions::Sessions;
-use crate::raft::{Log, Payload};
+use super::numbers::{is_below_session, limit_in};
+use crate::kv::command::Request;
+use crate::kv::effects::{Op, requests_after};
+use crate::kv::session_id::SessionId;
+use crate::kv::sessions::Sessions;
+use crate::raft::Log;
 use crate::types::{LogIndex, RequestNumber};
 
 /// Which `sessions_max` decides whether a request that names no session is executed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Decides {
+pub(in crate::kv) enum Decides {
     /// That of the leader, before it proposes the request.
     Leader,
     /// That of each server that applies the request.
     EachServer,
     /// That of the leader, which writes a refused request into the log with [`SessionId::NONE`].
-    /// The simulator does so, because stored runs count these entries. All its requests come from
+    /// The simulator does so in revision 1, because stored runs count these entries. All its requests come from
     /// Clerks of this release, so none is ambiguous.
     LeaderInLog,
 }
@@ -47,30 +48,30 @@ enum Ids {
 }
 
 #[derive(Clone, Debug)]
-pub(super) struct Admission {
+pub(in crate::kv) struct Admission {
     decides: Decides,
     sessions_max: Option<usize>,
     ids: Ids,
-    pub(super) doubts: Doubts,
-    /// Whether even a request with a small number may be refused.
+    doubts: Doubts,
+    /// Whether a request with a plain number needs more than the lab's check. It does if there is a
+    /// limit, or if any number in the table may name a session.
     checks_all: bool,
 }
 
 impl Admission {
     /// For a server that starts with this log, and with these sessions from its snapshot.
-    pub(super) fn new(
+    pub(in crate::kv) fn new(
         decides: Decides,
         sessions_max: Option<usize>,
         sessions: &Sessions,
         log: &Log<Op>,
     ) -> Self {
-        let gives_id = |at| {
-            matches!(log.entry(at).map(|entry| &entry.payload), Some(Payload::Command(request))
-                if request.is_opening() && request.number.session_before(at).is_some())
+        let gives_id = |(at, request): (_, &Request)| {
+            request.is_opening() && request.number.session_before(at).is_some()
         };
         let gives_ids = sessions_max.is_some()
             || decides == Decides::LeaderInLog
-            || log.base().index.up_to(log.last_index()).any(gives_id);
+            || requests_after(log, log.base().index).any(gives_id);
         let ids = if gives_ids { Ids::Given } else { Ids::NeverGiven };
         let (doubts, checks_all) = (Doubts::default(), sessions_max.is_some());
         let mut admission = Self { decides, sessions_max, ids, doubts, checks_all };
@@ -79,7 +80,7 @@ impl Admission {
     }
 
     /// A snapshot with these sessions has replaced the state.
-    pub(super) fn restore(&mut self, sessions: &Sessions) {
+    pub(in crate::kv) fn restore(&mut self, sessions: &Sessions) {
         self.doubts = Doubts::default();
         let may_have_id = |(client, number, _): (_, RequestNumber, _)| {
             number.session_before(sessions.last_used(client).next()).is_some()
@@ -87,13 +88,55 @@ impl Admission {
         if self.ids == Ids::NeverGiven && sessions.iter().any(may_have_id) {
             self.ids = Ids::Unknown;
         }
+        self.checks_all =
+            self.checks_all || sessions.iter().any(|(_, number, _)| number.session().is_some());
     }
 
-    /// Whether a request needs any of the functions below.
+    /// Whether a request needs this folder. All other requests mean the same with and without a rule.
     #[inline]
-    pub(super) fn concerns(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
+    pub(in crate::kv) fn concerns(
+        &self,
+        request: &Request,
+        at: LogIndex,
+        sessions: &Sessions,
+    ) -> bool {
         (self.checks_all || request.number.session().is_some())
+            && sessions.rule().is_none()
             && !self.is_in_session(request, at, sessions)
+    }
+
+    /// Whether a leader must know what this entry has done, before it accepts another kind of request
+    /// from its client. With `KvServer::start` and a limit, every server refuses what finds no session.
+    pub(super) fn watches(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
+        let may_be_ambiguous = match self.decides {
+            Decides::Leader => self.sessions_max.is_none(),
+            Decides::EachServer => true,
+            Decides::LeaderInLog => false,
+        };
+        may_be_ambiguous && request.command.uses_session() && self.concerns(request, at, sessions)
+    }
+
+    /// Whether the store is that of the leader. It is not while a refused call waits to be repeated.
+    pub(in crate::kv) fn is_certain(&self) -> bool {
+        !self.doubts.awaits_repeat
+    }
+
+    pub(super) fn decides(&self) -> Decides {
+        self.decides
+    }
+
+    pub(super) fn has_sessions_max(&self) -> bool {
+        self.sessions_max.is_some()
+    }
+
+    /// Whether this request is ambiguous only because a snapshot hides that the cluster gives ids.
+    pub(super) fn lacks_session(
+        &self,
+        number: RequestNumber,
+        last: Option<RequestNumber>,
+        at: LogIndex,
+    ) -> bool {
+        self.ids == Ids::Unknown && self.of_request(number, last, at) == Verdict::Ambiguous
     }
 
     /// Whether this is the usual request with `sessions_max`: it names the session that the log has
@@ -125,14 +168,13 @@ impl Admission {
         match number.session_before(at) {
             Some(named) => named.continues(last, at),
             None if number.session().is_some() => self.sessions_max.is_none(),
-            None => self.sessions_max.is_none() && !self.doubts.is_below_large_number(request),
+            None => self.sessions_max.is_none() && !is_below_session(number, last),
         }
     }
 
     /// The entry for a request that the leader accepts. An opening gets the leader's limit, so that
     /// every server removes the same sessions, whatever its own options.
-    pub(super) fn entry_for(&mut self, request: Op, at: LogIndex, sessions: &Sessions) -> Op {
-        self.note_large_number(&request, at, sessions);
+    pub(super) fn entry_for(&self, request: Op) -> Op {
         let needs_id = self.sessions_max.is_some() && !self.limits_locally();
         let limit = self.sessions_max.unwrap_or(usize::MAX);
         let number = match request.number.session() {
@@ -159,6 +201,7 @@ impl Admission {
         sessions: &Sessions,
     ) -> Verdict {
         let Request { client, number, ref command } = *request;
+        self.checks_all |= number.session().is_some();
         let mut verdict = if request.is_opening() {
             self.of_opening(number, at)
         } else if command.uses_session() {
@@ -238,7 +281,6 @@ impl Admission {
         let is_large = number.session().is_some() && number.session_before(at).is_none();
         if is_large && command.uses_session() && !request.is_opening() && !self.limits_locally() {
             self.doubts.note_large_number(client, sessions);
-            self.checks_all = true;
         }
     }
 }

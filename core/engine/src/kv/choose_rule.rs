@@ -1,0 +1,86 @@
+//! How a cluster gets its session rule: from its first leader, or by a call.
+
+use super::effects::{KvSink, requests_after};
+use super::server::KvServer;
+use super::session_rule::{SessionRule, SessionRuleRefused};
+use crate::raft::{Input, NotLeader, Role};
+
+impl KvServer {
+    /// Before the first step: chooses the session rule of a new cluster. Give the same rule to all
+    /// servers, at every start. The first leader writes it into the log, after its no-op.
+    ///
+    /// This does nothing in a cluster that has a rule or any other data. So a program that is
+    /// upgraded can call it too. Such a cluster gets its rule from
+    /// [`KvServer::propose_session_rule`].
+    #[must_use]
+    pub fn with_session_rule(self, rule: SessionRule) -> Self {
+        Self { first_rule: Some(rule), ..self }
+    }
+
+    /// Proposes a session rule at the leader. It is in force once [`KvServer::session_rule`] returns
+    /// it. The entry may be lost with its leader, so repeat the call until then. Clients may go on
+    /// calling.
+    ///
+    /// **All servers must have release 0.1.6 or later, and cannot go back afterwards.** Keep a
+    /// server's `sessions_max` until that server has the rule.
+    pub fn propose_session_rule(
+        &mut self,
+        rule: SessionRule,
+        effects: &mut impl KvSink,
+    ) -> Result<(), SessionRuleRefused> {
+        self.check_session_rule(rule)?;
+        if self.last_rule_in_log != Some(rule) {
+            self.append_rule(rule, effects);
+        }
+        Ok(())
+    }
+
+    /// Whether [`KvServer::propose_session_rule`] accepts this rule now.
+    #[doc(hidden)]
+    pub fn check_session_rule(&self, rule: SessionRule) -> Result<(), SessionRuleRefused> {
+        let not_leader = |leader| Err(SessionRuleRefused::NotLeader(NotLeader { leader }));
+        match self.raft.role() {
+            _ if self.error().is_some() => return not_leader(None),
+            Role::Leader(leader) if leader.transfer_to().is_none() => {}
+            Role::Leader(leader) => return not_leader(leader.transfer_to()),
+            Role::Follower { .. } | Role::PreCandidate { .. } | Role::Candidate { .. } => {
+                return not_leader(self.raft.leader());
+            }
+        }
+        let is_allowed = match self.last_rule_in_log {
+            Some(last) => rule.may_follow(last),
+            None => rule.sessions_max().is_some() || self.service.config.sessions_max.is_none(),
+        };
+        if is_allowed { Ok(()) } else { Err(SessionRuleRefused::LimitCannotEnd) }
+    }
+
+    /// The session rule in its applied state; none if no entry has set one yet.
+    pub fn session_rule(&self) -> Option<SessionRule> {
+        self.service.sessions.rule()
+    }
+
+    /// A new leader finds the last rule in its log. In a new cluster, it writes the first rule.
+    #[cold]
+    pub(super) fn begin_term(&mut self, effects: &mut impl KvSink) {
+        let unapplied = requests_after(self.raft.log(), self.raft.last_applied());
+        let last = unapplied.filter_map(|(_, request)| request.session_rule()).last();
+        self.last_rule_in_log = last.or(self.session_rule());
+        if self.last_rule_in_log.is_some() {
+            return;
+        }
+        match self.first_rule {
+            Some(rule) if self.is_new_cluster() => self.append_rule(rule, effects),
+            Some(_) | None => self.begin_term_before_rule(),
+        }
+    }
+
+    fn is_new_cluster(&self) -> bool {
+        let log = self.raft.log();
+        self.service.is_empty() && requests_after(log, log.base().index).next().is_none()
+    }
+
+    fn append_rule(&mut self, rule: SessionRule, effects: &mut impl KvSink) {
+        self.last_rule_in_log = Some(rule);
+        self.step_raft_for(None, Input::Propose(rule.entry()), effects);
+    }
+}

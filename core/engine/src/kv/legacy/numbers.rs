@@ -1,0 +1,51 @@
+//! What earlier releases wrote into request numbers, besides the parts in `session_id.rs`.
+
+use crate::kv::command::Answer;
+use crate::kv::session_id::{FIELD, SessionId};
+use crate::types::{LogIndex, RequestNumber};
+
+impl SessionId {
+    /// The number of an opening in the log, with its leader's `sessions_max` in place of the call.
+    pub(super) fn opening_with_limit(self, sessions_max: usize) -> RequestNumber {
+        self.number_of(RequestNumber((sessions_max as u64).clamp(1, FIELD)))
+    }
+
+    /// Whether a request with this id, in entry `at`, belongs to the session whose last number is
+    /// `last`. A server of 0.1.3 stores the id that an opening replaces, so a later id counts, too.
+    /// Ids have an order only until they come again.
+    pub(super) fn continues(self, last: Option<RequestNumber>, at: LogIndex) -> bool {
+        let current = last.and_then(RequestNumber::session);
+        current.is_some_and(|current| current == self || (current.0 < self.0 && at.0 < FIELD))
+    }
+}
+
+impl RequestNumber {
+    /// The session that this number names; none if no entry before `at` can have given that id.
+    pub(super) fn session_before(self, at: LogIndex) -> Option<SessionId> {
+        self.session().filter(|id| id.0 <= at.0)
+    }
+}
+
+/// The limit in the number of an opening in the log; none if its leader had none.
+pub(super) fn limit_in(opening: RequestNumber) -> Option<usize> {
+    usize::try_from(opening.0 & FIELD).ok().filter(|&limit| limit > 0)
+}
+
+/// Whether the number is plain, and `last` is a higher one that names a session.
+pub(super) fn is_below_session(number: RequestNumber, last: Option<RequestNumber>) -> bool {
+    number.session().is_none() && last.is_some_and(|last| last.session().is_some() && number < last)
+}
+
+/// The answer to a copy of an opening that a server of 0.1.3 has applied as entry `used`, and has
+/// stored as `last`. The Clerk may be using that session already, so the copy must not replace it.
+pub(super) fn opened_by_013(
+    opening: RequestNumber,
+    last: RequestNumber,
+    used: LogIndex,
+) -> Option<Answer> {
+    let (replaced, id) = (opening.session()?, SessionId::at(used));
+    if last == opening {
+        return (id != replaced).then_some(Answer::Ok);
+    }
+    (replaced == SessionId::NONE && last.session() == Some(replaced)).then(|| id.answer())
+}
