@@ -116,6 +116,7 @@ test.each([
   ['disk 1 5 on 3', { verb: 'disk', value: 1, max: 5, server: 3 }],
   ['c2 detach 1', { verb: 'detach', server: 1 }],
   ['all patience forever', { verb: 'patience', word: 'forever' }],
+  ['request 2 101 7', { verb: 'request', server: 2, value: 101 }],
   ['option 2 pre_vote off', { verb: 'option', server: 2, option: 'pre_vote', word: 'off' }],
   ['option 2 batch_max 4', { verb: 'option', server: 2, option: 'batch_max', value: 4 }],
 ])('the event of %s is typed', (line, tuning) => {

@@ -51,6 +51,8 @@ export const COMMANDS: readonly (readonly [syntax: string, meaning: ReferenceKey
   ['all work 20 50 keys 3 gets 80 puts 20', 'help.all'],
   ['c2 patience 500 · c2 retry 100', 'help.patience'],
   ['c2 again @3', 'help.again'],
+  ['sessions leader 100', 'help.sessions'],
+  ['request 3 101 7', 'help.request'],
   ['play · stop · step · back', 'help.time'],
   ['rewind · bookmark NAME', 'help.rewind'],
   ['undo · goto 1500 · now', 'help.travel'],

@@ -5,7 +5,7 @@ use super::words;
 use kvraft_engine::kv::{Command, ReadMode};
 use kvraft_engine::types::{ClientId, NodeId};
 use kvraft_sim::console;
-use kvraft_sim::sim::{Action, Address, Shape};
+use kvraft_sim::sim::{Action, Address, LaterAction, Shape};
 
 /// The verbs that some line can use. `compact` is among them only if the cluster has it.
 pub const VERBS: [&str; 23] = [
@@ -51,7 +51,8 @@ fn check(action: &Action) -> Result {
     let reason = match action {
         Action::Timeout(_) | Action::Heartbeat(_) => words::NO_TIMERS,
         Action::Members { .. } | Action::Transfer(_) => words::NO_MEMBERS,
-        _ if action.changes_option_of().is_some() => words::NO_OPTIONS,
+        _ if matches!(action.later(), Some(LaterAction::Request(_))) => words::NO_CLERKS,
+        _ if action.later().is_some() => words::NO_OPTIONS,
         Action::DiskLatency { .. } | Action::Disk { .. } | Action::Wipe(_) => words::NO_DISKS,
         Action::Clock { .. } => words::NO_CLOCKS,
         Action::CrashAfter { .. } => words::NO_STEPS,

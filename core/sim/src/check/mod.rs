@@ -322,6 +322,7 @@ impl Checker {
             event @ (Event::Called { .. } | Event::Returned { .. }) => {
                 self.judge_client(world, event);
             }
+            Event::Tuned { .. } => self.note_gets_under_way(world),
             Event::Crashed { server } => self.judge_crash(world, *server),
             Event::WritesLost { server, .. } => {
                 // If a crash lost them, it has already been judged. But the disk of a crashed
@@ -342,7 +343,6 @@ impl Checker {
             | Event::Mended { .. }
             | Event::Partitioned { .. }
             | Event::Healed
-            | Event::Tuned { .. }
             | Event::Bridged { .. }
             | Event::CutOneWay { .. }
             | Event::Calmed
@@ -502,6 +502,16 @@ impl Checker {
                     let (call, report) = ((client, number), &mut self.report);
                     self.fresh_reads.replied(world, from, call, report);
                 }
+            }
+        }
+    }
+
+    /// A limit on sessions may begin while a Get is under way, which may then read again.
+    #[cold]
+    fn note_gets_under_way(&mut self, world: &World) {
+        for request in world.clients().iter().filter_map(|client| client.clerk().request()) {
+            if world.removes_sessions() && matches!(request.command, Command::Get { .. }) {
+                self.exactly_once.called_freely(request.client, request.number);
             }
         }
     }

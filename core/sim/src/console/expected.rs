@@ -33,6 +33,8 @@ listed!(
     pub(super) const SERVER: &Word = &Word::new("server", "a server");
     pub(super) const SERVER_NAME: &Word =
         &Word::new("server-name", "a server; write 3, S3 or leader");
+    pub(super) const SESSIONS: &Word =
+        &Word::new("session-count", "the most sessions to keep, or 0 for all");
     pub(super) const SHARE: &Word = &Word::new("share", "a percentage such as 10 or 2.5");
     pub(super) const VALUE: &Word = &Word::new("value", "a value");
     pub(super) const VERSION: &Word =

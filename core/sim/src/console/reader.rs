@@ -138,6 +138,7 @@ impl<'a> Reader<'a> {
             "crash" => return self.crash(server),
             "option" => return self.option(server),
             "request" => return self.raw_request(server),
+            "sessions" => LaterAction::Sessions(server, self.number(expected::SESSIONS)?).into(),
             "restart" => Action::Restart(server),
             "wipe" => Action::Wipe(server),
             "pause" => Action::Pause(server),

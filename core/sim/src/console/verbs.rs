@@ -51,6 +51,7 @@ pub const VERBS: &[(&str, &str)] = &[
     ("retry", "MS"),
     ("again", ""),
     ("request", "SERVER CLIENT NUMBER"),
+    ("sessions", "SERVER LIMIT"),
 ];
 
 /// Each verb with its synonyms.

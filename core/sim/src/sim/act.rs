@@ -86,6 +86,7 @@ impl World {
             Action::DiskLatency { server, min, max } => match action.later() {
                 Some(LaterAction::Option(change)) => self.set_option(change)?,
                 Some(LaterAction::Request(request)) => self.deliver_raw_request(request)?,
+                Some(LaterAction::Sessions(server, limit)) => self.propose_rule(server, limit)?,
                 None => self.set_disk_latency(*server, (*min, *max))?,
             },
             Action::Disk { server, fault, on } => self.set_disk_fault(*server, *fault, *on)?,

@@ -282,6 +282,7 @@ pub(super) mod quantity {
         pub const DISK_LATENCY: &Word = &Word::new("disk-latency", "disk latency");
         pub const OPTION: &Word = &Word::new("option-value", "option's value");
         pub const RAW_CLIENT: &Word = &Word::new("raw-client", "id of a client without a Clerk");
+        pub const SESSIONS: &Word = &Word::new("sessions", "limit on sessions");
         pub const PAUSE: &Word = &Word::new("pause", "pause between calls");
     );
 }

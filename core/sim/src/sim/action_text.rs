@@ -100,6 +100,7 @@ impl fmt::Display for LaterAction {
                 let open = if request.is_opening { " open" } else { "" };
                 write!(f, "{} {}{open}", request.client.0, request.number.0)
             }
+            Self::Sessions(_, limit) => limit.fmt(f),
         }
     }
 }

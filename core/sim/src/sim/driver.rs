@@ -135,6 +135,7 @@ impl Driver<'_> {
         }
         if let Some(request) = &mut applied.request
             && request.number.call() != request.number
+            && request.session_rule().is_none()
         {
             *request = without_session(request);
         }

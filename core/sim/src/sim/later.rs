@@ -13,6 +13,7 @@ use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 const OPTION: u64 = 0;
 const PUT: u64 = 1;
 const OPENING: u64 = 2;
+const SESSIONS: u64 = 3;
 
 /// An action that is no variant of [`Action`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +22,8 @@ pub enum LaterAction {
     Option(OptionChange),
     /// `request 2 101 7`.
     Request(RawRequest),
+    /// `sessions 2 100`: this server, the leader, proposes a session rule. The limit 0 keeps all.
+    Sessions(NodeId, u64),
 }
 
 impl LaterAction {
@@ -29,6 +32,7 @@ impl LaterAction {
         match self {
             Self::Option(_) => "option",
             Self::Request(_) => "request",
+            Self::Sessions(..) => "sessions",
         }
     }
 
@@ -37,6 +41,7 @@ impl LaterAction {
         match self {
             Self::Option(change) => change.server,
             Self::Request(request) => request.server,
+            Self::Sessions(server, _) => server,
         }
     }
 }
@@ -49,6 +54,7 @@ impl From<LaterAction> for Action {
                 let kind = if request.is_opening { OPENING } else { PUT };
                 (kind, request.client.0.into(), request.number.0)
             }
+            LaterAction::Sessions(_, limit) => (SESSIONS, 0, limit),
         };
         let server = NodeId(u32::MAX - action.server().0.min(SERVERS_MAX + 1));
         Self::DiskLatency { server: Some(server), min: kind << 32 | subject, max: value }
@@ -73,6 +79,7 @@ impl Action {
                 number: RequestNumber(value),
                 is_opening: kind == OPENING,
             })),
+            SESSIONS if subject == 0 => Some(LaterAction::Sessions(server, value)),
             _ => None,
         }
     }

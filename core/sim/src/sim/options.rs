@@ -1,7 +1,7 @@
 //! The options with which a server starts, and the action `option` that changes one of them.
 
 use super::setup::Setup;
-use kvraft_engine::kv::KvConfig;
+use kvraft_engine::kv::{KvConfig, SessionRule};
 use kvraft_engine::raft::{Config, Limits, Revision};
 use kvraft_engine::types::NodeId;
 
@@ -13,6 +13,8 @@ pub(crate) struct Options {
     pub limits: Limits,
     /// Whether the world gives the server a start id. Otherwise the server counts its starts.
     pub has_start_id: bool,
+    /// The session rule that it writes if it leads a new cluster.
+    pub first_rule: Option<SessionRule>,
 }
 
 impl Options {
@@ -20,7 +22,7 @@ impl Options {
         let raft = setup.deviations.get(&server).unwrap_or(&setup.raft).clone();
         let mut limits = Limits::default();
         limits.revision = Revision::R1;
-        Self { raft, kv: setup.kv.clone(), limits, has_start_id: true }
+        Self { raft, kv: setup.kv.clone(), limits, has_start_id: true, first_rule: None }
     }
 }
 
@@ -60,7 +62,7 @@ fn size(value: u64) -> usize {
 }
 
 /// All options. A new one goes at the end, because the position of an option is part of trace hashes.
-pub(crate) const OPTIONS: [ServerOption; 20] = [
+pub(crate) const OPTIONS: [ServerOption; 21] = [
     option("election_timeout_min", TICKS, |to, value| {
         to.raft.election_timeout_min = value;
         to.raft.election_timeout_max = to.raft.election_timeout_max.max(value);
@@ -98,6 +100,9 @@ pub(crate) const OPTIONS: [ServerOption; 20] = [
     option("start_id", Values::Switch, |to, value| to.has_start_id = value != OFF),
     option("revision", Values::Number(1, 2), |to, value| {
         to.limits.revision = if value == 1 { Revision::R1 } else { Revision::R2 };
+    }),
+    option("session_rule", Values::NumberOrOff(0, SIZE_MAX), |to, value| {
+        to.first_rule = u32::try_from(value).ok().map(SessionRule::from_number);
     }),
 ];
 

@@ -9,7 +9,7 @@ use super::node::{Node, Status};
 use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
 use super::setup::Memory;
 use super::world::{Due, World};
-use kvraft_engine::kv::{KvInput, KvServer};
+use kvraft_engine::kv::{KvInput, KvServer, SessionRule, SessionRuleRefused};
 use kvraft_engine::raft::{self, Input};
 use kvraft_engine::reason::Reason;
 use kvraft_engine::rng::Rng;
@@ -38,7 +38,11 @@ impl World {
             Rng::new(self.setup.seed).fork(stream),
         );
         let raft = if options.has_start_id { raft.with_start_id(incarnation) } else { raft };
-        KvServer::start_unchecked(raft, options.kv.clone(), options.limits)
+        let server = KvServer::start_unchecked(raft, options.kv.clone(), options.limits);
+        match options.first_rule {
+            Some(rule) => server.with_session_rule(rule),
+            None => server,
+        }
     }
 
     /// Makes a server that is down what it will be right after its restart.
@@ -329,14 +333,41 @@ impl World {
         }
         let node = &mut self.nodes[at];
         (option.set)(Arc::make_mut(&mut node.options), value);
-        self.removes_sessions |= node.options.kv.sessions_max.is_some();
+        self.removes_sessions |= node.options.kv.sessions_max.is_some()
+            || node.options.first_rule.is_some_and(|rule| rule != SessionRule::KEEP_ALL);
         if node.status == Status::Crashed {
             self.reboot(at);
         }
         Ok(())
     }
 
-    /// Whether any server has or had `sessions_max`.
+    /// Makes a leader propose the session rule with this limit; 0 keeps all sessions.
+    #[cold]
+    pub(super) fn propose_rule(&mut self, server: NodeId, limit: u64) -> Result<(), ActionError> {
+        let (at, what) = (self.server_at(server)?, quantity::SESSIONS);
+        let too_high = ActionError::OutOfRange { what, value: limit, max: u32::MAX.into() };
+        let rule = SessionRule::from_number(u32::try_from(limit).map_err(|_| too_high)?);
+        if self.nodes[at].status != Status::Up {
+            return Err(ActionError::NotRunning(server));
+        }
+        // A refused action must change nothing, not even the clock of the server.
+        match self.nodes[at].server.check_session_rule(rule) {
+            Ok(()) => {}
+            Err(SessionRuleRefused::LimitCannotEnd) => {
+                return Err(ActionError::TooSmall { what, value: limit, min: 1 });
+            }
+            Err(_) => return Err(ActionError::NotLeading(server)),
+        }
+        self.removes_sessions |= rule != SessionRule::KEEP_ALL;
+        self.sync_clock(at);
+        if self.nodes[at].status != Status::Crashed {
+            self.drive(at, 0, |server, driver| _ = server.propose_session_rule(rule, driver));
+        }
+        self.set_alarm(at);
+        Ok(())
+    }
+
+    /// Whether any server has or had a limit on sessions.
     pub(crate) fn removes_sessions(&self) -> bool {
         self.removes_sessions
     }

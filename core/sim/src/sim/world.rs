@@ -93,7 +93,7 @@ pub struct World {
     pub(super) disturbances: (u64, Tick),
     /// The leader's response to the latest request to change the members, within one action.
     pub(super) change_outcome: Option<Result<(), ChangeRefused>>,
-    /// Whether any server has or had `sessions_max`.
+    /// Whether any server has or had a limit on sessions.
     pub(super) removes_sessions: bool,
     /// An empty list, kept from step to step to reuse its memory.
     pub(super) clerk_effects: Vec<ClerkEffect>,

@@ -97,6 +97,9 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
         _ if let Some(LaterAction::Request(request)) = action.later() => {
             view.value = Some(request.client.0.into());
         }
+        _ if let Some(LaterAction::Sessions(_, limit)) = action.later() => {
+            view.value = Some(number(limit));
+        }
         Action::Delay { min, max, .. }
         | Action::DiskLatency { min, max, .. }
         | Action::Work { work: Work { think: (min, max), .. }, .. } => {

@@ -55,6 +55,8 @@ export const reference = {
   'help.calm': 'reset links, disks and clocks to the start',
   'help.all': 'all clients; which keys and calls',
   'help.patience': 'when it gives up; when it retries',
+  'help.sessions': 'set the session rule: keep at most 100 sessions; 0 keeps all',
+  'help.request': 'give server 3 request number 7 of client 101, which has no Clerk',
   'help.again': 'retry now, with server 3',
   'help.time': 'time',
   'help.travel': 'undo the last action; go to a time; to the end',

@@ -64,6 +64,7 @@ export const searchRules: Readonly<Record<string, string>> = {
   'server-never-asked': '{client} 把一次调用重试了 {retries} 次，却始终没有询问其中一台服务器。',
   'members-not-restored': '{server} 安装了快照，却没有采用其中的成员。',
   'snapshot-undecodable': '{server} 无法解码快照，已经停止。',
+  'entry-uncertain': '{server} 无法确定日志里一个条目的含义，已经停止。',
   'events-without-end': '这次运行已有 {events} 个事件，仍未结束。',
   'read-left-waiting': '{server} 既没有回复也没有拒绝 {client} 的读请求。',
   'read-not-confirmed': '{server} 回复了 {client} 的读请求，却没有证实它的领导者仍是领导者，所以读到的值可能是陈旧的。',

@@ -70,6 +70,7 @@ impl Nemesis {
                     self.send_raw_requests_later();
                 }
                 Task::StopClients => self.stop_clients(),
+                Task::ProposeRule => self.propose_rule(),
             }
         }
     }
@@ -190,7 +191,12 @@ impl Nemesis {
         };
         let cluster = &swarm.cluster;
         let own = self.rng.chance(cluster.variety).then(|| cluster.draw_options(&mut self.rng));
-        let actions = changes(server, node.options(), own.as_ref().unwrap_or(&cluster.usual));
+        let mut options = own.unwrap_or_else(|| cluster.usual.clone());
+        if options.first_rule.is_some() || node.server().session_rule().is_some() {
+            let most = self.rng.scale_size(1, cluster.clients.into());
+            options.kv.sessions_max = self.rng.chance(500).then_some(most);
+        }
+        let actions = changes(server, node.options(), &options);
         let has_changed = !actions.is_empty();
         for action in actions {
             self.attempt(action);

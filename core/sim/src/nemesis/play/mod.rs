@@ -24,7 +24,7 @@ use super::seed::{Seed, Version};
 use super::swarm::Swarm;
 use super::swarm::cluster::Cluster;
 use super::swarm::plan::Plan;
-use super::swarm::sessions::SessionPlan;
+use super::swarm::sessions::{SessionChange, SessionPlan};
 use super::swarm::watch::{Watch, has_run_away};
 use super::{Finding, Nemesis};
 use crate::session::Session;
@@ -49,6 +49,9 @@ impl Nemesis {
         if version >= Version::V4 {
             cluster.usual.limits.revision = Revision::R2;
             sessions = SessionPlan::draw(&cluster, &mut root.fork(SESSIONS_STREAM));
+            if let SessionChange::FirstRule(rule) = sessions.change {
+                cluster.usual.first_rule = Some(rule);
+            }
         }
         let mut watch = Watch::new(seed, &setup, &plan);
         watch.follows_elections = sessions.raw_interval.is_some();

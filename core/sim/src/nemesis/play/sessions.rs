@@ -1,10 +1,10 @@
-//! Changes of `sessions_max`, and clients with arbitrary request numbers.
+//! Changes of `sessions_max` and of the session rule, and clients with arbitrary request numbers.
 
 use crate::nemesis::Nemesis;
 use crate::nemesis::swarm::Task;
 use crate::nemesis::swarm::cluster::changes;
 use crate::nemesis::swarm::scale::Scale;
-use crate::nemesis::swarm::sessions::SessionChange;
+use crate::nemesis::swarm::sessions::{SessionChange, draw_rule};
 use crate::sim::{Action, FIRST_RAW_CLIENT, LaterAction, Node, Packet, RawRequest, Status, World};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
@@ -15,10 +15,28 @@ const SESSION_STEP: u64 = 1 << 26;
 impl Nemesis {
     pub(super) fn begin_sessions(&mut self) {
         self.send_raw_requests_later();
-        if self.state().sessions.change == SessionChange::Option {
-            let ticks = self.rng.scale(self.state().cluster.timeout, self.state().plan.length / 2);
-            self.schedule(ticks, Task::StopClients);
+        match self.state().sessions.change {
+            SessionChange::None => {}
+            SessionChange::Option => self.schedule_in_run(Task::StopClients),
+            SessionChange::FirstRule(_) | SessionChange::LaterRule => {
+                self.schedule_in_run(Task::ProposeRule);
+            }
         }
+    }
+
+    fn schedule_in_run(&mut self, task: Task) {
+        let ticks = self.rng.scale(self.state().cluster.timeout, self.state().plan.length / 2);
+        self.schedule(ticks, task);
+    }
+
+    /// The clients go on calling meanwhile.
+    pub(super) fn propose_rule(&mut self) {
+        let Some(swarm) = &self.swarm else { return };
+        let limit = draw_rule(&swarm.cluster, &mut self.rng).number().into();
+        if let Some(leader) = self.session.world().leader() {
+            self.attempt(LaterAction::Sessions(leader, limit).into());
+        }
+        self.schedule_in_run(Task::ProposeRule);
     }
 
     /// Whether a client may have to open a session at some time of this run.

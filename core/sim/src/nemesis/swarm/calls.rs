@@ -90,8 +90,17 @@ impl Calls {
     }
 
     pub fn sessions_of(&self, node: &Node) -> Option<Breach> {
-        let is_over = self.sessions_max < self.calls.len() - 1
-            && self.sessions_max < node.server().sessions().iter().count();
+        let sessions = node.server().sessions();
+        let is_over = match node.server().session_rule() {
+            Some(rule) => rule.sessions_max().is_some_and(|most| {
+                let opened = sessions.iter().filter(|(_, number, _)| number.call() != *number);
+                (most as usize) < opened.count()
+            }),
+            None => {
+                self.sessions_max < self.calls.len() - 1
+                    && self.sessions_max < sessions.iter().count()
+            }
+        };
         is_over.then(|| (SESSIONS, vec![("server", Fact::name(&node.id()))]))
     }
 }

@@ -6,7 +6,7 @@
 //! - `Config::validate` accepts it, and its timeouts are well above a round trip (paper §5.6);
 //! - with leases, all servers have leader stickiness, and no server has a shorter election timeout
 //!   than one with leases;
-//! - `sessions_max` is set on all servers or on none;
+//! - `sessions_max` is set on all servers or on none, until a server has a session rule;
 //! - a server is given a start id at every start or at none.
 
 use super::scale::Scale;
@@ -31,7 +31,7 @@ pub struct Cluster {
     pub variety: u32,
     /// The options that most servers have.
     pub usual: Options,
-    clients: u32,
+    pub clients: u32,
 }
 
 impl Cluster {
@@ -52,7 +52,7 @@ impl Cluster {
             timeout,
             lease_drift: rng.chance(350).then(|| rng.scale32(0, 500)),
             variety: rng.one_of(&[0, 0, 300, 1000]),
-            usual: Options { raft, kv, limits, has_start_id: rng.chance(500) },
+            usual: Options { raft, kv, limits, has_start_id: rng.chance(500), first_rule: None },
             clients,
         };
         cluster.usual = cluster.draw_options(rng);
@@ -115,7 +115,7 @@ impl Cluster {
         if rng.chance(100) {
             limits.kept_bytes = rng.scale_size(0, 5000);
         }
-        Options { raft, kv, limits, has_start_id: self.usual.has_start_id }
+        Options { raft, kv, limits, ..self.usual }
     }
 
     /// By how many percent a clock may be wrong; none if there is no limit. Clocks show whole ticks,
@@ -134,7 +134,9 @@ pub fn changes(server: NodeId, before: &Options, after: &Options) -> Vec<Action>
 }
 
 /// The value of each of `OPTIONS`.
-fn values(Options { raft, kv, limits, has_start_id }: &Options) -> [u64; OPTIONS.len()] {
+fn values(
+    Options { raft, kv, limits, has_start_id, first_rule }: &Options,
+) -> [u64; OPTIONS.len()] {
     let switch = |is_on: bool| if is_on { 1 } else { OFF };
     let size = |size: Option<usize>| size.map_or(OFF, |size| size as u64);
     [
@@ -158,6 +160,7 @@ fn values(Options { raft, kv, limits, has_start_id }: &Options) -> [u64; OPTIONS
         limits.kept_bytes as u64,
         switch(*has_start_id),
         limits.revision as u64 + 1,
+        first_rule.map_or(OFF, |rule| rule.number().into()),
     ]
 }
 

@@ -69,6 +69,8 @@ pub enum Task {
     RawRequests,
     /// The clients stop, so that `sessions_max` can change.
     StopClients,
+    /// The leader proposes a session rule.
+    ProposeRule,
 }
 
 impl Swarm {

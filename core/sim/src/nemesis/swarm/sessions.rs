@@ -2,6 +2,7 @@
 
 use super::cluster::Cluster;
 use super::scale::Scale;
+use kvraft_engine::kv::SessionRule;
 use kvraft_engine::rng::Rng;
 
 /// What happens to the way in which the cluster keeps sessions.
@@ -12,6 +13,10 @@ pub enum SessionChange {
     None,
     /// Once, while no call is under way, all servers restart with `sessions_max` switched on or off.
     Option,
+    /// The new cluster gets this rule. Later its leaders propose others.
+    FirstRule(SessionRule),
+    /// The cluster begins without a rule. Later its leaders propose rules.
+    LaterRule,
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -23,10 +28,23 @@ pub struct SessionPlan {
 
 impl SessionPlan {
     pub fn draw(cluster: &Cluster, rng: &mut Rng) -> Self {
-        let change = rng.one_of(&[SessionChange::None, SessionChange::Option]);
+        let change = match rng.below(10) {
+            0..2 => SessionChange::None,
+            2..4 => SessionChange::Option,
+            4..7 => SessionChange::FirstRule(draw_rule(cluster, rng)),
+            _ => SessionChange::LaterRule,
+        };
         // A change of the option needs clients that keep the rules.
         let has_raw_clients = change != SessionChange::Option && rng.chance(500);
         let raw_interval = has_raw_clients.then(|| rng.scale(cluster.hop, 8 * cluster.timeout));
         Self { change, raw_interval }
     }
+}
+
+pub fn draw_rule(cluster: &Cluster, rng: &mut Rng) -> SessionRule {
+    SessionRule::from_number(if rng.chance(400) {
+        0
+    } else {
+        rng.scale32(1, cluster.clients.into())
+    })
 }

@@ -92,6 +92,7 @@ const WORDS: &[&str] = &[
     "wipe",
     "option",
     "request",
+    "sessions",
 ];
 
 const FIRST_WORD: u8 = 128;
