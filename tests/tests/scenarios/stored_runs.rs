@@ -7,6 +7,8 @@
 
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
+use kvraft_core::sim::Status;
+use kvraft_core::types::Tick;
 use std::sync::Arc;
 
 const EXPORTED: &str = include_str!("../../runs/exported-0.1.5.txt");
@@ -32,4 +34,18 @@ fn the_runs_that_015_exported_have_their_hashes() {
     }
     assert_eq!(EXPORTED.lines().count(), 200);
     assert_eq!(changed, [""; 0], "{} runs have changed", changed.len());
+}
+
+#[test]
+fn a_step_whose_message_has_gone_says_why_and_the_rest_plays() {
+    let steps = r#"[{"at": 900, "do": ["drop m1", "hold m99999"]}, {"at": 950, "do": "crash 2"}]"#;
+    let scenario = Scenario::from_json(&format!(r#"{{"format": 1, "steps": {steps}}}"#));
+    let mut session = Session::play(Arc::new(scenario.expect("it is valid")));
+    session.seek(Tick(1000));
+    let codes: Vec<_> = session.troubles().iter().map(|trouble| trouble.code).collect();
+    assert_eq!(codes, ["not-on-its-way", "no-such-message"]);
+    for trouble in session.troubles() {
+        assert!(trouble.reason.to_string().contains("The engine or the file may have changed"));
+    }
+    assert_eq!(session.world().nodes()[1].status(), Status::Crashed);
 }

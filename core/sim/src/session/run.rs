@@ -6,6 +6,7 @@ use crate::check::Checker;
 use crate::console;
 use crate::scenario::{Scene, Script, Source};
 use crate::sim::{Action, ActionError, Event, Outcome, World};
+use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use std::collections::VecDeque;
 
@@ -311,10 +312,24 @@ impl Run {
                 Err(error) => {
                     let tick = self.world.now();
                     if let Some(script) = &mut self.script {
-                        script.trouble(tick, source, at, error.code(), error.sentence());
+                        script.trouble(tick, source, at, error.code(), reason_for(line, &error));
                     }
                 }
             }
         }
     }
+}
+
+/// Why a line of a scenario is left out. The id of a message depends on the whole run before it, and a
+/// file does not say which release has saved it.
+fn reason_for(line: &str, error: &LineError) -> Sentence {
+    let LineError::Action(
+        ActionError::NotOnItsWay(message) | ActionError::NoSuchMessage { message, .. },
+    ) = error
+    else {
+        return error.sentence();
+    };
+    let template = "{message} is not on its way, so `{step}` is left out and the rest plays. \
+                    The engine or the file may have changed since the file was saved.";
+    Sentence::new(template, vec![("message", Fact::name(message)), ("step", Fact::name(&line))])
 }

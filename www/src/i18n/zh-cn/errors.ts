@@ -1,5 +1,7 @@
 import { teller, type ErrorTexts } from '../teller.ts';
 
+const OTHER_RUN = '{message}不在途中，所以略去“{step}”，其余部分照常播放。文件保存之后，引擎或文件可能有过改动。';
+
 /** Errors in a line, a file, a link or a setting. The English sentences come with the errors. */
 export const errors: ErrorTexts = {
   comma: '、',
@@ -47,8 +49,8 @@ export const errors: ErrorTexts = {
     'queue-full': '{client}已有太多请求在等待；请先让一些返回。',
     'bad-shares': 'gets、puts 和 appends 合计占请求的 {percent}%；合计必须是 100%。',
     'disk-full': '{server}的磁盘已满；有空间后才能启动：{line}。',
-    'no-such-message': '没有消息 {message}；到目前为止有 {sent}条。',
-    'not-on-its-way': '{message}已不在途中：它已经到达或丢失。',
+    'no-such-message': [OTHER_RUN, '没有消息 {message}；到目前为止有 {sent}条。'],
+    'not-on-its-way': [OTHER_RUN, '{message}已不在途中：它已经到达或丢失。'],
     'already-held': '{message}已被拦住。',
     'not-held': '{message}没有被拦住。',
 
@@ -126,6 +128,9 @@ export const errors: ErrorTexts = {
     'option-number': '整数',
     'order': 'any 或 fifo',
     'percent-of-time': '真实时间的百分比（整数），例如 50 或 200',
+    'raw-client-id': '没有 Clerk 的客户端的 id，例如 101',
+    'request-number': '请求编号',
+    'session-count': '最多保留的会话数，0 表示全部保留',
     'read-mode': 'log、index、lease 或 version',
     'server': '服务器',
     'server-name': '服务器；请写 3、S3 或 leader',
@@ -166,6 +171,8 @@ export const errors: ErrorTexts = {
     'clock-speed': '时钟的速度（百分比）',
     'delay': '延迟',
     'option-value': '选项的值',
+    'raw-client': '没有 Clerk 的客户端的 id',
+    'sessions': '会话数上限',
     'disk-latency': '磁盘延迟',
     'duplication': '重复率',
     'held-back': '乱序率',
