@@ -21,7 +21,7 @@ pub struct ClerkOptions {
     pub servers: Vec<u32>,
     /// The client's id; a random one by default. No other Clerk may ever have had it in this
     /// cluster: the servers would take a new call for a retry, and not execute it. Random ids have
-    /// 32 bits, so give the servers `sessions_max` if they will see thousands of Clerks.
+    /// 32 bits, so limit the sessions by a `session_rule` if they will see thousands of Clerks.
     #[tsify(optional)]
     pub id: Option<u32>,
     /// How long it waits for a reply before it asks another server; 150 by default.

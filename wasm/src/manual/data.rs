@@ -2,6 +2,7 @@
 
 use super::bytes::Bytes;
 use super::read::counter;
+use super::session_rule::SessionRule;
 use crate::error::LabError;
 use kvraft_engine::kv::{self, Op};
 use kvraft_engine::raft::{Durable, Entry, Membership, Payload, Snapshot};
@@ -60,6 +61,11 @@ pub struct LogEntry {
     pub request: Option<ClientRequest>,
     #[tsify(optional)]
     pub members: Option<Members>,
+    /// The rule that this entry sets; `request` then holds the same in the engine's form. An earlier
+    /// release refuses an entry with this field, and so does not take it for a client's request.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub session_rule: Option<SessionRule>,
 }
 
 /// A client's request. A client makes one request at a time, and each new one has a higher `number`.
@@ -204,12 +210,12 @@ impl From<&Op> for ClientRequest {
 
 impl From<&Entry<Op>> for LogEntry {
     fn from(entry: &Entry<Op>) -> Self {
-        let (request, members) = match &entry.payload {
-            Payload::Noop => (None, None),
-            Payload::Membership(membership) => (None, Some((&**membership).into())),
-            Payload::Command(request) => (Some(request.into()), None),
+        let (request, members, rule) = match &entry.payload {
+            Payload::Noop => (None, None, None),
+            Payload::Membership(membership) => (None, Some((&**membership).into()), None),
+            Payload::Command(request) => (Some(request.into()), None, request.session_rule()),
         };
-        Self { term: entry.term.0, request, members }
+        Self { term: entry.term.0, request, members, session_rule: rule.map(Into::into) }
     }
 }
 

@@ -3,6 +3,7 @@
 use super::data::{DurableState, distinct};
 use super::durable::check_state;
 use super::read::{SAFE_MAX, Wrong};
+use super::session_rule::SessionRule;
 use crate::convert;
 use crate::error::{LabError, code};
 use kvraft_engine::kv::{KvConfig, KvError, KvServer};
@@ -52,8 +53,12 @@ pub struct ServerOptions {
     /// only `compact()` does that.
     #[tsify(optional)]
     pub max_raft_state: Option<u32>,
-    /// The store remembers the last reply to this many clients; by default to all, for ever. Set it
-    /// on all servers or on none. Then writes must come from a `Clerk`, which opens a session.
+    /// The session rule of a new cluster: `{ sessions_max: 1000 }`, or `{}` to keep all sessions. Give it
+    /// to all servers. A cluster that has data ignores it, see `propose_session_rule`.
+    #[tsify(optional)]
+    pub session_rule: Option<SessionRule>,
+    /// The maximum number of sessions, until the cluster has a session rule. Prefer that rule. Set this
+    /// option on all servers or on none, and do not switch it on or off.
     #[tsify(optional)]
     pub sessions_max: Option<u32>,
     /// PreVote, CheckQuorum, leader stickiness and leases; off by default. For leases to be safe, all
@@ -83,7 +88,10 @@ impl ServerOptions {
         let mut limits = Limits::default();
         limits.message_bytes = size(self.message_bytes);
         limits.lag_entries = size(self.lag_entries).unwrap_or(limits.lag_entries);
-        Ok(KvServer::start(raft, kv).map_err(stopped)?.with_limits(limits))
+        let rule = self.session_rule.map(SessionRule::checked).transpose();
+        let rule = rule.map_err(|wrong| wrong.in_field("session_rule").in_argument(WHAT))?;
+        let server = KvServer::start(raft, kv).map_err(stopped)?.with_limits(limits);
+        Ok(rule.into_iter().fold(server, KvServer::with_session_rule))
     }
 
     fn founders(&self) -> Result<Membership, LabError> {
@@ -133,6 +141,8 @@ pub fn stopped(error: KvError) -> LabError {
         code::BAD_OPTIONS
     } else if matches!(error, KvError::BadSnapshot { .. }) {
         "bad-snapshot"
+    } else if matches!(error, KvError::SessionsMaxChanged { .. }) {
+        "sessions-max-changed"
     } else {
         "ambiguous-log"
     };

@@ -7,6 +7,7 @@ use super::effect::ServerEffect;
 use super::message::MessageEnvelope;
 use super::options::{self, ServerOptions, stopped};
 use super::read::{Wrong, read};
+use super::session_rule::SessionRule;
 use crate::convert::{list, number, to_js};
 use kvraft_engine::kv::{KvEffect, KvError, KvInput, KvServer, Op};
 use kvraft_engine::raft::{self, Change, Input, Payload, Write, WriteId};
@@ -25,10 +26,10 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Server {
-    core: KvServer,
+    pub(super) core: KvServer,
     clock: Clock,
     /// The effects that the caller has not taken yet.
-    effects: Vec<KvEffect>,
+    pub(super) effects: Vec<KvEffect>,
     /// The last write among the effects that it has taken.
     taken_write: WriteId,
     /// The term on the disk after that write.
@@ -42,18 +43,22 @@ pub struct IndexedEntry {
     term: u64,
     #[tsify(optional)]
     request: Option<ClientRequest>,
-    /// The number of the client's call, for people; 0 for the opening of a session. With
-    /// `sessions_max`, `request.number` also names the session.
+    /// The number of the client's call, for people; 0 for the opening of a session. With a limit on
+    /// sessions, `request.number` also names the session.
     #[tsify(optional)]
     call: Option<u64>,
     #[tsify(optional)]
     members: Option<Members>,
+    /// The rule that this entry sets. Such an entry has no `request`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    session_rule: Option<SessionRule>,
 }
 
 #[wasm_bindgen]
 impl Server {
     /// Starts or restarts a server with the content of `durable`. Throws `bad-snapshot` for a
-    /// snapshot that cannot be decoded.
+    /// snapshot that cannot be decoded, and `sessions-max-changed` if that option does not fit the log.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "AnyBytes<ServerOptions>")] options: &Ts<
@@ -223,8 +228,10 @@ impl Server {
             let entry = log.entry(LogIndex(index))?;
             let call =
                 if let Payload::Command(it) = &entry.payload { Some(it.call().0) } else { None };
-            let LogEntry { term, request, members } = entry.into();
-            Some(IndexedEntry { index, term, request, call, members })
+            let LogEntry { term, request, members, session_rule } = entry.into();
+            let (request, call) =
+                if session_rule.is_some() { (None, None) } else { (request, call) };
+            Some(IndexedEntry { index, term, request, call, members, session_rule })
         }))
     }
 

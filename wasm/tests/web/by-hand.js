@@ -539,3 +539,35 @@ test('a stored request with a large number is applied, or stops the server if re
   equal(valueAfter(1_798_000_000_000 * 4096), 'kept');
   throws(() => valueAfter(2 ** 52 + 1), 'take a snapshot', 'ambiguous-log');
 });
+
+test('a new cluster writes its session rule into the log, in a field that earlier releases refuse', () => {
+  const cluster = new Cluster([1, 2, 3], { session_rule: { sessions_max: 1 } });
+  cluster.wait(1000);
+  const stored = copy(cluster.disks.get(2).state());
+  equal(stored.log[1].session_rule, { sessions_max: 1 });
+  equal(copy(new Durable(stored).state()), stored);
+  equal(copy(cluster.at(2).log(2)[0]), { index: 2, term: stored.log[1].term, session_rule: { sessions_max: 1 } });
+  const [first, second] = [1, 2].map((id) => new Clerk({ id, servers: [1, 2, 3] }));
+  const outcomes = [first, second, first].map((clerk) => cluster.call(clerk, put('x', '1')).outcome);
+  equal(outcomes, ['ok', 'ok', 'unknown']);
+  throws(() => start({ session_rule: { sessions_max: 0 } }), '`session_rule.sessions_max` is 0', 'bad-options');
+  throws(() => start({ session_rule: { session_max: 1 } }), 'the nearest is `sessions_max`', 'bad-options');
+});
+
+test('a cluster with data refuses another `sessions_max` until one call has given it a session rule', () => {
+  const cluster = new Cluster([1, 2, 3], { sessions_max: 10 });
+  const clerk = new Clerk({ id: 1, servers: [1, 2, 3] });
+  cluster.call(clerk, put('x', '1'));
+  cluster.wait(200);
+  const leader = cluster.at(cluster.at(1).leader());
+  const follower = cluster.at((leader.id() % 3) + 1);
+  const restart = () => start({ durable: cluster.disks.get(1).state() });
+  throws(restart, 'propose_session_rule', 'sessions-max-changed');
+  throws(() => leader.propose_session_rule({}), 'choose a higher limit', 'limit-cannot-end');
+  throws(() => leader.propose_session_rule(), 'session rule');
+  equal([leader.session_rule(), follower.propose_session_rule({ sessions_max: 5 })], [undefined, false]);
+  equal(leader.propose_session_rule({ sessions_max: 5 }), true);
+  cluster.wait(200);
+  equal([follower.session_rule(), restart().session_rule()], [{ sessions_max: 5 }, { sessions_max: 5 }]);
+  equal(cluster.call(clerk, put('x', '2')).outcome, 'ok');
+});

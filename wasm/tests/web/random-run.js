@@ -78,7 +78,7 @@ class Run {
       production: true,
       max_raft_state: this.pick([100, 600]),
       message_bytes: this.pick([undefined, 64]),
-      sessions_max: this.pick([undefined, 3]),
+      ...this.pick([{}, { sessions_max: 3 }, { session_rule: {} }, { session_rule: { sessions_max: 3 } }]),
     };
     this.loss = this.pick([0.01, 0.05, 0.15]);
     this.machines = IDS.map((id) => new Machine(this, id));

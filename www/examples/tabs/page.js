@@ -51,10 +51,11 @@ function showServer({ id, role, term, leader, committed, store, log }) {
     role === 'leader',
   );
   show('store', store.map(([key, value]) => `${key} = ${value}`).join('\n'));
-  const lines = log.map(({ index, term, request, call }) => {
+  const lines = log.map(({ index, term, request, call, session_rule }) => {
     /** @type {Record<string, { key?: string, value?: string }>} */
     const command = request?.command ?? {};
-    const [verb, { key = '', value = '' }] = Object.entries(command)[0] ?? ['no-op', { key: '', value: '' }];
+    const other = session_rule === undefined ? 'no-op' : say('session rule', '会话规则');
+    const [verb, { key = '', value = '' }] = Object.entries(command)[0] ?? [other, { key: '', value: '' }];
     const number = call ? ` · ${say('request', '请求')} ${call}` : '';
     return `${index <= committed ? '✓' : ' '} ${index} (${say('term', '任期')} ${term})  ${verb} ${key} ${value}${number}`;
   });

@@ -65,7 +65,9 @@ async function runServer(/** @type {number | undefined} */ id) {
   const disk = await openDisk(`${NAME}-${id}`);
   const durable = new Durable(disk.stored);
   const timing = { election_timeout_min: 500, election_timeout_max: 1000, heartbeat_interval: 100 };
-  const options = { ...timing, production: true, max_raft_state: 300, sessions_max: 100 };
+  // `sessions_max` is for a cluster that an earlier version of this example has stored, without a rule.
+  const sessions = { session_rule: { sessions_max: 100 }, sessions_max: 100 };
+  const options = { ...timing, ...sessions, production: true, max_raft_state: 300 };
   const server = new Server({ id, servers: SERVERS, durable: durable.binary_state(), ...options });
   const [channel, tick] = [new BroadcastChannel(NAME), clockOf(server)];
   /** The messages that wait for a write. @type {{ after: number, envelope: { to: number } }[]} */
