@@ -1,7 +1,7 @@
 //! Servers, clients, disks and a network in virtual time, and the checks of what they do.
 
 use crate::release::{Clerk, Input, Options, Output, Release, Server};
-use kvraft_engine::kv::{Answer, ClerkEffect, ClerkInput, Command, Op};
+use kvraft_engine::kv::{Answer, ClerkEffect, ClerkInput, Command, Op, SessionRule};
 use kvraft_engine::raft::{Durable, Envelope, Write};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, LogIndex, NodeId};
@@ -174,6 +174,18 @@ impl Cluster {
                 self.send(Packet::ToServer(envelope.to, Input::Message(envelope)));
             }
         }
+    }
+
+    /// Gives a session rule to whichever server leads.
+    pub fn propose_rule(&mut self, rule: SessionRule) {
+        for id in self.ids() {
+            self.give(id, Input::Rule(rule));
+        }
+    }
+
+    /// Whether a server's snapshot has a session rule.
+    pub fn has_stored_rule(&self, id: NodeId) -> bool {
+        self.nodes[&id].disk.snapshot.as_ref().is_some_and(|it| it.data.starts_with(b"KV2"))
     }
 
     /// The error of a server that has stopped.

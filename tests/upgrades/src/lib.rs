@@ -9,6 +9,8 @@ mod random;
 
 mod cases;
 
+mod rule;
+
 mod jobs;
 
 mod replicas;

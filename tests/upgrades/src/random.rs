@@ -1,17 +1,21 @@
 //! A seed draws options and faults, and upgrades servers and Clerks one at a time while clients call.
+//! Then it gives the cluster a session rule, and changes that rule and the options.
 
 use crate::cluster::{Cluster, Faults, STEP};
 use crate::release::Release::{self, Today, V013, V014, V015};
 use crate::release::{Input, Options, OwnNumbers};
-use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode};
+use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode, SessionRule};
 use kvraft_engine::rng::Rng;
-use kvraft_engine::types::ClientId;
+use kvraft_engine::types::{ClientId, NodeId};
 use std::collections::BTreeSet;
 
 const KEYS: [&str; 4] = ["a", "b", "c", "d"];
 
 /// The ticks for which faults and upgrades happen.
 const DURATION: u64 = 5000;
+
+/// The ticks for which faults go on after the last upgrade.
+const SWITCH_DURATION: u64 = 2000;
 
 struct Run {
     cluster: Cluster,
@@ -109,7 +113,7 @@ impl Run {
         match self.rng.below(1000) {
             0..6 => self.cluster.restart(id, self.after(release)),
             6..12 => self.upgrade_client(),
-            12..18 => self.cluster.restart(id, release),
+            12..18 => self.restart(id, release),
             18..22 => self.cluster.faults.isolated = Some(id),
             22..30 => self.cluster.faults.isolated = None,
             30..34 => self.cluster.give(id, Input::Timeout),
@@ -124,11 +128,44 @@ impl Run {
         self.cluster.run(STEP);
     }
 
+    /// A server that has stored a session rule may have any `sessions_max`.
+    fn restart(&mut self, id: NodeId, release: Release) {
+        let usual = self.cluster.options.kv.sessions_max;
+        if self.cluster.has_stored_rule(id) {
+            self.cluster.options.kv.sessions_max =
+                *self.rng.pick(&[None, Some(1), Some(9)]).unwrap();
+        }
+        self.cluster.restart(id, release);
+        self.cluster.options.kv.sessions_max = usual;
+    }
+
+    /// Upgrades what is left, and then proposes rules while the faults and the calls go on. Clerks of
+    /// 0.1.4 and 0.1.5 may stay.
+    fn switch(&mut self) {
+        for id in self.cluster.ids() {
+            self.restart(id, Today);
+            self.step();
+        }
+        for at in 0..self.clients.len() {
+            if self.clients[at].1 == V013 {
+                self.clients[at] = self.client(Today);
+            }
+        }
+        for _ in 0..SWITCH_DURATION / STEP {
+            if self.rng.chance(30) {
+                let limit = *self.rng.pick(&[0, 0, 2, 3, 100]).unwrap();
+                let rule = SessionRule::keep_at_most(limit).unwrap_or(SessionRule::KEEP_ALL);
+                self.cluster.propose_rule(rule);
+            }
+            self.step();
+        }
+    }
+
     /// Without faults and on today's servers, every client can write. Then all keys are read.
     fn finish(&mut self) -> Result<(), String> {
         self.cluster.faults = Faults::default();
         for id in self.cluster.ids() {
-            self.cluster.restart(id, Today);
+            self.restart(id, Today);
         }
         self.cluster.run(2000);
         for &(client, release) in &self.clients {
@@ -159,18 +196,28 @@ impl Run {
     }
 }
 
-/// Returns whether the history could be checked.
-fn play(seed: u64) -> Result<bool, String> {
+/// What has happened in a seed that passed.
+#[derive(Clone, Copy)]
+struct Passed {
+    is_checkable: bool,
+    has_rule: bool,
+}
+
+fn play(seed: u64) -> Result<Passed, String> {
     let mut run = Run::new(seed);
     for _ in 0..DURATION / STEP {
         run.step();
+    }
+    if run.rng.chance(800) {
+        run.switch();
     }
     let (progress, is_checkable) = (run.finish(), !run.has_repeated_write());
     let history = || if is_checkable { run.cluster.check_history() } else { Ok(()) };
     let outcome = run.cluster.check_stores().and(progress).and_then(|()| history());
     let Options { kv, uses_start, .. } = &run.cluster.options;
     let describe = |why| format!("seed {seed}: {why}; {:?}, {kv:?}, start: {uses_start}", run.path);
-    outcome.map(|()| is_checkable).map_err(describe)
+    let has_rule = run.cluster.has_stored_rule(NodeId(1));
+    outcome.map(|()| Passed { is_checkable, has_rule }).map_err(describe)
 }
 
 #[test]
@@ -178,10 +225,14 @@ fn rolling_upgrades_keep_stores_equal_and_histories_linearizable() {
     let seeds = std::env::var("KVRAFT_SEEDS").unwrap_or("0..1000".to_owned());
     let range = seeds.split_once("..").and_then(|(a, b)| Some(a.parse().ok()?..b.parse().ok()?));
     let outcomes: Vec<_> = range.expect("KVRAFT_SEEDS is like 0..1000").map(play).collect();
-    let unchecked = outcomes.iter().filter(|outcome| **outcome == Ok(false)).count();
+    let unchecked = outcomes.iter().flatten().filter(|passed| !passed.is_checkable).count();
     println!(
         "seeds {seeds}: in {unchecked}, a session of 0.1.3 repeated a write; only their stores are compared"
     );
+    let (all, switched) =
+        (outcomes.len(), outcomes.iter().flatten().filter(|it| it.has_rule).count());
+    println!("{switched} of {all} clusters got a session rule");
     let failures: Vec<String> = outcomes.into_iter().filter_map(Result::err).collect();
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
+    assert!(all < 100 || all / 2 < switched);
 }

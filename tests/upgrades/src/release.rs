@@ -1,7 +1,7 @@
 //! A server and a Clerk of any release, behind today's types. All data crosses through serde, as
 //! it does through a real disk or network.
 
-use kvraft_engine::kv::{ClerkEffect, ClerkInput, KvConfig, Op, Reply};
+use kvraft_engine::kv::{ClerkEffect, ClerkInput, KvConfig, Op, Reply, SessionRule};
 use kvraft_engine::raft::{Durable, Envelope, Write};
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, RequestNumber};
 use serde::Serialize;
@@ -37,6 +37,8 @@ pub enum Input {
     Persisted(u64),
     Message(Envelope<Op>),
     Request(Op),
+    /// Only for today's release.
+    Rule(SessionRule),
 }
 
 pub enum Output {
@@ -117,13 +119,31 @@ macro_rules! constructor {
     };
 }
 
+/// What the releases before 0.1.6 lack.
+macro_rules! session_rule {
+    (without_rule) => {
+        fn propose_rule(_: &mut kv::KvServer, _: SessionRule) -> Vec<kv::KvEffect> {
+            panic!("all servers are upgraded first")
+        }
+    };
+    (with_rule) => {
+        fn propose_rule(server: &mut kv::KvServer, rule: SessionRule) -> Vec<kv::KvEffect> {
+            let mut effects = Vec::new();
+            // Only the leader accepts it.
+            _ = server.propose_session_rule(rule, &mut effects);
+            effects
+        }
+    };
+}
+
 macro_rules! release {
-    ($name:ident, $engine:ident, $constructor:ident) => {
+    ($name:ident, $engine:ident, $constructor:ident, $rule:ident) => {
         mod $name {
             use super::*;
             use $engine::{kv, raft, types};
 
             constructor!($constructor);
+            session_rule!($rule);
 
             pub fn server(
                 id: NodeId,
@@ -161,6 +181,10 @@ macro_rules! release {
                         Input::Persisted(id) => Raft(raft::Input::Persisted(raft::WriteId(id))),
                         Input::Message(envelope) => Raft(raft::Input::Receive(cross(&envelope))),
                         Input::Request(request) => Request(cross(&request)),
+                        Input::Rule(rule) => {
+                            let effects = propose_rule(self, rule);
+                            return effects.into_iter().filter_map(output).collect();
+                        }
                     };
                     let mut effects = Vec::new();
                     self.step(input, &mut effects);
@@ -223,10 +247,10 @@ macro_rules! release {
     };
 }
 
-release!(v013, engine_3, new);
-release!(v014, engine_4, start);
-release!(v015, engine_5, start);
-release!(today, kvraft_engine, start);
+release!(v013, engine_3, new, without_rule);
+release!(v014, engine_4, start, without_rule);
+release!(v015, engine_5, start, without_rule);
+release!(today, kvraft_engine, start, with_rule);
 
 /// A client that numbers its requests itself, for example by the time: `first + n * stride`.
 pub struct OwnNumbers {

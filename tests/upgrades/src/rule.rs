@@ -1,0 +1,50 @@
+//! A server of an earlier release does not take the session rule for something else.
+
+use crate::cluster::Cluster;
+use crate::release::Options;
+use crate::release::Release::{Today, V014, V015};
+use kvraft_engine::kv::{Answer, Command, SessionRule};
+use kvraft_engine::raft::Durable;
+use kvraft_engine::types::NodeId;
+
+const RULE: SessionRule = SessionRule::KEEP_ALL;
+
+fn cluster() -> Cluster {
+    Cluster::new(Today, Options { servers: 3, ..Options::default() }, 1)
+}
+
+fn switched_disk(cluster: &mut Cluster) -> Durable<kvraft_engine::kv::Op> {
+    cluster.propose_rule(RULE);
+    cluster.run(500);
+    cluster.nodes[&NodeId(3)].disk.clone()
+}
+
+#[test]
+fn no_earlier_release_can_decode_the_entry() {
+    let disk = switched_disk(&mut cluster());
+    assert_eq!((disk.log.len(), &disk.snapshot), (2, &None));
+    macro_rules! decodes {
+        ($engine:ident) => {{
+            type Disk = $engine::raft::Durable<$engine::kv::Op>;
+            let (bytes, text) = (postcard::to_stdvec(&disk), serde_json::to_string(&disk));
+            let from_bytes = postcard::from_bytes::<Disk>(&bytes.unwrap());
+            let from_text = serde_json::from_str::<Disk>(&text.unwrap());
+            [from_bytes.is_ok(), from_text.is_ok()]
+        }};
+    }
+    assert_eq!([decodes!(engine_3), decodes!(engine_4), decodes!(engine_5)], [[false; 2]; 3]);
+    assert_eq!(decodes!(kvraft_engine), [true; 2]);
+}
+
+#[test]
+fn releases_from_014_on_stop_at_the_snapshot() {
+    for release in [V014, V015] {
+        let mut cluster = cluster();
+        let client = cluster.add_client(|id, servers| Today.clerk(id, servers));
+        let put = Command::Put { key: "x".into(), value: "1".into() };
+        assert_eq!(cluster.call(client, put), Some(Answer::Ok));
+        assert!(switched_disk(&mut cluster).log.is_empty());
+        cluster.restart(NodeId(3), release);
+        assert!(cluster.error().expect("it stops").contains("cannot be decoded"));
+    }
+}
