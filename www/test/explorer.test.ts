@@ -22,7 +22,7 @@ function fake(): { readonly hired: Hired[]; readonly hire: Hire } {
 const slice = (next: string, findings: readonly { seed: string }[] = []): Report => ({
   kind: 'explored',
   view: {
-    next: `v3:${next}`,
+    next: `v4:${next}`,
     seeds: 10,
     ticks: 60_000,
     events: 500,
@@ -42,7 +42,7 @@ function begin(workers = 2) {
 test('each worker has its own seeds, and the last seed is followed by the first', () => {
   const { explorer, crew } = begin(3);
   explorer.start(2n ** 64n - SHARE);
-  expect(crew.map(({ order }) => order.first)).toEqual(['v3:18446744072709551616', 'v3:0', 'v3:1000000000']);
+  expect(crew.map(({ order }) => order.first)).toEqual(['v4:18446744072709551616', 'v4:0', 'v4:1000000000']);
   expect(explorer.totals).toMatchObject({ running: true, workers: 3, seeds: 0 });
 });
 
@@ -77,11 +77,11 @@ test("if a worker's core stops, one replacement finds the seed and the next cont
   explorer.start(0n);
   crew[0]?.report(slice('10'));
   crew[0]?.report(failed('run'));
-  expect(crew[1]?.order).toMatchObject({ first: 'v3:10', single: true });
+  expect(crew[1]?.order).toMatchObject({ first: 'v4:10', single: true });
   crew[1]?.report(slice('11'));
   crew[1]?.report(failed('run'));
-  expect(crew[2]?.order).toMatchObject({ first: 'v3:12', single: false });
-  expect(explorer.totals.findings).toMatchObject([{ seed: 'v3:11', kind: 'panic' }]);
+  expect(crew[2]?.order).toMatchObject({ first: 'v4:12', single: false });
+  expect(explorer.totals.findings).toMatchObject([{ seed: 'v4:11', kind: 'panic' }]);
   expect(explorer.totals).toMatchObject({ running: true, workers: 1, deaths: 2 });
 });
 

@@ -1,7 +1,7 @@
 //! The random search finds nothing in the engine, reaches every situation, and finds
 //! the bugs of the museum. `KVRAFT_SEEDS=5000..90000 cargo test --test search clean` runs other seeds.
 
-use kvraft_engine::raft::{BugId, BugSet, counted_start};
+use kvraft_engine::raft::{BugId, BugSet, Revision, counted_start};
 use kvraft_sim::nemesis::{Nemesis, Seed, Situations, Version};
 use std::ops::Range;
 
@@ -47,6 +47,35 @@ fn a_get_that_reads_again_is_not_executed_in_a_second_session() {
     for number in [8_033_689, 8_039_218] {
         assert_eq!(Seed::new(Version::V3, number).explore().finding, None);
     }
+}
+
+/// Without these, the seeds of version 4 would test less than they claim.
+#[test]
+fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {
+    let (mut switched, mut refused, mut ruled, mut raw) = (0, 0, 0, 0);
+    for number in 0..300 {
+        let mut nemesis = Nemesis::of(Seed::new(Version::V4, number), BugSet::NONE);
+        nemesis.run();
+        let (world, steps) = (nemesis.session().world(), nemesis.export().steps);
+        assert!(world.nodes().iter().all(|it| it.raft().limits().revision == Revision::R2));
+        let lines = || steps.iter().flat_map(|step| &step.lines);
+        raw += u32::from(lines().any(|line| line.starts_with("request")));
+        if lines().any(|line| line.starts_with("sessions") || line.contains("session_rule")) {
+            ruled += u32::from(world.nodes()[0].server().session_rule().is_some());
+            continue;
+        }
+        let mut is_set = vec![world.setup().kv.sessions_max.is_some()];
+        is_set.extend(
+            lines()
+                .filter_map(|line| line.strip_prefix("option 1 sessions_max "))
+                .map(|value| value != "off"),
+        );
+        is_set.dedup();
+        switched += u32::from(is_set.len() == 2);
+        refused += u32::from(is_set.len() == 3);
+    }
+    let counts = [switched, refused, ruled, raw];
+    assert!(counts.iter().all(|count| *count >= 5), "{counts:?}");
 }
 
 #[test]

@@ -168,7 +168,7 @@ fn every_error_begins_alike() {
 
 #[test]
 fn the_example_of_explore_uses_the_best_search() {
-    assert!(lab("--help").1.contains("explore --seeds v3:"));
+    assert!(lab("--help").1.contains("explore --seeds v4:"));
 }
 
 #[test]

@@ -6,7 +6,7 @@
 //! panic ends the worker: it is the finding of the last known seed `next`, or of one of the `count`
 //! seeds after it.
 //!
-//! A seed such as `v3:42` belongs to version 3 of the search, and a plain number to version 1.
+//! A seed such as `v4:42` belongs to version 4 of the search, and a plain number to version 1.
 
 use crate::convert::{self, number, to_js};
 use crate::error::{LabError, by_name};
@@ -36,7 +36,7 @@ pub struct ExplorationView {
 /// A seed with a problem.
 #[derive(Debug, Serialize, Tsify)]
 pub struct FindingView {
-    /// The seed, such as `v3:42`.
+    /// The seed, such as `v4:42`.
     pub seed: String,
     /// The judge that reported a violation, or another kind of problem: `no-leader`, `diverged`, …
     pub kind: &'static str,
@@ -72,7 +72,7 @@ fn read_seed(text: &str) -> Result<Seed, LabError> {
 
 /// Runs at most `count` seeds from `first` on, but at least one, and starts none after
 /// `milliseconds` have passed. A seed takes some ms. Throws a `LabError` if `first` is not a seed.
-/// Give one such as `v3:0`: a plain number belongs to the first version of the search.
+/// Give one such as `v4:0`: a plain number belongs to the first version of the search.
 #[wasm_bindgen]
 pub fn explore(first: &str, count: u32, milliseconds: f64) -> Result<Ts<ExplorationView>, JsValue> {
     let Seed { version, number: first, .. } = read_seed(first)?;

@@ -43,7 +43,7 @@ const chosen = [...all].sort((a, b) => rank(a).localeCompare(rank(b))).slice(0, 
 
 const first = Number(sample) * 1_000_000_000;
 const range = `${first}..${first + Number(seeds)}`;
-say(`${chosen.length} of ${all.length} mutants, with the seeds v3:${range}`);
+say(`${chosen.length} of ${all.length} mutants, with the seeds v4:${range}`);
 const test = ['--test-package=kvraft-sim', '--profile=mutants', '--cargo-arg=--test=search', '--baseline=skip'];
 const env = { KVRAFT_SEEDS: range, RUST_TEST_NOCAPTURE: '1' };
 const original = await run('cargo', ['test', '--package=kvraft-sim', '--profile=mutants', '--test=search', 'clean'], {

@@ -11,9 +11,9 @@ const SMALL_SLICE = 8;
 /** The number of seeds reserved for each worker; it never reaches the end. */
 export const SHARE = 10n ** 9n;
 /** What is written before a seed of the latest search. A plain number belongs to the first version. */
-export const LATEST = 'v3:';
+export const LATEST = 'v4:';
 /** The same for any version. */
-export const VERSION = /^v[1-3]:/;
+export const VERSION = /^v[1-4]:/;
 const SEEDS = 2n ** 64n;
 const WORKERS_MAX = 8;
 /** After this many crashes no worker is started again. */
@@ -235,7 +235,7 @@ export class Explorer {
   }
 }
 
-/** The number of a seed such as `v3:42`. */
+/** The number of a seed such as `v4:42`. */
 export function numberOf(seed: string): bigint {
   return BigInt(seed.replace(VERSION, ''));
 }

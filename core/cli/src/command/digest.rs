@@ -11,7 +11,7 @@ use std::process::ExitCode;
 /// platforms.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The seeds from A to before B: v3:0..1000, or 0..1000 of the first version of the search.
+    /// The seeds from A to before B: v4:0..1000, or 0..1000 of the first version of the search.
     #[arg(long, value_name = "A..B", value_parser = versioned_seeds, default_value = "0..1000")]
     seeds: (Version, Range<u64>),
     /// The number of seeds in each group.

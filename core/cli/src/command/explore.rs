@@ -28,7 +28,7 @@ use std::{fs, io, panic, process, thread};
 /// written.
 #[derive(clap::Args)]
 pub struct Arguments {
-    /// The seeds from A to before B, such as v3:0..1000. Plain numbers belong to the first version
+    /// The seeds from A to before B, such as v4:0..1000. Plain numbers belong to the first version
     /// of the search, which finds less.
     #[arg(long, value_name = "A..B", value_parser = versioned_seeds, required_unless_present = "duration")]
     seeds: Option<(Version, Range<u64>)>,
@@ -73,7 +73,7 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     if start < end { Ok(start..end) } else { Err(format!("there is no seed in {text}")) }
 }
 
-/// Parses seeds of the search, written as `v3:A..B` or `A..B`.
+/// Parses seeds of the search, written as `v4:A..B` or `A..B`.
 pub fn versioned_seeds(text: &str) -> Result<(Version, Range<u64>), String> {
     let (version, range) = Version::split(text);
     Ok((version, seeds(&range.replace(&format!("..{}", version.prefix()), ".."))?))
@@ -125,7 +125,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         .clone()
         .map_or((Version::LATEST, None), |(version, seeds)| (version, Some(seeds)));
     if arguments.situations && version == Version::V1 {
-        complain("--situations needs seeds of version 2 or later, such as --seeds v3:0..1000.");
+        complain("--situations needs seeds of version 2 or later, such as --seeds v4:0..1000.");
         return ExitCode::from(USAGE);
     }
     let seeds = if let Some(seeds) = &of {
@@ -141,7 +141,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     }
     if version == Version::V1 && io::stderr().is_terminal() {
         say_aside(
-            "These seeds belong to the first version of the search. --seeds v3:A..B finds more.",
+            "These seeds belong to the first version of the search. --seeds v4:A..B finds more.",
         );
     }
     let stop = Arc::new(AtomicBool::new(false));

@@ -16,14 +16,14 @@ pub enum Version {
     /// server gets a start id instead. Its seeds are written `v3:42`.
     V3,
     /// Like version 3, but the servers start as in a program that calls `KvServer::start`. Their
-    /// `sessions_max` changes, and some clients have arbitrary request numbers. Its seeds are written
-    /// `v4:42`.
+    /// `sessions_max` and their session rule change, and some clients have arbitrary request numbers.
+    /// Its seeds are written `v4:42`.
     V4,
 }
 
 impl Version {
     /// The version for a new search.
-    pub const LATEST: Self = Self::V3;
+    pub const LATEST: Self = Self::V4;
 
     /// Its number, from 1.
     pub fn number(self) -> u64 {
@@ -55,7 +55,7 @@ impl Version {
     }
 }
 
-/// The name of a random run, such as `v3:42`.
+/// The name of a random run, such as `v4:42`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct Seed {
@@ -94,7 +94,7 @@ pub struct SeedError;
 
 impl fmt::Display for SeedError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("not a seed; expected one such as v3:42 or 42")
+        f.write_str("not a seed; expected one such as v4:42 or 42")
     }
 }
 

@@ -24,7 +24,7 @@ export const explore = {
   'explore.at': 'at {time}',
   'explore.any': 'Open any seed',
   'explore.any.go': 'Open',
-  'explore.bad-seed': 'This is not a seed; expected a whole number from 0 to 18446744073709551615, with or without v3: before it.',
+  'explore.bad-seed': 'This is not a seed; expected a whole number from 0 to 18446744073709551615, with or without v4: before it.',
   'explore.current': 'A property is violated in the current run.',
   'explore.shrinking':
     '{count, plural, one {{trials} try} other {{trials} tries}}: {actions, plural, one {{actions} action} other {{actions} actions}}, {servers, plural, one {{servers} server} other {{servers} servers}} left',

@@ -23,7 +23,7 @@ export const explore = {
   'explore.at': '于 {time}',
   'explore.any': '打开任意种子',
   'explore.any.go': '打开',
-  'explore.bad-seed': '这不是种子：应为 0 到 18446744073709551615 的整数，前面可以加 v3:。',
+  'explore.bad-seed': '这不是种子：应为 0 到 18446744073709551615 的整数，前面可以加 v4:。',
   'explore.current': '当前的模拟中有性质被违反。',
   'explore.shrinking': '已尝试 {trials} 次：剩 {actions} 个操作、{servers} 台服务器',
   'explore.cancel': '取消',
