@@ -15,8 +15,8 @@ mod options;
 mod read;
 mod reply;
 mod server;
-
 mod session_rule;
+mod state;
 mod typescript;
 
 pub use self::clerk::Clerk;

@@ -45,6 +45,10 @@ pub struct ServerOptions {
     /// The maximum bytes of entries, or of a snapshot, in one message. A larger entry is sent alone.
     #[tsify(optional)]
     pub message_bytes: Option<u32>,
+    /// The maximum bytes of a snapshot in one message; 16,384 by default. A leader sends one such
+    /// chunk in each round trip. A smaller `message_bytes` also limits a chunk.
+    #[tsify(optional)]
+    pub chunk_max: Option<u32>,
     /// A follower that lacks at most this many entries at a compaction receives those, and not the
     /// snapshot; 0 by default.
     #[tsify(optional)]
@@ -111,6 +115,7 @@ impl ServerOptions {
             election_timeout_min: or(self.election_timeout_min, default.election_timeout_min),
             election_timeout_max: or(self.election_timeout_max, default.election_timeout_max),
             heartbeat_interval: or(self.heartbeat_interval, default.heartbeat_interval),
+            chunk_max: self.chunk_max.map_or(default.chunk_max, |bytes| bytes as usize),
             ..default
         };
         config.validate().map_err(|error| LabError::said(code::BAD_OPTIONS, &error))?;

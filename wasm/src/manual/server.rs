@@ -8,6 +8,7 @@ use super::message::MessageEnvelope;
 use super::options::{self, ServerOptions, stopped};
 use super::read::{Wrong, read};
 use super::session_rule::SessionRule;
+use super::state::{ServerState, role_name};
 use crate::convert::{list, number, to_js};
 use kvraft_engine::kv::{KvEffect, KvError, KvInput, KvServer, Op};
 use kvraft_engine::raft::{self, Change, Input, Payload, Write, WriteId};
@@ -172,6 +173,11 @@ impl Server {
         self.take(Form::Binary)
     }
 
+    /// The variables of Figure 2, as they are in its memory now.
+    pub fn state(&self) -> Result<Ts<ServerState>, JsValue> {
+        to_js(&self.core.raft().into())
+    }
+
     /// Its id.
     pub fn id(&self) -> u32 {
         self.core.raft().id().0
@@ -182,13 +188,7 @@ impl Server {
         unchecked_return_type = r#""follower" | "pre-candidate" | "candidate" | "leader""#
     )]
     pub fn role(&self) -> String {
-        let role = match self.core.raft().role() {
-            raft::Role::Follower { .. } => "follower",
-            raft::Role::PreCandidate { .. } => "pre-candidate",
-            raft::Role::Candidate { .. } => "candidate",
-            raft::Role::Leader(_) => "leader",
-        };
-        role.to_owned()
+        role_name(self.core.raft().role()).to_owned()
     }
 
     /// The leader of its term, if it knows one.
