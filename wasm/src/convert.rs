@@ -11,7 +11,7 @@ pub(crate) fn number(value: u64) -> f64 {
     value as f64
 }
 
-/// A whole number from JavaScript. Anything else, and a negative number, counts as 0.
+/// A number without its fraction. `NaN` and a negative number count as 0, so check an argument first.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "`as` saturates")]
 pub(crate) fn from_number(number: f64) -> u64 {
     number as u64

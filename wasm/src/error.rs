@@ -112,7 +112,6 @@ impl LabError {
     }
 
     /// The same error, about the field at `path` of an argument.
-    #[cfg(feature = "manual")]
     pub(crate) fn at_path(mut self, path: String) -> Self {
         self.0.path = Some(path).filter(|path| !path.is_empty());
         self

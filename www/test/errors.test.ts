@@ -228,7 +228,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   // Sizes of a cluster.
   'bad-servers': [start({ servers: 99 }), start({ members: 9 })],
   'bad-clients': [start({ clients: 99 })],
-  'bad-options': [start({ request_timeout: 0 }), start({ server: 3 }), start({ servers: '3' }), start({ seed: 7 }), start({ production: 1 })],
+  'bad-options': [start({ request_timeout: 0 }), start({ server: 3 }), start({ servers: '3' }), start({ seed: 7 }), start({ production: 1 }), (): LabError => thrown(() => new Session({}).advance(-1)), (): LabError => thrown(() => new Session({}).seek(Number.NaN))],
 
   // Lessons and challenges.
   'not-allowed': [(): LabError => mistake('not-allowed', 'The challenge does not allow this.')],

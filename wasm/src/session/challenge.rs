@@ -3,6 +3,7 @@
 use crate::convert::{number, to_js};
 use crate::error::{LabError, LabErrorFacts};
 use crate::session::Session;
+use crate::session::argument::Text;
 use crate::session::time::each_by_language;
 use kvraft_engine::types::NodeId;
 use kvraft_sim::challenge::judge;
@@ -133,7 +134,8 @@ impl Challenge {
 impl Session {
     /// Stops time as soon as a condition, given as JSON, is true; without a condition, time no
     /// longer stops. Throws a `LabError` if this is not a valid condition for this run.
-    pub fn stop_when(&mut self, condition: Option<String>) -> Result<(), JsValue> {
+    pub fn stop_when(&mut self, condition: Option<Text>) -> Result<(), JsValue> {
+        let condition = condition.map(|given| given.read("condition")).transpose()?;
         let condition = condition.map(|json| self.condition(&json)).transpose()?;
         self.core.stop_when(condition);
         Ok(())
@@ -145,7 +147,8 @@ impl Session {
     }
 
     /// Whether a condition, given as JSON, is true now.
-    pub fn holds(&self, condition: &str) -> Result<bool, JsValue> {
+    pub fn holds(&self, condition: &Text) -> Result<bool, JsValue> {
+        let condition = &condition.read("condition")?;
         Ok(self.core.holds(&self.condition(condition)?))
     }
 }

@@ -1,7 +1,8 @@
 //! The events of a run as flat arrays of numbers, for views of many thousands of events.
 
-use crate::convert::{from_number, number};
+use crate::convert::number;
 use crate::session::Session;
+use crate::session::argument::Number;
 use crate::session::view::party;
 use js_sys::Float64Array;
 use kvraft_engine::raft::Event as Raft;
@@ -50,8 +51,9 @@ impl Chronicle {
     }
 
     /// The position of an event not after `tick` from which reading is cheap.
-    pub fn before(&self, session: &Session, tick: f64) -> f64 {
-        number(session.core.event_before(Tick(from_number(tick))))
+    pub fn before(&self, session: &Session, tick: &Number) -> Result<f64, JsValue> {
+        let tick = tick.position("tick")?;
+        Ok(number(session.core.event_before(Tick(tick))))
     }
 
     /// At most `limit` events from position `from` on, eight numbers for each:
@@ -74,10 +76,37 @@ impl Chronicle {
     /// - details: for a sent message its kind as in `Session.frame`, plus 100 for a response that
     ///   grants a vote or accepts entries; for a dropped one 0 lost, 1 cut, 2 down, 3 full, 4 hand;
     ///   for stepped-down whether the server was leader.
-    pub fn read(&mut self, session: &Session, from: f64, limit: u32) -> Vec<f64> {
+    pub fn read(
+        &mut self,
+        session: &Session,
+        from: &Number,
+        limit: &Number,
+    ) -> Result<Vec<f64>, JsValue> {
+        let from = from.position("from")?;
+        let limit = limit.amount("limit")?;
+        Ok(self.words(session, from, limit))
+    }
+
+    /// Like `read`, into the start of `room`, with as many events as fit. Returns how many numbers
+    /// it has written.
+    pub fn read_into(
+        &mut self,
+        session: &Session,
+        from: &Number,
+        room: &Float64Array,
+    ) -> Result<u32, JsValue> {
+        let from = from.position("from")?;
+        let words = self.words(session, from, (room.length() / EVENT).into());
+        let length = u32::try_from(words.len()).expect("they fit into the room");
+        room.subarray(0, length).copy_from(&words);
+        Ok(length)
+    }
+}
+
+impl Chronicle {
+    fn words(&mut self, session: &Session, from: u64, limit: u64) -> Vec<f64> {
         let core = &session.core;
-        let from = from_number(from);
-        let limit = u64::from(limit).min(branch_end(core).saturating_sub(from));
+        let limit = limit.min(branch_end(core).saturating_sub(from));
         let mut out = Vec::with_capacity(usize::try_from(limit).unwrap_or(0) * EVENT as usize);
         let remembered = core.events_since(from).next().is_some_and(|(at, _)| at == from);
         if remembered && from + limit <= core.event_count() {
@@ -97,15 +126,6 @@ impl Chronicle {
         }
         self.reader = Some(reader);
         out
-    }
-
-    /// Like `read`, into the start of `room`, with as many events as fit. Returns how many numbers
-    /// it has written.
-    pub fn read_into(&mut self, session: &Session, from: f64, room: &Float64Array) -> u32 {
-        let words = self.read(session, from, room.length() / EVENT);
-        let length = u32::try_from(words.len()).expect("they fit into the room");
-        room.subarray(0, length).copy_from(&words);
-        length
     }
 }
 

@@ -2,6 +2,7 @@
 
 use super::Session;
 use crate::convert::{number, to_js};
+use crate::session::argument::Number;
 use kvraft_engine::types::NodeId;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -30,9 +31,11 @@ impl Session {
     /// The votes for a candidate by the present logs. Those of the `absent` servers do not count for `wins`.
     pub fn ballot(
         &self,
-        candidate: u32,
-        absent: &[u32],
+        candidate: &Number,
+        absent: Option<Vec<u32>>,
     ) -> Result<Option<Ts<BallotView>>, JsValue> {
+        let candidate = candidate.whole("candidate")?;
+        let absent = absent.unwrap_or_default();
         let world = self.core.world();
         let Some(raft) = world.node(NodeId(candidate)).map(kvraft_sim::sim::Node::raft) else {
             return Ok(None);

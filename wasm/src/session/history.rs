@@ -1,6 +1,7 @@
 //! The calls of clients, and whether some order explains them, in the form that the page draws.
 
-use crate::convert::{from_number, list, number};
+use crate::convert::{list, number};
+use crate::session::argument::{Number, saturated};
 use crate::session::view::{self, OperationView};
 use crate::session::{Session, performance};
 use kvraft_engine::kv::Command;
@@ -82,7 +83,9 @@ impl History {
     /// number of its call, command (0 get, 1 put, 2 append, 3 delete, 4 cas, 5 put at a version),
     /// key, tick of the call, of the return (-1 none), outcome (0 under way, 1 done, 2 unknown: its
     /// Clerk gave up, or cannot know).
-    pub fn calls(&self, from: f64, to: f64) -> Vec<f64> {
+    pub fn calls(&self, from: &Number, to: &Number) -> Result<Vec<f64>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
         let (from, to) = self.range(from, to);
         let mut out = Vec::with_capacity((to - from) * CALL);
         for (at, operation) in (from..to).zip(self.ledger.history().range(from..to)) {
@@ -96,11 +99,17 @@ impl History {
                 outcome(operation),
             ]);
         }
-        out
+        Ok(out)
     }
 
     /// The same as objects.
-    pub fn operations(&self, from: f64, to: f64) -> Result<Vec<Ts<OperationView>>, JsValue> {
+    pub fn operations(
+        &self,
+        from: &Number,
+        to: &Number,
+    ) -> Result<Vec<Ts<OperationView>>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
         let (from, to) = self.range(from, to);
         list(self.ledger.history().range(from..to).map(view::operation))
     }
@@ -108,8 +117,10 @@ impl History {
     /// Judges keys that have changed, one after another, until `milliseconds` have passed. With
     /// `part`, only those that have grown by at least one `part`-th of their length. Returns how
     /// many keys it judged.
-    pub fn judge(&mut self, milliseconds: f64, part: u32) -> u32 {
-        let part = if part == 0 { usize::MAX } else { part as usize };
+    pub fn judge(&mut self, milliseconds: &Number, part: Option<Number>) -> Result<u32, JsValue> {
+        let milliseconds = milliseconds.real("milliseconds")?;
+        let part = part.map(|given| given.count("part")).transpose()?;
+        let part = part.filter(|&part| part != 0).unwrap_or(usize::MAX);
         let clock = performance();
         let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
         let end = now() + milliseconds;
@@ -121,14 +132,16 @@ impl History {
                 break;
             }
         }
-        judged
+        Ok(judged)
     }
 
     /// When each operation from `from` to `to`, `to` excluded, takes effect in the linearization
     /// found; -1 if that is not known, or if the operation need not take effect.
-    pub fn points(&self, from: f64, to: f64) -> Vec<f64> {
+    pub fn points(&self, from: &Number, to: &Number) -> Result<Vec<f64>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
         let (from, to) = self.range(from, to);
-        (from..to).map(|at| self.ledger.point(at).map_or(-1.0, number)).collect()
+        Ok((from..to).map(|at| self.ledger.point(at).map_or(-1.0, number)).collect())
     }
 
     /// The keys.
@@ -151,20 +164,24 @@ impl History {
     /// Why a key is not linearizable; empty if it is. First comes the operation at whose return no
     /// order is left, then for each culprit whether the contradiction needs it, then the culprits:
     /// operations that contradict each other, in the order of their calls.
-    pub fn culprits(&self, key: u32) -> Vec<f64> {
-        let Some(found) = self.found(key) else { return Vec::new() };
+    pub fn culprits(&self, key: &Number) -> Result<Vec<f64>, JsValue> {
+        let key = key.item("key")?;
+        let Some(found) = self.found(key) else { return Ok(Vec::new()) };
         let culprits = found.culprits.iter().map(|culprit| number(culprit.operation as u64));
-        [number(found.stuck as u64), f64::from(u8::from(found.is_minimal))]
+        Ok([number(found.stuck as u64), f64::from(u8::from(found.is_minimal))]
             .into_iter()
             .chain(culprits)
-            .collect()
+            .collect())
     }
 
     /// The answers that a culprit could have returned so that the history up to there would be
     /// linearizable.
-    pub fn could_have_seen(&self, key: u32, culprit: u32) -> Vec<String> {
-        let culprit = self.found(key).and_then(|found| found.culprits.get(culprit as usize));
-        culprit.map_or_else(Vec::new, |it| it.could_have_seen.iter().map(view::answer).collect())
+    pub fn could_have_seen(&self, key: &Number, culprit: &Number) -> Result<Vec<String>, JsValue> {
+        let key = key.item("key")?;
+        let culprit = culprit.item("culprit")?;
+        let culprit = self.found(key).and_then(|found| found.culprits.get(culprit));
+        Ok(culprit
+            .map_or_else(Vec::new, |it| it.could_have_seen.iter().map(view::answer).collect()))
     }
 }
 
@@ -184,16 +201,16 @@ impl History {
         number(first as u64)
     }
 
-    fn found(&self, key: u32) -> Option<&Counterexample> {
-        match self.ledger.keys().nth(key as usize) {
+    fn found(&self, key: usize) -> Option<&Counterexample> {
+        match self.ledger.keys().nth(key) {
             Some((_, Ruling::Illegal(found))) => Some(found),
             _ => None,
         }
     }
 
-    fn range(&self, from: f64, to: f64) -> (usize, usize) {
+    fn range(&self, from: u64, to: u64) -> (usize, usize) {
         let count = self.ledger.history().len();
-        let place = |at: f64| usize::try_from(from_number(at)).unwrap_or(usize::MAX).min(count);
+        let place = |at| saturated(at).min(count);
         (place(from).min(place(to)), place(to))
     }
 }

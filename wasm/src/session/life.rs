@@ -1,7 +1,8 @@
 //! The history of an entry, and the content, cause and effects of a message, for the inspector.
 
-use crate::convert::{from_number, list, number};
+use crate::convert::{list, number};
 use crate::session::Session;
+use crate::session::argument::{Number, position_or_zero, saturated};
 use crate::session::event::{self, EventView};
 use crate::session::view::{VALUE_SHOWN, command, cut};
 use kvraft_engine::kv::Op;
@@ -25,17 +26,19 @@ pub struct Life(Core);
 impl Life {
     /// Reads about this many further events, up to the current moment of the session. Returns
     /// whether there are new moments.
-    pub fn read(&mut self, session: &Session, events: u32) -> bool {
-        self.0.read(&session.core, events.into())
+    pub fn read(&mut self, session: &Session, events: &Number) -> Result<bool, JsValue> {
+        let events = events.amount("events")?;
+        Ok(self.0.read(&session.core, events))
     }
 
     /// The moments in the life of the entry from position `since` on, oldest first, with five
     /// numbers for each: the tick; the position of the step's first event; the server; 0 held, 1
     /// durable, 2 known to be committed, 3 applied, 4 compacted, 5 lost; the message that brought
     /// the entry, 0 none.
-    pub fn moments(&self, since: u32) -> Vec<f64> {
-        let new = self.0.moments().iter().skip(since as usize);
-        new.flat_map(|moment| {
+    pub fn moments(&self, since: Option<Number>) -> Result<Vec<f64>, JsValue> {
+        let since = saturated(position_or_zero(since, "since")?);
+        let new = self.0.moments().iter().skip(since);
+        let words = new.flat_map(|moment| {
             let turn = match moment.turn {
                 EntryStage::Held => 0.0,
                 EntryStage::Durable => 1.0,
@@ -47,54 +50,65 @@ impl Life {
             let message = moment.message.map_or(0, |message| message.0);
             let server = f64::from(moment.server.0);
             [number(moment.tick.0), number(moment.event), server, turn, number(message)]
-        })
-        .collect()
+        });
+        Ok(words.collect())
     }
 }
 
 #[wasm_bindgen]
 impl Session {
     /// The life of the entry with this index and term; none if the past can no longer be reached.
-    pub fn life(&self, index: f64, term: f64) -> Option<Life> {
-        let entry = EntryId { index: LogIndex(from_number(index)), term: Term(from_number(term)) };
-        self.core.life(entry).map(Life)
+    pub fn life(&self, index: &Number, term: &Number) -> Result<Option<Life>, JsValue> {
+        let index = index.position("index")?;
+        let term = term.amount("term")?;
+        let entry = EntryId { index: LogIndex(index), term: Term(term) };
+        Ok(self.core.life(entry).map(Life))
     }
 
     /// Every field of a message on its way, names and values alternately, with the names of the
     /// paper; entries are called `entry`. Empty once the message has arrived.
-    pub fn fields(&self, message: f64) -> Vec<String> {
-        let id = MessageId(from_number(message));
+    pub fn fields(&self, message: &Number) -> Result<Vec<String>, JsValue> {
+        let message = message.amount("message")?;
+        let id = MessageId(message);
         let found = self.core.world().messages().find(|each| each.id == id);
         let mut out = Vec::new();
         if let Some(each) = found {
             tell(&mut out, &each.parcel);
             push(&mut out, "bytes", &each.parcel.size());
         }
-        out
+        Ok(out)
     }
 
     /// The index and the term of an entry in a message on its way. `position` counts the message's
     /// entries from 0. Empty if there is no such entry.
-    pub fn carried_entry(&self, message: f64, position: u32) -> Vec<f64> {
-        let id = MessageId(from_number(message));
+    pub fn carried_entry(&self, message: &Number, position: &Number) -> Result<Vec<f64>, JsValue> {
+        let message = message.amount("message")?;
+        let position = position.item("position")?;
+        let id = MessageId(message);
         let found = self.core.world().messages().find(|each| each.id == id);
         let Some(Packet::Raft(Envelope {
             message: Message::AppendEntries { prev, entries, .. },
             ..
         })) = found.map(|each| &each.parcel)
         else {
-            return Vec::new();
+            return Ok(Vec::new());
         };
-        let index = prev.index.0 + 1 + u64::from(position);
-        let entry = entries.get(position as usize);
-        entry.map_or_else(Vec::new, |entry| vec![number(index), number(entry.term.0)])
+        let index = prev.index.next().plus(position).0;
+        let entry = entries.get(position);
+        Ok(entry.map_or_else(Vec::new, |entry| vec![number(index), number(entry.term.0)]))
     }
 
     /// The events that caused the message sent at tick `sent`, oldest first, then its arrival or
     /// loss, if the branch has been seen that far, and the immediate consequences. None if the past
     /// can no longer be reached.
-    pub fn story(&self, message: f64, sent: f64) -> Result<Option<Vec<Ts<EventView>>>, JsValue> {
-        let story = self.core.story(MessageId(from_number(message)), Tick(from_number(sent)));
+    pub fn story(
+        &self,
+        message: &Number,
+        sent: &Number,
+    ) -> Result<Option<Vec<Ts<EventView>>>, JsValue> {
+        let message = message.amount("message")?;
+        let sent = sent.position("sent")?;
+        let story = self.core.story(MessageId(message), Tick(sent));
         let Some(Story { cause, effects }) = story else { return Ok(None) };
         let events = cause.iter().chain(&effects);
         list(events.map(|(at, happened)| event::event(*at, happened))).map(Some)

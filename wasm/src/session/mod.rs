@@ -1,5 +1,6 @@
 //! The session binding: a whole cluster, with actions and views.
 
+pub mod argument;
 pub mod challenge;
 pub mod chronicle;
 pub mod console;
@@ -16,8 +17,9 @@ pub mod time;
 pub mod trace;
 pub mod view;
 
-use crate::convert::{from_number, list, number, to_js};
+use crate::convert::{list, number, to_js};
 use crate::error::LabError;
+use crate::session::argument::{Number, Text, limit_or_none, position_or_zero, saturated};
 use crate::session::event::EventView;
 use crate::session::view::{
     ActionView, ClientView, CommandView, JudgeView, LogsView, OperationView, Outcome, ServerView,
@@ -31,6 +33,9 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 /// A cluster in virtual time. One tick is one virtual millisecond.
+///
+/// A wrong argument throws a `LabError` that names it, and changes nothing. `Infinity` means no
+/// limit. A negative position, such as `since` or `tick`, is the start.
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Session {
@@ -52,25 +57,37 @@ impl Session {
     }
 
     /// Advances by at most `ticks` ticks and about `budget_events` events, whichever limit is
-    /// reached first. Returns the number of ticks that have passed.
-    pub fn advance(&mut self, ticks: f64, budget_events: f64) -> f64 {
-        number(self.core.advance(from_number(ticks), from_number(budget_events)))
+    /// reached first. Returns the number of ticks that have passed. Without `budget_events`, the
+    /// events have no limit.
+    pub fn advance(
+        &mut self,
+        ticks: &Number,
+        budget_events: Option<Number>,
+    ) -> Result<f64, JsValue> {
+        let ticks = ticks.amount("ticks")?;
+        let budget_events = limit_or_none(budget_events, "budget_events")?;
+        Ok(number(self.core.advance(ticks, budget_events)))
     }
 
     /// Advances by at most `ticks` ticks within `milliseconds` of real time, such as one frame's
     /// share. Returns the number of ticks that have passed.
-    pub fn advance_within(&mut self, ticks: f64, milliseconds: f64) -> f64 {
+    pub fn advance_within(
+        &mut self,
+        ticks: &Number,
+        milliseconds: &Number,
+    ) -> Result<f64, JsValue> {
         const SLICE: u64 = 200;
-        let ticks = from_number(ticks);
+        let ticks = ticks.amount("ticks")?;
+        let milliseconds = milliseconds.real("milliseconds")?;
         let Some(clock) = performance() else {
-            return number(self.core.advance(ticks, 20 * SLICE));
+            return Ok(number(self.core.advance(ticks, 20 * SLICE)));
         };
         let end = clock.now() + milliseconds;
         let mut passed = 0;
         while passed < ticks && !self.core.has_stopped() && clock.now() < end {
             passed += self.core.advance(ticks - passed, SLICE);
         }
-        number(passed)
+        Ok(number(passed))
     }
 
     /// Executes the next step in which an event happens. Returns false if none does within a minute of
@@ -81,7 +98,8 @@ impl Session {
 
     /// Does the action in a line of the action language. Throws a `LabError` that points into the
     /// line.
-    pub fn run(&mut self, line: &str) -> Result<Ts<Outcome>, JsValue> {
+    pub fn run(&mut self, line: &Text) -> Result<Ts<Outcome>, JsValue> {
+        let line = &line.read("line")?;
         let (action, outcome) = self.core.run_line(line).map_err(LabError::from)?;
         to_js(&match outcome {
             sim::Outcome::Done => Outcome::Done { line: action.to_string() },
@@ -127,7 +145,8 @@ impl Session {
     }
 
     /// Everything about one server.
-    pub fn inspect(&self, server: u32) -> Result<Ts<ServerView>, JsValue> {
+    pub fn inspect(&self, server: &Number) -> Result<Ts<ServerView>, JsValue> {
+        let server = server.whole("server")?;
         to_js(&view::server(self.node(server)?, self.core.world().now()))
     }
 
@@ -135,13 +154,15 @@ impl Session {
     /// the snapshot that it would take after applying the rest of its log up to this index.
     pub fn snapshot(
         &self,
-        server: u32,
-        last: Option<f64>,
+        server: &Number,
+        last: Option<Number>,
     ) -> Result<Option<Ts<view::SnapshotView>>, JsValue> {
+        let server = server.whole("server")?;
+        let last = last.map(|given| given.position("last")).transpose()?;
         self.core
             .world()
             .node(NodeId(server))
-            .and_then(|node| view::snapshot(node, last.map(from_number).map(LogIndex)))
+            .and_then(|node| view::snapshot(node, last.map(LogIndex)))
             .as_ref()
             .map(to_js)
             .transpose()
@@ -149,24 +170,30 @@ impl Session {
 
     /// All logs from index `from` to `to`, limited to the entries that exist; with 0 and 0 the last
     /// 50.
-    pub fn logs(&self, from: f64, to: f64) -> Result<Ts<LogsView>, JsValue> {
-        to_js(&view::logs(self.core.world(), from_number(from), from_number(to)))
+    pub fn logs(&self, from: Option<Number>, to: Option<Number>) -> Result<Ts<LogsView>, JsValue> {
+        let from = position_or_zero(from, "from")?;
+        let to = position_or_zero(to, "to")?;
+        to_js(&view::logs(self.core.world(), from, to))
     }
 
     /// The term of the entry that was first committed at `index` in this run, even if every server
     /// that knew it has crashed since; none if there is no such entry.
-    pub fn committed_term(&self, index: f64) -> Option<f64> {
-        self.core.committed_term(LogIndex(from_number(index))).map(|term| number(term.0))
+    pub fn committed_term(&self, index: &Number) -> Result<Option<f64>, JsValue> {
+        let index = index.position("index")?;
+        Ok(self.core.committed_term(LogIndex(index)).map(|term| number(term.0)))
     }
 
     /// Whether an entry of a log that differs from `committed_term` was committed too. That takes a
     /// bug or a lost disk.
-    pub fn is_committed_rival(&self, index: f64, term: f64) -> bool {
-        self.core.is_committed_rival(LogIndex(from_number(index)), Term(from_number(term)))
+    pub fn is_committed_rival(&self, index: &Number, term: &Number) -> Result<bool, JsValue> {
+        let index = index.position("index")?;
+        let term = term.amount("term")?;
+        Ok(self.core.is_committed_rival(LogIndex(index), Term(term)))
     }
 
     /// One client and its last calls.
-    pub fn client(&self, id: u32) -> Result<Ts<ClientView>, JsValue> {
+    pub fn client(&self, id: &Number) -> Result<Ts<ClientView>, JsValue> {
+        let id = id.whole("id")?;
         let world = self.core.world();
         let client = world.client(ClientId(id)).ok_or_else(|| {
             let clients = world.setup().clients;
@@ -176,13 +203,16 @@ impl Session {
     }
 
     /// The current request of a client; none if it has none or does not exist.
-    pub fn request(&self, client: u32) -> Option<String> {
-        let request = self.core.world().client(ClientId(client))?.clerk().request()?;
-        Some(view::command(&request.command))
+    pub fn request(&self, client: &Number) -> Result<Option<String>, JsValue> {
+        let client = client.whole("client")?;
+        let client = self.core.world().client(ClientId(client));
+        let request = client.and_then(|client| client.clerk().request());
+        Ok(request.map(|request| view::command(&request.command)))
     }
 
     /// The current request of a client, as typed data. `request` gives its text.
-    pub fn command(&self, client: u32) -> Result<Option<Ts<CommandView>>, JsValue> {
+    pub fn command(&self, client: &Number) -> Result<Option<Ts<CommandView>>, JsValue> {
+        let client = client.whole("client")?;
         let client = self.core.world().client(ClientId(client));
         let request = client.and_then(|client| client.clerk().request());
         request.map(|request| to_js(&CommandView::from(&request.command))).transpose()
@@ -190,34 +220,44 @@ impl Session {
 
     /// The `result` of a call as in `operations`, but never cut. It is empty while the call is under
     /// way. None if the call has not started, or if `compact auto` has removed it.
-    pub fn result(&self, client: u32, number: f64) -> Option<String> {
-        Some(view::result(self.find_call(client, number)?, usize::MAX).0)
+    pub fn result(&self, client: &Number, number: &Number) -> Result<Option<String>, JsValue> {
+        let client = client.whole("client")?;
+        let number = number.amount("number")?;
+        Ok(self.find_call(client, number).map(|call| view::result(call, usize::MAX).0))
     }
 
     /// One call, as in `operations`. None if it has not started, or if `compact auto` has removed it.
     pub fn operation(
         &self,
-        client: u32,
-        number: f64,
+        client: &Number,
+        number: &Number,
     ) -> Result<Option<Ts<OperationView>>, JsValue> {
+        let client = client.whole("client")?;
+        let number = number.amount("number")?;
         self.find_call(client, number).map(|call| to_js(&view::operation(call))).transpose()
     }
 
-    fn find_call(&self, client: u32, number: f64) -> Option<&sim::Operation> {
+    fn find_call(&self, client: u32, number: u64) -> Option<&sim::Operation> {
         let mut latest = self.core.world().history().iter().rev();
-        latest.find(|call| call.client.0 == client && call.number.0 == from_number(number))
+        latest.find(|call| call.client.0 == client && call.number.0 == number)
     }
 
     /// All calls of all clients from position `since` on, in the order in which they were made.
     /// `compact auto` removes old calls, which changes the positions.
-    pub fn operations(&self, since: f64) -> Result<Vec<Ts<OperationView>>, JsValue> {
-        let skip = usize::try_from(from_number(since)).unwrap_or(usize::MAX);
-        list(self.core.world().history().iter().skip(skip).map(view::operation))
+    pub fn operations(&self, since: Option<Number>) -> Result<Vec<Ts<OperationView>>, JsValue> {
+        let since = saturated(position_or_zero(since, "since")?);
+        list(self.core.world().history().iter().skip(since).map(view::operation))
     }
 
-    /// At most `limit` of the events that are kept, from position `since` on.
-    pub fn events(&self, since: f64, limit: u32) -> Result<Vec<Ts<EventView>>, JsValue> {
-        let events = self.core.events_since(from_number(since)).take(limit as usize);
+    /// At most `limit` of the events that are kept, from position `since` on. By default all.
+    pub fn events(
+        &self,
+        since: Option<Number>,
+        limit: Option<Number>,
+    ) -> Result<Vec<Ts<EventView>>, JsValue> {
+        let since = position_or_zero(since, "since")?;
+        let limit = saturated(limit_or_none(limit, "limit")?);
+        let events = self.core.events_since(since).take(limit);
         list(events.map(|(sequence, happened)| event::event(sequence, happened)))
     }
 
@@ -226,18 +266,20 @@ impl Session {
     /// are no longer kept.
     pub fn latest_except(
         &self,
-        kinds: &str,
-        since: f64,
-        limit: u32,
+        kinds: &Text,
+        since: &Number,
+        limit: &Number,
     ) -> Result<Option<Vec<Ts<EventView>>>, JsValue> {
-        let since = from_number(since);
+        let kinds = &kinds.read("kinds")?;
+        let since = since.position("since")?;
+        let limit = limit.count("limit")?;
         if self.core.events_since(since).next().is_none_or(|(first, _)| first != since) {
             return Ok(None);
         }
         let kinds: Vec<_> = kinds.split(' ').collect();
         let mut latest = Vec::new();
         for (at, happened) in self.core.events_since(since).rev() {
-            if latest.len() >= limit as usize {
+            if latest.len() >= limit {
                 break;
             }
             if !kinds.contains(&event::kind(happened)) {
@@ -316,9 +358,11 @@ impl Session {
     }
 
     /// The words that can be inserted at the cursor, for completion.
-    pub fn complete(&self, line: &str, cursor: u32) -> Vec<String> {
-        let before: String = line.chars().take(cursor as usize).collect();
-        kvraft_sim::console::complete(&before, self.servers(), self.clients())
+    pub fn complete(&self, line: &Text, cursor: &Number) -> Result<Vec<String>, JsValue> {
+        let line = &line.read("line")?;
+        let cursor = cursor.count("cursor")?;
+        let before: String = line.chars().take(cursor).collect();
+        Ok(kvraft_sim::console::complete(&before, self.servers(), self.clients()))
     }
 }
 

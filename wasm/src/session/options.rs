@@ -26,8 +26,9 @@ listed!(
     const NO_OBJECT: &Word = &Word::new("no-object", "they are no object");
     const STRANGE: &Word = &Word::new("strange-option", "`{found}` is none of {known}");
     const WRONG: &Word = &Word::new("wrong-option", "`{key}` must be {expected}");
-    const WHOLE: &Word = &Word::new("between", "a whole number from {least} to {greatest}");
-    const TEXT: &Word = &Word::new("some-text", "a text");
+    pub(super) const WHOLE: &Word =
+        &Word::new("between", "a whole number from {least} to {greatest}");
+    pub(super) const TEXT: &Word = &Word::new("some-text", "a text");
     const SWITCH: &Word = &Word::new("switch", "true or false");
     const SERVER_COUNT: &Word = &Word::new("server-count", "number of servers");
     const CLIENT_COUNT: &Word = &Word::new("client-count", "number of clients");
@@ -79,17 +80,20 @@ fn field<T>(
     if value.as_ref().is_some_and(|value| value.is_undefined() || value.is_null()) {
         return Ok(None);
     }
-    let refused = || {
-        let mut facts = vec![("key", Fact::name(&name)), ("expected", expected.into())];
-        if expected == WHOLE {
-            facts.extend([("least", Fact::Number(0)), ("greatest", Fact::Number(u32::MAX.into()))]);
-        }
-        unreadable(WRONG, facts)
-    };
+    let refused = || unreadable(WRONG, expecting("key", name, expected));
     value.and_then(|value| convert(&value)).map(Some).ok_or_else(refused)
 }
 
-fn whole(value: &JsValue) -> Option<u32> {
+/// The facts about a wrong value. `role` is the fact that has its name: `key` or `argument`.
+pub(super) fn expecting(role: &'static str, name: &str, expected: &'static Word) -> Facts {
+    let mut facts = vec![(role, Fact::name(&name)), ("expected", expected.into())];
+    if expected == WHOLE {
+        facts.extend([("least", Fact::Number(0)), ("greatest", Fact::Number(u32::MAX.into()))]);
+    }
+    facts
+}
+
+pub(super) fn whole(value: &JsValue) -> Option<u32> {
     let number = value.as_f64().filter(|number| number.fract() == 0.0 && 0.0 <= *number)?;
     u32::try_from(from_number(number)).ok()
 }

@@ -1,7 +1,8 @@
 //! Why servers and Clerks have acted: in one step, or on the way of one call.
 
-use crate::convert::{from_number, list};
+use crate::convert::list;
 use crate::session::Session;
+use crate::session::argument::Number;
 use crate::session::view::{AnswerView, asked, party};
 use kvraft_engine::types::{ClientId, RequestNumber};
 use kvraft_sim::sim::Decision;
@@ -39,16 +40,24 @@ impl Session {
     /// servers without bugs would have made in the same state.
     pub fn decisions(
         &self,
-        event: f64,
-        is_correct: bool,
+        event: &Number,
+        is_correct: Option<bool>,
     ) -> Result<Vec<Ts<DecisionView>>, JsValue> {
-        list(self.core.decisions(from_number(event), is_correct).iter().map(|one| view(one, None)))
+        let event = event.position("event")?;
+        let is_correct = is_correct.unwrap_or(false);
+        list(self.core.decisions(event, is_correct).iter().map(|one| view(one, None)))
     }
 
     /// The decisions about one call, from its start to its return. Those in the future, at most
     /// about 200, are what happens unless somebody acts.
-    pub fn stations(&self, client: u32, number: f64) -> Result<Vec<Ts<DecisionView>>, JsValue> {
-        let stations = self.core.stations(ClientId(client), RequestNumber(from_number(number)));
+    pub fn stations(
+        &self,
+        client: &Number,
+        number: &Number,
+    ) -> Result<Vec<Ts<DecisionView>>, JsValue> {
+        let client = client.whole("client")?;
+        let number = number.amount("number")?;
+        let stations = self.core.stations(ClientId(client), RequestNumber(number));
         list(
             stations.iter().map(|one| {
                 view(&one.decision, Some([one.after.tick.0, one.before, one.after.events]))

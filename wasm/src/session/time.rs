@@ -1,8 +1,9 @@
 //! Moving in time, branches, and scenarios in and out.
 
-use crate::convert::{from_number, list, number, to_js};
+use crate::convert::{list, number, to_js};
 use crate::error::{LabError, LabErrorFacts, code};
 use crate::session::Session;
+use crate::session::argument::{Number, Text, position_or_zero, saturated};
 use crate::session::event::{self, EventView};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
@@ -152,13 +153,15 @@ pub struct TroubleView {
 #[wasm_bindgen]
 impl Session {
     /// A session that plays a scenario, given as JSON. Throws a `LabError` that names the place in it.
-    pub fn play(json: &str) -> Result<Self, JsValue> {
+    pub fn play(json: &Text) -> Result<Self, JsValue> {
+        let json = &json.read("json")?;
         let scenario = Scenario::from_json(json).map_err(LabError::from)?;
         Ok(Self { core: Core::play(Arc::new(scenario)) })
     }
 
     /// A session that plays the run in a link.
-    pub fn open_link(link: &str) -> Result<Self, JsValue> {
+    pub fn open_link(link: &Text) -> Result<Self, JsValue> {
+        let link = &link.read("link")?;
         let scenario = Scenario::from_link(link).map_err(LabError::from)?;
         Ok(Self { core: Core::play(Arc::new(scenario)) })
     }
@@ -221,13 +224,17 @@ impl Session {
 
     /// Moves to the end of a tick, back or forth. Beyond the latest tick that has been seen, the
     /// run continues.
-    pub fn seek(&mut self, tick: f64) {
-        self.core.seek(Tick(from_number(tick)));
+    pub fn seek(&mut self, tick: &Number) -> Result<(), JsValue> {
+        let tick = tick.position("tick")?;
+        self.core.seek(Tick(tick));
+        Ok(())
     }
 
     /// Moves to the moment after this number of events, but not further than the latest one seen.
-    pub fn seek_event(&mut self, events: f64) {
-        self.core.seek_event(from_number(events));
+    pub fn seek_event(&mut self, events: &Number) -> Result<(), JsValue> {
+        let events = events.position("events")?;
+        self.core.seek_event(events);
+        Ok(())
     }
 
     /// Moves back before the last step that had an event. False at the start.
@@ -278,18 +285,27 @@ impl Session {
     }
 
     /// Switches to another branch. False if there is none with this id.
-    pub fn switch_branch(&mut self, id: u32) -> bool {
-        self.core.switch(BranchId(id))
+    pub fn switch_branch(&mut self, id: &Number) -> Result<bool, JsValue> {
+        let id = id.whole("id")?;
+        Ok(self.core.switch(BranchId(id)))
     }
 
     /// Sets or removes the name of a branch. False if there is none with this id.
-    pub fn name_branch(&mut self, id: u32, name: Option<String>) -> bool {
-        self.core.name_branch(BranchId(id), name.filter(|name| !name.is_empty()))
+    pub fn name_branch(&mut self, id: &Number, name: Option<Text>) -> Result<bool, JsValue> {
+        let id = id.whole("id")?;
+        let name = name.map(|given| given.read("name")).transpose()?;
+        Ok(self.core.name_branch(BranchId(id), name.filter(|name| !name.is_empty())))
     }
 
     /// The first difference between two branches; none if they are equal as far as both have been
     /// seen.
-    pub fn compare(&self, one: u32, other: u32) -> Result<Option<Ts<DifferenceView>>, JsValue> {
+    pub fn compare(
+        &self,
+        one: &Number,
+        other: &Number,
+    ) -> Result<Option<Ts<DifferenceView>>, JsValue> {
+        let one = one.whole("one")?;
+        let other = other.whole("other")?;
         let count = self.core.branches().len();
         if one as usize >= count || other as usize >= count {
             let facts = vec![("max", Fact::Number(count as u64 - 1))];
@@ -301,22 +317,30 @@ impl Session {
     }
 
     /// The notable moments of the branch, from position `since` on.
-    pub fn marks(&self, since: u32) -> Result<Vec<Ts<MarkView>>, JsValue> {
+    pub fn marks(&self, since: Option<Number>) -> Result<Vec<Ts<MarkView>>, JsValue> {
+        let since = saturated(position_or_zero(since, "since")?);
         let branch = &self.core.branches()[self.core.current().0 as usize];
-        list(branch.marks().iter().skip(since as usize).map(mark_view))
+        list(branch.marks().iter().skip(since).map(mark_view))
     }
 
     /// The events of the branch from position `from` to `to`, `to` excluded, including those after
     /// the current moment.
-    pub fn events_between(&self, from: f64, to: f64) -> Result<Vec<Ts<EventView>>, JsValue> {
-        let from = from_number(from);
-        let events = self.core.events_between(from, from_number(to));
+    pub fn events_between(
+        &self,
+        from: &Number,
+        to: &Number,
+    ) -> Result<Vec<Ts<EventView>>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
+        let events = self.core.events_between(from, to);
         list((from..).zip(&events).map(|(at, happened)| event::event(at, happened)))
     }
 
     /// Limits the memory for going back in time to about this many bytes. The default is 64 MiB.
-    pub fn keep_memory(&mut self, bytes: f64) {
-        self.core.keep_memory(from_number(bytes));
+    pub fn keep_memory(&mut self, bytes: &Number) -> Result<(), JsValue> {
+        let bytes = bytes.amount("bytes")?;
+        self.core.keep_memory(bytes);
+        Ok(())
     }
 
     /// Prepares for a run that may last for days: keeps 16 MiB for going back in time, and does
@@ -328,8 +352,10 @@ impl Session {
     }
 
     /// Sets the number of calls after which the session does `compact auto`; `Infinity` is never.
-    pub fn compact_after(&mut self, calls: f64) {
-        self.core.compact_after(from_number(calls));
+    pub fn compact_after(&mut self, calls: &Number) -> Result<(), JsValue> {
+        let calls = calls.amount("calls")?;
+        self.core.compact_after(calls);
+        Ok(())
     }
 
     /// Whether this branch contains `compact auto`.

@@ -2,6 +2,7 @@
 
 use crate::error::LabError;
 use crate::session::Session;
+use crate::session::argument::Text;
 use kvraft_sim::export::{Export, Format};
 use wasm_bindgen::prelude::*;
 
@@ -32,7 +33,8 @@ impl Trace {
 impl Session {
     /// The run up to now for other tools: in `etcd`'s vocabulary of trace validation, or as a log
     /// for `shiviz`. Throws a `LabError` for another format.
-    pub fn trace(&self, format: &str) -> Result<Trace, JsValue> {
+    pub fn trace(&self, format: &Text) -> Result<Trace, JsValue> {
+        let format = &format.read("format")?;
         let known = Format::of(format)
             .ok_or_else(|| LabError::invalid("format", &format_args!("`{format}` is unknown")))?;
         Ok(Trace { core: Export::new(&self.core, known) })

@@ -1,7 +1,7 @@
 //! The simulator's tables, against which the page tests its own tables and its translations.
 
 use crate::error::code;
-use crate::session::{event_kind, options};
+use crate::session::{argument, event_kind, options};
 use crate::tools::history_file;
 use kvraft_debugger::node::HANDED_OVER;
 use kvraft_engine::raft::BugId;
@@ -19,7 +19,7 @@ const VOCABULARIES: &[Vocabulary] = &[
     challenge::VOCABULARY,
     Vocabulary {
         codes: &[code::ALL],
-        words: &[options::WORDS, history_file::WORDS, &[HANDED_OVER]],
+        words: &[argument::WORDS, options::WORDS, history_file::WORDS, &[HANDED_OVER]],
     },
 ];
 

@@ -10,6 +10,7 @@
 
 use crate::convert::{self, number, to_js};
 use crate::error::{LabError, by_name};
+use crate::session::argument::Number;
 use crate::session::performance;
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::sentence::Sentence;
@@ -74,7 +75,13 @@ fn read_seed(text: &str) -> Result<Seed, LabError> {
 /// `milliseconds` have passed. A seed takes some ms. Throws a `LabError` if `first` is not a seed.
 /// Give one such as `v4:0`: a plain number belongs to the first version of the search.
 #[wasm_bindgen]
-pub fn explore(first: &str, count: u32, milliseconds: f64) -> Result<Ts<ExplorationView>, JsValue> {
+pub fn explore(
+    first: &str,
+    count: &Number,
+    milliseconds: &Number,
+) -> Result<Ts<ExplorationView>, JsValue> {
+    let count = count.limit("count")?;
+    let milliseconds = milliseconds.real("milliseconds")?;
     let Seed { version, number: first, .. } = read_seed(first)?;
     let clock = performance();
     let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
@@ -101,7 +108,8 @@ pub fn trace_hash_of_seed(seed: &str) -> Result<String, JsValue> {
 
 /// The digest of `count` seeds from `first` on, as `kvraft-lab digest` prints it.
 #[wasm_bindgen]
-pub fn digest_of_seeds(first: &str, count: u32) -> Result<String, JsValue> {
+pub fn digest_of_seeds(first: &str, count: &Number) -> Result<String, JsValue> {
+    let count = count.whole("count")?;
     let Seed { version, number: first, .. } = read_seed(first)?;
     Ok(format!("{:016x}", version.digest(first..first.saturating_add(count.into()))))
 }

@@ -1,7 +1,8 @@
 //! A client history from a file, drawn like that of a run: the same columns as [`crate::session::history`].
 
-use crate::convert::{from_number, list, number};
+use crate::convert::{list, number};
 use crate::error::LabError;
+use crate::session::argument::{Number, saturated};
 use crate::session::history::what;
 use crate::session::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
@@ -93,7 +94,9 @@ impl HistoryFile {
     }
 
     /// Like `History.calls`.
-    pub fn calls(&self, from: f64, to: f64) -> Vec<f64> {
+    pub fn calls(&self, from: &Number, to: &Number) -> Result<Vec<f64>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
         let range = self.range(from, to);
         let columns = range.flat_map(|at| {
             let call = &self.calls[at];
@@ -108,11 +111,17 @@ impl HistoryFile {
                 if is_known { 1.0 } else { 2.0 },
             ]
         });
-        columns.collect()
+        Ok(columns.collect())
     }
 
     /// The same as objects. The number of an operation is its line in the file.
-    pub fn operations(&self, from: f64, to: f64) -> Result<Vec<Ts<OperationView>>, JsValue> {
+    pub fn operations(
+        &self,
+        from: &Number,
+        to: &Number,
+    ) -> Result<Vec<Ts<OperationView>>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
         list(self.range(from, to).map(|at| {
             let call = &self.calls[at];
             let (result, outcome) = match &call.outcome {
@@ -138,9 +147,11 @@ impl HistoryFile {
     }
 
     /// Like `History.points`.
-    pub fn points(&self, from: f64, to: f64) -> Vec<f64> {
+    pub fn points(&self, from: &Number, to: &Number) -> Result<Vec<f64>, JsValue> {
+        let from = from.position("from")?;
+        let to = to.position("to")?;
         let point = |at: usize| self.points[at].map_or(-1.0, |moment| number(self.tick(moment)));
-        self.range(from, to).map(point).collect()
+        Ok(self.range(from, to).map(point).collect())
     }
 
     /// The keys.
@@ -159,18 +170,21 @@ impl HistoryFile {
     }
 
     /// Like `History.culprits`.
-    pub fn culprits(&self, key: u32) -> Vec<f64> {
-        let Some(found) = self.found(key) else { return Vec::new() };
+    pub fn culprits(&self, key: &Number) -> Result<Vec<f64>, JsValue> {
+        let key = key.item("key")?;
+        let Some(found) = self.found(key) else { return Ok(Vec::new()) };
         let culprits = found.culprits.iter().map(|culprit| number(culprit.operation as u64));
         let head = [number(found.stuck as u64), f64::from(u8::from(found.is_minimal))];
-        head.into_iter().chain(culprits).collect()
+        Ok(head.into_iter().chain(culprits).collect())
     }
 
     /// Like `History.could_have_seen`.
-    pub fn could_have_seen(&self, key: u32, culprit: u32) -> Vec<String> {
-        let culprit = self.found(key).and_then(|found| found.culprits.get(culprit as usize));
+    pub fn could_have_seen(&self, key: &Number, culprit: &Number) -> Result<Vec<String>, JsValue> {
+        let key = key.item("key")?;
+        let culprit = culprit.item("culprit")?;
+        let culprit = self.found(key).and_then(|found| found.culprits.get(culprit));
         let answers: &[Answer] = culprit.map_or(&[], |culprit| &culprit.could_have_seen);
-        answers.iter().map(view::answer).collect()
+        Ok(answers.iter().map(view::answer).collect())
     }
 }
 
@@ -211,17 +225,16 @@ impl HistoryFile {
         Self { calls, lines, moments, clients, keys, key_of, points, semantics, initial: None }
     }
 
-    fn found(&self, key: u32) -> Option<&Counterexample> {
-        match &self.keys.get(key as usize)?.judged.judgement {
+    fn found(&self, key: usize) -> Option<&Counterexample> {
+        match &self.keys.get(key)?.judged.judgement {
             Judgement::Illegal(found) => Some(found),
             Judgement::Linearizable(_) | Judgement::Unknown { .. } => None,
         }
     }
 
-    fn range(&self, from: f64, to: f64) -> std::ops::Range<usize> {
-        let place = |at: f64| usize::try_from(from_number(at)).unwrap_or(usize::MAX);
-        let to = place(to).min(self.calls.len());
-        place(from).min(to)..to
+    fn range(&self, from: u64, to: u64) -> std::ops::Range<usize> {
+        let to = saturated(to).min(self.calls.len());
+        saturated(from).min(to)..to
     }
 
     fn client(&self, call: &Call) -> u32 {

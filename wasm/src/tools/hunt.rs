@@ -2,6 +2,7 @@
 
 use crate::convert::to_js;
 use crate::error::LabError;
+use crate::session::argument::Number;
 use crate::tools::evidence::CatchView;
 use kvraft_debugger::hunt::{Finding, Shrinker, Verdict};
 use tsify::Ts;
@@ -27,7 +28,8 @@ pub struct HuntShrinker(Shrinker);
 impl HuntShrinker {
     /// A search for the worst finding in a trace, with a number of tries at most.
     #[wasm_bindgen(constructor)]
-    pub fn new(trace: &str, tries: u32) -> Result<Self, JsValue> {
+    pub fn new(trace: &str, tries: &Number) -> Result<Self, JsValue> {
+        let tries = tries.limit("tries")?;
         let finding =
             worst(trace)?.ok_or_else(|| LabError::invalid("trace", &"it has no finding"))?;
         Ok(Self(Shrinker::of(&finding, tries)))

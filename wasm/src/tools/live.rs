@@ -2,6 +2,7 @@
 
 use crate::convert::{self, from_number, to_js};
 use crate::error::LabError;
+use crate::session::argument::Number;
 use crate::session::view::percent;
 use crate::tools::evidence::{GrowingRun, PhraseView};
 use kvraft_debugger::live::{self, LiveError, Scenario};
@@ -148,7 +149,8 @@ pub struct Live(live::Live);
 impl Live {
     /// A run of new servers.
     #[wasm_bindgen(constructor)]
-    pub fn new(seed: &str, servers: u32, module: &str) -> Result<Self, JsValue> {
+    pub fn new(seed: &str, servers: &Number, module: &str) -> Result<Self, JsValue> {
+        let servers = servers.whole("servers")?;
         Ok(Self(live::Live::new(convert::seed(seed)?, servers, hash(module)?).map_err(thrown)?))
     }
 
@@ -158,10 +160,11 @@ impl Live {
         test: &str,
         seed: &str,
         only: Option<Vec<String>>,
-        ms: f64,
+        ms: &Number,
         module: &str,
         faults: Option<String>,
     ) -> Result<Self, JsValue> {
+        let ms = ms.signed("ms")?;
         let (run, ms) = ((test, convert::seed(seed)?), from_number(ms.ceil()));
         Ok(Self(live::Live::from_run(run, only, faults, ms, hash(module)?).map_err(thrown)?))
     }
@@ -180,13 +183,17 @@ impl Live {
     }
 
     /// Sets the goal to a time.
-    pub fn run_until(&mut self, ms: f64) {
-        self.0.run_until(from_number(ms));
+    pub fn run_until(&mut self, ms: &Number) -> Result<(), JsValue> {
+        let ms = ms.position("ms")?;
+        self.0.run_until(ms);
+        Ok(())
     }
 
     /// Sets the goal to the next instant with a line of trace, or at most to a time.
-    pub fn step(&mut self, ms: f64) {
-        self.0.step(from_number(ms));
+    pub fn step(&mut self, ms: &Number) -> Result<(), JsValue> {
+        let ms = ms.position("ms")?;
+        self.0.step(ms);
+        Ok(())
     }
 
     /// Sets the goal to the end of the recorded actions, and to the outcome of a scenario.
@@ -215,8 +222,9 @@ impl Live {
     }
 
     /// The same run with the actions up to a time, which is its goal.
-    pub fn branch(&self, ms: f64) -> Self {
-        Self(self.0.branch(from_number(ms.ceil())))
+    pub fn branch(&self, ms: &Number) -> Result<Self, JsValue> {
+        let ms = ms.signed("ms")?;
+        Ok(Self(self.0.branch(from_number(ms.ceil()))))
     }
 
     /// The same run up to its last action, without that.

@@ -2,6 +2,7 @@
 
 use crate::convert::{self, to_js};
 use crate::error::{LabError, by_name};
+use crate::session::argument::Number;
 use crate::tools::evidence::PhraseView;
 use crate::tools::search::HuntScopeView;
 use js_sys::{Function, Reflect};
@@ -120,8 +121,9 @@ impl NodeHunt {
         seed: &str,
         #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
         only: Option<Vec<u64>>,
-        bytes_max: Option<usize>,
+        bytes_max: Option<Number>,
     ) -> Result<Ts<NodeHuntView>, JsValue> {
+        let bytes_max = bytes_max.map(|given| given.count("bytes_max")).transpose()?;
         let run = search::Run { seed: convert::seed(seed)?, only, faults: Faults::default() };
         let run = self.0.run_until(&run, bytes_max, &mut nodes_of(exchange));
         let (reached, missed): (Vec<_>, Vec<_>) =

@@ -2,6 +2,7 @@
 
 use crate::convert::to_js;
 use crate::error::LabError;
+use crate::session::argument::Number;
 use crate::tools::evidence::PhraseView;
 use kvraft_debugger::evidence::Duty;
 use kvraft_debugger::hunt::search::{
@@ -259,10 +260,11 @@ impl HuntSearch {
     /// `kept` and `first_seed` come from the summary of an earlier search. `code` is a fingerprint of the program.
     #[wasm_bindgen(constructor)]
     pub fn new(
-        first_seed: u32,
+        first_seed: &Number,
         kept: Option<String>,
         code: Option<String>,
     ) -> Result<Self, JsValue> {
+        let first_seed = first_seed.whole("first_seed")?;
         let kept = kept.map(|text| Kept::read(&text)).transpose();
         let kept = kept.map_err(|why| LabError::invalid("kept", &why))?.unwrap_or_default();
         let plan = Plan {
@@ -276,8 +278,10 @@ impl HuntSearch {
     }
 
     /// What this player does next.
-    pub fn order(&mut self, player: u32, now: u32) -> Result<Ts<HuntOrderView>, JsValue> {
-        to_js(&match self.search.next(Duration::from_millis(now.into())) {
+    pub fn order(&mut self, player: &Number, now: &Number) -> Result<Ts<HuntOrderView>, JsValue> {
+        let player = player.whole("player")?;
+        let now = now.amount("now")?;
+        to_js(&match self.search.next(Duration::from_millis(now)) {
             Next::Wait => HuntOrderView::Wait,
             Next::Done => HuntOrderView::Done,
             Next::Play(order) => {
@@ -293,17 +297,19 @@ impl HuntSearch {
     /// Takes the outcome of a player's order; without one, the run was abandoned.
     pub fn take(
         &mut self,
-        player: u32,
-        now: u32,
+        player: &Number,
+        now: &Number,
         example: JsValue,
         outcome: Option<Ts<HuntOutcomeView>>,
     ) -> Result<(), JsValue> {
+        let player = player.whole("player")?;
+        let now = now.amount("now")?;
         let outcome = outcome.map(|outcome| outcome.to_rust()).transpose();
         let outcome = outcome.map_err(|why| LabError::invalid("outcome", &why))?;
         let outcome = outcome.map_or(Outcome::Abandoned, Outcome::from);
         let order = self.orders.remove(&player);
         let order = order.ok_or_else(|| LabError::invalid("player", &"it has no order"))?;
-        self.search.take(order, outcome, example, Duration::from_millis(now.into()));
+        self.search.take(order, outcome, example, Duration::from_millis(now));
         Ok(())
     }
 
@@ -320,9 +326,10 @@ impl HuntSearch {
     }
 
     /// Takes the trace of a group before the end, and returns the trace to show.
-    pub fn explain(&mut self, group: usize, trace: &str) -> String {
+    pub fn explain(&mut self, group: &Number, trace: &str) -> Result<String, JsValue> {
+        let group = group.item("group")?;
         self.search.explain(group, trace);
-        trace.to_owned()
+        Ok(trace.to_owned())
     }
 
     /// Ends it. A module has no `scope`.

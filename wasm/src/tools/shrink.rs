@@ -2,6 +2,7 @@
 
 use crate::convert::{number, to_js};
 use crate::error::{LabError, code};
+use crate::session::argument::Number;
 use crate::session::performance;
 use kvraft_sim::scenario::Scenario;
 use kvraft_sim::shrink::Shrinker as Core;
@@ -44,7 +45,8 @@ impl Shrinker {
     }
 
     /// Continues for this many milliseconds of real time. To stop shrinking, do not call it again.
-    pub fn advance(&mut self, milliseconds: f64) -> Result<Ts<ShrinkView>, JsValue> {
+    pub fn advance(&mut self, milliseconds: &Number) -> Result<Ts<ShrinkView>, JsValue> {
+        let milliseconds = milliseconds.real("milliseconds")?;
         let clock = performance();
         let end = clock.as_ref().map_or(0.0, web_sys::Performance::now) + milliseconds;
         while self.core.step() {

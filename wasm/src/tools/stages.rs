@@ -2,6 +2,7 @@
 
 use crate::convert::{self, to_js};
 use crate::error::LabError;
+use crate::session::argument::Number;
 use crate::tools::evidence::PhraseView;
 use crate::tools::node::nodes_of;
 use js_sys::Function;
@@ -57,10 +58,11 @@ pub fn node_checks() -> Vec<String> {
 pub fn run_node_check(
     id: &str,
     seed: &str,
-    part: u32,
+    part: &Number,
     source: &str,
     #[wasm_bindgen(unchecked_param_type = "NodeExchange")] exchange: &Function,
 ) -> Result<Ts<CheckedView>, JsValue> {
+    let part = part.whole("part")?;
     let check = named(id)?;
     let checked = check.run(convert::seed(seed)?, part.into(), &mut nodes_of(exchange), source);
     let Checked { ending, run, seed, only, headline, cause, steps, first, place, .. } = checked;

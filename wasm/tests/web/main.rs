@@ -18,6 +18,11 @@ fn ts<T: Tsify + serde::Serialize>(value: &T) -> Ts<T> {
     value.into_ts().expect("plain data becomes a JavaScript value")
 }
 
+/// A number or a string as an argument.
+fn js<T: JsCast>(value: impl Into<JsValue>) -> T {
+    value.into().unchecked_into()
+}
+
 fn thrown<T>(result: Result<T, JsValue>) -> Error {
     match result {
         Ok(_) => panic!("this should have been refused"),
@@ -73,31 +78,31 @@ fn errors_are_typed_error_objects() {
     assert!(Session::new(&Ts::new_unchecked(none)).is_ok_and(|session| session.servers() == 5));
 
     let mut session = session(&SessionOptions::default());
-    let error = thrown(session.run("crush 3"));
+    let error = thrown(session.run(&js("crush 3")));
     assert_eq!(fact(&error, "code"), "unknown-command");
     assert_eq!(fact(&error, "column"), 1);
     assert_eq!(told(&error, "suggestion"), "crash");
-    let error = thrown(session.run("put x"));
+    let error = thrown(session.run(&js("put x")));
     assert_eq!(fact(&error, "column"), 6);
     assert_eq!(told(&error, "usage"), "put KEY VALUE");
     let expected: js_sys::Array = told(&error, "expected").dyn_into().expect("words are a list");
     assert_eq!((expected.length(), expected.get(0).as_string()), (1, Some("value".to_owned())));
-    assert_eq!(fact(&thrown(session.run("crash leader")), "code"), "no-leader");
-    assert_eq!(fact(&thrown(session.run("crash 6")), "code"), "no-such-server");
-    assert_eq!(fact(&thrown(session.inspect(0)), "code"), "no-such-server");
-    assert_eq!(fact(&thrown(session.client(3)), "code"), "no-such-client");
+    assert_eq!(fact(&thrown(session.run(&js("crash leader"))), "code"), "no-leader");
+    assert_eq!(fact(&thrown(session.run(&js("crash 6"))), "code"), "no-such-server");
+    assert_eq!(fact(&thrown(session.inspect(&js(0))), "code"), "no-such-server");
+    assert_eq!(fact(&thrown(session.client(&js(3))), "code"), "no-such-client");
     let value = "a".repeat((1 << 20) + 1);
-    assert_eq!(fact(&thrown(session.run(&format!("put x {value}"))), "code"), "value-too-long");
+    assert_eq!(fact(&thrown(session.run(&js(format!("put x {value}")))), "code"), "value-too-long");
 }
 
 #[wasm_bindgen_test]
 fn a_session_elects_puts_and_gets() {
     let mut session = session(&SessionOptions::default());
-    session.advance(1000.0, 1e9);
-    session.run("put x 1").expect("a client is there");
-    session.run("get x").expect("calls queue");
-    session.advance(1000.0, 1e9);
-    let operations = session.operations(0.0).expect("operations are plain data");
+    session.advance(&js(1000.0), None).expect("a duration");
+    session.run(&js("put x 1")).expect("a client is there");
+    session.run(&js("get x")).expect("calls queue");
+    session.advance(&js(1000.0), None).expect("a duration");
+    let operations = session.operations(None).expect("operations are plain data");
     let results: Vec<JsValue> = operations
         .iter()
         .map(|one| Reflect::get(&one.js_value(), &"result".into()).expect("an object"))
@@ -129,25 +134,25 @@ fn the_pinned_runs_have_their_native_hashes() {
 fn a_thousand_seeds_have_their_native_hashes() {
     for (first, digest) in (0..).step_by(SEEDS_EACH).zip(DIGESTS.lines()) {
         let count = u32::try_from(SEEDS_EACH).expect("few");
-        let found = kvraft_wasm::explore::digest_of_seeds(&first.to_string(), count);
+        let found = kvraft_wasm::explore::digest_of_seeds(&first.to_string(), &js(count));
         assert_eq!(found, Ok(digest.to_owned()), "seeds from {first} on");
     }
 }
 
 #[wasm_bindgen_test]
 fn seeds_of_version_2_have_their_native_hashes() {
-    let found = kvraft_wasm::explore::digest_of_seeds("v2:0", 50);
+    let found = kvraft_wasm::explore::digest_of_seeds("v2:0", &js(50));
     assert_eq!(found, Ok(format!("{DIGEST_V2:016x}")));
 }
 
 #[wasm_bindgen_test]
 fn seeds_can_be_explored_and_opened() {
-    let explored = format!("{:?}", kvraft_wasm::explore::explore("5", 3, 60_000.0));
+    let explored = format!("{:?}", kvraft_wasm::explore::explore("5", &js(3), &js(60_000.0)));
     assert!(explored.starts_with("Ok"), "{explored}");
     let link = kvraft_wasm::explore::link_of_seed("5").expect("a seed");
-    let mut session = Session::open_link(&link).expect("a link");
-    session.advance(1e6, 1e9);
-    let error = thrown(kvraft_wasm::explore::explore("five", 1, 1.0));
+    let mut session = Session::open_link(&js(link)).expect("a link");
+    session.advance(&js(1e6), None).expect("a duration");
+    let error = thrown(kvraft_wasm::explore::explore("five", &js(1), &js(1.0)));
     assert_eq!(fact(&error, "code"), "bad-seed");
 }
 

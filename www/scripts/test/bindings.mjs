@@ -8,9 +8,9 @@ import { CHROMIUM_ARGS, findHeadless } from '../browser.mjs';
 import { packBindings } from '../build/bindings.mjs';
 import { plain, root, run, runNode, runNpm, www } from '../run.mjs';
 
-const NOT_A_STRING = `import init, { Session } from 'kvraft-wasm';
+const NOT_A_STRING = `import init, { quote } from 'kvraft-wasm';
 await init();
-try { new Session({}).run(5); } catch (error) { console.log(error.message); }`;
+try { quote(5); } catch (error) { console.log(error.message); }`;
 
 const INSTANCES = `import { LabError as OfAll } from 'kvraft-wasm';
 import init, { LabError, Server } from 'kvraft-wasm/server';

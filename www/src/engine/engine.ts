@@ -212,9 +212,9 @@ export class Engine {
   now(): number {
     return this.#session.now();
   }
-  /** Advances time by at most `ticks`, within `milliseconds` of real time; returns the ticks that passed. */
+  /** Advances time by at most `ticks`, within `milliseconds` of real time; returns the ticks that passed. Negative `ticks` pass no time. */
   advance(ticks: number, milliseconds: number): number {
-    return this.#session.advance_within(ticks, milliseconds);
+    return this.#session.advance_within(Math.max(0, ticks), milliseconds);
   }
   step(): boolean {
     return this.#session.step();

@@ -8,6 +8,7 @@ use super::run::RecordedRun;
 use super::source::{self, SourceView};
 use crate::convert::{list, to_js};
 use crate::error::LabError;
+use crate::session::argument::Number;
 use kvraft_debugger::evidence::{
     CauseKeys, Clock, Evidence, Explanation, ReadError, Reader, TestRun,
 };
@@ -140,18 +141,21 @@ impl EvidenceFile {
     }
 
     /// The text of a line, counted from 1; empty if there is none.
-    pub fn line(&self, number: u32) -> String {
-        self.0.borrow().file.lines.get(number).to_owned()
+    pub fn line(&self, number: &Number) -> Result<String, JsValue> {
+        let number = u32::try_from(number.item("number")?).unwrap_or(u32::MAX);
+        Ok(self.0.borrow().file.lines.get(number).to_owned())
     }
 
     /// Judges a run, counted from 0.
-    pub fn review(&self, run: usize) -> Result<Ts<ReviewView>, JsValue> {
+    pub fn review(&self, run: &Number) -> Result<Ts<ReviewView>, JsValue> {
+        let run = run.item("run")?;
         let judged = self.with_run(run)?;
         to_js(&ReviewView::new(&judged.file, &judged.file.runs[run], judged.analysis(run)))
     }
 
     /// Explains what is wrong in a run.
-    pub fn report(&self, run: usize) -> Result<Ts<ReportView>, JsValue> {
+    pub fn report(&self, run: &Number) -> Result<Ts<ReportView>, JsValue> {
+        let run = run.item("run")?;
         let judged = self.with_run(run)?;
         to_js(&ReportView::new(&judged.file, &judged.file.runs[run], judged.explained(run)))
     }
@@ -169,7 +173,8 @@ impl EvidenceFile {
     }
 
     /// The source files that a run names or carries.
-    pub fn sources(&self, run: usize) -> Result<Vec<Ts<SourceView>>, JsValue> {
+    pub fn sources(&self, run: &Number) -> Result<Vec<Ts<SourceView>>, JsValue> {
+        let run = run.item("run")?;
         let file = &self.with_run(run)?.file;
         list(source::sources(file, &file.runs[run]).into_iter())
     }
@@ -182,7 +187,8 @@ impl EvidenceFile {
     }
 
     /// Prepares a run for the views.
-    pub fn open(&self, run: usize) -> Result<RecordedRun, JsValue> {
+    pub fn open(&self, run: &Number) -> Result<RecordedRun, JsValue> {
+        let run = run.item("run")?;
         self.with_run(run)?;
         Ok(RecordedRun::new(Rc::clone(&self.0), run))
     }

@@ -7,6 +7,7 @@ use super::review::ReviewView;
 use super::run::RecordedRun;
 use super::scene::{HappeningView, SceneView};
 use crate::convert::{list, number, to_js};
+use crate::session::argument::Number;
 use kvraft_debugger::evidence::{self, Record};
 use serde::Serialize;
 use std::cell::{RefCell, RefMut};
@@ -50,9 +51,10 @@ impl GrowingRun {
 impl GrowingRun {
     /// A run without lines. It keeps 300,000 unless another limit is given.
     #[wasm_bindgen(constructor)]
-    pub fn new(limit: Option<u32>) -> Self {
+    pub fn new(limit: Option<Number>) -> Result<Self, JsValue> {
+        let limit = limit.map(|given| given.limit("limit")).transpose()?;
         let run = limit.map_or_else(evidence::GrowingRun::new, evidence::GrowingRun::with_limit);
-        Self(Rc::new(RefCell::new(run)))
+        Ok(Self(Rc::new(RefCell::new(run))))
     }
 
     /// Reads the next text, which may end anywhere. Leaves out a wrong line, reads the others, and
@@ -102,12 +104,14 @@ impl GrowingRun {
     }
 
     /// The messages, pauses, stores and calls at a moment.
-    pub fn scene(&self, record: usize) -> Result<Ts<SceneView>, JsValue> {
+    pub fn scene(&self, record: &Number) -> Result<Ts<SceneView>, JsValue> {
+        let record = record.item("record")?;
         to_js(&SceneView::new(&mut self.core(), record))
     }
 
     /// What is notable from a record on.
-    pub fn happenings(&self, from: usize) -> Result<Vec<Ts<HappeningView>>, JsValue> {
+    pub fn happenings(&self, from: &Number) -> Result<Vec<Ts<HappeningView>>, JsValue> {
+        let from = from.item("from")?;
         let core = self.core();
         list(core.happenings(from).map(|one| HappeningView::new(core.run(), one)))
     }
@@ -126,7 +130,9 @@ impl GrowingRun {
     /// Goes back: drops the lines after a time.
     #[wasm_bindgen(js_name = cutAfter)]
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "it saturates")]
-    pub fn cut_after(&self, time: f64) {
+    pub fn cut_after(&self, time: &Number) -> Result<(), JsValue> {
+        let time = time.signed("time")?;
         self.core().cut_after((time * 1000.0).round() as u64);
+        Ok(())
     }
 }

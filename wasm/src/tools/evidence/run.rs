@@ -11,6 +11,7 @@ use super::source::{
 };
 use super::{diagram, milliseconds, signed};
 use crate::convert::{list, to_js};
+use crate::session::argument::Number;
 use crate::tools::history_file::HistoryFile;
 use kvraft_debugger::evidence::picture::{Picture, Replay};
 use kvraft_debugger::evidence::{
@@ -114,13 +115,15 @@ impl RecordedRun {
 #[wasm_bindgen]
 impl RecordedRun {
     /// The time of each record, or of those from one on.
-    pub fn times(&self, from: Option<usize>) -> Vec<f64> {
+    pub fn times(&self, from: Option<Number>) -> Result<Vec<f64>, JsValue> {
+        let from = from.map(|given| given.item("from")).transpose()?;
         let run = self.run();
-        run.records.iter().skip(from.unwrap_or(0)).map(|it| milliseconds(it.time)).collect()
+        Ok(run.records.iter().skip(from.unwrap_or(0)).map(|it| milliseconds(it.time)).collect())
     }
 
     /// What is known at a moment.
-    pub fn moment(&mut self, record: usize) -> Result<Ts<MomentView>, JsValue> {
+    pub fn moment(&mut self, record: &Number) -> Result<Ts<MomentView>, JsValue> {
+        let record = record.item("record")?;
         self.seek(record.saturating_add(1));
         to_js(&MomentView::new(&self.run(), &self.replay()))
     }
@@ -128,10 +131,13 @@ impl RecordedRun {
     /// The logs at a moment: `count` entries of each, from an index on.
     pub fn logs(
         &mut self,
-        record: usize,
-        from: i32,
-        count: u16,
+        record: &Number,
+        from: &Number,
+        count: &Number,
     ) -> Result<Vec<Ts<SeenLogView>>, JsValue> {
+        let record = record.item("record")?;
+        let from = from.integer("from")?;
+        let count = u16::try_from(count.integer("count")?.max(0)).unwrap_or(u16::MAX);
         self.seek(record.saturating_add(1));
         let indexes = i64::from(from)..i64::from(from) + i64::from(count);
         let replay = self.replay();
@@ -141,13 +147,20 @@ impl RecordedRun {
 
     /// The terms of the entries at an index that any server has committed up to a moment, even if
     /// it has forgotten that. A correct run has at most one.
-    pub fn committed_terms(&mut self, record: usize, index: i32) -> Vec<f64> {
+    pub fn committed_terms(
+        &mut self,
+        record: &Number,
+        index: &Number,
+    ) -> Result<Vec<f64>, JsValue> {
+        let record = record.item("record")?;
+        let index = index.integer("index")?;
         self.read_commits(record);
-        self.commits.terms(index.into(), record).map(signed).collect()
+        Ok(self.commits.terms(index.into(), record).map(signed).collect())
     }
 
     /// A record with its line; undefined if there is none.
-    pub fn line(&self, record: usize) -> Result<Option<Ts<LineView>>, JsValue> {
+    pub fn line(&self, record: &Number) -> Result<Option<Ts<LineView>>, JsValue> {
+        let record = record.item("record")?;
         LineView::new(&self.file(), &self.run(), &self.replay(), record)
             .as_ref()
             .map(to_js)
@@ -155,7 +168,8 @@ impl RecordedRun {
     }
 
     /// The last record of each line that contains a text, in any case, and is about a server.
-    pub fn find(&self, text: &str, server: Option<u32>) -> Vec<usize> {
+    pub fn find(&self, text: &str, server: Option<Number>) -> Result<Vec<usize>, JsValue> {
+        let server = server.map(|given| given.whole("server")).transpose()?;
         let (file, run) = (self.file(), self.run());
         let (records, text) = (&run.records, text.to_ascii_lowercase());
         let has_text = |line| file.lines.get(line).to_ascii_lowercase().contains(&text);
@@ -165,23 +179,25 @@ impl RecordedRun {
                 && (server.is_none() || server == place().map(|id| id.0))
                 && (text.is_empty() || has_text(records[at].line))
         };
-        (0..records.len()).filter(is_found).collect()
+        Ok((0..records.len()).filter(is_found).collect())
     }
 
     /// The events of the space-time diagram, like `Chronicle.read` with these differences: the first
     /// number is the position of the record; servers count from 1; the index of a message is -1 if
     /// its number of entries is unknown, and -2 in a response to a heartbeat; 1000 is added to the
     /// details of a guess. With `from`, only those from that record on.
-    pub fn events(&self, from: Option<usize>) -> Vec<f64> {
+    pub fn events(&self, from: Option<Number>) -> Result<Vec<f64>, JsValue> {
+        let from = from.map(|given| given.item("from")).transpose()?;
         self.seek(from.unwrap_or(0));
-        diagram::events(&self.run(), &self.replay())
+        Ok(diagram::events(&self.run(), &self.replay()))
     }
 
     /// The phases of the servers, six numbers for each: its first record; the server, counted from
     /// 1; the term, 0 if unknown; 0 follower, 1 candidate, 2 leader, 3 down, 4 unknown; whether the
     /// server is isolated; whether its role is a guess. With `from`, only those from that record on.
-    pub fn phases(&self, from: Option<usize>) -> Vec<f64> {
-        diagram::phases(&self.run(), &self.replay(), from.unwrap_or(0))
+    pub fn phases(&self, from: Option<Number>) -> Result<Vec<f64>, JsValue> {
+        let from = from.map(|given| given.item("from")).transpose()?;
+        Ok(diagram::phases(&self.run(), &self.replay(), from.unwrap_or(0)))
     }
 
     /// Explains what is wrong in it.
@@ -201,21 +217,28 @@ impl RecordedRun {
     }
 
     /// The line of a place, with up to `around` lines before and after; undefined without its source.
-    pub fn excerpt(&self, place: &str, around: u32) -> Result<Option<Ts<ExcerptView>>, JsValue> {
+    pub fn excerpt(
+        &self,
+        place: &str,
+        around: &Number,
+    ) -> Result<Option<Ts<ExcerptView>>, JsValue> {
+        let around = around.limit("around")?;
         let file = self.file();
         let excerpt = file.sources(&self.run()).excerpt(place, around);
         excerpt.map(|excerpt| to_js(&ExcerptView::from(&excerpt))).transpose()
     }
 
     /// What the program did for a record; undefined if the trace does not tell.
-    pub fn section(&self, record: usize) -> Result<Option<Ts<SectionView>>, JsValue> {
+    pub fn section(&self, record: &Number) -> Result<Option<Ts<SectionView>>, JsValue> {
+        let record = record.item("record")?;
         let section =
             SectionView::new(&self.file(), &self.run(), self.replay().exchanges(), record);
         section.as_ref().map(to_js).transpose()
     }
 
     /// The variables that a record changes or assigns.
-    pub fn changes(&self, record: usize) -> Result<Vec<Ts<ChangeView>>, JsValue> {
+    pub fn changes(&self, record: &Number) -> Result<Vec<Ts<ChangeView>>, JsValue> {
+        let record = record.item("record")?;
         let names = self.run().names.clone();
         let views = |all: Vec<Change<'_>>| list(all.iter().map(|it| ChangeView::new(&names, it)));
         match &self.origin {
@@ -228,10 +251,12 @@ impl RecordedRun {
     #[wasm_bindgen(js_name = lastWrite)]
     pub fn last_write(
         &self,
-        record: usize,
-        server: u32,
+        record: &Number,
+        server: &Number,
         #[wasm_bindgen(unchecked_param_type = "Variable")] variable: &str,
     ) -> Result<Option<Ts<WriteView>>, JsValue> {
+        let record = record.item("record")?;
+        let server = server.whole("server")?;
         let (file, variable) = (self.file(), Variable::named(variable));
         let write =
             variable.and_then(|it| file.last_write(&self.run(), record, NodeId(server), it));
@@ -240,7 +265,8 @@ impl RecordedRun {
 
     /// A trace of this run alone that opens at an explanation of its report, or with -1 at its account.
     #[wasm_bindgen(js_name = forSending)]
-    pub fn for_sending(&self, explanation: i32) -> Result<Ts<SendingView>, JsValue> {
+    pub fn for_sending(&self, explanation: &Number) -> Result<Ts<SendingView>, JsValue> {
+        let explanation = explanation.integer("explanation")?;
         let report = self.explained().report;
         let trace = self.file().to_send(&self.run(), &report, opening(explanation));
         to_js(&SendingView { why: trace.as_ref().err().map(Into::into), trace: trace.ok() })
@@ -248,7 +274,8 @@ impl RecordedRun {
 
     /// The source in that trace.
     #[wasm_bindgen(js_name = excerptsToSend)]
-    pub fn excerpts_to_send(&self, explanation: i32) -> Result<Vec<Ts<ExcerptView>>, JsValue> {
+    pub fn excerpts_to_send(&self, explanation: &Number) -> Result<Vec<Ts<ExcerptView>>, JsValue> {
+        let explanation = explanation.integer("explanation")?;
         let (report, file) = (self.explained().report, self.file());
         let excerpts = file.excerpts_to_send(&self.run(), &report, opening(explanation));
         list(excerpts.iter().map(ExcerptView::from))

@@ -87,7 +87,7 @@ export const errors: ErrorTexts = {
     // Sizes and settings.
     'bad-servers': '{what}不能是 {value}；应为 {least}到 {greatest}。',
     'bad-clients': '{what}不能是 {value}；应为 {least}到 {greatest}。',
-    'bad-options': ['{what}不能是 {value}；应为 {least}到 {greatest}。', '无法读取选项：{reason}。'],
+    'bad-options': ['{what}不能是 {value}；应为 {least}到 {greatest}。', '无法读取选项：{reason}。', '参数“{argument}”必须是{expected}。'],
 
     // Lessons, challenges, tools.
     'not-allowed': '这个挑战不允许这样做。',
@@ -158,6 +158,8 @@ export const errors: ErrorTexts = {
     'shallower': '层数较少的条件',
     'some-client': '客户端：1 到 {clients}，或 "C1" 到 "C{clients}"',
     'some-server': '服务器：1 到 {servers}，或 "S1" 到 "S{servers}"',
+    'some-amount': '不小于 0 的数',
+    'some-number': '数',
     'some-text': '文本',
     'switch': 'true 或 false',
     'text': '至多 {max}字节的文本',
