@@ -184,3 +184,9 @@ test('the element keeps its events, attributes, parts, tag and imports', async (
     ]),
   );
 });
+
+test('a result may be split by its kind, if it keeps every kind', () => {
+  const split = (cases: string) => bindingsAfter(['Promise<View[]>', `Promise<(View & (${cases}))[]>`]);
+  expect(split("{ status: 'up'; name: string } | { status: 'crashed' }")).toEqual([]);
+  expect(split("{ status: 'up'; name: string } | { status: 'up'; leader: number }")).not.toEqual([]);
+});

@@ -144,6 +144,9 @@ class Comparison {
     const unpaired = new Set(members);
     const [found, lost] = /** @type {[string[], ts.Type[]]} */ ([[], []]);
     for (const member of old.isUnion() ? old.types : [old]) {
+      const cases = role === 'result' ? this.#casesOf(member, members) : [];
+      for (const each of cases) unpaired.delete(each);
+      if (cases.length > 0) continue;
       const missing = (/** @type {ts.Type} */ twin) =>
         member.getProperties().filter(({ name }) => !twin.getProperty(name));
       const [best] = members
@@ -165,6 +168,28 @@ class Comparison {
     if (lost.length > 0) found.push(`${here} can no longer be ${lost.map(text).join(' or ')}`);
     if (gained.length > 0) found.push(`${here} can also be ${gained.map(text).join(' or ')}`);
     return found;
+  }
+
+  /**
+   * The members of a union into which an object has been split, by a field such as `kind`. Empty unless each member
+   * has all fields of the object, and each literal of a field is still in some member.
+   * @param {ts.Type} old
+   * @param {readonly ts.Type[]} members
+   */
+  #casesOf(old, members) {
+    if (!this.#isOurObject(old)) return [];
+    const cases = members.filter((member) => this.checker.isTypeAssignableTo(member, old));
+    const isKept = (/** @type {ts.Symbol} */ field) => {
+      const twins = cases.flatMap((each) => each.getProperty(field.name) ?? []);
+      const types = twins.map((twin) => this.checker.getTypeOfSymbol(twin));
+      const type = this.checker.getTypeOfSymbol(field);
+      const literals = (type.isUnion() ? type.types : [type]).filter((each) => each.isLiteral());
+      const isPossible = (/** @type {ts.Type} */ literal) =>
+        types.some((twin) => this.checker.isTypeAssignableTo(literal, twin));
+      return twins.length === cases.length && literals.every(isPossible);
+    };
+    const isSplit = cases.length > 1 && cases.every((each) => each.isIntersection());
+    return isSplit && old.getProperties().every(isKept) ? cases : [];
   }
 
   /**
