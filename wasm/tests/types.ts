@@ -1,4 +1,5 @@
 // What must compile with the package's types, and what must not. www/scripts/test/bindings.mjs checks both modules.
+import type { AnswerView, EventView, ExactAnswer, MarkView, OperationView, Session } from 'kvraft-wasm';
 import { Clerk, Durable, LabError, Server } from 'kvraft-wasm/server';
 import type { ClientRequest, Command, DurableState, Members, ServerEffect, ServerOptions } from 'kvraft-wasm/server';
 
@@ -73,3 +74,49 @@ export const restart = (options: ServerOptions, state?: DurableState) => [
   new Server({ ...options, durable: durable.binary_state() }),
   new Durable(state ?? durable.binary_state()),
 ];
+
+export const matched: number[] = server.state().followers.map((follower) => follower.match_index);
+// @ts-expect-error a misspelt role
+export const leads = server.state().role === 'leeder';
+
+declare const session: Session;
+session.advance(1000);
+
+export function events(): number {
+  // @ts-expect-error a misspelt kind
+  session.events().some(({ kind }) => kind === 'became-leeder');
+  // @ts-expect-error a misspelt kind
+  session.events_between(0, 9).some(({ kind }) => kind === 'became-leeder');
+  // @ts-expect-error a misspelt kind
+  session.marks().some(({ kind }) => kind === 'leeder');
+  // @ts-expect-error a misspelt verb
+  session.actions().some(({ verb }) => verb === 'crush');
+  for (const event of session.events(0, Infinity)) {
+    if (event.kind === 'became-leader') return event.server + event.term;
+    if (event.kind === 'tuned') return event.tuning.value ?? 0;
+    // @ts-expect-error this kind has no term
+    if (event.kind === 'healed') return event.term;
+  }
+  return 0;
+}
+
+export function texts(): string {
+  const { request, answer } = session.operation(1, 1) ?? {};
+  if (answer?.kind === 'value') return answer.value;
+  if (request?.verb === 'cas') return request.expected + request.value;
+  for (const call of session.client(1).history) if (call.answer?.kind === 'value') return call.answer.value;
+  const command = session.logs().servers[0]?.entries[0]?.command;
+  if (command?.verb === 'put') return command.value;
+  // @ts-expect-error this kind has no value
+  if (answer?.kind === 'ok') return answer.value;
+  return answer?.value ?? '';
+}
+
+// Programs for 0.1.5 extend the released interfaces, and make values of them.
+export interface Labelled extends AnswerView {
+  label: string;
+}
+export const widened = (answer: ExactAnswer): AnswerView => answer;
+export const answered = (call: OperationView, answer: AnswerView): OperationView => ({ ...call, answer });
+export const renamed = (kind: string): EventView[] => session.events(0, 9).map((event) => ({ ...event, kind }));
+export const marks: MarkView[] = [...session.marks(0), { tick: 0, event: 0, kind: 'my-own' }];

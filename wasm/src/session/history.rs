@@ -103,6 +103,7 @@ impl History {
     }
 
     /// The same as objects.
+    #[wasm_bindgen(unchecked_return_type = "ExactOperation[]")]
     pub fn operations(
         &self,
         from: &Number,

@@ -101,6 +101,7 @@ impl Session {
     /// The events that caused the message sent at tick `sent`, oldest first, then its arrival or
     /// loss, if the branch has been seen that far, and the immediate consequences. None if the past
     /// can no longer be reached.
+    #[wasm_bindgen(unchecked_return_type = "ExactEvent[] | undefined")]
     pub fn story(
         &self,
         message: &Number,

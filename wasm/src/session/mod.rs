@@ -15,6 +15,7 @@ pub(crate) mod options;
 mod reasons;
 pub mod time;
 pub mod trace;
+mod typescript;
 pub mod view;
 
 use crate::convert::{list, number, to_js};
@@ -170,6 +171,7 @@ impl Session {
 
     /// All logs from index `from` to `to`, limited to the entries that exist; with 0 and 0 the last
     /// 50.
+    #[wasm_bindgen(unchecked_return_type = "ExactLogs")]
     pub fn logs(&self, from: Option<Number>, to: Option<Number>) -> Result<Ts<LogsView>, JsValue> {
         let from = position_or_zero(from, "from")?;
         let to = position_or_zero(to, "to")?;
@@ -192,6 +194,7 @@ impl Session {
     }
 
     /// One client and its last calls.
+    #[wasm_bindgen(unchecked_return_type = "ExactClient")]
     pub fn client(&self, id: &Number) -> Result<Ts<ClientView>, JsValue> {
         let id = id.whole("id")?;
         let world = self.core.world();
@@ -211,6 +214,7 @@ impl Session {
     }
 
     /// The current request of a client, as typed data. `request` gives its text.
+    #[wasm_bindgen(unchecked_return_type = "ExactCommand | undefined")]
     pub fn command(&self, client: &Number) -> Result<Option<Ts<CommandView>>, JsValue> {
         let client = client.whole("client")?;
         let client = self.core.world().client(ClientId(client));
@@ -227,6 +231,7 @@ impl Session {
     }
 
     /// One call, as in `operations`. None if it has not started, or if `compact auto` has removed it.
+    #[wasm_bindgen(unchecked_return_type = "ExactOperation | undefined")]
     pub fn operation(
         &self,
         client: &Number,
@@ -244,12 +249,14 @@ impl Session {
 
     /// All calls of all clients from position `since` on, in the order in which they were made.
     /// `compact auto` removes old calls, which changes the positions.
+    #[wasm_bindgen(unchecked_return_type = "ExactOperation[]")]
     pub fn operations(&self, since: Option<Number>) -> Result<Vec<Ts<OperationView>>, JsValue> {
         let since = saturated(position_or_zero(since, "since")?);
         list(self.core.world().history().iter().skip(since).map(view::operation))
     }
 
     /// At most `limit` of the events that are kept, from position `since` on. By default all.
+    #[wasm_bindgen(unchecked_return_type = "ExactEvent[]")]
     pub fn events(
         &self,
         since: Option<Number>,
@@ -264,6 +271,7 @@ impl Session {
     /// The latest events from position `since` on, oldest first: at most `limit`, and none of
     /// `kinds`, which is a list of words with spaces between them. None if some events since then
     /// are no longer kept.
+    #[wasm_bindgen(unchecked_return_type = "ExactEvent[] | undefined")]
     pub fn latest_except(
         &self,
         kinds: &Text,
@@ -321,6 +329,7 @@ impl Session {
     }
 
     /// The actions so far, as typed data. `recording` gives their text.
+    #[wasm_bindgen(unchecked_return_type = "ExactAction[]")]
     pub fn actions(&self) -> Result<Vec<Ts<ActionView>>, JsValue> {
         list(self.core.recording().iter().map(|done| view::action(done.tick, &done.action)))
     }

@@ -38,6 +38,7 @@ pub struct DecisionView {
 impl Session {
     /// The decisions in the step that has the event at this position. With `is_correct`, those that
     /// servers without bugs would have made in the same state.
+    #[wasm_bindgen(unchecked_return_type = "ExactDecision[]")]
     pub fn decisions(
         &self,
         event: &Number,
@@ -50,6 +51,7 @@ impl Session {
 
     /// The decisions about one call, from its start to its return. Those in the future, at most
     /// about 200, are what happens unless somebody acts.
+    #[wasm_bindgen(unchecked_return_type = "ExactDecision[]")]
     pub fn stations(
         &self,
         client: &Number,

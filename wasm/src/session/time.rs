@@ -317,6 +317,7 @@ impl Session {
     }
 
     /// The notable moments of the branch, from position `since` on.
+    #[wasm_bindgen(unchecked_return_type = "ExactMark[]")]
     pub fn marks(&self, since: Option<Number>) -> Result<Vec<Ts<MarkView>>, JsValue> {
         let since = saturated(position_or_zero(since, "since")?);
         let branch = &self.core.branches()[self.core.current().0 as usize];
@@ -325,6 +326,7 @@ impl Session {
 
     /// The events of the branch from position `from` to `to`, `to` excluded, including those after
     /// the current moment.
+    #[wasm_bindgen(unchecked_return_type = "ExactEvent[]")]
     pub fn events_between(
         &self,
         from: &Number,

@@ -34,6 +34,8 @@ struct SimulatorCatalogue {
     reasons: &'static [&'static str],
     /// The kinds of events.
     events: Vec<&'static str>,
+    /// The verbs of the action language.
+    verbs: Vec<&'static str>,
     /// The id of each bug, and of the checker that reports it.
     bugs: Vec<(&'static str, Option<&'static str>)>,
     /// The code and the sentence of each rule that only exploring checks.
@@ -53,6 +55,7 @@ pub fn catalogue_of_simulator() -> Result<JsValue, JsValue> {
         words: words.iter().map(|word| word.code).collect(),
         reasons: Reason::SHAPES,
         events: event_kind::ALL.to_vec(),
+        verbs: console::VERBS.iter().map(|(verb, _)| *verb).collect(),
         bugs: BugId::ALL.iter().map(|bug| (bug.id(), bug.documented_judge())).collect(),
         rules: nemesis::rules(),
     };

@@ -115,6 +115,7 @@ impl HistoryFile {
     }
 
     /// The same as objects. The number of an operation is its line in the file.
+    #[wasm_bindgen(unchecked_return_type = "ExactOperation[]")]
     pub fn operations(
         &self,
         from: &Number,

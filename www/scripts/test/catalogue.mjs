@@ -24,7 +24,7 @@ export async function catalogue() {
 
 /**
  * What `wasm/src/tools/catalogue.rs` returns. It is internal, so the package has no type for it.
- * @returns {Promise<Record<'errors' | 'words' | 'events' | 'reasons', string[]> & Record<'bugs' | 'rules', [string, string][]>>}
+ * @returns {Promise<Record<'errors' | 'words' | 'events' | 'verbs' | 'reasons', string[]> & Record<'bugs' | 'rules', [string, string][]>>}
  */
 export async function simulatorCatalogue() {
   return (await loadTools()).catalogue_of_simulator();

@@ -13,6 +13,8 @@ import { RELEASED, releasedTree } from './released.mjs';
 
 /** The values of attributes. The declarations of the element say that names are added to them. */
 const OPEN = ['KvraftControls', 'KvraftLoading', 'KvraftTheme'];
+/** The unions of the bindings whose declarations say that a later release may add members. */
+const OPEN_IN_BINDINGS = ['EventKind', 'ExactEvent', 'ActionVerb', 'ExactMark'];
 /** The lists of custom-elements.json. */
 const LISTS = ['attributes', 'members', 'events', 'slots', 'cssParts', 'cssProperties'];
 /** The declarations of `kvraft-wasm` and `kvraft-wasm/server`: as they are built, and as they were released. */
@@ -55,7 +57,7 @@ export async function checkBindings() {
     // TypeScript reads only files with its own endings.
     const declared = join(old, `${name}.d.ts`);
     copyFileSync(stored, declared);
-    return breaks(declared, built).map((line) => `${name}: ${line}`);
+    return breaks(declared, built, OPEN_IN_BINDINGS).map((line) => `${name}: ${line}`);
   });
   return verdict([...found, ...gone(entries(old, 'wasm'), entries(root, 'wasm'))]);
 }
