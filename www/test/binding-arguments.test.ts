@@ -36,7 +36,7 @@ function methodsOf(owner: string) {
   }));
 }
 
-const WRONG: Record<string, readonly unknown[]> = { number: [Number.NaN, '1', {}, true], string: [1, {}] };
+const WRONG: Record<string, readonly unknown[]> = { number: [Number.NaN, 'one', '', {}, true], string: [1, {}] };
 
 test.each<[string, (session: Session) => object | undefined]>([
   ['Session', (session) => session],
@@ -62,6 +62,12 @@ test.each<[string, (session: Session) => object | undefined]>([
     }
   }
   expect([session.now(), session.hash()]).toEqual(before);
+});
+
+test('a number may be a string, as a form gives it', () => {
+  const session = afterPut();
+  call(session, 'seek', '500');
+  expect([session.now(), call(session, 'inspect', '2')]).toEqual([500, session.inspect(2)]);
 });
 
 test('a duration, a limit or an id is never negative', () => {

@@ -31,15 +31,21 @@ extern "C" {
 
 /// Each reader takes the name of the argument, for its error.
 impl Number {
+    /// A string such as the `value` of a slider counts as its number, as in earlier releases.
+    fn value(&self) -> Option<f64> {
+        let is_text = || self.is_string() && self.is_truthy();
+        self.as_f64().or_else(|| is_text().then(|| self.unchecked_into_f64()))
+    }
+
     /// Any number but `NaN`.
     pub(crate) fn signed(&self, name: &str) -> Result<f64, JsValue> {
-        let number = self.as_f64().filter(|number| !number.is_nan());
+        let number = self.value().filter(|number| !number.is_nan());
         number.ok_or_else(|| refused(name, NUMBER))
     }
 
     /// A number that is 0 or more, with its fraction.
     pub(crate) fn real(&self, name: &str) -> Result<f64, JsValue> {
-        let number = self.as_f64().filter(|number| 0.0 <= *number);
+        let number = self.value().filter(|number| 0.0 <= *number);
         number.ok_or_else(|| refused(name, AMOUNT))
     }
 
@@ -70,7 +76,7 @@ impl Number {
     /// A whole number of 32 bits, such as the id of a server, a client or a branch.
     #[inline(never)]
     pub(crate) fn whole(&self, name: &str) -> Result<u32, JsValue> {
-        whole(self).ok_or_else(|| refused(name, WHOLE))
+        self.value().and_then(whole).ok_or_else(|| refused(name, WHOLE))
     }
 
     /// The same as `amount`, for a limit of 32 bits.

@@ -57,7 +57,7 @@ pub fn read(options: &JsValue) -> Result<SessionOptions, LabError> {
         let facts = vec![("found", Fact::Name(strange)), ("known", Fact::names(&NAMES))];
         return Err(unreadable(STRANGE, facts));
     }
-    let whole = |name| field(options, name, WHOLE, whole);
+    let whole = |name| field(options, name, WHOLE, |value| whole(value.as_f64()?));
     Ok(SessionOptions {
         servers: whole("servers")?,
         clients: whole("clients")?,
@@ -93,8 +93,8 @@ pub(super) fn expecting(role: &'static str, name: &str, expected: &'static Word)
     facts
 }
 
-pub(super) fn whole(value: &JsValue) -> Option<u32> {
-    let number = value.as_f64().filter(|number| number.fract() == 0.0 && 0.0 <= *number)?;
+pub(super) fn whole(number: f64) -> Option<u32> {
+    let number = Some(number).filter(|number| number.fract() == 0.0 && 0.0 <= *number)?;
     u32::try_from(from_number(number)).ok()
 }
 

@@ -113,7 +113,8 @@ export type ActionVerb =
     | "isolate" | "partition" | "bridge" | "oneway" | "cut" | "mend" | "heal" | "calm" | "delay"
     | "loss" | "duplicate" | "late" | "reorder" | "order" | "bandwidth" | "disk" | "lie"
     | "disorder" | "full" | "clock" | "deliver" | "drop" | "copy" | "hold" | "release"
-    | "detach" | "attach" | "work" | "rest" | "patience" | "retry" | "again";
+    | "detach" | "attach" | "work" | "rest" | "patience" | "retry" | "again" | "request"
+    | "sessions";
 
 /** An action with one of the known verbs. */
 export type ExactAction = ActionView & { verb: ActionVerb; command?: ExactCommand };
