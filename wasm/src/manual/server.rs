@@ -21,7 +21,8 @@ use wasm_bindgen::prelude::*;
 ///
 /// Call an input, then `take_effects()`, and carry out the effects in order. Make each write
 /// durable and then call `persisted(id)`. Send a message once write `after` is durable, by passing
-/// its envelope to `receive` of another server.
+/// its envelope to `receive` of another server. If messages leave in order, finish the writes before
+/// a snapshot without waiting for the snapshot.
 ///
 /// A wrong argument throws a `LabError` that names it, and changes nothing.
 #[wasm_bindgen]

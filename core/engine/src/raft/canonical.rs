@@ -65,6 +65,10 @@ impl<C: Clone + Canonical> Server<C> {
             index.write(out);
         });
         self.durable_index.write(out);
+        out.list(&self.held, |out, (after, envelope)| {
+            out.number(since(*after));
+            envelope.write(out);
+        });
     }
 
     fn write_role(&self, out: &mut Writer<'_>) {

@@ -5,7 +5,7 @@ use super::effects::{Effect, Sink, Write, WriteId};
 use super::log::Snapshot;
 use super::message::{Envelope, Message};
 use super::role::Role;
-use super::server::{Server, SnapshotWrite, Unsaved};
+use super::server::{Server, Unsaved};
 use super::switches;
 use crate::types::{LogIndex, NodeId};
 use std::sync::Arc;
@@ -24,7 +24,9 @@ impl<C: Clone> Server<C> {
             self.writing.pop_front();
             self.durable_index = self.durable_index.max(index);
         }
-        self.snapshot_write.take_if(|write| write.id <= id);
+        if self.snapshot_write.is_some() {
+            self.advance_snapshot_write(id, effects);
+        }
         if id >= self.last_hard_state_write {
             self.count_own_vote(effects);
         }
@@ -81,46 +83,20 @@ impl<C: Clone> Server<C> {
         self.send_after(self.last_hard_state_write, to, message, effects);
     }
 
-    /// A follower's responses wait for all its writes, and a snapshot may take longer than an
-    /// election timeout. The leader would hear no majority, and step down. So a follower that writes
-    /// a snapshot for long also sends a response that acknowledges no entry, and need not wait.
-    #[cold]
-    pub(super) fn respond_during_snapshot_write(
-        &mut self,
-        leader: NodeId,
-        round: u64,
-        effects: &mut impl Sink<C>,
-    ) {
-        let (Some(write), Some(snapshot)) = (self.snapshot_write, self.snapshot.clone()) else {
-            return;
-        };
-        let silence_at_next_heartbeat =
-            (self.uptime - write.since).saturating_add(self.config.heartbeat_interval);
-        if silence_at_next_heartbeat < self.config.election_timeout_min / 2 {
-            return;
-        }
-        self.save_hard_state(effects);
-        let (after, next_offset) = (self.last_hard_state_write, snapshot.data.len() as u64);
-        // The leader learns that all bytes have arrived. Otherwise it would send the last chunk
-        // again, or a newer snapshot.
-        if write.is_installed && next_offset > 0 {
-            let received = Message::InstallSnapshotResponse { last: snapshot.last, next_offset };
-            self.send_after(after, leader, received, effects);
-        }
-        let heard = Message::AppendEntriesResponse { outcome: Ok(LogIndex::ZERO), round };
-        self.send_after(after, leader, heard, effects);
-    }
-
     #[inline]
-    fn send_after(
+    pub(super) fn send_after(
         &mut self,
         after: WriteId,
         to: NodeId,
         message: Message<C>,
         effects: &mut impl Sink<C>,
     ) {
-        let envelope = Envelope { from: self.id, to, term: self.current_term, message };
-        effects.push(Effect::Send { after, envelope });
+        let (from, term) = (self.id, self.current_term);
+        if self.snapshot_write.is_some() {
+            self.send_during_snapshot_write(after, Envelope { from, to, term, message }, effects);
+        } else {
+            effects.push(Effect::Send { after, envelope: Envelope { from, to, term, message } });
+        }
     }
 
     /// Writes all unsaved changes. Usually there are none, and this runs for every message.
@@ -141,9 +117,7 @@ impl<C: Clone> Server<C> {
             // of their own.
             let (index, write) = (snapshot.last.index, Write::Snapshot(snapshot.clone()));
             self.persist_log(index, write, effects);
-            let since = self.snapshot_write.map_or(self.uptime, |earlier| earlier.since);
-            self.snapshot_write =
-                Some(SnapshotWrite { id: self.last_write, since, is_installed: false });
+            self.begin_snapshot_write();
         }
         if let Some(first) = self.unsaved.log_from.take() {
             let entries = if self.is_leader() {
@@ -156,7 +130,7 @@ impl<C: Clone> Server<C> {
     }
 
     #[inline]
-    fn save_hard_state(&mut self, effects: &mut impl Sink<C>) {
+    pub(super) fn save_hard_state(&mut self, effects: &mut impl Sink<C>) {
         if std::mem::take(&mut self.unsaved.hard_state) {
             let write =
                 Write::HardState { current_term: self.current_term, voted_for: self.voted_for };

@@ -60,7 +60,8 @@ pub enum Input<C> {
         /// The server that is to become leader.
         to: NodeId,
     },
-    /// The write with this number and all writes before it are durable.
+    /// The write with this number and all writes before it are durable. Messages that have waited
+    /// for a snapshot are emitted only now.
     Persisted(WriteId),
 }
 
@@ -114,7 +115,9 @@ pub enum Effect<C> {
         /// The write.
         write: Write<C>,
     },
-    /// Send this message, but not before write `after` is durable.
+    /// Send this message, but not before write `after` is durable. Later messages may wait behind
+    /// it, or pass it. If they wait, finish the writes before a snapshot without waiting for the
+    /// snapshot, which may take longer than an election timeout.
     Send {
         /// The write it relies on; 0 if none.
         after: WriteId,

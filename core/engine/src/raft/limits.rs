@@ -33,6 +33,10 @@ pub struct Limits {
     /// costs little more than an empty heartbeat.
     #[doc(hidden)]
     pub small_chunk: usize,
+    /// Whether the driver lets a later message pass one that waits for its write. Then the server
+    /// keeps no message back, so each response is in the step of its request. By default false.
+    #[doc(hidden)]
+    pub driver_reorders: bool,
     /// By default the latest.
     #[doc(hidden)]
     pub revision: Revision,
@@ -45,6 +49,7 @@ impl Default for Limits {
             lag_entries: 0,
             kept_bytes: 64 << 20,
             small_chunk: 256,
+            driver_reorders: false,
             revision: Revision::default(),
         }
     }

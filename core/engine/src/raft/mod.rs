@@ -62,6 +62,15 @@
 //! [`Input::Persisted`] (diss. §10.2.1). A disk that takes no time may report a write immediately
 //! ([`Sink::persist`]).
 //!
+//! A snapshot may take longer to write than an election timeout. Meanwhile a follower keeps its
+//! leader by responses that acknowledge no entry. Those responses end when its disk has reported no
+//! write for ten times `election_timeout_max`. With [`Config::check_quorum`], a leader whose majority
+//! needs that follower then steps down within twice `election_timeout_min`.
+//!
+//! A driver may send all messages in order, because the server itself keeps back those that wait for
+//! a snapshot, until [`Input::Persisted`]. Such a driver must finish the writes before a snapshot
+//! without waiting for the snapshot. Otherwise their messages hold up the later ones.
+//!
 //! # Figure 2 in our names
 //!
 //! | paper | here |
@@ -125,7 +134,7 @@
 //! subject: `receive` (what each message means), `election`, `replication`, `sending` (batches of
 //! entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids` (of requests,
 //! across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted entries for
-//! followers) and `durability`.
+//! followers), `durability` and `slow_write` (of a snapshot).
 
 pub mod log;
 
@@ -188,6 +197,8 @@ mod chunks;
 mod kept;
 
 mod durability;
+
+mod slow_write;
 
 mod operations;
 

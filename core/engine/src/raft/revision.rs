@@ -8,7 +8,11 @@
 pub enum Revision {
     /// The behaviour of release 0.1.5.
     R1,
-    /// The behaviour from release 0.1.6 on.
+    /// The behaviour from release 0.1.6 on:
+    ///
+    /// - A follower whose disk hangs in a snapshot stops responding (`slow_write.rs`).
+    /// - A server keeps back the messages that wait for a snapshot (`slow_write.rs`).
+    /// - A change of members waits for a new server whose snapshot advances (`change.rs`).
     #[default]
     R2,
 }

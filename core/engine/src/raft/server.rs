@@ -7,6 +7,7 @@ use super::effects::{Effect, Event, Input, NotLeader, Sink, Write, WriteId};
 use super::limits::{Limits, SizeOf};
 use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
+use super::message::Envelope;
 use super::role::{Forwarded, Leader, Role};
 use super::switches;
 use crate::reason::Reason;
@@ -141,6 +142,9 @@ pub struct Server<C> {
     pub(super) writing: VecDeque<(WriteId, LogIndex)>,
     /// The snapshots that the disk is writing; none if all are durable.
     pub(super) snapshot_write: Option<SnapshotWrite>,
+    /// The messages that wait for those snapshots, oldest first, each with the write it relies on.
+    /// Empty if all snapshots are durable.
+    pub(super) held: VecDeque<(WriteId, Envelope<C>)>,
     /// The last index that would survive a crash. Decreases only when entries are removed.
     pub(super) durable_index: LogIndex,
 }
@@ -154,13 +158,18 @@ pub(super) struct Unsaved {
     pub(super) log_from: Option<LogIndex>,
 }
 
-/// The unfinished writes of snapshots.
+/// The unfinished writes of snapshots, see `slow_write.rs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct SnapshotWrite {
-    /// The last of them.
-    pub(super) id: WriteId,
+    /// The first and the last of them.
+    pub(super) first: WriteId,
+    pub(super) last: WriteId,
+    /// The furthest write that the disk has reported meanwhile; 0 if none. Below `last`.
+    pub(super) reported: WriteId,
     /// The uptime at which the first of them began.
     pub(super) since: u64,
+    /// The uptime at which `reported` last increased. Never below `since`.
+    pub(super) progressed: u64,
     /// Whether the last one is the leader's snapshot, and not this server's own.
     pub(super) is_installed: bool,
 }
@@ -234,6 +243,7 @@ impl<C: Clone> Server<C> {
             saved_at_once: None,
             writing: VecDeque::new(),
             snapshot_write: None,
+            held: VecDeque::new(),
         };
         server.restart_election_timer();
         if server.config.leader_stickiness && server.current_term > Term(0) {

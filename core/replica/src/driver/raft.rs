@@ -33,6 +33,8 @@ pub fn start_raft<S: Service>(
     let founders = Membership::new(ids(&identity.founders));
     let mut limits = Limits::default();
     (limits.message_bytes, limits.lag_entries) = (Some(ENTRIES_BYTES), usize::MAX);
+    // Watchers look for a response in the step of its request.
+    limits.driver_reorders = true;
     let raft = Server::new(options.id, founders, config, host.bugs(), durable, Rng::new(seed));
     // The server cannot count its starts itself, because its folder may be damaged or an old copy.
     Ok(raft.with_limits(limits, Logged::size).with_start_id(seed))
