@@ -6,6 +6,7 @@ use super::effects::{Change, ChangeRefused, Effect, Event, Sink};
 use super::log::Payload;
 use super::membership::Membership;
 use super::progress::Progress;
+use super::revision::Revision;
 use super::role::{Leader, PendingChange, Role};
 use super::rules;
 use super::server::Server;
@@ -40,7 +41,7 @@ impl<C: Clone> Server<C> {
         let round_target = self.log.last_index();
         if let Role::Leader(leader) = &mut self.role {
             leader.pending_change =
-                Some(PendingChange { target, round_target, round_age: 0, rounds: 0 });
+                Some(PendingChange { target, round_target, round_age: 0, idle: 0, rounds: 0 });
         }
         match next {
             Some(learning) => self.enter_membership(learning, effects),
@@ -76,13 +77,32 @@ impl<C: Clone> Server<C> {
     pub(super) fn tick_pending_change(&mut self, elapsed: u64, effects: &mut impl Sink<C>) {
         if let Role::Leader(Leader { pending_change: Some(pending_change), .. }) = &mut self.role {
             pending_change.round_age = pending_change.round_age.saturating_add(elapsed);
-            if pending_change.round_age > self.change_patience() {
+            pending_change.idle = pending_change.idle.saturating_add(elapsed);
+            if pending_change.idle > self.change_patience() {
                 self.abandon_pending_change(effects);
             }
         }
     }
 
-    /// Maximum ticks for one round of catching up.
+    /// A follower that has asked for the chunk at offset `from` now asks for the one at `to`. A
+    /// change waits for a new server whose snapshot advances, unless it begins again too often.
+    pub(super) fn note_chunk_for_change(&mut self, follower: NodeId, from: u64, to: u64) {
+        let is_voter = self.membership().is_voter(follower);
+        let Role::Leader(Leader { pending_change: Some(change), .. }) = &mut self.role else {
+            return;
+        };
+        let is_new = !is_voter && change.target.is_voter(follower);
+        if !is_new || self.limits.revision < Revision::R2 || change.rounds >= ROUNDS_MAX {
+            return;
+        }
+        if to == 0 {
+            change.rounds += 1;
+        } else if to > from {
+            change.idle = 0;
+        }
+    }
+
+    /// Maximum ticks for one round of catching up, counted from the last acknowledged chunk.
     pub(super) fn change_patience(&self) -> u64 {
         self.config.election_timeout_max.saturating_mul(ROUNDS_MAX.into())
     }
@@ -127,6 +147,7 @@ impl<C: Clone> Server<C> {
         if learns && pending_change.round_age > self.config.election_timeout_min {
             pending_change.rounds += 1;
             (pending_change.round_target, pending_change.round_age) = (self.log.last_index(), 0);
+            pending_change.idle = 0;
             if pending_change.rounds >= ROUNDS_MAX {
                 return self.abandon_pending_change(effects);
             }

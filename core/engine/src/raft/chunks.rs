@@ -95,10 +95,11 @@ impl<C: Clone> Server<C> {
                     catch_up.needless_copies = catch_up.needless_copies.saturating_add(1);
                     catch_up.is_congested |= catch_up.needless_copies >= COPIES_MAX;
                 } else {
-                    *offset = next_offset;
+                    let earlier = std::mem::replace(offset, next_offset);
                     effects.reason(|| Reason::ChunkWanted { bytes: Count(next_offset) });
                     // A follower that starts again may as well receive the latest snapshot.
                     (catch_up.is_receiving, catch_up.needless_copies) = (next_offset > 0, 0);
+                    self.note_chunk_for_change(follower, earlier, next_offset);
                     self.send_to(follower, effects);
                 }
             }

@@ -21,7 +21,7 @@ impl<C: Clone> Server<C> {
         let change = leader.pending_change.as_ref();
         is_before(leader.counted, self.config.election_timeout_min)
             && leader.transfer.is_none()
-            && change.is_none_or(|change| is_before(change.round_age, self.change_patience()))
+            && change.is_none_or(|change| is_before(change.idle, self.change_patience()))
     }
 
     /// Does what a tick of `elapsed` does, if that is quiet. Otherwise does nothing and returns
@@ -42,7 +42,8 @@ impl<C: Clone> Server<C> {
             leader.age = leader.age.saturating_add(elapsed);
             leader.counted += elapsed;
             if let Some(change) = &mut leader.pending_change {
-                change.round_age += elapsed;
+                change.round_age = change.round_age.saturating_add(elapsed);
+                change.idle += elapsed;
             }
         }
         true

@@ -114,6 +114,10 @@ pub(super) struct PendingChange {
     pub(super) round_target: LogIndex,
     /// Ticks since the current round of catching up began.
     pub(super) round_age: u64,
+    /// Ticks since that round began, or since a new server acknowledged a chunk. Never above
+    /// `round_age`.
+    pub(super) idle: u64,
+    /// The rounds that were too slow, and the snapshots that a new server began again.
     pub(super) rounds: u32,
 }
 
