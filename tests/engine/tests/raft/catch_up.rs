@@ -280,3 +280,29 @@ fn a_server_without_a_vote_forgets_a_leader_that_it_no_longer_hears() {
     hand.step(Input::Tick { elapsed: 151 });
     assert_eq!(hand.server().leader(), None);
 }
+
+#[test]
+fn only_the_first_revision_keeps_a_leader_for_a_follower_whose_disk_hangs() {
+    for (option, stays) in [("revision 1", true), ("revision 2", false)] {
+        let mut session = cluster(1, &[option]);
+        play(&mut session, &["crash 3", "disk 60000 60000 on 2", "compact 2", "put x 1"], 2900);
+        assert!(node(&session, 1).raft().is_leader(), "{option}");
+        play(&mut session, &[], 400);
+        assert_eq!(node(&session, 1).raft().is_leader(), stays, "{option}");
+    }
+}
+
+#[test]
+fn only_the_first_revision_abandons_a_new_server_whose_snapshot_advances() {
+    for (revision, is_added) in [(1, false), (2, true)] {
+        let link = Link { delay_min: 10, delay_max: 10, ..Link::default() };
+        let raft = Config { chunk_max: 10, ..Config::default() };
+        let setup = Setup { servers: 2, members: Some(1), link, raft, ..Setup::default() };
+        let mut session = Session::new(setup);
+        play(&mut session, &["crash 1", &format!("option 1 revision {revision}"), "restart 1"], 0);
+        play(&mut session, &["timeout 1", &format!("put x {}", "v".repeat(2500))], 500);
+        play(&mut session, &["compact 1", "members 1 2"], 8000);
+        assert_eq!(node(&session, 2).server().store().len(), 1);
+        assert_eq!(node(&session, 1).raft().membership().is_voter(NodeId(2)), is_added);
+    }
+}

@@ -13,5 +13,6 @@ mod reads;
 mod rejoin;
 mod restarts;
 mod rounds;
+mod slow_snapshots;
 mod snapshots;
 mod transfer;
