@@ -2,6 +2,9 @@
 //!
 //! A reason is reported at the line that decides, so it is also true with a teaching bug. Reasons
 //! are no effects: they are built only for a sink that asks, and no trace hash includes them.
+//!
+//! A reason and its sentence claim only what that line has checked. The simulator's test
+//! `session::claims` compares each kind with the state.
 
 use crate::types::{LogIndex, NodeId, Term};
 
@@ -150,4 +153,20 @@ reasons! {
     "lost-at-cut" LostAtCut,
     "lost-when-down" LostWhenDown,
     "index-reused" IndexReused { index: LogIndex, term: Term, own: Term },
+
+    // Joint consensus, in place of the reasons with one count: `old` of the `old_voters` have voted or
+    // have the entry, and `new` of the `new_voters`. A server may be among both.
+    "pre-vote-counted-jointly" PreVoteCountedJointly {
+        old: Count, old_voters: Count, new: Count, new_voters: Count
+    },
+    "vote-counted-jointly" VoteCountedJointly {
+        old: Count, old_voters: Count, new: Count, new_voters: Count
+    },
+    "no-joint-majority" NoJointMajority {
+        index: LogIndex, old: Count, old_voters: Count, new: Count, new_voters: Count
+    },
+    "committed-jointly" CommittedJointly {
+        first: LogIndex, index: LogIndex,
+        old: Count, old_voters: Count, new: Count, new_voters: Count
+    },
 }

@@ -146,7 +146,7 @@ impl<C: Clone> Server<C> {
             Role::PreCandidate { round, votes } if *round == answers => {
                 if granted && !votes.contains(&voter) {
                     votes.push(voter);
-                    effects.reason(|| Reason::PreVoteCounted { votes: votes.len().into() });
+                    effects.reason(|| self.why_counted());
                     self.stand_if_winning(effects);
                 } else {
                     effects
@@ -236,10 +236,7 @@ impl<C: Clone> Server<C> {
         match refusal {
             None => {
                 self.vote_for(candidate);
-                effects.reason(|| {
-                    let (EntryId { index, term }, own) = (last, self.log.last());
-                    Reason::VoteGranted { index, term, last: own.index, own: own.term }
-                });
+                effects.reason(|| self.why_vote(last));
                 effects.event(Event::VoteGranted { candidate, term });
             }
             Some(reason) => effects.event(Event::VoteRefused { candidate, term, reason }),
@@ -280,7 +277,7 @@ impl<C: Clone> Server<C> {
         };
         if granted && rules::is_another_vote(self.bugs, votes, voter) {
             votes.push(voter);
-            effects.reason(|| Reason::VoteCounted { votes: votes.len().into() });
+            effects.reason(|| self.why_counted());
             self.become_leader_if_elected(effects);
         } else {
             effects.reason(|| if granted { Reason::VoteRepeated } else { Reason::VoteDenied });

@@ -134,7 +134,8 @@
 //! subject: `receive` (what each message means), `election`, `replication`, `sending` (batches of
 //! entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids` (of requests,
 //! across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted entries for
-//! followers), `durability` and `slow_write` (of a snapshot).
+//! followers), `durability` and `slow_write` (of a snapshot). `reasons` collects the values that
+//! explain a decision.
 
 pub mod log;
 
@@ -187,6 +188,8 @@ mod change;
 mod reads;
 
 mod ids;
+
+mod reasons;
 
 mod event_reason;
 

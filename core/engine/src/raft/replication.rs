@@ -9,7 +9,7 @@ use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
 use super::switches;
-use crate::reason::{Count, Reason};
+use crate::reason::Reason;
 use crate::types::{EntryId, LogIndex, NodeId};
 
 /// AppendEntries RPC, receiver implementation. Rule 1 is in `receive.rs`.
@@ -296,47 +296,22 @@ impl<C: Clone> Server<C> {
     /// (Figure 2, Leaders). This server's own log counts only as far as it is durable.
     pub(super) fn advance_commit_index(&mut self, effects: &mut impl Sink<C>) {
         let Role::Leader(leader) = &self.role else { return };
-        let last = self.log.last_index();
-        let membership = switches::counted_members(self.bugs, self.membership(), self.id);
-        // Most responses do not complete a majority, and the one that does often completes it for
-        // the whole log. Neither case needs a sort.
-        if !membership.has_majority_beyond(self.commit_index, self.reached(leader)) {
-            if self.commit_index < last {
-                effects.reason(|| {
-                    let index = self.commit_index.next();
-                    let (copies, voters) = self.copies_of(index, leader);
-                    Reason::NoMajority { index, copies, voters }
-                });
+        let Some(index) = self.new_majority_index(leader) else {
+            if self.commit_index < self.log.last_index() {
+                effects.reason(|| self.why_no_majority(leader));
             }
             return;
+        };
+        let counts = |term| rules::commits_by_counting(self.bugs, term, self.current_term);
+        if !self.log.term_at(index).is_some_and(counts) {
+            return effects.reason(|| Reason::OldEntry { index, own: self.current_term });
         }
-        let is_next = last == self.commit_index.next();
-        let index =
-            if is_next || membership.has_majority_beyond(last.previous(), self.reached(leader)) {
-                last
-            } else {
-                rules::majority_index(self.bugs, &membership, self.reached(leader))
-            };
-        let counts = self
-            .log
-            .term_at(index)
-            .is_some_and(|term| rules::commits_by_counting(self.bugs, term, self.current_term));
-        effects.reason(|| {
-            let (first, (copies, voters)) =
-                (self.commit_index.next(), self.copies_of(index, leader));
-            if counts {
-                Reason::Committed { first, index, copies, voters }
-            } else {
-                Reason::OldEntry { index, own: self.current_term }
-            }
-        });
-        if counts {
-            self.commit_up_to(index, effects);
-            self.membership_committed(effects);
-            self.serve_reads(effects);
-            if self.config.commit_notice {
-                self.replicate(effects);
-            }
+        effects.reason(|| self.why_committed(index, leader));
+        self.commit_up_to(index, effects);
+        self.membership_committed(effects);
+        self.serve_reads(effects);
+        if self.config.commit_notice {
+            self.replicate(effects);
         }
     }
 }
@@ -356,24 +331,22 @@ impl<C: Clone> Server<C> {
         Mismatch { prev_index: prev.index, conflict }
     }
 
-    fn why_mismatch(&self, EntryId { index, term }: EntryId) -> Reason {
-        match self.log.term_at(index) {
-            Some(own) => Reason::PrevDiffers { index, term, own },
-            None => Reason::PrevMissing { index, last: self.log.last_index() },
+    /// The highest index that a majority holds; none unless that is above the commit index.
+    #[expect(clippy::inline_always, reason = "it has one caller, which runs for most responses")]
+    #[inline(always)]
+    fn new_majority_index(&self, leader: &Leader) -> Option<LogIndex> {
+        let last = self.log.last_index();
+        let membership = switches::counted_members(self.bugs, self.membership(), self.id);
+        // Most responses do not complete a majority, and the one that does often completes it for
+        // the whole log. Neither case needs a sort.
+        if !membership.has_majority_beyond(self.commit_index, self.reached(leader)) {
+            return None;
         }
-    }
-
-    /// The number of voters that the leader counts as holders of an entry, and that of all voters.
-    #[cold]
-    fn copies_of(&self, index: LogIndex, leader: &Leader) -> (Count, Count) {
-        let (mut reached, mut copies, mut voters) = (self.reached(leader), 0, 0);
-        for server in self.membership().members() {
-            if self.membership().is_voter(server) {
-                copies += u64::from(index <= reached(server));
-                voters += 1;
-            }
+        let is_next = last == self.commit_index.next();
+        if is_next || membership.has_majority_beyond(last.previous(), self.reached(leader)) {
+            return Some(last);
         }
-        (Count(copies), Count(voters))
+        Some(rules::majority_index(self.bugs, &membership, self.reached(leader)))
     }
 
     /// Removes all entries from `from` on, if there are any.
@@ -413,7 +386,7 @@ impl<C: Clone> Server<C> {
 
     /// Returns how far the log of each server is known to be durable and equal to this leader's.
     /// Fastest if servers are asked for in ascending order.
-    fn reached(&self, leader: &Leader) -> impl FnMut(NodeId) -> LogIndex {
+    pub(super) fn reached(&self, leader: &Leader) -> impl FnMut(NodeId) -> LogIndex {
         let mut progress_of = leader.progress_in_turn();
         move |server| {
             if server == self.id {

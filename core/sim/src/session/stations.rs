@@ -124,7 +124,9 @@ impl Call {
                 one.is_durable = true;
                 node.disk().holds(one.id)
             }
-            Reason::Committed { first, index, .. } | Reason::LearnsCommit { first, index, .. } => {
+            Reason::Committed { first, index, .. }
+            | Reason::CommittedJointly { first, index, .. }
+            | Reason::LearnsCommit { first, index, .. } => {
                 // A snapshot may have taken the entry in the same step.
                 let holds = |id: EntryId| {
                     node.raft().log().term_at(id.index).is_none_or(|term| term == id.term)

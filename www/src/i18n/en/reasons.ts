@@ -22,7 +22,8 @@ export const reasons = {
   stranger: '{s} ignores the message from {p}.',
   'stranger.why': '{p} is not in {s}’s configuration, so its response does not count (§6).',
   'rival-leader': '{s} ignores another leader of its term.',
-  'rival-leader.why': '{s} and {p} both lead this term. That violates Election Safety (Figure 3).',
+  'rival-leader.why':
+    '{s} leads this term, and {p} has sent a message as its leader, too. That violates Election Safety (Figure 3).',
   stopped: '{s} has stopped.',
   'stopped.why': '{s} cannot read a snapshot or an entry, so it handles no more messages.',
   'timer-expired': '{s}’s election timer expires.',
@@ -35,7 +36,8 @@ export const reasons = {
   'pre-vote-granted.why':
     '{s} hears no leader, and {p}’s log is at least as up to date as its own (dissertation §9.6).',
   'pre-vote-counted': '{s} counts the pre-vote of {p}.',
-  'pre-vote-counted.why': '{s} has {votes} pre-votes. It needs a majority to start an election (dissertation §9.6).',
+  'pre-vote-counted.why':
+    '{s} has {votes, plural, one {{votes} pre-vote} other {{votes} pre-votes}}. It needs a majority to start an election (dissertation §9.6).',
   'election-started': '{s} starts an election.',
   'election-started.why': '{s} moves to term {term}, votes for itself, and sends RequestVote (§5.2).',
   'vote-granted': '{s} votes for {p}.',
@@ -51,7 +53,7 @@ export const reasons = {
     '{s} has restarted in term {term}, and may have voted before. It has only one vote in a term (§5.2).',
   'protects-leader': '{s} does not support {p}.',
   'protects-leader.why':
-    'Less than an election timeout ago, {s} knew of a leader or restarted. It protects that leader (§6).',
+    '{s} is the leader, or it heard a leader or restarted less than an election timeout ago. So it supports no candidate now (§6).',
   'no-vote': '{s} ignores the request from {p}.',
   'no-vote.why': '{s} has no vote in its configuration (dissertation §4.2.1).',
   'vote-counted': '{s} counts the vote of {p}.',
@@ -69,11 +71,12 @@ export const reasons = {
   'stepped-down': '{s} steps down.',
   'stepped-down.why': '{s} is now a follower in term {term} (Figure 4).',
   'quorum-lost': '{s} has lost its majority.',
-  'quorum-lost.why': 'No majority has responded to {s} for an election timeout (CheckQuorum, dissertation §6.2).',
+  'quorum-lost.why': 'Too few voters have responded to {s} for an election timeout (CheckQuorum, dissertation §6.2).',
   heartbeats: '{s} sends heartbeats.',
   'heartbeats.why': '{s} sends AppendEntries at regular intervals, so that no follower starts an election (§5.2).',
   heartbeat: '{s} accepts a heartbeat from {p}.',
-  'heartbeat.why': 'The logs match up to index {index}. {s} restarts its election timer (§5.2).',
+  'heartbeat.why':
+    '{s} finds no conflict with prevLogTerm at index {index}, and compares no other entry. It restarts its election timer (Figure 2, rule 2).',
   'prev-missing': '{s} refuses: it has no entry {index}.',
   'prev-missing.why': '{s}’s log ends at index {last}, so it cannot match {p}’s prevLogIndex (Figure 2, rule 2).',
   'prev-differs': '{s} refuses: its entry {index} has term {own}.',
@@ -82,12 +85,14 @@ export const reasons = {
   'truncated.why':
     'At index {first}, the leader has an entry of another term. {s} removes all entries from there on (Figure 2, rule 3).',
   appended: '{s} appends {entries}.',
-  'appended.why': '{s}’s log matches {p}’s before index {first} (Figure 2, rule 4).',
+  'appended.why':
+    '{s} finds no conflict with prevLogTerm at prevLogIndex, and compares no earlier entry. It appends what it lacks (Figure 2, rules 2 and 4).',
   'already-has': '{s} leaves its log as it is.',
-  'already-has.why': '{s} already has the entries from {p}, up to index {index} (Figure 2, rule 4).',
+  'already-has.why':
+    'Each entry from {p}, up to index {index}, has the same term in {s}’s log, or its index is in {s}’s snapshot (Figure 2, rule 4).',
   'learns-commit': '{s} raises commitIndex to {index}.',
   'learns-commit.why':
-    '{p} has committed up to index {commit}. {s} follows as far as this AppendEntries has checked its log (Figure 2, rule 5).',
+    '{p} has sent leaderCommit {commit}. {s} follows at most to the last index of this AppendEntries (Figure 2, rule 5).',
   matched: '{p} has confirmed entry {index}.',
   'matched.why': '{s} sets {p}’s matchIndex to {index} (Figure 2, leaders).',
   'nothing-new': '{s} keeps {p}’s matchIndex at {known}.',
@@ -97,12 +102,26 @@ export const reasons = {
   'backs-up': '{s} sets {p}’s nextIndex to {index}.',
   'backs-up.why': '{p}’s log is not known to match, so {s} tries again from there (§5.3).',
   'no-majority': '{s} does not commit entry {index} yet.',
-  'no-majority.why': '{s} knows of the entry on {copies} of {voters} disks, and waits for more (§5.3).',
+  'no-majority.why':
+    '{s} has the confirmation of {copies} of {voters} voters. That is no majority, so {s} waits (§5.3).',
   'old-entry': '{s} does not commit entry {index} yet.',
-  'old-entry.why': 'A majority has the entry, but {s} counts copies only for entries of its own term {own} (§5.4.2).',
+  'old-entry.why':
+    'A majority has confirmed the entry, but {s} counts copies only for entries of its own term {own} (§5.4.2).',
   committed: '{s} commits {entries}.',
   'committed.why':
-    '{copies} of {voters} servers have confirmed entry {index}. That is a majority, so {s} raises commitIndex (§5.3).',
+    '{copies} of {voters} voters have confirmed entry {index}. That is a majority, so {s} raises commitIndex (§5.3).',
+  'pre-vote-counted-jointly': '{s} counts the pre-vote of {p}.',
+  'pre-vote-counted-jointly.why':
+    '{s} has the pre-votes of {old} of {old_voters} old voters and {new} of {new_voters} new voters. In joint consensus, it needs a majority of each (§6).',
+  'vote-counted-jointly': '{s} counts the vote of {p}.',
+  'vote-counted-jointly.why':
+    '{s} has the votes of {old} of {old_voters} old voters and {new} of {new_voters} new voters. In joint consensus, it needs a majority of each (§6).',
+  'no-joint-majority': '{s} does not commit entry {index} yet.',
+  'no-joint-majority.why':
+    '{old} of {old_voters} old voters and {new} of {new_voters} new voters have confirmed the entry. In joint consensus, {s} waits for a majority of each (§6).',
+  'committed-jointly': '{s} commits {entries}.',
+  'committed-jointly.why':
+    '{old} of {old_voters} old voters and {new} of {new_voters} new voters have confirmed entry {index}. That is a majority of each, so {s} raises commitIndex (§6).',
   'snapshot-taken':
     '{s} takes a snapshot of {keys, plural, one {{keys} key} other {{keys} keys}} and {sessions, plural, one {{sessions} session} other {{sessions} sessions}}.',
   'snapshot-taken.why': 'The snapshot replaces {s}’s log up to entry {index} (§7).',
@@ -126,7 +145,7 @@ export const reasons = {
   'read-forwarded': '{s} asks S{leader} for the read index.',
   'read-forwarded.why': '{s} is a follower. It must first apply all that the leader has committed (dissertation §6.4).',
   'read-confirmed': 'The read index is {index}.',
-  'read-confirmed.why': 'A majority has confirmed the leader. {s} may read when lastApplied is at least {index} (§8).',
+  'read-confirmed.why': 'The leader has confirmed the read. {s} may read when lastApplied is at least {index} (§8).',
   'read-answered': '{s} reads its store, and replies {result}.',
   'read-answered.why':
     '{s} has applied up to entry {index}. A read outside the log needs no session (dissertation §6.4).',
@@ -141,11 +160,11 @@ export const reasons = {
   transferring: '{s} replies ErrWrongLeader.',
   'transferring.why': '{s} is transferring its leadership, so Start() refuses new commands (dissertation §3.10).',
   'already-waiting': '{s} does not call Start() again.',
-  'already-waiting.why': '{request} is in {s}’s waiting table already. One reply will follow.',
+  'already-waiting.why': '{request} is in {s}’s waiting table already. One reply is enough for both copies.',
   remembered: '{s} replies {result} from its session table.',
-  'remembered.why': '{s} has executed {request} before, so it needs no new entry (§8).',
+  'remembered.why': 'The table has the result of {request}, so {s} needs no new entry (§8).',
   outdated: '{s} refuses {request}.',
-  'outdated.why': '{s}’s session table has a later request of {c} (§8).',
+  'outdated.why': '{s}’s session table has a later request of {c}, or another command with this number (§8).',
   'no-session': '{s} does not execute {request}.',
   'no-session.why':
     'The request names no session that {s} has, so a duplicate could not be detected (dissertation §6.3).',
@@ -154,10 +173,10 @@ export const reasons = {
     '{s} leads term {term}, appends {request} to its log, and starts to replicate it. The handler waits for index {index} (§5.3).',
   applied: 'applyCh delivers entry {index}.',
   'applied.why':
-    'The entry is committed, so Raft advances lastApplied to {index}, and gives the entry to {s}’s KVServer (Figure 2).',
+    'commitIndex has reached the entry, so Raft advances lastApplied to {index}, and gives the entry to {s}’s KVServer (Figure 2).',
   executed: '{s} executes entry {index}.',
   'executed.why':
-    '{request} was not in {s}’s session table. Each server runs the command once on its own store, and records the result (§8).',
+    '{request} was not in {s}’s session table. {s} runs the command on its own store, and records the result (§8).',
   'executed-unchecked': '{s} executes entry {index} without a check for duplicates.',
   'executed-unchecked.why': 'This command does not use {s}’s session table, because repeating it changes nothing.',
   duplicate: '{s} skips entry {index}: it is a duplicate.',
@@ -174,17 +193,18 @@ export const reasons = {
   'called.why': 'The request has the client’s id and a new number, so that servers can detect a retry (§8).',
   'no-reply': '{c} times out, and retries at {to}.',
   'no-reply.why':
-    'No reply has come from S{silent} for {ticks} ms. The request may have been executed, so it keeps its number (§8).',
+    'The Clerk has waited {ticks} ms for S{silent}. The request may have been executed, so it keeps its number (§8).',
   'follows-hint': '{c} retries at {to}.',
   'follows-hint.why': '{p} has named {to} as the leader. The request keeps its number (§8).',
   'tries-next': '{c} retries at {to}.',
-  'tries-next.why': '{p} has named no other leader, so the Clerk tries the next server (§8).',
+  'tries-next.why': '{p} has named no other leader that the Clerk knows, so the Clerk tries the next server (§8).',
   pauses: '{c} waits for {ticks} ms.',
   'pauses.why': 'The Clerk has had as many refusals as there are servers. An election may be under way.',
   retries: '{c} retries at {to}.',
   'retries.why': 'The Clerk has no result yet. The request keeps its number (§8).',
   'opens-session': '{c} asks {to} to open a session.',
-  'opens-session.why': 'The number of sessions is limited, so a client must register first (dissertation §6.3).',
+  'opens-session.why':
+    '{p} has found no session for the request, so the client must register first (dissertation §6.3).',
   'session-opened': '{c} sends its request to {to} again.',
   'session-opened.why': 'The request now names the new session (dissertation §6.3).',
   'reads-again': '{c} reads again at {to}.',
@@ -194,7 +214,8 @@ export const reasons = {
   returned: '{c}’s call returns {result}.',
   'returned.why': 'The reply from {p} has arrived. The Clerk sends its next request to {p} first (§8).',
   'session-lost': '{c}’s call ends without a result.',
-  'session-lost.why': 'Its session was removed, so nobody knows whether the request was executed (dissertation §6.3).',
+  'session-lost.why':
+    '{p} has not found its session, so the Clerk cannot know whether the request was executed (dissertation §6.3).',
   'gave-up': '{c} gives up with ErrTimeout.',
   'gave-up.why': 'The Clerk has had no result for {ticks} ms. The request may still be executed.',
   persisted: '{s}’s Persister has finished a write.',
@@ -210,7 +231,7 @@ export const reasons = {
   lost: 'The message from {p} to {s} is lost.',
   'lost.why': 'The network may drop any message, and tells neither {p} nor {s} (§2).',
   'lost-at-cut': 'The message from {p} to {s} is lost.',
-  'lost-at-cut.why': 'The link from {p} to {s} is cut.',
+  'lost-at-cut.why': 'The link from {p} to {s} was cut when the message left, or is cut now.',
   'lost-when-down': 'The message from {p} to {s} is lost.',
   'lost-when-down.why': '{s} is down.',
   'index-reused': 'Index {index} now holds another entry.',

@@ -13,7 +13,7 @@ const KINDS = {
   start: ['started', ['start', 'waiting', 'log']],
   wait: ['already-waiting queued pauses', []],
   persist: ['persisted', ['persist', 'state']],
-  commit: ['committed learns-commit', ['commit', 'log', 'peers']],
+  commit: ['committed committed-jointly learns-commit', ['commit', 'log', 'peers']],
   apply: ['applied', ['apply', 'log']],
   execute: ['executed executed-unchecked', ['execute', 'sessions', 'store']],
   skip: ['duplicate no-session', ['execute', 'sessions']],

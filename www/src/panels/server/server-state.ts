@@ -40,7 +40,7 @@ function savedOn({ id, disk }: ServerView, engine: Engine): SnapshotView | undef
 /** The fields that stations change. The tables of the KVServer change with every entry; see `readBefore`. */
 const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (keyof ServerState)[]])[] = [
   [['persisted'], ['disk', 'saved']],
-  [['committed', 'learns-commit'], ['commit_index']],
+  [['committed', 'committed-jointly', 'learns-commit'], ['commit_index']],
   [
     ['applied', 'executed', 'executed-unchecked', 'duplicate', 'woken'],
     ['last_applied', 'store', 'store_keys', 'sessions', 'waiting'],
@@ -84,7 +84,7 @@ export function stateBetween(before: ServerState, after: ServerState, coming: re
   const entries = state.entries.map((entry) => ({
     ...entry,
     ...((skips.has(entry.index) || state.last_applied < entry.index) && { is_skipped: false }),
-    ...(has(['committed']) && { isCommitted: false }),
+    ...(has(['committed', 'committed-jointly']) && { isCommitted: false }),
     ...(entry.index <= state.commit_index && { isCommitted: true }),
   }));
   return { ...state, entries };
