@@ -484,4 +484,7 @@ impl Session {
 }
 
 #[cfg(test)]
+mod claims;
+
+#[cfg(test)]
 mod tests;
