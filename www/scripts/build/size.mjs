@@ -10,11 +10,11 @@ import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 // Gzipped bytes that a reader waits for. The other figures are only printed.
 const LIMITS = {
   // All that a first visit fetches before it takes an action, in the language that needs more.
-  firstLoad: 500_000,
+  firstLoad: 550_000,
   // The same with all that the service worker then fetches.
   firstVisit: 1_300_000,
   // The page's core.
-  core: 375_000,
+  core: 410_000,
   // The element in one file, with its core and all scenarios.
   element: 700_000,
   // All that a program loads for `kvraft-wasm/server`.

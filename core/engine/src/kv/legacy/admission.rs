@@ -33,8 +33,8 @@ pub(in crate::kv) enum Decides {
     /// That of each server that applies the request.
     EachServer,
     /// That of the leader, which writes a refused request into the log with [`SessionId::NONE`].
-    /// The simulator does so in revision 1, because stored runs count these entries. All its requests come from
-    /// Clerks of this release, so none is ambiguous.
+    /// The simulator does so in revision 1, because stored runs count these entries. No earlier
+    /// release writes its log, so no entry is ambiguous.
     LeaderInLog,
 }
 
