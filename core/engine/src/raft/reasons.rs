@@ -49,6 +49,12 @@ impl<C: Clone> Server<C> {
         }
     }
 
+    /// This follower has appended `count` entries. With a bug, they may not begin after `prev`.
+    pub(super) fn why_appended(&self, count: usize) -> Reason {
+        let index = self.log.last_index();
+        Reason::Appended { first: LogIndex(index.0 - count as u64).next(), index }
+    }
+
     /// No majority holds the entry after the commit index.
     #[cold]
     pub(super) fn why_no_majority(&self, leader: &Leader) -> Reason {

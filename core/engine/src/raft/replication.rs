@@ -369,8 +369,7 @@ impl<C: Clone> Server<C> {
     fn note_appended(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
         self.log_changed(prev.index.next());
         effects.event(Event::Appended { prev, last: self.log.last() });
-        effects
-            .reason(|| Reason::Appended { first: prev.index.next(), index: self.log.last_index() });
+        effects.reason(|| self.why_appended(entries.len()));
         for (at, entry) in entries.iter().enumerate() {
             if let Payload::Membership(membership) = &entry.payload {
                 self.note_membership(prev.index.plus(at).next(), membership, effects);
