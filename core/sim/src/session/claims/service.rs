@@ -111,9 +111,11 @@ pub(super) fn of_entry(step: &Step<'_>) -> Option<Claim> {
             replies && is_applied(index),
             applied == Some((index, waited(index)?)) && !waits(index),
         ),
-        Reason::Displaced { index, term, own } => {
-            claim(replies, applied == Some((index, term)) && waited(index)? == own && own != term)
-        }
+        // Its reply follows at the end of the step.
+        Reason::Displaced { index, term, own } => claim(
+            !waits(index),
+            applied == Some((index, term)) && waited(index)? == own && own != term,
+        ),
         Reason::Released { index, term } => claim(
             replies && !waits(index),
             waited(index)? == term && !(step.leads()? && step.term()? == term),

@@ -73,6 +73,12 @@ impl Findings {
             with(&[BugId::ReadUnconfirmed]),
             "timeout 1; 200; get x via index @1; 300",
         );
+        // vote-repeated
+        let lines = "crash 3; crash 4; crash 5; duplicate 100; timeout 1; 100";
+        self.check_script(Setup { servers: 5, ..with(&[]) }, lines);
+        // displaced
+        let lines = "timeout 1; 200; isolate 1; put x 1 @1; 1200; heal; 1600";
+        self.check_script(with(&[BugId::AnswerByIndex]), lines);
         // rival-leader
         self.check_script(with(&[BugId::VoteTwice]), "timeout 1; timeout 2; 500");
         // impossible
