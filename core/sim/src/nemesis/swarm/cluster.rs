@@ -129,8 +129,8 @@ impl Cluster {
 pub fn changes(server: NodeId, before: &Options, after: &Options) -> Vec<Action> {
     let pairs = values(before).into_iter().zip(values(after)).enumerate();
     let changed = pairs.filter(|(_, (before, after))| before != after);
-    let changes = changed.map(|(option, (_, value))| OptionChange { server, option, value });
-    changes.map(|change| LaterAction::Option(change).into()).collect()
+    let new_values = changed.map(|(option, (_, value))| OptionChange { server, option, value });
+    new_values.map(|change| LaterAction::Option(change).into()).collect()
 }
 
 /// The value of each of `OPTIONS`.
