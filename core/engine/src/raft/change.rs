@@ -40,8 +40,14 @@ impl<C: Clone> Server<C> {
         };
         let round_target = self.log.last_index();
         if let Role::Leader(leader) = &mut self.role {
-            leader.pending_change =
-                Some(PendingChange { target, round_target, round_age: 0, idle: 0, rounds: 0 });
+            leader.pending_change = Some(PendingChange {
+                target,
+                round_target,
+                round_age: 0,
+                idle: 0,
+                reached: LogIndex::ZERO,
+                rounds: 0,
+            });
         }
         match next {
             Some(learning) => self.enter_membership(learning, effects),
@@ -102,7 +108,7 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    /// Maximum ticks for one round of catching up, counted from the last acknowledged chunk.
+    /// Maximum ticks for one round of catching up, counted from the last acknowledged chunk or entry.
     pub(super) fn change_patience(&self) -> u64 {
         self.config.election_timeout_max.saturating_mul(ROUNDS_MAX.into())
     }
@@ -140,7 +146,11 @@ impl<C: Clone> Server<C> {
                 && !current.is_voter(one.server)
                 && one.match_index < pending_change.round_target
         };
-        if progress.iter().any(|one| is_behind(&one)) {
+        if let Some(slowest) = progress.iter().filter(is_behind).map(|one| one.match_index).min() {
+            if pending_change.reached < slowest && self.limits.revision >= Revision::R2 {
+                pending_change.reached = slowest;
+                pending_change.idle = 0;
+            }
             return;
         }
         let learns = pending_change.target.voters().iter().any(|&server| !current.is_voter(server));

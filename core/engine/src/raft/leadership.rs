@@ -41,7 +41,9 @@ impl<C: Clone> Server<C> {
     fn is_heard_by_majority(&self) -> bool {
         let Role::Leader(Leader { progress, .. }) = &self.role else { return false };
         let heard = progress.iter().filter(|one| one.heard).map(|one| one.server);
-        let present: Vec<NodeId> = heard.chain([self.id]).collect();
+        // A server that is a majority by itself has no successor, and may as well go on reading.
+        let counts_itself = !self.has_hung_disk() || self.membership().is_majority(&[self.id]);
+        let present: Vec<NodeId> = heard.chain(counts_itself.then_some(self.id)).collect();
         self.membership().is_majority(&present)
     }
 

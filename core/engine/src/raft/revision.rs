@@ -10,9 +10,10 @@ pub enum Revision {
     R1,
     /// The behaviour from release 0.1.6 on:
     ///
-    /// - A follower whose disk hangs in a snapshot stops responding (`slow_write.rs`).
+    /// - A follower whose disk hangs in a snapshot stops responding, and such a leader no longer
+    ///   counts itself in CheckQuorum (`slow_write.rs`).
     /// - A server keeps back the messages that wait for a snapshot (`slow_write.rs`).
-    /// - A change of members waits for a new server whose snapshot advances (`change.rs`).
+    /// - A change of members waits for a new server whose snapshot or log advances (`change.rs`).
     #[default]
     R2,
 }

@@ -114,9 +114,11 @@ pub(super) struct PendingChange {
     pub(super) round_target: LogIndex,
     /// Ticks since the current round of catching up began.
     pub(super) round_age: u64,
-    /// Ticks since that round began, or since a new server acknowledged a chunk. Never above
-    /// `round_age`.
+    /// Ticks since that round began, or since a new server acknowledged a chunk, or since `reached`
+    /// increased. Never above `round_age`.
     pub(super) idle: u64,
+    /// The highest index that all lagging new servers have acknowledged.
+    pub(super) reached: LogIndex,
     /// The rounds that were too slow, and the snapshots that a new server began again.
     pub(super) rounds: u32,
 }

@@ -5,7 +5,8 @@
 //! - The follower also sends responses that acknowledge no entry, and so need not wait.
 //! - Those responses end when its disk has reported no write for ten longest election timeouts. A
 //!   leader that cannot commit without that disk steps down within two shortest election timeouts
-//!   more, and the other servers can elect a new one.
+//!   more, and the other servers can elect a new one. A leader whose own disk hangs for that long
+//!   needs a majority without itself.
 //! - Every server keeps back the messages that wait for its snapshot. In a driver that sends in
 //!   order, they would hold up those responses, or a leader's heartbeats.
 
@@ -104,6 +105,11 @@ impl<C: Clone> Server<C> {
         }
         let heard = Message::AppendEntriesResponse { outcome: Ok(LogIndex::ZERO), round };
         self.send_after(after, leader, heard, effects);
+    }
+
+    /// Whether this server's disk hangs in a snapshot, so that its own copies of entries never count.
+    pub(super) fn has_hung_disk(&self) -> bool {
+        self.snapshot_write.is_some_and(|write| self.is_hung(write))
     }
 
     fn is_hung(&self, write: SnapshotWrite) -> bool {

@@ -124,6 +124,21 @@ fn a_leader_steps_down_if_its_majority_needs_a_follower_whose_disk_hangs() {
 }
 
 #[test]
+fn a_leader_steps_down_if_its_majority_needs_its_own_disk_that_hangs() {
+    for (cut, stays) in [(vec![NodeId(5)], true), (vec![NodeId(4), NodeId(5)], false)] {
+        let mut cluster = Cluster::new(5);
+        cluster.compact(1, u64::MAX);
+        cluster.cut = cut;
+        cluster.give(1, Input::Propose(7));
+        cluster.run(PATIENCE + 2 * 150);
+        assert_eq!(cluster.server(1).is_leader(), stays);
+        cluster.run(1500);
+        let leader = (1..=5).map(|id| cluster.server(id)).find(|it| it.is_leader()).expect("one");
+        assert_eq!(leader.commit_index(), leader.log().last_index());
+    }
+}
+
+#[test]
 fn followers_keep_their_leader_as_long_as_their_disks_finish_writes() {
     let mut cluster = Cluster::new(3);
     cluster.cut = vec![NodeId(3)];
@@ -289,4 +304,21 @@ fn a_new_server_whose_snapshot_does_not_advance_is_abandoned() {
     assert_eq!(transfer(&mut adding_leader(), 3, of_learner), Some(PATIENCE + 100));
     let restarting = [10, 20, 0].into_iter().cycle().take(1000);
     assert_eq!(transfer(&mut adding_leader(), 2, restarting), Some(2900 + PATIENCE + 100));
+}
+
+#[test]
+fn a_new_server_is_abandoned_only_when_its_log_no_longer_advances() {
+    let mut hand = Hand::with(1, 1, Durable::default(), Config::default(), BugSet::NONE);
+    hand.elect(&[]);
+    for command in 0..100 {
+        hand.step(Input::Propose(command));
+    }
+    let change = Change { voters: vec![NodeId(1), NodeId(2)], learners: Vec::new() };
+    hand.step(Input::ChangeMembership(change));
+    let abandoned = (1..200).find(|&count| {
+        let outcome = Ok(LogIndex(count.min(50)));
+        hand.receive(2, 1, Message::AppendEntriesResponse { outcome, round: 1 });
+        hand.step(Input::Tick { elapsed: 100 }).contains(&Effect::Event(Event::ChangeAbandoned))
+    });
+    assert_eq!(abandoned, Some(50 + PATIENCE / 100));
 }
