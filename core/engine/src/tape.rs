@@ -62,6 +62,16 @@ impl<T> Tape<T> {
         }
     }
 
+    /// The item at a position, and those after it that are stored beside it. Empty beyond the end.
+    #[inline]
+    pub(crate) fn contiguous_from(&self, at: usize) -> &[T] {
+        let at = at.saturating_add(self.gone);
+        match at.checked_sub(self.sealed_len) {
+            Some(at) => self.tail.get(at..).unwrap_or_default(),
+            None => self.rest_of_chunk(at),
+        }
+    }
+
     /// The sealed item at `at` and those after it in its chunk. `at` counts those that are `gone`.
     #[inline(never)]
     fn rest_of_chunk(&self, at: usize) -> &[T] {

@@ -42,7 +42,7 @@ impl Service {
                 return self.open_session(request, at, self.sessions.limit(), reply);
             }
         }
-        let has_limit = self.sessions.limit().is_some();
+        let has_limit = self.sessions.has_limit();
         let session = self.sessions.session_mut(client);
         let last = session.as_ref().map(|session| session.number());
         let outcome = match rules::verdict(number, last, has_limit) {
@@ -118,7 +118,7 @@ impl Service {
         match self.sessions.rule() {
             Some(earlier) if !rule.may_follow(earlier) => return Execution::Nothing,
             Some(_) => {}
-            None => self.needs_snapshot = !self.is_empty(),
+            None => self.needs_snapshot |= !self.is_empty(),
         }
         self.sessions.set_rule(rule);
         Execution::Nothing

@@ -24,14 +24,12 @@ pub(super) fn verdict(
     last: Option<RequestNumber>,
     has_limit: bool,
 ) -> Verdict {
-    if number.session() != last.and_then(RequestNumber::session) {
-        Verdict::Refuse
-    } else if Some(number) <= last {
-        Verdict::Duplicate
-    } else if has_limit && number.session().is_none() {
-        Verdict::Refuse
-    } else {
-        Verdict::Execute
+    match last {
+        Some(last) if !number.shares_session(last) => Verdict::Refuse,
+        Some(last) if number <= last => Verdict::Duplicate,
+        _ if has_limit && number.session().is_none() => Verdict::Refuse,
+        None if number.session().is_some() => Verdict::Refuse,
+        Some(_) | None => Verdict::Execute,
     }
 }
 

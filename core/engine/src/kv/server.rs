@@ -286,8 +286,7 @@ impl KvServer {
         if !self.service.reads.is_empty() {
             self.service.answer_reads(&self.raft, effects);
         }
-        let Service { config, applied_bytes, needs_snapshot, .. } = &self.service;
-        if *needs_snapshot || config.max_raft_state.is_some_and(|most| *applied_bytes > most) {
+        if self.service.needs_snapshot {
             self.compact(effects);
         }
         let leading = self.raft.is_leader().then(|| self.raft.current_term());

@@ -17,6 +17,7 @@ use crate::sorted::SortedMap;
 use crate::table::Table;
 use crate::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
 use std::collections::VecDeque;
+use std::hint::cold_path;
 
 /// The service that Raft replicates.
 #[derive(Clone, Debug)]
@@ -40,7 +41,7 @@ pub(super) struct Service {
     /// Bytes of the entries applied since the last snapshot. Only counted if `max_raft_state` is
     /// set.
     pub(super) applied_bytes: u64,
-    /// Whether a snapshot is due at the end of this step, whatever the size of the log.
+    /// Whether a snapshot is due at the end of this step.
     pub(super) needs_snapshot: bool,
     /// The state of the leader's snapshot, from its check until it is restored in the same step.
     decoded: Option<Box<(Store, Sessions)>>,
@@ -168,12 +169,17 @@ impl Service {
     }
 
     /// Removes and returns the request waiting at `index`.
-    #[inline]
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "it runs for each entry on each server")
+    )]
     fn take_waiting(&mut self, index: LogIndex) -> Option<Waiting> {
         let (_, waiting) = match self.waiting.front() {
             None => return None,
             Some((first, _)) if *first == index => self.waiting.pop_front()?,
             Some(_) => {
+                cold_path();
                 let at = self.waiting.binary_search_by_key(&index, |(at, _)| *at).ok()?;
                 self.waiting.remove(at)?
             }
@@ -182,6 +188,11 @@ impl Service {
         Some(waiting)
     }
 
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "it runs for each entry on each server")
+    )]
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>, effects: &mut impl KvSink) {
         let EntryId { index, term } = id;
         effects.reason(None, || Reason::Applied { index, term });
@@ -190,8 +201,9 @@ impl Service {
         let (request, outcome) = match payload {
             Payload::Noop | Payload::Membership(_) => (None, Execution::Nothing),
             Payload::Command(request) => {
-                if self.config.max_raft_state.is_some() {
+                if let Some(most) = self.config.max_raft_state {
                     self.applied_bytes += request.size();
+                    self.needs_snapshot |= self.applied_bytes > most;
                 }
                 let outcome = self.apply_request(request, index, waiting.is_some(), &mut reply);
                 if outcome != Execution::Nothing || request.session_rule().is_none() {
@@ -203,6 +215,7 @@ impl Service {
             }
         };
         if self.error.is_some() {
+            cold_path();
             return self.displaced.extend(waiting);
         }
         effects.applied(id, request, outcome, self.store.digest());
@@ -213,6 +226,7 @@ impl Service {
                 effects.push(KvEffect::Reply { client, number, reply });
             }
             _ => {
+                cold_path();
                 effects.reason(Some((client, number)), || Reason::Displaced { index, term, own });
                 self.displaced.push(waiting);
             }
@@ -249,6 +263,7 @@ impl Service {
     fn restore(&mut self, snapshot: &Snapshot, effects: &mut impl KvSink) {
         (self.store, self.sessions) = *self.decoded.take().expect("Raft asks `can_restore` first");
         self.applied_bytes = 0;
+        self.needs_snapshot = false;
         self.legacy.restore(&self.sessions);
         let (last, digest) = (snapshot.last, self.store.digest());
         effects.push(KvEffect::Restored { last, digest });
@@ -388,7 +403,11 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
         self.effects.persist(id, write)
     }
 
-    #[inline]
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "it runs for each entry on each server")
+    )]
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>) {
         self.service.apply(id, payload, self.effects);
     }

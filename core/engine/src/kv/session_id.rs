@@ -89,6 +89,13 @@ impl RequestNumber {
     pub(super) fn session(self) -> Option<SessionId> {
         (self.0 >> (2 * BITS) == 1).then_some(SessionId(self.0 >> BITS & FIELD))
     }
+
+    /// Whether both numbers name the same session, or both are plain.
+    #[inline]
+    pub(super) fn shares_session(self, other: Self) -> bool {
+        // Nearly always, the two differ only in the number of the call.
+        (self.0 ^ other.0) <= FIELD || (self.session().is_none() && other.session().is_none())
+    }
 }
 
 impl Request {

@@ -51,7 +51,7 @@
 //! cannot decode for an empty store, and its bindings ignore new fields. And a driver's own encoding
 //! shows a Get, unless that driver asks [`Request::session_rule`].
 
-use super::command::{Command, Request};
+use super::command::{Command, ReadMode, Request};
 use super::effects::Op;
 use super::session_id::SessionId;
 use crate::raft::{ConfigError, NotLeader};
@@ -129,9 +129,9 @@ impl Request {
 
     #[cold]
     fn read_session_rule(&self) -> Option<SessionRule> {
-        let number = self.command.key().strip_prefix(KEY_PREFIX)?.parse().ok()?;
-        let rule = SessionRule::from_number(number);
-        (*rule.entry() == *self).then_some(rule)
+        let Command::Get { key, via: ReadMode::Log } = &self.command else { return None };
+        let limit = key.strip_prefix(KEY_PREFIX)?.parse().ok()?;
+        (self.number == entry_number()).then_some(SessionRule::from_number(limit))
     }
 }
 

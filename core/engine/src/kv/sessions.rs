@@ -16,6 +16,8 @@ pub struct Sessions {
     last: Table<Session>,
     /// None until an entry sets it.
     rule: Option<SessionRule>,
+    /// Whether that rule has a limit. Each entry asks this.
+    has_limit: bool,
     /// Each removable session once, with the index of an entry that used it, which need not be the
     /// latest. The index is corrected only when the search for the longest unused session finds it
     /// outdated. So using a session costs nothing here.
@@ -110,15 +112,19 @@ impl Sessions {
 
     /// The limit of a rule never removes a session with plain numbers, see `session_rule.rs`.
     fn is_removable(&self, last: RequestNumber) -> bool {
-        self.limit().is_none() || last.session().is_some()
+        !self.has_limit || last.session().is_some()
     }
 
     pub(super) fn rule(&self) -> Option<SessionRule> {
         self.rule
     }
 
-    /// The maximum number of removable sessions, if a rule limits them.
     #[inline]
+    pub(super) fn has_limit(&self) -> bool {
+        self.has_limit
+    }
+
+    /// The maximum number of removable sessions, if a rule limits them.
     pub(super) fn limit(&self) -> Option<usize> {
         self.rule?.sessions_max().map(|most| most as usize)
     }
@@ -126,6 +132,7 @@ impl Sessions {
     /// Sets the rule, and removes the sessions beyond its limit.
     pub(super) fn set_rule(&mut self, rule: SessionRule) {
         self.rule = Some(rule);
+        self.has_limit = rule.sessions_max().is_some();
         for Reverse((used, client)) in std::mem::take(&mut self.by_use) {
             if self.last_number(client).is_some_and(|last| self.is_removable(last)) {
                 self.by_use.push(Reverse((used, client)));
@@ -209,6 +216,11 @@ impl Sessions {
         sessions.into_iter().map(|Session { client, number, kept, .. }| (*client, *number, kept))
     }
 
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "it is short, and runs twice for each request")
+    )]
     fn session(&self, client: ClientId) -> Option<&Session> {
         self.last.get(client.0.into(), of(client))
     }

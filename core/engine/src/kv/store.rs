@@ -75,7 +75,11 @@ impl Store {
 
     /// Like [`Store::execute`], but the answer replaces `kept`. `is_sent` says whether this server
     /// will send it now.
-    #[inline]
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "it runs for each entry on each server")
+    )]
     pub(super) fn execute_into(&mut self, command: &Command, is_sent: bool, kept: &mut Kept) {
         if let Command::Put { key, value } = command {
             // The answer is known beforehand, so the processor need not wait for it.

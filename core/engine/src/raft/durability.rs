@@ -83,7 +83,11 @@ impl<C: Clone> Server<C> {
         self.send_after(self.last_hard_state_write, to, message, effects);
     }
 
-    #[inline]
+    #[cfg_attr(
+        not(target_family = "wasm"),
+        inline(always),
+        expect(clippy::inline_always, reason = "the message is written once, where it goes")
+    )]
     pub(super) fn send_after(
         &mut self,
         after: WriteId,

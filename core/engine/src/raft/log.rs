@@ -204,6 +204,12 @@ impl<C: Clone> Log<C> {
         self.entries.get(self.position(index)?)
     }
 
+    /// One or more of the entries after `prev`, without a copy; none if there is no such entry.
+    #[inline]
+    pub(super) fn some_after(&self, prev: LogIndex) -> &[Entry<C>] {
+        self.position_behind(prev).map_or(&[], |at| self.entries.contiguous_from(at))
+    }
+
     /// Up to `count` entries after `prev`; none if the entry after `prev` is compacted.
     pub fn after(&self, prev: LogIndex, count: usize) -> Cow<'_, [Entry<C>]> {
         match self.position_behind(prev) {

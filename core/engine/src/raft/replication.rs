@@ -126,11 +126,14 @@ impl<C: Clone> Server<C> {
         effects.event(Event::Committed { from, to: index });
         let count = index.0.saturating_sub(self.last_applied.0);
         let count = usize::try_from(count).unwrap_or(usize::MAX);
-        for _ in 0..switches::applied_at_once(self.bugs, count) {
-            let next = self.last_applied.next();
-            let Some(entry) = self.log.entry(next) else { break };
-            self.last_applied = next;
-            effects.apply(EntryId::new(next, entry.term), &entry.payload);
+        let mut entries = self.log.some_after(self.last_applied);
+        for left in (0..switches::applied_at_once(self.bugs, count)).rev() {
+            let Some(entry) = entries.split_off_first() else { break };
+            self.last_applied = self.last_applied.next();
+            effects.apply(EntryId::new(self.last_applied, entry.term), &entry.payload);
+            if left > 0 && entries.is_empty() {
+                entries = self.log.some_after(self.last_applied);
+            }
         }
     }
 

@@ -100,9 +100,12 @@ impl Admission {
         at: LogIndex,
         sessions: &Sessions,
     ) -> bool {
-        (self.checks_all || request.number.session().is_some())
-            && sessions.rule().is_none()
-            && !self.is_in_session(request, at, sessions)
+        if !self.checks_all && request.number.session().is_none() {
+            return false;
+        }
+        // Without this hint, the compiler evaluates the next condition for every request.
+        std::hint::cold_path();
+        sessions.rule().is_none() && !self.is_in_session(request, at, sessions)
     }
 
     /// Whether a leader must know what this entry has done, before it accepts another kind of request
