@@ -52,7 +52,7 @@ pub struct Members {
     pub learners: Vec<u32>,
 }
 
-/// A log entry. Without a request and without members, it is a leader's no-op.
+/// A log entry. Without a request, members or a rule, it is a leader's no-op.
 #[derive(Debug, Clone, Deserialize, Serialize, Tsify)]
 pub struct LogEntry {
     #[serde(deserialize_with = "counter")]
@@ -221,10 +221,13 @@ impl From<&Entry<Op>> for LogEntry {
 
 impl From<LogEntry> for Entry<Op> {
     fn from(entry: LogEntry) -> Self {
-        let payload = match (entry.request, entry.members) {
-            (Some(request), _) => Payload::Command(request.into()),
-            (None, Some(members)) => Payload::Membership(Arc::new(members.into())),
-            (None, None) => Payload::Noop,
+        let payload = match (entry.session_rule, entry.request, entry.members) {
+            (Some(rule), _, _) => Payload::Command(
+                kv::SessionRule::from_number(rule.sessions_max.unwrap_or(0)).entry(),
+            ),
+            (None, Some(request), _) => Payload::Command(request.into()),
+            (None, None, Some(members)) => Payload::Membership(Arc::new(members.into())),
+            (None, None, None) => Payload::Noop,
         };
         Self { term: Term(entry.term), payload }
     }

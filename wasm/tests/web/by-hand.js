@@ -543,10 +543,12 @@ test('a stored request with a large number is applied, or stops the server if re
 test('a new cluster writes its session rule into the log, in a field that earlier releases refuse', () => {
   const cluster = new Cluster([1, 2, 3], { session_rule: { sessions_max: 1 } });
   cluster.wait(1000);
-  const stored = copy(cluster.disks.get(2).state());
+  const stored = JSON.parse(JSON.stringify(cluster.disks.get(2).state()));
   equal(stored.log[1].session_rule, { sessions_max: 1 });
-  equal(copy(new Durable(stored).state()), stored);
-  equal(copy(cluster.at(2).log(2)[0]), { index: 2, term: stored.log[1].term, session_rule: { sessions_max: 1 } });
+  equal(new Durable(stored).state(), stored);
+  equal(cluster.at(2).log(2)[0], { index: 2, term: stored.log[1].term, session_rule: { sessions_max: 1 } });
+  const shown = stored.log.map(({ term, session_rule }) => ({ term, session_rule }));
+  equal(new Durable({ ...stored, log: shown }).state(), stored);
   const [first, second] = [1, 2].map((id) => new Clerk({ id, servers: [1, 2, 3] }));
   const outcomes = [first, second, first].map((clerk) => cluster.call(clerk, put('x', '1')).outcome);
   equal(outcomes, ['ok', 'ok', 'unknown']);

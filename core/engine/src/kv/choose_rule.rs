@@ -9,9 +9,12 @@ impl KvServer {
     /// Before the first step: chooses the session rule of a new cluster. Give the same rule to all
     /// servers, at every start. The first leader writes it into the log, after its no-op.
     ///
-    /// This does nothing in a cluster that has a rule or any other data. So a program that is
-    /// upgraded can call it too. Such a cluster gets its rule from
-    /// [`KvServer::propose_session_rule`].
+    /// This does nothing in a cluster that has a rule or any other data. Such a cluster gets its rule
+    /// from [`KvServer::propose_session_rule`]. A running cluster without any data counts as new, so
+    /// its servers of earlier releases then stop following until they are upgraded.
+    ///
+    /// A limit cannot end. So a leader with `sessions_max` writes that limit in place of
+    /// [`SessionRule::KEEP_ALL`].
     #[must_use]
     pub fn with_session_rule(self, rule: SessionRule) -> Self {
         Self { first_rule: Some(rule), ..self }
@@ -22,7 +25,8 @@ impl KvServer {
     /// calling.
     ///
     /// **All servers must have release 0.1.6 or later, and cannot go back afterwards.** Keep a
-    /// server's `sessions_max` until that server has the rule.
+    /// server's `sessions_max` until that server has the rule, and has stored the snapshot that it then
+    /// takes.
     pub fn propose_session_rule(
         &mut self,
         rule: SessionRule,
@@ -47,10 +51,7 @@ impl KvServer {
                 return not_leader(self.raft.leader());
             }
         }
-        let is_allowed = match self.last_rule_in_log {
-            Some(last) => rule.may_follow(last),
-            None => rule.sessions_max().is_some() || self.service.config.sessions_max.is_none(),
-        };
+        let is_allowed = rule.may_follow(self.last_rule_in_log.unwrap_or(self.rule_of_options()));
         if is_allowed { Ok(()) } else { Err(SessionRuleRefused::LimitCannotEnd) }
     }
 
@@ -69,9 +70,22 @@ impl KvServer {
             return;
         }
         match self.first_rule {
-            Some(rule) if self.is_new_cluster() => self.append_rule(rule, effects),
+            Some(rule) if self.is_new_cluster() => {
+                let allowed = if rule.may_follow(self.rule_of_options()) {
+                    rule
+                } else {
+                    self.rule_of_options()
+                };
+                self.append_rule(allowed, effects);
+            }
             Some(_) | None => self.begin_term_before_rule(),
         }
+    }
+
+    /// The rule with the limit of its `sessions_max`.
+    fn rule_of_options(&self) -> SessionRule {
+        let limit = self.service.config.sessions_max.unwrap_or(0);
+        SessionRule::from_number(u32::try_from(limit).unwrap_or(u32::MAX))
     }
 
     fn is_new_cluster(&self) -> bool {

@@ -47,7 +47,7 @@ pub struct KvConfig {
     /// may differ between servers, and one above 2^26 - 1 counts as that.
     ///
     /// Set it on all servers or on none, and do not switch it on or off: a write could be executed
-    /// twice. A server refuses to start if its log shows such a change.
+    /// twice. A server refuses to start if its log shows such a change, but a snapshot hides it.
     pub sessions_max: Option<usize>,
 }
 

@@ -110,7 +110,8 @@ impl SessionRule {
     }
 
     /// The entry that sets this rule. No Clerk makes a request with its number.
-    pub(super) fn entry(self) -> Op {
+    #[doc(hidden)]
+    pub fn entry(self) -> Op {
         let command = Command::get(format!("{KEY_PREFIX}{}", self.number()));
         Op::new(Request { client: CLIENT, number: entry_number(), command })
     }

@@ -89,17 +89,31 @@ fn a_refused_request_after_the_snapshot_shows_that_the_limit_was_switched_off() 
 }
 
 #[test]
-fn plain_entries_beside_sessions_are_no_change_of_the_option() {
+fn plain_entries_beside_an_opening_are_no_change_of_the_option() {
     let mut single = Single::start(Durable::default(), Some(9));
     single.call(&mut clerk(1), append("a"));
-    for takes_snapshot in [false, true] {
-        if takes_snapshot {
-            single.step(KvInput::Compact);
-        }
-        let own = Request { client: ClientId(2), number: RequestNumber(1), command: append("b") };
-        single.step(KvInput::Raft(Input::Propose(own.into())));
-        assert_eq!(error_at_start(&single.disk, Some(9)), None);
-    }
+    let own = Request { client: ClientId(2), number: RequestNumber(1), command: append("b") };
+    single.step(KvInput::Raft(Input::Propose(own.into())));
+    assert_eq!(error_at_start(&single.disk, Some(9)), None);
+}
+
+#[test]
+fn switching_on_is_refused_although_clients_have_opened_sessions() {
+    let is_refused = |single: &Single| {
+        let error = error_at_start(&single.disk, Some(9));
+        matches!(error, Some(KvError::SessionsMaxChanged { is_set: true, .. }))
+    };
+    let mut limited = Single::start(Durable::default(), Some(9));
+    limited.call(&mut clerk(1), append("a"));
+    limited.step(KvInput::Compact);
+    let mut switched_off = Single::start(limited.disk, None);
+    switched_off.call(&mut clerk(2), append("b"));
+    assert!(is_refused(&switched_off));
+
+    let mut unlimited = Single::start(Durable::default(), None);
+    unlimited.step(request(1, 1, append("a")));
+    unlimited.step(request(1, 1 << 52, Command::OpenSession));
+    assert!(is_refused(&unlimited));
 }
 
 #[test]

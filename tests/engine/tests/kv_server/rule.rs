@@ -92,6 +92,9 @@ fn a_limit_can_change_but_not_end() {
         trio.settle();
         assert_eq!(rules(&trio), [Some(at_most(u32::MAX)); 3]);
     }
+    // A cluster without data may have refused a request already.
+    let limited = Options { sessions_max: Some(7), ..with_rule(SessionRule::KEEP_ALL) };
+    assert_eq!(rules(&Trio::new(limited)), [Some(at_most(7)); 3]);
     assert!(SessionRule::keep_at_most(0).is_err());
 }
 

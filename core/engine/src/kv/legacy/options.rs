@@ -33,7 +33,7 @@ impl Admission {
             .take_while(|(_, request)| request.session_rule().is_none());
         let is_set = self.has_sessions_max();
         let proof = if is_set {
-            entry_without_limit(requests, sessions)
+            entry_without_limit(requests)
         } else {
             entry_with_limit(requests.clone()).or_else(|| self.refused_entry(requests, sessions))
         };
@@ -80,14 +80,18 @@ fn entry_with_limit<'a>(
     shown.last().and_then(|(at, had_limit)| had_limit.then_some(at))
 }
 
-/// The last request with a plain number, if no client has ever opened a session. A cluster with a
-/// limit can have such entries too, from `KvServer::new` or from `Input::Propose`.
+/// The last entry that shows a leader without a limit, unless an opening shows that there is one. A
+/// cluster with a limit can have plain numbers too, from `KvServer::new` or from `Input::Propose`.
 fn entry_without_limit<'a>(
-    requests: impl Iterator<Item = (LogIndex, &'a Request)> + Clone,
-    sessions: &Sessions,
+    requests: impl Iterator<Item = (LogIndex, &'a Request)>,
 ) -> Option<LogIndex> {
-    let has_opened = sessions.iter().any(|(_, number, _)| number.session().is_some())
-        || requests.clone().any(|(_, request)| request.is_opening());
-    let plain = requests.filter(|(_, request)| had_limit(request) == Some(false));
-    plain.last().map(|(at, _)| at).filter(|_| !has_opened)
+    let mut last = None;
+    for (at, request) in requests {
+        if had_limit(request) == Some(false) {
+            last = Some(at);
+        } else if request.is_opening() {
+            return None;
+        }
+    }
+    last
 }
