@@ -1,4 +1,4 @@
-//! A stored run keeps its run. Each line of `tests/runs/exported-0.1.5.txt` has a name, a trace hash
+//! A stored run keeps its run. Each line of `exported-0.1.5.txt` has a name, a trace hash
 //! and a link, as release 0.1.5 exported and played it. Never change a line: an improvement that
 //! changes runs belongs to a new `raft::Revision`.
 //!
@@ -11,7 +11,7 @@ use kvraft_core::sim::Status;
 use kvraft_core::types::Tick;
 use std::sync::Arc;
 
-const EXPORTED: &str = include_str!("../../runs/exported-0.1.5.txt");
+const EXPORTED: &str = include_str!("exported-0.1.5.txt");
 
 fn trace_hash(link: &str) -> String {
     let scenario = Scenario::from_link(link).expect("a link opens for ever");

@@ -10,7 +10,8 @@ use super::read::{Wrong, read};
 use super::session_rule::SessionRule;
 use super::state::{ServerState, role_name};
 use crate::convert::{list, number, to_js};
-use kvraft_engine::kv::{KvEffect, KvError, KvInput, KvServer, Op};
+use crate::error::LabError;
+use kvraft_engine::kv::{KvEffect, KvError, KvInput, KvServer, Op, SessionRuleRefused};
 use kvraft_engine::raft::{self, Change, Input, Payload, Write, WriteId};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use serde::Serialize;
@@ -28,10 +29,10 @@ use wasm_bindgen::prelude::*;
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Server {
-    pub(super) core: KvServer,
+    core: KvServer,
     clock: Clock,
     /// The effects that the caller has not taken yet.
-    pub(super) effects: Vec<KvEffect>,
+    effects: Vec<KvEffect>,
     /// The last write among the effects that it has taken.
     taken_write: WriteId,
     /// The term on the disk after that write.
@@ -140,6 +141,26 @@ impl Server {
         let learners = voters.split_off(lists[0].len());
         self.step(Input::ChangeMembership(Change { voters, learners }));
         Ok(())
+    }
+
+    /// Proposes a session rule, and returns false if this server is not leader. Repeat the call until
+    /// `session_rule()` returns the rule. All servers must have release 0.1.6 or later. Throws
+    /// `limit-cannot-end` for a rule without a limit in a cluster that has one.
+    pub fn propose_session_rule(&mut self, rule: &Ts<SessionRule>) -> Result<bool, JsValue> {
+        let what = "session rule";
+        let rule = read::<SessionRule>(what, &rule.js_value())?;
+        let rule = rule.checked().map_err(|wrong| wrong.in_argument(what))?;
+        match self.core.propose_session_rule(rule, &mut self.effects) {
+            Err(refusal @ SessionRuleRefused::LimitCannotEnd) => {
+                Err(LabError::said("limit-cannot-end", &refusal).into())
+            }
+            outcome => Ok(outcome.is_ok()),
+        }
+    }
+
+    /// The session rule that it has applied; `undefined` if no entry has set one yet.
+    pub fn session_rule(&self) -> Result<Option<Ts<SessionRule>>, JsValue> {
+        self.core.session_rule().map(|rule| to_js(&rule.into())).transpose()
     }
 
     /// Takes a snapshot of the applied state, and removes the log up to there. With the option

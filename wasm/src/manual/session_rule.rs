@@ -1,13 +1,9 @@
 //! The session rule of a cluster.
 
-use super::read::{Wrong, read};
-use super::server::Server;
-use crate::convert::to_js;
-use crate::error::LabError;
-use kvraft_engine::kv::{self, SessionRuleRefused};
+use super::read::Wrong;
+use kvraft_engine::kv;
 use serde::{Deserialize, Serialize};
-use tsify::{Ts, Tsify};
-use wasm_bindgen::prelude::*;
+use tsify::Tsify;
 
 /// Which sessions a cluster keeps. A session holds the last reply to one client.
 #[derive(Debug, Clone, Copy, Deserialize, Serialize, Tsify)]
@@ -31,28 +27,5 @@ impl SessionRule {
 impl From<kv::SessionRule> for SessionRule {
     fn from(rule: kv::SessionRule) -> Self {
         Self { sessions_max: rule.sessions_max() }
-    }
-}
-
-#[wasm_bindgen]
-impl Server {
-    /// Proposes a session rule, and returns false if this server is not leader. Repeat the call until
-    /// `session_rule()` returns the rule. All servers must have release 0.1.6 or later. Throws
-    /// `limit-cannot-end` for a rule without a limit in a cluster that has one.
-    pub fn propose_session_rule(&mut self, rule: &Ts<SessionRule>) -> Result<bool, JsValue> {
-        let what = "session rule";
-        let rule = read::<SessionRule>(what, &rule.js_value())?;
-        let rule = rule.checked().map_err(|wrong| wrong.in_argument(what))?;
-        match self.core.propose_session_rule(rule, &mut self.effects) {
-            Err(refusal @ SessionRuleRefused::LimitCannotEnd) => {
-                Err(LabError::said("limit-cannot-end", &refusal).into())
-            }
-            outcome => Ok(outcome.is_ok()),
-        }
-    }
-
-    /// The session rule that it has applied; `undefined` if no entry has set one yet.
-    pub fn session_rule(&self) -> Result<Option<Ts<SessionRule>>, JsValue> {
-        self.core.session_rule().map(|rule| to_js(&rule.into())).transpose()
     }
 }

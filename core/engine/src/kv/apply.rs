@@ -5,7 +5,6 @@ use super::command::{Answer, Command, Reply, Request};
 use super::effects::Execution;
 use super::rules::{self, Verdict};
 use super::service::Service;
-use super::session_id;
 use super::session_rule::SessionRule;
 use super::sessions::Seen;
 use crate::types::LogIndex;
@@ -96,7 +95,7 @@ impl Service {
         limit: Option<usize>,
         reply: &mut Option<Reply>,
     ) -> Execution {
-        let (outcome, answer) = match session_id::look_up_opening(opening, &self.sessions) {
+        let (outcome, answer) = match self.sessions.look_up_opening(opening) {
             Seen::Answered(answer) => (Execution::Duplicate, Reply::Executed(answer)),
             Seen::Outdated => (Execution::Duplicate, Reply::Outdated),
             Seen::New => {

@@ -42,6 +42,28 @@ impl ReadMode {
     }
 }
 
+/// The variants of [`ReadMode`] in their order, and one more, see `wire.rs`.
+#[cfg(feature = "serde")]
+#[derive(serde::Serialize, serde::Deserialize)]
+#[serde(rename = "ReadMode")]
+pub(super) enum WireMode {
+    Log,
+    Index,
+    Lease,
+    Version,
+    SessionRule,
+}
+
+#[cfg(feature = "serde")]
+fn read_mode<'de, D: serde::Deserializer<'de>>(deserializer: D) -> Result<ReadMode, D::Error> {
+    Ok(match serde::Deserialize::deserialize(deserializer)? {
+        WireMode::Log | WireMode::SessionRule => ReadMode::Log,
+        WireMode::Index => ReadMode::Index,
+        WireMode::Lease => ReadMode::Lease,
+        WireMode::Version => ReadMode::Version,
+    })
+}
+
 /// An operation on one key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
@@ -51,7 +73,7 @@ pub enum Command {
         /// The key.
         key: Text,
         /// How the server prevents a stale read.
-        #[cfg_attr(feature = "serde", serde(deserialize_with = "super::wire::read_mode"))]
+        #[cfg_attr(feature = "serde", serde(deserialize_with = "read_mode"))]
         via: ReadMode,
     },
     /// Sets the value.

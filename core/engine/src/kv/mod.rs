@@ -20,8 +20,8 @@
 //!
 //! The log also holds a [`SessionRule`], which may limit the number of sessions (`session_rule.rs`).
 //! Then a Clerk must open a session before it writes. Each opening has an id that the requests carry
-//! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` reads the entries
-//! before that rule.
+//! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` and `before_rule.rs`
+//! are only for the entries before that rule.
 
 mod command;
 
@@ -59,6 +59,8 @@ mod server;
 mod choose_rule;
 
 mod legacy;
+
+mod before_rule;
 
 mod clerk;
 

@@ -5,7 +5,6 @@ use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
 use super::error::KvError;
 use super::legacy::{Admission, Decides};
 use super::rules;
-use super::session_id;
 use super::sessions::{Seen, Sessions};
 use super::snapshot;
 use super::store::Store;
@@ -79,7 +78,7 @@ fn name(client: ClientId, number: RequestNumber) -> u64 {
     u64::from(client.0).rotate_left(32) ^ number.0
 }
 
-/// A read outside the log: a Get, or a request that gets no entry (`legacy/propose.rs`).
+/// A read outside the log: a Get, or a request that gets no entry (`before_rule.rs`).
 #[derive(Clone, Debug)]
 pub(super) struct Read {
     pub(super) request: Op,
@@ -149,7 +148,7 @@ impl Service {
     fn look_up(&self, request: &Request) -> Seen {
         let Request { client, number, .. } = *request;
         if number.session().is_some() && request.is_opening() {
-            return session_id::look_up_opening(request, &self.sessions);
+            return self.sessions.look_up_opening(request);
         }
         let session = || self.sessions.last_number(client).and_then(RequestNumber::session);
         match self.sessions.look_up(client, number) {

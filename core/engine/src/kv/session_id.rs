@@ -15,7 +15,6 @@
 //! way for that long, and its client would have to open a session at exactly that index.
 
 use super::command::{Answer, Command, Request};
-use super::sessions::{Seen, Sessions};
 use crate::types::{LogIndex, RequestNumber};
 
 const BITS: u32 = 26;
@@ -60,19 +59,6 @@ impl SessionId {
     pub(super) fn in_answer(answer: &Answer) -> Option<Self> {
         let Answer::Versioned { version, .. } = answer else { return None };
         Some(Self(version & FIELD))
-    }
-}
-
-/// What is known about an opening. If its client has another session than the one to replace, that
-/// session comes from a copy of the opening.
-#[inline(never)]
-pub(super) fn look_up_opening(opening: &Request, sessions: &Sessions) -> Seen {
-    let Some(last) = sessions.last_number(opening.client) else { return Seen::New };
-    match last.session() {
-        Some(id) if Some(id) == opening.number.session() => Seen::New,
-        Some(id) if last == id.opening() => Seen::Answered(id.answer()),
-        Some(_) => Seen::Outdated,
-        None => Seen::New,
     }
 }
 

@@ -2,7 +2,7 @@
 //! it. It is replicated state. Every server builds the same table from the same log, and removes
 //! the same sessions when there are too many.
 
-use super::command::Answer;
+use super::command::{Answer, Request};
 use super::kept::Kept;
 use super::session_rule::SessionRule;
 use crate::table::Table;
@@ -77,6 +77,19 @@ impl Sessions {
             Some(last) if last.number == number => Seen::Answered(last.kept.answer().clone()),
             Some(last) if last.number > number => Seen::Outdated,
             _ => Seen::New,
+        }
+    }
+
+    /// What is known about an opening. If its client has another session than the one to replace, that
+    /// session comes from a copy of the opening.
+    #[inline(never)]
+    pub(super) fn look_up_opening(&self, opening: &Request) -> Seen {
+        let Some(last) = self.last_number(opening.client) else { return Seen::New };
+        match last.session() {
+            Some(id) if Some(id) == opening.number.session() => Seen::New,
+            Some(id) if last == id.opening() => Seen::Answered(id.answer()),
+            Some(_) => Seen::Outdated,
+            None => Seen::New,
         }
     }
 

@@ -1,20 +1,9 @@
 //! A request as serde's data. The entry with a session rule is a Get with a read mode of its own, so
 //! that an earlier release cannot decode it. See `session_rule.rs`.
 
-use super::command::{ReadMode, Request};
+use super::command::{Request, WireMode};
 use crate::types::{ClientId, RequestNumber};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
-
-/// The variants of [`ReadMode`] in their order, and one more.
-#[derive(Serialize, Deserialize)]
-#[serde(rename = "ReadMode")]
-enum WireMode {
-    Log,
-    Index,
-    Lease,
-    Version,
-    SessionRule,
-}
+use serde::{Serialize, Serializer};
 
 /// The first variant of `Command`.
 #[derive(Serialize)]
@@ -40,13 +29,4 @@ impl Serialize for Request {
         let command = RuleCommand::Get { key: command.key(), via: WireMode::SessionRule };
         WireRequest { client, number, command }.serialize(serializer)
     }
-}
-
-pub(super) fn read_mode<'de, D: Deserializer<'de>>(deserializer: D) -> Result<ReadMode, D::Error> {
-    Ok(match WireMode::deserialize(deserializer)? {
-        WireMode::Log | WireMode::SessionRule => ReadMode::Log,
-        WireMode::Index => ReadMode::Index,
-        WireMode::Lease => ReadMode::Lease,
-        WireMode::Version => ReadMode::Version,
-    })
 }

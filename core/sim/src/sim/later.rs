@@ -5,7 +5,6 @@
 
 use super::action::Action;
 use super::options::{OPTIONS, OptionChange};
-use super::raw_request::RawRequest;
 use super::setup::SERVERS_MAX;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
@@ -24,6 +23,16 @@ pub enum LaterAction {
     Request(RawRequest),
     /// `sessions 2 100`: this server, the leader, proposes a session rule. The limit 0 keeps all.
     Sessions(NodeId, u64),
+}
+
+/// A request that arrives at a server at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RawRequest {
+    pub server: NodeId,
+    pub client: ClientId,
+    pub number: RequestNumber,
+    /// Whether it opens a session. Otherwise it is a Put.
+    pub is_opening: bool,
 }
 
 impl LaterAction {

@@ -54,9 +54,9 @@ mod driver;
 
 mod servers;
 
-mod raw_request;
-
 mod later;
+
+mod raw_request;
 
 mod act;
 
@@ -81,11 +81,12 @@ pub use disk::{Disk, DiskMode};
 pub use event::Event;
 #[doc(hidden)]
 pub use later::LaterAction;
+pub(crate) use later::RawRequest;
 pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};
 pub use message::{Address, Direction, InFlight, Loss, MessageId, Packet, Summary};
 pub use network::Network;
 pub use node::{Node, Status};
-pub(crate) use raw_request::{FIRST_RAW_CLIENT, RawRequest, has_clerk};
+pub(crate) use raw_request::{FIRST_RAW_CLIENT, has_clerk};
 #[cfg(feature = "json")]
 pub(crate) use setup::Memory;
 pub use setup::{CLIENTS_MAX, SERVERS_MAX, Setup};

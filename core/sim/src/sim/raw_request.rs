@@ -4,25 +4,16 @@
 //! writes the empty key, which no other client can use.
 
 use super::action_error::{ActionError, quantity};
+use super::later::RawRequest;
 use super::node::Status;
 use super::setup::CLIENTS_MAX;
 use super::world::World;
 use kvraft_engine::kv::{Command, KvInput, Request};
-use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
+use kvraft_engine::types::ClientId;
 
 /// The lowest id of a client without a Clerk.
 pub(crate) const FIRST_RAW_CLIENT: u32 = CLIENTS_MAX + 1;
 const LAST_RAW_CLIENT: u32 = 999;
-
-/// A request that arrives at a server at once.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct RawRequest {
-    pub server: NodeId,
-    pub client: ClientId,
-    pub number: RequestNumber,
-    /// Whether it opens a session. Otherwise it is a Put.
-    pub is_opening: bool,
-}
 
 /// Whether the requests of this client come from a Clerk of the world.
 #[inline]

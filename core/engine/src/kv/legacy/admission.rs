@@ -110,7 +110,12 @@ impl Admission {
 
     /// Whether a leader must know what this entry has done, before it accepts another kind of request
     /// from its client. With `KvServer::start` and a limit, every server refuses what finds no session.
-    pub(super) fn watches(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
+    pub(in crate::kv) fn watches(
+        &self,
+        request: &Request,
+        at: LogIndex,
+        sessions: &Sessions,
+    ) -> bool {
         let may_be_ambiguous = match self.decides {
             Decides::Leader => self.sessions_max.is_none(),
             Decides::EachServer => true,
@@ -124,7 +129,7 @@ impl Admission {
         !self.doubts.awaits_repeat
     }
 
-    pub(super) fn decides(&self) -> Decides {
+    pub(in crate::kv) fn decides(&self) -> Decides {
         self.decides
     }
 
@@ -154,12 +159,17 @@ impl Admission {
     }
 
     /// Whether this server treats sessions without ids as 0.1.3 does with `sessions_max`.
-    pub(super) fn limits_locally(&self) -> bool {
+    pub(in crate::kv) fn limits_locally(&self) -> bool {
         self.decides == Decides::EachServer && self.sessions_max.is_some()
     }
 
     /// Whether a leader proposes this request as entry `at`. Otherwise its client has no session.
-    pub(super) fn accepts(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
+    pub(in crate::kv) fn accepts(
+        &self,
+        request: &Request,
+        at: LogIndex,
+        sessions: &Sessions,
+    ) -> bool {
         let Request { client, number, ref command } = *request;
         if self.decides == Decides::LeaderInLog || !command.uses_session() || request.is_opening() {
             return true;
@@ -177,7 +187,7 @@ impl Admission {
 
     /// The entry for a request that the leader accepts. An opening gets the leader's limit, so that
     /// every server removes the same sessions, whatever its own options.
-    pub(super) fn entry_for(&self, request: Op) -> Op {
+    pub(in crate::kv) fn entry_for(&self, request: Op) -> Op {
         let needs_id = self.sessions_max.is_some() && !self.limits_locally();
         let limit = self.sessions_max.unwrap_or(usize::MAX);
         let number = match request.number.session() {
@@ -197,7 +207,7 @@ impl Admission {
     }
 
     /// What a server does with the request in the committed entry `at`.
-    pub(super) fn verdict(
+    pub(in crate::kv) fn verdict(
         &mut self,
         request: &Request,
         at: LogIndex,
@@ -228,7 +238,7 @@ impl Admission {
     }
 
     /// The number of sessions that remain after this request of a session without an id.
-    pub(super) fn limit_after(&self, request: &Request, at: LogIndex) -> Option<usize> {
+    pub(in crate::kv) fn limit_after(&self, request: &Request, at: LogIndex) -> Option<usize> {
         let is_ordinary = request.number.session_before(at).is_none();
         let applies = if is_ordinary { self.limits_locally() } else { request.is_opening() };
         self.sessions_max.filter(|_| applies)

@@ -17,7 +17,7 @@ use crate::types::{ClientId, RequestNumber};
 
 /// What a server does with the request in a committed entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Verdict {
+pub(in crate::kv) enum Verdict {
     /// Executes it, unless it is a duplicate. An opening gives a session without an id.
     Execute,
     /// Opens a session with an id.

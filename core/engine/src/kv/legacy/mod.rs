@@ -9,9 +9,10 @@
 //! | --- | --- |
 //! | `numbers` | what earlier releases wrote into request numbers |
 //! | `admission`, `doubts` | what a committed entry means; a server stops if that is not certain |
-//! | `apply` | what the service then does |
-//! | `propose` | which requests a leader writes, so that their meaning is certain |
+//! | `unapplied` | which requests a leader holds back, so that their meaning is certain |
 //! | `options` | whether a server may start with its `sessions_max` |
+//!
+//! `before_rule.rs` carries these decisions out.
 
 mod numbers;
 
@@ -19,11 +20,11 @@ mod doubts;
 
 mod admission;
 
-mod apply;
-
-mod propose;
+mod unapplied;
 
 mod options;
 
 pub(super) use admission::{Admission, Decides};
-pub(super) use propose::Unapplied;
+pub(super) use doubts::Verdict;
+pub(super) use numbers::{is_below_session, limit_in, opened_by_013};
+pub(super) use unapplied::{Named, Unapplied};

@@ -27,18 +27,18 @@ impl RequestNumber {
 }
 
 /// The limit in the number of an opening in the log; none if its leader had none.
-pub(super) fn limit_in(opening: RequestNumber) -> Option<usize> {
+pub(in crate::kv) fn limit_in(opening: RequestNumber) -> Option<usize> {
     usize::try_from(opening.0 & FIELD).ok().filter(|&limit| limit > 0)
 }
 
 /// Whether the number is plain, and `last` is a higher one that names a session.
-pub(super) fn is_below_session(number: RequestNumber, last: Option<RequestNumber>) -> bool {
+pub(in crate::kv) fn is_below_session(number: RequestNumber, last: Option<RequestNumber>) -> bool {
     number.session().is_none() && last.is_some_and(|last| last.session().is_some() && number < last)
 }
 
 /// The answer to a copy of an opening that a server of 0.1.3 has applied as entry `used`, and has
 /// stored as `last`. The Clerk may be using that session already, so the copy must not replace it.
-pub(super) fn opened_by_013(
+pub(in crate::kv) fn opened_by_013(
     opening: RequestNumber,
     last: RequestNumber,
     used: LogIndex,
