@@ -1,11 +1,11 @@
 //! A server of an earlier release does not take the session rule for something else.
 
 use crate::cluster::Cluster;
-use crate::release::Options;
-use crate::release::Release::{Today, V014, V015};
-use kvraft_engine::kv::{Answer, Command, SessionRule};
+use crate::release::Release::{Today, V013, V014, V015};
+use crate::release::{Input, Options};
+use kvraft_engine::kv::{Answer, Command, KvConfig, Request, SessionRule};
 use kvraft_engine::raft::Durable;
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 const RULE: SessionRule = SessionRule::KEEP_ALL;
 
@@ -47,4 +47,31 @@ fn releases_from_014_on_stop_at_the_snapshot() {
         cluster.restart(NodeId(3), release);
         assert!(cluster.error().expect("it stops").contains("cannot be decoded"));
     }
+}
+
+#[test]
+fn a_session_that_013_has_stored_under_another_number_makes_no_stores_differ() {
+    let kv = KvConfig { sessions_max: Some(9), max_raft_state: None };
+    let mut cluster = Cluster::new(Today, Options { servers: 3, kv, ..Options::default() }, 1);
+    let ask = |cluster: &mut Cluster, number, command| {
+        let request = Request { client: ClientId(0), number: RequestNumber(number), command };
+        cluster.give(NodeId(1), Input::Request(request.into()));
+        cluster.run(300);
+    };
+    cluster.add_client(|id, servers| Today.clerk(id, servers));
+    cluster.restart(NodeId(3), V013);
+    // Entry 2 opens session 3, which S3 keeps under the number of the opening.
+    ask(&mut cluster, 1 << 52, Command::OpenSession);
+    cluster.give(NodeId(3), Input::Compact);
+    cluster.run(100);
+    cluster.restart(NodeId(3), Today);
+    cluster.propose_rule(SessionRule::keep_at_most(9).unwrap());
+    cluster.run(300);
+    ask(
+        &mut cluster,
+        (1 << 52) + (3 << 26) + 1,
+        Command::Put { key: "x".into(), value: "1".into() },
+    );
+    assert!(cluster.has_stored_rule(NodeId(3)));
+    assert_eq!(cluster.check_stores(), Ok(()));
 }

@@ -222,10 +222,12 @@ impl From<&Entry<Op>> for LogEntry {
 impl From<LogEntry> for Entry<Op> {
     fn from(entry: LogEntry) -> Self {
         let payload = match (entry.session_rule, entry.request, entry.members) {
-            (Some(rule), _, _) => Payload::Command(
-                kv::SessionRule::from_number(rule.sessions_max.unwrap_or(0)).entry(),
-            ),
-            (None, Some(request), _) => Payload::Command(request.into()),
+            (_, Some(request), _) => Payload::Command(request.into()),
+            // `log()` shows the rule without its request.
+            (Some(rule), None, _) => {
+                let rule = kv::SessionRule::from_number(rule.sessions_max.unwrap_or(0));
+                Payload::Command(rule.entry())
+            }
             (None, None, Some(members)) => Payload::Membership(Arc::new(members.into())),
             (None, None, None) => Payload::Noop,
         };

@@ -31,7 +31,13 @@ impl Service {
             return Execution::Nothing;
         }
         let verdict = match request.session_rule() {
-            Some(rule) if self.legacy.is_certain() => return self.set_rule(rule),
+            Some(rule) if self.legacy.is_certain() => {
+                let outcome = self.set_rule(rule);
+                if request.removes_sessions() {
+                    self.sessions.forget_all_but(0);
+                }
+                return outcome;
+            }
             Some(_) => Verdict::Ambiguous,
             None => self.legacy.verdict(request, at, &self.sessions),
         };

@@ -27,6 +27,9 @@ impl KvServer {
     /// **All servers must have release 0.1.6 or later, and cannot go back afterwards.** Keep a
     /// server's `sessions_max` until that server has the rule, and has stored the snapshot that it then
     /// takes.
+    ///
+    /// On a leader of [`KvServer::new`] with `sessions_max`, the first rule ends all open sessions. The
+    /// next write of each Clerk then has an unknown outcome.
     pub fn propose_session_rule(
         &mut self,
         rule: SessionRule,
@@ -94,7 +97,10 @@ impl KvServer {
     }
 
     fn append_rule(&mut self, rule: SessionRule, effects: &mut impl KvSink) {
-        self.last_rule_in_log = Some(rule);
-        self.step_raft_for(None, Input::Propose(rule.entry()), effects);
+        let is_first = self.last_rule_in_log.replace(rule).is_none();
+        let tables_may_differ = is_first && self.service.legacy.limits_locally();
+        let entry =
+            if tables_may_differ { rule.entry_that_removes_sessions() } else { rule.entry() };
+        self.step_raft_for(None, Input::Propose(entry), effects);
     }
 }

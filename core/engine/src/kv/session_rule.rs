@@ -35,6 +35,10 @@
 //! A cluster without a rule works as in release 0.1.5, see `legacy/`. If a server has state when it
 //! applies the first rule, it takes a snapshot. So it never reads the earlier entries again.
 //!
+//! The rule needs equal tables to begin with. A server of 0.1.3 stored an opening under another number
+//! than later releases do. Such a cluster runs with `KvServer::new` and a limit, so the first rule of
+//! such a leader also removes all sessions with an id. The entry's number says so.
+//!
 //! # Servers of earlier releases
 //!
 //! [`Request`] and [`Command`] are released and cannot gain a variant. So the entry is a Get of a
@@ -63,6 +67,9 @@ use std::num::NonZeroU32;
 const CLIENT: ClientId = ClientId(u32::MAX);
 /// The key is this, followed by the limit. 0 means that there is none.
 const KEY_PREFIX: &str = "kvraft:session-rule:";
+/// The numbers of the entry, in a session that the log gives to no client.
+const KEEPS_SESSIONS: RequestNumber = RequestNumber(0);
+const REMOVES_SESSIONS: RequestNumber = RequestNumber(1);
 
 /// Which sessions a cluster keeps. All servers learn it from the log, so it can change while clients
 /// call, and [`KvConfig::sessions_max`](super::KvConfig::sessions_max) no longer matters.
@@ -109,16 +116,21 @@ impl SessionRule {
         self.sessions_max.is_some() || earlier.sessions_max.is_none()
     }
 
-    /// The entry that sets this rule. No Clerk makes a request with its number.
+    /// The entry that sets this rule.
     #[doc(hidden)]
     pub fn entry(self) -> Op {
-        let command = Command::get(format!("{KEY_PREFIX}{}", self.number()));
-        Op::new(Request { client: CLIENT, number: entry_number(), command })
+        self.entry_with(KEEPS_SESSIONS)
     }
-}
 
-fn entry_number() -> RequestNumber {
-    SessionId::NONE.opening()
+    /// The entry that sets this rule, and removes all sessions with an id.
+    pub(super) fn entry_that_removes_sessions(self) -> Op {
+        self.entry_with(REMOVES_SESSIONS)
+    }
+
+    fn entry_with(self, call: RequestNumber) -> Op {
+        let command = Command::get(format!("{KEY_PREFIX}{}", self.number()));
+        Op::new(Request { client: CLIENT, number: SessionId::NONE.number_of(call), command })
+    }
 }
 
 impl Request {
@@ -132,7 +144,14 @@ impl Request {
     fn read_session_rule(&self) -> Option<SessionRule> {
         let Command::Get { key, via: ReadMode::Log } = &self.command else { return None };
         let limit = key.strip_prefix(KEY_PREFIX)?.parse().ok()?;
-        (self.number == entry_number()).then_some(SessionRule::from_number(limit))
+        let is_rule =
+            self.number.session() == Some(SessionId::NONE) && self.call() <= REMOVES_SESSIONS;
+        is_rule.then_some(SessionRule::from_number(limit))
+    }
+
+    /// Whether this entry with a rule also removes all sessions with an id.
+    pub(super) fn removes_sessions(&self) -> bool {
+        self.call() == REMOVES_SESSIONS
     }
 }
 
