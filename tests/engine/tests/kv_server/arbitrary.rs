@@ -84,7 +84,9 @@ fn servers_with_any_options_and_the_same_log_have_the_same_state_from_the_rule_o
                 KvInput::Request(request) if index > 1 && rng.chance(960) => {
                     Payload::Command(request)
                 }
-                _ => entry_of(any_rule(rng)),
+                KvInput::Request(_) | KvInput::Raft(_) | KvInput::Compact => {
+                    entry_of(any_rule(rng))
+                }
             };
             log.push(Entry { term: Term(1), payload });
             if rng.chance(100) {
@@ -114,7 +116,7 @@ fn no_request_stops_a_server_or_makes_states_differ() {
     for seed in 0..1500 {
         let rng = &mut Rng::new(seed);
         let fixed = Options { first_rule: None, ..any_options(rng) };
-        let (mut trio, switches) = (Trio::new(fixed), rng.chance(500));
+        let (mut trio, gets_rule) = (Trio::new(fixed), rng.chance(500));
         let mut states = BTreeMap::new();
         for _ in 0..300 {
             let at = *rng.pick(&[0, 1, 2]).expect("there are three");
@@ -132,7 +134,7 @@ fn no_request_stops_a_server_or_makes_states_differ() {
                     trio.options = if has_rule { any_options(rng) } else { fixed };
                     trio.restart(at).expect("it can start");
                 }
-                _ if switches => _ = trio.propose_rule(leader, any_rule(rng)),
+                _ if gets_rule => _ = trio.propose_rule(leader, any_rule(rng)),
                 _ => {}
             }
             assert_eq!(trio.errors(), [], "seed {seed}, {fixed:?}");
