@@ -52,12 +52,16 @@ test("each write takes effect once although the leader's tab is closed, and surv
   await expect(first.locator('#result')).toHaveText(values.join(''), SLOWLY);
 });
 
-test('the first Append is in the log once, as request 1', async ({ context }) => {
+test('the log shows that the first Append is refused until its session is open', async ({ context }) => {
   const leader = await leaderOf([await openTab(context, /^S1 /), await openTab(context, /^S2 /)]);
   await append(leader, 'a');
   await expect(leader.locator('#store')).toHaveText('x = a');
   const log = await leader.locator('#log').innerText();
-  expect(log.match(/opensession|append.*/g)).toEqual(['opensession', 'append x a · request 1']);
+  expect(log.match(/opensession|append.*/g)).toEqual([
+    'append x a · request 1 · refused: no session',
+    'opensession',
+    'append x a · request 1',
+  ]);
 });
 
 test('a key that is too long is refused, and the next call works', async ({ context }) => {
