@@ -49,6 +49,11 @@ fn a_get_that_reads_again_is_not_executed_in_a_second_session() {
     }
 }
 
+#[test]
+fn a_snapshot_does_not_hide_a_change_of_options_while_a_server_is_behind() {
+    assert_eq!(Seed::new(Version::V4, 9_053_360).explore().finding, None);
+}
+
 /// Without these, the seeds of version 4 would test less than they claim.
 #[test]
 fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {

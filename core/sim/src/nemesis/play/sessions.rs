@@ -95,7 +95,11 @@ impl Nemesis {
             self.attempt(Action::Crash(server));
         }
         let before = self.state().cluster.usual.kv.sessions_max;
-        self.set_sessions_max(if before.is_some() { None } else { Some(1) });
+        // A server that is behind may get the entries that the others have in their snapshots. It
+        // then refuses its next start, long after the change.
+        if !takes_snapshots || has_equal_logs(self.session.world()) {
+            self.set_sessions_max(if before.is_some() { None } else { Some(1) });
+        }
         // A server that refuses to start says to go back to the earlier option.
         if self.session.world().nodes().iter().any(|node| node.server().error().is_some()) {
             self.set_sessions_max(before);
@@ -118,6 +122,11 @@ impl Nemesis {
             self.attempt(action);
         }
     }
+}
+
+fn has_equal_logs(world: &World) -> bool {
+    let last = |node: &Node| node.raft().log().last();
+    world.nodes().windows(2).all(|pair| last(&pair[0]) == last(&pair[1]))
 }
 
 fn has_no_call(world: &World) -> bool {
