@@ -214,6 +214,16 @@ test('a scenario named in the address is narrated, judged, and left again', asyn
   await expect(page.getByTestId('story')).toHaveCount(0);
 });
 
+test('a scenario stops at its end also if the scripts of the page arrive slowly', async ({ lab, page }) => {
+  await withGallery(page);
+  await page.route('**/assets/scenario-slide-*.js', async (route) => {
+    await new Promise((resolve) => setTimeout(resolve, 2000));
+    await route.continue();
+  });
+  await lab.open('?scenario=sample&view=page&lang=en&speed=10');
+  await expect.poll(() => lab.ask((app) => [app.time, app.playing])).toEqual([2000, false]);
+});
+
 test('the list of scenarios, a scenario file, and errors in one', async ({ lab, page }) => {
   await withGallery(page);
   await eventful(lab);

@@ -68,6 +68,8 @@ export async function startPage(
   await page.updateComplete;
   await nextTask();
   await lab.open({ servers, clients }, introduces ? INTRODUCTION_SEED : seed, plain ? undefined : begin);
+  // The run waits for the rest of the start. Otherwise it could reach its end meanwhile, and then be started again.
+  lab.playback.pause();
   if (layout.isSlide) await layout.fetchSlide();
   if (options.view === 'page') layout.takeOver();
   const panels = loadPanels(page, lab, isBare ? firstInput(page.ownerDocument) : undefined);
