@@ -54,6 +54,12 @@ fn a_snapshot_does_not_hide_a_change_of_options_while_a_server_is_behind() {
     assert_eq!(Seed::new(Version::V4, 9_053_360).explore().finding, None);
 }
 
+/// Five of nine servers are up, without PreVote.
+#[test]
+fn many_split_votes_in_a_large_cluster_are_no_finding() {
+    assert_eq!(Seed::new(Version::V4, 9_015_800).explore().finding, None);
+}
+
 /// Without these, the seeds of version 4 would test less than they claim.
 #[test]
 fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {

@@ -4,7 +4,7 @@
 //! ends. The judges of liveness check from time to time, and report only then.
 
 use crate::sim::{Address, Link, Node, Order, Status, World};
-use kvraft_engine::raft::{Config, Server};
+use kvraft_engine::raft::{Config, Revision, Server};
 use kvraft_engine::types::{NodeId, Tick};
 
 /// The number of heartbeats between two checks.
@@ -30,6 +30,8 @@ pub(super) struct Look {
     pub is_first: bool,
     /// The longest election timeout of any server.
     pub timeout: u64,
+    /// How many times as many split votes as among five servers can be bad luck.
+    pub split_factor: u32,
 }
 
 impl Calm {
@@ -58,8 +60,20 @@ impl Calm {
         let is_first = !std::mem::replace(&mut self.has_looked, true);
         let timeouts = world.nodes().iter().map(|node| node.raft().config().election_timeout_max);
         let timeout = timeouts.max().unwrap_or_default();
-        self.is_whole.then_some(Look { since: self.since, is_first, timeout })
+        let split_factor = split_factor(world);
+        self.is_whole.then_some(Look { since: self.since, is_first, timeout, split_factor })
     }
+}
+
+/// On the slowest link that counts as good, each further vote that a candidate needs halves its
+/// chance: that voter's timer must not run out before the request arrives. So the factor is 1 up to
+/// five voters, 2 for seven, and 4 for nine. Runs of revision 1 keep their stored verdicts.
+fn split_factor(world: &World) -> u32 {
+    let servers = world.nodes().iter().map(Node::raft);
+    let revised = servers.filter(|raft| raft.limits().revision >= Revision::R2);
+    let voters = revised.map(|raft| raft.membership().voters().len()).max().unwrap_or_default();
+    let votes = voters / 2 + 1;
+    1 << votes.saturating_sub(3).min(16)
 }
 
 /// The end of the last write or message under way that the present settings would not make so slow.

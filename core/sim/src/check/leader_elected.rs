@@ -9,7 +9,7 @@ use super::report::Report;
 use crate::sim::World;
 use kvraft_engine::types::Tick;
 
-/// Maximum time without a leader, in election timeouts.
+/// Maximum time without a leader, in election timeouts, if three votes are enough.
 const PATIENCE: u64 = 30;
 
 /// History variable: when there was last a leader.
@@ -22,9 +22,10 @@ impl LeaderElected {
     pub(super) fn look(&mut self, world: &World, look: Look, report: &mut Report) {
         report.checked(Property::LeaderElected);
         let missing_since = self.led.max(look.since);
+        let patience = PATIENCE * u64::from(look.split_factor);
         if world.leader().is_some() {
             self.led = world.now();
-        } else if world.now().since(missing_since) > PATIENCE.saturating_mul(look.timeout) {
+        } else if world.now().since(missing_since) > patience.saturating_mul(look.timeout) {
             report.breach(Breach::NoLeader { since: missing_since });
             self.led = world.now();
         }

@@ -9,7 +9,7 @@ use crate::sim::{Status, World};
 use kvraft_engine::raft::Event;
 use kvraft_engine::types::{NodeId, Tick};
 
-/// Maximum number of elections after a disturbance.
+/// Maximum number of elections after a disturbance, if three votes are enough.
 const ELECTIONS: u32 = 30;
 /// The number of election timeouts after a disturbance in which a leader may still notice that it
 /// has lost its majority.
@@ -39,7 +39,7 @@ impl QuietTerms {
             self.elections = 0;
         }
         report.checked(Property::QuietTerms);
-        if self.elections > ELECTIONS && agree_on_members(world) {
+        if self.elections > ELECTIONS * look.split_factor && agree_on_members(world) {
             let elections = self.elections;
             report.breach(Breach::ElectionsWithoutEnd { since: look.since, elections });
             self.elections = 0;
