@@ -79,7 +79,12 @@ impl Decisions {
         message: Option<MessageId>,
     ) {
         let is_open = |one: &Decision| one.call == Some(call) && one.reply.is_none();
-        let Some(at) = self.list.iter().rposition(is_open) else { return };
+        // A displaced request gets its reply last, perhaps after the entry of its retry was applied.
+        let is_refusal = matches!(reply, Reply::WrongLeader { .. });
+        let is_displaced = |one: &Decision| matches!(one.reason, Reason::Displaced { .. });
+        let displaced =
+            self.list.iter().rposition(|one| is_refusal && is_open(one) && is_displaced(one));
+        let Some(at) = displaced.or_else(|| self.list.iter().rposition(is_open)) else { return };
         self.list[at].reply = message;
         if message.is_none() {
             self.list.remove(at);

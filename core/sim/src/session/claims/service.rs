@@ -100,20 +100,24 @@ pub(super) fn of_entry(step: &Step<'_>) -> Option<Claim> {
             new.raft().log().term_at(index).is_none_or(|it| it == term),
             index <= step.commit()? && index <= new.raft().last_applied(),
         ),
-        Reason::Executed { index } => {
-            claim(is_applied(index) && !new.has_skipped(index), !was_in_table(step, index)?)
-        }
+        // The reply belongs to `Woken` or to `Displaced`.
+        Reason::Executed { index } => claim(
+            is_applied(index) && !new.has_skipped(index) && !replies,
+            !was_in_table(step, index)?,
+        ),
         Reason::ExecutedUnchecked { index } => {
             claim(is_applied(index), !request_at(step, index)?.command.uses_session())
         }
-        Reason::Duplicate { index } => claim(is_applied(index), was_in_table(step, index)?),
+        Reason::Duplicate { index } => {
+            claim(is_applied(index) && !replies, was_in_table(step, index)?)
+        }
         Reason::Woken { index } => claim(
             replies && is_applied(index),
             applied == Some((index, waited(index)?)) && !waits(index),
         ),
         // Its reply follows at the end of the step.
         Reason::Displaced { index, term, own } => claim(
-            !waits(index),
+            replies && !waits(index),
             applied == Some((index, term)) && waited(index)? == own && own != term,
         ),
         Reason::Released { index, term } => claim(

@@ -6,7 +6,7 @@ use crate::nemesis::{Nemesis, Seed, Version};
 use crate::session::Session;
 use crate::session::reader::Walk;
 use crate::session::stations::Station;
-use crate::sim::{Decision, Event, Setup, World};
+use crate::sim::{Decision, Event, Setup, World, has_clerk};
 use kvraft_engine::raft::{BugId, BugSet, Durable, Entry, Membership, Payload, Snapshot};
 use kvraft_engine::reason::Reason;
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
@@ -76,7 +76,7 @@ impl Findings {
         // vote-repeated
         let lines = "crash 3; crash 4; crash 5; duplicate 100; timeout 1; 100";
         self.check_script(Setup { servers: 5, ..with(&[]) }, lines);
-        // displaced
+        // displaced; the retry is applied in the same step
         let lines = "timeout 1; 200; isolate 1; put x 1 @1; 1200; heal; 1600";
         self.check_script(with(&[BugId::AnswerByIndex]), lines);
         // rival-leader
@@ -120,6 +120,10 @@ impl Findings {
             let events: Vec<Event> = happened.map(|it| it.event).collect();
             let decisions = walk.run.world.take_decisions();
             for (at, decision) in decisions.iter().enumerate() {
+                // The simulator sends no reply to a client with arbitrary numbers.
+                if decision.call.is_some_and(|(client, _)| !has_clerk(client)) {
+                    continue;
+                }
                 let step = step_of(&decisions, at, &events, &before, &walk.run.world);
                 let Some(claim) = CHECKS.iter().find_map(|check| check(&step)) else { continue };
                 let code = code(decision.reason.read(&mut |_| {}));
@@ -180,7 +184,7 @@ fn step_of<'a>(
 }
 
 fn seed(number: u16) -> Seed {
-    let versions = [Version::V1, Version::V2, Version::V3, Version::V3];
+    let versions = [Version::V1, Version::V2, Version::V3, Version::V4];
     Seed::new(versions[usize::from(number) % 4], number.into())
 }
 
