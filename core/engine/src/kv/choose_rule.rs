@@ -74,11 +74,8 @@ impl KvServer {
         }
         match self.first_rule {
             Some(rule) if self.is_new_cluster() => {
-                let allowed = if rule.may_follow(self.rule_of_options()) {
-                    rule
-                } else {
-                    self.rule_of_options()
-                };
+                let of_options = self.rule_of_options();
+                let allowed = if rule.may_follow(of_options) { rule } else { of_options };
                 self.append_rule(allowed, effects);
             }
             Some(_) | None => self.begin_term_before_rule(),

@@ -52,6 +52,30 @@ fn sessions_max_changes_its_number_at_any_start_and_is_switched_only_after_a_sna
     }
 }
 
+#[test]
+fn a_server_that_was_behind_at_the_change_refuses_a_later_start_and_has_a_way_out() {
+    let mut trio = Trio::new(Options::default());
+    let behind = trio.disks[2].clone();
+    assert_eq!(trio.ask(request(1, 1, append("a"))), OK);
+    // The third server has missed the write, and gets its entry after the change.
+    trio.options.sessions_max = Some(9);
+    trio.disks[2] = behind;
+    trio.restart(2).expect("its log does not show the change");
+    trio.elect(1);
+    trio.settle();
+    assert_eq!(trio.servers[2].store().get("x"), Some("a"));
+    let error = trio.restart(2).expect_err("now its log shows the change");
+    assert!(matches!(error, KvError::SessionsMaxChanged { is_set: true, .. }), "{error}");
+
+    trio.options.sessions_max = None;
+    trio.restart(2).expect("it starts as before");
+    trio.settle();
+    trio.step(2, KvInput::Compact);
+    trio.options.sessions_max = Some(9);
+    trio.restart(2).expect("the snapshot covers the entry");
+    assert_eq!(trio.servers[2].store().get("x"), Some("a"));
+}
+
 /// Earlier releases allowed the change, so a stored log may have entries from before and after it.
 #[test]
 fn a_leader_refuses_no_request_by_a_table_that_is_behind_its_log() {
