@@ -14,7 +14,7 @@ const LIMITS = {
   // The same with all that the service worker then fetches.
   firstVisit: 1_300_000,
   // The page's core.
-  core: 410_000,
+  core: 375_000,
   // The element in one file, with its core and all scenarios.
   element: 700_000,
   // All that a program loads for `kvraft-wasm/server`.
