@@ -49,9 +49,12 @@ fn a_get_that_reads_again_is_not_executed_in_a_second_session() {
     }
 }
 
+/// A server is behind, with and without a snapshot by hand; an entry is under way.
 #[test]
-fn a_snapshot_does_not_hide_a_change_of_options_while_a_server_is_behind() {
-    assert_eq!(Seed::new(Version::V4, 9_053_360).explore().finding, None);
+fn the_option_is_switched_only_while_all_servers_have_all_entries() {
+    for number in [9_053_360, 9_283_605, 9_246_081] {
+        assert_eq!(Seed::new(Version::V4, number).explore().finding, None);
+    }
 }
 
 /// Five of nine servers are up, without PreVote.

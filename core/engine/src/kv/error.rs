@@ -60,7 +60,8 @@ impl fmt::Display for KvError {
                     "`sessions_max` is {now}, but entry {index} is one that a leader {then} that \
                      option writes. After such a change, a write could be executed twice. Start the \
                      server as before. Then set the limit with `propose_session_rule`, or stop the \
-                     clients and take a snapshot on every server before the change"
+                     clients, wait until all servers have applied the same entries, and take a \
+                     snapshot on every server before the change"
                 )
             }
         }

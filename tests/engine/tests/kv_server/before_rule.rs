@@ -76,6 +76,35 @@ fn a_server_that_was_behind_at_the_change_refuses_a_later_start_and_has_a_way_ou
     assert_eq!(trio.servers[2].store().get("x"), Some("a"));
 }
 
+#[test]
+fn a_server_that_was_behind_when_the_limit_ended_stops_and_does_not_execute_a_refused_request() {
+    let mut trio = Trio::new(Options { sessions_max: Some(1), ..Options::default() });
+    let opening = |client| request(client, 1 << 52, Command::OpenSession);
+    let Some(Reply::Executed(Answer::Versioned { version: id, .. })) = trio.ask(opening(1)) else {
+        panic!("no session is opened")
+    };
+    // This removes the session of C1.
+    trio.ask(opening(2));
+    trio.step(2, KvInput::Compact);
+    let behind = trio.disks[2].clone();
+    let number = RequestNumber(1 << 52 | id << 26 | 1);
+    let late = Request { client: ClientId(1), number, command: append("a") };
+    trio.ask(KvInput::Raft(Input::Propose(late.into())));
+
+    trio.options.sessions_max = None;
+    trio.disks[2] = behind;
+    trio.restart(2).expect("its snapshot does not show the change");
+    trio.elect(1);
+    trio.settle();
+    assert!(matches!(trio.errors()[..], [KvError::AmbiguousEntry { .. }]), "{:?}", trio.errors());
+
+    trio.options.sessions_max = Some(1);
+    trio.restart(2).expect("it starts as before");
+    trio.settle();
+    assert_eq!(trio.servers[2].raft().last_applied(), trio.servers[1].raft().last_applied());
+    assert_eq!((trio.servers[2].store().get("x"), trio.errors()), (None, Vec::new()));
+}
+
 /// Earlier releases allowed the change, so a stored log may have entries from before and after it.
 #[test]
 fn a_leader_refuses_no_request_by_a_table_that_is_behind_its_log() {

@@ -2,7 +2,8 @@
 //! on or off. A request that was under way could then be executed twice, or stop a server.
 //!
 //! A snapshot does not show the option. So a server cannot notice a change right after a snapshot,
-//! and the clients must be stopped for that.
+//! and the clients must be stopped for that. A server that is behind gets entries from before the change
+//! after its start. It then refuses a later start, or stops at a request whose session was removed.
 
 use super::admission::{Admission, Decides};
 use super::numbers::limit_in;

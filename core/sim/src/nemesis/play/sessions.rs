@@ -6,6 +6,7 @@ use crate::nemesis::swarm::cluster::changes;
 use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::swarm::sessions::{SessionChange, draw_rule};
 use crate::sim::{Action, FIRST_RAW_CLIENT, LaterAction, Node, Packet, RawRequest, Status, World};
+use kvraft_engine::raft::Message;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// The lowest number that names a session, and the step from one session to the next.
@@ -95,9 +96,9 @@ impl Nemesis {
             self.attempt(Action::Crash(server));
         }
         let before = self.state().cluster.usual.kv.sessions_max;
-        // A server that is behind may get the entries that the others have in their snapshots. It
-        // then refuses its next start, long after the change.
-        if !takes_snapshots || has_equal_logs(self.session.world()) {
+        // A server that gets an entry from before the change afterwards may stop, or refuse a later
+        // start. The engine's tests have those cases.
+        if has_equal_logs(self.session.world()) && !has_entries_under_way(self.session.world()) {
             self.set_sessions_max(if before.is_some() { None } else { Some(1) });
         }
         // A server that refuses to start says to go back to the earlier option.
@@ -127,6 +128,13 @@ impl Nemesis {
 fn has_equal_logs(world: &World) -> bool {
     let last = |node: &Node| node.raft().log().last();
     world.nodes().windows(2).all(|pair| last(&pair[0]) == last(&pair[1]))
+}
+
+fn has_entries_under_way(world: &World) -> bool {
+    world.messages().any(|message| {
+        let Packet::Raft(envelope) = &message.parcel else { return false };
+        matches!(&envelope.message, Message::AppendEntries { entries, .. } if !entries.is_empty())
+    })
 }
 
 fn has_no_call(world: &World) -> bool {
