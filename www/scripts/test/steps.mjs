@@ -57,13 +57,13 @@ const LATER_TESTS = [
   'only_noted_seeds',
 ];
 /** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
-const OF_TOOLS =
-  `addresses browser-tests catalogue commitment drafts errors finding go-output growing guides host-program
+const OF_TOOLS = `addresses binding-arguments binding-readme binding-state binding-types browser-tests catalogue
+  commitment drafts errors finding go-output growing guides host-program
   hunt-search kept-file live markdown outcome own-account own-intake own-raft own-source own-values player
   programs publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
   transcript watch`
-    .split(/\s+/)
-    .map((name) => `test/${name}.test.ts`);
+  .split(/\s+/)
+  .map((name) => `test/${name}.test.ts`);
 /** The tests of the module `kvraft-wasm/server` in Node. */
 const OF_BINDINGS = ['test/bindings.test.ts'];
 /** The tests of the checks themselves. */
