@@ -72,8 +72,8 @@ fn split_factor(world: &World) -> u32 {
     let servers = world.nodes().iter().map(Node::raft);
     let revised = servers.filter(|raft| raft.limits().revision >= Revision::R2);
     let voters = revised.map(|raft| raft.membership().voters().len()).max().unwrap_or_default();
-    let votes = voters / 2 + 1;
-    1 << votes.saturating_sub(3).min(16)
+    let majority = voters / 2 + 1;
+    1 << majority.saturating_sub(3).min(16)
 }
 
 /// The end of the last write or message under way that the present settings would not make so slow.
