@@ -25,6 +25,9 @@ const BUILDS: [(&str, &[&str], &[&str]); 3] = [
 
 const INNER: &[&str] = &["kvraft-engine", "kvraft-sim", "kvraft-debugger"];
 
+/// The types that are new since the last release and cannot grow, each with the reason.
+const CLOSED_ON_PURPOSE: &[(&str, &str)] = &[];
+
 const AS_JSON: [&str; 2] = ["-Zunstable-options", "--output-format=json"];
 
 fn run(command: &mut Command) {
@@ -67,6 +70,7 @@ fn all_that_was_released_is_still_there() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("released");
     let mut released: BTreeMap<&str, Released> = BTreeMap::new();
     let mut breaks = Vec::new();
+    let mut closed = Vec::new();
     for (features, packages, inner) in BUILDS {
         for (package, now) in packages.iter().zip(libraries(features, packages, inner)) {
             let name = if released.contains_key(package) {
@@ -84,9 +88,20 @@ fn all_that_was_released_is_still_there() {
             println!("{name}: {} items, {} released", Released::of(&now).len(), then.len());
             assert!(then.len() > before + 50, "{name} was not read");
             breaks.extend(then.broken_by(&now).into_iter().map(|line| format!("{name}: {line}")));
+            closed.extend(then.new_closed_types(&now));
         }
     }
     assert!(breaks.is_empty(), "these changes break programs:\n{}", breaks.join("\n"));
+    let has_reason = |path: &String| {
+        CLOSED_ON_PURPOSE.iter().any(|(listed, reason)| listed == path && !reason.is_empty())
+    };
+    closed.retain(|path| !has_reason(path));
+    assert!(
+        closed.is_empty(),
+        "these new types cannot grow; mark them `#[non_exhaustive]`, or give a reason in \
+         `CLOSED_ON_PURPOSE`:\n{}",
+        closed.join("\n")
+    );
 }
 
 const SAMPLE: &str = "
@@ -189,6 +204,16 @@ fn additions_and_moves_break_nothing() {
         ],
     );
     assert_eq!(stored("original").broken_by(&after), Vec::<String>::new());
+}
+
+#[test]
+fn a_new_type_that_cannot_grow_is_named() {
+    let added = "pub enum Shut { A } pub struct Bare { pub a: u8 } pub struct Own { a: u8 } \
+        #[non_exhaustive] pub enum Wide { A } #[non_exhaustive] pub struct Roomy { pub a: u8 } \
+        pub fn step";
+    let after = sample("types", &[("pub fn step", added)]);
+    let closed = stored("fewer-types").new_closed_types(&after);
+    assert_eq!(closed, ["kvraft_sample::Shut", "kvraft_sample::Bare"]);
 }
 
 #[test]

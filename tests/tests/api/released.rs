@@ -81,6 +81,16 @@ impl Released {
         }
         breaks
     }
+
+    /// The paths of the enums and structs in `later` that are new, and can gain no member.
+    pub fn new_closed_types(&self, later: &Interface) -> Vec<String> {
+        let known: BTreeSet<&str> = self.0.keys().filter_map(|line| own_path(line)).collect();
+        let is_type = |line: &str| line.contains("pub enum ") || line.contains("pub struct ");
+        let lines = later.lines(|_| true);
+        let closed = lines.iter().filter(|(line, members)| members.is_some() && is_type(line));
+        let paths = closed.filter_map(|(line, _)| own_path(line));
+        paths.filter(|path| !known.contains(path)).map(str::to_owned).collect()
+    }
 }
 
 /// The traits and the type in a line `impl … for …` without parameters.
