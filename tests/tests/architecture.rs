@@ -12,7 +12,7 @@ const CORE: [&str; 3] = ["core/engine/src", "core/sim/src", "core/debugger/src"]
 
 /// Each module of the engine and the simulator, with the modules that it may name. All arrows point
 /// up this list.
-const ARROWS: [(&str, &[&str]); 28] = [
+const ARROWS: [(&str, &[&str]); 29] = [
     ("types", &[]),
     ("sentence", &[]),
     ("sniff", &[]),
@@ -40,6 +40,7 @@ const ARROWS: [(&str, &[&str]); 28] = [
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),
     ("scenario", &["types", "sentence", "hash", "sorted", "raft", "kv", "sim", "check", "console"]),
+    ("reserved", &["types", "raft", "sim", "check", "scenario"]),
     ("document", &["encoding", "sentence", "history", "scenario", "sniff"]),
     (
         "session",
@@ -624,6 +625,42 @@ fn packages_depend_only_on_those_they_may() {
             );
         }
     }
+}
+
+/// All other code uses the views, such as `Action::decoded`.
+#[test]
+fn only_one_folder_knows_the_reserved_values() {
+    let encodings = [
+        "u32::MAX - id",
+        "u32::MAX - server",
+        "NodeId(u32::MAX -",
+        "Compact(NodeId(",
+        "Work::WORDS",
+        "LogIndex(u64::MAX",
+        "\"x-show",
+        "'x-show",
+        "setup.disks.get(",
+        "setup().disks",
+        "setup.disks.iter",
+        "setup.disks.keys",
+        "setup.disks.values",
+        "setup.disks.retain",
+    ];
+    let folders = [CORE[1], CORE[2], "core/cli/src", "wasm/src"].map(|folder| (folder, "rs"));
+    let mut found = Vec::new();
+    for (folder, ending) in folders.into_iter().chain([("www/src", "ts")]) {
+        for source in sources_in(folder, ending) {
+            if source.module() == "reserved" || source.is_test() {
+                continue;
+            }
+            // The formatter may break a chain of calls into lines.
+            let lines: Vec<&str> = source.without_tests().lines().map(str::trim).collect();
+            let code = lines.concat();
+            let named = encodings.iter().filter(|encoding| code.contains(**encoding));
+            found.extend(named.map(|encoding| format!("{folder}/{}: {encoding}", source.path)));
+        }
+    }
+    assert_eq!(found, [""; 0], "see core/sim/src/reserved/mod.rs");
 }
 
 /// Code that asks for one bug has to name it, as a variant or by its id.

@@ -134,6 +134,7 @@ reasons! {
     "no-reply" NoReply { silent: NodeId, ticks: Count },
     "follows-hint" FollowsHint,
     "tries-next" TriesNext,
+    "skips-hint" SkipsHint { silent: NodeId },
     "pauses" Pauses { ticks: Count },
     "retries" Retries,
     "opens-session" OpensSession,

@@ -229,10 +229,7 @@ impl Shrinker {
                 if fewer == 0 || self.at > 0 {
                     return None;
                 }
-                setup.servers = fewer;
-                setup.members = setup.members.map(|members| members.min(fewer));
-                setup.deviations.retain(|server, _| server.0 <= fewer);
-                setup.disks.retain(|server, _| server.0 <= fewer);
+                setup.keep_servers(fewer);
                 drop_impossible(&mut smaller);
             }
             Pass::Clients => {

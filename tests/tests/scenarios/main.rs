@@ -9,5 +9,6 @@ mod gallery;
 mod given_logs;
 mod links;
 mod pictures;
+mod reserved;
 mod stored_runs;
 mod typed_logs;

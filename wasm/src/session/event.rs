@@ -8,7 +8,7 @@ use kvraft_engine::kv::Execution;
 use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
 use kvraft_engine::types::NodeId;
 use kvraft_sim::session::Happened;
-use kvraft_sim::sim::{Action, Address, DiskFault, Event, Loss, MessageId, Summary};
+use kvraft_sim::sim::{Action, Address, DecodedAction, DiskFault, Event, Loss, MessageId, Summary};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -383,9 +383,9 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
             set_ends(view, from, to);
             "link"
         }
-        Action::DiskLatency { .. } if let Some(later) = action.later() => {
-            view.server = Some(later.server().0);
-            later.verb()
+        _ if !matches!(action.decoded(), DecodedAction::Plain(_)) => {
+            view.server = id(action.server());
+            action.verb()
         }
         Action::DiskLatency { server, .. } => {
             view.server = id(*server);

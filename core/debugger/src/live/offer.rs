@@ -5,7 +5,7 @@ use super::words;
 use kvraft_engine::kv::{Command, ReadMode};
 use kvraft_engine::types::{ClientId, NodeId};
 use kvraft_sim::console;
-use kvraft_sim::sim::{Action, Address, LaterAction, Shape};
+use kvraft_sim::sim::{Action, Address, DecodedAction, Shape};
 
 /// The verbs that some line can use. `compact` is among them only if the cluster has it.
 pub const VERBS: [&str; 23] = [
@@ -47,16 +47,24 @@ pub fn check_line(line: &str) -> Result {
 }
 
 fn check(action: &Action) -> Result {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "all later actions set up our own servers")]
+    let reason = match action.decoded() {
+        DecodedAction::Plain(plain) => return check_plain(plain),
+        DecodedAction::CompactAuto => words::NO_AUTO,
+        DecodedAction::Request(_) => words::NO_CLERKS,
+        _ => words::NO_OPTIONS,
+    };
+    Err(LiveError::new(reason).with("verb", &action.verb()))
+}
+
+fn check_plain(action: &Action) -> Result {
     let is_client = |end: &Address| matches!(end, Address::Client(_));
     let reason = match action {
         Action::Timeout(_) | Action::Heartbeat(_) => words::NO_TIMERS,
         Action::Members { .. } | Action::Transfer(_) => words::NO_MEMBERS,
-        _ if matches!(action.later(), Some(LaterAction::Request(_))) => words::NO_CLERKS,
-        _ if action.later().is_some() => words::NO_OPTIONS,
         Action::DiskLatency { .. } | Action::Disk { .. } | Action::Wipe(_) => words::NO_DISKS,
         Action::Clock { .. } => words::NO_CLOCKS,
         Action::CrashAfter { .. } => words::NO_STEPS,
-        &Action::COMPACT_AUTO => words::NO_AUTO,
         Action::Duplicate { .. }
         | Action::Late { .. }
         | Action::Reorder { .. }

@@ -8,6 +8,7 @@ use super::world::{Caller, NodeWorld};
 use kvraft_engine::kv::{
     Answer, Clerk, ClerkConfig, ClerkEffect, ClerkInput, Command, Op, Reply, Request,
 };
+use kvraft_engine::raft::Revision;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 use serde_json::{Value, json};
 
@@ -25,7 +26,9 @@ impl NodeWorld<'_> {
     pub fn add_clients(&mut self, count: u32) {
         for client in (0..count).skip(self.callers.len()).map(ClientId) {
             let config = ClerkConfig { retry_after: 300, pause: 100, give_up_after: None };
-            let clerk = Clerk::new(client, self.all().map(NodeId).collect(), config);
+            // People keep the seeds and the names of these runs.
+            let servers = self.all().map(NodeId).collect();
+            let clerk = Clerk::new(client, servers, config).with_revision(Revision::R1);
             self.callers.push(Caller { clerk, clock: 0, side: None, call: None, read: None });
         }
     }

@@ -1,10 +1,11 @@
 //! The Clerk: the client's side of the service, also a state machine. It remembers the leader and
-//! follows hints. Without a hint it tries the next server. It retries with the same request number
-//! until it has an answer or gives up.
+//! follows hints. Without a hint it tries the next server, and also if the hint names a server that has
+//! timed out in this call. It retries with the same request number until it has an answer or gives up.
 
 use super::command::{Answer, Command, ReadMode, Reply, Request};
 use super::effects::Op;
 use super::session_id::SessionId;
+use crate::raft::Revision;
 use crate::reason::{Count, Reason};
 use crate::types::{ClientId, NodeId, RequestNumber};
 use std::sync::Arc;
@@ -88,6 +89,9 @@ pub struct Clerk {
     session: Session,
     /// The positions of the servers that were asked since a call last got a definite reply.
     asked: Vec<usize>,
+    /// The servers that have timed out in this call's current round, and have not replied since.
+    silent: Vec<NodeId>,
+    revision: Revision,
     call: Option<Call>,
 }
 
@@ -149,8 +153,23 @@ impl Clerk {
             last_number: RequestNumber(0),
             session: Session::Closed { last: SessionId::NONE },
             asked: Vec::new(),
+            silent: Vec::new(),
+            revision: Revision::default(),
             call: None,
         }
+    }
+
+    /// The Clerk with the behaviour of a stored run.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_revision(self, revision: Revision) -> Self {
+        Self { revision, ..self }
+    }
+
+    /// Whether it follows no hint to this server now.
+    #[doc(hidden)]
+    pub fn has_timed_out(&self, server: NodeId) -> bool {
+        self.silent.contains(&server)
     }
 
     /// The only way to change the Clerk. What follows from `input` is added to `effects`.
@@ -244,6 +263,7 @@ impl Clerk {
     #[inline(never)]
     fn start_call(&mut self, command: Command, effects: &mut Vec<ClerkEffect>) {
         assert!(self.call.is_none(), "a Clerk makes one call at a time");
+        self.silent.clear();
         self.last_number.0 += 1;
         if SessionId::is_used_up_at(self.last_number) {
             self.last_number.0 += 1;
@@ -296,6 +316,7 @@ impl Clerk {
         if call.sent().number != number {
             return Reason::LateReply;
         }
+        self.silent.retain(|&server| server != from);
         let is_opening = call.instead.as_ref().is_some_and(|it| it.is_opening());
         match reply {
             Reply::Executed(answer) if is_opening => {
@@ -347,6 +368,7 @@ impl Clerk {
                 call.pausing = call.refusals >= self.servers.len();
                 if call.pausing {
                     call.refusals = 0;
+                    self.silent.clear();
                     call.retry_in = self.config.pause.max(1);
                     // The followers of a leader that has lost its majority still name it, so each
                     // round begins with another server.
@@ -354,22 +376,32 @@ impl Clerk {
                     self.target = self.round;
                     return Reason::Pauses { ticks: Count(call.retry_in) };
                 }
-                let reason = match hint {
-                    Some(leader) if leader != from && self.servers.contains(&leader) => {
-                        self.prefer(leader);
-                        Reason::FollowsHint
-                    }
-                    _ => {
-                        self.rotate();
-                        Reason::TriesNext
-                    }
-                };
+                let reason = self.choose_next(from, hint);
                 self.ask(effects);
                 reason
             }
             // The reply comes from a server asked earlier, or says that the answer was forgotten.
             // With one call at a time, only a former leader says that, to an opening.
             Reply::WrongLeader { .. } | Reply::Outdated => Reason::LateReply,
+        }
+    }
+
+    /// Chooses the server to ask after `from` has said that it is not leader.
+    fn choose_next(&mut self, from: NodeId, hint: Option<NodeId>) -> Reason {
+        match hint {
+            // A leader in a minority is silent, and its followers still name it.
+            Some(silent) if self.has_timed_out(silent) => {
+                self.rotate();
+                Reason::SkipsHint { silent }
+            }
+            Some(leader) if leader != from && self.servers.contains(&leader) => {
+                self.prefer(leader);
+                Reason::FollowsHint
+            }
+            _ => {
+                self.rotate();
+                Reason::TriesNext
+            }
         }
     }
 
@@ -428,10 +460,11 @@ impl Clerk {
             // chosen.
             let mut reason = Reason::Retries;
             if !call.pausing {
-                reason = Reason::NoReply {
-                    silent: self.target(),
-                    ticks: Count(self.config.retry_after),
-                };
+                let silent = self.target();
+                reason = Reason::NoReply { silent, ticks: Count(self.config.retry_after) };
+                if self.revision >= Revision::R2 && !self.has_timed_out(silent) {
+                    self.silent.push(silent);
+                }
                 self.rotate();
             }
             self.ask(effects);
@@ -498,6 +531,24 @@ mod tests {
         assert_eq!(wrong_leader(&mut clerk, 1, Some(3)), ["C1#1 get x to S3"]);
         assert_eq!(answered(&mut clerk, 3, 1), ["returns ErrNoKey"]);
         assert_eq!(call(&mut clerk), ["C1#2 get x to S3"]);
+    }
+
+    #[test]
+    fn asks_the_others_before_a_server_that_has_timed_out() {
+        let mut clerk = clerk(None);
+        call(&mut clerk);
+        assert_eq!(step(&mut clerk, ClerkInput::Tick { elapsed: 100 }), ["C1#1 get x to S2"]);
+        assert_eq!(wrong_leader(&mut clerk, 2, Some(1)), ["C1#1 get x to S3"]);
+        assert_eq!(wrong_leader(&mut clerk, 3, Some(1)), ["C1#1 get x to S1"]);
+    }
+
+    #[test]
+    fn follows_a_hint_to_a_server_that_has_replied_since_its_timeout() {
+        let mut clerk = clerk(None);
+        call(&mut clerk);
+        step(&mut clerk, ClerkInput::Tick { elapsed: 100 });
+        assert!(wrong_leader(&mut clerk, 1, None).is_empty());
+        assert_eq!(wrong_leader(&mut clerk, 2, Some(1)), ["C1#1 get x to S1"]);
     }
 
     #[test]

@@ -14,6 +14,7 @@ pub enum Revision {
     ///   counts itself in CheckQuorum (`slow_write.rs`).
     /// - A server keeps back the messages that wait for a snapshot (`slow_write.rs`).
     /// - A change of members waits for a new server whose snapshot or log advances (`change.rs`).
+    /// - A Clerk follows no hint to a server that has just timed out (`kv/clerk.rs`).
     #[default]
     R2,
 }

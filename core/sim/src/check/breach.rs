@@ -4,7 +4,7 @@ use super::property::Property;
 use kvraft_engine::kv::Text;
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 
-/// A violation of a property.
+/// A violation of a property. Some violations have no variant, see [`Breach::decoded`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each says itself what it means, see its sentence")]
 pub enum Breach {
@@ -203,21 +203,34 @@ pub enum Breach {
     },
 }
 
-/// `Breach` cannot gain a variant. So `StateWentBack` with this applied index, which no server has, is a
-/// given log whose terms decrease. Its other numbers are the terms and the indexes of two entries.
-pub(super) const IN_LOG: LogIndex = LogIndex(u64::MAX);
+/// What a violation is, see [`Breach::decoded`]. A later release may add variants.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DecodedBreach<'a> {
+    /// The violation is what its variant says.
+    Plain(&'a Breach),
+    /// In a given log, an entry has a lower term than the one before it.
+    #[non_exhaustive]
+    TermsDecrease {
+        /// The server with that log.
+        server: NodeId,
+        /// The entry before.
+        before: EntryId,
+        /// The entry with the lower term.
+        entry: EntryId,
+    },
+}
 
 impl Breach {
-    pub(super) fn falling_terms(server: NodeId, before: EntryId, entry: EntryId) -> Self {
-        Self::StateWentBack {
-            server,
-            before: (before.term, before.index, IN_LOG),
-            now: (entry.term, entry.index, IN_LOG),
+    /// The property that is violated.
+    pub fn property(&self) -> Property {
+        match self.decoded() {
+            DecodedBreach::Plain(breach) => breach.plain_property(),
+            DecodedBreach::TermsDecrease { .. } => Property::StateOrder,
         }
     }
 
-    /// The property that is violated.
-    pub fn property(&self) -> Property {
+    fn plain_property(&self) -> Property {
         match self {
             Self::TwoLeaders { .. } => Property::ElectionSafety,
             Self::LeaderRemoved { .. } => Property::LeaderAppendOnly,

@@ -1,6 +1,6 @@
 //! The texts for violations: a code, and an English sentence with its facts.
 
-use super::breach::{Breach, IN_LOG};
+use super::breach::{Breach, DecodedBreach};
 use kvraft_engine::kv::{self, Text};
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
@@ -169,7 +169,9 @@ impl Breach {
             | Self::CommittedDifferent { id, .. }
             | Self::MatchUntrue { last: id, .. }
             | Self::HopelessPreVote { candidates: id, .. } => (Some(id.index), Some(id.term)),
-            Self::StateWentBack { now: (term, index, IN_LOG), .. } => (Some(index), Some(term)),
+            _ if let DecodedBreach::TermsDecrease { entry, .. } = self.decoded() => {
+                (Some(entry.index), Some(entry.term))
+            }
             Self::LeaderRemoved { from: index, .. }
             | Self::CommittedRemoved { from: index, .. }
             | Self::StoresDiffer { index, .. }
@@ -185,6 +187,7 @@ impl Breach {
 
     #[expect(clippy::too_many_lines, reason = "a few lines for each breach")]
     fn told(&self) -> (&'static str, Sentence, Subjects) {
+        let decoded = self.decoded();
         let (code, template, values): (_, _, &[&dyn ToFact]) = match self {
             Self::TwoLeaders { term, first, second } => (
                 "two-leaders",
@@ -286,10 +289,10 @@ impl Breach {
                 "{server}: snapshot up to {base}, applied {applied}, committed {committed}, last entry {last}: out of order.",
                 &[server, base, applied, committed, last],
             ),
-            Self::StateWentBack { server, before, now: (term, index, IN_LOG) } => (
+            _ if let DecodedBreach::TermsDecrease { server, before, entry } = &decoded => (
                 "terms-decrease",
                 "{server} has entry {index} of term {term} after an entry of term {before}. The terms of a log never decrease.",
-                &[server, index, term, &before.0],
+                &[server, &entry.index, &entry.term, &before.term],
             ),
             Self::StateWentBack { server, before, now } => (
                 "state-went-back",

@@ -97,7 +97,7 @@ mod requests_finish;
 
 pub mod linearizability;
 
-pub use breach::Breach;
+pub use breach::{Breach, DecodedBreach};
 #[doc(hidden)]
 pub use breach_text::Subjects;
 pub use property::Property;
@@ -179,18 +179,18 @@ impl Checker {
         }
         let Self { log_matching, one_vote, majority_elects, report, .. } = &mut checker;
         for node in
-            world.nodes().iter().filter(|node| world.setup().disks.get(&node.id()).is_some())
+            world.nodes().iter().filter(|node| world.setup().start_of(node.id()).disk.is_some())
         {
-            let (server, raft, memory) = (node.id(), node.raft(), world.setup().memory(node.id()));
+            let (server, raft, given) = (node.id(), node.raft(), world.setup().start_of(node.id()));
             let appended =
                 raft::Event::Appended { prev: raft.log().base(), last: raft.log().last() };
             log_matching.observe(world, server, &appended, report);
             start::terms(node, report);
-            start::commit(world, node, memory.commit, report);
+            start::commit(world, node, given.commit_index, report);
             if let Some(candidate) = raft.voted_for() {
                 one_vote.vote(server, raft.current_term(), candidate, report);
             }
-            if memory.is_leader {
+            if given.is_leader {
                 for voter in start::leader(world, node, report) {
                     majority_elects.vote(raft.current_term(), server, voter);
                 }

@@ -9,8 +9,8 @@ use super::verbs::{VERBS, verb_for};
 use super::words::{Token, client_of, split};
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Values};
 use crate::sim::{
-    Action, Address, Direction, DiskFault, LaterAction, MessageAction, MessageId, Order,
-    RawRequest, Shape, Work,
+    Action, Address, DecodedAction, Direction, DiskFault, KeyChoice, MessageAction, MessageId,
+    Order, RawRequest, Shape, Work,
 };
 use kvraft_engine::kv::{Command, ReadMode, Text};
 use kvraft_engine::sentence::Word;
@@ -138,7 +138,9 @@ impl<'a> Reader<'a> {
             "crash" => return self.crash(server),
             "option" => return self.option(server),
             "request" => return self.raw_request(server),
-            "sessions" => LaterAction::Sessions(server, self.number(expected::SESSIONS)?).into(),
+            "sessions" => {
+                DecodedAction::Sessions { server, limit: self.number(expected::SESSIONS)? }.into()
+            }
             "restart" => Action::Restart(server),
             "wipe" => Action::Wipe(server),
             "pause" => Action::Pause(server),
@@ -159,7 +161,7 @@ impl<'a> Reader<'a> {
             Values::NumberOrOff(..) if self.takes("off") => OFF,
             Values::Number(..) | Values::NumberOrOff(..) => self.number(expected::OPTION_NUMBER)?,
         };
-        Ok(LaterAction::Option(OptionChange { server, option, value }).into())
+        Ok(DecodedAction::Option(OptionChange { server, option, value }).into())
     }
 
     fn raw_request(&mut self, server: NodeId) -> Parsed<Action> {
@@ -167,7 +169,7 @@ impl<'a> Reader<'a> {
         let number = RequestNumber(self.number(expected::REQUEST_NUMBER)?);
         let is_opening = self.takes("open");
         let request = RawRequest { server, client: ClientId(client), number, is_opening };
-        Ok(LaterAction::Request(request).into())
+        Ok(DecodedAction::Request(request).into())
     }
 
     fn crash(&mut self, server: NodeId) -> Parsed<Action> {
@@ -263,7 +265,7 @@ impl Reader<'_> {
         let mut work = Work { think: (self.ticks()?, self.ticks()?), ..Work::default() };
         loop {
             if self.takes("keys") {
-                work.keys = Some(self.keys()?);
+                work.choose_keys(self.keys()?);
             } else if self.takes("gets") {
                 work.shares.get_or_insert_default().gets = self.permille()?;
             } else if self.takes("puts") {
@@ -278,12 +280,11 @@ impl Reader<'_> {
         }
     }
 
-    fn keys(&mut self) -> Parsed<u32> {
+    fn keys(&mut self) -> Parsed<KeyChoice> {
         if self.takes("words") {
-            return Ok(Work::WORDS);
+            return Ok(KeyChoice::Words);
         }
-        // The largest number must stay an error.
-        Ok(self.small(expected::KEY_COUNT)?.min(Work::WORDS - 1))
+        self.small(expected::KEY_COUNT).map(KeyChoice::Count)
     }
 }
 
@@ -451,7 +452,15 @@ impl<'a> Reader<'a> {
         }
         let digits = name.strip_prefix(['s', 'S']).unwrap_or(name);
         let expected = expected::SERVER_NAME;
-        small(number(digits, name, expected, column)?, name, expected, column).map(NodeId)
+        let server =
+            NodeId(small(number(digits, name, expected, column)?, name, expected, column)?);
+        if Action::is_reserved_id(server) {
+            return Err(error(
+                ParseErrorKind::NotANumber { found: shortened(name), expected },
+                column,
+            ));
+        }
+        Ok(server)
     }
 
     fn ticks(&mut self) -> Parsed<u64> {

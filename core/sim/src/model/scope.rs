@@ -170,7 +170,7 @@ impl Scope {
     }
 
     fn is_same_under(&self, naming: &Naming) -> bool {
-        let Setup { servers, members, deviations, disks, .. } = &self.setup;
+        let Setup { servers, members, deviations, .. } = &self.setup;
         let members = members.unwrap_or(*servers);
         let named = |list: &[NodeId]| {
             let mut names: Vec<u32> = list.iter().map(|&server| naming.name(server)).collect();
@@ -186,7 +186,8 @@ impl Scope {
         let keeps = |server: &NodeId| naming.name(*server) == server.0;
         (1..=*servers).all(|id| (id <= members) == (naming.name(NodeId(id)) <= members))
             && self.changes.iter().all(|one| is_fixed(&one.voters) && is_fixed(&one.learners))
-            && deviations.keys().chain(disks.keys()).all(keeps)
+            && deviations.keys().all(keeps)
+            && self.setup.starts().all(|start| keeps(&start.server))
     }
 
     /// Whether the number of message rounds that a leader has begun matters.

@@ -84,27 +84,12 @@ pub struct Step {
     /// What is done: lines of the [action language](crate::console). `leader` means the server that
     /// is leader at that moment.
     pub lines: Vec<String>,
-    /// What the narrator says. If the step has a picture, that is here too, under the private-use tag
-    /// `x-show`: see [`Step::caption`] and [`Step::show`].
+    /// What the narrator says. Read it by [`Step::caption`]: the step's picture is here too, under a tag
+    /// that no language has, see [`Step::show`].
     pub say: Texts,
 }
 
 impl Step {
-    /// A step is released and cannot gain a field, so its picture is one of its texts.
-    const SHOW: &str = "x-show";
-
-    /// What the narrator says, by language.
-    pub fn caption(&self) -> Texts {
-        let mut caption = self.say.clone();
-        caption.remove(&Self::SHOW.to_owned());
-        caption
-    }
-
-    /// The field `show` of its file, as JSON: the panels, the subject and the labels.
-    pub fn show(&self) -> Option<&str> {
-        self.say.get(&Self::SHOW.to_owned()).map(String::as_str)
-    }
-
     /// A step without lines, at a place in the run.
     #[doc(hidden)]
     pub fn at(tick: Tick, after: Option<u64>) -> Self {

@@ -3,8 +3,8 @@
 
 use super::action::{Action, Outcome};
 use super::action_error::{ActionError, quantity};
+use super::decoded::DecodedAction;
 use super::event::Event;
-use super::later::LaterAction;
 use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{QUEUE_MAX, World};
@@ -28,6 +28,24 @@ impl World {
     }
 
     fn take_effect(&mut self, action: &Action) -> Result<Outcome, ActionError> {
+        match action.decoded() {
+            DecodedAction::Plain(plain) => {
+                if let submitted @ Outcome::Submitted(..) = self.take_plain_effect(plain)? {
+                    return Ok(submitted);
+                }
+            }
+            DecodedAction::CompactAuto => self.start_compacting(),
+            DecodedAction::Option(change) => self.set_option(change)?,
+            DecodedAction::Request(request) => self.deliver_raw_request(request)?,
+            DecodedAction::Sessions { server, limit } => self.propose_rule(server, limit)?,
+        }
+        if action.is_setting() {
+            self.emit(Event::Tuned { by: Box::new(action.clone()) });
+        }
+        Ok(Outcome::Done)
+    }
+
+    fn take_plain_effect(&mut self, action: &Action) -> Result<Outcome, ActionError> {
         match action {
             Action::Submit { client, command, first } => {
                 return self.submit(*client, command, *first);
@@ -42,7 +60,6 @@ impl World {
             Action::Heartbeat(server) => self.fire_heartbeat(*server)?,
             Action::AskAgain { client, server } => self.ask_again(*client, *server)?,
             Action::Members { voters, learners } => self.change_members(voters, learners)?,
-            &Action::COMPACT_AUTO => self.start_compacting(),
             Action::Compact(server) => self.compact(*server)?,
             Action::Transfer(server) => self.transfer(*server)?,
             Action::Isolate(server) => self.isolate(*server)?,
@@ -83,17 +100,11 @@ impl World {
             }
             Action::Order { link, order } => self.tune(*link, &|link| link.order = *order)?,
             Action::Bandwidth { link, bytes } => self.set_bandwidth(*link, *bytes)?,
-            Action::DiskLatency { server, min, max } => match action.later() {
-                Some(LaterAction::Option(change)) => self.set_option(change)?,
-                Some(LaterAction::Request(request)) => self.deliver_raw_request(request)?,
-                Some(LaterAction::Sessions(server, limit)) => self.propose_rule(server, limit)?,
-                None => self.set_disk_latency(*server, (*min, *max))?,
-            },
+            Action::DiskLatency { server, min, max } => {
+                self.set_disk_latency(*server, (*min, *max))?;
+            }
             Action::Disk { server, fault, on } => self.set_disk_fault(*server, *fault, *on)?,
             Action::Clock { server, percent } => self.set_clock(*server, *percent)?,
-        }
-        if action.is_setting() {
-            self.emit(Event::Tuned { by: Box::new(action.clone()) });
         }
         Ok(Outcome::Done)
     }

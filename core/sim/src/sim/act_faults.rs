@@ -3,6 +3,7 @@
 use super::action::{DiskFault, Shares, Work};
 use super::action_error::{ActionError, quantity};
 use super::client::{Keys, Values, Workload};
+use super::decoded::KeyChoice;
 use super::disk::DiskMode;
 use super::event::Event;
 use super::link::{Link, Shape};
@@ -295,9 +296,11 @@ impl World {
             workload.think = work.think;
             workload.until = None;
             let mut values = self.clients[at].values;
-            match work.keys {
-                Some(Work::WORDS) => (workload.keys, values) = (Keys::words(), Values::Words),
-                Some(keys) => (workload.keys, values) = (Keys::first(keys), Values::Unique),
+            match work.key_choice() {
+                Some(KeyChoice::Words) => (workload.keys, values) = (Keys::words(), Values::Words),
+                Some(KeyChoice::Count(keys)) => {
+                    (workload.keys, values) = (Keys::first(keys), Values::Unique);
+                }
                 None => {}
             }
             if let Some(Shares { puts, appends, .. }) = work.shares {
@@ -379,7 +382,7 @@ fn repeated<'a>(servers: impl Iterator<Item = &'a NodeId>) -> Option<NodeId> {
 
 fn check_work(work: &Work) -> Result<(), ActionError> {
     check_range(quantity::PAUSE, work.think.0, work.think.1)?;
-    if let Some(keys) = work.keys.filter(|&keys| keys != Work::WORDS) {
+    if let Some(KeyChoice::Count(keys)) = work.key_choice() {
         let (what, value) = (quantity::KEYS, keys.into());
         if keys == 0 {
             return Err(ActionError::TooSmall { what, value, min: 1 });

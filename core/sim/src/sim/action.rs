@@ -7,7 +7,7 @@ use super::message::{Address, Direction, MessageId};
 use kvraft_engine::kv::{Command, ReadMode};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
-/// Something that is done to the world.
+/// Something that is done to the world. Some actions have no variant, see [`Action::decoded`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Action {
     /// Makes a client call a command, after the calls that it still has to make.
@@ -189,7 +189,6 @@ pub enum Action {
         /// What to do.
         deed: MessageAction,
     },
-    // New variants go here, at the end: the position of a variant is part of trace hashes.
     /// Makes a leader send heartbeats now.
     Heartbeat(NodeId),
     /// Makes a client retry its current call now.
@@ -201,14 +200,10 @@ pub enum Action {
     },
     /// Replaces a server's disk by an empty one. If the server is running, it crashes.
     Wipe(NodeId),
+    // This type is released and cannot grow. A new action is a variant of `DecodedAction`.
 }
 
 impl Action {
-    /// `compact auto`: from now on all servers take snapshots every few hundred calls, and a
-    /// session forgets old calls, so that the run needs no more memory as it continues. Its id is
-    /// not that of a server.
-    pub const COMPACT_AUTO: Self = Self::Compact(NodeId(u32::MAX));
-
     /// Whether it only changes how something behaves from now on.
     pub fn is_setting(&self) -> bool {
         matches!(
@@ -255,18 +250,12 @@ impl Action {
 pub struct Work {
     /// Minimum and maximum pause between two calls, in ticks.
     pub think: (u64, u64),
-    /// The number of keys, starting with k1; or [`Work::WORDS`].
+    /// The number of keys, starting with k1; or [`Work::WORDS`]. Read it by [`Work::key_choice`].
     pub keys: Option<u32>,
     /// The shares of Gets, Puts and Appends; together 1000 permille.
     pub shares: Option<Shares>,
     /// How Gets are prevented from being stale.
     pub via: Option<ReadMode>,
-}
-
-impl Work {
-    /// `keys words`: keys and values are short words, which are easier to read but not unique. No
-    /// workload can have this number of keys.
-    pub const WORDS: u32 = u32::MAX;
 }
 
 /// The shares of the kinds of calls, in permille.

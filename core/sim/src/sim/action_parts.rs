@@ -3,7 +3,7 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "the other actions lack that part")]
 
 use super::action::Action;
-use super::later::LaterAction;
+use super::decoded::DecodedAction;
 use super::message::Direction;
 use kvraft_engine::types::{ClientId, NodeId};
 
@@ -11,6 +11,16 @@ impl Action {
     /// Its verb in the action language.
     #[doc(hidden)]
     pub fn verb(&self) -> &'static str {
+        match self.decoded() {
+            DecodedAction::Plain(action) => action.plain_verb(),
+            DecodedAction::CompactAuto => "compact",
+            DecodedAction::Option(_) => "option",
+            DecodedAction::Request(_) => "request",
+            DecodedAction::Sessions { .. } => "sessions",
+        }
+    }
+
+    fn plain_verb(&self) -> &'static str {
         match self {
             Self::Submit { command, .. } => command.verb(),
             Self::Crash(_) | Self::CrashAfter { .. } => "crash",
@@ -46,7 +56,6 @@ impl Action {
             Self::Clock { .. } => "clock",
             Self::Reach { reachable: true, .. } => "attach",
             Self::Reach { reachable: false, .. } => "detach",
-            Self::DiskLatency { .. } if let Some(later) = self.later() => later.verb(),
             Self::DiskLatency { .. } => "disk",
             Self::Disk { fault, .. } => fault.word(),
             Self::Message { deed, .. } => deed.word(),
@@ -56,9 +65,16 @@ impl Action {
     /// The one server that it names; none for a link or a list of servers.
     #[doc(hidden)]
     pub fn server(&self) -> Option<NodeId> {
-        if matches!(*self, Self::COMPACT_AUTO) {
-            return None;
+        match self.decoded() {
+            DecodedAction::Plain(action) => action.plain_server(),
+            DecodedAction::CompactAuto => None,
+            DecodedAction::Option(change) => Some(change.server),
+            DecodedAction::Request(request) => Some(request.server),
+            DecodedAction::Sessions { server, .. } => Some(server),
         }
+    }
+
+    fn plain_server(&self) -> Option<NodeId> {
         match *self {
             Self::Crash(server)
             | Self::CrashAfter { server, .. }
@@ -74,8 +90,9 @@ impl Action {
             | Self::Reach { server, .. }
             | Self::Disk { server, .. }
             | Self::Clock { server, .. } => Some(server),
-            Self::Submit { first: server, .. } | Self::AskAgain { server, .. } => server,
-            Self::DiskLatency { server, .. } => self.later().map(LaterAction::server).or(server),
+            Self::Submit { first: server, .. }
+            | Self::AskAgain { server, .. }
+            | Self::DiskLatency { server, .. } => server,
             _ => None,
         }
     }

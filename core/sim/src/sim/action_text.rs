@@ -1,7 +1,7 @@
 //! How actions print: as the line of the action language that does the same.
 
 use super::action::{Action, Shares, Work};
-use super::later::LaterAction;
+use super::decoded::{DecodedAction, KeyChoice};
 use super::link::Shape;
 use super::message::{Address, Direction};
 use kvraft_engine::kv::Word;
@@ -15,6 +15,31 @@ pub fn quoted(word: &str) -> String {
 
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.decoded() {
+            DecodedAction::Plain(action) => action.write_plain(f),
+            DecodedAction::CompactAuto => f.write_str("compact auto"),
+            DecodedAction::Option(change) => {
+                write!(f, "option {} {} ", change.server.0, change.name())?;
+                match change.word() {
+                    Some(word) => f.write_str(word),
+                    None => write!(f, "{}", change.value),
+                }
+            }
+            DecodedAction::Request(request) => {
+                let open = if request.is_opening { " open" } else { "" };
+                write!(
+                    f,
+                    "request {} {} {}{open}",
+                    request.server.0, request.client.0, request.number.0
+                )
+            }
+            DecodedAction::Sessions { server, limit } => write!(f, "sessions {} {limit}", server.0),
+        }
+    }
+}
+
+impl Action {
+    fn write_plain(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Submit { client, command, first } => {
                 let caller = if client.0 == 1 { String::new() } else { format!("c{} ", client.0) };
@@ -39,7 +64,6 @@ impl fmt::Display for Action {
             Self::Members { voters, learners } => {
                 write!(f, "members{} learners{}", List(voters), List(learners))
             }
-            &Self::COMPACT_AUTO => f.write_str("compact auto"),
             Self::Compact(server) => write!(f, "compact {}", server.0),
             Self::Transfer(server) => write!(f, "transfer {}", server.0),
             Self::Isolate(server) => write!(f, "isolate {}", server.0),
@@ -74,7 +98,6 @@ impl fmt::Display for Action {
                 let bytes = bytes.map_or("unlimited".to_owned(), |bytes| bytes.to_string());
                 write!(f, "bandwidth {bytes}{}", On(*link))
             }
-            Self::DiskLatency { .. } if let Some(later) = self.later() => later.fmt(f),
             Self::DiskLatency { server: None, min, max } => write!(f, "disk {min} {max}"),
             Self::DiskLatency { server: Some(NodeId(id)), min, max } => {
                 write!(f, "disk {min} {max} on {id}")
@@ -84,23 +107,6 @@ impl fmt::Display for Action {
             }
             Self::Clock { server, percent } => write!(f, "clock {} {percent}", server.0),
             Self::Message { message, deed } => write!(f, "{} {message}", deed.word()),
-        }
-    }
-}
-
-impl fmt::Display for LaterAction {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {} ", self.verb(), self.server().0)?;
-        match self {
-            Self::Option(change) => match change.word() {
-                Some(word) => write!(f, "{} {word}", change.name()),
-                None => write!(f, "{} {}", change.name(), change.value),
-            },
-            Self::Request(request) => {
-                let open = if request.is_opening { " open" } else { "" };
-                write!(f, "{} {}{open}", request.client.0, request.number.0)
-            }
-            Self::Sessions(_, limit) => limit.fmt(f),
         }
     }
 }
@@ -170,11 +176,11 @@ struct WorkLine<'a>(&'a Work);
 
 impl fmt::Display for WorkLine<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Work { think: (min, max), keys, shares, via } = self.0;
+        let Work { think: (min, max), shares, via, .. } = self.0;
         write!(f, "work {min} {max}")?;
-        match *keys {
-            Some(Work::WORDS) => f.write_str(" keys words")?,
-            Some(keys) => write!(f, " keys {keys}")?,
+        match self.0.key_choice() {
+            Some(KeyChoice::Words) => f.write_str(" keys words")?,
+            Some(KeyChoice::Count(keys)) => write!(f, " keys {keys}")?,
             None => {}
         }
         if let Some(Shares { gets, puts, appends }) = *shares {

@@ -20,6 +20,8 @@ mod client;
 
 mod action;
 
+mod decoded;
+
 mod action_error;
 
 mod action_parts;
@@ -54,8 +56,6 @@ mod driver;
 
 mod servers;
 
-mod later;
-
 mod raw_request;
 
 mod act;
@@ -77,19 +77,16 @@ pub use action_text::quoted;
 pub use client::{Client, Keys, Operation, Workload};
 #[doc(hidden)]
 pub use decisions::Decision;
+pub use decoded::{DecodedAction, KeyChoice, RawRequest};
 pub use disk::{Disk, DiskMode};
 pub use event::Event;
-#[doc(hidden)]
-pub use later::LaterAction;
-pub(crate) use later::RawRequest;
 pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};
 pub use message::{Address, Direction, InFlight, Loss, MessageId, Packet, Summary};
 pub use network::Network;
 pub use node::{Node, Status};
+pub use options::OptionChange;
 pub(crate) use raw_request::{FIRST_RAW_CLIENT, has_clerk};
-#[cfg(feature = "json")]
-pub(crate) use setup::Memory;
-pub use setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
+pub use setup::{CLIENTS_MAX, SERVERS_MAX, ServerStart, Setup};
 pub(crate) use trial::Spare;
 pub use world::{Counts, QUEUE_MAX, World};
 

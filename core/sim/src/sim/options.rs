@@ -108,10 +108,13 @@ pub(crate) const OPTIONS: [ServerOption; 21] = [
 
 /// An action that changes an option of a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct OptionChange {
+    /// The server.
     pub server: NodeId,
     /// Its position in [`OPTIONS`].
-    pub option: usize,
+    pub(crate) option: usize,
+    /// The new value, unless [`OptionChange::word`] has one.
     pub value: u64,
 }
 

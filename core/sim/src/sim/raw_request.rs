@@ -4,7 +4,7 @@
 //! writes the empty key, which no other client can use.
 
 use super::action_error::{ActionError, quantity};
-use super::later::RawRequest;
+use super::decoded::RawRequest;
 use super::node::Status;
 use super::setup::CLIENTS_MAX;
 use super::world::World;

@@ -7,7 +7,7 @@ use super::event::Event;
 use super::message::Packet;
 use super::node::{Node, Status};
 use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
-use super::setup::Memory;
+use super::setup::ServerStart;
 use super::world::{Due, World};
 use kvraft_engine::kv::{KvInput, KvServer, SessionRule, SessionRuleRefused};
 use kvraft_engine::raft::{self, Input};
@@ -113,13 +113,13 @@ impl World {
     #[cold]
     pub(super) fn load_memory(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let Memory { commit, is_leader } = self.setup.memory(node.id);
-        let term = self.setup.disks.get(&node.id).map(|disk| disk.current_term);
+        let ServerStart { disk, commit_index, is_leader, .. } = self.setup.start_of(node.id);
+        let term = disk.map(|disk| disk.current_term);
         if node.incarnation == 0
             && node.status != Status::Crashed
             && term == Some(node.raft().current_term())
         {
-            self.drive(at, 0, |server, driver| server.assume(commit, is_leader, driver));
+            self.drive(at, 0, |server, driver| server.assume(commit_index, is_leader, driver));
             self.set_alarm(at);
         }
     }

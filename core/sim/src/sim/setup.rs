@@ -33,8 +33,8 @@ pub struct Setup {
     pub clerk: ClerkConfig,
     /// How all links behave at first.
     pub link: Link,
-    /// The initial content of disks that are not empty at the start. If a scenario file gives a leader
-    /// or a commit index, that is here too, under an id that no server has.
+    /// The initial content of disks that are not empty at the start. Read it by [`Setup::starts`]:
+    /// other parts of the start are here too, under ids that no server has.
     pub disks: SortedMap<NodeId, raft::Durable<Op>>,
     /// Minimum and maximum duration of a disk's sync at first, in ticks. If both are 0, writes are
     /// durable immediately.
@@ -43,34 +43,25 @@ pub struct Setup {
     pub bugs: BugSet,
 }
 
-/// What a server has in its memory at the start.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Memory {
-    pub commit: LogIndex,
+/// What is given of a server's state at the start, see [`Setup::start_of`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ServerStart<'a> {
+    /// The server.
+    pub server: NodeId,
+    /// Its disk; none if that is empty.
+    pub disk: Option<&'a raft::Durable<Op>>,
+    /// Its commit index; 0 if none is given.
+    pub commit_index: LogIndex,
+    /// Whether it is leader.
     pub is_leader: bool,
 }
 
 impl Setup {
-    /// `Setup` is released and cannot gain a field, so a memory is kept as the disk of this id.
-    fn memory_id(server: NodeId) -> NodeId {
-        NodeId(u32::MAX - server.0)
-    }
-
-    pub(crate) fn memory(&self, server: NodeId) -> Memory {
-        self.disks.get(&Self::memory_id(server)).map_or_else(Memory::default, |kept| Memory {
-            commit: LogIndex(kept.current_term.0),
-            is_leader: kept.voted_for.is_some(),
-        })
-    }
-
-    #[cfg(feature = "json")]
-    pub(crate) fn set_memory(&mut self, server: NodeId, memory: Memory) {
-        if memory != Memory::default() {
-            let (current_term, voted_for) =
-                (kvraft_engine::types::Term(memory.commit.0), memory.is_leader.then_some(server));
-            let kept = raft::Durable { current_term, voted_for, ..raft::Durable::default() };
-            self.disks.insert(Self::memory_id(server), kept);
-        }
+    /// The starts of the servers that have a given disk.
+    pub fn starts(&self) -> impl Iterator<Item = ServerStart<'_>> {
+        let all = (1..=self.servers).map(|id| self.start_of(NodeId(id)));
+        all.filter(|start| start.disk.is_some())
     }
 
     /// The members of the new cluster.

@@ -11,7 +11,7 @@ use super::message::{InFlight, MessageId};
 use super::network::{Network, client_position, position};
 use super::node::{Node, Status};
 use super::options::Options;
-use super::setup::{CLIENTS_MAX, Memory, SERVERS_MAX, Setup};
+use super::setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
 use kvraft_engine::kv::{Clerk, ClerkEffect};
 use kvraft_engine::raft::{BugSet, ChangeRefused};
 use kvraft_engine::rng::Rng;
@@ -123,7 +123,8 @@ impl World {
             root.fork(NETWORK_STREAM),
         );
         let clients = (1..=setup.clients).map(|id| Client {
-            clerk: Clerk::new(ClientId(id), servers.clone(), setup.clerk.clone()),
+            clerk: Clerk::new(ClientId(id), servers.clone(), setup.clerk.clone())
+                .with_revision(setup.clerk_revision()),
             queue: VecDeque::new(),
             workload: None,
             values: Values::Unique,
@@ -162,7 +163,9 @@ impl World {
     }
 
     fn add_node(&mut self, id: NodeId) {
-        let durable = self.setup.disks.get(&id).cloned().unwrap_or_default();
+        let start = self.setup.start_of(id);
+        let has_memory = start.is_leader || start.commit_index.0 > 0;
+        let durable = start.disk.cloned().unwrap_or_default();
         let disk = Disk::new(durable, self.setup.disk);
         let options = Arc::new(Options::of(id, &self.setup));
         let server = self.boot(id, 0, &disk, &options);
@@ -184,7 +187,7 @@ impl World {
             skipped: Vec::new(),
         });
         self.set_alarm(position(id));
-        if self.setup.memory(id) != Memory::default() {
+        if has_memory {
             self.schedule(Tick(0), Due::Memory(position(id)));
         }
     }

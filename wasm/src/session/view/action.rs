@@ -4,7 +4,7 @@ use super::command::CommandView;
 use super::numbers::{id, party};
 use crate::convert::number;
 use kvraft_engine::types::Tick;
-use kvraft_sim::sim::{Action, LaterAction, Work};
+use kvraft_sim::sim::{Action, DecodedAction, Work};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -89,15 +89,15 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
         (view.from, view.to) = (Some(party(from)), Some(party(to)));
     }
     match *action {
-        _ if let Some(LaterAction::Option(change)) = action.later() => {
+        _ if let DecodedAction::Option(change) = action.decoded() => {
             view.option = Some(change.name());
             view.word = change.word();
             view.value = view.word.is_none().then_some(number(change.value));
         }
-        _ if let Some(LaterAction::Request(request)) = action.later() => {
+        _ if let DecodedAction::Request(request) = action.decoded() => {
             view.value = Some(request.client.0.into());
         }
-        _ if let Some(LaterAction::Sessions(_, limit)) = action.later() => {
+        _ if let DecodedAction::Sessions { limit, .. } = action.decoded() => {
             view.value = Some(number(limit));
         }
         Action::Delay { min, max, .. }

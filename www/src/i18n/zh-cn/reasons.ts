@@ -181,6 +181,8 @@ export const reasons: Texts<keyof typeof english> = {
   'follows-hint.why': '{p} 指出领导者是 {to}。请求的编号不变（§8）。',
   'tries-next': '{c} 向 {to} 重试。',
   'tries-next.why': '{p} 没有指出 Clerk 认识的其他领导者，所以 Clerk 尝试下一台服务器（§8）。',
+  'skips-hint': '{c} 向 {to} 重试。',
+  'skips-hint.why': '{p} 指出 S{silent} 是领导者。对那台服务器的请求刚刚超时，所以 Clerk 尝试下一台服务器。',
   pauses: '{c} 等待 {ticks} ms。',
   'pauses.why': 'Clerk 被拒绝的次数已等于服务器的数量，可能正在选举。',
   retries: '{c} 向 {to} 重试。',

@@ -8,7 +8,7 @@ export type Card = 'clerk' | 'waiting' | 'sessions' | 'store' | 'log' | 'peers' 
 /** For each kind of station: the codes of its reasons, and what it lights. */
 const KINDS = {
   request: ['called opens-session session-opened', ['request', 'clerk']],
-  retry: ['follows-hint tries-next retries reads-again', ['request', 'clerk']],
+  retry: ['follows-hint tries-next skips-hint retries reads-again', ['request', 'clerk']],
   timeout: ['no-reply', ['request', 'clerk']],
   start: ['started', ['start', 'waiting', 'log']],
   wait: ['already-waiting queued pauses', []],

@@ -5,7 +5,9 @@ use crate::nemesis::swarm::Task;
 use crate::nemesis::swarm::cluster::changes;
 use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::swarm::sessions::{SessionChange, draw_rule};
-use crate::sim::{Action, FIRST_RAW_CLIENT, LaterAction, Node, Packet, RawRequest, Status, World};
+use crate::sim::{
+    Action, DecodedAction, FIRST_RAW_CLIENT, Node, Packet, RawRequest, Status, World,
+};
 use kvraft_engine::raft::Message;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
@@ -35,7 +37,7 @@ impl Nemesis {
         let Some(swarm) = &self.swarm else { return };
         let limit = draw_rule(&swarm.cluster, &mut self.rng).number().into();
         if let Some(leader) = self.session.world().leader() {
-            self.attempt(LaterAction::Sessions(leader, limit).into());
+            self.attempt(DecodedAction::Sessions { server: leader, limit }.into());
         }
         self.schedule_in_run(Task::ProposeRule);
     }
@@ -59,7 +61,7 @@ impl Nemesis {
         for _ in 0..self.rng.scale(1, 4) {
             let (number, is_opening) = (self.raw_number(server, client), self.rng.chance(150));
             let request = RawRequest { server, client, number, is_opening };
-            self.attempt(LaterAction::Request(request).into());
+            self.attempt(DecodedAction::Request(request).into());
         }
     }
 

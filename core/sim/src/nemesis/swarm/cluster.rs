@@ -11,7 +11,7 @@
 
 use super::scale::Scale;
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Options};
-use crate::sim::{Action, LaterAction, Link, Setup};
+use crate::sim::{Action, DecodedAction, Link, Setup};
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
 use kvraft_engine::raft::{BugSet, Config, Limits, Revision};
 use kvraft_engine::rng::Rng;
@@ -130,7 +130,7 @@ pub fn changes(server: NodeId, before: &Options, after: &Options) -> Vec<Action>
     let pairs = values(before).into_iter().zip(values(after)).enumerate();
     let changed = pairs.filter(|(_, (before, after))| before != after);
     let new_values = changed.map(|(option, (_, value))| OptionChange { server, option, value });
-    new_values.map(|change| LaterAction::Option(change).into()).collect()
+    new_values.map(|change| DecodedAction::Option(change).into()).collect()
 }
 
 /// The value of each of `OPTIONS`.

@@ -164,7 +164,9 @@ static CLERK: Shape = Shape::Record(&[
         &Shape::OrNull(&PATIENCE),
         "Ticks (ms) after which a call returns ErrTimeout; null: never.",
     ),
+    field("revision", &REVISION, "With 2, a Clerk skips a hint to a server that has timed out."),
 ]);
+static REVISION: Shape = Shape::Integer { min: 1, max: 2 };
 static PATIENCE: Shape = Shape::Integer { min: 1, max: UNTIL_MAX };
 
 static NETWORK: Shape = Shape::Record(&[

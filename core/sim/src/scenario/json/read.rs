@@ -8,9 +8,9 @@ use crate::console;
 use crate::scenario::{
     Condition, Deadline, Expectation, MESSAGES, RoleName, Rule, Scenario, Step, Texts, Trigger,
 };
-use crate::sim::{self, Address, Memory, Setup, World};
+use crate::sim::{self, Address, Setup, World};
 use kvraft_engine::kv::{self, Command, Op, Request};
-use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload, Snapshot};
+use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload, Revision, Snapshot};
 use kvraft_engine::sentence::{Word, listed};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use serde_json::Value;
@@ -134,6 +134,9 @@ fn setup(file: &Value) -> Result<Setup, FormatError> {
         config.retry_after = number(clerk, "retry_after").unwrap_or(config.retry_after);
         config.pause = number(clerk, "pause").unwrap_or(config.pause);
         config.give_up_after = optional(clerk, "give_up_after", config.give_up_after);
+        if number(clerk, "revision") == Some(2) {
+            setup.set_clerk_revision(Revision::R2);
+        }
     }
     if let Some(network) = file.get("network") {
         let link = &mut setup.link;
@@ -210,13 +213,12 @@ fn read_logs(file: &Value, setup: &mut Setup) -> Result<(), FormatError> {
             durable.voted_for.get_or_insert(server);
         }
         setup.disks.insert(server, durable);
-        setup.set_memory(server, Memory { commit, is_leader });
+        setup.start_with(server, commit, is_leader);
     }
     if base > LogIndex::ZERO {
         let term = setup
-            .disks
-            .values()
-            .filter_map(|it| Some(it.log.get(0)?.term))
+            .starts()
+            .filter_map(|start| Some(start.disk?.log.get(0)?.term))
             .min()
             .unwrap_or(Term(1));
         let snapshot = Arc::new(Snapshot {
@@ -288,14 +290,14 @@ fn step(value: &Value, path: &str) -> Result<Step, FormatError> {
         (None, None) => Trigger::Then,
     };
     let wait = number(value, "wait").unwrap_or_default();
-    let mut say = texts(value.get("say"));
+    let mut step = Step { trigger, wait, lines: lines(value), say: texts(value.get("say")) };
     if let Some(show) = value.get("show") {
-        if say.is_empty() {
+        if step.say.is_empty() {
             return Err(contradiction(path, SHOW_WITHOUT_SAY));
         }
-        say.insert(Step::SHOW.to_owned(), show.to_string());
+        step.set_show(show.to_string());
     }
-    Ok(Step { trigger, wait, lines: lines(value), say })
+    Ok(step)
 }
 
 fn rule(value: &Value) -> Rule {

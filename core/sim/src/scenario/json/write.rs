@@ -4,8 +4,8 @@ use super::shape::{Kind, Place, SETTINGS};
 use crate::scenario::{Condition, Deadline, Expectation, Rule, Scenario, Step, Texts, Trigger};
 use crate::sim::{self, Address, Setup};
 use kvraft_engine::kv::{Command, Op};
-use kvraft_engine::raft::{Config, Durable, Payload};
-use kvraft_engine::types::{ClientId, RequestNumber};
+use kvraft_engine::raft::{Config, Durable, Payload, Revision};
+use kvraft_engine::types::{ClientId, LogIndex, RequestNumber};
 use serde_json::{Map, Value, json};
 use std::fmt;
 
@@ -56,8 +56,13 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
     put_if(file, "service", !service.is_empty(), || Value::Object(service));
     write_surroundings(setup, &default, file);
     let mut logs = Map::new();
-    for (server, durable) in setup.disks.iter().filter(|(server, _)| server.0 <= sim::SERVERS_MAX) {
-        put(&mut logs, &server.to_string(), log(durable, setup.memory(*server)));
+    for start in setup.starts() {
+        let Some(durable) = start.disk else { continue };
+        put(
+            &mut logs,
+            &start.server.to_string(),
+            log(durable, start.commit_index, start.is_leader),
+        );
         if let Some(snapshot) = &durable.snapshot {
             put(file, "first_index", json!(snapshot.last.index.next().0));
         }
@@ -76,6 +81,7 @@ fn write_surroundings(setup: &Setup, default: &Setup, file: &mut Map<String, Val
     put_if(&mut clerk, "pause", patience.pause != base.pause, || json!(patience.pause));
     let differs = patience.give_up_after != base.give_up_after;
     put_if(&mut clerk, "give_up_after", differs, || json!(patience.give_up_after));
+    put_if(&mut clerk, "revision", setup.clerk_revision() == Revision::R2, || json!(2));
     put_if(file, "clerk", !clerk.is_empty(), || Value::Object(clerk));
     let mut network = Map::new();
     let (link, base) = (&setup.link, &default.link);
@@ -123,7 +129,7 @@ pub(super) fn value_of(kind: &Kind, config: &Config) -> Value {
     }
 }
 
-fn log(durable: &Durable<Op>, sim::Memory { commit, is_leader }: sim::Memory) -> Value {
+fn log(durable: &Durable<Op>, commit: LogIndex, is_leader: bool) -> Value {
     let entries = durable.log.iter().map(|entry| match &entry.payload {
         Payload::Command(request) if let Command::PutAt { key, value, .. } = &request.command => {
             object([

@@ -37,6 +37,9 @@ pub(super) fn of_clerk(step: &Step<'_>) -> Option<Claim> {
                 clerk.target() != leader
             }),
         ),
+        Reason::SkipsHint { silent } => {
+            claim(retries, hint()? == Some(silent) && old.has_timed_out(silent))
+        }
         Reason::Pauses { ticks } => claim(
             to.is_none() && new.timer() <= Some(ticks.0),
             matches!(reply()?, Reply::WrongLeader { .. }),

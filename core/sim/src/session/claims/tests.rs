@@ -7,7 +7,7 @@ use crate::session::Session;
 use crate::session::reader::Walk;
 use crate::session::stations::Station;
 use crate::sim::{Decision, Event, Setup, World, has_clerk};
-use kvraft_engine::raft::{BugId, BugSet, Durable, Entry, Membership, Payload, Snapshot};
+use kvraft_engine::raft::{BugId, BugSet, Durable, Entry, Membership, Payload, Revision, Snapshot};
 use kvraft_engine::reason::Reason;
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use std::collections::{BTreeMap, BTreeSet};
@@ -79,6 +79,10 @@ impl Findings {
         // displaced; the retry is applied in the same step
         let lines = "timeout 1; 200; isolate 1; put x 1 @1; 1200; heal; 1600";
         self.check_script(with(&[BugId::AnswerByIndex]), lines);
+        // skips-hint
+        let mut setup = with(&[]);
+        setup.set_clerk_revision(Revision::R2);
+        self.check_script(setup, "timeout 1; 200; partition 1 2; put x 1 @1; 1000");
         // rival-leader
         self.check_script(with(&[BugId::VoteTwice]), "timeout 1; timeout 2; 500");
         // impossible

@@ -1,0 +1,148 @@
+//! The features that are stored as reserved values: their views, and all code that could forget them.
+
+use kvraft_core::check::{DecodedBreach, Property};
+use kvraft_core::console;
+use kvraft_core::nemesis::{Nemesis, Seed, Version};
+use kvraft_core::raft::{BugSet, Revision};
+use kvraft_core::scenario::Scenario;
+use kvraft_core::session::Session;
+use kvraft_core::shrink::Shrinker;
+use kvraft_core::sim::{Action, DecodedAction, KeyChoice};
+use kvraft_core::types::{ClientId, LogIndex, NodeId, Term, Tick};
+use std::sync::Arc;
+
+fn action(line: &str) -> Action {
+    console::parse(line, None).expect(line)
+}
+
+fn scenario(fields: &str) -> Scenario {
+    Scenario::from_json(&format!(r#"{{"format":1,{fields}}}"#)).expect(fields)
+}
+
+fn played(scenario: Scenario) -> Session {
+    let until = scenario.until.expect("it has an end");
+    let mut session = Session::play(Arc::new(scenario));
+    session.seek(until);
+    session
+}
+
+#[test]
+fn the_released_values_stay_and_have_views() {
+    let option = Action::DiskLatency { server: Some(NodeId(4_294_967_293)), min: 8, max: 1 };
+    assert_eq!(action("option 2 pre_vote on"), option);
+    let DecodedAction::Option(change) = option.decoded() else { panic!("{option:?}") };
+    assert_eq!((change.server, change.name(), change.word()), (NodeId(2), "pre_vote", Some("on")));
+
+    assert_eq!(action("compact auto"), Action::Compact(NodeId(u32::MAX)));
+    assert_eq!(action("compact auto").decoded(), DecodedAction::CompactAuto);
+
+    let Action::Work { work, .. } = action("work 1 2 keys words") else { panic!("no workload") };
+    assert_eq!((work.keys, work.key_choice()), (Some(u32::MAX), Some(KeyChoice::Words)));
+
+    let setup = scenario(r#""logs":"S1: 1 1 leader commit 2; S2: 1 1; S3: 1""#).setup;
+    assert_eq!(setup.disks.get(&NodeId(4_294_967_294)).map(|it| it.current_term), Some(Term(2)));
+    let starts: Vec<_> = setup.starts().map(|it| (it.commit_index.0, it.is_leader)).collect();
+    assert_eq!(starts, [(2, true), (0, false), (0, false)]);
+
+    let session = played(scenario(r#""logs":"S1: 3 2; S2: 1; S3: 1","until":1"#));
+    let breach = &session.report().violations()[0].breach;
+    let DecodedBreach::TermsDecrease { before, entry, .. } = breach.decoded() else {
+        panic!("{breach:?}")
+    };
+    assert_eq!((before.term, entry.term, entry.index), (Term(3), Term(2), LogIndex(2)));
+}
+
+#[test]
+fn each_view_of_an_action_gives_the_action_back() {
+    let lines = "compact 2; compact auto; disk 1 20 on 3; option 31 sessions_max off; \
+        request 2 101 7; request 2 101 7 open; sessions 1 100";
+    for line in lines.split("; ") {
+        assert_eq!(Action::from(action(line).decoded()).to_string(), line);
+    }
+}
+
+#[test]
+fn no_line_names_a_reserved_id() {
+    for id in u32::MAX - 32..=u32::MAX {
+        for line in ["compact #", "disk 1 20 on #", "disk 0 5 on S#", "option # pre_vote on"] {
+            let line = line.replace('#', &id.to_string());
+            assert_eq!(console::parse(&line, None).expect_err(&line).kind.code(), "not-a-number");
+        }
+    }
+    let below = action(&format!("disk 1 20 on {}", u32::MAX - 33));
+    assert_eq!(below.decoded(), DecodedAction::Plain(&below));
+    let picture = r#"{"format":1,"steps":[{"say":{"x-show":"{}"}}]}"#;
+    assert!(Scenario::from_json(picture).is_err());
+}
+
+#[test]
+fn shrinking_removes_servers_under_given_leaders_and_the_file_plays_the_same() {
+    let leaders = "S1: 1 leader term 2; S2: 1 leader term 2; S3: 1; S4: 1; S5: 1";
+    for first_index in [1, 10] {
+        let start = format!(r#""logs":"{leaders}","first_index":{first_index}"#);
+        let large = scenario(&format!(r#""clients":0,{start},"until":300"#));
+        let property = played(large.clone()).report().violations()[0].breach.property();
+        assert_eq!(property, Property::ElectionSafety);
+        let mut shrinker = Shrinker::new(&large).expect("it fails");
+        while !shrinker.is_done() {
+            shrinker.step();
+        }
+        let small = shrinker.best();
+        assert_eq!(small.setup.servers, 2, "{start}");
+        let read = Scenario::from_json(&small.to_json().to_string()).expect("the file is valid");
+        assert_eq!(read.setup, small.setup, "{start}");
+    }
+}
+
+#[test]
+fn a_vote_for_a_removed_server_is_taken_back() {
+    let mut given = scenario(r#""logs":{"S1":{"entries":[1],"voted_for":"S5"}}"#);
+    given.setup.keep_servers(4);
+    let read = Scenario::from_json(&given.to_json().to_string()).expect("the file is valid");
+    assert_eq!(read.setup, scenario(r#""servers":4,"logs":{"S1":[1]}"#).setup);
+}
+
+/// The ticks that a Put takes after the leader and the next servers are put into a minority.
+fn put_after_partition(servers: u32, clerk: &str) -> u64 {
+    let minority: Vec<String> = (1..=servers / 2).map(|id| id.to_string()).collect();
+    let steps = format!(
+        r#"[{{"at":0,"do":"timeout 1"}},{{"at":200,"do":"partition {}"}},{{"at":2000,"do":"put x 1 @1"}}]"#,
+        minority.join(" ")
+    );
+    let fields = format!(r#""servers":{servers},"clerk":{clerk},"steps":{steps},"until":9000"#);
+    let session = played(scenario(&fields));
+    let exported = Scenario::from_link(&session.export().to_link()).expect("it is valid");
+    assert_eq!(played(exported).world().trace_hash(), session.world().trace_hash());
+    let call = session.world().history().iter().find(|it| it.client == ClientId(1));
+    call.and_then(|it| it.returned).expect("it returns").since(Tick(2000))
+}
+
+#[test]
+fn a_clerk_of_revision_2_does_not_return_to_a_silent_leader() {
+    for servers in [5, 7, 9] {
+        // One timeout takes 150 ms, and a round trip at most 60 ms.
+        let one_round = 150 + 60 * u64::from(servers / 2 + 2);
+        assert!(put_after_partition(servers, r#"{"revision":2}"#) <= one_round, "{servers}");
+        assert!(put_after_partition(servers, "{}") > one_round, "{servers}");
+    }
+}
+
+#[test]
+fn random_runs_with_clerks_of_revision_2_are_clean() {
+    let mut count = 0;
+    for number in 0..300 {
+        let mut nemesis = Nemesis::of(Seed::new(Version::V1, number), BugSet::NONE);
+        nemesis.run();
+        let mut run = nemesis.export();
+        // A disk that lies may violate any property.
+        if run.steps.iter().flat_map(|step| &step.lines).any(|line| line.starts_with("lie ")) {
+            continue;
+        }
+        run.setup.set_clerk_revision(Revision::R2);
+        run.until = Some(nemesis.session().world().now().plus(5000));
+        let session = played(run);
+        assert!(session.report().violations().is_empty(), "{number}: {:?}", session.report());
+        count += 1;
+    }
+    assert!(count > 100, "{count}");
+}
