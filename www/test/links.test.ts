@@ -11,7 +11,7 @@ import { linkIn } from '../src/simulation/url-options.ts';
 
 const folder = new URL('../../tests/links/', import.meta.url);
 const corpus = readdirSync(folder).map((name) => {
-  const [link = '', ...meaning] = readFileSync(new URL(name, folder), 'utf8').split('\n');
+  const [link = '', ...meaning] = readFileSync(new URL(name, folder), 'utf8').split(/\r?\n/);
   return [name, link, meaning.join('\n')] as const;
 });
 

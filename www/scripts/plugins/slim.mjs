@@ -22,8 +22,10 @@ export function slim() {
   return {
     name: 'slim',
     apply: 'build',
-    transform(code, id) {
-      if (!/[\\/]src[\\/].*\.ts$/.test(id) || !/\b(?:css|html|svg)`/.test(code)) return null;
+    transform(source, id) {
+      if (!/[\\/]src[\\/].*\.ts$/.test(id) || !/\b(?:css|html|svg)`/.test(source)) return null;
+      // The parser gives the text of a template with LF, also if the file has CRLF.
+      const code = source.replaceAll('\r\n', '\n');
       const pieces = [...quasis(this.parse(code, { lang: 'ts' }))];
       let slimmed = '';
       let end = 0;
