@@ -23,7 +23,7 @@ const textsIn = (module: Module): Texts =>
   Object.assign({}, ...Object.values(module).filter((value) => typeof value === 'object')) as Texts;
 
 /** A compiled catalog, as the page loads it. */
-const read = async (path: string): Promise<Texts> => textsIn((await import(new URL(path, FOLDER).pathname)) as Module);
+const read = async (path: string): Promise<Texts> => textsIn((await import(new URL(path, FOLDER).href)) as Module);
 
 /** The source texts of a catalog, read without the page's build. */
 async function written(path: string): Promise<Texts> {
