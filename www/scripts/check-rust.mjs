@@ -1,8 +1,9 @@
 // Checks what the set-up does not change by itself: the version of an installed Rust, and the system's linker.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { remove } from './files.mjs';
 import { ask, root, run, SetupError, which } from './run.mjs';
 
 /** @type {Partial<Record<NodeJS.Platform, string>>} */
@@ -41,7 +42,7 @@ async function checkLinker() {
   writeFileSync(join(folder, 'main.rs'), 'fn main() {}');
   const args = ['build', '--quiet', '--manifest-path', manifest, '--target-dir', folder];
   const { ok, output } = await run('cargo', args, { quiet: true });
-  rmSync(folder, { recursive: true });
+  remove(folder);
   if (!ok && /\blink(er|ing with) `/.test(output)) {
     const remedy = LINKERS[process.platform] ?? LINUX_LINKERS;
     throw new SetupError(`${output.trim()}\n\nRust needs the system's linker. Install it:\n${remedy}`);

@@ -2,12 +2,13 @@
 // and how long it may take, and is skipped at once if it is already there. Imports only node: modules, because this is
 // what runs `npm ci`.
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 
 import { installBrowser, installPackages, isDebian } from './apt.mjs';
 import { findChromedriver, findChromium, findFirefox, findHeadless, findWebKitDriver, majorVersion } from './browser.mjs';
 import { checkRust } from './check-rust.mjs';
+import { remove } from './files.mjs';
 import { ask, must, root, say, SetupError, spoken, which, www } from './run.mjs';
 
 export { SetupError };
@@ -131,7 +132,7 @@ const PIECES = {
       await must(program, [...first, 'ci', '--no-fund', '--no-audit'], { cwd: www, tries: 3 });
       // The browser tests are outside www, where Node finds no node_modules above them. A "junction" needs no special
       // rights on Windows; on other systems it is an ordinary link.
-      rmSync(e2eLink, { force: true });
+      remove(e2eLink);
       mkdirSync(dirname(e2eLink), { recursive: true });
       symlinkSync(relative(dirname(e2eLink), join(www, 'node_modules')), e2eLink, 'junction');
       writeFileSync(npmStamp, npmWanted());

@@ -1,8 +1,9 @@
 // npm --prefix www run bindings
 // Builds wasm/pkg, the npm package `kvraft-wasm`: the core for JavaScript programs. Its archive goes to www/dist.
-import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+import { copy } from '../files.mjs';
 import { root, say, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { describe, pack } from './archive.mjs';
@@ -20,7 +21,7 @@ const CHECKS_STRING = `    if (typeof arg?.valueOf() !== 'string') throw new Typ
 /** Makes wasm/pkg the package. The modules of the tools and of the server must be built. */
 export function layOutBindings() {
   const source = join(root, 'wasm', 'package');
-  cpSync(source, pkg, { recursive: true });
+  copy(source, pkg);
   describe(pkg, join(source, 'package.json'));
   // The main module is that of the tools, under the names that programs know.
   const read = (/** @type {string} */ path) => readFileSync(join(pkg, path), 'utf8');

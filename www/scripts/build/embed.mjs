@@ -2,11 +2,12 @@
 // and as a notebook widget. The folder is also the npm package. Vite's library mode would inline the wasm into the
 // script, which makes it a third larger and is refused by strict policies.
 import { createHash } from 'node:crypto';
-import { copyFileSync, cpSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
+import { copy, remove } from '../files.mjs';
 import { scenarioFiles } from '../plugins/exhibits.mjs';
 import { say, www } from '../run.mjs';
 import { slim } from '../plugins/slim.mjs';
@@ -26,7 +27,7 @@ const target = { transform: { target: 'es2022', define } };
 /** Builds the element. Build the page first, because that empties the folder. */
 export async function buildEmbed() {
   const { rolldown } = await import('rolldown');
-  rmSync(embedFolder, { recursive: true, force: true });
+  remove(embedFolder);
   mkdirSync(embedFolder, { recursive: true });
   await modules(rolldown);
   writeInto('kvraft-lab.standalone.js', await standaloneScript());
@@ -143,7 +144,7 @@ function scenarios() {
 }
 
 function addPackageFiles() {
-  cpSync(join(www, 'package'), embedFolder, { recursive: true });
+  copy(join(www, 'package'), embedFolder);
   copyFileSync(source('api.ts'), join(embedFolder, 'kvraft-lab.d.ts'));
   describe(embedFolder, join(www, 'package', 'package.json'));
 }

@@ -1,19 +1,11 @@
 // Builds wasm/pkg: the core as JavaScript modules with types.
-import {
-  appendFileSync,
-  cpSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 import { programIn, targetFolder } from '../cargo.mjs';
 import { digestOf } from '../digest.mjs';
+import { copy, remove } from '../files.mjs';
 import { ask, grouped, root, run, runNode, say } from '../run.mjs';
 
 export const pkg = join(root, 'wasm', 'pkg');
@@ -94,7 +86,7 @@ function fileOf({ name, folder }) {
  * @returns {Promise<boolean>} whether wasm/pkg is up to date now
  */
 export async function buildWasm() {
-  const built = await Promise.all([build(MODULES.page, 'small'), buildTools()]);
+  const built = await Promise.all([buildCore(), buildTools()]);
   if (built.includes(false)) return false;
   for (const file of [wasmFile, toolsFile]) say(wasmSize(file));
   return true;
@@ -112,6 +104,11 @@ export function buildQuickly(module) {
 /** Builds both modules of the page quickly. */
 export async function buildBothQuickly() {
   return (await buildQuickly('page')) && buildQuickly('tools');
+}
+
+/** Builds the optimised module that every visit waits for. */
+export function buildCore() {
+  return build(MODULES.page, 'small');
 }
 
 /** Builds the optimised module with all bindings. */
@@ -161,7 +158,7 @@ async function buildNow(module, profile) {
   ]);
   if (bind === undefined || !compiled.ok) return false;
 
-  rmSync(stamp, { force: true });
+  remove(stamp);
   const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
   if (module !== MODULES.page) {
@@ -170,7 +167,7 @@ async function buildNow(module, profile) {
   }
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   const manifest = join(pkg, 'package.json');
-  if (!existsSync(manifest)) cpSync(join(root, 'wasm', 'package', 'package.json'), manifest);
+  if (!existsSync(manifest)) copy(join(root, 'wasm', 'package', 'package.json'), manifest);
   if (profile !== 'serve' && !(await optimise(fileOf(module), profile))) return false;
   writeFileSync(stamp, wanted);
   return true;

@@ -1,11 +1,12 @@
 // node www/scripts/plugins/tap.mjs > kvraft-tap.go
 // The tap as the one file that a student downloads. Every build of the page has it.
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { remove } from '../files.mjs';
 import { root } from '../run.mjs';
 
 const sources = join(root, 'core', 'cli', 'tap');
@@ -24,7 +25,7 @@ export function joinTap(folder = sources) {
     execFileSync('rustc', ['--edition=2024', join(sources, 'join.rs'), '-o', program], { cwd: root, stdio: 'pipe' });
     return execFileSync(program, [folder], { encoding: 'utf8', stdio: 'pipe', maxBuffer: Infinity });
   } finally {
-    rmSync(scratch, { recursive: true });
+    remove(scratch);
   }
 }
 

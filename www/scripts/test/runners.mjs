@@ -1,11 +1,12 @@
 // Starts the test runners, and reads their reports.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { findChromedriver, findChromium } from '../browser.mjs';
 import { hostProgram, TARGET } from '../build/wasm.mjs';
 import { TESTED } from '../cargo.mjs';
+import { remove } from '../files.mjs';
 import { plain, root, run, runNode } from '../run.mjs';
 import { libtest, playwright, vitest } from './outcome.mjs';
 import { freePorts } from './ports.mjs';
@@ -104,5 +105,5 @@ function reported(read, start) {
 /** @param {(folder: string) => Result} work gets a temporary folder */
 function inFolder(work) {
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-runner-'));
-  return work(folder).finally(() => rmSync(folder, { recursive: true }));
+  return work(folder).finally(() => remove(folder));
 }

@@ -1,5 +1,4 @@
 // The steps of a test run. Each is a test runner with its own report, a single check, or a build that others need.
-import { rmSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 
 import { layOutBindings, packBindings } from '../build/bindings.mjs';
@@ -9,6 +8,7 @@ import { buildExample } from '../build/example.mjs';
 import { checkSize } from '../build/size.mjs';
 import { buildBothQuickly, buildQuickly, buildServer, buildWasm } from '../build/wasm.mjs';
 import { commandFile, MAIN, TESTED, testPrograms } from '../cargo.mjs';
+import { remove } from '../files.mjs';
 import { createMissingFiles } from '../plugins/tools-build.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { tryBindings } from './bindings.mjs';
@@ -58,7 +58,7 @@ const LATER_TESTS = [
 ];
 /** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
 const OF_TOOLS = `addresses binding-arguments binding-readme binding-state binding-types browser-tests catalogue
-  commitment drafts errors finding go-output growing guides host-program
+  commitment drafts errors files finding go-output growing guides host-program
   hunt-search kept-file live markdown outcome own-account own-intake own-raft own-source own-values player
   programs publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
   transcript watch`
@@ -249,7 +249,7 @@ function addBindings() {
 }
 
 async function buildPage() {
-  rmSync(join(www, 'dist'), { recursive: true, force: true }); // never test an older build
+  remove(join(www, 'dist')); // never test an older build
   const { ok } = await runNode('vite/bin/vite.js', ['build']);
   return ok ? built(buildEmbed) : { ok };
 }

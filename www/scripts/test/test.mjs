@@ -1,10 +1,10 @@
 // npm --prefix www test [-- --ci | --all | --extra | --only=unit,page] [--verbose] [--sudo] [--build | --built]
 // Sets up the machine and runs a level of the tests. A failing step stops only those that need it; the last line is the
 // sum: "N passed, N failed".
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { allowSudo } from '../apt.mjs';
+import { remove } from '../files.mjs';
 import { options, say, spoken, www } from '../run.mjs';
 import { setUp, SetupError } from '../setup.mjs';
 import { goEnv } from './go.mjs';
@@ -146,8 +146,7 @@ sayCells('', 'step', 'passed', 'failed', 'time', 'CPU time');
 sayRow(prepared);
 const rows = [prepared, ...(prepared.failed === 0 ? await stepRows() : [])];
 // The first level builds the page without its tools. That build must not be mistaken for one that can be hosted.
-if (isFirstLevel(groups) && rows.some(({ name }) => name === 'vite build'))
-  rmSync(join(www, 'dist'), { recursive: true, force: true });
+if (isFirstLevel(groups) && rows.some(({ name }) => name === 'vite build')) remove(join(www, 'dist'));
 const sum = (/** @type {'passed' | 'failed' | 'processor'} */ key) =>
   rows.reduce((total, row) => total + (row[key] ?? 0), 0);
 
