@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config';
 
 import description from './package.json' with { type: 'json' };
 import { BROWSERS } from './scripts/build/browsers.mjs';
+import { CHECKS } from './scripts/build/checks.mjs';
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
@@ -32,11 +33,14 @@ export default defineConfig({
     // `npm start` reloads the page when a rebuilt wasm is complete; file by file would be too early.
     watch: { ignored: ['**/wasm/pkg/**'] },
   },
-  worker: { format: 'es', plugins: () => [catalogs()] },
+  worker: { format: 'es', plugins: () => [catalogs()], rolldownOptions: { checks: CHECKS } },
   build: {
     target: BROWSERS.map(([name, version]) => name + version),
     sourcemap: false,
+    // In kB. The largest script is the editor, which loads on demand. scripts/build/size.mjs limits what a visit waits for.
+    chunkSizeWarningLimit: 700,
     rolldownOptions: {
+      checks: CHECKS,
       input: ['index.html', 'embed.html'],
       output: {
         // Few files for the first picture, because small files compress badly and browsers fetch only six at a time.

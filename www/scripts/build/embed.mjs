@@ -12,6 +12,7 @@ import { scenarioFiles } from '../plugins/exhibits.mjs';
 import { say, www } from '../run.mjs';
 import { slim } from '../plugins/slim.mjs';
 import { describe, pack } from './archive.mjs';
+import { CHECKS } from './checks.mjs';
 import { SITE } from './site-url.mjs';
 import { wasmFile } from './wasm.mjs';
 
@@ -22,7 +23,7 @@ const source = (name) => join(www, 'src', 'embed', name);
 /** The expression in the glue code from which it fetches the core. */
 const GLUE = /new URL\('kvraft_wasm_bg\.wasm', import\.meta\.url\)/;
 const define = { KVRAFT_SITE: JSON.stringify(SITE), 'process.env.NODE_ENV': '"production"' };
-const target = { transform: { target: 'es2022', define } };
+const target = { transform: { target: 'es2022', define }, checks: CHECKS };
 
 /** Builds the element. Build the page first, because that empties the folder. */
 export async function buildEmbed() {
@@ -47,6 +48,11 @@ async function modules(rolldown) {
     input: { 'kvraft-lab': source('index.ts') },
     plugins: [glue(`new URL('./${name}', import.meta.url)`), inside(), ownUnit(), texts(), slim()],
     ...target,
+    onLog(level, log, print) {
+      // The narrator imports the reasons late for the page's sake. The figure has them at once, with its inspector.
+      const isMeant = log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('reason-text.ts is dynamically');
+      if (!isMeant) print(level, log);
+    },
   });
   await bundle.write({
     dir: embedFolder,

@@ -2,6 +2,7 @@
 import { join } from 'node:path';
 
 import { www } from '../run.mjs';
+import { CHECKS } from './checks.mjs';
 import { buildQuickly, serverScript } from './wasm.mjs';
 
 const FOLDER = join('examples', 'tabs');
@@ -16,9 +17,15 @@ export async function buildExample() {
     base: './',
     logLevel: 'warn',
     resolve: { alias: { [IMPORT]: serverScript } },
-    worker: { format: 'es' },
+    worker: { format: 'es', rolldownOptions: { checks: CHECKS } },
     // Not minified, because people read it.
-    build: { outDir: join(www, 'dist', FOLDER), emptyOutDir: true, minify: false, modulePreload: false },
+    build: {
+      outDir: join(www, 'dist', FOLDER),
+      emptyOutDir: true,
+      minify: false,
+      modulePreload: false,
+      rolldownOptions: { checks: CHECKS },
+    },
   });
 }
 

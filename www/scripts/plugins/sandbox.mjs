@@ -4,6 +4,7 @@ import { join } from 'node:path';
 
 import { rolldown } from 'rolldown';
 
+import { CHECKS } from '../build/checks.mjs';
 import { www } from '../run.mjs';
 
 const ID = 'virtual:sandbox-script';
@@ -18,7 +19,7 @@ export function sandbox() {
       if (id !== `\0${ID}`) return null;
       // The glue of the tools asks for its own address only if it is given no module.
       const define = { 'import.meta.url': '""', 'import.meta.hot': 'undefined' };
-      const bundle = await rolldown({ input, platform: 'browser', transform: { define } });
+      const bundle = await rolldown({ input, platform: 'browser', transform: { define }, checks: CHECKS });
       try {
         // In strict mode, a stack gives the reader's script no access to our functions.
         const { output } = await bundle.generate({ format: 'iife', strict: true, codeSplitting: false, minify: true });
