@@ -1,4 +1,5 @@
 // Runs programs, finds them, and prints progress. Imports only node: modules, because it must work before `npm ci`.
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { spawn, spawnSync } from 'node:child_process';
 import { accessSync, constants, statSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -44,8 +45,21 @@ export function options(known) {
 /** Thrown when a person has to do something first; the message says what. */
 export class SetupError extends Error {}
 
+/** @type {AsyncLocalStorage<{ write: (text: string) => unknown }>} */
+const collector = new AsyncLocalStorage();
+
+/**
+ * Calls `work`. All that `say` and `run` would print for that work goes to `write` instead.
+ * @template Result
+ * @param {(text: string) => unknown} write
+ * @param {() => Result} work
+ */
+export function collecting(write, work) {
+  return collector.run({ write }, work);
+}
+
 export function say(line) {
-  process.stdout.write(`${line}\n`);
+  (collector.getStore() ?? process.stdout).write(`${line}\n`);
 }
 
 /** A duration in words: "4 s", "2 min 47 s". */
@@ -75,14 +89,15 @@ export function plain(text) {
 export function run(program, args, { cwd = root, env = {}, quiet = false, terminal = false } = {}) {
   return new Promise((resolve) => {
     let output = '';
+    const collected = collector.getStore();
     const child = spawn(program, args, {
       cwd,
       env: { ...process.env, ...env },
       stdio: terminal ? 'inherit' : ['ignore', 'pipe', 'pipe'],
     });
     for (const [from, to] of [
-      [child.stdout, process.stdout],
-      [child.stderr, process.stderr],
+      [child.stdout, collected ?? process.stdout],
+      [child.stderr, collected ?? process.stderr],
     ]) {
       if (from === null) continue;
       from.setEncoding('utf8');
@@ -93,7 +108,7 @@ export function run(program, args, { cwd = root, env = {}, quiet = false, termin
     }
     child.on('error', (error) => {
       const line = `${program}: ${error.message}\n`;
-      if (!quiet) process.stderr.write(line);
+      if (!quiet) (collected ?? process.stderr).write(line);
       resolve({ ok: false, output: output + line });
     });
     child.on('close', (code) => resolve({ ok: code === 0, output }));

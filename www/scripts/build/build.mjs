@@ -1,16 +1,39 @@
 // npm --prefix www run build
 // Builds www/dist: static files that any web server can serve from any folder. Its folder `embed` contains the element
 // <kvraft-lab>; the archives of that element and of the bindings are at its top.
+import { runNode, say, spoken } from '../run.mjs';
+import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { layOutBindings, packBindings } from './bindings.mjs';
 import { buildEmbed } from './embed.mjs';
 import { buildExample } from './example.mjs';
-import { runNode } from '../run.mjs';
-import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
-import { buildServer, buildWasm } from './wasm.mjs';
+import { step } from './progress.mjs';
+import { buildCore, buildServer, buildTools } from './wasm.mjs';
 
+/** @param {Promise<boolean>[]} steps */
+async function all(...steps) {
+  return !(await Promise.all(steps)).includes(false);
+}
+
+/** These two share a folder of cargo, so the second would only wait. */
+async function smallModules() {
+  return (await step('core .wasm', buildCore)) && step('server .wasm', buildServer);
+}
+
+async function buildPage() {
+  return (await runNode('vite/bin/vite.js', ['build'])).ok;
+}
+
+function buildBindings() {
+  layOutBindings();
+  return packBindings();
+}
+
+const began = Date.now();
 await setUpOrExit(FOR_PAGE);
-const modules = await Promise.all([buildWasm(), buildServer()]);
-const built = !modules.includes(false) && (await runNode('vite/bin/vite.js', ['build'])).ok;
-if (built) layOutBindings();
-if (built) await Promise.all([buildEmbed(), packBindings(), buildExample()]);
+say('Building www/dist. The three .wasm files take most of the time …');
+const built =
+  (await all(smallModules(), step('tools .wasm', buildTools))) &&
+  (await step('page', buildPage)) &&
+  (await all(step('bindings', buildBindings), step('element', buildEmbed), step('example', buildExample)));
+say(built ? `Built www/dist in ${spoken(Date.now() - began)}.` : 'The build failed: see the output above.');
 process.exitCode = built ? 0 : 1;

@@ -60,7 +60,7 @@ const LATER_TESTS = [
 const OF_TOOLS = `addresses binding-arguments binding-readme binding-state binding-types browser-tests catalogue
   commitment drafts errors files finding go-output growing guides host-program
   hunt-search kept-file live markdown outcome own-account own-intake own-raft own-source own-values player
-  programs publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
+  programs progress publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
   transcript watch`
   .split(/\s+/)
   .map((name) => `test/${name}.test.ts`);
