@@ -90,7 +90,29 @@ jobs:
         with: { job: 'source-${{ strategy.job-index }}' }
       - run: bash .ci/run --sudo --only=${{ matrix.groups }}
 
-  # The jobs above use the oldest Rust that is promised.
+  # The README's first two commands, on each system and with each Node that the README names.
+  checkout:
+    strategy:
+      fail-fast: false
+      matrix:
+        groups: ['checkout']
+        os: [ubuntu-latest, macos-latest, windows-latest]
+        node: ['20.19', '22.13', '24']
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: ${{ matrix.node }}
+      - run: rustup toolchain install stable --profile minimal --no-self-update
+      # PowerShell would drop the `--`.
+      - shell: bash
+        run: npm --prefix www test -- --sudo --verbose --only=${{ matrix.groups }}
+
+  # The jobs `build`, `page` and `source` use the oldest Rust that is promised.
   newest-rust:
     runs-on: ubuntu-latest
     timeout-minutes: 45

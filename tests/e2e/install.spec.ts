@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 
 import { goEnv } from '../../www/scripts/test/go.mjs';
+import { shellBlocks } from '../../www/scripts/test/readme.mjs';
 import { root } from '../../www/scripts/run.mjs';
 import { expect, test } from '../embed/notes.ts';
 
@@ -29,18 +30,13 @@ function shell(folder: string, line: string): string {
   return stdout;
 }
 
-function chapter(file: string, title: string): string {
-  const chapters = readFileSync(join(root, file), 'utf8').split('\n## ');
-  return chapters.find((text) => text.startsWith(title)) ?? '';
-}
-
 /** Runs every line of a chapter. */
 function follow(file: string, title: string): void {
-  const blocks = [...chapter(file, title).matchAll(/^```sh\n(.*?)\n```$/gms)];
+  const blocks = shellBlocks(file, title);
   expect(blocks).not.toEqual([]);
-  for (const [, block = ''] of blocks) {
+  for (const block of blocks) {
     let folder: string | undefined;
-    for (const line of block.split('\n')) {
+    for (const line of block) {
       if (line.startsWith('#')) folder = PLACES.find(([comment]) => line.startsWith(comment))?.[1];
       else if (folder === undefined) throw new Error(`The README does not say where to type: ${line}`);
       else shell(folder, line);

@@ -11,6 +11,7 @@ export const LEVELS = [
       'release',
       'platforms',
       'install',
+      'checkout',
       'library',
       'starters',
       'diagnosis',

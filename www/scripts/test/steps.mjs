@@ -12,6 +12,7 @@ import { remove } from '../files.mjs';
 import { createMissingFiles } from '../plugins/tools-build.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { tryBindings } from './bindings.mjs';
+import { tryCheckout } from './checkout.mjs';
 import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
 import { checkPinned, huntPlanted, plantedLabels } from './diagnosis.mjs';
@@ -58,7 +59,7 @@ const LATER_TESTS = [
 ];
 /** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
 const OF_TOOLS = `addresses binding-arguments binding-readme binding-state binding-types browser-tests catalogue
-  commitment drafts errors files finding go-output growing guides host-program
+  checkout commitment drafts errors files finding go-output growing guides host-program
   hunt-search kept-file live markdown outcome own-account own-intake own-raft own-source own-values player
   programs progress publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
   transcript watch`
@@ -168,6 +169,8 @@ export const STEPS = [
   inBrowser('looks', 'looks', ['--project=looks']),
   { name: 'guides', needs: ['archive, example'], isAlone: true, publishes: true, run: () => built(buildGuides) },
   inBrowser('notes', 'notes', ['--config=playwright.notes.config.ts'], 'guides', 'sample notes'),
+  // Alone, because it runs the first level, with its tests in a browser.
+  { name: 'checkout', group: 'checkout', isAlone: true, run: () => built(tryCheckout) },
 ];
 
 /**

@@ -63,7 +63,7 @@ async function setUpChosen() {
   const ofSystem = async () => {
     if (given.build) return;
     await setUp([
-      ...forGroups(inBrowser, 'browser', 'headless', 'chineseFont'),
+      ...forGroups([...inBrowser, 'checkout'], 'browser', 'headless', 'chineseFont'),
       ...forGroups(['wasm', 'install'], 'chromedriver'),
       ...forGroups(['e2e', 'platforms'], 'firefox'),
       ...forGroups(['e2e'], 'webkit'),
