@@ -1,6 +1,6 @@
 package tests
 
-// The speed of the hunt, and what the tap costs a test. www/docs/en/performance.md has the commands.
+// The speed of the hunt, and what the tap costs a test. README.md has the commands.
 
 import (
 	"cmp"

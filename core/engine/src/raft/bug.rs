@@ -1,5 +1,6 @@
 //! The catalogue of teaching bugs. Each is a mistake that real implementations made, and can be
-//! switched on. Only files named `rules.rs` act on them; an architecture test checks this.
+//! switched on. Only files named `rules.rs` or `switches.rs` act on them; an architecture test
+//! checks this.
 
 use std::fmt;
 

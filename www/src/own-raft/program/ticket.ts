@@ -1,6 +1,6 @@
 /**
  * The name of one run of a module, as links and traces carry it: `TEST.SEED.MODULE[.FAULTS]`.
- * `core/cli/src/command/wasm/ticket.rs` reads the same.
+ * `core/cli/src/command/program/ticket.rs` reads the same.
  */
 export interface Ticket {
   readonly test: string;

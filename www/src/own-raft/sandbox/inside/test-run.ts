@@ -1,4 +1,4 @@
-/** One run of a module of tests. `core/cli/src/command/wasm/suite.rs` writes the same trace, to the byte. */
+/** One run of a module of tests. `core/cli/src/command/program/module.rs` writes the same trace, to the byte. */
 import { panicLines } from '../../../engine/live-module.ts';
 import { Process, type Compiled, type Stop } from '../../../engine/wasi.ts';
 import { HUNT } from '../../program/hunt-name.ts';
