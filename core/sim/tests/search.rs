@@ -106,7 +106,7 @@ fn every_possible_situation_is_reached() {
     assert!(situations.cells().all(|(_, _, count)| count > 0), "\n{situations}");
 }
 
-/// With `--nocapture` it prints the last two columns of the museum's table.
+/// With `--nocapture` it prints the lines of the museum's `seeds.txt`.
 #[test]
 fn every_bug_of_the_museum_is_found() {
     for &bug in BugId::ALL {
