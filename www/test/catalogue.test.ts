@@ -8,7 +8,7 @@ import { www } from '../scripts/run.mjs';
 import { catalogue, simulatorCatalogue, tableFiller } from '../scripts/test/catalogue.mjs';
 import type { Exhibit } from '../src/dialogs/bug-catalog.ts';
 import { EVENT_KINDS } from '../src/engine/event-codes.ts';
-import { SETTINGS } from '../src/engine/settings.ts';
+import { SETTINGS, withSettings } from '../src/engine/settings.ts';
 import type { LineView } from '../src/engine/evidence.ts';
 import { DEBUGGER_WORDS, tellDebugger } from '../src/i18n/debugger-words.ts';
 import { breaches, searchRules } from '../src/i18n/zh-cn/breaches.ts';
@@ -80,7 +80,9 @@ test("every setting in the core's schema exists here", () => {
   const { properties } = JSON.parse(scenario_schema()) as { properties: Record<string, { properties: object }> };
   const keysOf = (part: string) => Object.keys(properties[part]?.properties ?? {}).map((key) => `${part}.${key}`);
   const known = [...['config', 'service', 'clerk', 'network', 'disks'].flatMap(keysOf), 'members'];
-  expect(SETTINGS.map(({ key }) => key).sort()).toEqual(known.sort());
+  // The revision belongs to the stored run, so a change of settings keeps it.
+  expect([...SETTINGS.map(({ key }) => key), 'clerk.revision'].sort()).toEqual(known.sort());
+  expect(JSON.parse(withSettings('{"clerk":{"revision":2}}', {}))).toMatchObject({ clerk: { revision: 2 } });
 });
 
 test("the museum has the core's bugs, each with the same judge", () => {

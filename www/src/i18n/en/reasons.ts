@@ -199,7 +199,8 @@ export const reasons = {
   'tries-next': '{c} retries at {to}.',
   'tries-next.why': '{p} has named no other leader that the Clerk knows, so the Clerk tries the next server (§8).',
   'skips-hint': '{c} retries at {to}.',
-  'skips-hint.why': '{p} names S{silent} as leader. That server has just timed out, so the Clerk tries the next server.',
+  'skips-hint.why':
+    '{p} names S{silent} as leader. That server has just timed out, so the Clerk tries the next server.',
   pauses: '{c} waits for {ticks} ms.',
   'pauses.why': 'The Clerk has had as many refusals as there are servers. An election may be under way.',
   retries: '{c} retries at {to}.',
