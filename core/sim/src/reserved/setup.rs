@@ -1,7 +1,7 @@
 //! The parts of a start that are no field of [`Setup`].
 //!
 //! They are extra entries of [`Setup::disks`], under `u32::MAX` minus the server that they belong to.
-//! Server 0 stands for the whole run.
+//! Server 0 means the whole run.
 //!
 //! | field of the extra disk | holds |
 //! | --- | --- |
