@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
-import { step } from '../scripts/build/progress.mjs';
+import { step } from '../scripts/progress.mjs';
 import { run, say } from '../scripts/run.mjs';
 
 let printed = '';

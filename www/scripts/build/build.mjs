@@ -1,12 +1,12 @@
 // npm --prefix www run build
 // Builds www/dist: static files that any web server can serve from any folder. Its folder `embed` contains the element
 // <kvraft-lab>; the archives of that element and of the bindings are at its top.
+import { step } from '../progress.mjs';
 import { runNode, say, spoken } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { layOutBindings, packBindings } from './bindings.mjs';
 import { buildEmbed } from './embed.mjs';
 import { buildExample } from './example.mjs';
-import { step } from './progress.mjs';
 import { buildCore, buildServer, buildTools } from './wasm.mjs';
 
 /** @param {Promise<boolean>[]} steps */

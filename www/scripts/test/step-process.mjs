@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { remove } from '../files.mjs';
+import { sayOutput } from '../progress.mjs';
 import { plain, run, say, SetupError } from '../run.mjs';
 import { ending } from './outcome.mjs';
 import { machineTime, sumOfTimes, timed } from './processor-time.mjs';
@@ -34,7 +35,7 @@ export async function runInProcess({ name, isAlone }, groups, isVerbose) {
   const processor = isAlone ? machineTime() - busy : own;
   const counts = counted(ok, existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : undefined);
   if (counts.failed > 0 && counts.failures.length === 0) counts.failures.push(ending(name, plain(output)));
-  if (quiet && counts.failed > 0) say(`\n=== ${name} ===\n${output}=== end of ${name} ===\n`);
+  if (quiet && counts.failed > 0) sayOutput(name, output);
   remove(folder);
   return { name, ...counts, took: Date.now() - began, processor };
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { allowSudo } from '../apt.mjs';
 import { remove } from '../files.mjs';
+import { sayLine, whileRunning } from '../progress.mjs';
 import { options, say, spoken, www } from '../run.mjs';
 import { setUp, SetupError } from '../setup.mjs';
 import { goEnv } from './go.mjs';
@@ -94,22 +95,14 @@ async function setUpRow() {
 async function stepRows() {
   /** @type {Map<string, Row>} */
   const done = new Map();
-  /** @type {Set<string>} */
-  const running = new Set();
-  // A compiler can be silent for minutes.
-  const beat = setInterval(() => say(`       … running: ${[...running].join(', ')}`), 60_000);
   await runQueue(steps, async (step) => {
     const { name, needs = [] } = step;
     const missing = needs.find((needed) => (done.get(needed)?.failed ?? 0) > 0);
-    running.add(name);
-    const row =
-      missing === undefined ? await runInProcess(step, groups, given.verbose ?? false) : notRun(name, missing);
-    running.delete(name);
+    const start = () => runInProcess(step, groups, given.verbose ?? false);
+    const row = missing === undefined ? await whileRunning(name, start) : notRun(name, missing);
     done.set(name, row);
     sayRow(row);
-    beat.refresh();
   });
-  clearInterval(beat);
   return [...done.values()];
 }
 
@@ -129,9 +122,7 @@ function notRun(name, missing) {
  * @param {(string | number)[]} cells
  */
 function sayCells(mark, name, ...cells) {
-  say(
-    `${mark.padEnd(6)} ${name.padEnd(18)}${cells.map((cell, at) => String(cell).padStart(at < 2 ? 7 : 14)).join('')}`,
-  );
+  sayLine(mark, name, cells.map((cell, at) => String(cell).padStart(at < 2 ? 7 : 14)).join(''));
 }
 
 /** @param {Row} row */
