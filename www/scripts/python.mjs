@@ -1,8 +1,9 @@
 // Installs the Python packages of a folder in a virtual environment beside its requirements.txt.
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { remove } from './files.mjs';
 import { installPackages } from './apt.mjs';
 import { ask, must, run, say, SetupError, spoken } from './run.mjs';
 
@@ -17,7 +18,7 @@ export async function pythonOf(folder) {
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return program;
   const began = Date.now();
   say(`Set-up: Python packages of ${folder} (under a minute) …`);
-  rmSync(venv, { recursive: true, force: true });
+  remove(venv);
   await make(venv);
   const { ok, output } = await install(program, join(folder, 'requirements.txt'));
   if (!ok) throw new SetupError(`${output.trimEnd().split('\n').slice(-15).join('\n')}\n\npip could not install ${folder}/requirements.txt`);

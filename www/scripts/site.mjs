@@ -9,10 +9,11 @@
 //
 // --release adds the version in www/package.json. Published versions are immutable: publishing other files under the
 // same number is an error.
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { copy, remove } from './files.mjs';
 import { filesBelow, sha256 } from './plugins/offline.mjs';
 import { options, say, www } from './run.mjs';
 
@@ -60,7 +61,7 @@ export function layOut({ dist, out, release, isNewest = true, now = Date.now(), 
     if (released.has(name) && released.get(name) !== mark) {
       throw new Error(`${name} is published already, with other files: give the release another number`);
     }
-    if (!released.has(name)) cpSync(dist, join(out, name), { recursive: true });
+    if (!released.has(name)) copy(dist, join(out, name));
     released.set(name, mark);
   }
   if (isNewest) replaceNewest(dist, out, now, Math.min(limits.replaced, limits.site - needed));
@@ -79,10 +80,10 @@ export function layOut({ dist, out, release, isNewest = true, now = Date.now(), 
 function replaceNewest(dist, out, now, room) {
   const earlier = hashedFiles(out);
   for (const name of readdirSync(out)) {
-    if (!KEPT.has(name) && !VERSION_FOLDER.test(name)) rmSync(join(out, name), { recursive: true });
+    if (!KEPT.has(name) && !VERSION_FOLDER.test(name)) remove(join(out, name));
   }
-  cpSync(dist, out, { recursive: true });
-  cpSync(dist, join(out, 'latest'), { recursive: true });
+  copy(dist, out);
+  copy(dist, join(out, 'latest'));
   bringBack(out, earlier, now, room);
 }
 

@@ -3,11 +3,12 @@
 // --command it builds the command first. With --against, another build runs in turn with it, each with its own node.
 // With --bugs it prints instead how long a hunt of 30 seconds on one core takes to find each of these bugs.
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 
+import { remove } from '../files.mjs';
 import { root, run, say } from '../run.mjs';
 
 const { against, bugs, command, faults, rounds } = parseArgs({
@@ -28,7 +29,7 @@ try {
   if (bugs === undefined) compare(against === undefined ? [ours] : [ours, resolve(against)]);
   else for (const bug of bugs.split(',')) hunt(bug);
 } finally {
-  rmSync(folder, { recursive: true });
+  remove(folder);
 }
 
 /** @param {string[]} programs */

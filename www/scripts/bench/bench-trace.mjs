@@ -1,12 +1,13 @@
 // node www/scripts/bench/bench-trace.mjs [--file=raft.jsonl] [--visits=3]
 // Measures how long the built page (www/dist) takes from the choice of a trace to its drawn result, and the longest time
 // without a frame. Without a file it uses two traces of 50 MB: many tests of the small lab, and one long run.
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 
 import { chromium } from '@playwright/test';
 
+import { remove } from '../files.mjs';
 import { serve } from './browser-and-site.mjs';
 import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
 import { options, root, say } from '../run.mjs';
@@ -29,7 +30,7 @@ try {
 } finally {
   await browser?.close();
   server.kill();
-  rmSync(folder, { recursive: true });
+  remove(folder);
 }
 
 /** A first visit: the time includes fetching and compiling the reader. */

@@ -2,10 +2,11 @@
 // Builds the guides of www/docs in both languages with Sphinx, and the references of the core (rustdoc) and of the
 // element (TypeDoc), into www/dist/docs. Build the page first. Every link between them is checked: a missing page or
 // anchor is an error.
-import { cpSync, existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { copy, remove } from '../files.mjs';
 import { targetFolder } from '../cargo.mjs';
 import { frame } from './guide-frame.mjs';
 import { guideSources } from './guide-sources.mjs';
@@ -24,7 +25,7 @@ const CRATES = ['kvraft_engine', 'kvraft_sim', 'kvraft_debugger', 'kvraft_core']
 export async function buildGuides() {
   if (!existsSync(join(dist, 'embed', 'kvraft-lab.js'))) throw new SetupError('the guides need the page: npm --prefix www run build');
   const began = Date.now();
-  rmSync(out, { recursive: true, force: true });
+  remove(out);
   mkdirSync(out, { recursive: true });
   await rustReference();
   await typescriptReference();
@@ -48,9 +49,9 @@ async function guides(sphinx, language) {
   // Sphinx needs a file for each guide in one folder, with the pictures beside that folder.
   const staged = join(source, '.venv', 'sources');
   const texts = join(staged, language);
-  rmSync(staged, { recursive: true, force: true });
+  remove(staged);
   mkdirSync(texts, { recursive: true });
-  cpSync(join(source, 'pictures'), join(staged, 'pictures'), { recursive: true });
+  copy(join(source, 'pictures'), join(staged, 'pictures'));
   for (const [name, text] of sources) writeFileSync(join(texts, `${name}.md`), text);
   const build = { element: '../../embed/kvraft-lab.js', hasSearch: true };
   const frames = [...sources.keys(), 'search'].map((name) => [name, frame(language, name, build)]);
@@ -59,7 +60,7 @@ async function guides(sphinx, language) {
   const doctrees = join(www, 'docs', '.venv', 'doctrees', language);
   // -E: Sphinx would keep a page whose file is unchanged, also if the addresses in it have changed.
   await must(sphinx, ['-q', '-E', '-W', '--keep-going', '-b', 'html', '-c', source, '-d', doctrees, texts, join(out, language)], { env });
-  for (const name of ['.buildinfo', 'objects.inv']) rmSync(join(out, language, name), { force: true });
+  for (const name of ['.buildinfo', 'objects.inv']) remove(join(out, language, name));
 }
 
 async function rustReference() {
@@ -69,9 +70,9 @@ async function rustReference() {
   // The folder may also contain the documentation of other crates: leave out their pages.
   for (const name of readdirSync(made)) {
     const theirs = existsSync(join(made, name, 'all.html')) && !CRATES.includes(name);
-    if (!theirs && name !== 'src') cpSync(join(made, name), join(out, 'rust', name), { recursive: true });
+    if (!theirs && name !== 'src') copy(join(made, name), join(out, 'rust', name));
   }
-  for (const name of CRATES) cpSync(join(made, 'src', name), join(out, 'rust', 'src', name), { recursive: true });
+  for (const name of CRATES) copy(join(made, 'src', name), join(out, 'rust', 'src', name));
 }
 
 async function typescriptReference() {

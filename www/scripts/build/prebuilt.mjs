@@ -1,10 +1,11 @@
 // node scripts/build/prebuilt.mjs --target x86_64-unknown-linux-musl
 // Compiles the command for a target that this machine can run, tries it, and packs it into target/prebuilt for a
 // release. The archive and the folder in it have the names that cargo-binstall tries first.
-import { copyFileSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { remove } from '../files.mjs';
 import { must, options, root, say, SetupError, www } from '../run.mjs';
 import { tryCluster } from '../test/real-cluster.mjs';
 import { SITE } from './site-url.mjs';
@@ -41,7 +42,7 @@ export async function pack({ program, target, version, out }) {
   }
   // Relative paths, because GNU tar takes `C:` for a host. The variable keeps macOS from adding files of its own.
   await must('tar', ['-czf', `${name}.tgz`, name], { cwd: out, env: { COPYFILE_DISABLE: '1' } });
-  rmSync(join(out, name), { recursive: true });
+  remove(join(out, name));
   return join(out, `${name}.tgz`);
 }
 

@@ -2,11 +2,12 @@
 // Adds the build in www/dist to the site that the branch gh-pages of `origin` keeps, and pushes that branch. Several
 // runs may do so at once and in any order: none loses a release, or puts an older build in the place of a newer one.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
+import { remove } from '../files.mjs';
 import { options, root, say, www } from '../run.mjs';
 import { layOut } from '../site.mjs';
 
@@ -62,7 +63,7 @@ function commitOfSite({ clone, dist, release }) {
     const message = `Publish ${release === undefined ? '' : `v${release} at `}${source.slice(0, 12)}`;
     return git(clone, ['commit-tree', tree, '-m', message, ...(parent === undefined ? [] : ['-p', parent])]);
   } finally {
-    rmSync(scratch, { recursive: true });
+    remove(scratch);
   }
 }
 

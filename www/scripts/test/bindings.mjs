@@ -1,9 +1,10 @@
 // Tries the package `kvraft-wasm` as a user would: installs its archive into a new project, and runs the programs of its
 // README, unchanged, in Node and in Vite's development server. Each must print what the README shows.
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { remove } from '../files.mjs';
 import { CHROMIUM_ARGS, findHeadless } from '../browser.mjs';
 import { packBindings } from '../build/bindings.mjs';
 import { plain, root, run, runNode, runNpm, www } from '../run.mjs';
@@ -28,7 +29,7 @@ export async function tryBindings() {
     );
     return { passed: checks.length - failures.length, failed: failures.length, failures };
   } finally {
-    rmSync(project, { recursive: true });
+    remove(project);
   }
 }
 

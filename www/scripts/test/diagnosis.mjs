@@ -1,7 +1,8 @@
 // The diagnosis of the planted bugs: its results stay as they are pinned, and do not depend on English.
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { remove } from '../files.mjs';
 import { readLabels } from '../bench/lines/labels.mjs';
 import { explanationsOf, score } from '../bench/lines/score.mjs';
 import { targetFolder } from '../cargo.mjs';
@@ -20,7 +21,7 @@ export const plantedLabels = () => readLabels(join(folder(), 'labels.json'));
 
 /** @param {string} command */
 export async function huntPlanted(command) {
-  rmSync(folder(), { recursive: true, force: true });
+  remove(folder());
   const bench = join(www, 'scripts', 'bench', 'bench-lines.mjs');
   await must(process.execPath, [bench, `--command=${command}`, `--keep=${folder()}`]);
 }

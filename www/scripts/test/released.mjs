@@ -1,9 +1,10 @@
 // The declarations that the last release has as source files, for the checks of the promise that programs keep working.
 // Those that only a compiler knows are stored in tests/released.
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+import { remove } from '../files.mjs';
 import { ask, must } from '../run.mjs';
 
 /** The newest commit that counts as released. It kept all that the earlier ones had. */
@@ -17,7 +18,7 @@ export const ENGINES = { '0.1.3': '07e2e038', '0.1.4': 'fa72ebe4', '0.1.5': 'b55
  */
 export async function releasedTree() {
   const folder = mkdtempSync(join(tmpdir(), 'kvraft-released-'));
-  process.on('exit', () => rmSync(folder, { recursive: true }));
+  process.on('exit', () => remove(folder));
   await unpack(RELEASED, ['www/src/embed', 'www/package', 'wasm/package'], folder);
   return folder;
 }

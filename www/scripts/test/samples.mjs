@@ -2,10 +2,11 @@
 // Builds the sample notes in tests/embed/tools with the real tools, following the teachers' guide: copies the sources,
 // adds the element's files and a scenario, and runs the tool. The results are in tests/embed/tools/build.
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { copy, remove } from '../files.mjs';
 import { tarball } from '../build/embed.mjs';
 import { pythonOf } from '../python.mjs';
 import { must, options, root, runNpm, say, SetupError, spoken, www } from '../run.mjs';
@@ -22,8 +23,8 @@ const SAMPLES = {
   async docusaurus() {
     const folder = join(tools, 'docusaurus');
     const files = join(folder, 'static');
-    rmSync(files, { recursive: true, force: true });
-    cpSync(embed, join(files, 'kvraft'), { recursive: true });
+    remove(files);
+    copy(embed, join(files, 'kvraft'));
     story(files);
     await npmCi(folder);
     const program = join(folder, 'node_modules', '@docusaurus', 'core', 'bin', 'docusaurus.mjs');
@@ -43,19 +44,19 @@ const SAMPLES = {
   async 'jupyter-book'() {
     const source = copied('jupyter-book');
     mkdirSync(join(source, '_static'));
-    cpSync(join(embed, 'kvraft-lab.standalone.js'), join(source, '_static', 'kvraft-lab.standalone.js'));
+    copy(join(embed, 'kvraft-lab.standalone.js'), join(source, '_static', 'kvraft-lab.standalone.js'));
     story(join(source, '_static'));
     const program = (await python())('jupyter-book');
     await must(program, ['build', source, '--path-output', source, '--warningiserror']);
-    cpSync(join(source, '_build', 'html'), join(built, 'jupyter-book'), { recursive: true });
+    copy(join(source, '_build', 'html'), join(built, 'jupyter-book'));
   },
 
   /** Without a theme, which it would download during the build. */
   async 'jupyter-book-2'() {
     const source = copied('jupyter-book-2');
-    cpSync(join(embed, 'kvraft-lab.anywidget.mjs'), join(source, 'kvraft-lab.anywidget.mjs'));
+    copy(join(embed, 'kvraft-lab.anywidget.mjs'), join(source, 'kvraft-lab.anywidget.mjs'));
     await must((await python())('myst'), ['build', '--site'], { cwd: source });
-    cpSync(join(source, '_build', 'site'), join(built, 'jupyter-book-2'), { recursive: true });
+    copy(join(source, '_build', 'site'), join(built, 'jupyter-book-2'));
   },
 
   async jupyter() {
@@ -66,7 +67,7 @@ const SAMPLES = {
     const quiet = { '@jupyterlab/apputils-extension:notification': { fetchNews: 'false', checkForUpdates: false } };
     writeFileSync(join(settings, 'overrides.json'), JSON.stringify(quiet));
     copied('jupyter', 'kvraft', join(built, 'jupyter'));
-    cpSync(join(built, 'jupyter', 'kvraft', 'scenarios', 'leader-crash.json'), join(built, 'jupyter', 'my-story.json'));
+    copy(join(built, 'jupyter', 'kvraft', 'scenarios', 'leader-crash.json'), join(built, 'jupyter', 'my-story.json'));
   },
 
   async sphinx() {
@@ -101,7 +102,7 @@ const SAMPLES = {
   async reveal() {
     await npmCi(join(tools, 'reveal'));
     copied('reveal', 'kvraft', join(built, 'reveal'));
-    cpSync(join(tools, 'reveal', 'node_modules', 'reveal.js', 'dist'), join(built, 'reveal', 'reveal'), { recursive: true });
+    copy(join(tools, 'reveal', 'node_modules', 'reveal.js', 'dist'), join(built, 'reveal', 'reveal'));
   },
 };
 
@@ -120,7 +121,7 @@ export async function buildSamples(names = Object.keys(SAMPLES)) {
   const waiting = [...names];
   const build = async (name) => {
     const began = Date.now();
-    rmSync(join(built, name), { recursive: true, force: true });
+    remove(join(built, name));
     const reason = await SAMPLES[name]();
     if (reason === undefined) return say(`${name}: built in ${spoken(Date.now() - began)}`);
     skipped.set(name, reason);
@@ -146,10 +147,10 @@ function story(folder) {
 
 /** Copies a sample's sources, and the element's files to `place`. */
 function copied(name, place, to = join(built, 'sources', name)) {
-  rmSync(to, { recursive: true, force: true });
+  remove(to);
   const own = (path) => !/[\\/](node_modules|\.venv)([\\/]|$)/.test(path.slice(tools.length));
   cpSync(join(tools, name), to, { recursive: true, filter: own });
-  if (place !== undefined) cpSync(embed, join(to, place), { recursive: true });
+  if (place !== undefined) copy(embed, join(to, place));
   return to;
 }
 

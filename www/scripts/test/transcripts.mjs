@@ -2,12 +2,13 @@
 // Runs the console blocks of the README and the manual with the `kvraft-lab` of the PATH, and compares their output.
 // "Output and pictures" in .github/CONTRIBUTING.md says how to write them.
 import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 
+import { copy } from '../files.mjs';
 import { root, say, spoken, www } from '../run.mjs';
 import { difference, transcriptOf } from './transcript.mjs';
 
@@ -89,7 +90,7 @@ class Shell {
   /** @param {Record<string, string>} env */
   constructor(env) {
     const cwd = join(this.#top, 'kvraft-lab');
-    for (const folder of SAMPLES) cpSync(join(root, folder), join(cwd, folder), { recursive: true });
+    for (const folder of SAMPLES) copy(join(root, folder), join(cwd, folder));
     this.#bash = spawn('bash', [], {
       cwd,
       env: { ...process.env, ...env, NO_COLOR: '1', FORCE_COLOR: undefined },

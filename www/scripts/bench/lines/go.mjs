@@ -1,7 +1,8 @@
 // The bugs of tests/tap/planted_test.go, each in a lab from which tests/tap/fold has removed the switches.
-import { cpSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
+import { copy, remove } from '../../files.mjs';
 import { must, root } from '../../run.mjs';
 import { goEnv } from '../../test/go.mjs';
 import { rightLines } from './labels.mjs';
@@ -51,7 +52,7 @@ async function hunt(command, { switches, part, due, faults }, home) {
     const finding = told.find(({ type, damage }) => type === 'finding' && (damage || due !== 'damage'));
     const found = finding ?? (due === 'step' ? told.at(-1).wrongSteps[0] : undefined);
     if (found === undefined) continue;
-    cpSync(found.trace, trace);
+    copy(found.trace, trace);
     return { layer: part === 'raft' ? 'raft' : 'service', folder, trace, kind: found.kind ?? found.code, right };
   }
   return undefined;
@@ -66,7 +67,7 @@ export async function replayed(command, label, home) {
   if (label.layer === 'javascript') return label;
   await inWork(command, ['replay', label.trace], label.folder);
   const trace = join(home, 'trace.jsonl');
-  cpSync(join(out, 'replay.jsonl'), trace);
+  copy(join(out, 'replay.jsonl'), trace);
   return { ...label, trace };
 }
 
@@ -77,7 +78,7 @@ export async function replayed(command, label, home) {
  * @param {string} switches
  */
 async function fold(lab, part, switches) {
-  cpSync(join(tests, 'lab'), lab, { recursive: true });
+  copy(join(tests, 'lab'), lab);
   const files = readdirSync(lab, { recursive: true, encoding: 'utf8' }).filter((file) =>
     new RegExp(`^(raft|${part})\\b.*(?<!_test)\\.go$`).test(file),
   );
@@ -96,7 +97,7 @@ async function fold(lab, part, switches) {
  * @param {string} folder
  */
 async function inWork(command, args, folder) {
-  rmSync(work, { recursive: true, force: true });
-  cpSync(dirname(folder), join(work, 'src'), { recursive: true });
+  remove(work);
+  copy(dirname(folder), join(work, 'src'));
   return objectsOf(command, [...args, join(work, 'src', basename(folder)), `--out=${out}`], await goEnv());
 }
