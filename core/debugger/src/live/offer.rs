@@ -47,7 +47,7 @@ pub fn check_line(line: &str) -> Result {
 }
 
 fn check(action: &Action) -> Result {
-    #[expect(clippy::wildcard_enum_match_arm, reason = "all later actions set up our own servers")]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "the other later actions set options")]
     let reason = match action.decoded() {
         DecodedAction::Plain(plain) => return check_plain(plain),
         DecodedAction::CompactAuto => words::NO_AUTO,

@@ -178,10 +178,9 @@ impl Checker {
             checker.replicas_equal = ReplicasEqual::after(len);
         }
         let Self { log_matching, one_vote, majority_elects, report, .. } = &mut checker;
-        for node in
-            world.nodes().iter().filter(|node| world.setup().start_of(node.id()).disk.is_some())
-        {
-            let (server, raft, given) = (node.id(), node.raft(), world.setup().start_of(node.id()));
+        for given in world.setup().starts() {
+            let Some(node) = world.node(given.server) else { continue };
+            let (server, raft) = (node.id(), node.raft());
             let appended =
                 raft::Event::Appended { prev: raft.log().base(), last: raft.log().last() };
             log_matching.observe(world, server, &appended, report);

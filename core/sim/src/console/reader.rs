@@ -455,10 +455,7 @@ impl<'a> Reader<'a> {
         let server =
             NodeId(small(number(digits, name, expected, column)?, name, expected, column)?);
         if Action::is_reserved_id(server) {
-            return Err(error(
-                ParseErrorKind::NotANumber { found: shortened(name), expected },
-                column,
-            ));
+            return Err(not_a_number(name, expected, column));
         }
         Ok(server)
     }
@@ -487,10 +484,7 @@ impl<'a> Reader<'a> {
         let whole = number(whole, &word.text, expected, word.column)?;
         let tenths = match number(tenths, &word.text, expected, word.column)? {
             tenths @ 0..=9 if text.split_once('.').is_none_or(|(_, t)| t.len() == 1) => tenths,
-            _ => {
-                let kind = ParseErrorKind::NotANumber { found: shortened(&word.text), expected };
-                return Err(error(kind, word.column));
-            }
+            _ => return Err(not_a_number(&word.text, expected, word.column)),
         };
         let permille = whole.saturating_mul(10).saturating_add(tenths);
         small(permille, &word.text, expected, word.column)
@@ -501,19 +495,17 @@ fn error(kind: ParseErrorKind, column: usize) -> Box<ParseError> {
     Box::new(ParseError { kind, column })
 }
 
+fn not_a_number(found: &str, expected: &'static Word, column: usize) -> Box<ParseError> {
+    error(ParseErrorKind::NotANumber { found: shortened(found), expected }, column)
+}
+
 fn number(digits: &str, found: &str, expected: &'static Word, column: usize) -> Parsed<u64> {
     let plain = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    digits.parse().ok().filter(|_| plain).ok_or_else(|| {
-        let kind = ParseErrorKind::NotANumber { found: shortened(found), expected };
-        error(kind, column)
-    })
+    digits.parse().ok().filter(|_| plain).ok_or_else(|| not_a_number(found, expected, column))
 }
 
 fn small(value: u64, found: &str, expected: &'static Word, column: usize) -> Parsed<u32> {
-    u32::try_from(value).map_err(|_| {
-        let kind = ParseErrorKind::NotANumber { found: shortened(found), expected };
-        error(kind, column)
-    })
+    u32::try_from(value).map_err(|_| not_a_number(found, expected, column))
 }
 
 /// The first letters of a word, enough to recognise it in a message, because a pasted word may be a

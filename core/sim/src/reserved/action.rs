@@ -4,9 +4,10 @@
 //!
 //! | field | holds |
 //! | --- | --- |
-//! | `server` | `u32::MAX` minus the server that the action names |
-//! | `min`, upper half | the kind of action; a new one takes the next number |
-//! | `min`, lower half | its subject, such as an option or a client |
+//! | `server` | `u32::MAX` minus the server that the action names, which counts as at most 32 |
+//! | `min`, bits 0 to 31 | its subject, such as an option or a client |
+//! | `min`, bits 32 to 39 | the kind of action; a new one takes the next number |
+//! | `min`, bits 40 to 63 | how far the server is above 32, so that an error can name it |
 //! | `max` | its value |
 //!
 //! Such an action counts as a setting that disturbs the cluster, so it is reported by `Event::Tuned`.
@@ -21,8 +22,9 @@ const PUT: u64 = 1;
 const OPENING: u64 = 2;
 const SESSIONS: u64 = 3;
 
-/// All higher servers are stored as this one, which no world has either.
+/// The highest server that has a reserved id. No world has it.
 const HIGHEST_SERVER: u32 = SERVERS_MAX + 1;
+const EXCESS_MAX: u32 = (1 << 24) - 1;
 
 impl Action {
     /// `compact auto`: from now on all servers take snapshots every few hundred calls, and a
@@ -52,9 +54,10 @@ impl Action {
 }
 
 fn decode_later(id: NodeId, min: u64, value: u64) -> Option<DecodedAction<'static>> {
-    let server = Action::is_reserved_id(id).then(|| NodeId(u32::MAX - id.0))?;
+    let named = Action::is_reserved_id(id).then_some(u32::MAX - id.0)?;
+    let server = NodeId(named + u32::try_from(min >> 40).ok()?);
     let subject = u32::try_from(min & u64::from(u32::MAX)).ok()?;
-    match min >> 32 {
+    match min >> 32 & 0xff {
         OPTION if (subject as usize) < OPTIONS.len() => {
             Some(DecodedAction::Option(OptionChange { server, option: subject as usize, value }))
         }
@@ -70,8 +73,10 @@ fn decode_later(id: NodeId, min: u64, value: u64) -> Option<DecodedAction<'stati
 }
 
 fn encode_later(server: NodeId, kind: u64, subject: u64, value: u64) -> Action {
-    let id = NodeId(u32::MAX - server.0.min(HIGHEST_SERVER));
-    Action::DiskLatency { server: Some(id), min: kind << 32 | subject, max: value }
+    let named = server.0.min(HIGHEST_SERVER);
+    let excess = u64::from((server.0 - named).min(EXCESS_MAX));
+    let min = excess << 40 | kind << 32 | subject;
+    Action::DiskLatency { server: Some(NodeId(u32::MAX - named)), min, max: value }
 }
 
 impl From<DecodedAction<'_>> for Action {
