@@ -66,12 +66,13 @@ fn many_split_votes_in_a_large_cluster_are_no_finding() {
 /// Without these, the seeds of version 4 would test less than they claim.
 #[test]
 fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {
-    let (mut switched, mut refused, mut ruled, mut raw) = (0, 0, 0, 0);
+    let (mut switched, mut refused, mut ruled, mut raw, mut new_clerks) = (0, 0, 0, 0, 0);
     for number in 0..300 {
         let mut nemesis = Nemesis::of(Seed::new(Version::V4, number), BugSet::NONE);
         nemesis.run();
         let (world, steps) = (nemesis.session().world(), nemesis.export().steps);
         assert!(world.nodes().iter().all(|it| it.raft().limits().revision == Revision::R2));
+        new_clerks += u32::from(world.setup().clerk_revision() == Revision::R2);
         let lines = || steps.iter().flat_map(|step| &step.lines);
         raw += u32::from(lines().any(|line| line.starts_with("request")));
         if lines().any(|line| line.starts_with("sessions") || line.contains("session_rule")) {
@@ -88,7 +89,7 @@ fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {
         switched += u32::from(is_set.len() == 2);
         refused += u32::from(is_set.len() == 3);
     }
-    let counts = [switched, refused, ruled, raw];
+    let counts = [switched, refused, ruled, raw, new_clerks];
     assert!(counts.iter().all(|count| *count >= 5), "{counts:?}");
 }
 

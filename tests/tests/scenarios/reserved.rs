@@ -2,8 +2,6 @@
 
 use kvraft_core::check::{DecodedBreach, Property};
 use kvraft_core::console;
-use kvraft_core::nemesis::{Nemesis, Seed, Version};
-use kvraft_core::raft::{BugSet, Revision};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::shrink::Shrinker;
@@ -58,6 +56,18 @@ fn each_view_of_an_action_gives_the_action_back() {
         request 2 101 7; request 2 101 7 open; sessions 1 100";
     for line in lines.split("; ") {
         assert_eq!(Action::from(action(line).decoded()).to_string(), line);
+    }
+}
+
+#[test]
+fn the_error_of_a_later_action_names_the_server_of_its_line() {
+    let mut session = played(scenario(r#""until":1"#));
+    for server in [6, 32, 40, 7101] {
+        for line in ["option # pre_vote on", "request # 101 7", "sessions # 100"] {
+            let line = line.replace('#', &server.to_string());
+            let error = session.act(action(&line)).expect_err(&line).to_string();
+            assert!(error.contains(&format!("S{server}")), "{line}: {error}");
+        }
     }
 }
 
@@ -125,24 +135,4 @@ fn a_clerk_of_revision_2_does_not_return_to_a_silent_leader() {
         assert!(put_after_partition(servers, r#"{"revision":2}"#) <= one_round, "{servers}");
         assert!(put_after_partition(servers, "{}") > one_round, "{servers}");
     }
-}
-
-#[test]
-fn random_runs_with_clerks_of_revision_2_are_clean() {
-    let mut count = 0;
-    for number in 0..300 {
-        let mut nemesis = Nemesis::of(Seed::new(Version::V1, number), BugSet::NONE);
-        nemesis.run();
-        let mut run = nemesis.export();
-        // A disk that lies may violate any property.
-        if run.steps.iter().flat_map(|step| &step.lines).any(|line| line.starts_with("lie ")) {
-            continue;
-        }
-        run.setup.set_clerk_revision(Revision::R2);
-        run.until = Some(nemesis.session().world().now().plus(5000));
-        let session = played(run);
-        assert!(session.report().violations().is_empty(), "{number}: {:?}", session.report());
-        count += 1;
-    }
-    assert!(count > 100, "{count}");
 }

@@ -5,7 +5,7 @@ use crate::error::{LabError, code};
 use crate::session::view::SessionOptions;
 use js_sys::Reflect;
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
-use kvraft_engine::raft::Config;
+use kvraft_engine::raft::{Config, Revision};
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_sim::sim::Setup;
 use wasm_bindgen::{JsCast, JsValue};
@@ -98,7 +98,7 @@ pub(super) fn whole(number: f64) -> Option<u32> {
     u32::try_from(from_number(number)).ok()
 }
 
-/// The setup that `options` describe.
+/// The setup of a new run with these options.
 pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
     let default = Setup::default();
     let servers = options.servers.unwrap_or(default.servers);
@@ -119,7 +119,9 @@ pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
     let seed = options.seed.as_deref().map_or(Ok(default.seed), seed)?;
     let clerk = ClerkConfig { give_up_after: Some(timeout.into()), ..default.clerk };
     let members = Some(members);
-    Ok(Setup { servers, members, clients, seed, raft, kv, clerk, ..default })
+    let mut setup = Setup { servers, members, clients, seed, raft, kv, clerk, ..default };
+    setup.set_clerk_revision(Revision::R2);
+    Ok(setup)
 }
 
 fn check(

@@ -37,6 +37,8 @@ export interface Setting {
 /** How long a typed request keeps trying before `ErrTimeout`, in virtual ms. In a scenario, the file decides. */
 export const REQUEST_TIMEOUT = 8000;
 const PATIENCE = 'clerk.give_up_after';
+/** Not a setting of the reader. A new run has the latest Clerks, and a stored run keeps its own. */
+export const CLERK_REVISION = 'clerk.revision';
 
 const HOUR = 3_600_000;
 const DAY = 86_400_000;
@@ -324,7 +326,13 @@ type File = Readonly<Record<string, unknown>>;
 /** A run without a scenario, as a scenario file. */
 export function fileOf({ servers, clients, seed, settings }: StartOptions): string {
   const file = { format: 1, servers, clients, seed };
-  return JSON.stringify(nested(file, { [PATIENCE]: REQUEST_TIMEOUT, ...settings }));
+  return JSON.stringify(nested(file, { [PATIENCE]: REQUEST_TIMEOUT, [CLERK_REVISION]: 2, ...settings }));
+}
+
+/** Whether the run of a scenario file has the Clerks of release 0.1.5. */
+export function hasFirstClerks(json: string): boolean {
+  const { clerk } = JSON.parse(json) as File;
+  return !isRecord(clerk) || (clerk['revision'] ?? 1) === 1;
 }
 
 /** A scenario file with other settings; those not given get their defaults. */

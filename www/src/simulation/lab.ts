@@ -11,7 +11,7 @@ import { CLIENTS_MAX, SERVERS_MAX } from './url-options.ts';
 import type { Language } from '../i18n/language.ts';
 import type { CallId } from '../run/command.ts';
 import { Playback, SPEED_DEFAULT } from '../run/playback.ts';
-import { bugsOf, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
+import { CLERK_REVISION, bugsOf, hasFirstClerks, settingsOf, trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
 import { KEPT_EVENTS_MAX, type KeptRun } from './browser-storage.ts';
 import { storyOf, withSeed, withoutCaptions, textIn, type Story } from './scenario.ts';
 import { Transcript } from '../run/transcript.ts';
@@ -317,6 +317,10 @@ export class Lab {
   /** Returns to a stored moment, in this run or in a restored one. Returns false if that is impossible. */
   resume(kept: Omit<KeptRun, 'address' | 'playing'>): boolean {
     if (this.engine === undefined || this.#core === undefined) return false;
+    if (this.origin.kind === 'options' && this.#hasFirstClerks(kept.link)) {
+      const settings = { ...this.#settings, [CLERK_REVISION]: 1 };
+      this.#begin(this.#core.start({ ...this.#start, settings }), this.origin, this.#settings);
+    }
     const isSame = (kept.record === undefined || this.engine.repeat(kept.record)) && reached(this.engine, kept);
     if (isSame) this.touched = kept.record !== undefined;
     else {
@@ -337,6 +341,16 @@ export class Lab {
     this.playback.moved();
     this.playback.changed();
     return true;
+  }
+
+  /** Options do not say which Clerks a stored run had, but its link does. */
+  #hasFirstClerks(link: string): boolean {
+    try {
+      return hasFirstClerks(this.scriptOf(link));
+    } catch {
+      // The record of the run may still be whole.
+      return false;
+    }
   }
 
   left(): LeftRun {

@@ -37,17 +37,23 @@ const PLAN_STREAM: u64 = 12;
 const FAULTS_STREAM: u64 = 13;
 const DAMAGE_STREAM: u64 = 14;
 const SESSIONS_STREAM: u64 = 15;
+/// With this stream, the seeds that `tests/search.rs` keeps have the Clerks with which they failed.
+const CLERKS_STREAM: u64 = 42;
 
 impl Nemesis {
     /// The cluster of a seed of version 2 or later.
     pub(super) fn swarm(Seed { version, number: seed }: Seed, bugs: BugSet) -> Self {
         let root = Rng::new(seed);
-        let (mut cluster, setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
+        let (mut cluster, mut setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
         cluster.usual.has_start_id |= version >= Version::V3;
         let plan = Plan::draw(&cluster, &setup, &mut root.fork(PLAN_STREAM));
         let mut sessions = SessionPlan::default();
         if version >= Version::V4 {
             cluster.usual.limits.revision = Revision::R2;
+            // Clients may be upgraded long after their servers.
+            if root.fork(CLERKS_STREAM).chance(500) {
+                setup.set_clerk_revision(Revision::R2);
+            }
             sessions = SessionPlan::draw(&cluster, &mut root.fork(SESSIONS_STREAM));
             if let SessionChange::FirstRule(rule) = sessions.change {
                 cluster.usual.first_rule = Some(rule);
