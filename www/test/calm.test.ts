@@ -140,7 +140,7 @@ test('a leader that crashes before anybody has heard of it is told as lost', asy
   expect(titles.at(-1)).toBe('The leader, S1, is down.');
 });
 
-test('after a cut the next steps lead to the old leader, and back', async () => {
+test('after a cut the next steps lead to the old leader, and on to the majority', async () => {
   const { player, narrator, titles, watch, at } = await directed();
   at(300);
   player.act('cut');
@@ -149,9 +149,10 @@ test('after a cut the next steps lead to the old leader, and back', async () => 
   player.act('ask-old');
   watch(1);
   expect([titles.at(-1), narrator.situation?.next]).toEqual(['C1 waits: S1 reaches only 2 of 5.', 'heal']);
-  // The old leader's follower only sends the client back to it.
+  // The old leader's follower names it again, but the client goes on to the majority.
   watch(8);
-  expect(titles.at(-2)).toBe('Two leaders!');
+  expect(titles.slice(-3)).toEqual(['C1 writes x = 1.', 'x = 1 is committed.', 'x = 1 is committed. S1 does not have it.']);
+  expect(narrator.situation?.next).toBe('heal');
 });
 
 test('two candidates are both named before one wins', async () => {

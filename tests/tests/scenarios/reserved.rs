@@ -66,7 +66,7 @@ fn the_error_of_a_later_action_names_the_server_of_its_line() {
         for line in ["option # pre_vote on", "request # 101 7", "sessions # 100"] {
             let line = line.replace('#', &server.to_string());
             let error = session.act(action(&line)).expect_err(&line).to_string();
-            assert!(error.contains(&format!("S{server}")), "{line}: {error}");
+            assert!(error.contains(&format!("server {server};")), "{line}: {error}");
         }
     }
 }
