@@ -88,18 +88,23 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
     if let Some((from, to)) = action.link() {
         (view.from, view.to) = (Some(party(from)), Some(party(to)));
     }
-    match *action {
-        _ if let DecodedAction::Option(change) = action.decoded() => {
+    match action.decoded() {
+        DecodedAction::Plain(plain) => set_plain_values(&mut view, plain),
+        DecodedAction::Option(change) => {
             view.option = Some(change.name());
             view.word = change.word();
             view.value = view.word.is_none().then_some(number(change.value));
         }
-        _ if let DecodedAction::Request(request) = action.decoded() => {
-            view.value = Some(request.client.0.into());
-        }
-        _ if let DecodedAction::Sessions { limit, .. } = action.decoded() => {
-            view.value = Some(number(limit));
-        }
+        DecodedAction::Request(request) => view.value = Some(request.client.0.into()),
+        DecodedAction::Sessions { limit, .. } => view.value = Some(number(limit)),
+        _ => {}
+    }
+    view
+}
+
+#[expect(clippy::wildcard_enum_match_arm, reason = "other actions set no value")]
+fn set_plain_values(view: &mut TuningView, action: &Action) {
+    match *action {
         Action::Delay { min, max, .. }
         | Action::DiskLatency { min, max, .. }
         | Action::Work { work: Work { think: (min, max), .. }, .. } => {
@@ -121,7 +126,6 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
         Action::Disk { on, .. } => view.word = Some(if on { "on" } else { "off" }),
         _ => {}
     }
-    view
 }
 
 pub(crate) fn percent(permille: u32) -> f64 {
