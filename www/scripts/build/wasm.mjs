@@ -12,7 +12,7 @@ export const pkg = join(root, 'wasm', 'pkg');
 export const TARGET = 'wasm32-unknown-unknown';
 
 /** @typedef {{ name: string, folder: string, features: string[] }} Module */
-/** @typedef {'serve' | 'small' | 'fast'} Profile of Cargo.toml */
+/** @typedef {'serve' | 'small' | 'tools'} Profile of Cargo.toml */
 
 /**
  * Every visit waits for the page's module, which runs only whole sessions. The tools have all bindings: the page fetches
@@ -25,16 +25,17 @@ const MODULES = {
   // With the same features of the simulator as the page has, the two share its build.
   server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual', 'kvraft-sim/_bare-schema'] },
 };
+/** Options of wasm-opt for the tools. A higher level takes three times as long, and makes that module larger. */
+const OPTIMISE = ['--reorder-functions-by-name', '-O1'];
 /**
- * Options of wasm-opt: smallest download. Functions with similar names compress better side by side. Inlined functions
- * compress worse, and browsers inline the hot ones.
- */
-const OPTIMISE = ['--reorder-functions-by-name', '-O', '--one-caller-inline-max-function-size=10'];
-/**
- * For the profile `small`, these rebuild the control flow and optimise again. That saves 1.5 % and takes longer. The first
- * kilobyte of memory is the far end of the stack, so it is unused.
+ * Its options for the profile `small`: smallest download. Functions with similar names compress better side by side.
+ * Inlined functions compress worse, and browsers inline the hot ones. Rebuilding the control flow and optimising again
+ * saves 1.5 %. The first kilobyte of memory is the far end of the stack, so it is unused.
  */
 const SHRINK = [
+  '--reorder-functions-by-name',
+  '-O',
+  '--one-caller-inline-max-function-size=10',
   '--low-memory-unused',
   '--flatten',
   '--rereloop',
@@ -113,7 +114,7 @@ export function buildCore() {
 
 /** Builds the optimised module with all bindings. */
 export function buildTools() {
-  return build(MODULES.tools, 'fast');
+  return build(MODULES.tools, 'tools');
 }
 
 /** Builds the optimised module of `Server`, `Clerk` and `Durable`. */
@@ -151,7 +152,7 @@ async function buildNow(module, profile) {
   // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
   const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
   const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', features.join()];
-  if (module === MODULES.page && profile === 'small') settings.push('--config', INLINE_LESS);
+  if (profile === 'small') settings.push('--config', INLINE_LESS);
   const [bind, compiled] = await Promise.all([
     hostProgram('kvraft-bind'),
     run('cargo', ['rustc', ...library, ...settings]),
@@ -180,7 +181,7 @@ async function buildNow(module, profile) {
  */
 async function optimise(file, profile) {
   const smaller = `${file}.smaller`;
-  const passes = profile === 'small' ? [...OPTIMISE, ...SHRINK] : OPTIMISE;
+  const passes = profile === 'small' ? SHRINK : OPTIMISE;
   const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...passes]);
   if (ok) renameSync(smaller, file);
   return ok;
