@@ -25,7 +25,7 @@ const MODULES = {
   // With the same features of the simulator as the page has, the two share its build.
   server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual', 'kvraft-sim/_bare-schema'] },
 };
-/** Options of wasm-opt for the tools. A higher level takes three times as long, and makes that module larger. */
+/** Options of wasm-opt for the tools. A higher level takes three times as long, and gives no speed. */
 const OPTIMISE = ['--reorder-functions-by-name', '-O1'];
 /**
  * Its options for the profile `small`: smallest download. Functions with similar names compress better side by side.
