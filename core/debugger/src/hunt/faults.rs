@@ -45,7 +45,7 @@ macro_rules! faults {
         }
 
         impl Fault {
-            /// All kinds, by class.
+            /// All kinds.
             pub const ALL: &[Self] = &[$(Self::$fault),*];
 
             /// Its name in lists of faults and in traces.
@@ -61,6 +61,7 @@ macro_rules! faults {
     };
 }
 
+// Stored runs name a fault by its position, so a new one comes last.
 faults! {
     /// A request or a response is lost.
     Loss "loss" Network

@@ -98,3 +98,24 @@ impl Mix {
 pub fn one_of<T: Copy>(rng: &mut Rng, choices: &[T]) -> T {
     *rng.pick(choices).expect("there are some")
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kvraft_engine::hash::fingerprint;
+
+    /// A stored run has only its seed. So `Mix::new` must draw for a later fault after all else.
+    #[test]
+    fn the_seeds_of_release_015_keep_their_mixes() {
+        const RELEASED_FAULTS: usize = 13;
+        let all: Faults = Fault::ALL.iter().copied().collect();
+        let mut numbers = Vec::new();
+        for mix in (0..100).map(|seed| Mix::new(seed, all)) {
+            for fault in &Fault::ALL[..RELEASED_FAULTS] {
+                numbers.extend(TARGETS.map(|kind| u64::from(mix.rate_for(*fault, kind))));
+            }
+            numbers.extend([mix.aim.into(), mix.work.into(), mix.longest, mix.length, mix.latency]);
+        }
+        assert_eq!(format!("{:016x}", fingerprint(&numbers)), "c2176b6fec992edc");
+    }
+}

@@ -288,7 +288,7 @@ impl BugSet {
         Self { bits: self.bits | bug.bit() }
     }
 
-    /// Whether the set contains `bug`. In a server, only `rules.rs` may ask.
+    /// Whether the set contains `bug`. In a server, only `rules.rs` and `switches.rs` may ask.
     pub fn contains(self, bug: BugId) -> bool {
         cfg!(feature = "lab") && self.bits & bug.bit() != 0
     }

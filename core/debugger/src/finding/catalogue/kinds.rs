@@ -1,4 +1,4 @@
-//! The violations and notes that `judges/` finds. A violation that the simulator knows too has the
+//! The violations and notes that `check/` finds. A violation that the simulator knows too has the
 //! code and the sentence of its `Breach`.
 
 use super::harm::Harm;
