@@ -68,13 +68,14 @@ enum Next {
     Commit,
 }
 
-/// The text in lower case, with ASCII in place of full-width characters.
+/// The text in lower case, with ASCII in place of full-width characters. Markdown's `**` becomes a
+/// space, because a single `*` marks a leader.
 fn plain(text: &str) -> String {
     let narrow = |it: char| match u8::try_from(u32::from(it).wrapping_sub(0xFEE0)) {
         Ok(ascii @ b'!'..=b'~') => char::from(ascii),
         _ => it,
     };
-    text.chars().map(|it| narrow(it).to_ascii_lowercase()).collect()
+    text.replace("**", " ").chars().map(|it| narrow(it).to_ascii_lowercase()).collect()
 }
 
 /// The number or the word with which a text begins, or else its first character.
