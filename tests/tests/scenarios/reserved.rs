@@ -72,6 +72,12 @@ fn the_error_of_a_later_action_names_the_server_of_its_line() {
 }
 
 #[test]
+fn a_follower_refuses_a_session_rule_without_speaking_of_heartbeats() {
+    let error = played(scenario(r#""until":1"#)).act(action("sessions 1 5")).expect_err("refused");
+    assert_eq!(error.to_string(), "S1 is not a leader; only a leader can do that.");
+}
+
+#[test]
 fn no_line_names_a_reserved_id() {
     for id in u32::MAX - 32..=u32::MAX {
         for line in ["compact #", "disk 1 20 on #", "disk 0 5 on S#", "option # pre_vote on"] {

@@ -157,7 +157,7 @@ impl ActionError {
             Self::NotRunning(_) => "{server} is not running.",
             Self::IsLeader(_) => "{server} leads; a leader has no election timer.",
             Self::LeadsAlready(_) => "{server} leads already.",
-            Self::NotLeading(_) => "{server} does not lead: no heartbeats.",
+            Self::NotLeading(_) => "{server} is not a leader; only a leader can do that.",
             Self::NotCalling(_) => "{client} has no call under way.",
             Self::NoLeader => "There is no leader at the moment.",
             Self::ChangeRefused(_) => "{reason}",

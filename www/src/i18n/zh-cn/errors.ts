@@ -33,7 +33,7 @@ export const errors: ErrorTexts = {
     'not-running': '{server}没有运行。',
     'is-leader': '{server}是领导者，没有选举定时器。',
     'leads-already': '{server}已经是领导者。',
-    'not-leading': '{server}不是领导者，不发送心跳。',
+    'not-leading': '{server}不是领导者；只有领导者能做这个操作。',
     'not-calling': '{client}没有进行中的请求。',
     'change-refused': '{reason}',
     'same-server': '链路需要两台不同的服务器，而不是两次 {server}。',
