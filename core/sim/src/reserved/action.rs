@@ -57,7 +57,7 @@ fn decode_later(id: NodeId, min: u64, value: u64) -> Option<DecodedAction<'stati
     let named = Action::is_reserved_id(id).then_some(u32::MAX - id.0)?;
     let server = NodeId(named + u32::try_from(min >> 40).ok()?);
     let subject = u32::try_from(min & u64::from(u32::MAX)).ok()?;
-    match min >> 32 & 0xff {
+    match (min >> 32) & 0xff {
         OPTION if (subject as usize) < OPTIONS.len() => {
             Some(DecodedAction::Option(OptionChange { server, option: subject as usize, value }))
         }
