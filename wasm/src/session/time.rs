@@ -237,6 +237,25 @@ impl Session {
         Ok(())
     }
 
+    /// The same as `seek`, but simulates only about `budget_events` events, so that a long jump
+    /// need not block a page. False if the session is still before the tick: call it again.
+    pub fn seek_within(&mut self, tick: &Number, budget_events: &Number) -> Result<bool, JsValue> {
+        let tick = tick.position("tick")?;
+        let budget = budget_events.amount("budget_events")?;
+        Ok(self.core.seek_within(Tick(tick), budget))
+    }
+
+    /// The same for `seek_event`.
+    pub fn seek_event_within(
+        &mut self,
+        events: &Number,
+        budget_events: &Number,
+    ) -> Result<bool, JsValue> {
+        let events = events.position("events")?;
+        let budget = budget_events.amount("budget_events")?;
+        Ok(self.core.seek_event_within(events, budget))
+    }
+
     /// Moves back before the last step that had an event. False at the start.
     pub fn step_back(&mut self) -> bool {
         self.core.step_back()

@@ -9,20 +9,38 @@ impl Session {
     /// Goes to the end of a tick, backward or forward, so that everything due up to it has
     /// happened. Past the furthest place seen, the run continues.
     pub fn seek(&mut self, tick: Tick) {
+        self.seek_within(tick, u64::MAX);
+    }
+
+    /// The same, but simulates only about `budget` events. Returns false if the session is still
+    /// before the tick; another call goes on from there.
+    pub fn seek_within(&mut self, tick: Tick, budget: u64) -> bool {
         self.approach(tick < self.world().now(), |place| place.tick <= tick);
         let ahead = tick.since(self.world().now());
-        self.advance(ahead, u64::MAX);
+        self.advance(ahead, budget.max(1)) == ahead || self.has_stopped()
     }
 
     /// Goes to the place after this number of events, backward or forward, plus the rest of that
     /// step. Goes no further than the furthest place seen.
     pub fn seek_event(&mut self, events: u64) {
+        self.seek_event_within(events, u64::MAX);
+    }
+
+    /// The same, but simulates only about `budget` events. Returns false if the session is still
+    /// before that place; another call goes on from there.
+    pub fn seek_event_within(&mut self, events: u64, budget: u64) -> bool {
         self.approach(events < self.event_count(), |place| place.events <= events);
+        let most = self.event_count().saturating_add(budget.max(1));
         while self.event_count() < events && self.run.place() < self.branch().end {
-            if !self.proceed_until(Tick(u64::MAX), events.min(self.branch().end.events)) {
-                return;
+            if most <= self.event_count() {
+                return false;
+            }
+            let goal = events.min(most).min(self.branch().end.events);
+            if !self.proceed_until(Tick(u64::MAX), goal) {
+                break;
             }
         }
+        true
     }
 
     /// Undoes the last step in which an event happened. Returns false at the start, or if the

@@ -290,3 +290,29 @@ fn routine_steps_in_a_series_leave_what_single_steps_leave() {
     }
     assert!(violations > 0);
 }
+
+#[test]
+fn a_jump_in_portions_ends_where_one_jump_does() {
+    let mut session = Session::new(Setup::default());
+    session.keep_memory(0);
+    session.advance(500, u64::MAX);
+    session.run_line("put x 1").expect("a client is there");
+    session.advance(5000, u64::MAX);
+    let mut whole = session.clone();
+    for tick in [4000, 500, 0, 6000].map(Tick) {
+        whole.seek(tick);
+        let mut count = session.event_count();
+        while !session.seek_within(tick, 100) {
+            assert!(session.event_count() < count + 150, "a portion is short");
+            count = session.event_count();
+        }
+        assert_eq!(session.place(), whole.place());
+        assert_eq!(session.world().trace_hash(), whole.world().trace_hash());
+    }
+    for events in [1001, 7, u64::MAX] {
+        whole.seek_event(events);
+        let calls = (1..).find(|_| session.seek_event_within(events, 100));
+        assert_eq!(calls == Some(1), events == 7);
+        assert_eq!(session.place(), whole.place());
+    }
+}
