@@ -52,28 +52,31 @@ test('a newly opened page starts a new run, and so does one whose stored data we
   await expect(page.getByTestId('note')).toBeHidden();
 });
 
-for (const [name, spoil] of [
-  ['no record', `'{'`],
-  ['damaged', `kept.replace(/"link":"...../, '"link":"AAAAA').replace(/"hash":"...../, '"hash":"00000')`],
+for (const [name, strip, spoil] of [
+  ['no record', 'note', `'{'`],
+  ['damaged', 'kept-run', `kept.replace(/"link":"...../, '"link":"AAAAA').replace(/"hash":"...../, '"hash":"00000')`],
 ] as const) {
-  test(`a run that cannot be restored is dropped with a note: ${name}`, async ({ lab, page }) => {
+  test(`a run that cannot be restored stays stored, and the page says so: ${name}`, async ({ lab, page }) => {
     await lab.open('?seed=42&lang=en&speed=1/4');
     await lab.leader();
     await lab.type('crash leader');
     // Corrupt the saved run as the page unloads, before it loads again.
     await page.evaluate(`for (const name of ['pagehide', 'visibilitychange']) {
       (name === 'pagehide' ? window : document).addEventListener(name, () => {
-        const kept = localStorage.getItem('kvraft-lab.run');
-        localStorage.setItem('kvraft-lab.run', ${spoil});
+        const key = 'kvraft-lab.tab-run.' + history.state.screen;
+        const kept = sessionStorage[key];
+        sessionStorage[key] = sessionStorage.spoilt = ${spoil};
       });
     }`);
     await page.reload();
     await lab.ask((app) => app.ready);
-    await expect(page.getByTestId('note')).toHaveText(/could not be restored/);
+    await expect(page.getByTestId(strip)).toHaveText(/could not be restored/);
     await expect(page.locator('[data-server][data-status=crashed]')).toHaveCount(0);
     await lab.leader();
-    await page.getByTestId('note').getByRole('button').click();
-    await expect(page.getByTestId('note')).toBeHidden();
+    await page.getByTestId(strip).getByRole('button').click();
+    await expect(page.getByTestId(strip)).toBeHidden();
+    await page.reload();
+    expect(await page.evaluate('Object.values(sessionStorage).filter((text) => text === sessionStorage.spoilt).length')).toBe(2);
   });
 }
 

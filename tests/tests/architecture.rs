@@ -68,38 +68,42 @@ const DEBUGGER: &str = "course statement run finding read check released diagnos
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 19] = [
+const PAGE_ARROWS: [(&str, &str); 20] = [
     ("i18n", ""),
+    ("storage", ""),
     ("engine", "i18n"),
     ("narration", "i18n engine"),
     ("run", "i18n engine narration"),
     ("player", "i18n engine narration run"),
-    ("simulation", "i18n engine narration run player"),
+    ("simulation", "i18n storage engine narration run player"),
     ("ui", "i18n engine narration run player"),
     ("cluster", "i18n engine narration run player simulation ui"),
     ("diagrams", "i18n engine narration run player simulation ui"),
     ("panels", "i18n engine narration run player simulation ui cluster"),
     ("slides", "i18n engine narration run player simulation ui cluster panels"),
     ("screen", "i18n engine narration run player simulation ui cluster diagrams panels"),
-    ("lessons", "i18n engine narration run player simulation ui cluster panels slides screen"),
+    (
+        "lessons",
+        "i18n storage engine narration run player simulation ui cluster panels slides screen",
+    ),
     (
         "embed",
-        "i18n engine narration run player simulation ui cluster diagrams panels slides screen",
+        "i18n storage engine narration run player simulation ui cluster diagrams panels slides screen",
     ),
     (
         "dialogs",
-        "i18n engine narration run player simulation ui cluster diagrams lessons panels slides screen \
+        "i18n storage engine narration run player simulation ui cluster diagrams lessons panels slides screen \
          embed/api.ts embed/reserved-height.ts",
     ),
-    ("making", "i18n engine narration simulation ui slides"),
+    ("making", "i18n storage engine narration simulation ui slides"),
     (
         "own-raft",
-        "i18n engine narration run player simulation ui cluster diagrams panels screen \
+        "i18n storage engine narration run player simulation ui cluster diagrams panels screen \
          dialogs/branches.ts dialogs/branch-tree.ts",
     ),
     (
         "page",
-        "i18n engine narration run player simulation ui cluster diagrams lessons panels slides screen embed \
+        "i18n storage engine narration run player simulation ui cluster diagrams lessons panels slides screen embed \
          dialogs making own-raft",
     ),
     ("main.ts", "engine page"),
@@ -537,6 +541,31 @@ fn folders_of_the_page_import_only_those_they_may() {
                 }
             };
             assert!(ok, "www/src/{path} imports {imported}; {folder} may import {allowed}");
+        }
+    }
+}
+
+/// The files of `www/src/simulation` that hold the state of a run, or change it.
+const BEHIND_THE_RUN: &str = "simulation.ts opened-run.ts open-run.ts earlier-runs.ts replay.ts \
+    recording.ts time-travel.ts";
+
+#[test]
+fn the_page_reaches_the_simulator_only_through_its_run() {
+    for source in sources_in("www/src", "ts").iter().filter(|it| it.module() != "simulation") {
+        for imported in imports(source) {
+            let name = imported.strip_prefix("simulation/").unwrap_or_default();
+            let is_hidden = BEHIND_THE_RUN.split_whitespace().any(|hidden| hidden == name);
+            assert!(!is_hidden, "www/src/{} imports {imported}; use SimulatedRun", source.path);
+        }
+    }
+}
+
+#[test]
+fn one_file_of_the_page_uses_the_storage_of_the_browser() {
+    for source in sources_in("www/src", "ts").iter().filter(|it| it.path != "storage/browser.ts") {
+        for name in ["localStorage", "sessionStorage"] {
+            let path = &source.path;
+            assert!(!source.code.contains(name), "www/src/{path} uses {name}; use storage/");
         }
     }
 }

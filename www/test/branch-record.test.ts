@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadCore, type Engine } from '../src/engine/engine.ts';
+import { atOnce } from '../src/engine/portions.ts';
 import { LabError } from '../src/engine/errors.ts';
 
 initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -31,7 +32,7 @@ function move(engine: Engine, below: (limit: number) => number): string {
     step: () => engine.step(),
     back: () => engine.stepBack(),
     [`seek ${tick}`]: () => engine.seek(tick),
-    [`branch ${branch}`]: () => engine.switchBranch(branch),
+    [`branch ${branch}`]: () => atOnce(engine.toBranch(branch)),
   });
   const [name, make] = moves[below(moves.length)]!;
   try {
@@ -50,7 +51,7 @@ test.each(Object.entries(STARTS))('random moves in %s are repeated with equal br
     const [engine, fresh] = [start(), start()];
     const moves = Array.from({ length: MOVES }, () => move(engine, below));
     const record = engine.record();
-    const repeated = record && [fresh.repeat(record), fresh.branch(), fresh.branches()];
+    const repeated = record && [atOnce(fresh.repeat(record)), fresh.branch(), fresh.branches()];
     expect(repeated, `seed ${seed}: ${moves.join(', ')}`).toEqual(record && [true, engine.branch(), engine.branches()]);
     for (const each of [engine, fresh]) each.free();
   }

@@ -69,13 +69,13 @@ test('bookmarks follow the run in a link, and links without bookmarks are unchan
     { tick: 1200, name: 'a, b: 50 % & more #1' },
     { tick: 3400, name: '分裂' },
   ];
-  const link = writeLink('AbC-_9', marks);
+  const link = writeLink('AbC-_9', { bookmarks: marks });
   expect(link).toMatch(/^AbC-_9&b=[\w:%,.~!*'()-]+$/);
   expect(readLink(link)).toEqual({ run: 'AbC-_9', at: undefined, bookmarks: marks, damaged: false });
   expect(linkIn(`#r=${link}`)).toBe(link);
-  expect(writeLink('AbC', [])).toBe('AbC');
-  expect(writeLink('AbC', [], 1200)).toBe('AbC&at=1200');
-  expect(readLink(writeLink('AbC', marks, 1200))).toEqual({
+  expect(writeLink('AbC', {})).toBe('AbC');
+  expect(writeLink('AbC', { at: 1200 })).toBe('AbC&at=1200');
+  expect(readLink(writeLink('AbC', { bookmarks: marks, at: 1200 }))).toEqual({
     run: 'AbC',
     at: 1200,
     bookmarks: marks,

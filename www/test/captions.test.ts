@@ -8,7 +8,6 @@ import { inScenario } from '../src/simulation/scenario-words.ts';
 import { placesOf } from '../src/panels/scrubber-marks.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
 import { runLine } from '../src/player/console.ts';
-import { Lab } from '../src/simulation/lab.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { stageOf } from '../src/slides/step-picture.ts';
 
@@ -21,22 +20,22 @@ const fileOf = (id: string): string =>
   readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
 const USUAL = { title: 'Usual.', more: 'Usual reason.' };
 
-async function playing(id: string, { lab } = new SimulatedRun()): Promise<Lab> {
-  await lab.open({ servers: 5, clients: 2 }, '1');
-  lab.playFile(fileOf(id), id);
-  return lab;
+async function playing(id: string, run = new SimulatedRun()): Promise<SimulatedRun> {
+  await run.open.first({ servers: 5, clients: 2 }, '1');
+  run.open.file(fileOf(id), id);
+  return run;
 }
 
 test('all captions are known from the start, and each is reached in both directions, also two of one tick', async () => {
-  const lab = await playing('figure-7');
-  const { captions } = lab;
-  expect([captions.list.length, lab.engine?.end()]).toEqual([8, 0]);
+  const run = await playing('figure-7');
+  const { captions } = run;
+  expect([captions.list.length, run.engine?.end()]).toEqual([8, 0]);
   expect(captions.list[6]?.tick).toBe(captions.list[7]?.tick);
   const walk = (way: 1 | -1): number[] =>
     captions.list.map(() => {
       captions.step(way);
       // The run itself has said it by now.
-      expect(lab.engine?.told().map(({ say }) => say)).toContainEqual(captions.list[captions.index]?.say);
+      expect(run.engine?.told().map(({ say }) => say)).toContainEqual(captions.list[captions.index]?.say);
       return captions.index;
     });
   expect(walk(1)).toEqual([1, 2, 3, 4, 5, 6, 7, 7]);
@@ -45,40 +44,39 @@ test('all captions are known from the start, and each is reached in both directi
 });
 
 test('a caption replaces both lines of the headline, until the reader acts', async () => {
-  const run = new SimulatedRun();
-  const lab = await playing('figure-7', run);
-  lab.captions.go(1);
-  const told = inScenario(USUAL, lab, undefined);
+  const run = await playing('figure-7');
+  run.captions.go(1);
+  const told = inScenario(USUAL, run, undefined);
   expect(told).toMatchObject({ title: 'S1 starts an election in term 8.', scenario: { note: '2 of 8' } });
   expect(told.more).toMatch(/^S4 and S5 refuse/);
   await runLine(run, 'crash 1');
-  expect(inScenario(USUAL, lab, undefined)).toMatchObject({
+  expect(inScenario(USUAL, run, undefined)).toMatchObject({
     ...USUAL,
     scenario: { name: 'Figure 7: repairing the logs' },
   });
-  expect(lab.captions.list).toEqual([]);
+  expect(run.captions.list).toEqual([]);
 });
 
 test('a violation takes the large sentence, and a later caption is below it, except on a slide', async () => {
-  const lab = await playing('stale-read');
-  lab.moved((engine) => engine.seek(18_000));
-  const brokenAt = lab.engine!.violations()[0]!.tick;
-  lab.moved((engine) => engine.seek(brokenAt));
-  expect(inScenario(USUAL, lab, brokenAt)).toMatchObject(USUAL);
-  lab.captions.step(1);
-  const caption = lab.captions.list[lab.captions.index]?.say.get('en');
-  const onSlide = inScenario(USUAL, lab, brokenAt);
+  const run = await playing('stale-read');
+  run.travel.moved((engine) => engine.seek(18_000));
+  const brokenAt = run.engine!.violations()[0]!.tick;
+  run.travel.moved((engine) => engine.seek(brokenAt));
+  expect(inScenario(USUAL, run, brokenAt)).toMatchObject(USUAL);
+  run.captions.step(1);
+  const caption = run.captions.list[run.captions.index]?.say.get('en');
+  const onSlide = inScenario(USUAL, run, brokenAt);
   expect(`${onSlide.title} ${onSlide.more}`).toBe(caption);
   expect(onSlide.isAlarm).toBe(true);
-  lab.captions.isPresented = false;
-  expect(inScenario(USUAL, lab, brokenAt)).toMatchObject({ title: USUAL.title, more: caption });
+  run.captions.isPresented = false;
+  expect(inScenario(USUAL, run, brokenAt)).toMatchObject({ title: USUAL.title, more: caption });
 });
 
 test("a reader's file without an end gets its captions as they are said", async () => {
-  const lab = await playing('figure-7');
-  lab.playFile(JSON.stringify({ format: 1, id: 'own', steps: [{ at: 900_000, say: { en: 'Late.' } }] }));
-  lab.moved((engine) => engine.seek(900_000));
-  expect(inScenario(USUAL, lab, undefined).title).toBe('Late.');
+  const run = await playing('figure-7');
+  run.open.file(JSON.stringify({ format: 1, id: 'own', steps: [{ at: 900_000, say: { en: 'Late.' } }] }));
+  run.travel.moved((engine) => engine.seek(900_000));
+  expect(inScenario(USUAL, run, undefined).title).toBe('Late.');
 });
 
 test.each([
@@ -96,20 +94,20 @@ test('numbers on the time line keep their distance and stay on it', () => {
 });
 
 test.each(['sessions-in-snapshots', 'lost-reply-broken'])('without its bug, %s keeps its actions only', async (id) => {
-  const lab = await playing(id);
+  const run = await playing(id);
   const played = (): unknown => {
-    lab.moved((engine) => engine.seek(lab.story?.until ?? 0));
-    return lab.engine?.recording();
+    run.travel.moved((engine) => engine.seek(run.story?.until ?? 0));
+    return run.engine?.recording();
   };
-  const [actions, { length }] = [played(), lab.captions.list];
-  lab.configure({ ...lab.settings });
-  expect(lab.captions.list).toHaveLength(length);
-  lab.configure(withBugs(lab.settings, []));
-  expect(lab.captions.list).toHaveLength(0);
+  const [actions, { length }] = [played(), run.captions.list];
+  run.open.configure({ ...run.settings });
+  expect(run.captions.list).toHaveLength(length);
+  run.open.configure(withBugs(run.settings, []));
+  expect(run.captions.list).toHaveLength(0);
   expect(played()).toEqual(actions);
-  expect([lab.view.violations, lab.view.clients[0]?.waiting]).toEqual([0, false]);
-  lab.playLink(lab.link());
-  expect(inScenario(USUAL, lab, undefined).scenario?.note).toMatch(/^changed by you/);
+  expect([run.view.violations, run.view.clients[0]?.waiting]).toEqual([0, false]);
+  run.open.link(run.engine!.link());
+  expect(inScenario(USUAL, run, undefined).scenario?.note).toMatch(/^changed by you/);
 });
 
 test('the stage of every scenario has the panels that its steps call for', async () => {

@@ -5,7 +5,7 @@ import { expect, test, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadCore, type Engine } from '../src/engine/engine.ts';
-import { Lab } from '../src/simulation/lab.ts';
+import { SimulatedRun } from '../src/simulation/simulated-run.ts';
 
 initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
 vi.stubGlobal('requestAnimationFrame', () => 0);
@@ -46,10 +46,11 @@ test.each([
   engine.seek(engine.now() - 1);
   engine.run('heal');
   const moment = { tick: engine.now(), events: engine.view().eventCount, hash: engine.hash() };
-  const lab = new Lab();
-  await lab.open(START, START.seed);
-  expect(lab.resume({ ...moment, link: engine.link(), record: engine.record() })).toBe(true);
+  const run = new SimulatedRun();
+  await run.open.first(START, START.seed);
+  const kept = { moment: { ...moment, link: engine.link(), record: engine.record() }, playing: false };
+  expect(await run.earlier.restore(kept)).toBe('restored');
   expect(engine.branches()).toHaveLength(2);
-  expect(lab.engine?.branches()).toEqual(engine.branches());
-  expect([lab.engine?.hash(), lab.settings]).toEqual([engine.hash(), {}]);
+  expect(run.engine?.branches()).toEqual(engine.branches());
+  expect([run.engine?.hash(), run.settings]).toEqual([engine.hash(), {}]);
 });

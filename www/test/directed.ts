@@ -26,24 +26,26 @@ beforeAll(() => {
 /** The player on the real core, with frames at simulated times. */
 export async function directed() {
   const run = new SimulatedRun();
-  const [{ lab, narrator }, player] = [run, new ClusterPlayer(run)];
-  await lab.open({ servers: 5, clients: 2 }, INTRODUCTION_SEED);
+  const { narrator } = run;
+  const player = new ClusterPlayer(run);
+  await run.open.first({ servers: 5, clients: 2 }, INTRODUCTION_SEED);
   const titles: string[] = [];
   player.onframe = (moment) => {
     run.headline(moment, player);
-    const { title, more } = wordsOf(narrator.situation!, lab.t);
+    const { title, more } = wordsOf(narrator.situation!, run.t);
     expect(title + more).not.toMatch(/[{}]|undefined/);
     if (title !== titles.at(-1)) titles.push(title);
   };
   let time = 0;
   const watch = (seconds: number, gap = 50): void => {
-    lab.playback.play();
+    run.playback.play();
     for (const end = time + 1000 * seconds; time < end; time += gap) frame?.(time);
   };
+  const draw = (): void => frame?.(time);
   const at = (tick: number, ...lines: string[]): void => {
-    lab.moved((engine) => engine.seek(tick));
+    run.travel.moved((engine) => engine.seek(tick));
     void runLines(run, lines);
-    frame?.(time);
+    draw();
   };
-  return { run, lab, player, narrator, titles, watch, at };
+  return { run, player, narrator, titles, watch, at, draw };
 }

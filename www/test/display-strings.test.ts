@@ -39,7 +39,7 @@ function scrambled(value: unknown, name: string): unknown {
 
 /** The situation, the marks, the cells of the logs and the buttons, in every scenario and in a run by hand. */
 async function decisions() {
-  const { run, lab, player, narrator, at } = await directed();
+  const { run, player, narrator, at } = await directed();
   const all: unknown[] = [];
   const look = (tick: number, ...lines: string[]): void => {
     at(tick, ...lines);
@@ -62,15 +62,15 @@ async function decisions() {
     look(500 * (i + 1) + 150);
   }
   for (const { id } of JSON.parse(read('index'))) {
-    lab.playFile(read(id), id);
-    for (const { tick } of lab.captions.list) look(tick);
+    run.open.file(read(id), id);
+    for (const { tick } of run.captions.list) look(tick);
   }
-  return { all, sample: lab.engine?.events(0, 1)[0]?.text };
+  return { all, sample: run.engine?.events(0, 1)[0]?.text };
 }
 
 test('the entries of a message and the cut of a value arrive as data', async () => {
-  const { lab, at } = await directed();
-  const engine = lab.engine!;
+  const { run, at } = await directed();
+  const engine = run.engine!;
   const carried = () =>
     engine.view().messages.flatMap(({ id }) => engine.fields(id).flatMap(({ entry = [] }) => [...entry]));
   at(1000, 'put x a…', `put y ${'a'.repeat(201)}`);

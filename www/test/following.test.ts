@@ -14,8 +14,8 @@ const GALLERY = new URL('../../core/cli/gallery/scenarios/', import.meta.url);
 
 /** S1 leads, and C1 has just sent this line. */
 async function followed(line: string, setup = {}) {
-  const { lab, at, run, player } = await directed();
-  lab.playFile(
+  const { run, at, player } = await directed();
+  run.open.file(
     JSON.stringify({
       format: 1,
       seed: 1,
@@ -28,15 +28,15 @@ async function followed(line: string, setup = {}) {
   );
   at(0, 'timeout 1');
   at(500, line);
-  const following = new Following(lab, lab.engine!, lab.ownCall!);
+  const following = new Following(run, run.engine!, run.ownCall!);
   following.go(0);
   return {
-    lab,
+    run,
     run,
     player,
     following,
     kinds: () => following.stations.map(kindOf).join(' '),
-    server: () => following.stateOf(readServer(lab.engine!, following.server!)),
+    server: () => following.stateOf(readServer(run.engine!, following.server!)),
     said: () => Object.values(following.headline({ title: '', more: '' })).join(' '),
     to: (kind: string) => following.go(following.stations.map(kindOf).lastIndexOf(kind as never)),
     act: (action: string) => {
@@ -71,14 +71,14 @@ test('each station of a write changes its own part of the server, forwards and b
 });
 
 test('in a step that applies several entries, each station has the tables after its own entry', async () => {
-  const { lab, act } = await followed('append x A', { clients: 3 });
+  const { run, act } = await followed('append x A', { clients: 3 });
   for (const line of ['c2 append x B', 'c3 append x C', 'cut 2 1', 'cut 3 1']) act(line);
-  lab.moved((engine) => engine.seek(560));
+  run.travel.moved((engine) => engine.seek(560));
   act('heal');
-  const following = new Following(lab, lab.engine!, { client: 2, number: 1 });
+  const following = new Following(run, run.engine!, { client: 2, number: 1 });
   const tables = ['commit', 'apply', 'execute', 'reply'].map((kind) => {
     following.go(following.stations.findIndex((station) => kindOf(station) === kind));
-    const { last_applied, store, sessions, waiting } = following.stateOf(readServer(lab.engine!, 1));
+    const { last_applied, store, sessions, waiting } = following.stateOf(readServer(run.engine!, 1));
     return [last_applied, store[0]?.value, sessions.length, waiting.map(({ index }) => index).join()];
   });
   expect(tables).toEqual([
@@ -122,23 +122,23 @@ test('an isolated leader’s index is reused', async () => {
 });
 
 test('a crash leaves the snapshot with its store and sessions, and a restart reads them', async () => {
-  const { lab, to, act } = await followed('put x 1');
+  const { run, to, act } = await followed('put x 1');
   const content = { store: [{ key: 'x', value: '1' }], sessions: [{ client: 1, number: 1 }] };
   to('return');
   act('compact 1');
-  lab.engine!.seek(600);
+  run.engine!.seek(600);
   act('crash 1');
-  expect(readServer(lab.engine!, 1)).toMatchObject({ store: [], sessions: [], saved: content });
+  expect(readServer(run.engine!, 1)).toMatchObject({ store: [], sessions: [], saved: content });
   act('restart 1');
-  expect(readServer(lab.engine!, 1)).toMatchObject(content);
+  expect(readServer(run.engine!, 1)).toMatchObject(content);
 });
 
 test('each step names the server that has acted in it, also within one millisecond', async () => {
-  const { lab, run, player } = await followed('put x 1', { servers: 5 });
+  const { run, player } = await followed('put x 1', { servers: 5 });
   await fetchReasons();
   const titles = Array.from({ length: 30 }, () => {
     run.step(1);
-    lab.view = lab.engine!.view();
+    run.travel.readView();
     return run.headline({ fraction: 0, realTime: 0, playing: false }, player).title;
   });
   expect(titles.filter((title) => title.includes('appends'))).toEqual(
@@ -147,14 +147,14 @@ test('each step names the server that has acted in it, also within one milliseco
 });
 
 test('a refusal for an old term names the terms, and no conflict', async () => {
-  const { lab, act } = await followed('get x');
-  const engine = lab.engine!;
+  const { run, act } = await followed('get x');
+  const engine = run.engine!;
   act('heartbeat 1');
   act('timeout 2');
   const refusal = () => engine.view().messages.find(({ kind, a }) => kind === 'append-response' && a === 0);
   while (refusal() === undefined) engine.step();
-  expect(describeMessage(refusal()!, lab.t)).not.toContain('conflict');
-  expect(stepText(explainStep(engine, engine.view().eventCount - 1), lab.t)?.title).toBe(
+  expect(describeMessage(refusal()!, run.t)).not.toContain('conflict');
+  expect(stepText(explainStep(engine, engine.view().eventCount - 1), run.t)?.title).toBe(
     'S2 refuses: its term 2 is greater than 1.',
   );
 });
@@ -167,27 +167,27 @@ test.each([
   ],
   ['figure-8-broken', /commits entries 1–2. The bug causes this. Without it: S1 does not commit entry 2 yet/],
 ])('%s: the reason is what the bug did', async (id, sentence) => {
-  const { lab } = await directed();
-  lab.playFile(readFileSync(new URL(`${id}.json`, GALLERY), 'utf8'));
-  const [engine, texts] = [lab.engine!, [] as string[]];
+  const { run } = await directed();
+  run.open.file(readFileSync(new URL(`${id}.json`, GALLERY), 'utf8'));
+  const [engine, texts] = [run.engine!, [] as string[]];
   while (engine.view().violations === 0 && engine.step())
-    texts.push(Object.values(stepText(explainStep(engine, engine.view().eventCount - 1), lab.t) ?? {}).join(' '));
+    texts.push(Object.values(stepText(explainStep(engine, engine.view().eventCount - 1), run.t) ?? {}).join(' '));
   expect(texts.filter((text) => text.includes('bug')).join('\n')).toMatch(sentence);
 });
 
 test('the first calls of every scenario can be followed to their ends', async () => {
-  const { lab } = await directed();
+  const { run } = await directed();
   const files = readdirSync(GALLERY, { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.json') && !name.endsWith('index.json'),
   );
   for (const file of files) {
-    lab.playFile(readFileSync(new URL(file, GALLERY), 'utf8'));
-    lab.engine!.seek(lab.story!.until!);
-    for (const call of lab
+    run.open.file(readFileSync(new URL(file, GALLERY), 'utf8'));
+    run.engine!.seek(run.story!.until!);
+    for (const call of run
       .engine!.operations()
       .filter(({ returned }) => returned)
       .slice(0, 2)) {
-      const following = new Following(lab, lab.engine!, call);
+      const following = new Following(run, run.engine!, call);
       for (const [at, station] of [...following.stations.entries()].slice(-12)) {
         following.go(at);
         expect(following.current, file).toBe(station);

@@ -13,18 +13,18 @@ const read = (name: string): string =>
 const MOMENTS = 12;
 
 test('the headlines of all scenarios', async () => {
-  const { lab, narrator, at } = await directed();
+  const { run, narrator, at } = await directed();
   const lines: string[] = [];
   for (const { id } of JSON.parse(read('index'))) {
-    lab.playFile(read(id), id);
-    const even = Array.from({ length: MOMENTS }, (_, i) => Math.floor(((lab.story?.until ?? 0) * (i + 1)) / MOMENTS));
+    run.open.file(read(id), id);
+    const even = Array.from({ length: MOMENTS }, (_, i) => Math.floor(((run.story?.until ?? 0) * (i + 1)) / MOMENTS));
     lines.push(`# ${id}`);
     let before = '';
-    for (const tick of [...even, ...lab.captions.list.map((each) => each.tick)].sort((a, b) => a - b)) {
+    for (const tick of [...even, ...run.captions.list.map((each) => each.tick)].sort((a, b) => a - b)) {
       at(tick);
       const situation = narrator.situation!;
-      const usual = { ...wordsOf(situation, lab.t), next: situation.next };
-      const { title, next = '' } = inScenario(usual, lab, narrator.violation?.tick);
+      const usual = { ...wordsOf(situation, run.t), next: situation.next };
+      const { title, next = '' } = inScenario(usual, run, narrator.violation?.tick);
       const line = [usual.title, usual.more, title === usual.title ? '' : title.slice(0, 24), next].join(' | ').trim();
       if (line !== before) lines.push(`${tick} ${line}`);
       before = line;

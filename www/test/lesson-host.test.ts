@@ -15,18 +15,18 @@ afterEach(() => vi.stubGlobal('history', undefined));
 
 test('an experiment is not called correct Raft once it has a bug, or another file has taken its place', async () => {
   await loadLanguage('en');
-  const { lab } = await directed();
-  const other = lab.file();
+  const { run } = await directed();
+  const other = run.file();
   const around = { play, randomSeed: () => '1', keep: () => {} };
   const experiment = new LessonSession('replication', lessonOf('replication'), around).experiment();
   vi.stubGlobal('history', { state: { experiment } });
-  const host = new LessonHost({} as PageState, lab, { history: {} } as Opener, vi.fn(), vi.fn());
+  const host = new LessonHost({} as PageState, run, { history: {} } as Opener, vi.fn(), vi.fn());
   const said = (): unknown => (host.wayBack(translator('en')) as TemplateResult).values[0];
 
-  lab.playLink(experiment.link);
+  run.open.link(experiment.link);
   expect(said()).toContain('correct Raft');
-  lab.configure(withBugs(lab.settings, ['vote-twice']));
+  run.open.configure(withBugs(run.settings, ['vote-twice']));
   expect(said()).toBe('This run differs from the lesson’s.');
-  lab.playFile(other);
+  run.open.file(other);
   expect(said()).toBe('This run differs from the lesson’s.');
 });

@@ -20,7 +20,7 @@ beforeAll(() => {
 });
 
 test.each(corpus)('%s opens what it means, with or without a moment behind it', (_, link, meaning) => {
-  for (const text of [link, writeLink(link, [{ tick: 5, name: 'here' }], 1200)]) {
+  for (const text of [link, writeLink(link, { bookmarks: [{ tick: 5, name: 'here' }], at: 1200 })]) {
     const { run } = readLink(linkIn(`#r=${text}`) ?? '');
     const engine = new Engine(Session.open_link(run));
     expect(JSON.parse(engine.script() ?? '')).toEqual(JSON.parse(meaning));

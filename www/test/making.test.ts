@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
-import { Draft, keptDraft } from '../src/making/draft.ts';
+import { withBugs } from '../src/engine/settings.ts';
+import { Draft } from '../src/making/draft.ts';
+import { keptFigures } from '../src/making/kept-figures.ts';
 import { fileOfLogs, reworded, rowsOf } from '../src/making/scenario-file.ts';
 import { directed } from './directed.ts';
 
@@ -10,14 +12,14 @@ const gallery = (id: string) =>
 
 async function editing(json = JSON.stringify(fileOfLogs('S1: 5 6 7; S2: 5 8; S3: 5 8', 'Title', 'First.'))) {
   const played = await directed();
-  const draft = new Draft(played.lab);
+  const draft = new Draft(played.run);
   draft.open(json);
   const outline = () => draft.file.steps!.map(({ at, say, do: lines }) => [at, say ?? lines]);
   return { ...played, draft, outline };
 }
 
 test('a new slide keeps the actions before it, and leaves the earlier slide as it was', async () => {
-  const { draft, at, outline, lab } = await editing();
+  const { draft, at, outline, run } = await editing();
   at(0, 'crash 1', 'timeout 2');
   at(200);
   draft.addSlide('Last.');
@@ -32,22 +34,22 @@ test('a new slide keeps the actions before it, and leaves the earlier slide as i
     [1, ['crash 1', 'timeout 2']],
     [200, 'Last.'],
   ]);
-  expect([draft.shown, lab.view.servers[0]!.status]).toEqual([1, 'up']);
+  expect([draft.shown, run.view.servers[0]!.status]).toEqual([1, 'up']);
 });
 
 test.each(['figure-8', 'leader-crash', 'figure-7'])('the file repeats what the author did in %s', async (id) => {
-  const { draft, at, lab } = await editing(gallery(id));
-  const [until, tick] = [lab.story!.until!, lab.captions.list[2]!.tick + 3];
+  const { draft, at, run } = await editing(gallery(id));
+  const [until, tick] = [run.story!.until!, run.captions.list[2]!.tick + 3];
   at(tick, 'heartbeat 1', 'clock 2 101');
-  lab.playback.step();
-  lab.engine!.run('clock 3 102');
+  run.playback.step();
+  run.engine!.run('clock 3 102');
   at(until);
-  const hash = lab.engine!.hash();
+  const hash = run.engine!.hash();
   at(tick + 300);
   draft.addSlide('New.');
-  expect(lab.captions.textOf(lab.captions.index)).toBe('New.');
+  expect(run.captions.textOf(run.captions.index)).toBe('New.');
   at(until);
-  expect([lab.touched, lab.engine!.hash()]).toEqual([false, hash]);
+  expect([run.touched, run.engine!.hash()]).toEqual([false, hash]);
 });
 
 test('an opened file loses nothing: other languages, conditions, expectations, a large seed', async () => {
@@ -63,9 +65,9 @@ test('an opened file loses nothing: other languages, conditions, expectations, a
 
 test('deleting a caption does not move the later steps', async () => {
   const steps = [{ say: 'A.' }, { wait: 50, say: 'B.' }, { wait: 50, say: 'C.' }];
-  const { draft, lab } = await editing(JSON.stringify({ format: 1, steps }));
+  const { draft, run } = await editing(JSON.stringify({ format: 1, steps }));
   draft.changeStep(1, { say: undefined });
-  expect(lab.captions.list.map(({ tick }) => tick)).toEqual([0, 100]);
+  expect(run.captions.list.map(({ tick }) => tick)).toEqual([0, 100]);
 });
 
 test('a refused change keeps the draft, and Undo brings back actions that had no slide', async () => {
@@ -82,51 +84,52 @@ test('a refused change keeps the draft, and Undo brings back actions that had no
 });
 
 test('other settings keep the captions of a draft', async () => {
-  const { lab, outline } = await editing();
-  lab.configure({ ...lab.settings, bugs: ['vote-twice'] });
-  expect([lab.bugs, outline()]).toEqual([['vote-twice'], [[0, 'First.']]]);
+  const { run, outline } = await editing();
+  run.open.configure({ ...run.settings, bugs: ['vote-twice'] });
+  expect([run.bugs, outline()]).toEqual([['vote-twice'], [[0, 'First.']]]);
 });
 
 test('the present run becomes a draft at the same moment', async () => {
-  const { lab, at } = await directed();
+  const { run, at } = await directed();
   at(900, 'put x 1');
   at(1000);
-  const [draft, hash] = [new Draft(lab), lab.engine!.hash()];
+  const [draft, hash] = [new Draft(run), run.engine!.hash()];
   draft.takeRun('Mine');
   draft.addSlide('Written.');
-  expect([lab.title, lab.view.now, lab.engine!.hash()]).toEqual(['Mine', 1000, hash]);
+  expect([run.title, run.view.now, run.engine!.hash()]).toEqual(['Mine', 1000, hash]);
 });
 
 test('the rows of written logs give the same logs', async () => {
-  const { lab, draft } = await editing(
+  const { run, draft } = await editing(
     JSON.stringify(fileOfLogs('7 8; S1: 1 2 leader commit 7; S2: 1; S3:', 'T', 'C')),
   );
-  const script = lab.engine!.script()!;
+  const script = run.engine!.script()!;
   draft.change({ ...draft.file, logs: rowsOf(JSON.parse(script))! });
-  expect(lab.engine!.script()).toBe(script);
+  expect(run.engine!.script()).toBe(script);
 });
 
 test('a scenario in which the reader has acted keeps its later slides', async () => {
-  const { lab, at } = await directed();
-  lab.playFile(JSON.stringify({ format: 1, steps: [{ say: 'A.' }, { at: 90, say: 'B.' }] }));
+  const { run, at } = await directed();
+  run.open.file(JSON.stringify({ format: 1, steps: [{ say: 'A.' }, { at: 90, say: 'B.' }] }));
   at(5, 'crash 1');
-  const draft = new Draft(lab);
+  const draft = new Draft(run);
   draft.takeRun('Mine');
   expect(draft.file.steps).toMatchObject([{ say: { en: 'A.' } }, { do: ['crash 1'] }, { say: { en: 'B.' } }]);
 });
 
-test('Undo after a reload leads to the replaced figure, and loses neither figure', async () => {
-  const kept = new Map<string, string>();
-  vi.stubGlobal('localStorage', { getItem: kept.get.bind(kept), setItem: kept.set.bind(kept) });
-  onTestFinished(() => void vi.unstubAllGlobals());
-  const reload = async () => (await editing(keptDraft())).draft;
-  const undone = (draft: Draft) => {
-    draft.undo();
-    return draft.file.steps![0]!.say;
-  };
-  await editing();
-  await editing(JSON.stringify(fileOfLogs('S1: 1', 'Title', 'Second.')));
-  expect(undone(await reload())).toBe('First.');
-  const draft = await reload();
-  expect([undone(draft), undone(draft)]).toEqual(['Second.', 'First.']);
+test('each figure is kept by itself, with a change of its settings, and is kept once', async () => {
+  const kept = () => keptFigures().filter(({ text }) => text.includes('Kept'));
+  const first = JSON.stringify(fileOfLogs('S1: 1', 'Kept', 'First.'));
+  await editing(first);
+  await editing(first);
+  const { draft, run } = await editing(first.replace('First', 'Second'));
+  expect(kept()).toHaveLength(2);
+  run.open.configure(withBugs(run.settings, ['vote-twice']));
+  draft.keep();
+  expect(
+    kept()
+      .map(({ text }) => text)
+      .sort(),
+  ).toEqual([first, run.draft].sort());
+  expect(run.draft).toContain('vote-twice');
 });

@@ -21,9 +21,9 @@ test.each([
     [],
   ],
 ])('the names in “%s”', async (text, expected) => {
-  const { lab } = await directed();
-  lab.playFile(JSON.stringify({ format: 1, servers: 3, logs }));
-  const read = (from: number, to: number) => lab.engine?.logs(from, to);
-  const names = namesIn(text, { servers: lab.view.servers, newest: read(2, 3), read });
+  const { run } = await directed();
+  run.open.file(JSON.stringify({ format: 1, servers: 3, logs }));
+  const read = (from: number, to: number) => run.engine?.logs(from, to);
+  const names = namesIn(text, { servers: run.view.servers, newest: read(2, 3), read });
   expect(names.map(({ text: name, hue, named }) => `${name}: ${hue + 1} on ${named.servers.join()}`)).toEqual(expected);
 });

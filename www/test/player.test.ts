@@ -59,7 +59,7 @@ vi.stubGlobal('cancelAnimationFrame', () => {});
 const KINDS = {
   async simulated() {
     const run = new SimulatedRun();
-    await run.lab.open({ servers: 5, clients: 2 }, '42');
+    await run.open.first({ servers: 5, clients: 2 }, '42');
     return played(run);
   },
   live: async () => played(new LiveRun(await feedOf())),
@@ -228,6 +228,6 @@ test('the note on a request ends when its client is removed', async () => {
   await type('crash leader');
   await player.send(2, { verb: 'get', key: 'x' });
   expect(player.note).toContain('C2');
-  run.lab.configure({}, { servers: 5, clients: 1 });
+  run.open.configure({}, { servers: 5, clients: 1 });
   expect(player.note).toBeUndefined();
 });

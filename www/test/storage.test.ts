@@ -1,97 +1,169 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+// @vitest-environment jsdom
+import { afterEach, expect, test, vi } from 'vitest';
 
 import { isSolved, keepLesson, keepSolved, recalledLesson } from '../src/lessons/saved-progress.ts';
-import { KEPT_LENGTH_MAX, forgetAll, keepRun, recalledRun, type KeptRun } from '../src/simulation/browser-storage.ts';
-import { LeftRuns } from '../src/page/left-runs.ts';
-import type { LeftRun } from '../src/simulation/lab.ts';
+import { keptFigures } from '../src/making/kept-figures.ts';
+import { draftOf, drafts } from '../src/own-raft/editor/drafts.ts';
+import { forgetAll } from '../src/page/preferences.ts';
+import { keepRun, runAfterReload, runOf } from '../src/page/tab-runs.ts';
+import { Bookmarks } from '../src/simulation/bookmarks.ts';
+import { KEPT_MAX, OpenPiece } from '../src/storage/keeper.ts';
 
-const run: KeptRun = {
-  address: '?seed=42',
-  link: 'abc',
-  tick: 500,
-  events: 900,
-  hash: '0011223344556677',
-  playing: true,
-};
-let kept: Map<string, string>;
+const MOMENT = { link: 'abc', tick: 500, events: 900, hash: '0011223344556677' };
+const RUN = { moment: MOMENT, playing: true };
+const OLD_RUN = { ...MOMENT, address: '?seed=42', playing: true };
+const PROGRESS = { seed: '7', done: 2, chosen: { 1: 0 }, finished: false };
 
-beforeEach(() => {
-  kept = new Map();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => kept.get(key) ?? null,
-    setItem: (key: string, value: string) => void kept.set(key, value),
-    removeItem: (key: string) => void kept.delete(key),
+const named = (text: string) => ({ name: 'raft.mjs', text });
+const texts = () =>
+  drafts
+    .all()
+    .map(({ text }) => text)
+    .sort();
+const mayLeave = () => dispatchEvent(new Event('beforeunload', { cancelable: true }));
+
+function written(text: string) {
+  const piece = new OpenPiece(drafts);
+  piece.write(named(text));
+  return piece;
+}
+
+function fillStorage() {
+  return vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('', 'QuotaExceededError');
   });
-});
-afterEach(() => vi.unstubAllGlobals());
+}
 
-test('a run is restored once, for the page that left it', () => {
-  keepRun(run);
-  expect(recalledRun('?seed=42')).toEqual(run);
-  expect(recalledRun('?seed=42')).toBeUndefined();
-  keepRun(run);
-  expect(recalledRun('?seed=7')).toBeUndefined();
+afterEach(() => {
+  vi.restoreAllMocks();
+  for (const id of drafts.ids()) drafts.delete(id);
+  localStorage.clear();
+  sessionStorage.clear();
 });
 
-test('the size of stored data is limited, and data that are too large replace nothing', () => {
-  keepRun(run);
-  keepRun({ ...run, link: 'x'.repeat(KEPT_LENGTH_MAX) });
-  expect(kept.size).toBe(0);
-  keepRun({ ...run, events: 1e9 });
-  expect(kept.size).toBe(0);
+test('a file of the same name takes the place of no text, and is kept from its first change', () => {
+  written('mine');
+  const dropped = new OpenPiece(drafts, draftOf('raft.mjs', 'dropped').id);
+  expect([dropped.standing, texts()]).toEqual(['new', ['mine']]);
+  dropped.write(named('changed'));
+  expect([dropped.standing, texts(), drafts.last()?.text]).toEqual(['kept', ['changed', 'mine'], 'changed']);
+});
+
+test('a tab follows another one, and keeps both versions if it has missed a change', () => {
+  const one = written('a');
+  const other = new OpenPiece(drafts, one.id);
+  one.write(named('b'));
+  expect([other.follow()?.text, other.follow()]).toEqual(['b', undefined]);
+  other.write(named('c'));
+  expect(texts()).toEqual(['c']);
+  one.write(named('d'));
+  expect([one.standing, texts()]).toEqual(['copy', ['c', 'd']]);
+});
+
+test('a tab that comes back with an older version does not overwrite the newer one', () => {
+  const { id } = written('newer');
+  new OpenPiece(drafts, id, named('older')).write(named('older, changed'));
+  expect(texts()).toEqual(['newer', 'older, changed']);
+});
+
+test('with full storage the text stays in the tab, which asks before it closes', () => {
+  const piece = written('a');
+  const other = new OpenPiece(drafts, piece.id);
+  const full = fillStorage();
+  piece.write(named('b'));
+  expect([piece.standing, piece.follow(), texts(), mayLeave()]).toEqual(['refused', undefined, ['b'], false]);
+  piece.allowLeaving();
+  expect(mayLeave()).toBe(true);
+  full.mockRestore();
+  piece.write(named('y'.repeat(KEPT_MAX)));
+  expect([piece.standing, mayLeave()]).toEqual(['refused', false]);
+  piece.write(named('c'));
+  expect([piece.standing, other.follow()?.text, mayLeave()]).toEqual(['kept', 'c', true]);
+});
+
+test('what is damaged or of a later version is left alone', () => {
+  const strange = { 'kvraft-lab.draft.1': '{', 'kvraft-lab.draft.2': '{"version":2,"name":"a","text":"b","time":1}' };
+  Object.assign(localStorage, strange);
+  written('a');
+  expect(texts()).toEqual(['a']);
+  for (const [key, text] of Object.entries(strange)) expect(localStorage.getItem(key)).toBe(text);
+});
+
+test('a key of release 0.1.5 goes only when its work has a new one', () => {
+  localStorage['kvraft-lab.figure'] = '{"title":"Old"}';
+  const full = fillStorage();
+  expect([keptFigures().length, keptFigures().length, localStorage.length]).toEqual([1, 1, 1]);
+  full.mockRestore();
+  expect(keptFigures()).toMatchObject([{ text: '{"title":"Old"}' }]);
+  expect(Object.keys(localStorage)).toEqual([expect.stringMatching(/^kvraft-lab\.figure-draft\./)]);
+});
+
+test('reading deletes no run, and the last run of release 0.1.5 waits for its own tab', () => {
+  localStorage['kvraft-lab.run'] = JSON.stringify(OLD_RUN);
+  expect(runAfterReload(0.1, '?seed=7')).toBeUndefined();
+  expect(runAfterReload(0.2, '?seed=42')).toMatchObject(RUN);
+  expect(runAfterReload(0.2, '?seed=42')).toMatchObject(RUN);
+  expect(localStorage).toHaveLength(0);
 });
 
 test.each([
   '{',
   'null',
   '[]',
-  JSON.stringify({ ...run, tick: -1 }),
-  JSON.stringify({ ...run, events: 1e12 }),
-  JSON.stringify({ ...run, link: 7 }),
-  JSON.stringify({ ...run, playing: 'yes' }),
-])('%s is no run, and is dropped', (text) => {
-  kept.set('kvraft-lab.run', text);
-  expect(recalledRun('?seed=42')).toBe('corrupt');
-  expect(kept.size).toBe(0);
+  JSON.stringify({ ...OLD_RUN, tick: -1 }),
+  JSON.stringify({ ...OLD_RUN, events: 0.5 }),
+  JSON.stringify({ ...OLD_RUN, link: 7 }),
+  JSON.stringify({ ...OLD_RUN, playing: 'yes' }),
+])('%s is no run, and stays', (text) => {
+  sessionStorage['kvraft-lab.tab-run.0.3'] = text;
+  localStorage['kvraft-lab.run'] = text;
+  expect([runAfterReload(0.3, ''), runAfterReload(0.4, '?seed=42')]).toEqual(['damaged', 'damaged']);
+  expect([sessionStorage.length, localStorage.length]).toEqual([1, 1]);
 });
 
-test('everything can be deleted', () => {
-  keepRun(run);
-  kept.set('kvraft-lab.lang', 'en');
-  kept.set('other', 'stays');
-  forgetAll();
-  expect([...kept.keys()]).toEqual(['other']);
+test('only runs without actions make room for others', () => {
+  const record = { lines: [], branches: [], current: 0 };
+  for (let screen = 1; screen <= 120; screen++)
+    keepRun(screen, screen % 10 === 0 ? { ...RUN, moment: { ...MOMENT, record } } : RUN);
+  const kept = Object.keys(sessionStorage).map((key) => Number(key.split('.')[2]));
+  expect(kept.filter((screen) => screen % 10 === 0)).toHaveLength(12);
+  expect(kept.length).toBeLessThan(65);
 });
 
-test('progress in lessons is stored, deleted with the rest, and validated when read', () => {
-  const progress = { seed: '7', done: 2, chosen: { 1: 0 }, finished: false };
+test('the bookmarks of release 0.1.5 come back, without the damaged ones', () => {
+  const list = [{ tick: 5, name: 'here' }];
+  sessionStorage['kvraft-lab.bookmarks'] = JSON.stringify({
+    run: 'r',
+    list: [...list, { tick: -1, name: 'x' }, { tick: 1 }],
+  });
+  const bookmarks = new Bookmarks();
+  bookmarks.open('other');
+  bookmarks.add(9, 'of another run');
+  bookmarks.open('r');
+  expect(bookmarks.list).toEqual(list);
+});
+
+test('progress in lessons is stored, and validated when read', () => {
   expect(recalledLesson('elections')).toBeUndefined();
-  keepLesson('elections', progress);
-  keepLesson('reads', { ...progress, finished: true });
+  keepLesson('elections', PROGRESS);
+  keepLesson('reads', { ...PROGRESS, finished: true });
   keepSolved('figure-8');
-  expect(recalledLesson('elections')).toEqual(progress);
+  expect(recalledLesson('elections')).toEqual(PROGRESS);
   expect([isSolved('figure-8'), isSolved('two-leaders')]).toEqual([true, false]);
   for (const bad of ['{', '[]', '{"elections":7}', '{"elections":{"seed":"x","done":1,"chosen":{},"finished":true}}']) {
-    kept.set('kvraft-lab.lessons', bad);
+    localStorage['kvraft-lab.lessons'] = bad;
     expect(recalledLesson('elections')).toBeUndefined();
   }
-  keepLesson('elections', progress);
-  forgetAll();
-  expect([...kept.keys()]).toEqual([]);
 });
 
-test('without storage nothing fails', () => {
-  vi.stubGlobal('localStorage', undefined);
-  keepRun(run);
-  expect(recalledRun('?seed=42')).toBeUndefined();
+// This test is the last, because no run is stored after it.
+test('Settings delete all but texts and figures; later runs stay in memory for Back', () => {
+  const { id } = written('mine');
+  keepRun(1, RUN);
+  keepLesson('elections', PROGRESS);
+  Object.assign(localStorage, { 'kvraft-lab.lang': 'en', other: 'stays' });
   forgetAll();
-});
-
-test('the runs behind Back are not stored again after they were forgotten', () => {
-  vi.stubGlobal('sessionStorage', localStorage);
-  const [runs, left] = [new LeftRuns(), {} as LeftRun];
-  runs.keep(1, left);
-  forgetAll();
-  runs.keep(2, left);
-  expect([kept.size, runs.get(1)]).toEqual([0, left]);
+  keepRun(0.5, RUN);
+  expect(Object.keys(localStorage).sort()).toEqual([`kvraft-lab.draft.${id}`, 'other']);
+  expect([Object.keys(sessionStorage), runOf(0.5)]).toEqual([['kvraft-lab.draft'], RUN]);
 });

@@ -9,16 +9,16 @@ import { directed } from './directed.ts';
 
 /** The run after the introduction: S3 leads, and x is 1. */
 async function introduced() {
-  const run = await directed();
-  run.narrator.introduce(true);
+  const played = await directed();
+  played.narrator.introduce(true);
   /** Executes lines, and lets the cluster settle. */
   const after = (...lines: string[]): void => {
-    run.at(run.lab.view.now, ...lines);
-    run.at(run.lab.view.now + 1000);
+    played.at(played.run.view.now, ...lines);
+    played.at(played.run.view.now + 1000);
   };
-  const words = () => wordsOf(run.narrator.situation!, run.lab.t);
-  const shown = () => [1, 2, 3, 4, 5].map((id) => storedOn(run.run.values, id)?.text);
-  return { ...run, after, words, shown };
+  const words = () => wordsOf(played.narrator.situation!, played.run.t);
+  const shown = () => [1, 2, 3, 4, 5].map((id) => storedOn(played.run.values, id)?.text);
+  return { ...played, after, words, shown };
 }
 
 const TEXTS = [
@@ -44,27 +44,27 @@ const TEXTS = [
 ];
 
 test('any text is stored as it was typed, is read back, and survives a link', async () => {
-  const { lab, run, after, words } = await introduced();
+  const { run, after, words } = await introduced();
   for (const text of TEXTS) {
     after(
-      requestLine(lab.view, 2, { verb: 'put', key: text, value: text }),
-      requestLine(lab.view, 2, { verb: 'append', key: text, value: text }),
+      requestLine(run.view, 2, { verb: 'put', key: text, value: text }),
+      requestLine(run.view, 2, { verb: 'append', key: text, value: text }),
     );
     expect([run.key, valueIn(run.values.servers[0]!, text)]).toEqual([text, text + text]);
-    after(requestLine(lab.view, 2, { verb: 'put', key: text, value: text }));
-    const [, get] = clientItems(lab.view.clients[0]!, text);
+    after(requestLine(run.view, 2, { verb: 'put', key: text, value: text }));
+    const [, get] = clientItems(run.view.clients[0]!, text);
     after(...(get?.kind === 'action' ? get.lines : []));
     expect(words().title).toBe(`C1 reads “${text}”.`);
   }
-  const { now } = lab.view;
-  const { store } = lab.engine!.inspect(1);
-  lab.playLink(lab.link());
-  lab.engine!.seek(now);
-  expect(lab.engine!.inspect(1).store).toEqual(store);
+  const { now } = run.view;
+  const { store } = run.engine!.inspect(1);
+  run.open.link(run.engine!.link());
+  run.engine!.seek(now);
+  expect(run.engine!.inspect(1).store).toEqual(store);
 });
 
 test('the servers show the key of the latest request, or the chosen one, and the actions use it', async () => {
-  const { lab, run, player, after, shown } = await introduced();
+  const { run, player, after, shown } = await introduced();
   after();
   expect(shown()[0]).toBe('x = 1');
   after('put name Alice', 'put city Paris');
@@ -74,8 +74,8 @@ test('the servers show the key of the latest request, or the chosen one, and the
   player.choose('no such');
   expect(shown()[0]).toBe('–');
   player.act('write');
-  expect(lab.engine?.recording()).toMatch(/put "no such" 4\n?$/);
-  lab.restart({});
+  expect(run.engine?.recording()).toMatch(/put "no such" 4\n?$/);
+  run.restart();
   after();
   expect(run.key).toBeUndefined();
 });
@@ -110,26 +110,26 @@ test.each([
 });
 
 test('an answer is told while another client is stuck, and does not hide it', async () => {
-  const { lab, run, at, after, words } = await introduced();
+  const { run, at, after, words } = await introduced();
   after('partition 3 4 | 1 2 5', 'c1 retry 5000', 'put y 1 @3');
   const leader = run.values.servers.find(({ id, role }) => role === 'leader' && id !== 3)!.id;
-  at(lab.view.now, `c2 get x @${leader}`);
-  at(lab.view.now + 100);
+  at(run.view.now, `c2 get x @${leader}`);
+  at(run.view.now + 100);
   expect(words()).toEqual({ title: 'C2 reads “1”.', more: 'C1 waits: S3 reaches only 2 of 5.' });
   after();
   expect(words().title).toBe('C1 waits: S3 reaches only 2 of 5.');
 });
 
 test('the answer to the reader is told among busy clients', async () => {
-  const { lab, at, after, words } = await introduced();
+  const { run, at, after, words } = await introduced();
   after('c2 work 0 1');
-  at(lab.view.now, 'get x @3');
-  at(lab.view.now + 150);
+  at(run.view.now, 'get x @3');
+  at(run.view.now + 150);
   expect(words().title).toBe('C1 reads “1”.');
 });
 
 test('the table prefers the chosen key and those that differ, and knows which keys the core does not list', async () => {
-  const { run, lab, at, after, shown } = await introduced();
+  const { run, at, after, shown } = await introduced();
   after('put a 1', 'put b 1', 'put c 1');
   const before = run.values.servers;
   after('put c 2');
@@ -137,10 +137,10 @@ test('the table prefers the chosen key and those that differ, and knows which ke
   expect(columnsOf(servers, [], undefined, 2)).toEqual(['a', 'b']);
   expect(columnsOf(servers, before, 'x', 2)).toEqual(['c', 'x']);
   for (let i = 0; i < 200; i++) {
-    lab.engine!.run(`put k${i} 1`);
-    lab.engine!.advance(100, 1000);
+    run.engine!.run(`put k${i} 1`);
+    run.engine!.advance(100, 1000);
   }
-  at(lab.engine!.now());
+  at(run.engine!.now());
   after('get x');
   expect([valueIn(run.values.servers[0]!, 'x'), shown()[0]]).toEqual([null, '?']);
 });
@@ -149,7 +149,7 @@ const WIPE_ALL = [1, 2, 3, 4, 5].map((id) => `wipe ${id}`);
 const RESTART_ALL = [1, 2, 3, 4, 5].map((id) => `restart ${id}`);
 
 test('the dare is won with the last disk, stays won when the judges object, and is taken back by undo', async () => {
-  const { run, lab, narrator, titles, watch, at, after } = await introduced();
+  const { run, narrator, titles, watch, at, after } = await introduced();
   watch(0.1);
   expect(narrator.situation).toMatchObject({ name: 'turn', next: 'learn' });
   for (const line of WIPE_ALL) after(line);
@@ -157,28 +157,28 @@ test('the dare is won with the last disk, stays won when the judges object, and 
     ...[1, 2, 3, 4].map((id) => `S${id} has lost its disk. x is still on ${5 - id} of 5.`),
     'You did it: x is gone.',
   ]);
-  const won = lab.view.now;
+  const won = run.view.now;
   after(...RESTART_ALL);
-  expect([0 < lab.view.violations, titles.at(-1), narrator.situation?.next]).toEqual([
+  expect([0 < run.view.violations, titles.at(-1), narrator.situation?.next]).toEqual([
     true,
     'You did it: x is gone.',
     'disks',
   ]);
   after('get x');
   expect(titles.at(-1)).toBe('You did it: C1 finds x gone.');
-  at(lab.view.now, 'put x 2');
-  at(lab.view.now + 100);
+  at(run.view.now, 'put x 2');
+  at(run.view.now + 100);
   expect(titles.at(-1)).toBe('x = 2 is committed.');
   after();
   expect(titles.at(-1)).toBe('After a wiped disk, a property is violated.');
   at(won - 1);
   void run.undo();
-  at(lab.view.now - 1);
+  at(run.view.now - 1);
   expect(titles.at(-1)).toBe('S4 has lost its disk. x is still on 1 of 5.');
 });
 
 test('the dare is won when a wiped majority answers a Get, also after many other calls and from a link', async () => {
-  const { lab, titles, at, after } = await introduced();
+  const { run, titles, at, after } = await introduced();
   after('all work 1 2');
   for (let i = 0; i < 4; i++) after();
   after('all rest');
@@ -186,8 +186,8 @@ test('the dare is won when a wiped majority answers a Get, also after many other
   expect(titles.at(-1)).not.toContain('You did it');
   after('c2 get x');
   expect(titles.at(-1)).toBe('You did it: C2 finds x gone.');
-  const { now } = lab.view;
-  lab.playLink(lab.link());
+  const { now } = run.view;
+  run.open.link(run.engine!.link());
   at(now);
   expect(titles.at(-1)).toBe('You did it: C2 finds x gone.');
 });
@@ -199,9 +199,9 @@ test.each([
   ['only a snapshot has x', [['compact 5'], ['crash 5', ...WIPE_ALL.slice(0, 4)]]],
   ['the value reads like the error', [['put x ErrNoKey'], ['wipe 1'], ['get x']]],
 ])('the dare is not won if %s', async (_, actions) => {
-  const { lab, titles, after } = await introduced();
+  const { run, titles, after } = await introduced();
   for (const lines of actions) after(...lines);
-  expect(lab.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
+  expect(run.transcript.entries.filter(({ kind }) => kind === 'error')).toEqual([]);
   expect(titles.filter((title) => title.includes('You did it'))).toEqual([]);
 });
 
@@ -213,12 +213,12 @@ test('the dare is not won if x was never committed', async () => {
 });
 
 test('the introduction names Raft, and explains its words', async () => {
-  const { lab, narrator, watch } = await directed();
+  const { run, narrator, watch } = await directed();
   narrator.introduce(false);
   const said = new Set<string>();
   for (let i = 0; i < 26; i++) {
     watch(1);
-    said.add(Object.values(wordsOf(narrator.situation!, lab.t)).join(' '));
+    said.add(Object.values(wordsOf(narrator.situation!, run.t)).join(' '));
   }
   expect([...said].join('\n')).toMatch(
     /^This is Raft.*\n.*Each election starts a new term.*\n.*no-op, an empty entry[^]*Checkers verify each such property[^]*Learn Raft/,

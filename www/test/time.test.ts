@@ -7,13 +7,15 @@ import { Bookmarks } from '../src/simulation/bookmarks.ts';
 import { readLink, writeLink } from '../src/simulation/run-link.ts';
 import { conditionText, expectationText } from '../src/narration/condition-text.ts';
 import { Engine, type MarkView } from '../src/engine/engine.ts';
+import { atOnce } from '../src/engine/portions.ts';
 import { toLabError } from '../src/engine/errors.ts';
 import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { linkIn, writeOptions } from '../src/simulation/url-options.ts';
 import { choicesFor } from '../src/simulation/run-address.ts';
 import { storyOf, textIn, withSeed } from '../src/simulation/scenario.ts';
 import { lengthFor, reignsOf, signsOf } from '../src/panels/scrubber-marks.ts';
-import { Travel, markFrom } from '../src/simulation/time-travel.ts';
+import { markFrom } from '../src/simulation/turns.ts';
+import { directed } from './directed.ts';
 
 beforeAll(async () => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
@@ -114,40 +116,28 @@ test('going back and forth gives the same run, and acting in the past starts a b
   expect([difference?.one?.kind, difference?.other?.kind]).toEqual(['crashed', 'called']);
   expect(engine.nameBranch(1, 'no crash')).toBe(true);
   expect(engine.branches().map((branch) => branch.name)).toEqual([undefined, 'no crash']);
-  engine.switchBranch(0);
+  atOnce(engine.toBranch(0));
   engine.seek(1500);
   expect(engine.hash()).toBe(hash);
 });
 
-test('of several requests in one frame only the last one is followed', () => {
-  const engine = begin();
-  engine.advance(1000, Infinity);
-  let journeys = 0;
-  const travel = new Travel({
-    engine,
-    playback: { pause: () => {}, invalidate: () => {} },
-    moved: (go) => {
-      journeys += 1;
-      go(engine);
-    },
-  });
-  travel.read(engine);
-  for (const tick of [100, 200, 300, 9999, -5, 400]) travel.seek(tick);
-  travel.read(engine);
-  expect([journeys, engine.now(), travel.inPast]).toEqual([1, 400, true]);
-  travel.jump(-1);
-  expect(engine.now()).toBeLessThan(400);
-  travel.toEnd();
-  expect(engine.now()).toBe(1000);
+test('of several requests in one frame only the last one is followed', async () => {
+  const { run, at, draw } = await directed();
+  at(1000);
+  const { jumps } = run;
+  for (const tick of [100, 200, 300, 9999, -5, 400]) run.seek(tick);
+  draw();
+  expect([run.jumps - jumps, run.now, run.inPast]).toEqual([1, 400, true]);
+  await run.turn('mark', -1);
+  expect(run.now).toBeLessThan(400);
+  run.toEnd();
+  expect(run.now).toBe(1000);
 });
 
-test('turns are found before and after the current time, also beyond the simulated part', () => {
-  const engine = begin();
-  const travel = new Travel({
-    engine,
-    playback: { pause: () => {}, invalidate: () => {} },
-    moved: (go) => go(engine),
-  });
+test('turns are found before and after the current time, also beyond the simulated part', async () => {
+  const { run, at } = await directed();
+  const { travel } = run;
+  const engine = run.engine!;
   /** The events of the current tick. */
   const here = (): readonly string[] => {
     const { eventCount, now } = engine.view();
@@ -164,7 +154,7 @@ test('turns are found before and after the current time, also beyond the simulat
   expect(travel.turn('message', 1)).toBe(true);
   expect(here().some((kind) => kind === 'delivered' || kind === 'dropped')).toBe(true);
   const back: number[] = [];
-  while (travel.turn('election', -1)) back.push(engine.now());
+  while (await travel.turn('election', -1)) back.push(engine.now());
   expect(back.at(-1)).toBe(stood);
   expect(back[0]).toBeLessThan(committed);
   expect(back).toEqual([...back].sort((a, b) => b - a));
@@ -173,20 +163,15 @@ test('turns are found before and after the current time, also beyond the simulat
   expect(travel.turn('violation', -1)).toBe(false);
   expect(engine.view().eventCount).toBe(eventCount);
   // Beyond the last mark, time runs on in search of another one.
-  engine.seek(engine.end());
-  engine.run('crash leader');
-  travel.read(engine);
-  travel.readMarks(engine);
+  at(engine.end(), 'crash leader');
   const end = engine.now();
-  travel.jump(1);
+  await travel.turn('mark', 1);
   expect(engine.now()).toBeGreaterThan(end);
   expect(here()).toContain('became-leader');
 });
 
 test('bookmarks are sorted by time, and restored only for the same run', () => {
-  let text: string | null = null;
-  const shelf = { read: () => text, write: (now: string) => void (text = now) };
-  const bookmarks = new Bookmarks(shelf);
+  const bookmarks = new Bookmarks();
   bookmarks.open('seed 42');
   bookmarks.add(900, 'split vote');
   bookmarks.add(100, 'start');
@@ -197,27 +182,23 @@ test('bookmarks are sorted by time, and restored only for the same run', () => {
   ]);
   expect(bookmarks.remove(5)).toBeUndefined();
   expect(bookmarks.remove(100)?.name).toBe('start');
-  const reloaded = new Bookmarks(shelf);
+  const reloaded = new Bookmarks();
   reloaded.open('seed 42');
   expect(reloaded.list.map(({ tick }) => tick)).toEqual([900]);
   reloaded.open('seed 43');
   expect(reloaded.list).toEqual([]);
-  for (const broken of ['{', 'null', '{"run":"r","list":[{"tick":-1,"name":"x"},{"tick":1}]}']) {
-    text = broken;
-    const others = new Bookmarks(shelf);
-    others.open('r');
-    expect(others.list).toEqual([]);
-  }
+  reloaded.add(5, 'another run');
+  reloaded.open('seed 42');
+  expect(reloaded.list.map(({ tick }) => tick)).toEqual([900]);
 });
 
 test.each(['a' + '😀'.repeat(70), '\ud83d', 'a\ude00b'])('a name never ends within a letter, and travels: %s', (name) => {
-  const shelf = { read: () => null, write: () => undefined };
-  const bookmarks = new Bookmarks(shelf);
-  bookmarks.open('seed 42');
+  const bookmarks = new Bookmarks();
+  bookmarks.open(name);
   bookmarks.add(100, name);
   const [kept] = bookmarks.list;
   expect([...(kept?.name ?? '')].length).toBeLessThanOrEqual(60);
-  const link = readLink(writeLink('RUN', bookmarks.list));
+  const link = readLink(writeLink('RUN', { bookmarks: bookmarks.list }));
   expect(link.bookmarks).toEqual(bookmarks.list);
   expect(link.damaged).toBe(false);
 });

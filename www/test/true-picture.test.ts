@@ -19,10 +19,10 @@ const FILES = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter(
 
 /** Plays a scenario event by event. */
 async function play(file: string, look: (engine: Engine) => void, atEnd?: typeof look): Promise<void> {
-  const { lab } = await directed();
-  lab.playFile(readFileSync(new URL(file, FOLDER), 'utf8'), file);
-  const until = lab.story!.until!;
-  lab.moved((engine) => {
+  const { run } = await directed();
+  run.open.file(readFileSync(new URL(file, FOLDER), 'utf8'), file);
+  const until = run.story!.until!;
+  run.travel.moved((engine) => {
     engine.seek(0);
     while (engine.now() < until && engine.step()) look(engine);
     atEnd?.(engine);
@@ -126,17 +126,17 @@ test.each(FILES)('messages of clients cross walls only on bridges in %s', async 
 });
 
 test('a cut link of a client has a cross, and no bridge', async () => {
-  const { lab, at } = await directed();
+  const { run, at } = await directed();
   at(300, 'isolate 1', 'c1 detach 1', 'c1 put x 1 @1');
-  const scene = layout(lab.view, DESKTOP);
-  expect([scene.broken.length, bridgesOf(lab.view, scene)]).toEqual([1, '']);
+  const scene = layout(run.view, DESKTOP);
+  expect([scene.broken.length, bridgesOf(run.view, scene)]).toEqual([1, '']);
   at(301, 'c2 put x 2 @1');
-  expect(bridgesOf(lab.view, scene)).not.toBe('');
+  expect(bridgesOf(run.view, scene)).not.toBe('');
 });
 
 test('a client at the old leader is stuck only if it cannot reach the majority', async () => {
-  const { lab, narrator, at } = await directed();
-  const said = (): string => Object.values(wordsOf(narrator.situation!, lab.t)).join(' ');
+  const { run, narrator, at } = await directed();
+  const said = (): string => Object.values(wordsOf(narrator.situation!, run.t)).join(' ');
   at(300, 'partition 1 2 | 3 4 5', 'c1 retry 5000', 'put x 1 @1');
   expect(said()).toBe('C1 waits: S1 reaches only 2 of 5. C1 reaches both sides, and will retry elsewhere.');
   at(2000);

@@ -1,7 +1,7 @@
 /** The cluster's panel: the ring, or the reason why the core could not be loaded. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
-import type { LoadState } from '../simulation/lab.ts';
+import type { LoadState } from '../simulation/simulated-run.ts';
 import type { Allows } from './menu-items.ts';
 import type { PaintTarget } from './painter.ts';
 import type { Selection } from '../ui/view-events.ts';

@@ -1,6 +1,6 @@
 /** The clients' history: a bar for each call, and the moments that explain all replies, or why there are none. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Engine, OperationView } from '../engine/engine.ts';
+import type { EngineReader, OperationView } from '../engine/engine.ts';
 import { timeText } from '../i18n/translate.ts';
 import { OUTCOME, RULING, CallStore, contradictionOf, type Contradiction } from './client-calls.ts';
 import { laneAt, rowsOf, xOf, type Plot } from './lanes.ts';
@@ -77,7 +77,7 @@ export class KvraftHistory extends TimePlot {
     this.verdict = { kind: 'none' };
   }
 
-  protected begin(engine: Engine | undefined): void {
+  protected begin(engine: EngineReader | undefined): void {
     this.#source?.free();
     this.#source = this.look.file?.open() ?? (engine && historyOf(engine));
     this.#window = 0;

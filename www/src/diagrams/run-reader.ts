@@ -1,5 +1,5 @@
 /** What these views read from a run. */
-import type { Engine, HistoryFile, OperationView } from '../engine/engine.ts';
+import type { EngineReader, HistoryFile, OperationView } from '../engine/engine.ts';
 import { RECORD } from '../engine/event-codes.ts';
 import type { CallSource } from './client-calls.ts';
 import type { Source } from './event-store.ts';
@@ -8,7 +8,7 @@ export interface OwnedSource extends Source {
   free(): void;
 }
 
-export function sourceOf(engine: Engine): OwnedSource {
+export function sourceOf(engine: EngineReader): OwnedSource {
   const [chronicle, session] = engine.chronicle();
   // At top speed a new array for each piece is 8 MB of garbage a second, which browsers free late.
   let room = new Float64Array(0);
@@ -38,7 +38,7 @@ export interface OwnedHistory extends CallSource {
   free(): void;
 }
 
-export function historyOf(engine: Engine): OwnedHistory {
+export function historyOf(engine: EngineReader): OwnedHistory {
   const [history, session] = engine.history();
   return {
     follow: () => history.follow(session),

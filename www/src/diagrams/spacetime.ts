@@ -1,6 +1,6 @@
 /** The space-time diagram: a lane for each server and client, messages as slanted lines. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Engine, EventView } from '../engine/engine.ts';
+import type { EngineReader, EventView } from '../engine/engine.ts';
 import { MESSAGE_KINDS, fractionOf } from '../engine/frame.ts';
 import type { TextKey } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
@@ -100,7 +100,7 @@ export class KvraftSpacetime extends TimePlot {
     this.without = new Set();
   }
 
-  protected begin(engine: Engine | undefined): void {
+  protected begin(engine: EngineReader | undefined): void {
     this.#source?.free();
     this.#source = engine === undefined ? undefined : sourceOf(engine);
     this.store.release();

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { download } from '../ui/download.ts';
-import type { Engine, MarkView } from '../engine/engine.ts';
+import type { EngineReader, MarkView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { timeText } from '../i18n/translate.ts';
 import { Translated } from '../ui/translated.ts';
@@ -23,7 +23,7 @@ import { signal, stayAt } from '../ui/view-events.ts';
 
 /** The state of the page for one frame. */
 export interface Look {
-  readonly engine: Engine | undefined;
+  readonly engine: EngineReader | undefined;
   /** A history from a file, shown in place of the run's. */
   readonly file?: FileHistory | undefined;
   /** A recorded run, shown in place of the engine's. */
@@ -116,7 +116,7 @@ export abstract class TimePlot extends Translated {
   /** The real time of the last picture. */
   #drawn = Number.NEGATIVE_INFINITY;
   /** The source of the picture: a run, or a file. */
-  #shown: Engine | FileHistory | AxisClock | undefined;
+  #shown: EngineReader | FileHistory | AxisClock | undefined;
   readonly #gestures = new PlotGestures({
     scale: () => this.scale,
     width: () => Math.max(1, this.right() - this.left()),
@@ -153,7 +153,7 @@ export abstract class TimePlot extends Translated {
   // The parts that differ between the diagrams.
 
   /** Starts with another run, and forgets the previous one. */
-  protected abstract begin(engine: Engine | undefined): void;
+  protected abstract begin(engine: EngineReader | undefined): void;
   /** Reads new data. Returns whether the base layer must be painted again. */
   protected abstract read(look: Look): boolean;
   /** The time that can be shown. */

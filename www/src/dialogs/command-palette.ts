@@ -27,7 +27,7 @@ import { settings as chineseSettings } from '../i18n/zh-cn/settings.ts';
 import { fetchExhibits } from './bug-catalog.ts';
 import type { Theme } from '../simulation/url-options.ts';
 import { PRESETS, SETTINGS, type Preset } from '../engine/settings.ts';
-import { recalledEntries, remember } from '../simulation/browser-storage.ts';
+import { recall, remember } from '../storage/keeper.ts';
 import type { Ahead, Typed } from '../ui/type-ahead.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { paletteStyles } from './command-palette.styles.ts';
@@ -84,7 +84,7 @@ export class KvraftPalette extends Translated {
   #fetched = NOTHING;
   #library = new Library();
   #isLoading = true;
-  #recent = recalledEntries();
+  #recent = (recall('deeds') ?? '').split('\n').filter((id) => id !== '');
   #words: readonly string[] = [];
 
   constructor() {

@@ -1,6 +1,6 @@
 /** The sheet "Who can be elected?": the votes for each server with their reasons, and the outcome of a played election. */
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Engine, LogsView } from '../engine/engine.ts';
+import type { EngineReader, LogsView } from '../engine/engine.ts';
 import { election as english } from '../i18n/en/election.ts';
 import { texts } from '../i18n/texts.ts';
 import { election as chinese } from '../i18n/zh-cn/election.ts';
@@ -19,7 +19,7 @@ const sayIn = texts(english, chinese);
 const PORTION = 64;
 
 interface Played extends Election {
-  readonly engine: Engine;
+  readonly engine: EngineReader;
   readonly removed: readonly LogMark[];
   /** The caption at the moment of the question, if the run had captions. */
   readonly caption: { readonly index: number; readonly isChosen: boolean } | undefined;
@@ -86,7 +86,7 @@ export class KvraftElection extends Sheet {
   }
 
   override render(): TemplateResult {
-    const [{ engine, guide }, { played }] = [this.screen.run.lab, this];
+    const [{ engine, guide }, { played }] = [this.screen.run, this];
     const title = html`<h2>${this.t('calm.election')}</h2>`;
     if (engine === undefined) return title;
     if (guide?.place === 'challenge') return html`${title}<p>${sayIn(this)('challenge')}</p>`;
@@ -104,7 +104,7 @@ export class KvraftElection extends Sheet {
   #question(all: readonly Candidacy[]): TemplateResult {
     const [say, winners] = [sayIn(this), all.filter(({ verdict }) => verdict === 'wins').map(({ id }) => id)];
     return html`<p data-testid="answer"><b>${winners.length === 0 ? say('nobody') : say('answer', { servers: this.#names(winners) })}</b></p>
-      <p class="muted">${say('rule')} ${this.screen.run.lab.bugs.length === 0 ? nothing : say('bugs')}</p>
+      <p class="muted">${say('rule')} ${this.screen.run.bugs.length === 0 ? nothing : say('bugs')}</p>
       <kvraft-logs plain></kvraft-logs>
       <ul>${all.map((each) => this.#candidacy(each, all))}</ul>`;
   }
@@ -148,16 +148,16 @@ export class KvraftElection extends Sheet {
 
   #play(candidate: number): void {
     const { run } = this.screen;
-    const { index, isChosen } = run.lab.captions;
-    const caption = run.captions && { index, isChosen };
-    const before = run.lab.engine ? uncommitted(run.lab.engine) : [];
-    const [election, { engine }] = [playElection(run, candidate), run.lab];
+    const { list, index, isChosen } = run.captions;
+    const caption = list.length === 0 ? undefined : { index, isChosen };
+    const before = run.engine ? uncommitted(run.engine) : [];
+    const [election, { engine }] = [playElection(run, candidate), run];
     if (election === undefined || engine === undefined) return;
     const removed = before.flatMap((logs) => removedBetween(logs, engine.logs(logs.from, logs.to)));
     this.#show({ ...election, engine, removed, caption });
     this.#isPlaying = !reducedMotion.matches;
     if (!this.#isPlaying) return;
-    run.lab.moved(() => engine.seek(election.from.tick));
+    run.travel.moved((moving) => moving.seek(election.from.tick));
     run.playback.play();
   }
 
@@ -172,13 +172,13 @@ export class KvraftElection extends Sheet {
   };
 
   #return({ branch, tick, events }: Election['from'], caption: Played['caption']): void {
-    const { lab } = this.screen.run;
-    lab.playback.pause();
+    const { run } = this.screen;
+    run.playback.pause();
     // A run with actions has no captions on any branch.
-    if (caption) lab.restart({});
-    else lab.travel.switchTo(branch);
-    if (caption?.isChosen) lab.captions.go(caption.index);
-    else lab.moved((engine) => engine.goTo(tick, events));
+    if (caption) run.restart();
+    else run.travel.switchTo(branch);
+    if (caption?.isChosen) run.captions.go(caption.index);
+    else run.travel.moved((engine) => engine.goTo(tick, events));
     this.#show(undefined);
   }
 
@@ -190,7 +190,7 @@ export class KvraftElection extends Sheet {
 }
 
 /** The entries that some server does not know to be committed, in portions. */
-function uncommitted(engine: Engine): readonly LogsView[] {
+function uncommitted(engine: EngineReader): readonly LogsView[] {
   const [{ servers }, portions] = [engine.view(), [] as LogsView[]];
   const last = Math.max(...servers.map(({ lastIndex }) => lastIndex));
   for (let from = 1 + Math.min(...servers.map(({ commitIndex }) => commitIndex)); from <= last; from += PORTION)

@@ -3,7 +3,7 @@ import { addressOf, scenarioAddress } from '../simulation/run-address.ts';
 import { pinned, type Embedding } from './embed-codes.ts';
 import type { KvraftView } from '../embed/api.ts';
 import { heightOf } from '../embed/reserved-height.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { textIn } from '../simulation/scenario.ts';
 import { stageOf } from '../slides/step-picture.ts';
 import type { Panel } from '../ui/tabs.ts';
@@ -14,7 +14,7 @@ declare const KVRAFT_RELEASE: string;
 
 /** The page's run, as its reader sees it. */
 export interface SeenRun {
-  readonly lab: Lab;
+  readonly run: SimulatedRun;
   /** The address of the page for other readers. */
   readonly page: string;
   readonly shows: (panel: Panel) => boolean;
@@ -33,8 +33,8 @@ const VIEWS: readonly (readonly [Panel, KvraftView])[] = [
 ];
 
 /** The current run as a figure for other pages. */
-export function embeddingOf({ lab, page, shows, key }: SeenRun, atMoment: boolean): Embedding {
-  const { language, story, view, captions } = lab;
+export function embeddingOf({ run, page, shows, key }: SeenRun, atMoment: boolean): Embedding {
+  const { language, story, view, captions } = run;
   // Slides have their own panels, and begin at their first caption.
   const first = captions.isPresented ? captions.list[0] : undefined;
   const views: KvraftView[] = ['ring', ...VIEWS.flatMap(([panel, name]) => (shows(panel) ? name : []))];
@@ -44,29 +44,29 @@ export function embeddingOf({ lab, page, shows, key }: SeenRun, atMoment: boolea
     page,
     folder: pinned(page, KVRAFT_SITE, KVRAFT_RELEASE),
     attributes: [
-      ...runAttributes(lab),
+      ...runAttributes(run),
       ...(first ? [] : [['view', views.join(' ')] as const]),
       ...(key === undefined ? [] : [['watch', key] as const]),
       ...(atMoment && (first?.tick ?? 0) < view.now ? [['at', String(view.now)] as const] : []),
     ],
-    title: title === '' ? lab.t('title') : title,
+    title: title === '' ? run.t('title') : title,
     address: first
-      ? addressOf(lab, page, language, false).replace('?', `?caption=${atMoment ? Math.max(1, captions.index + 1) : 1}&`)
-      : addressOf(lab, page, language, atMoment),
-    height: heightOf(first ? roomFor(lab) : views, 'full', 'wide') + FRAME,
+      ? addressOf(run, page, language, false).replace('?', `?caption=${atMoment ? Math.max(1, captions.index + 1) : 1}&`)
+      : addressOf(run, page, language, atMoment),
+    height: heightOf(first ? roomFor(run) : views, 'full', 'wide') + FRAME,
   };
 }
 
 /** A figure without `view` has the height of the usual views, and adds that of an open server. */
-function roomFor({ captions }: Lab): readonly KvraftView[] {
+function roomFor({ captions }: SimulatedRun): readonly KvraftView[] {
   return stageOf(captions.list, 'en').panels.includes('server') ? ['ring', 'log', 'server'] : ['ring', 'log'];
 }
 
 /** The height of its upper and lower border together, in pixels. */
 const FRAME = 2;
 
-function runAttributes(lab: Lab): readonly (readonly [string, string])[] {
-  const { origin, start, settings, touched } = lab;
+function runAttributes(run: SimulatedRun): readonly (readonly [string, string])[] {
+  const { origin, start, settings, touched } = run;
   const isScenario = origin.kind === 'file' && (origin.place ?? 'scenario') === 'scenario';
   if (!touched && isScenario && origin.id !== undefined) {
     const seed = origin.reseeded === true ? [['seed', start.seed] as const] : [];
@@ -77,7 +77,7 @@ function runAttributes(lab: Lab): readonly (readonly [string, string])[] {
     const servers = start.servers === SERVERS ? [] : [['servers', String(start.servers)] as const];
     return [['seed', start.seed], ...servers];
   }
-  return [['scenario', scenarioAddress(lab, false)]];
+  return [['scenario', scenarioAddress(run, false)]];
 }
 
 /** The size of a plain run in a figure. */

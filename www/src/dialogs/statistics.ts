@@ -1,6 +1,6 @@
 /** The sheet of statistics: tables that are updated while it is open, and can be copied as text or CSV. */
 import { css, html, nothing, type TemplateResult } from 'lit';
-import type { Engine } from '../engine/engine.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import { texts } from '../i18n/texts.ts';
 import { grouped, timeText } from '../i18n/translate.ts';
@@ -14,7 +14,7 @@ import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface StatisticsActions {
-  readonly engine: () => Engine | undefined;
+  readonly engine: () => EngineReader | undefined;
   readonly view: () => ClusterView;
 }
 
@@ -147,7 +147,7 @@ export class KvraftStatistics extends Sheet {
   declare text: string;
   declare version: number;
 
-  #engine: Engine | undefined;
+  #engine: EngineReader | undefined;
   #source: OwnedSource | undefined;
   #counter = new Counter();
   #complete = false;

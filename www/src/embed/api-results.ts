@@ -1,8 +1,7 @@
 /** Computes the results of a figure's methods from its run. */
-import type { Engine, TraceFormat } from '../engine/engine.ts';
+import type { Engine, EngineReader, TraceFormat } from '../engine/engine.ts';
 import { LabError, mistake } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
-import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { KvraftOutcome, KvraftResult, KvraftState, KvraftVerdict, KvraftViolation } from './api.ts';
 import { runLine } from '../player/console.ts';
@@ -12,7 +11,7 @@ const UNANSWERED = 600_000;
 /** Real ms of simulation without a pause for the page. */
 const PORTION = 8;
 
-export function stateOf({ engine, view, start, story, playback }: Lab): KvraftState | undefined {
+export function stateOf({ engine, view, start, story, playback }: SimulatedRun): KvraftState | undefined {
   if (engine === undefined) return undefined;
   return Object.freeze<KvraftState>({
     time: view.now,
@@ -41,7 +40,7 @@ export function stateOf({ engine, view, start, story, playback }: Lab): KvraftSt
   });
 }
 
-export function verdictOf(engine: Engine, isStory: boolean): KvraftVerdict {
+export function verdictOf(engine: EngineReader, isStory: boolean): KvraftVerdict {
   const judges = engine.judges().map(({ id, checks, violations }) => ({ judge: id, checks, violations }));
   const expectations = isStory ? engine.expectations() : [];
   const verdicts = expectations.map(({ verdict }) => ({ verdict: verdict as 'open' | 'met' | 'failed' }));
@@ -73,15 +72,14 @@ export async function answerTo(run: SimulatedRun, command: string): Promise<Kvra
   if (!/^\s*(c\d+\s+)?(put|append|get|delete|cas)\b/i.test(command)) {
     throw mistake('not-a-command', '“{found}” is no command such as put x 1.', { found: command });
   }
-  const { lab } = run;
   const outcome = outcomeOf(run, command);
   if (outcome.kind !== 'submitted') throw mistake('not-a-command', '“{found}” asks nobody.', { found: command });
   const { client, number } = outcome;
-  const asked = lab.engine;
-  const call = lab.view.now;
+  const asked = run.engine;
+  const call = run.view.now;
   let attempts = 1;
   for (;;) {
-    const { engine } = lab;
+    const { engine } = run;
     if (engine === undefined || engine !== asked || engine.now() < call) throw abandoned();
     const facts = engine.client(client);
     if (facts.number === number && facts.request !== undefined) attempts = Math.max(attempts, facts.attempts);
@@ -96,9 +94,9 @@ export async function answerTo(run: SimulatedRun, command: string): Promise<Kvra
     if (UNANSWERED < engine.now() - call) {
       throw mistake('unanswered', 'Nobody has answered in {ms} virtual ms.', { ms: String(UNANSWERED) });
     }
-    if (lab.playback.playing) await pause(2 * PORTION);
+    if (run.playback.playing) await pause(2 * PORTION);
     else {
-      lab.moved(() => passUntilAnswered(engine, client, number));
+      run.travel.moved((moving) => passUntilAnswered(moving, client, number));
       await pause(0);
     }
   }
@@ -118,7 +116,7 @@ function passUntilAnswered(engine: Engine, client: number, number: number): void
 }
 
 /** Exports a run for other tools, in portions so that the page stays responsive. */
-export async function traceOf(engine: Engine, format: TraceFormat): Promise<string> {
+export async function traceOf(engine: EngineReader, format: TraceFormat): Promise<string> {
   const parts: string[] = [];
   for (const part of engine.trace(format)) {
     parts.push(part);

@@ -14,7 +14,7 @@ export function eventsOf(run: SimulatedRun, host: HTMLElement): () => void {
   const [changed, violations] = [changesOf(run), new Set<string>()];
   let told = { time: -1, playing: false, events: 0 };
   return () => {
-    const [{ engine, view, playback }, changes, before] = [run.lab, changed(), told];
+    const [{ engine, view, playback }, changes, before] = [run, changed(), told];
     if (engine === undefined) return;
     const { time, playing } = (told = { time: view.now, playing: playback.playing, events: view.eventCount });
     // A listener may begin another run, so everything is read first.

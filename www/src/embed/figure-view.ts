@@ -3,7 +3,7 @@ import { ContextProvider } from '@lit/context';
 
 import { LitElement, nothing, html, type PropertyValues, type TemplateResult } from 'lit';
 import '../cluster/ring.ts';
-import { timeText } from '../i18n/translate.ts';
+import { timeText, type TextKey } from '../i18n/translate.ts';
 import { fetchNotation } from '../narration/event-text.ts';
 import '../panels/console.ts';
 import '../panels/inspector.ts';
@@ -41,12 +41,14 @@ const LEAST = 120;
 
 export class FigureView extends LitElement {
   static override properties = Object.fromEntries(
-    ['options', 'problems', 'scheme', 'selection', 'hasAllControls'].map((name) => [name, { state: true }]),
+    ['options', 'problems', 'note', 'scheme', 'selection', 'hasAllControls'].map((name) => [name, { state: true }]),
   );
 
   /** Undefined while a message takes the figure's place. */
   declare options: FigureOptions | undefined;
   declare problems: readonly InvalidAttribute[];
+  /** What the reader should know of this run. */
+  declare note: TextKey | undefined;
   declare scheme: 'light' | 'dark';
   declare selection: Selection | undefined;
   declare hasAllControls: boolean | undefined;
@@ -54,7 +56,7 @@ export class FigureView extends LitElement {
   declare page: () => string;
 
   readonly screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, new SimulatedRun());
-  readonly #lab = this.screen.run.lab;
+  readonly #run = this.screen.run;
   readonly #provider = new ContextProvider(this, { context: textsContext });
   /** The stage that is rendered. */
   #stage: Stage | undefined;
@@ -66,15 +68,15 @@ export class FigureView extends LitElement {
     onSignal(this, 'lab-follow', (call) => this.#server?.follow(call));
     this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
     this.screen.ontold = () => {
-      showStep(this, this.#lab, this.screen.run.values);
-      if (this.#stage !== currentStage(this.#lab)) this.requestUpdate();
+      showStep(this, this.#run, this.screen.run.values);
+      if (this.#stage !== currentStage(this.#run)) this.requestUpdate();
     };
   }
 
   /** The URL of the current moment in the page; undefined without a page. */
   get address(): string | undefined {
     return this.#hasPage
-      ? addressOf(this.#lab, new URL(this.page(), this.baseURI).href, this.#lab.language)
+      ? addressOf(this.#run, new URL(this.page(), this.baseURI).href, this.#run.language)
       : undefined;
   }
 
@@ -87,7 +89,7 @@ export class FigureView extends LitElement {
     const { OpenServer } = await import('../screen/open-server.ts');
     if (this.#server !== undefined) return;
     this.#server = new OpenServer(this, this.screen);
-    this.#server.subject = () => partiesOfStep(this.#lab, this.screen.run.values);
+    this.#server.subject = () => partiesOfStep(this.#run, this.screen.run.values);
     this.requestUpdate();
     this.screen.refill();
   }
@@ -102,22 +104,22 @@ export class FigureView extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    this.#provider.setValue(this.#lab.t);
-    this.#stage = currentStage(this.#lab);
+    this.#provider.setValue(this.#run.t);
+    this.#stage = currentStage(this.#run);
     // Without its code the panel stays empty, and the others work.
     if (this.#addsServer) this.loadServer().catch(() => undefined);
     if (changed.has('selection') && this.selection?.kind === 'server') this.#server?.open(this.selection.id);
   }
 
   protected override updated(): void {
-    showStep(this, this.#lab, this.screen.run.values);
+    showStep(this, this.#run, this.screen.run.values);
     for (const width of ['narrow', 'wide'] as const) {
       const rows = rowsOf(this.#views, width).map(({ view, height }) =>
         view === 'form' ? 'auto' : `minmax(${LEAST}px, ${height}fr)`,
       );
       this.querySelector<HTMLElement>('.views')?.style.setProperty(`--rows-${width}`, rows.join(' '));
     }
-    if (this.options !== undefined) this.#lab.playback.invalidate();
+    if (this.options !== undefined) this.#run.playback.invalidate();
   }
 
   /** Whether the scenario has an open server, for which the element has reserved no height. */
@@ -143,7 +145,7 @@ export class FigureView extends LitElement {
   protected override render(): TemplateResult | typeof nothing {
     if (this.options === undefined) return nothing;
     const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
-    const { t, language, title, bugs, start, view } = this.#lab;
+    const { t, language, title, bugs, start, view } = this.#run;
     const hasServer = this.#addsServer || views.includes('server');
     const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
     return html`<div class="face" data-controls=${controls}>
@@ -152,7 +154,8 @@ export class FigureView extends LitElement {
         ${this.#hasPage ? this.#link() : nothing}
       </div>
       ${this.problems.length === 0 ? nothing : this.#notice()}
-      ${warnings(this.#lab)}
+      ${this.note && html`<p class="notice" role="status" data-testid="note" part="message">${t(this.note)}</p>`}
+      ${warnings(this.#run)}
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
       <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
@@ -171,11 +174,11 @@ export class FigureView extends LitElement {
   #link(): TemplateResult {
     const aim = (event: Event): unknown => ((event.currentTarget as HTMLAnchorElement).href = this.address ?? '');
     return html`<a part="link" class="open" target="_blank" rel="noopener" href=${this.page()} @pointerdown=${aim} @focus=${aim} @click=${aim} data-testid="open"
-      ><span>${say(this.#lab.language, 'open')}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3.5h6.5V10M12.5 3.5L4 12"></path></svg></a>`;
+      ><span>${say(this.#run.language, 'open')}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3.5h6.5V10M12.5 3.5L4 12"></path></svg></a>`;
   }
 
   #notice(): TemplateResult {
-    const { language } = this.#lab;
+    const { language } = this.#run;
     return html`<div class="notice" role="alert" data-testid="notice" part="message">
       ${this.problems.map(({ name, value, expected }) => {
         const shown = 40 < value.length ? `${value.slice(0, 39)}…` : value;
@@ -189,12 +192,12 @@ export class FigureView extends LitElement {
 
   #panel(view: KvraftView, side: string): TemplateResult {
     const [{ t }, { player }, { selection, scheme }, acts] = [
-      this.#lab,
+      this.#run,
       this.screen,
       this,
       this.options?.controls === 'full',
     ];
-    const ownCall = this.#views.includes('server') ? () => this.#lab.callToFollow() : undefined;
+    const ownCall = this.#views.includes('server') ? () => this.#run.callToFollow() : undefined;
     if (view === 'form') return html`<div class="form" part="form">${storeForm(player, ownCall)}</div>`;
     if (view === 'server') {
       const faults = acts && !this.#addsServer ? html`<div class="faults">${this.#server?.faults()}</div>` : nothing;
@@ -241,7 +244,7 @@ export class FigureView extends LitElement {
 
   /** Even a figure without controls has a button to stop its motion. */
   #stop(): TemplateResult {
-    const { playback, language } = this.#lab;
+    const { playback, language } = this.#run;
     const label = say(language, playback.playing ? 'pause' : 'play');
     return html`<button class="stop" aria-label=${label} title=${label} data-testid="play" @click=${() => playback.toggle()}>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>

@@ -1,7 +1,7 @@
 /** The element's attributes and methods on a player. Fetched when the first figure of a page comes near the window. */
 import type { KvraftSpacetime } from '../diagrams/spacetime.ts';
 import { loadStage } from '../diagrams/stages.ts';
-import { loadCore, type Engine } from '../engine/engine.ts';
+import { loadCore, type EngineReader } from '../engine/engine.ts';
 import { toLabError, mistake } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
 import '../i18n/english.ts';
@@ -10,10 +10,10 @@ import { loadLanguage, translator } from '../i18n/translate.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import { isTyping, onPageKey } from '../screen/keyboard.ts';
 import { lookOf } from '../screen/simulator-panels.ts';
-import { recalledRun, keepRun } from '../simulation/browser-storage.ts';
 import { scenarioAddress } from '../simulation/run-address.ts';
 import { readLink } from '../simulation/run-link.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
+import { differs, showMoment } from '../simulation/shared-run.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -26,6 +26,7 @@ import type { Failure } from './failure-texts.ts';
 import { eventsOf } from './figure-events.ts';
 import { FigureView } from './figure-view.ts';
 import { embedStyles } from './figure.styles.ts';
+import { KeptSession } from './kept-session.ts';
 import { addPrintedPicture, removePrintedPicture } from './printed-picture.ts';
 import { failureOf, readScenario, readSource, type ScenarioParts } from './scenario-source.ts';
 
@@ -56,6 +57,8 @@ const SEEK_MAX = 3_600_000;
 const ELECTION_MAX = 5000;
 /** The span of an exported diagram that is not visible, in virtual ms. */
 const PICTURE = 3000;
+/** Real ms from an action until the run of a `session` is kept. */
+const KEEP_DELAY = 500;
 
 /** Kept, because even a repeated import takes a task, for which printing does not wait. */
 const languages: Partial<Record<Language, Promise<void>>> = {};
@@ -68,8 +71,9 @@ export class Figure {
   readonly #place: FigurePlace;
   readonly #view = new FigureView();
   readonly #run = this.#view.screen.run;
-  readonly #lab = this.#run.lab;
   readonly #listening = new AbortController();
+  #session: KeptSession | undefined;
+  #keeps: ReturnType<typeof setTimeout> | undefined;
   #running = false;
   /** Whether the run should play when it is visible. */
   #eager = false;
@@ -88,6 +92,9 @@ export class Figure {
     readScenariosFrom((name) => readScenario(place.parts, name));
     const fireEvents = eventsOf(this.#run, host);
     screen.eachFrame.push(() => this.#running && fireEvents());
+    screen.eachFrame.push(({ action }) => {
+      if (action && this.#session !== undefined) this.#keeps ??= setTimeout(() => this.#keep(), KEEP_DELAY);
+    });
     // A figure that has only been scrolled to must not interrupt the text around it.
     screen.speaks = () => this.playing || host.matches(':focus-within');
     screen.ownActions = { ...screen.ownActions, reset: () => this.reset(), names: () => this.#toggleNames() };
@@ -110,10 +117,10 @@ export class Figure {
     scheme: 'light' | 'dark',
     problems: readonly InvalidAttribute[],
   ): Promise<Failure | undefined> {
-    const lab = this.#lab;
+    const run = this.#run;
     this.#keep();
     this.#running = false;
-    lab.playback.pause();
+    run.playback.pause();
     this.#view.scheme = scheme;
     const { source, servers, seed } = options;
     let failure: Failure | undefined;
@@ -121,9 +128,9 @@ export class Figure {
       try {
         languages[language] ??= loadLanguage(language);
         await Promise.all([languages[language], ...options.view.map((view) => loadView(view, this.#view))]);
-        lab.t = translator(language);
+        run.t = translator(language);
         this.setSpeed(options.speed);
-        lab.present({ ...(await readSource(source)), seed, servers, clients: CLIENTS });
+        run.open.wanted({ ...(await readSource(source)), seed, servers, clients: CLIENTS });
       } catch (error) {
         failure = await failureOf(error, source);
       }
@@ -137,18 +144,22 @@ export class Figure {
       const { code, message } = toLabError(error);
       return { code, message, name: '' };
     }
-    await lab.open({ servers, clients: CLIENTS }, seed, begin);
-    if (lab.load.kind === 'failed') return { code: 'load', message: lab.load.detail, name: '' };
+    await run.open.first({ servers, clients: CLIENTS }, seed, begin);
+    if (run.load.kind === 'failed') return { code: 'load', message: run.load.detail, name: '' };
     if (failure !== undefined) return failure;
-    lab.until = options.until;
-    const kept = options.session === '' ? undefined : recalledRun(signatureOf(options), keyOf(options));
-    const back = typeof kept === 'object' && lab.resume(kept);
-    const at = options.at ?? (source.kind === 'link' ? readLink(source.link).at : undefined);
-    if (!back && at !== undefined) await lab.reach(at);
+    run.travel.pausesAt = options.until;
+    this.#session = options.session === '' ? undefined : new KeptSession(run, options);
+    const restored = (await this.#session?.restore()) ?? 'none';
+    const back = restored === 'restored';
+    const link = source.kind === 'link' ? readLink(source.link) : undefined;
+    this.#view.note = restored === 'failed' ? 'note.not-restored' : undefined;
+    if (!back) void differs(run, link?.hash).then((does) => does && (this.#view.note = 'note.differs'));
+    const at = options.at ?? link?.at;
+    if (!back && at !== undefined) await showMoment(run, at);
     else if (!back) this.#getReady(options);
-    lab.captions.isPresented ||= lab.captions.list.some(({ tick }) => tick === at);
+    run.captions.isPresented ||= run.captions.list.some(({ tick }) => tick === at);
     // A link has its author's actions, and the headline tells the reply to the last one first.
-    if (source.kind === 'link') lab.actedAt = lab.engine?.actions().at(-1)?.tick;
+    if (source.kind === 'link') run.tellLastAction();
     Object.assign(this.#view, { options, problems, selection: undefined });
     this.chooseKey();
     this.#running = true;
@@ -159,10 +170,10 @@ export class Figure {
 
   /** With a form and without a scenario, the figure begins once it has a leader, so that the first Put succeeds at once. */
   #getReady(options = this.#view.options): void {
-    const lab = this.#lab;
-    if (options?.view.includes('form') !== true || lab.story !== undefined) return;
-    const end = Math.min(ELECTION_MAX, lab.until ?? Infinity);
-    lab.moved((engine) => {
+    const run = this.#run;
+    if (options?.view.includes('form') !== true || run.story !== undefined) return;
+    const end = Math.min(ELECTION_MAX, run.travel.pausesAt ?? Infinity);
+    run.travel.moved((engine) => {
       const isReady = (view = engine.view()): boolean =>
         leaderOf(view) !== undefined && view.servers.every(({ commitIndex }) => 0 < commitIndex);
       while (!isReady() && engine.now() < end) engine.seek(Math.min(end, engine.now() + 10));
@@ -172,7 +183,7 @@ export class Figure {
   /** Shows nothing, because a message takes the figure's place. */
   clear(): void {
     this.#running = false;
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
     this.#view.options = undefined;
     this.#view.renderNow();
   }
@@ -182,7 +193,7 @@ export class Figure {
     this.#keep();
     this.clear();
     this.#listening.abort();
-    this.#lab.close();
+    this.#run.close();
     this.#view.remove();
   }
 
@@ -190,7 +201,7 @@ export class Figure {
     this.#view.scheme = scheme;
     if (this.#running) this.#view.options = options;
     void Promise.all([loadLanguage(language), ...options.view.map((view) => loadView(view, this.#view))]).then(() => {
-      this.#lab.t = translator(language);
+      this.#run.t = translator(language);
       return this.#view.requestUpdate();
     });
   }
@@ -204,7 +215,7 @@ export class Figure {
   }
 
   setUntil(until: number | undefined): void {
-    this.#lab.until = until;
+    this.#run.travel.pausesAt = until;
   }
 
   /** Shows the key of the attribute `watch`. */
@@ -215,45 +226,45 @@ export class Figure {
   /** The figure is visible: continue playing. */
   resume(): void {
     this.#seen = true;
-    if (this.#running && this.#eager) this.#lab.playback.play();
+    if (this.#running && this.#eager) this.#run.playback.play();
     this.#eager = false;
   }
 
   /** The figure is not visible: pause until it is. */
   suspend(): void {
     this.#seen = false;
-    const { playback } = this.#lab;
+    const { playback } = this.#run;
     if (!playback.playing) return;
     this.#eager = true;
     playback.pause();
   }
 
   get time(): number {
-    return this.#lab.view.now;
+    return this.#run.view.now;
   }
   get playing(): boolean {
-    return this.#lab.playback.playing;
+    return this.#run.playback.playing;
   }
 
   state(): KvraftState | undefined {
-    return stateOf(this.#lab);
+    return stateOf(this.#run);
   }
 
   play(): void {
-    if (this.#seen) this.#lab.playback.play();
+    if (this.#seen) this.#run.playback.play();
     else this.#eager = true;
   }
 
   pause(): void {
     this.#eager = false;
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
   }
 
   step(n: number): void {
     this.pause();
-    const lab = this.#lab;
+    const run = this.#run;
     const times = Number.isFinite(n) ? Math.min(STEPS, Math.abs(Math.trunc(n))) : 0;
-    lab.moved((engine) => {
+    run.travel.moved((engine) => {
       for (let i = 0; i < times; i++) if (!(n < 0 ? engine.stepBack() : engine.step())) break;
     });
   }
@@ -261,14 +272,14 @@ export class Figure {
   async seek(time: number): Promise<void> {
     this.pause();
     const tick = Number.isFinite(time) ? Math.round(time) : 0;
-    await this.#lab.reach(Math.max(0, Math.min(SEEK_MAX, tick)));
+    await showMoment(this.#run, Math.max(0, Math.min(SEEK_MAX, tick)));
     this.#view.requestUpdate();
   }
 
   reset(): void {
     this.#view.selection = undefined;
-    this.#lab.restart({});
-    this.#lab.until = this.#view.options?.until;
+    this.#run.restart();
+    this.#run.travel.pausesAt = this.#view.options?.until;
     this.#getReady();
     this.chooseKey();
     this.#view.requestUpdate();
@@ -283,7 +294,7 @@ export class Figure {
   }
 
   check(): KvraftVerdict {
-    return verdictOf(this.#engine(), this.#lab.story !== undefined);
+    return verdictOf(this.#engine(), this.#run.story !== undefined);
   }
 
   async export(kind: KvraftExport): Promise<string> {
@@ -292,7 +303,7 @@ export class Figure {
       case 'json':
         return engine.export();
       case 'link':
-        return this.#view.address ?? scenarioAddress(this.#lab);
+        return this.#view.address ?? scenarioAddress(this.#run);
       case 'svg':
         return this.#svg();
       case 'actions':
@@ -308,14 +319,14 @@ export class Figure {
     }
   }
 
-  #engine(): Engine {
-    const { engine } = this.#lab;
+  #engine(): EngineReader {
+    const { engine } = this.#run;
     if (engine === undefined) throw mistake('no-run', 'Nothing runs here.');
     return engine;
   }
 
   #changed(): void {
-    const { load } = this.#lab;
+    const { load } = this.#run;
     // Time may also be started out of sight, for example by a key.
     if (!this.#seen) this.suspend();
     if (!this.#running) return;
@@ -335,26 +346,28 @@ export class Figure {
   #key(event: KeyboardEvent): void {
     const { bookmark: _, ...actions } = this.#view.screen.actions;
     const turns = event.key.startsWith('Page') || event.target === this.#view.screen.find('kvraft-headline');
-    if (!turns || !this.#lab.captions.ways.back) delete actions['previous-caption'];
-    if (!turns || !this.#lab.captions.ways.next) delete actions['next-caption'];
+    if (!turns || !this.#run.captions.ways.back) delete actions['previous-caption'];
+    if (!turns || !this.#run.captions.ways.next) delete actions['next-caption'];
     if (this.#running) onPageKey(event, this.#place.host, actions);
     if (isTyping(event) || (event.defaultPrevented && (turns || event.key === ' '))) event.stopPropagation();
   }
 
   #print(): void {
     if (!this.#running) return;
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
     this.#view.renderNow();
-    addPrintedPicture(this.#place.root, this.#lab.playback);
+    addPrintedPicture(this.#place.root, this.#run.playback);
   }
 
   /** Stores the run for the next visit to this page. */
   #keep(): void {
-    const options = this.#view.options;
-    if (!this.#running || options === undefined || options.session === '') return;
-    const moment = this.#lab.moment();
-    if (moment === undefined) return;
-    keepRun({ ...moment, address: signatureOf(options), playing: false }, keyOf(options));
+    clearTimeout(this.#keeps);
+    this.#keeps = undefined;
+    if (!this.#running || this.#session === undefined) return;
+    this.#session.keep();
+    const { standing } = this.#session;
+    const isAtRisk = standing === 'refused' || standing === 'temporary';
+    if (isAtRisk && this.#run.touched) this.#view.note = `note.figure-${standing}`;
   }
 
   /** Exports the visible diagram; if there is none, a temporary one. */
@@ -365,16 +378,16 @@ export class Figure {
     const plot = document.createElement('kvraft-spacetime') as KvraftSpacetime;
     const stage = document.createElement('div');
     stage.className = 'offstage';
-    plot.t = this.#lab.t;
+    plot.t = this.#run.t;
     plot.theme = this.#view.scheme;
     stage.append(plot);
     this.#place.root.append(stage);
     try {
       await plot.updateComplete;
-      plot.show(lookOf(this.#lab));
+      plot.show(lookOf(this.#run));
       if (this.#engine().end() <= PICTURE) {
         plot.all();
-        plot.show(lookOf(this.#lab));
+        plot.show(lookOf(this.#run));
       }
       return plot.svg();
     } finally {
@@ -387,13 +400,4 @@ async function loadView(view: KvraftView, figure: FigureView): Promise<void> {
   if (view === 'server') await figure.loadServer();
   if (view === 'spacetime') await loadStage('space-time');
   if (view === 'history') await loadStage('history');
-}
-
-/** Identifies a stored run: it is restored only for the same request. */
-function signatureOf({ source, seed, servers }: FigureOptions): string {
-  return JSON.stringify([source, seed ?? '', servers]);
-}
-
-function keyOf({ session }: FigureOptions): string {
-  return `run.${location.pathname}#${session}`;
 }

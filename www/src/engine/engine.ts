@@ -32,12 +32,13 @@ import type {
   ViolationView,
 } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
-import { goTo, repeatIn, type BranchRecord, type PlacedLine } from './branch-record.ts';
+import { goTo, repeatIn, switchTo, toTick, type BranchRecord, type PlacedLine } from './branch-record.ts';
 import { decisionOf, stationOf, type Decision, type Station } from './decisions.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
 import { givenCommit, termsOf, type PastCommit } from './past-commit.ts';
 import { LabError, toLabError } from './errors.ts';
+import { atOnce, PORTION_EVENTS, type Portions } from './portions.ts';
 import { toolsGate } from './tools-gate.ts';
 
 export type {
@@ -112,6 +113,10 @@ export interface Core {
   play(json: string): Engine;
   /** A run that replays a link. */
   openLink(link: string): Engine;
+  /** The run of a link as a scenario file. */
+  scriptOf(link: string): string;
+  /** The link of a scenario file. */
+  linkOf(json: string): string;
   /** Content that was pasted or dropped: a scenario, a link or a client history. Throws a `LabError` for anything else. */
   recognize(bytes: Uint8Array): DocumentView;
   /** A fresh seed, decimal. */
@@ -152,6 +157,8 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
       }),
     play: (json) => guard(() => new Engine(lasting(wasm.Session.play(json)))),
     openLink: (link) => guard(() => new Engine(lasting(wasm.Session.open_link(link)))),
+    scriptOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.script())),
+    linkOf: (json) => guard(() => readOnce(wasm.Session.play(json), (session) => session.script_link())),
     recognize: (bytes) => guard(() => wasm.recognize(bytes)),
     randomSeed: () => wasm.random_seed(),
     typedLines: (text) => guard(() => wasm.typed_lines(text)),
@@ -190,6 +197,12 @@ function lasting(session: Session): Session {
   return session;
 }
 
+function readOnce(session: Session, read: (session: Session) => string | undefined): string {
+  const text = read(session) ?? '';
+  session.free();
+  return text;
+}
+
 function guard<T>(call: () => T): T {
   try {
     return call();
@@ -197,6 +210,14 @@ function guard<T>(call: () => T): T {
     throw toLabError(error);
   }
 }
+
+/** The methods that change a run, or its moment. */
+type Changing =
+  | 'advance' | 'step' | 'stopWhen' | 'run' | 'repeat' | 'keepWhole' | 'nameBranch' | 'missingThings' | 'free'
+  | 'seek' | 'seekEvent' | 'goTo' | 'stepBack' | 'undo' | 'toTick' | 'toEvent' | 'toPlace' | 'toBranch' | 'toLastAction';
+
+/** An engine for those who only read it. */
+export type EngineReader = Omit<Engine, Changing>;
 
 /** One run: a thin, typed cover over the core's session. */
 export class Engine {
@@ -242,9 +263,9 @@ export class Engine {
     return this.#lines.length === 0 ? undefined : { lines: [...this.#lines], branches: this.branches(), current: this.branch() };
   }
   /** Repeats a record of a run that began like this one. Returns false if that is impossible. */
-  repeat(record: BranchRecord): boolean {
+  *repeat(record: BranchRecord): Portions<boolean> {
     try {
-      repeatIn(this.#session, record);
+      yield* repeatIn(this.#session, record);
       this.#lines = [...record.lines];
       return true;
     } catch {
@@ -402,7 +423,30 @@ export class Engine {
   }
   /** The same at a known tick, also in the future. */
   goTo(tick: number, events: number): void {
-    goTo(this.#session, tick, { events });
+    atOnce(this.toPlace(tick, events));
+  }
+  /** `seek`, `seekEvent` and `goTo` in portions. */
+  toTick(tick: number): Portions {
+    return toTick(this.#session, tick);
+  }
+  *toEvent(events: number): Portions {
+    while (!this.#session.seek_event_within(events, PORTION_EVENTS)) yield;
+  }
+  toPlace(tick: number, events: number): Portions {
+    return goTo(this.#session, tick, { events });
+  }
+  /** Goes to another branch, at the same tick or, if that branch is shorter, at its end. */
+  *toBranch(id: number): Portions {
+    const tick = this.now();
+    switchTo(this.#session, id);
+    yield* this.toTick(Math.min(tick, this.end()));
+  }
+  /** `undo` in portions. */
+  *toLastAction(): Portions<string> {
+    const ticks = new Set(this.#lines.map(({ tick }) => tick));
+    const tick = this.actions().filter((action) => ticks.has(action.tick)).at(-1)?.tick;
+    if (tick !== undefined && tick < this.now()) yield* this.toTick(tick);
+    return this.undo();
   }
   stepBack(): boolean {
     return this.#session.step_back();
@@ -423,9 +467,6 @@ export class Engine {
   }
   branch(): number {
     return this.#session.branch();
-  }
-  switchBranch(id: number): boolean {
-    return this.#session.switch_branch(id);
   }
   nameBranch(id: number, name: string): boolean {
     return this.#session.name_branch(id, name);

@@ -38,7 +38,7 @@ export interface Setting {
 export const REQUEST_TIMEOUT = 8000;
 const PATIENCE = 'clerk.give_up_after';
 /** Not a setting of the reader. A new run has the latest Clerks, and a stored run keeps its own. */
-export const CLERK_REVISION = 'clerk.revision';
+const CLERK_REVISION = 'clerk.revision';
 
 const HOUR = 3_600_000;
 const DAY = 86_400_000;
@@ -329,10 +329,10 @@ export function fileOf({ servers, clients, seed, settings }: StartOptions): stri
   return JSON.stringify(nested(file, { [PATIENCE]: REQUEST_TIMEOUT, [CLERK_REVISION]: 2, ...settings }));
 }
 
-/** Whether the run of a scenario file has the Clerks of release 0.1.5. */
-export function hasFirstClerks(json: string): boolean {
+/** The Clerks of a scenario file, for the settings of a run that should have the same ones. */
+export function clerksOf(json: string): Settings {
   const { clerk } = JSON.parse(json) as File;
-  return !isRecord(clerk) || (clerk['revision'] ?? 1) === 1;
+  return { [CLERK_REVISION]: Number((isRecord(clerk) ? clerk['revision'] : undefined) ?? 1) };
 }
 
 /** A scenario file with other settings; those not given get their defaults. */

@@ -14,3 +14,8 @@ export function preferredLanguage(languages: readonly string[]): Language {
   }
   return 'en';
 }
+
+/** A short date with its time; `time` is in ms since 1970. */
+export function dateText(time: number, language: Language): string {
+  return new Date(time).toLocaleString(language, { dateStyle: 'short', timeStyle: 'short' });
+}

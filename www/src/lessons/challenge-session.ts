@@ -1,7 +1,7 @@
 /** An attempt at a challenge: the allowed actions, the progress, and the verdict. No DOM. */
-import type { AttemptView, ChallengeView, Core, Engine } from '../engine/engine.ts';
+import type { AttemptView, ChallengeView, Core } from '../engine/engine.ts';
 import { mistake } from '../engine/errors.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { fetchChallenge } from './lesson-list.ts';
 import { isSolved, keepSolved } from './saved-progress.ts';
 
@@ -22,15 +22,15 @@ export class ChallengeSession {
   solvedBefore = false;
   onchange: () => void = () => {};
 
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   readonly #core: ReturnType<Core['challenge']>;
   /** The number of actions that belong to the start of the challenge. */
   readonly #own: number;
   #closed = false;
-  #engine: Engine | undefined;
+  #identity: unknown;
 
-  constructor(lab: Lab, core: ReturnType<Core['challenge']>) {
-    this.#lab = lab;
+  constructor(run: SimulatedRun, core: ReturnType<Core['challenge']>) {
+    this.#run = run;
     this.#core = core;
     this.view = core.view();
     this.id = this.view.id;
@@ -40,15 +40,15 @@ export class ChallengeSession {
     this.#own = steps.flatMap((step) => step.do ?? []).length;
   }
 
-  isOwn(engine: Engine | undefined): boolean {
-    return this.#engine === engine;
+  isOwn(identity: unknown): boolean {
+    return this.#identity === identity;
   }
 
   begin(): void {
-    this.#lab.playFile(this.view.scenario, this.id, 'challenge');
-    this.#engine = this.#lab.engine;
+    this.#run.open.file(this.view.scenario, this.id, 'challenge');
+    this.#identity = this.#run.identity;
     this.solvedBefore = isSolved(this.id);
-    this.#lab.rules = this;
+    this.#run.rules = this;
     this.follow();
   }
 
@@ -73,12 +73,12 @@ export class ChallengeSession {
   };
 
   #count(): number {
-    return (this.#lab.engine?.actionCount() ?? 0) - this.#own;
+    return (this.#run.engine?.actionCount() ?? 0) - this.#own;
   }
 
   /** Updates the progress. Call it after new events, an action or a jump. */
   look(): void {
-    const { engine } = this.#lab;
+    const { engine } = this.#run;
     if (engine === undefined) return;
     const before = `${this.reached} ${this.spoiled} ${this.moves}`;
     this.reached = Math.min(engine.told().length, this.view.goals.length);
@@ -91,11 +91,11 @@ export class ChallengeSession {
     if (before === `${this.reached} ${this.spoiled} ${this.moves}`) return;
     this.onchange();
     // The headline reports the verdict, also while time is paused.
-    this.#lab.playback.invalidate();
+    this.#run.playback.invalidate();
   }
 
   #judged(): AttemptView | undefined {
-    const recording = this.#lab.engine?.export();
+    const recording = this.#run.engine?.export();
     return recording === undefined ? undefined : this.#core.judge(recording);
   }
 
@@ -106,21 +106,21 @@ export class ChallengeSession {
 
   again(): void {
     this.begin();
-    this.#lab.playback.play();
+    this.#run.playback.play();
   }
 
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    if (this.#lab.rules === this) this.#lab.rules = undefined;
+    if (this.#run.rules === this) this.#run.rules = undefined;
     this.#core.free();
   }
 }
 
 /** Fetches a challenge and starts it. */
-export async function openChallenge(lab: Lab, id: string): Promise<ChallengeSession> {
-  const core = lab.challenge(await fetchChallenge(id));
-  const session = new ChallengeSession(lab, core);
+export async function openChallenge(run: SimulatedRun, id: string): Promise<ChallengeSession> {
+  const core = run.open.core.challenge(await fetchChallenge(id));
+  const session = new ChallengeSession(run, core);
   session.begin();
   return session;
 }

@@ -2,7 +2,7 @@
 import { loadCore } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { Language } from '../i18n/language.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { differs } from '../ui/view-events.ts';
 import { experimentAt, type Experiment } from './experiment.ts';
 import type { Film } from './film.ts';
@@ -209,12 +209,12 @@ async function loadLesson(id: string, language: Language): Promise<Lesson> {
 }
 
 /** Fetches a lesson, and starts it or continues it: as it was `left`, or as stored. The page's own run only gives it its address. */
-export async function openLesson(lab: Lab, id: string, language: Language, left?: LessonSession): Promise<LessonSession> {
+export async function openLesson(run: SimulatedRun, id: string, language: Language, left?: LessonSession): Promise<LessonSession> {
   const [lesson, { play, randomSeed }] = await Promise.all([loadLesson(id, language), loadCore()]);
   const keep = (progress: Progress): void => keepLesson(id, progress);
   const session = left ?? new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
   session.lesson = lesson;
-  lab.playFile(scenarioOf({ lesson, seed: randomSeed() }), id, 'lesson');
-  lab.playback.pause();
+  run.open.file(scenarioOf({ lesson, seed: randomSeed() }), id, 'lesson');
+  run.playback.pause();
   return session;
 }

@@ -1,5 +1,5 @@
 /** Opens a guide: a lesson or a challenge. Each is fetched on demand. */
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { ChallengeSession } from './challenge-session.ts';
 import type { LessonSession } from './lesson-session.ts';
 import type { Language } from '../i18n/language.ts';
@@ -8,7 +8,7 @@ export type Guide = LessonSession | ChallengeSession;
 
 /** Opens a guide, and loads the element that shows it. Throws a `LabError` if there is none with this name. */
 export async function openGuide(
-  lab: Lab,
+  run: SimulatedRun,
   place: Guide['kind'],
   id: string,
   language: Language,
@@ -19,11 +19,11 @@ export async function openGuide(
       import('./lesson-session.ts'),
       import('./lesson-panel.ts'),
     ]);
-    return openLesson(lab, id, language, left);
+    return openLesson(run, id, language, left);
   }
   const [{ openChallenge }] = await Promise.all([
     import('./challenge-session.ts'),
     import('./challenge-panel.ts'),
   ]);
-  return openChallenge(lab, id);
+  return openChallenge(run, id);
 }

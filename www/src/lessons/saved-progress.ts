@@ -1,5 +1,5 @@
 /** The reader's progress, stored in this browser. It contains nothing personal. */
-import { recall, remember } from '../simulation/browser-storage.ts';
+import { isRefused, recall, remember } from '../storage/keeper.ts';
 
 /** The stored progress, from which a lesson can continue. */
 export interface Progress {
@@ -59,4 +59,9 @@ export function isSolved(id: string): boolean {
 
 export function keepSolved(id: string): void {
   if (!isSolved(id)) remember(CHALLENGES, JSON.stringify({ ...kept(CHALLENGES), [id]: true }));
+}
+
+/** Whether the browser has refused to store the latest progress. */
+export function isProgressRefused(): boolean {
+  return isRefused(LESSONS) || isRefused(CHALLENGES);
 }

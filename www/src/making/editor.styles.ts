@@ -64,6 +64,7 @@ export const editorStyles = css`
     font-size: var(--size-3);
   }
   .fields,
+  .kept,
   ol,
   .slide {
     display: grid;
@@ -82,7 +83,7 @@ export const editorStyles = css`
     align-items: center;
     gap: var(--gap-1);
   }
-  .row > :is(h2, input, small, .name) {
+  .row > :is(h2, input, small, .name, .figure) {
     flex: 1;
     min-width: 0;
   }
@@ -119,6 +120,13 @@ export const editorStyles = css`
     justify-content: start;
     padding-inline: var(--gap-2) 0;
   }
+  .figure {
+    justify-content: space-between;
+  }
+  .figure small {
+    flex: none;
+  }
+  .figure span,
   .name span {
     overflow: hidden;
     text-overflow: ellipsis;
@@ -138,6 +146,12 @@ export const editorStyles = css`
   .tools {
     flex-wrap: wrap;
     border-top: 1px solid var(--line);
+  }
+  .tools [role='status'] {
+    flex-basis: 100%;
+  }
+  .tools :is(.refused, .temporary, .copy) {
+    color: var(--ink);
   }
   .tools button {
     flex: 1 1 auto;

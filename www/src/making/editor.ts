@@ -5,10 +5,11 @@ import { errorText } from '../i18n/translate.ts';
 import { download } from '../ui/download.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
-import { keptDraft, type Draft } from './draft.ts';
+import type { Draft } from './draft.ts';
 import { editorStyles } from './editor.styles.ts';
 import { crossButton, type Form } from './fields.ts';
 import { logsField, panelsField, titleField } from './figure-fields.ts';
+import { FigureList } from './figure-list.ts';
 import { stepList } from './step-list.ts';
 import { sayIn, type Say } from './texts.ts';
 
@@ -28,6 +29,7 @@ export class KvraftFigureEditor extends Translated implements Form {
   declare error: string | undefined;
   /** The error of the logs stays as long as their field has this text. */
   #refused: { readonly logs: string; readonly error: string } | undefined;
+  readonly #list = new FigureList();
 
   get say(): Say {
     return sayIn(this);
@@ -57,7 +59,7 @@ export class KvraftFigureEditor extends Translated implements Form {
 
   override render(): TemplateResult {
     const { draft, say } = this;
-    const isOpen = draft.lab.draft !== undefined;
+    const isOpen = draft.run.draft !== undefined;
     return html`<div class="row top">
         <h2>${this.t('calm.figure')}</h2>
         <button id="undo" class="plain" ?disabled=${!isOpen || !draft.canUndo} @click=${() => this.attempt(() => draft.undo())}>${say('undo')}</button>
@@ -69,11 +71,11 @@ export class KvraftFigureEditor extends Translated implements Form {
   }
 
   #sources(): TemplateResult {
-    const [{ draft, say }, kept] = [this, keptDraft()];
-    return html`${kept && html`<button @click=${() => this.attempt(() => draft.open(kept), 'add')}>${say('from-draft')}</button>`}
-      <button @click=${() => this.attempt(() => draft.takeRun(say('title.first')), 'add')}>${say('from-run')}</button>
+    const { draft, say } = this;
+    return html`<button @click=${() => this.attempt(() => draft.takeRun(say('title.first')), 'add')}>${say('from-run')}</button>
       <button @click=${() => this.renderRoot.querySelector<HTMLElement>('#file')?.click()}>${say('from-file')}</button>
-      <input id="file" type="file" hidden @change=${this.#openFile} />`;
+      <input id="file" type="file" hidden @change=${this.#openFile} />
+      ${this.#list.render(this)}`;
   }
 
   #tools(): TemplateResult {
@@ -86,17 +88,18 @@ export class KvraftFigureEditor extends Translated implements Form {
       <button id="add" class="primary" @click=${() => this.attempt(this.#add, 'caption')}>${say('add')}</button>
       <button @click=${this.#share}>${t('share.label')}</button>
       <button @click=${this.#download}>${say('download')}</button>
+      <small role="status" class=${draft.standing} data-testid="standing">${say(`is.${draft.standing}`)}</small>
     </div>`;
   }
 
   readonly #add = (): void => {
-    const { touched, captions } = this.draft.lab;
+    const { touched, captions } = this.draft.run;
     this.draft.addSlide(this.act.headline());
     if (touched && captions.ways.next) this.error = this.say('later');
   };
 
   readonly #takeOver = (): void => {
-    const { captions, playback } = this.draft.lab;
+    const { captions, playback } = this.draft.run;
     captions.isPresented = false;
     playback.changed();
   };
@@ -104,7 +107,7 @@ export class KvraftFigureEditor extends Translated implements Form {
   readonly #share = (): void => {
     const { draft } = this;
     this.attempt(() => {
-      if (draft.lab.touched) draft.change(draft.withActions());
+      if (draft.run.touched) draft.change(draft.withActions());
       draft.go(0);
     });
     this.act.openSheet('share');
@@ -112,7 +115,8 @@ export class KvraftFigureEditor extends Translated implements Form {
 
   readonly #download = (): void => {
     const json = `${JSON.stringify(this.draft.withActions(), undefined, 2)}\n`;
-    download(new Blob([json], { type: 'application/json' }), `${this.draft.lab.story?.id || 'figure'}.json`);
+    download(new Blob([json], { type: 'application/json' }), `${this.draft.run.story?.id || 'figure'}.json`);
+    this.draft.wasSaved();
   };
 
   readonly #openFile = async ({ target }: Event): Promise<void> => {
@@ -122,7 +126,7 @@ export class KvraftFigureEditor extends Translated implements Form {
     const bytes = new Uint8Array(await file.arrayBuffer());
     input.value = '';
     this.attempt(() => {
-      const { kind, text } = draft.lab.recognize(bytes);
+      const { kind, text } = draft.run.open.recognize(bytes);
       if (kind === 'scenario') draft.open(text);
       else this.error = this.say('not-scenario', { name: file.name });
     }, 'add');

@@ -14,23 +14,23 @@ const PANELS = ['ring', 'majority', 'terms', 'log', 'stores', 'server'] as const
 const RIVALS: Readonly<Record<string, string>> = { terms: 'log', log: 'terms' };
 
 export function logsField(form: Form): TemplateResult | typeof nothing {
-  const [{ draft, say }, { lab, file }] = [form, form.draft];
-  const isNew = lab.draft === undefined;
+  const [{ draft, say }, { run, file }] = [form, form.draft];
+  const isNew = run.draft === undefined;
   const rows = isNew
     ? ''
-    : rowsOf(typeof file.logs === 'object' ? (JSON.parse(lab.engine?.script() ?? '{}') as ScenarioFile) : file);
+    : rowsOf(typeof file.logs === 'object' ? (JSON.parse(run.engine?.script() ?? '{}') as ScenarioFile) : file);
   if (rows === undefined) return nothing;
   const change = typed(form, (logs) => {
     if (logs.trim() === '') return;
     if (isNew) draft.open(JSON.stringify(fileOfLogs(logs, say('title.first'), say('caption.first'))), 'logs');
     else draft.change({ ...file, logs, servers: undefined, first_index: undefined }, 'logs');
   });
-  const { clients } = lab.start;
+  const { clients } = run.start;
   const toggleClient = (): void => draft.change({ ...draft.withActions(), clients: 1 - clients });
-  const [violation] = givenViolations(lab);
+  const [violation] = givenViolations(run);
   const verdict = violation
-    ? html`<b>${say('violated')}</b> ${breachText(violation, lab.t)}`
-    : aboutLogs(lab.t)('no-proof');
+    ? html`<b>${say('violated')}</b> ${breachText(violation, run.t)}`
+    : aboutLogs(run.t)('no-proof');
   return html`<label for="logs">${say('logs')}</label>
     <textarea id="logs" class="mono" rows=${Math.max(3, rows.split('\n').length)} wrap="off" spellcheck="false" aria-describedby="logs-help"
       placeholder=${EXAMPLE} .value=${rows} @input=${change} @compositionend=${change}></textarea>
@@ -42,7 +42,7 @@ export function logsField(form: Form): TemplateResult | typeof nothing {
 }
 
 export function titleField(form: Form): TemplateResult {
-  const [{ draft, say }, { title }, { language }] = [form, form.draft.file, form.draft.lab];
+  const [{ draft, say }, { title }, { language }] = [form, form.draft.file, form.draft.run];
   const change = typed(form, (text) =>
     draft.change({ ...draft.withActions(), title: reworded(title, text, language) }, 'title'),
   );

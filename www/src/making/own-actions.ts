@@ -1,9 +1,17 @@
 /** Turns what the reader has done in a scenario's run into steps for its file. */
 import type { Engine } from '../engine/engine.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Insertion, ScenarioFile } from './scenario-file.ts';
 
 /** The reader's own actions up to this moment. Those of one moment are one step. */
-export function actionsIn(engine: Engine): readonly Insertion[] {
+export function actionsIn(run: SimulatedRun): readonly Insertion[] {
+  let actions: readonly Insertion[] = [];
+  run.travel.moved((engine) => (actions = readActions(engine)));
+  return actions;
+}
+
+/** Goes back through the actions, and returns to the same moment. */
+function readActions(engine: Engine): readonly Insertion[] {
   const { now, eventCount } = engine.view();
   const recorded = (JSON.parse(engine.export()) as ScenarioFile).steps?.filter((step) => step.do) ?? [];
   const found: Insertion[] = [];

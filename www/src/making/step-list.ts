@@ -50,7 +50,7 @@ function slide(form: Form, step: FileStep, position: number, index: number, isSh
   const remove = (): void => draft.changeStep(position, { say: undefined, show: undefined });
   return html`<li class="slide" data-testid="draft-slide" aria-current=${isShown ? 'step' : nothing}>
     <div class="row">
-      <button class="plain name" @click=${() => form.attempt(() => draft.go(index))}><b>${number}</b><span>${wordsIn(step.say, draft.lab.language)}</span></button>
+      <button class="plain name" @click=${() => form.attempt(() => draft.go(index))}><b>${number}</b><span>${wordsIn(step.say, draft.run.language)}</span></button>
       ${isShown && !step.do ? time(form, step, position) : nothing}
       ${crossButton(say('slide.delete', { number }), () => form.attempt(remove, 'undo'))}
     </div>
@@ -59,7 +59,7 @@ function slide(form: Form, step: FileStep, position: number, index: number, isSh
 }
 
 function slideFields(form: Form, step: FileStep, position: number): TemplateResult {
-  const [{ draft, say }, { language }, { labels = [], violations = true } = {}] = [form, form.draft.lab, step.show];
+  const [{ draft, say }, { language }, { labels = [], violations = true } = {}] = [form, form.draft.run, step.show];
   // A step without a text would be no slide.
   const caption = typed(
     form,
@@ -82,7 +82,7 @@ function slideFields(form: Form, step: FileStep, position: number): TemplateResu
   return html`<textarea id="caption" rows="2" aria-label=${say('caption')} .value=${wordsIn(step.say, language)} @input=${caption} @compositionend=${caption}></textarea>
     ${rows}
     <div class="row"><small>${say('label.help')}</small><button @click=${() => addLabel(form, 'S1')}>${say('label.add')}</button></div>
-    <label class="switch" ?hidden=${0 < draft.lab.view.now || givenViolations(draft.lab).length === 0}>
+    <label class="switch" ?hidden=${0 < draft.run.view.now || givenViolations(draft.run).length === 0}>
       <input type="checkbox" .checked=${violations} @change=${() => form.attempt(mark)} />${say('violations')}
     </label>`;
 }

@@ -3,6 +3,7 @@ import { LitElement, html, nothing, type PropertyValues, type TemplateResult } f
 import type { ClusterView } from '../engine/frame.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import { ClusterScreen } from '../screen/cluster-screen.ts';
+import { reducedMotion } from '../screen/controls.ts';
 import { addSimulatorPanels } from '../screen/simulator-panels.ts';
 import { announcer, storeTable } from '../screen/templates.ts';
 import { choicesFor } from '../simulation/run-address.ts';
@@ -16,9 +17,8 @@ import { SimulatedRun } from '../simulation/simulated-run.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
 import { writeLink } from '../simulation/run-link.ts';
 import { bugName, fetchExhibits, storyId, type Exhibit } from '../dialogs/bug-catalog.ts';
-import { readOptions, writeOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
+import { writeOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import { paintInWorker } from '../cluster/painter-thread.ts';
-import { recalledLanguage, recalledLevel, recalledTheme, reflect } from '../simulation/browser-storage.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { OpenedHistory } from './history-file.ts';
 import { appStyles } from './app.styles.ts';
@@ -46,7 +46,10 @@ import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
 import type { FigureHost } from './figure-host.ts';
-import { historyEntry } from './screen-history.ts';
+import { openingOf } from './opening.ts';
+import { recalledLanguage, recalledLevel, recalledTheme } from './preferences.ts';
+import { ReplayOffer } from './replay-offer.ts';
+import { historyEntry, reflect } from './screen-history.ts';
 import { startPage } from './startup.ts';
 import { wholePage, type Contents } from './layout/whole-page.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
@@ -54,6 +57,7 @@ import { menuStyles } from '../ui/menu.styles.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
 import { PageLayout } from './layout/page-layout.ts';
+import { hasChosenViews } from './layout/view-choices.ts';
 import { topBar } from './layout/top-bar.ts';
 import { topBarStyles } from './layout/top-bar.styles.ts';
 import { withKey, type ActionRuns } from '../player/actions.ts';
@@ -121,16 +125,17 @@ export class KvraftApp extends LitElement implements PageState {
 
   readonly #provider = new ContextProvider(this, { context: textsContext });
   readonly #run = new SimulatedRun();
-  readonly #lab = this.#run.lab;
   readonly #screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, this.#run);
-  readonly #opener = new Opener(this, this.#lab);
+  readonly #opener = new Opener(this, this.#run);
+  readonly #keeper = new RunKeeper(this, this.#run, this.#opener.history);
+  readonly #offer = new ReplayOffer(this, this.#run, this.#opener.history);
   readonly #dialogs = new DialogHost(this);
   readonly #beside = new BesideHost(this);
-  readonly #ownRaft = new OwnRaftHost(this, this.#lab, this.#opener);
+  readonly #ownRaft = new OwnRaftHost(this, this.#run, this.#opener);
   readonly #drop = new FileDrop(this, (files, items) => void this.#ownRaft.drop(files, items));
   readonly #lessons = new LessonHost(
     this,
-    this.#lab,
+    this.#run,
     this.#opener,
     () => void this.#dialogs.open('learn'),
     (): void => void this.#actions.switchLanguage(),
@@ -156,8 +161,14 @@ export class KvraftApp extends LitElement implements PageState {
 
   constructor() {
     super();
-    this.addController(new RunKeeper(this, this.#lab));
-    const { options, problems } = readOptions(location.search);
+    const opening = openingOf({
+      search: location.search,
+      hash: location.hash,
+      kept: this.#opener.history.keptAtStart(),
+      hasPanels: hasChosenViews(),
+      prefersReducedMotion: reducedMotion.matches,
+    });
+    const { options, problems } = opening;
     this.language = options.lang ?? recalledLanguage() ?? preferredLanguage(navigator.languages);
     this.theme = options.theme ?? recalledTheme() ?? 'auto';
     this.wide = false;
@@ -185,59 +196,59 @@ export class KvraftApp extends LitElement implements PageState {
     this.#screen.eachFrame.push(({ events, action }) => (events || action) && this.guide?.kind === 'challenge' && this.guide.look());
     onSignal(this, 'lab-widen', () => (this.wide = !this.wide));
     onSignal(this, 'lab-found', (found) => (this.found = found));
-    this.ready = startPage(options, this, this.#lab, this.#opener, this.#lessons, this.#layout);
+    this.ready = startPage(opening, { page: this, run: this.#run, opener: this.#opener, lessons: this.#lessons, layout: this.#layout });
     if (historyEntry().isDraft) void this.makeFigure();
     const { beside, at } = options;
     if (beside !== undefined) void this.ready.then(() => this.#beside.openOrTell(beside, at));
   }
 
   get time(): number {
-    return this.#lab.engine?.now() ?? 0;
+    return this.#run.engine?.now() ?? 0;
   }
   get playing(): boolean {
-    return this.#lab.playback.playing;
+    return this.#run.playback.playing;
   }
   get view(): ClusterView {
-    return this.#lab.view;
+    return this.#run.view;
   }
   get seed(): string {
-    return this.#lab.start.seed;
+    return this.#run.start.seed;
   }
   get hash(): string {
-    return this.#lab.engine?.hash() ?? '';
+    return this.#run.engine?.hash() ?? '';
   }
   get loadState(): 'loading' | 'ready' | 'failed' {
-    return this.#lab.load.kind;
+    return this.#run.load.kind;
   }
   get frameTimes(): readonly number[] {
-    return this.#lab.playback.frameTimes;
+    return this.#run.playback.frameTimes;
   }
   get end(): number {
-    return this.#lab.engine?.end() ?? 0;
+    return this.#run.engine?.end() ?? 0;
   }
   get stage(): Stage {
     return this.#layout.shown.stage;
   }
   get branch(): number {
-    return this.#lab.engine?.branch() ?? 0;
+    return this.#run.engine?.branch() ?? 0;
   }
   run(line: string): void {
     void runLine(this.#run, line);
   }
   play(): void {
-    this.#lab.playback.play();
+    this.#run.playback.play();
   }
   pause(): void {
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
   }
   step(): boolean {
-    return this.#lab.playback.step();
+    return this.#run.playback.step();
   }
   seek(tick: number): void {
-    this.#lab.moved((engine) => engine.seek(tick));
+    this.#run.travel.moved((engine) => engine.seek(tick));
   }
   stepBack(): void {
-    this.#lab.travel.stepBack();
+    this.#run.travel.stepBack();
   }
   undo(): void {
     void runCommand(this.#run, { kind: 'undo' });
@@ -275,7 +286,7 @@ export class KvraftApp extends LitElement implements PageState {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#connected.abort();
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
   }
 
   /**
@@ -299,17 +310,17 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   override render(): TemplateResult {
-    const lab = this.#lab;
-    const { t } = lab;
+    const run = this.#run;
+    const { t } = run;
     const { server } = this.#layout;
     const isLesson = !this.#layout.isShown;
     return html`
       ${((isLesson || server.shown) && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.own ? nothing : this.#lessons.wayBack(t)}
+        ${this.own ? nothing : [this.#lessons.wayBack(t), this.#offer.render(), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${isLesson || this.own ? nothing : brokenBar(faultsOf(lab.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
+        ${isLesson || this.own ? nothing : brokenBar(faultsOf(run.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
       ${announcer}
       <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : (server.shown?.render(server.close) ?? wholePage(this, this.#layout, this.#contents(t)))}</main>
@@ -323,7 +334,7 @@ export class KvraftApp extends LitElement implements PageState {
       ${this.#editor?.render()}
       <kvraft-help></kvraft-help>
       <kvraft-palette .host=${this.#actions.palette}></kvraft-palette>
-      ${dialogs(this, this.#lab, this.#dialogActions, this.#dialogs.onToggle, t)}
+      ${dialogs(this, this.#run, this.#dialogActions, this.#dialogs.onToggle, t)}
       ${this.#ownRaft.render()}
       ${this.#drop.hovers ? html`<div class="drop" aria-hidden="true">${t('story.drop-here')}</div>` : nothing}
     `;
@@ -331,8 +342,8 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** Opens the scenario whose actions make the run's newest bug show; undefined in a scenario. */
   #trigger(): (() => void) | undefined {
-    const bug = faultsOf(this.#lab.settings).at(-1);
-    if (bug === undefined || this.#lab.story !== undefined) return undefined;
+    const bug = faultsOf(this.#run.settings).at(-1);
+    if (bug === undefined || this.#run.story !== undefined) return undefined;
     return () => void this.#opener.openScenario(storyId(bug), true);
   }
 
@@ -345,7 +356,7 @@ export class KvraftApp extends LitElement implements PageState {
     const { place } = this.#ownRaft;
     if (place === 'embedded') return undefined;
     const { language, theme, names } = this;
-    const state = { ...this.#lab.start, language, theme, names, isExpert: this.#run.narrator.level === 'expert' };
+    const state = { ...this.#run.start, language, theme, names, isExpert: this.#run.narrator.level === 'expert' };
     return topBar({ ...state, place, leave: this.own ? this.#ownRaft.back : undefined }, this.#layout, this.#actions.header, t);
   }
 
@@ -368,7 +379,7 @@ export class KvraftApp extends LitElement implements PageState {
       stores: { view: storeTable(this.#screen.player), beside: html`<span class="about">${t('stores.about')}</span>` },
       logs: {
         view: loaded(html`<kvraft-logs .selection=${selection}></kvraft-logs>`),
-        beside: this.#lab.story?.logs
+        beside: this.#run.story?.logs
           ? html`<button popovertarget="election">${t('calm.election')}</button>`
           : html`<span class="about">${t('calm.logs.about')}</span>`,
       },
@@ -380,7 +391,7 @@ export class KvraftApp extends LitElement implements PageState {
       history: { view: html`${this.#fileBar(t)}<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },
       events: { view: html`${this.searching ? search : nothing} ${loaded(html`<kvraft-events></kvraft-events>`)}`, beside: this.#eventTools(t) },
       console: { view: loaded(html`<kvraft-console></kvraft-console>`) },
-      judges: { view: loaded(html`<kvraft-judges class="more" .act=${this.#actions.judges} .hasGivenLogs=${!!this.#lab.story?.logs}></kvraft-judges>`) },
+      judges: { view: loaded(html`<kvraft-judges class="more" .act=${this.#actions.judges} .hasGivenLogs=${!!this.#run.story?.logs}></kvraft-judges>`) },
     };
   }
 
@@ -389,7 +400,7 @@ export class KvraftApp extends LitElement implements PageState {
     const { properties: { all, broken }, shown } = this.#layout;
     return html`<button class="plain promises ${broken === 0 ? '' : 'alarm'}" data-testid="promises" aria-expanded=${shown.has('judges')}
       ?hidden=${all === 0} @click=${() => (shown.isTabbed && !shown.has('judges') ? shown.call('judges') : shown.toggle('judges'))}>
-      ${broken === 0 ? t(this.#lab.story?.logs ? 'calm.promises.given' : 'calm.promises', { all }) : t('calm.promises.broken', { broken, all })}
+      ${broken === 0 ? t(this.#run.story?.logs ? 'calm.promises.given' : 'calm.promises', { all }) : t('calm.promises.broken', { broken, all })}
     </button>`;
   }
 
@@ -424,8 +435,8 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** The caption of a printed figure, with the facts needed to open the same run again. */
   #figure(t: Translate): string {
-    const { start, view } = this.#lab;
-    const facts = [this.#lab.title, t('title'), `${t('header.seed')} ${start.seed}`, timeText(view.now)];
+    const { start, view } = this.#run;
+    const facts = [this.#run.title, t('title'), `${t('header.seed')} ${start.seed}`, timeText(view.now)];
     return facts.filter((fact) => fact !== '').join(' · ');
   }
 
@@ -453,18 +464,18 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** Fetches the names of the run's bugs once for each set of them. Until then, their ids are shown. */
   protected override willUpdate(): void {
-    this.#provider.setValue((this.#lab.t = translator(this.language)));
+    this.#provider.setValue((this.#run.t = translator(this.language)));
     this.#lessons.follow();
-    if (this.#lab.draft && !this.#editor) void this.makeFigure();
+    if (this.#run.draft && !this.#editor) void this.makeFigure();
     this.guided = this.guide?.kind;
-    const bugs = this.#lab.bugs.join(' ');
+    const bugs = this.#run.bugs.join(' ');
     if (bugs === this.#named) return;
     this.#named = bugs;
     if (bugs !== '') void fetchExhibits().then((exhibits) => (this.exhibits = exhibits));
   }
 
   #clusterState(): ClusterState {
-    const { load } = this.#lab;
+    const { load } = this.#run;
     return {
       load,
       selection: this.selection,
@@ -481,7 +492,7 @@ export class KvraftApp extends LitElement implements PageState {
   };
 
   protected override updated(changed: PropertyValues<this>): void {
-    const { playback, start, load, origin, captions } = this.#lab;
+    const { playback, start, load, origin, captions } = this.#run;
     if (changed.has('language')) {
       this.dispatchEvent(
         new CustomEvent('kvraft-language', { detail: this.language, bubbles: true }),
@@ -493,9 +504,9 @@ export class KvraftApp extends LitElement implements PageState {
     if (load.kind === 'ready') {
       const { language: lang, theme } = this;
       const carried = origin.kind === 'file' ? origin.link : undefined;
-      const link = carried && writeLink(carried, this.#lab.bookmarks.list);
+      const link = carried && writeLink(carried, { bookmarks: this.#run.bookmarks.list });
       const place = { caption: this.#layout.caption, isWholePage: 0 < captions.list.length && !captions.isPresented, step: this.#lessons.step, beside: this.#beside.shown };
-      const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#lab.settings), ...place, lang, theme });
+      const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#run.settings), ...place, lang, theme });
       reflect(query, this.own ? undefined : link);
       playback.invalidate();
     }

@@ -11,15 +11,14 @@ import { loadTools } from '../engine/engine.ts';
 import { withBugs } from '../engine/settings.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
-import type { Lab } from '../simulation/lab.ts';
-import { pageAddress, scenarioAddress } from '../simulation/run-address.ts';
+import { pageAddress, sharedAddress } from '../simulation/run-address.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { BesideHost } from './beside-host.ts';
 import type { PageLayout } from './layout/page-layout.ts';
-import { forgetAll } from '../simulation/browser-storage.ts';
 import type { LessonHost } from './lesson-host.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
+import { forgetAll } from './preferences.ts';
 
 export interface DialogActions {
   readonly learn: ContentsActions;
@@ -41,52 +40,53 @@ export interface DialogNeeds {
 }
 
 export function dialogActions({ page, screen, opener, lessons, beside, layout }: DialogNeeds): DialogActions {
-  const { lab, narrator } = screen.run;
+  const { run } = screen;
+  const { narrator } = run;
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
     learn: {
       open: (kind, id, step) => lessons.openAt(kind, id, step),
-      breakOn: (bugs) => opener.try('', () => lab.configure(withBugs(lab.settings, bugs)), false),
+      breakOn: (bugs) => opener.try('', () => run.open.configure(withBugs(run.settings, bugs)), false),
       beside: (bug) => beside.open(bug),
       openText,
       restart: () => opener.restart({}),
       leave: () => opener.leaveScenario(),
     },
     share: {
-      seen: () => ({ lab, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: lab.key }),
+      seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: run.key }),
       link: (atMoment) => {
         // A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader.
-        const isNamed = layout().isSlide && (atMoment || lab.captions.index === 0);
-        const step = isNamed ? `?caption=${Math.max(1, lab.captions.index + 1)}` : '';
-        return `${location.origin}${location.pathname}${step}${scenarioAddress(lab, atMoment && step === '')}`;
+        const isNamed = layout().isSlide && (atMoment || run.captions.index === 0);
+        const caption = isNamed ? Math.max(1, run.captions.index + 1) : undefined;
+        return location.origin + location.pathname + sharedAddress(run, atMoment, caption);
       },
-      file: () => lab.file(),
-      trace: (format) => lab.engine?.trace(format) ?? [],
+      file: () => run.file(),
+      trace: (format) => run.engine?.trace(format) ?? [],
       more: {
-        now: () => lab.view.now,
+        now: () => run.view.now,
         isLocal: () => isLocal(pageAddress()),
-        file: () => lab.file(),
+        file: () => run.file(),
         drawing: () => screen.find('kvraft-ring')?.drawing,
         step: () => page.renderRoot.querySelector<HTMLElement>('[data-testid=slide]'),
-        told: () => `${timeText(lab.view.now)} · ${narrator.latest()}`,
-        play: () => lab.playback.play(),
+        told: () => `${timeText(run.view.now)} · ${narrator.latest()}`,
+        play: () => run.playback.play(),
       },
     },
-    statistics: { engine: () => lab.engine, view: () => lab.view },
+    statistics: { engine: () => run.engine, view: () => run.view },
     futures: {
-      read: () => lab.engine?.branches() ?? [],
-      now: () => lab.engine?.now() ?? 0,
-      switchTo: (id) => lab.travel.switchTo(id),
-      name: (id, name) => lab.engine?.nameBranch(id, name),
-      compare: (one, other) => lab.engine?.compare(one, other),
+      read: () => run.engine?.branches() ?? [],
+      now: () => run.engine?.now() ?? 0,
+      switchTo: (id) => run.travel.switchTo(id),
+      name: (id, name) => run.nameBranch(id, name),
+      compare: (one, other) => run.engine?.compare(one, other),
       go: (branch, event) => {
-        lab.travel.switchTo(branch);
-        lab.travel.toEvent(event);
+        run.travel.switchTo(branch);
+        run.travel.toEvent(event);
       },
     },
     settings: {
       apply: (settings, { servers, clients }) =>
-        opener.try('', () => lab.configure(settings, { servers, clients }), false),
+        opener.try('', () => run.open.configure(settings, { servers, clients }), false),
       forget: forgetAll,
     },
     election: screen,
@@ -94,14 +94,14 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
       openSeed: (seed, tick) => {
         const open = async (): Promise<void> => {
           const tools = await loadTools();
-          lab.playLink(tools.linkOfSeed(seed));
-          if (0 < tick) lab.moved((engine) => engine.seek(tick));
+          run.open.link(tools.linkOfSeed(seed));
+          if (0 < tick) run.travel.moved((engine) => engine.seek(tick));
         };
         return opener.try(seed, open, false);
       },
       openText,
-      scenarioOf: async (seed) => lab.scriptOf((await loadTools()).linkOfSeed(seed)),
-      failing: () => (0 < lab.view.violations ? lab.engine?.export() : undefined),
+      scenarioOf: async (seed) => run.open.core.scriptOf((await loadTools()).linkOfSeed(seed)),
+      failing: () => (0 < run.view.violations ? run.engine?.export() : undefined),
     },
   };
 }
@@ -109,7 +109,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
 /** `onToggle` is called whenever a dialog opens or closes. */
 export function dialogs(
   { guide }: PageState,
-  lab: Lab,
+  run: SimulatedRun,
   act: DialogActions,
   onToggle: (event: Event) => void,
   t: Translate,
@@ -121,8 +121,8 @@ export function dialogs(
       role="dialog"
       aria-label=${t('learn.label')}
       .guide=${guide}
-      .story=${lab.story}
-      .bugs=${lab.bugs}
+      .story=${run.story}
+      .bugs=${run.bugs}
       .act=${act.learn}
       @beforetoggle=${onToggle}
     ></kvraft-learn>
@@ -148,7 +148,7 @@ export function dialogs(
       role="dialog"
       aria-label=${t('futures.label')}
       .act=${act.futures}
-      .current=${lab.travel.branch}
+      .current=${run.travel.branch}
       @beforetoggle=${onToggle}
     ></kvraft-futures>
     <kvraft-settings
@@ -156,10 +156,10 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('settings.label')}
-      .settings=${lab.settings}
-      .size=${lab.start}
-      .seed=${lab.start.seed}
-      .story=${lab.origin.kind === 'file'}
+      .settings=${run.settings}
+      .size=${run.start}
+      .seed=${run.start.seed}
+      .story=${run.origin.kind === 'file'}
       .act=${act.settings}
       @beforetoggle=${onToggle}
     ></kvraft-settings>

@@ -1,13 +1,11 @@
 /** Shows the editor of figures while the page's run is a draft, and passes clicks on the slide to it. Fetched on demand. */
 import { html, nothing, type ReactiveController, type TemplateResult } from 'lit';
-import { loadCore } from '../engine/engine.ts';
-import { Draft, keptDraft } from '../making/draft.ts';
+import { Draft } from '../making/draft.ts';
 import '../making/editor.ts';
 import { editorPlace } from '../making/editor.styles.ts';
 import type { EditorActions, KvraftFigureEditor } from '../making/editor.ts';
 import { addLabel } from '../making/step-list.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
-import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { thingIn } from '../slides/drawn-things.ts';
 import type { DialogHost } from './dialog-host.ts';
@@ -16,37 +14,40 @@ import { amendEntry, historyEntry } from './screen-history.ts';
 
 export class FigureHost implements ReactiveController {
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   readonly #draft: Draft;
   readonly #act: EditorActions;
   /** Whether the editor is open without a draft, and asks what to begin with. */
   #asks = false;
 
   constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, dialogs: DialogHost) {
-    [this.#page, this.#lab, this.#draft] = [page, screen.run.lab, new Draft(screen.run.lab)];
+    this.#page = page;
+    this.#run = screen.run;
+    this.#draft = new Draft(screen.run);
     this.#act = { close: this.#close, openSheet: (name) => void dialogs.open(name), headline: () => screen.said.title };
     const { styleSheet } = editorPlace;
     if (styleSheet !== undefined) page.shadowRoot?.adoptedStyleSheets.push(styleSheet);
     page.renderRoot.addEventListener('click', this.#onClick, { capture: true });
     page.addController(this);
-    if (historyEntry().isDraft && this.#lab.draft === undefined) void this.#resume();
+    if (historyEntry().isDraft && this.#run.draft === undefined) this.#draft.resume();
   }
 
   open(): void {
     this.#asks = true;
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
     this.#page.requestUpdate();
     void this.#page.updateComplete.then(() => this.#editor?.focusOn('logs'));
   }
 
   render(): TemplateResult | typeof nothing {
     if (!this.#isShown) return nothing;
-    return html`<kvraft-figure-editor role="complementary" aria-label=${this.#lab.t('calm.figure')} .draft=${this.#draft} .act=${this.#act}></kvraft-figure-editor>`;
+    return html`<kvraft-figure-editor role="complementary" aria-label=${this.#run.t('calm.figure')} .draft=${this.#draft} .act=${this.#act}></kvraft-figure-editor>`;
   }
 
   hostUpdated(): void {
-    const isDraft = this.#lab.draft !== undefined;
+    const isDraft = this.#run.draft !== undefined;
     if (isDraft) this.#asks = false;
+    this.#draft.keep();
     const entry = historyEntry();
     if (entry.screen !== undefined && isDraft !== (entry.isDraft ?? false)) amendEntry({ isDraft });
     this.#page.toggleAttribute('editing', this.#isShown);
@@ -54,31 +55,16 @@ export class FigureHost implements ReactiveController {
   }
 
   get #isShown(): boolean {
-    return (this.#asks || this.#lab.draft !== undefined) && !this.#page.own && this.#page.guide?.kind !== 'lesson';
+    return (this.#asks || this.#run.draft !== undefined) && !this.#page.own && this.#page.guide?.kind !== 'lesson';
   }
 
   get #editor(): KvraftFigureEditor | null {
     return this.#page.renderRoot.querySelector('kvraft-figure-editor');
   }
 
-  /** After a reload the URL has the figure. The kept file also has its logs as they were typed, unless another tab has replaced it. */
-  async #resume(): Promise<void> {
-    const [core, json = '', { origin }] = [await loadCore(), keptDraft(), this.#lab];
-    if (origin.kind !== 'file') return;
-    this.#lab.origin = { ...origin, isDraft: true };
-    try {
-      const kept = core.play(json);
-      if (kept.scriptLink() === origin.link) this.#lab.origin = { ...origin, json, isDraft: true };
-      kept.free();
-    } catch {
-      // Nothing is kept.
-    }
-    this.#page.requestUpdate();
-  }
-
   readonly #close = (): void => {
-    const [{ origin }, page] = [this.#lab, this.#page];
-    if (origin.kind === 'file') this.#lab.origin = { ...origin, isDraft: false };
+    const page = this.#page;
+    this.#run.open.markDraft({ isDraft: false });
     this.#asks = false;
     page.requestUpdate();
     page.renderRoot.querySelector<HTMLElement>('[data-testid=more], [data-testid=take-over]')?.focus();

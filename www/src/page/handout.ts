@@ -1,7 +1,7 @@
 /** Prints a scenario's slides as a handout, with a picture of each step. Fetched after the first slide. */
 import { css, html, render, type LitElement } from 'lit';
 
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { plainSvg } from '../slides/export/plain-svg.ts';
 import { showNow, whiten } from '../slides/export/still-views.ts';
 
@@ -38,7 +38,7 @@ const handoutStyles = css`
 `;
 
 /** From now on, printing the page while it shows a slide gives the handout. */
-export function printAsHandout(page: LitElement, lab: Lab): void {
+export function printAsHandout(page: LitElement, run: SimulatedRun): void {
   const { styleSheet } = handoutStyles;
   if (styleSheet !== undefined) page.shadowRoot?.adoptedStyleSheets.push(styleSheet);
   const remove = (): void => page.renderRoot.querySelector('.handout')?.remove();
@@ -47,9 +47,9 @@ export function printAsHandout(page: LitElement, lab: Lab): void {
     remove();
     const slide = page.renderRoot.querySelector<HTMLElement>('[data-testid=slide]');
     if (slide === null) return;
-    const figures = picturesOfSteps(page, slide, lab).map((picture, i, { length: all }) => {
-      const place = lab.t('scenario.place', { number: i + 1, all });
-      return html`<figure><figcaption><b>${lab.title || lab.t('story.unnamed')}</b> · ${place}</figcaption>${picture}</figure>`;
+    const figures = picturesOfSteps(page, slide, run).map((picture, i, { length: all }) => {
+      const place = run.t('scenario.place', { number: i + 1, all });
+      return html`<figure><figcaption><b>${run.title || run.t('story.unnamed')}</b> · ${place}</figcaption>${picture}</figure>`;
     });
     const handout = Object.assign(document.createElement('div'), { className: 'handout' });
     render(figures, handout);
@@ -58,8 +58,8 @@ export function printAsHandout(page: LitElement, lab: Lab): void {
 }
 
 /** Shows each step on the slide, and returns to the reader's moment before the screen is painted again. */
-function picturesOfSteps(page: HTMLElement, slide: HTMLElement, lab: Lab): SVGSVGElement[] {
-  const { captions, playback, view } = lab;
+function picturesOfSteps(page: HTMLElement, slide: HTMLElement, run: SimulatedRun): SVGSVGElement[] {
+  const { captions, playback, view } = run;
   const [{ index, isChosen }, { now, eventCount }] = [captions, view];
   const pictures: SVGSVGElement[] = [];
   const undo = whiten(page);
@@ -73,7 +73,7 @@ function picturesOfSteps(page: HTMLElement, slide: HTMLElement, lab: Lab): SVGSV
     undo();
     if (isChosen) captions.go(index);
     else {
-      lab.moved((engine) => {
+      run.travel.moved((engine) => {
         engine.seek(now);
         if (engine.view().eventCount !== eventCount) engine.seekEvent(eventCount);
       });

@@ -1,46 +1,86 @@
-/** Stores the run for a reload of the page, and pauses it while the page is hidden. */
-import type { ReactiveController } from 'lit';
-import { keepRun, mayKeepRuns } from '../simulation/browser-storage.ts';
-import type { Lab } from '../simulation/lab.ts';
+/** Keeps the page's run after each action and when the page is hidden, and says if the browser refuses. A hidden page pauses. */
+import { html, nothing, type ReactiveController, type TemplateResult } from 'lit';
+import type { KeptRun } from '../simulation/kept-run.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
+import type { ScreenHistory } from './screen-history.ts';
+
+/** Real ms from an action until the run is kept. The actions in between are kept with it. */
+const DELAY = 500;
 
 export class RunKeeper implements ReactiveController {
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
+  readonly #history: ScreenHistory;
   #connected = new AbortController();
   /** Whether time was running when the page was hidden. */
   #resumes = false;
+  /** The number of actions when the run was last kept. */
+  #acted = 0;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The reader's run, if the browser has refused it. */
+  #refused: OpenPiece<KeptRun> | undefined;
+  /** Whether the reader has accepted that. */
+  #isAccepted = false;
 
-  constructor(page: PageState, lab: Lab) {
+  constructor(page: PageState, run: SimulatedRun, history: ScreenHistory) {
     this.#page = page;
-    this.#lab = lab;
+    this.#run = run;
+    this.#history = history;
+    page.addController(this);
   }
 
   hostConnected(): void {
     this.#connected = new AbortController();
     const { signal } = this.#connected;
-    this.#page.ownerDocument.addEventListener('visibilitychange', () => this.#onVisibility(), { signal });
-    window.addEventListener('pagehide', () => this.#keep(), { signal });
+    this.#page.ownerDocument.addEventListener('visibilitychange', this.#onVisibility, { signal });
+    window.addEventListener('pagehide', this.#keep, { signal });
   }
 
   hostDisconnected(): void {
     this.#connected.abort();
+    clearTimeout(this.#timer);
   }
 
-  /** Stores the run when the page is hidden, because it may be reloaded. */
-  #keep(): void {
-    const moment = mayKeepRuns() && this.#page.guide?.kind !== 'lesson' ? this.#lab.moment() : undefined;
-    if (moment === undefined) return;
-    const playing = this.#lab.playback.playing || (this.#page.ownerDocument.hidden && this.#resumes);
-    keepRun({ ...moment, address: location.search + location.hash, playing });
+  hostUpdated(): void {
+    if (this.#acted !== this.#run.acted) this.#timer ??= setTimeout(this.#keep, DELAY);
   }
 
-  #onVisibility(): void {
-    const { playback } = this.#lab;
+  render(): TemplateResult | typeof nothing {
+    if (this.#refused === undefined || !this.#run.touched) return nothing;
+    const { t } = this.#run;
+    return html`<div class="notice" data-testid="not-kept">
+      <p role="status">${t('kept.refused')}</p>
+      <button popovertarget="share" @click=${() => this.#refused?.allowLeaving()}>${t('share.label')}</button>
+      <button class="plain" @click=${this.#accept}>${t('notice.close')}</button>
+    </div>`;
+  }
+
+  readonly #accept = (): void => {
+    this.#isAccepted = true;
+    this.#keep();
+  };
+
+  readonly #keep = (): void => {
+    const { acted, touched, narrator, playback } = this.#run;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#acted = acted;
+    const piece = this.#history.keep(playback.playing || (this.#page.ownerDocument.hidden && this.#resumes));
+    const isReaders = touched && narrator.introduction === undefined;
+    const refused = piece?.standing === 'refused' && isReaders && !this.#isAccepted ? piece : undefined;
+    if (refused === undefined) piece?.allowLeaving();
+    if ((refused === undefined) !== (this.#refused === undefined)) this.#page.requestUpdate();
+    this.#refused = refused;
+  };
+
+  readonly #onVisibility = (): void => {
+    const { playback } = this.#run;
     if (this.#page.ownerDocument.hidden) {
       this.#resumes = playback.playing;
       this.#keep();
       playback.pause();
     } else if (this.#resumes) playback.play();
-  }
+  };
 }

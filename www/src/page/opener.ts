@@ -2,10 +2,11 @@
 import { loadTools } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import { reducedMotion } from '../screen/controls.ts';
-import type { Lab } from '../simulation/lab.ts';
-import { readLink } from '../simulation/run-link.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { RunHash } from '../simulation/kept-run.ts';
+import { readFragment, readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
-import { adoptRecording, openAt } from '../simulation/shared-run.ts';
+import { differs, openAt, showMoment } from '../simulation/shared-run.ts';
 import { linkIn } from '../simulation/url-options.ts';
 import type { PageState } from './page-state.ts';
 import { ScreenHistory } from './screen-history.ts';
@@ -16,18 +17,18 @@ export const LINK = '#r=…';
 export class Opener {
   readonly history: ScreenHistory;
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
 
-  constructor(page: PageState, lab: Lab) {
+  constructor(page: PageState, run: SimulatedRun) {
     this.#page = page;
-    this.#lab = lab;
-    this.history = new ScreenHistory(page, lab);
-    lab.onaction = () => adoptRecording(lab);
+    this.#run = run;
+    this.history = new ScreenHistory(page, run);
+    run.adoptsRecordings = true;
   }
 
   /** Runs an action that needs the core: at once, or after the first run has begun if the core is still on its way. */
   withCore(action: () => void): void {
-    if (this.#lab.awaitsCore) void this.#page.ready.then(action);
+    if (this.#run.open.awaitsCore) void this.#page.ready.then(action);
     else action();
   }
 
@@ -36,8 +37,10 @@ export class Opener {
    */
   async try(name: string, open: () => void | Promise<void>, tell = true): Promise<LabError | undefined> {
     const page = this.#page;
-    if (this.#lab.awaitsCore) await page.ready;
+    if (this.#run.open.awaitsCore) await page.ready;
     try {
+      // That note is about the run before.
+      if (page.note === 'note.differs') page.note = undefined;
       await open();
     } catch (caught) {
       const error = toLabError(caught);
@@ -53,8 +56,8 @@ export class Opener {
   /** Plays the run that was opened, unless the reader should start it. */
   start(): void {
     const page = this.#page;
-    const waits = reducedMotion.matches || page.own || page.historyFile !== undefined || this.#lab.guide?.place === 'lesson';
-    if (!waits && !this.#lab.captions.isChosen) this.#lab.playback.play();
+    const waits = reducedMotion.matches || page.own || page.historyFile !== undefined || this.#run.guide?.place === 'lesson';
+    if (!waits && !this.#run.captions.isChosen) this.#run.playback.play();
   }
 
   /** Opens dropped, pasted or typed content after recognising its kind. */
@@ -65,29 +68,33 @@ export class Opener {
     }
     let moment: number | undefined;
     const open = (): void | Promise<void> => {
-      const { kind, text, at } = this.#lab.recognize(brought);
+      const { kind, text, at } = this.#run.open.recognize(brought);
       if (kind === 'history') return this.#openHistory(brought, name);
       if (kind === 'evidence') return this.#page.openOwnRaft(new File([brought as BlobPart], name));
-      if (kind === 'address') return this.#openNamed(text, at);
+      if (kind === 'address') return this.#openNamed(text, at, brought);
       this.closeHistory();
-      if (kind !== 'link') return this.#lab.playFile(text);
+      if (kind !== 'link') return this.#run.open.file(text);
       this.playLink(text);
       moment = readLink(text).at;
     };
     const error = await this.try(name, open, tell);
-    if (moment !== undefined) await openAt(this.#lab, moment);
+    if (moment !== undefined) await openAt(this.#run, moment);
     return error;
   }
 
   /** Opens a scenario by its id. */
   openScenario(id: string, tell: boolean): Promise<LabError | undefined> {
-    return this.try(id, async () => this.#lab.playFile(await fetchScenario(id), id), tell);
+    return this.try(id, async () => this.#run.open.file(await fetchScenario(id), id), tell);
   }
 
-  async #openNamed(id: string, at: number | undefined): Promise<void> {
-    this.#lab.playFile(await fetchScenario(id), id);
+  async #openNamed(id: string, at: number | undefined, brought: string | Uint8Array): Promise<void> {
+    const text = typeof brought === 'string' ? brought : new TextDecoder().decode(brought);
+    const { bookmarks, hash } = readFragment(/#[bh]=[^\s"<>]*/.exec(text)?.[0] ?? '');
+    this.#run.open.file(await fetchScenario(id), id);
     this.closeHistory();
-    if (at !== undefined) await this.#lab.reach(at);
+    this.#run.bookmarks.adopt(bookmarks);
+    void this.compare(hash);
+    if (at !== undefined) await showMoment(this.#run, at);
   }
 
   /** Shows a client history from a file, and pauses the run. */
@@ -95,17 +102,23 @@ export class Opener {
     const bytes = typeof brought === 'string' ? new TextEncoder().encode(brought) : brought;
     const [{ historyFile }, { openedHistory }] = await Promise.all([loadTools(), import('./history-file.ts')]);
     this.#page.historyFile = openedHistory(historyFile(bytes), name);
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
     this.#page.choose('history');
   }
 
   closeHistory(): void {
     this.#page.historyFile = undefined;
-    this.#lab.playback.invalidate();
+    this.#run.playback.invalidate();
   }
 
   playLink(text: string): void {
-    if (!this.#lab.playLink(text)) this.#page.note = 'note.link-damaged';
+    if (!this.#run.open.link(text)) this.#page.note = 'note.link-damaged';
+    void this.compare(readLink(text).hash);
+  }
+
+  /** Says so if the run that has just opened differs from the one that was shared. */
+  async compare(hash: RunHash | undefined): Promise<void> {
+    if (await differs(this.#run, hash)) this.#page.note = 'note.differs';
   }
 
   /** Follows a link that was typed into the address bar. */
@@ -115,14 +128,14 @@ export class Opener {
     const open = async (): Promise<void> => {
       const error = await this.try(LINK, () => this.playLink(link));
       const { at } = readLink(link);
-      if (error === undefined && at !== undefined) await openAt(this.#lab, at);
+      if (error === undefined && at !== undefined) await openAt(this.#run, at);
     };
     void open();
   };
 
   /** Restarts the run, possibly with another seed or number of servers. */
   restart(change: { readonly seed?: string; readonly servers?: number }): void {
-    this.withCore(() => this.#lab.restart(change));
+    this.withCore(() => this.#run.open.restart(change));
     this.#page.selection = undefined;
   }
 

@@ -5,7 +5,7 @@ import { ADDRESS, BUILD, isBuild, isRoom, showInAddress } from '../own-raft/addr
 import type { Handles } from '../own-raft/intake/intake.ts';
 import type { Pass } from '../own-raft/intake/opened.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { openAt } from '../simulation/shared-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -24,7 +24,7 @@ type Item = DataTransferItem & { getAsFileSystemHandle?(): Promise<FileSystemHan
 
 export class OwnRaftHost {
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   readonly #opener: Opener;
   #isFetched = false;
   /** The end of the laboratory's address when the room was entered. */
@@ -37,9 +37,9 @@ export class OwnRaftHost {
   #seen: { readonly engine?: unknown; readonly historyFile?: unknown } = {};
   #hasStarted = false;
 
-  constructor(page: PageState, lab: Lab, opener: Opener) {
+  constructor(page: PageState, run: SimulatedRun, opener: Opener) {
     this.#page = page;
-    this.#lab = lab;
+    this.#run = run;
     this.#opener = opener;
     page.own = false;
     page.addController(this);
@@ -67,7 +67,7 @@ export class OwnRaftHost {
   async open(files?: readonly File[], handles?: Handles): Promise<void> {
     const page = this.#page;
     page.own = true;
-    this.#lab.playback.pause();
+    this.#run.playback.pause();
     if (!isRoom()) {
       this.#before = location.hash;
       history.pushState(ENTRY, '', files === undefined ? this.#inside : ADDRESS);
@@ -100,7 +100,7 @@ export class OwnRaftHost {
     await this.#page.ready;
     const kindOf = async (part: Blob): Promise<string> => {
       try {
-        return this.#lab.recognize(new Uint8Array(await part.arrayBuffer())).kind;
+        return this.#run.open.recognize(new Uint8Array(await part.arrayBuffer())).kind;
       } catch {
         return '';
       }
@@ -155,12 +155,12 @@ export class OwnRaftHost {
 
   readonly #play = (scenario: string, at: number): void => {
     this.#leave();
-    void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#lab, at) : undefined));
+    void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#run, at) : undefined));
   };
 
   /** A lesson, a scenario, a bug or a history that is opened from the header is to be seen. */
   hostUpdate(): void {
-    const { engine } = this.#lab;
+    const { engine } = this.#run;
     const { historyFile } = this.#page;
     const isNew = this.#hasStarted && (engine !== this.#seen.engine || historyFile !== this.#seen.historyFile);
     this.#seen = { engine, historyFile };

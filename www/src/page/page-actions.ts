@@ -10,10 +10,9 @@ import type { KvraftSearch, SearchHost } from '../panels/event-search.ts';
 import type { JudgeActions } from '../panels/judges.ts';
 import { parseSeed } from '../player/numbers.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
-import { remember } from '../simulation/browser-storage.ts';
+import { remember } from '../storage/keeper.ts';
 import type { KvraftConsole } from '../panels/console.ts';
 import { runTyped } from '../player/console.ts';
-import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Theme } from '../simulation/url-options.ts';
 import type { DialogHost } from './dialog-host.ts';
@@ -25,16 +24,17 @@ import type { PageState } from './page-state.ts';
 
 export class PageActions {
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   readonly #screen: ClusterScreen<SimulatedRun>;
   readonly #opener: Opener;
   readonly #dialogs: DialogHost;
   readonly #lessons: LessonHost;
 
   constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, opener: Opener, dialogs: DialogHost, lessons: LessonHost) {
-    const { lab, narrator } = screen.run;
+    const { run } = screen;
+    const { narrator } = run;
     this.#page = page;
-    this.#lab = lab;
+    this.#run = run;
     this.#screen = screen;
     this.#opener = opener;
     this.#dialogs = dialogs;
@@ -42,8 +42,8 @@ export class PageActions {
     screen.ownActions = {
       ...screen.ownActions,
       reset: () => opener.restart({}),
-      'new-seed': () => opener.withCore(() => opener.restart({ seed: lab.randomSeed() })),
-      palette: () => void dialogs.showPalette(lab.t('palette.label')),
+      'new-seed': () => opener.withCore(() => opener.restart({ seed: run.open.randomSeed() })),
+      palette: () => void dialogs.showPalette(run.t('palette.label')),
       names: () => (page.names = !page.names),
       search: () => void this.search(),
       console: () => void this.#openConsole(),
@@ -71,8 +71,8 @@ export class PageActions {
   readonly mendBugs = (): void => this.#setBugs([]);
 
   #setBugs(bugs: readonly string[]): void {
-    const lab = this.#lab;
-    void this.#opener.try('', () => lab.configure(withBugs(lab.settings, bugs)), false);
+    const run = this.#run;
+    void this.#opener.try('', () => run.open.configure(withBugs(run.settings, bugs)), false);
   }
 
   /** Sets the audience of the narrator. */
@@ -109,7 +109,7 @@ export class PageActions {
       return;
     }
     page.choose('events');
-    await this.#dialogs.lateFields.open('kvraft-search', this.#lab.t('events.search'), async (ahead) => {
+    await this.#dialogs.lateFields.open('kvraft-search', this.#run.t('events.search'), async (ahead) => {
       await import('../panels/event-search.ts');
       await page.updateComplete;
       const search = page.renderRoot.querySelector<KvraftSearch & LitElement>('kvraft-search');
@@ -122,7 +122,7 @@ export class PageActions {
   async #openConsole(): Promise<void> {
     const page = this.#page;
     page.choose('console');
-    await this.#dialogs.lateFields.open('kvraft-console', this.#lab.t('tab.console'), async (ahead) => {
+    await this.#dialogs.lateFields.open('kvraft-console', this.#run.t('tab.console'), async (ahead) => {
       // An import takes a task even if its code is there, and meanwhile keys would go to the page.
       if (ahead !== undefined) await Promise.all([loadLanguage(page.language), import('./panels.ts')]);
       await page.updateComplete;
@@ -136,15 +136,15 @@ export class PageActions {
   }
 
   readonly searchHost: SearchHost = {
-    engine: () => this.#lab.engine,
-    cast: () => this.#lab.start,
-    here: () => this.#lab.view.eventCount,
+    engine: () => this.#run.engine,
+    cast: () => this.#run.start,
+    here: () => this.#run.view.eventCount,
     showAll: () => this.showAllEvents(true),
     close: () => void this.search(false),
   };
 
   readonly judges: JudgeActions = {
-    go: ({ judge, tick }) => this.#lab.travel.toFinding(judge, tick),
+    go: ({ judge, tick }) => this.#run.travel.toFinding(judge, tick),
     shrink: () => void this.#dialogs.shrinkRun(),
     share: () => void this.#dialogs.open('share'),
   };
@@ -168,7 +168,7 @@ export class PageActions {
     const seed = parseSeed(input.value);
     if (seed === undefined) {
       this.#page.problems = [{ name: 'seed', value: input.value, expected: 'expected.seed' }];
-      input.value = this.#lab.start.seed;
+      input.value = this.#run.start.seed;
     } else {
       this.#page.problems = [];
       this.#opener.restart({ seed });
@@ -177,18 +177,18 @@ export class PageActions {
 
   readonly palette: PaletteHost = {
     read: () => ({
-      view: this.#lab.view,
-      playing: this.#lab.playback.playing,
-      branches: this.#lab.travel.branches,
-      bookmarks: this.#lab.bookmarks.list,
-      bugs: this.#lab.bugs,
+      view: this.#run.view,
+      playing: this.#run.playback.playing,
+      branches: this.#run.travel.branches,
+      bookmarks: this.#run.bookmarks.list,
+      bugs: this.#run.bugs,
       language: this.#page.language,
       isOwn: this.#page.own,
     }),
     complete: (line, cursor) => this.#screen.run.complete(line, cursor),
     run: this.run,
     forget: (tick) => {
-      this.#lab.bookmarks.remove(tick);
+      this.#run.bookmarks.remove(tick);
       this.#page.requestUpdate();
     },
     sheet: (name, field) => void this.#dialogs.open(name, field),
@@ -197,8 +197,8 @@ export class PageActions {
     guide: (kind, id, step) => void this.#lessons.openAt(kind, id, step, true),
     bugs: (bugs) => this.#setBugs(bugs),
     preset: (preset) => {
-      const { settings } = this.#lab;
-      void this.#opener.try(preset, () => this.#lab.configure(chosenAfter(settings, PRESETS[preset])));
+      const { settings } = this.#run;
+      void this.#opener.try(preset, () => this.#run.open.configure(chosenAfter(settings, PRESETS[preset])));
     },
     theme: (theme) => this.switchTheme(theme),
     language: (language) => void this.switchLanguage(language),

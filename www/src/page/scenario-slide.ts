@@ -8,7 +8,6 @@ import { PAUSE, PLAY } from '../panels/transport.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import type { OpenServer } from '../screen/open-server.ts';
 import { storeTable } from '../screen/templates.ts';
-import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { givenLogs } from '../slides/given-logs.ts';
 import '../slides/slide.ts';
@@ -30,7 +29,7 @@ interface SlideLayout {
 
 export class ScenarioSlide {
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   readonly #layout: SlideLayout;
   /** The step that the page has rendered. */
   #step = -1;
@@ -38,27 +37,27 @@ export class ScenarioSlide {
 
   constructor(page: PageState, layout: SlideLayout) {
     this.#page = page;
-    this.#lab = layout.screen.run.lab;
+    this.#run = layout.screen.run;
     this.#layout = layout;
     const { styleSheet } = scenarioSlideStyles;
     if (styleSheet !== undefined) page.shadowRoot?.adoptedStyleSheets.push(styleSheet);
     // The page has a note for a part that cannot be fetched.
-    import('./handout.ts').then(({ printAsHandout }) => printAsHandout(page, this.#lab)).catch(() => undefined);
+    import('./handout.ts').then(({ printAsHandout }) => printAsHandout(page, this.#run)).catch(() => undefined);
   }
 
   /** Call it with each update of the texts, and after the page has rendered. */
   follow(isSlide: boolean): void {
-    if (!isSlide) return void Object.assign(this.#layout.screen.find('kvraft-logs') ?? {}, givenLogs(this.#lab));
-    if (this.#step !== this.#lab.captions.index) this.#page.requestUpdate();
-    this.#step = this.#lab.captions.index;
-    showStep(this.#page.renderRoot, this.#lab, this.#layout.screen.run.values);
+    if (!isSlide) return void Object.assign(this.#layout.screen.find('kvraft-logs') ?? {}, givenLogs(this.#run));
+    if (this.#step !== this.#run.captions.index) this.#page.requestUpdate();
+    this.#step = this.#run.captions.index;
+    showStep(this.#page.renderRoot, this.#run, this.#layout.screen.run.values);
   }
 
   render(headline: unknown, ofPage: Record<'language' | 'close', () => void>, t: Translate): TemplateResult {
-    const { captions, playback } = this.#lab;
+    const { captions, playback } = this.#run;
     const top = {
       list: t('learn.label'),
-      title: this.#lab.title || t('story.unnamed'),
+      title: this.#run.title || t('story.unnamed'),
       close: t('scenario.leave'),
       step: captions.index,
       steps: captions.list.length,
@@ -71,7 +70,7 @@ export class ScenarioSlide {
     const play = t(playback.playing ? 'transport.pause' : 'transport.play');
     return html`<kvraft-slide class="slide" .top=${top} .act=${act}>
       <button slot="tools" class="plain" popovertarget="share">${t('share.label')}</button>
-      <div class="sheet" data-testid="slide">${warnings(this.#lab)} ${headline} ${this.#stage(t)}</div>
+      <div class="sheet" data-testid="slide">${warnings(this.#run)} ${headline} ${this.#stage(t)}</div>
       <div class="ways">
         <button class="play" data-testid="play" aria-label=${play} title=${withKey(play, 'play')} @click=${() => playback.toggle()}>
           <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>
@@ -86,7 +85,7 @@ export class ScenarioSlide {
     const { screen, server } = this.#layout;
     // The page has a note for a part that cannot be fetched.
     const panel = (await server.fetch().catch(() => undefined))?.panel;
-    if (panel) panel.subject = () => partiesOfStep(this.#lab, screen.run.values);
+    if (panel) panel.subject = () => partiesOfStep(this.#run, screen.run.values);
     screen.refill();
     return panel;
   }
@@ -99,7 +98,7 @@ export class ScenarioSlide {
   };
 
   #stage(t: Translate): TemplateResult {
-    const stage = currentStage(this.#lab);
+    const stage = currentStage(this.#run);
     const hasRing = shows(stage, 'ring', 'majority');
     const hasLogs = shows(stage, 'log', 'terms');
     const hasStores = shows(stage, 'stores');

@@ -1,20 +1,26 @@
 /**
  * Gives the reader's run, and each scenario, lesson and challenge, an entry in the browser's history. A URL alone cannot
- * bring a run back, because it lacks the reader's actions.
+ * bring a run back, because it lacks the reader's actions. So each entry names a `screen`, whose run the tab keeps.
  */
 import type { ReactiveController } from 'lit';
 import { nextTask } from '../engine/next-task.ts';
 import type { Experiment } from '../lessons/experiment.ts';
 import { isRoom } from '../own-raft/address.ts';
-import { guideOf, type LeftRun, type Lab } from '../simulation/lab.ts';
-import { LeftRuns } from './left-runs.ts';
+import { isLong, type KeptRun } from '../simulation/kept-run.ts';
+import { guideOf } from '../simulation/origin.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { isReload } from '../storage/browser.ts';
+import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
+import { keepRun, lastScreen, runAfterReload, runOf } from './tab-runs.ts';
 
 /** `history.state` of these entries. The room and the comparison of two runs have entries without `screen`. */
 interface Entry {
   readonly screen?: number;
   /** The `screen` of the reader's own run before it. */
   readonly home?: number | undefined;
+  /** The `screen` of a run of this entry that was not restored. The page offers it. */
+  readonly aside?: number | undefined;
   /** The experiment of the lesson in the entry before. */
   readonly experiment?: Experiment;
   /** Whether a server of this run is open. */
@@ -33,6 +39,18 @@ export function amendEntry(more: Entry, how: 'replaceState' | 'pushState' = 'rep
   }
 }
 
+/** Makes the URL name the present run. A fragment stays, unless it was about a run. */
+export function reflect(query: string, link: string | undefined): void {
+  const other = /^#[rbh]=/.test(location.hash) ? '' : location.hash;
+  const hash = link === undefined ? other : `#r=${link}`;
+  if (query === location.search && hash === location.hash) return;
+  try {
+    history.replaceState(history.state, '', `${location.pathname}${query}${hash}`);
+  } catch {
+    // Sandboxed frames forbid it; nothing depends on it.
+  }
+}
+
 export class ScreenHistory implements ReactiveController {
   /** Whether the browser has last moved to one of these entries, and not to a URL that was typed. */
   hasReturned = false;
@@ -40,19 +58,22 @@ export class ScreenHistory implements ReactiveController {
   reopen: (kind: 'lesson' | 'challenge', id: string) => unknown = () => {};
 
   readonly #page: PageState;
-  readonly #lab: Lab;
-  readonly #left = new LeftRuns();
-  #screen = historyEntry().screen ?? Math.random();
+  readonly #run: SimulatedRun;
+  #screen = historyEntry().screen ?? (isReload() ? lastScreen() : undefined) ?? Math.random();
   #home = historyEntry().home;
+  #aside = historyEntry().aside;
   /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
   #isAbove = typeof history.state === 'string' || isRoom();
   /** False while the page starts or returns to a run: those runs have their entries. */
   #isRecording = false;
+  /** The screen whose kept run is not shown yet. The run in its place must not overwrite it. */
+  #awaited: number | undefined;
   #moves: Promise<unknown> = Promise.resolve();
 
-  constructor(page: PageState, lab: Lab) {
-    [this.#page, this.#lab] = [page, lab];
-    lab.onleave = () => this.#isRecording && this.#add();
+  constructor(page: PageState, run: SimulatedRun) {
+    this.#page = page;
+    this.#run = run;
+    run.onleave = () => this.#isRecording && this.#add();
     page.addController(this);
   }
 
@@ -66,59 +87,135 @@ export class ScreenHistory implements ReactiveController {
   }
 
   hostUpdated(): void {
-    if (history.state === null && !this.#page.own) amendEntry({ screen: this.#screen, home: this.#home });
+    if (history.state === null && !this.#page.own) amendEntry(this.#entry);
+  }
+
+  get #entry(): Entry {
+    return { screen: this.#screen, home: this.#home, aside: this.#aside };
+  }
+
+  get aside(): KeptRun | undefined {
+    return runOf(this.#aside);
+  }
+
+  /** The run that this entry had before the page was reloaded. Nothing overwrites it before `restore` or `setAside`. */
+  keptAtStart(): KeptRun | 'damaged' | undefined {
+    const kept = isReload() ? runAfterReload(this.#screen, location.search + location.hash) : undefined;
+    const isLesson = typeof kept === 'object' && kept.origin !== undefined && guideOf(kept.origin)?.place === 'lesson';
+    if (kept !== undefined && !isLesson) this.#awaited = this.#screen;
+    return kept;
+  }
+
+  /** Keeps the present run as that of this entry. */
+  keep(playing = this.#run.playback.playing): OpenPiece<KeptRun> | undefined {
+    const present = this.#awaited === this.#screen ? undefined : this.#run.earlier.present();
+    return present && keepRun(this.#screen, { ...present, playing });
+  }
+
+  /** Shows the kept run of this entry in place of the present one, and returns whether it could. */
+  async restore(kept: KeptRun): Promise<boolean> {
+    const screen = this.#screen;
+    this.#awaited = screen;
+    const result = await this.#run.earlier.restore(kept);
+    if (result !== 'restored' && screen === this.#screen) this.setAside();
+    if (this.#awaited === screen) this.#awaited = undefined;
+    return result === 'restored';
+  }
+
+  /** Gives the present run another screen, so that the kept run of this entry stays. */
+  setAside(): void {
+    this.#aside = this.#screen;
+    this.#screen = Math.random();
+    this.#amend();
+  }
+
+  /** Ends the offer of that run. */
+  dropAside(): void {
+    this.#aside = undefined;
+    this.#amend();
   }
 
   /** Closes a scenario, a lesson or a challenge: back to the reader's run, or to a new one. */
   close(): void {
-    const home = this.#left.get(this.#home);
+    const home = runOf(this.#home);
     this.#add();
     this.#home = undefined;
     this.#isRecording = false;
-    if (home === undefined) this.#lab.leaveStory();
+    if (home?.origin === undefined) this.#run.open.withoutScenario();
     else this.#returnTo(home);
     this.#isRecording = true;
   }
 
+  #amend(): void {
+    if (historyEntry().screen !== undefined) amendEntry(this.#entry);
+    this.#page.requestUpdate();
+  }
+
   #add(): void {
     const { screen, experiment } = historyEntry();
-    const isReaders = this.#lab.title === '' && this.#lab.guide === undefined && experiment === undefined;
-    this.#left.keep(this.#screen, this.#lab.left());
-    [this.#screen, this.#home, this.#isAbove] = [Math.random(), isReaders ? this.#screen : this.#home, false];
+    const isReaders = this.#run.title === '' && this.#run.guide === undefined && experiment === undefined;
+    this.#leave();
+    if (isReaders) this.#home = this.#screen;
+    this.#screen = Math.random();
+    this.#aside = undefined;
+    this.#isAbove = false;
     // A typed URL has its new entry already, and the room adds one when it is left.
-    if (screen !== undefined) amendEntry({ screen: this.#screen, home: this.#home }, 'pushState');
+    if (screen !== undefined) amendEntry(this.#entry, 'pushState');
+  }
+
+  /** The page has warned of a run that is not kept while it was shown. */
+  #leave(): void {
+    this.keep()?.allowLeaving();
   }
 
   readonly #onMove = (): void => {
-    const { screen, home } = historyEntry();
+    const entry = historyEntry();
+    const { screen } = entry;
     this.hasReturned = screen !== undefined;
     if (screen === undefined) return;
-    if (this.#isAbove && this.#left.get(screen) === undefined) [this.#screen, this.#home] = [screen, home];
+    if (this.#isAbove && (screen === this.#screen || runOf(screen) === undefined)) this.#enter(screen, entry);
     this.#isAbove = false;
     // The room has to close first. And a lesson takes time to fetch, while the reader may move on.
     const { href } = location;
-    this.#moves = this.#moves.then(nextTask).then(() => this.#show(screen, home, href));
+    this.#moves = this.#moves.then(nextTask).then(() => this.#show(screen, entry, href));
   };
 
-  async #show(screen: number, home: number | undefined, url: string): Promise<void> {
+  #enter(screen: number, { home, aside }: Entry): void {
+    this.#screen = screen;
+    this.#home = home;
+    this.#aside = aside;
+  }
+
+  async #show(screen: number, entry: Entry, url: string): Promise<void> {
     if (screen === this.#screen) return;
-    const run = this.#left.get(screen);
-    this.#left.keep(this.#screen, this.#lab.left(), screen);
-    if (run === undefined) {
+    const kept = runOf(screen);
+    this.#leave();
+    if (kept?.origin === undefined) {
       // The page may have written the URL of its present run by now.
       history.replaceState(history.state, '', url);
       return location.reload();
     }
-    [this.#screen, this.#home, this.#isRecording] = [screen, home, false];
-    const guide = guideOf(run.origin);
+    this.#enter(screen, entry);
+    this.#isRecording = false;
+    this.#awaited = screen;
+    const guide = guideOf(kept.origin);
     this.#page.historyFile = undefined;
     if (guide !== undefined) await this.reopen(guide.place, guide.id);
-    this.#returnTo(run);
+    this.#awaited = undefined;
+    if (guide?.place !== 'lesson') this.#returnTo(kept);
     this.#isRecording = true;
   }
 
-  #returnTo(run: LeftRun): void {
+  /** A challenge is open already. */
+  #returnTo(kept: KeptRun): void {
+    const run = this.#run;
+    const { origin = run.origin, start = run.start, settings = run.settings } = kept;
     this.#page.selection = undefined;
-    if (!this.#lab.returnTo(run)) this.#page.note = 'note.not-restored';
+    if (run.earlier.fromMemory(kept)) return;
+    keepRun(this.#screen, kept)?.allowLeaving();
+    if (guideOf(origin) === undefined) run.open.like({ origin, start, settings });
+    run.playback.pause();
+    if (isLong(kept)) this.setAside();
+    else void this.restore(kept);
   }
 }

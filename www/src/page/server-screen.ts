@@ -48,7 +48,7 @@ export class ServerScreen {
       <kvraft-server role="region" aria-label=${say('inside')}></kvraft-server>
       ${
         panel.bar() ??
-        html`<div class="tools">${storeForm(player, () => run.lab.callToFollow(), this.#send)} ${run.clients === 0 ? nothing : this.#choices(say)}</div>
+        html`<div class="tools">${storeForm(player, () => run.callToFollow(), this.#send)} ${run.clients === 0 ? nothing : this.#choices(say)}</div>
           <div class="tools"><div class="transport">${screen.transport(['back', 'play', 'step'], branchButton(run))}</div>${panel.faults()}</div>`
       }
     </div>`;
@@ -71,7 +71,7 @@ export class ServerScreen {
 
   /** Following goes back in time, and the later calls stay in the list. */
   readonly #readCalls = (): void => {
-    const { engine } = this.#screen.run.lab;
+    const { engine } = this.#screen.run;
     if (!this.panel.following || !engine?.inPast()) this.#calls = engine?.operations().slice(-CALLS).reverse() ?? [];
     this.#page.requestUpdate();
   };

@@ -1,116 +1,118 @@
-/** Starts the page: with the run in its address, with the stored one, or with a new one. */
+/** Starts the page as `opening.ts` has decided. */
 import { loadCore } from '../engine/engine.ts';
 import { LabError, toLabError } from '../engine/errors.ts';
 import { nextTask } from '../engine/next-task.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
-import { isReload, recalledRun } from '../simulation/browser-storage.ts';
-import type { Lab } from '../simulation/lab.ts';
-import { readLink } from '../simulation/run-link.ts';
+import { INTRODUCTION_SEED } from '../simulation/introduction.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { openAt } from '../simulation/shared-run.ts';
-import { linkIn, type PageOptions } from '../simulation/url-options.ts';
-import { INTRODUCTION_SEED } from '../simulation/introduction.ts';
-import type { PageLayout } from './layout/page-layout.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { firstInput } from './first-input.ts';
 import { firstPictureStart } from './first-picture.ts';
+import type { PageLayout } from './layout/page-layout.ts';
 import type { LessonHost } from './lesson-host.ts';
 import { LINK, type Opener } from './opener.ts';
+import type { Opening } from './opening.ts';
 import type { PageState } from './page-state.ts';
 
+export interface PageParts {
+  readonly page: PageState;
+  readonly run: SimulatedRun;
+  readonly opener: Opener;
+  readonly lessons: LessonHost;
+  readonly layout: PageLayout;
+}
+
 /** Resolves when the first run has begun, or loading has failed. */
-export async function startPage(
-  options: PageOptions,
-  page: PageState,
-  lab: Lab,
-  opener: Opener,
-  lessons: LessonHost,
-  layout: PageLayout,
-): Promise<void> {
-  // The core compiles while the texts load. `lab.open` reports a failure.
+export async function startPage(opening: Opening, parts: PageParts): Promise<void> {
+  const { options, source, isBare } = opening;
+  const { page, run, layout } = parts;
+  // The core, the scenario and the texts load side by side. `run.open.first` reports a failure of the core.
   loadCore().catch(() => undefined);
-  const { servers, clients, seed, scenario, settings, lesson, challenge, caption, step } = options;
-  const isSet = 0 < Object.keys(settings).length;
-  const link = linkIn(location.hash);
-  const at = (link === undefined ? undefined : readLink(link).at) ?? (options.beside === undefined ? options.at : undefined);
-  // The scenario and the core load in parallel.
-  const fetched =
-    scenario === undefined || link !== undefined
-      ? undefined
-      : fetchScenario(scenario).catch((error: unknown) => toLabError(error));
-  const begin = async (): Promise<boolean> => {
-    const file = await fetched;
-    const kind = lesson === undefined ? 'challenge' : 'lesson';
-    const guide = lesson ?? challenge;
-    if (link === undefined && guide !== undefined) {
-      const error = await lessons.open(kind, guide, true);
-      if (step !== undefined && page.guide?.kind === 'lesson' && !page.guide.go(step - 1)) {
-        page.problems = [...page.problems, { name: 'step', value: String(step), expected: 'expected.step' }];
-      }
-      return error === undefined;
-    }
-    if (link === undefined && file === undefined && !isSet) return false;
-    const name = link !== undefined ? LINK : (scenario ?? location.search);
-    const error = await opener.try(name, () => {
-      if (file instanceof LabError) throw file;
-      const choice = { link, file, id: scenario, settings, seed, servers, clients };
-      if (!lab.present(choice)) page.note = 'note.link-damaged';
-    });
-    return error === undefined;
-  };
-  const guided = lesson !== undefined || challenge !== undefined;
-  const kept = isReload() && lesson === undefined ? recalledRun(location.search + location.hash) : undefined;
-  const plain = !guided && kept === undefined && link === undefined && fetched === undefined && !isSet;
-  const namesNoRun = [...new URLSearchParams(location.search).keys()].every((name) => name === 'lang' || name === 'theme');
-  const introduces = plain && layout.isShown && namesNoRun && location.hash === '';
-  const isBare = plain && layout.isBare && location.hash === '' && page.problems.length === 0;
+  const file = source.kind === 'scenario' ? fetchScenario(source.id).catch(toLabError) : undefined;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   // The page renders in several tasks, and the start of the run is another one.
   await page.updateComplete;
   await nextTask();
-  await lab.open({ servers, clients }, introduces ? INTRODUCTION_SEED : seed, plain ? undefined : begin);
+  const { servers, clients } = options;
+  const seed = source.kind === 'introduction' ? INTRODUCTION_SEED : options.seed;
+  await run.open.first({ servers, clients }, seed, async () => openSource(opening, await file, parts));
   // The run waits for the rest of the start. Otherwise it could reach its end meanwhile, and then be started again.
-  lab.playback.pause();
+  run.playback.pause();
   if (layout.isSlide) await layout.fetchSlide();
   if (options.view === 'page') layout.takeOver();
-  const panels = loadPanels(page, lab, isBare ? firstInput(page.ownerDocument) : undefined);
-  const ready = lab.load.kind === 'ready';
-  const back = ready && typeof kept === 'object' && lab.resume(kept);
-  if (kept !== undefined && !back) page.note = 'note.not-restored';
-  if (!back && at !== undefined) await openAt(lab, at);
-  // A reload keeps its moment, which may be later than the caption.
-  const isLater = back && lab.captions.list[(caption ?? 0) - 1]?.tick !== lab.view.now;
-  if (ready && caption !== undefined && !isLater && !lab.captions.go(caption - 1)) {
-    page.problems = [...page.problems, { name: 'caption', value: String(caption), expected: 'expected.caption' }];
+  const panels = loadPanels(page, run, isBare ? firstInput(page.ownerDocument) : undefined);
+  if (run.isReady) {
+    const plays = await goToMoment(opening, parts);
+    if (plays) run.playback.play();
+    else run.playback.pause();
+    if (source.kind === 'introduction') run.narrator.introduce(!plays, firstPictureStart(page.ownerDocument));
   }
-  // Stay paused for readers who prefer reduced motion, for links to a moment, and for runs that were paused.
-  const still =
-    matchMedia('(prefers-reduced-motion: reduce)').matches ||
-    (back ? !kept.playing : at !== undefined || lab.captions.isChosen) ||
-    page.own ||
-    page.guide?.kind === 'lesson';
-  if (still) lab.playback.pause();
-  else if (ready) lab.playback.play();
-  if (introduces && ready) layout.screen.run.narrator.introduce(still, firstPictureStart(page.ownerDocument));
   await panels;
 }
 
+/** Returns whether a run has begun. If not, a plain one begins. */
+async function openSource(opening: Opening, file: string | LabError | undefined, parts: PageParts): Promise<boolean> {
+  const { source, options } = opening;
+  const { page, run, opener, lessons } = parts;
+  if (source.kind === 'introduction' || source.kind === 'plain') return false;
+  if (source.kind === 'lesson' || source.kind === 'challenge') {
+    const error = await lessons.open(source.kind, source.id, true);
+    const { step } = options;
+    if (step !== undefined && page.guide?.kind === 'lesson' && !page.guide.go(step - 1)) complain(page, 'step', step);
+    return error === undefined;
+  }
+  const link = source.kind === 'link' ? source.link : undefined;
+  const error = await opener.try(link === undefined ? (options.scenario ?? location.search) : LINK, () => {
+    if (file instanceof LabError) throw file;
+    if (!run.open.wanted({ ...options, link, file, id: options.scenario })) page.note = 'note.link-damaged';
+  });
+  return error === undefined;
+}
+
+/** Goes to the kept moment, or else to the one that the URL names. Returns whether time should run from there. */
+async function goToMoment(opening: Opening, { page, run, opener }: PageParts): Promise<boolean> {
+  const { kept, at, options } = opening;
+  if (kept.kind === 'damaged') page.note = 'note.not-restored';
+  if (kept.kind === 'damaged' || kept.kind === 'offer') opener.history.setAside();
+  const isBack = kept.kind === 'restore' && (await opener.history.restore(kept.run));
+  // A source that could not be opened has left another run.
+  if (!isBack && page.trouble === undefined) {
+    run.bookmarks.adopt(opening.bookmarks);
+    void opener.compare(opening.hash);
+  }
+  if (!isBack && at !== undefined) await openAt(run, at);
+  const { caption } = options;
+  // A reload keeps its moment, which may be later than the caption.
+  const isLater = isBack && run.captions.list[(caption ?? 0) - 1]?.tick !== run.view.now;
+  if (caption !== undefined && !isLater && !run.captions.go(caption - 1)) complain(page, 'caption', caption);
+  return !page.own && (isBack ? kept.plays : opening.plays && !run.captions.isChosen);
+}
+
+function complain(page: PageState, name: 'step' | 'caption', value: number): void {
+  page.problems = [...page.problems, { name, value: String(value), expected: `expected.${name}` }];
+}
+
 /** Loads the panels after the cluster has been drawn, because it matters most; closed ones `later`, if that is given. */
-async function loadPanels(page: PageState, lab: Lab, later: Promise<void> | undefined): Promise<void> {
+async function loadPanels(page: PageState, run: SimulatedRun, later: Promise<void> | undefined): Promise<void> {
   await nextFrameDrawn();
   // The closed panels need the rest of the texts. The page has a note for a part that is missing.
   void later
     ?.then(() => loadLanguage(page.language))
     .then(() => import('./panels.ts'))
-    .then(() => page.requestUpdate(), () => undefined);
+    .then(
+      () => page.requestUpdate(),
+      () => undefined,
+    );
   try {
     await Promise.all([import('./open-panels.ts'), later === undefined && import('./panels.ts')]);
   } catch (error) {
-    lab.fail('load', error);
+    run.open.fail('load', error);
     return;
   }
   page.panelsLoaded = true;
   await page.updateComplete;
-  lab.playback.invalidate();
+  run.playback.invalidate();
 }
 
 /** The longest wait for a frame, in real ms. */

@@ -1,5 +1,5 @@
 /** Searches all events of a branch in portions, and follows the run as it grows. */
-import type { Engine, EventView } from '../engine/engine.ts';
+import type { EngineReader, EventView } from '../engine/engine.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { narrate, weightOf, type Context, type Level } from '../narration/event-text.ts';
 import { isMeant, type Query } from './event-query.ts';
@@ -28,7 +28,7 @@ export const MOST_HITS = 20_000;
 /** Events read at a time, which takes a few ms. */
 const PORTION = 250;
 
-type Source = Pick<Engine, 'latest' | 'events' | 'branch' | 'branches'>;
+type Source = Pick<EngineReader, 'latest' | 'events' | 'branch' | 'branches'>;
 
 export class Finder {
   /** In order of time. */

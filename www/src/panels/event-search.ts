@@ -1,6 +1,6 @@
 /** Searches the events of a run: a field, and the hits in place of the event list. Enter goes from hit to hit. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import type { Engine } from '../engine/engine.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import { texts } from '../i18n/texts.ts';
 import { Translated } from '../ui/translated.ts';
 import { Finder, MOST_HITS, type Hit } from './event-finder.ts';
@@ -17,7 +17,7 @@ import { signal } from '../ui/view-events.ts';
 
 /** What the page provides. */
 export interface SearchHost {
-  readonly engine: () => Engine | undefined;
+  readonly engine: () => EngineReader | undefined;
   readonly cast: () => Cast;
   /** The number of events that have happened at the current time. */
   readonly here: () => number;

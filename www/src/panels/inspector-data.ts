@@ -2,7 +2,7 @@
  * Reads what the inspector shows about the selected thing: after changes, and in portions if the core must simulate the
  * run again.
  */
-import type { ClientView, EntryLife, Engine, MessageField, MessageStory } from '../engine/engine.ts';
+import type { ClientView, EntryLife, EngineReader, MessageField, MessageStory } from '../engine/engine.ts';
 import { fateOf, rowOf } from '../run/entry-fate.ts';
 import { leaderOf, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import { decodeMoments, isOver, stationsOf, type LifeMoment } from '../engine/entry-moments.ts';
@@ -69,7 +69,7 @@ export class Inspection {
   read(
     selection: Selection | undefined,
     view: ClusterView,
-    engine: Engine | undefined,
+    engine: EngineReader | undefined,
   ): Subject {
     if (selection?.kind !== 'entry') this.#endReading();
     if (selection?.kind !== 'message') this.#telling = undefined;
@@ -99,7 +99,7 @@ export class Inspection {
   #message(
     selected: MessageInFlight,
     view: ClusterView,
-    engine: Engine,
+    engine: EngineReader,
   ): Subject {
     const now = view.messages.find((message) => message.id === selected.id);
     const message = now ?? selected;
@@ -123,7 +123,7 @@ export class Inspection {
   #entry(
     { index, term }: Selection & { readonly kind: 'entry' },
     view: ClusterView,
-    engine: Engine,
+    engine: EngineReader,
   ): Subject {
     const logs = engine.logs(index, index);
     const row = rowOf(logs, index);
@@ -150,7 +150,7 @@ export class Inspection {
   #live(
     { index, term }: { readonly index: number; readonly term: number },
     view: ClusterView,
-    engine: Engine,
+    engine: EngineReader,
   ): Reading {
     const key = `${index} ${term}`;
     if (this.#reading?.key !== key) {

@@ -4,7 +4,7 @@
  */
 import type { reference } from '../i18n/en/reference.ts';
 import { hasCluster } from '../run/cluster-run.ts';
-import type { Way, Run, Turn } from '../run/run.ts';
+import { after, type Way, type Run, type Turn } from '../run/run.ts';
 import type { PageCommand } from './console-commands.ts';
 import { tell, hasCommand, runCommand } from './console.ts';
 
@@ -40,16 +40,17 @@ const stepping =
 
 const toCaption =
   (way: Way) =>
-  ({ captions }: Run, isMotionReduced: boolean): Effect | undefined =>
-    captions && (() => captions.step(way, !isMotionReduced));
+  ({ captions }: Run, isMotionReduced: boolean): Effect | false =>
+    captions !== undefined && 0 < captions.list.length && (() => captions.step(way, !isMotionReduced));
 
 const turning =
   (turn: Turn | 'mark', only?: Way) =>
   (run: Run): Effect | undefined =>
     run.turn &&
     ((way) =>
-      run.turn?.(turn, only ?? way) ||
-      (hasCluster(run) && tell(run, run.t(0 < way ? 'turn.none' : 'turn.none.before'))));
+      after(run.turn?.(turn, only ?? way), (isFound) => {
+        if (!isFound && hasCluster(run)) tell(run, run.t(0 < way ? 'turn.none' : 'turn.none.before'));
+      }));
 
 const asCommand =
   (command: PageCommand) =>

@@ -36,7 +36,7 @@ export interface Run {
   /** Pauses at the next or the previous event. False if there is none. */
   step(way: Way): Soon<boolean>;
   /** Pauses at the next or the previous event of a kind, or at any mark. False if there is none. */
-  turn?(turn: Turn | 'mark', way: Way): boolean;
+  turn?(turn: Turn | 'mark', way: Way): Soon<boolean>;
   /** Pauses just after an event, by its position in the run. */
   toEvent?(event: number): void;
 }

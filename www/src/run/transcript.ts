@@ -1,5 +1,5 @@
 /** The content of the console: commands, replies and errors, as plain data. */
-import type { ClientView, Engine } from '../engine/engine.ts';
+import type { ClientView, EngineReader } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import { quoted } from './command.ts';
@@ -85,7 +85,7 @@ export class Transcript {
   readReplies(
     { clients, clientVersion }: Pick<ClusterView, 'clients' | 'clientVersion'>,
     timeJumpCount: number,
-    engine: Pick<Engine, 'client' | 'operation'>,
+    engine: Pick<EngineReader, 'client' | 'operation'>,
   ): boolean {
     const owing = new Set<number>();
     for (const entry of this.#entries) {
@@ -103,7 +103,7 @@ export class Transcript {
   }
 
   /** Fills in a client's replies. Returns whether there were any. */
-  settle(client: ClientView, engine: Pick<Engine, 'operation'>): boolean {
+  settle(client: ClientView, engine: Pick<EngineReader, 'operation'>): boolean {
     // The core reports the number of attempts only while a request is pending, so remember it.
     if (client.request != null)
       this.#attempts.set(`${client.id} ${client.number}`, client.attempts);

@@ -1,5 +1,5 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
-import type { Engine, LogsView, ServerView } from '../engine/engine.ts';
+import type { EngineReader, LogsView, ServerView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import { isWrite, commandText, callsIn, type Command, type Call } from './command.ts';
 import { isCommittedIn, type EntryView } from './entry-fate.ts';
@@ -35,7 +35,7 @@ export type Store = Pick<ServerView, 'store' | 'store_keys'>;
 
 export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to: 0, servers: [] }, requests: [] };
 
-export function readValues(engine: Pick<Engine, 'logs' | 'inspect' | 'command'>, view: ClusterView): Values {
+export function readValues(engine: Pick<EngineReader, 'logs' | 'inspect' | 'command'>, view: ClusterView): Values {
   const last = Math.max(1, ...view.servers.map(({ lastIndex }) => lastIndex));
   const window = engine.logs(Math.max(1, last - WINDOW + 1), last);
   const { from, servers } = window;
@@ -127,7 +127,7 @@ export function carriedBy(
 }
 
 /** The latest call of each client. A crowd has no room for answers, so its histories are not read. */
-export function callsOf(engine: Engine, { clients }: ClusterView): readonly (Call | undefined)[] {
+export function callsOf(engine: EngineReader, { clients }: ClusterView): readonly (Call | undefined)[] {
   return clients.map(({ id, waiting, number, since }) => {
     const command = waiting ? engine.command(id) : undefined;
     if (command !== undefined) return { client: id, command, call: since };

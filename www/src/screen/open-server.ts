@@ -1,6 +1,6 @@
 /** Fills the panel `server` of the page, a slide or a figure, and follows a call through it. Fetched on demand. */
 import { html, nothing, type LitElement, type TemplateResult } from 'lit';
-import type { Engine } from '../engine/engine.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import type { Inside } from '../panels/server/drawing.ts';
 import { Following } from '../panels/server/following.ts';
 import { kindOf, pathOf } from '../panels/server/request-path.ts';
@@ -39,7 +39,7 @@ export class OpenServer {
     screen.lists.push(
       screen.part('kvraft-server', (view) => {
         this.#update();
-        const { engine } = this.#run.lab;
+        const { engine } = this.#run;
         [view.inside, view.open] = [engine && this.#read(engine), this.open];
       }),
     );
@@ -52,10 +52,10 @@ export class OpenServer {
 
   /** Goes to the first station of a call. */
   follow(call: CallId): void {
-    const { lab } = this.#run;
-    if (lab.engine === undefined) return;
-    lab.playback.pause();
-    const following = (this.following = new Following(lab, lab.engine, call));
+    const run = this.#run;
+    if (run.engine === undefined) return;
+    run.playback.pause();
+    const following = (this.following = new Following(run, run.engine, call));
     const move = (way: 1 | -1) => () => this.#go(following.next(way));
     Object.assign(this.#screen.ownActions, { 'previous-caption': move(-1), 'next-caption': move(1) });
     this.#go(0);
@@ -130,8 +130,10 @@ export class OpenServer {
   };
 
   #update(): void {
-    const [{ following }, { lab, playback }, { run, action, jump, events }] = [this, this.#run, this.#changes()];
-    if (following !== undefined && (following.engine !== lab.engine || playback.playing)) this.stop();
+    const { following } = this;
+    const { engine, playback } = this.#run;
+    const { run, action, jump, events } = this.#changes();
+    if (following !== undefined && (following.engine !== engine || playback.playing)) this.stop();
     else if (following !== undefined && (action || events)) {
       following.update(action || jump);
       this.#host.requestUpdate();
@@ -139,15 +141,15 @@ export class OpenServer {
     if (run && following !== undefined) this.#chosen = undefined;
   }
 
-  #read(engine: Engine): Inside {
-    const [{ following }, { view, captions, lab, playback }, subject] = [this, this.#run, this.subject()];
+  #read(engine: EngineReader): Inside {
+    const [{ following }, { view, captions, ownCall, playback }, subject] = [this, this.#run, this.subject()];
     const chosen = this.#chosen?.caption === captions?.index || !captions?.isChosen ? this.#chosen?.id : undefined;
     const id = serverAmong([chosen, following?.server, ...subject], view) ?? Math.min(this.#shown, view.servers.length);
     if (id !== this.#shown) this.#host.requestUpdate();
     this.#shown = id;
 
     if (following === undefined) {
-      const call = callAmong(subject, engine, view, lab.ownCall?.client);
+      const call = callAmong(subject, engine, view, ownCall?.client);
       const isAtStep = !playback.playing && captions?.list[captions.index]?.tick === view.now;
       return isAtStep ? withPath(engine, view, id, call) : { server: readServer(engine, id), view, call };
     }

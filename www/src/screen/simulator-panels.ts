@@ -1,7 +1,6 @@
 /** Fills the views that need the simulator: its events, its checkers, the inspector and the diagrams. */
 import type { FileHistory } from '../diagrams/run-reader.ts';
 import type { Look } from '../diagrams/time-plot.ts';
-import type { Lab } from '../simulation/lab.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Selection } from '../ui/view-events.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
@@ -17,16 +16,17 @@ interface Choices {
 }
 
 export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices: Choices): void {
-  const { lab, narrator, playback } = screen.run;
+  const { run } = screen;
+  const { narrator, playback } = run;
   let countedAt = -Infinity;
 
   const events = screen.part('kvraft-events', (list, { all }) => {
-    list.happenings = lab.feed.lines;
+    list.happenings = run.travel.feed.lines;
     if (all) list.tell = (happening) => narrator.textOf(happening);
   });
 
   const checkers = screen.part('kvraft-judges', (view, changes) => {
-    const [{ engine, story }, { realTime, playing }] = [lab, screen.moment];
+    const [{ engine, story }, { realTime, playing }] = [run, screen.moment];
     if (engine === undefined) return;
     if (changes.violations) view.violations = engine.violations();
     if (!changes.violations && playing && realTime - countedAt < COUNTED) return;
@@ -39,19 +39,19 @@ export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices:
     if (canWait(view, playback)) return 'later';
     const { inspection } = view;
     if (jump) for (const each of [view, inspection]) each.forget();
-    view.now = lab.view.now;
-    view.subject = inspection.read(choices.selection, lab.view, lab.engine);
+    view.now = run.view.now;
+    view.subject = inspection.read(choices.selection, run.view, run.engine);
     // A list that changes twenty times a second is useless, so messages are listed only when time is paused.
-    view.flight = playback.playing ? [] : lab.view.messages;
+    view.flight = playback.playing ? [] : run.view.messages;
     // An entry's life is read in portions.
     return inspection.unfinished ? playback.invalidate() : undefined;
   });
 
   screen.lists.push(together(events, checkers), inspector);
   screen.eachFrame.push(
-    screen.part('kvraft-spacetime', (view, { jump }) => view.show(lookOf(lab, screen.moment), jump)),
+    screen.part('kvraft-spacetime', (view, { jump }) => view.show(lookOf(run, screen.moment), jump)),
     screen.part('kvraft-history', (view, { jump }) => {
-      const [look, file] = [lookOf(lab, screen.moment), choices.historyFile];
+      const [look, file] = [lookOf(run, screen.moment), choices.historyFile];
       if (file === undefined) view.show(look, jump);
       else view.show({ ...look, file, now: file.end, end: file.end, playing: false, marks: [], story: file.name });
     }),
@@ -59,8 +59,8 @@ export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices:
 }
 
 /** The input of the diagrams for a frame. */
-export function lookOf(lab: Lab, { fraction, playing } = { fraction: 0, playing: false }): Look {
-  const { engine, view, travel, playback, start, title: story } = lab;
+export function lookOf(run: SimulatedRun, { fraction, playing } = { fraction: 0, playing: false }): Look {
+  const { engine, view, travel, playback, start, title: story } = run;
   const [{ end, marks }, { speed }] = [travel, playback];
   return { engine, view, now: view.now + fraction, end, playing, speed, marks, seed: start.seed, story };
 }

@@ -1,17 +1,12 @@
 /**
  * Moments named by the reader. They are stored with the session: they survive a reload, but not closing the window.
- * Pure except for the storage.
  */
+import { fieldsIn, inTab, type Fields } from '../storage/browser.ts';
+import { Keeper, newId } from '../storage/keeper.ts';
 
 export interface Bookmark {
   readonly tick: number;
   readonly name: string;
-}
-
-/** The storage; a sandboxed page has none. */
-export interface Shelf {
-  read(): string | null;
-  write(text: string): void;
 }
 
 /** The most bookmarks; more would not fit on the scrubber. */
@@ -22,18 +17,18 @@ export class Bookmarks {
   /** Sorted by time. */
   list: readonly Bookmark[] = [];
 
-  readonly #shelf: Shelf;
   #run = '';
-
-  constructor(shelf: Shelf = sessionShelf) {
-    this.#shelf = shelf;
-  }
+  #id = '';
 
   /** Switches to another run, identified by `run`; restores the stored bookmarks if they belong to it. */
   open(run: string): void {
     if (run === this.#run) return;
     this.#run = run;
-    this.list = kept(this.#shelf.read(), run);
+    const old = parse(fieldsIn(inTab.read(OLD_KEY)));
+    if (old !== undefined) keeper.takeOver(OLD_KEY, old);
+    const kept = keeper.all().find((each) => each.run === run);
+    this.#id = kept?.id ?? newId();
+    this.list = kept?.list ?? [];
   }
 
   /** Adds the bookmarks that came with a run, unless the reader has set others. */
@@ -61,19 +56,13 @@ export class Bookmarks {
 
   #set(list: readonly Bookmark[]): void {
     this.list = list;
-    this.#shelf.write(JSON.stringify({ run: this.#run, list }));
+    if (list.length === 0) keeper.delete(this.#id);
+    else keeper.put(this.#id, { run: this.#run, list });
   }
 }
 
-function kept(text: string | null, run: string): readonly Bookmark[] {
-  try {
-    const stored: unknown = JSON.parse(text ?? 'null');
-    if (typeof stored !== 'object' || stored === null) return [];
-    const { run: of, list } = stored as Readonly<Record<string, unknown>>;
-    return of === run && Array.isArray(list) ? list.filter(isBookmark) : [];
-  } catch {
-    return [];
-  }
+function parse({ run, list }: Fields): { readonly run: string; readonly list: readonly Bookmark[] } | undefined {
+  return typeof run === 'string' && Array.isArray(list) ? { run, list: list.filter(isBookmark) } : undefined;
 }
 
 function isBookmark(value: unknown): value is Bookmark {
@@ -82,21 +71,6 @@ function isBookmark(value: unknown): value is Bookmark {
   return Number.isSafeInteger(tick) && 0 <= Number(tick) && typeof name === 'string' && !/\p{Surrogate}/u.test(name);
 }
 
-const KEY = 'kvraft-lab.bookmarks';
-
-const sessionShelf: Shelf = {
-  read() {
-    try {
-      return sessionStorage.getItem(KEY);
-    } catch {
-      return null;
-    }
-  },
-  write(text) {
-    try {
-      sessionStorage.setItem(KEY, text);
-    } catch {
-      // Sandboxed frames forbid storage; then bookmarks last only as long as the page.
-    }
-  },
-};
+const keeper = new Keeper('bookmarks-of', parse, inTab);
+/** Up to release 0.1.5, this key had the bookmarks of one run. */
+const OLD_KEY = 'bookmarks';

@@ -1,7 +1,8 @@
 /** The captions of a scenario: when each is said, which one holds now, and the way from one to another. No DOM. */
-import type { Core, Engine, ExpectationView, LogsView, MissingView, Trouble } from '../engine/engine.ts';
+import type { Core, Engine, EngineReader, ExpectationView, LogsView, MissingView, Trouble } from '../engine/engine.ts';
 import type { Language } from '../i18n/language.ts';
 import { spreadAt } from './caption-moment.ts';
+import { hashAt, type RunHash } from './kept-run.ts';
 import { textIn, type Texts } from './scenario.ts';
 
 export interface Caption {
@@ -26,13 +27,13 @@ export interface Rehearsal {
 
 /** The run that the captions belong to. */
 export interface CaptionedRun {
-  readonly engine: Engine | undefined;
+  readonly engine: EngineReader | undefined;
   readonly view: { readonly now: number };
   readonly language: Language;
   readonly touched: boolean;
-  readonly timeJumpCount: number;
+  readonly jumps: number;
   readonly playback: { readonly playing: boolean; pause(): void; play(): void };
-  moved(go: (engine: Engine) => void): void;
+  readonly travel: { moved(go: (engine: Engine) => void): void };
 }
 
 /** Real ms for playing a reader's own file in advance. It may be a day long. */
@@ -51,6 +52,8 @@ export class Captions {
   /** The scenario with each action at a fixed time, if it has captions and was played to its end. */
   recording: string | undefined;
   rehearsal: Rehearsal | undefined;
+  /** The furthest place to which the scenario was played in advance. */
+  end: RunHash | undefined;
 
   readonly #run: CaptionedRun;
   #known = NONE;
@@ -68,13 +71,14 @@ export class Captions {
     this.#known = NONE;
     this.#isPartial = false;
     this.isPresented = true;
-    this.recording = this.rehearsal = undefined;
+    this.recording = this.rehearsal = this.end = undefined;
     if (scenario?.json.includes('"say"') !== true) return;
     const { core, json, until, delay, isTrusted } = scenario;
     const engine = core.play(json);
     if (isTrusted) engine.seek(until);
     else engine.advance(until || USUAL_END, PATIENCE);
     const [told, end] = [toldBy(engine), engine.now()];
+    this.end = hashAt(engine);
     this.#isPartial = until === 0 || end < until;
     if (!this.#isPartial) this.recording = engine.export();
     if (!isTrusted) {
@@ -121,7 +125,7 @@ export class Captions {
 
   get #isAtChosen(): boolean {
     const { index, jump } = this.#chosen;
-    return jump === this.#run.timeJumpCount && this.list[index]?.tick === this.#run.view.now;
+    return jump === this.#run.jumps && this.list[index]?.tick === this.#run.view.now;
   }
 
   /** Whether there is a caption in each direction. */
@@ -132,9 +136,7 @@ export class Captions {
   /** The tick of the caption to which the run is playing after Next, if it is. */
   get goal(): number | undefined {
     const { index, jump, isOnItsWay } = this.#chosen;
-    return isOnItsWay && jump === this.#run.timeJumpCount && this.#run.playback.playing
-      ? this.list[index]?.tick
-      : undefined;
+    return isOnItsWay && jump === this.#run.jumps && this.#run.playback.playing ? this.list[index]?.tick : undefined;
   }
 
   textOf(index: number): string {
@@ -146,8 +148,8 @@ export class Captions {
     const tick = this.list[index]?.tick;
     if (tick === undefined) return false;
     this.#run.playback.pause();
-    this.#run.moved((engine) => engine.seek(tick));
-    this.#chosen = { index, jump: this.#run.timeJumpCount };
+    this.#run.travel.moved((engine) => engine.seek(tick));
+    this.#chosen = { index, jump: this.#run.jumps };
     return true;
   }
 
@@ -155,7 +157,7 @@ export class Captions {
   step(way: 1 | -1, plays = false): void {
     const index = this.index + way;
     if (plays && way === 1 && this.goal === undefined && this.#run.view.now < (this.list[index]?.tick ?? 0)) {
-      this.#chosen = { index, jump: this.#run.timeJumpCount, isOnItsWay: true };
+      this.#chosen = { index, jump: this.#run.jumps, isOnItsWay: true };
       this.#run.playback.play();
     } else this.go(Math.max(0, Math.min(this.list.length - 1, index)));
   }
@@ -164,7 +166,7 @@ export class Captions {
   turn(): boolean {
     const index = this.index + 1;
     if (this.list[index]?.tick !== this.#run.view.now) return false;
-    this.#chosen = { index, jump: this.#run.timeJumpCount, isUnread: true };
+    this.#chosen = { index, jump: this.#run.jumps, isUnread: true };
     return true;
   }
 
@@ -180,7 +182,7 @@ function logsAt(engine: Engine, tick: number): LogsView {
   return engine.logs(Math.max(1, last - INDEXES + 1), Math.max(1, last));
 }
 
-function toldBy(engine: Engine): readonly Caption[] {
+function toldBy(engine: EngineReader): readonly Caption[] {
   const told = engine.told().filter(({ say }) => 0 < say.size);
   return told.map(({ tick, say, show }) => ({
     tick,

@@ -1,5 +1,5 @@
 /** Who can be elected at this moment, and playing one such election. The core decides each vote. No DOM. */
-import type { Engine } from '../engine/engine.ts';
+import type { Engine, EngineReader } from '../engine/engine.ts';
 import type { ClusterView, MessageKind, ServerNode } from '../engine/frame.ts';
 import { runLines } from '../player/console.ts';
 import { isCut } from '../run/majority.ts';
@@ -42,7 +42,7 @@ const isWriting = ({ status, pendingWrites }: ServerNode): boolean => status ===
 const reachedBy = (candidate: number, view: ClusterView): ServerNode[] =>
   view.servers.filter(({ id, status }) => id === candidate || (status === 'up' && !isCut(view, candidate, id)));
 
-export function candidacies(engine: Engine): readonly Candidacy[] {
+export function candidacies(engine: EngineReader): readonly Candidacy[] {
   const view = engine.view();
   return view.servers.map(({ id, lastIndex }) => {
     const { last_term: term = 0, asked = [], votes = [], wins = false } = engine.ballot(id) ?? {};
@@ -60,12 +60,14 @@ export function candidacies(engine: Engine): readonly Candidacy[] {
 
 /** Lets a server stand in a new term, on a new branch. Leaves the run paused at the end of that election. */
 export function playElection(run: SimulatedRun, candidate: number): Election | undefined {
-  const { lab } = run;
-  lab.playback.pause();
-  // This may replace the engine.
-  lab.onaction();
-  const { engine } = lab;
-  if (engine === undefined) return undefined;
+  let election: Election | undefined;
+  run.playback.pause();
+  run.prepareAction();
+  run.travel.moved((engine) => (election = elect(run, engine, candidate)));
+  return election;
+}
+
+function elect(run: SimulatedRun, engine: Engine, candidate: number): Election {
   const view = engine.view();
   const from = { branch: engine.branch(), tick: view.now, events: view.eventCount };
   // Only an action in the past begins a branch, and the first one may have to wait for a disk.
@@ -77,21 +79,20 @@ export function playElection(run: SimulatedRun, candidate: number): Election | u
     readonly deviations?: Record<string, Record<string, unknown>>;
   };
   const isSwitchedOn = (name: string): boolean =>
-    lab.settings[`config.${name}`] === true ||
+    run.settings[`config.${name}`] === true ||
     Object.values(deviations).some((options) => options[name] === true) ||
     engine.actions().some(({ line }) => line.endsWith(`${name} on`));
   const hasRestarted = GUARDS.some(isSwitchedOn);
   const term = stand(run, engine, candidate, hasRestarted);
 
-  let isWon = false;
-  lab.moved(() => (isWon = runToOutcome(engine, candidate, term)));
+  const isWon = runToOutcome(engine, candidate, term);
   return { candidate, term, isWon, hasRestarted, from, branch: engine.branch(), end: engine.now() };
 }
 
 /** Starts the election, and returns its term. In a busy run, the voters hear its requests before anything else. */
 function stand(run: SimulatedRun, engine: Engine, candidate: number, isGuarded: boolean): number {
   const { now, servers, messages, clients } = engine.view();
-  const soon = now + (run.lab.story?.delay ?? USUAL_DELAY) * 3;
+  const soon = now + (run.story?.delay ?? USUAL_DELAY) * 3;
   const due = servers.filter(({ status, timerDue }) => status === 'up' && timerDue < soon);
   const isBusy = 0 < messages.length + due.length || clients.some(({ waiting }) => waiting) || servers.some(isWriting);
   // A restart must not lose an entry.

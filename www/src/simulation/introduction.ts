@@ -2,8 +2,7 @@
 import { leaderOf } from '../engine/frame.ts';
 import type { TextKey } from '../i18n/en.ts';
 import { runLine } from '../player/console.ts';
-import type { ClusterRun } from '../run/cluster-run.ts';
-import type { Lab } from './lab.ts';
+import type { Simulation } from './simulation.ts';
 import type { Situation, SituationName } from './situation.ts';
 
 /** With this seed each election has one candidate. A test checks the ticks below against the core. */
@@ -36,17 +35,15 @@ const BEATS: readonly Beat[] = [
 ];
 
 export class Introduction {
-  readonly #run: ClusterRun;
-  readonly #lab: Lab;
+  readonly #run: Simulation;
   #beat = 0;
   /** The number of actions and jumps after the last own one. Any other ends the introduction. */
   #own: number;
   /** The real time from which the first picture has played the first beat; undefined once the run has caught up. */
   #since: number | undefined;
 
-  constructor(run: ClusterRun, lab: Lab, since?: number) {
+  constructor(run: Simulation, since?: number) {
     this.#run = run;
-    this.#lab = lab;
     this.#since = since;
     this.#own = this.#counts();
   }
@@ -56,14 +53,14 @@ export class Introduction {
   }
 
   get isInterrupted(): boolean {
-    return this.#own !== this.#counts() || (BEATS[this.#beat + 1]?.tick ?? Infinity) < this.#lab.view.now;
+    return this.#own !== this.#counts() || (BEATS[this.#beat + 1]?.tick ?? Infinity) < this.#run.view.now;
   }
 
   /** The virtual ms that pass in `elapsed` real ms; never beyond the tick of the next beat. */
   span(elapsed: number, fraction: number): number | undefined {
     const [beat, next] = BEATS.slice(this.#beat);
     if (beat === undefined || next === undefined) return undefined;
-    const left = next.tick + 0.5 - this.#lab.view.now - fraction;
+    const left = next.tick + 0.5 - this.#run.view.now - fraction;
     const real = this.#since === undefined ? elapsed : performance.now() - this.#since;
     this.#since = undefined;
     return Math.max(0, Math.min(left, (real * (next.tick - beat.tick)) / beat.lasts));
@@ -72,11 +69,12 @@ export class Introduction {
   /** Starts the next beat if it is due. */
   follow(): void {
     const next = BEATS[this.#beat + 1];
-    if (next?.tick !== this.#lab.view.now) return;
+    if (next?.tick !== this.#run.view.now) return;
     const { key } = this.#run;
     if (next.line !== undefined) void runLine(this.#run, next.line);
     // Only the reader chooses a key.
-    [this.#run.key, this.#lab.ownCall] = [key, undefined];
+    this.#run.key = key;
+    this.#run.disownCall();
     this.#beat++;
     this.#own = this.#counts();
   }
@@ -84,18 +82,18 @@ export class Introduction {
   /** Runs the remaining beats at once. */
   finish(): void {
     for (const { tick } of BEATS.slice(this.#beat + 1)) {
-      this.#lab.moved((engine) => engine.seek(tick));
+      this.#run.travel.moved((engine) => engine.seek(tick));
       this.follow();
     }
   }
 
   retell(usual: Situation): Situation {
     const { says: name, explains } = BEATS[this.#beat] ?? {};
-    const more = explains && this.#lab.t(explains);
+    const more = explains && this.#run.t(explains);
     const told =
       name === undefined
         ? { ...usual, more }
-        : { ...usual, name, more, params: { s: `S${leaderOf(this.#lab.view)?.id}` } };
+        : { ...usual, name, more, params: { s: `S${leaderOf(this.#run.view)?.id}` } };
     return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'learn' };
   }
 

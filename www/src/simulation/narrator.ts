@@ -2,18 +2,18 @@
  * Writes the headline of a simulated run, and keeps it long enough to be read. It may say what a correct Raft does next.
  * The headline of a reader's own program must not, so that has its own module: own-raft/live/headline.ts.
  */
-import type { ViolationView, Engine } from '../engine/engine.ts';
+import type { ViolationView, EngineReader } from '../engine/engine.ts';
 import { narrate, type Level } from '../narration/event-text.ts';
 import { namedIn } from '../narration/violation-text.ts';
 import { isPossible } from '../player/steps.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
-import type { ClusterRun, Waiting } from '../run/cluster-run.ts';
+import type { Waiting } from '../run/cluster-run.ts';
 import type { Headline } from '../run/headline.ts';
 import type { Moment } from '../run/playback.ts';
 import type { Step } from '../run/step.ts';
 import { lastEventOf, type Happening } from './event-feed.ts';
 import { Introduction } from './introduction.ts';
-import type { Lab } from './lab.ts';
+import type { Simulation } from './simulation.ts';
 import { inScenario } from './scenario-words.ts';
 import { wordsOf, situationOf, type Situation } from './situation.ts';
 import { WipeReader, type Wipes } from './wipes.ts';
@@ -42,8 +42,7 @@ export class Narrator {
   /** Undefined unless the reader has wiped a disk, in a run without a bug or a scenario. */
   wipes: Wipes | undefined;
 
-  readonly #run: ClusterRun;
-  readonly #lab: Lab;
+  readonly #run: Simulation;
   readonly #changes: () => Changes;
   readonly #wipeReader = new WipeReader();
   #introduction: Introduction | undefined;
@@ -51,8 +50,9 @@ export class Narrator {
   /** The number of branches at the last action or jump, and until which real time a new one is announced. */
   #branched = { count: 1, until: 0 };
 
-  constructor(run: ClusterRun, lab: Lab) {
-    [this.#run, this.#lab, this.#changes] = [run, lab, changesOf(run)];
+  constructor(run: Simulation) {
+    this.#run = run;
+    this.#changes = changesOf(run);
   }
 
   get introduction(): Introduction | undefined {
@@ -61,21 +61,22 @@ export class Narrator {
 
   /** Starts the introduction, or continues one that has played `since` a real time. */
   introduce(isStill: boolean, since?: number): void {
-    this.#introduction = new Introduction(this.#run, this.#lab, since);
+    this.#introduction = new Introduction(this.#run, since);
     if (isStill) this.#introduction.finish();
   }
 
   toViolation(): void {
-    if (this.violation !== undefined) this.#lab.travel.toFinding(this.violation.judge, this.violation.tick);
+    if (this.violation !== undefined) this.#run.travel.toFinding(this.violation.judge, this.violation.tick);
   }
 
   textOf({ event, context }: Happening): string {
-    return narrate(event, context, this.#lab.t, this.level).text;
+    return narrate(event, context, this.#run.t, this.level).text;
   }
 
   /** A sentence about the latest important event, or about how the run begins. */
   latest(): string {
-    const { t, load, feed, playback, start } = this.#lab;
+    const { t, load, playback, start } = this.#run;
+    const { feed } = this.#run.travel;
     if (load.kind === 'loading') return t('load.waiting');
     if (load.kind === 'failed') return t(load.stage === 'load' ? 'load.failed' : 'load.stopped');
     if (feed.told !== undefined) return this.textOf(feed.told);
@@ -85,7 +86,7 @@ export class Narrator {
   }
 
   headline(moment: Moment, { pending, remark }: Waiting): Headline {
-    const { engine, playback, t } = this.#lab;
+    const { engine, playback, t } = this.#run;
     if (engine === undefined || !this.#run.isReady) return { title: this.latest(), more: '' };
     const changes = this.#changes();
     if (0 < pending.length) this.#introduction = undefined;
@@ -97,7 +98,7 @@ export class Narrator {
       this.violation !== undefined,
     ];
     const second = remark ?? (this.level === 'expert' && !isAlarm ? this.latest() : more);
-    const told = inScenario({ title, more: second, isAlarm, why, next }, this.#lab, this.violation?.tick);
+    const told = inScenario({ title, more: second, isAlarm, why, next }, this.#run, this.violation?.tick);
     const stepped = playback.hasStepped ? this.#lastStep(engine) : undefined;
     const usual = this.#hasBranched(moment, changes) ? t('calm.branch') : told.more;
     const accused = this.wipes ? [] : namedIn(this.violation);
@@ -113,8 +114,8 @@ export class Narrator {
     };
   }
 
-  #lastStep(engine: Engine): { readonly title?: string; readonly more: string } | undefined {
-    const { view, t, playback } = this.#lab;
+  #lastStep(engine: EngineReader): { readonly title?: string; readonly more: string } | undefined {
+    const { view, t, playback } = this.#run;
     if (reasons === undefined) void fetchReasons().then(() => reasons && playback.invalidate());
     if (view.eventCount === 0) return undefined;
     const said = reasons?.stepText(reasons.explainStep(engine, view.eventCount - 1), t);
@@ -122,8 +123,8 @@ export class Narrator {
     return said ?? (event && { more: this.textOf(event) });
   }
 
-  #read(engine: Engine, { realTime, playing }: Moment, changes: Changes): void {
-    const { view, feed } = this.#lab;
+  #read(engine: EngineReader, { realTime, playing }: Moment, changes: Changes): void {
+    const { view, feed } = this.#run.travel;
     [feed.least, feed.detailed, feed.playing] = [this.level === 'expert' ? 1 : 2, this.hasAllEvents, playing];
     feed.read(engine, view);
     if (changes.violations) {
@@ -132,15 +133,15 @@ export class Narrator {
       feed.object(all);
     }
     feed.tell(realTime, playing);
-    this.wipes = this.#wipeReader.read(this.#lab, this.#run.values, changes);
+    this.wipes = this.#wipeReader.read(this.#run, this.#run.values, changes);
   }
 
   #choose({ realTime, playing }: Moment, changes: Changes, pending: number): Situation {
     const [{ view, values, loss, actedAt, playback, t }, { situation: shown, violation, wipes }] = [this.#run, this];
     // At high speed the values may be older than the request that the headline names.
-    const requests = view.clients.map(({ id, waiting }) => (waiting ? this.#lab.engine?.command(id) : undefined));
+    const requests = view.clients.map(({ id, waiting }) => (waiting ? this.#run.engine?.command(id) : undefined));
     const usual = situationOf(
-      { view, values: { ...values, requests }, events: this.#lab.feed.notable, violation, loss, wipes, actedAt },
+      { view, values: { ...values, requests }, events: this.#run.travel.feed.notable, violation, loss, wipes, actedAt },
       t,
     );
     const fresh = this.introduction?.retell(usual) ?? { ...usual, next: this.#next(usual.next, playing, 0 < pending) };
@@ -155,7 +156,7 @@ export class Narrator {
   }
 
   #next(usual: Step | undefined, playing: boolean, isWaiting: boolean): Step | undefined {
-    const { bugs, story, view, guide, touched, actedAt } = this.#lab;
+    const { bugs, story, view, guide, touched, actedAt } = this.#run;
     const isScripted = view.now < (story?.until ?? 0);
     if (usual === 'disks') return usual;
     if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
@@ -168,7 +169,7 @@ export class Narrator {
 
   /** Whether the reader's latest action has begun a branch, and that is still news. */
   #hasBranched({ realTime, playing }: Moment, { action, jump }: Changes): boolean {
-    const count = this.#lab.travel.branches;
+    const count = this.#run.travel.branches;
     if (action || jump)
       this.#branched = { count, until: action && this.#branched.count < count ? realTime + BRANCH_NEWS : 0 };
     return 0 < this.#branched.until && (!playing || realTime < this.#branched.until);

@@ -3,7 +3,7 @@ import type { ClusterView } from '../engine/frame.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { isWaiting, reachesMajority } from '../run/majority.ts';
 import { carriedBy, type Values } from '../run/values.ts';
-import type { Lab } from './lab.ts';
+import type { Simulation } from './simulation.ts';
 import { textIn } from './scenario.ts';
 
 /** Real ms for reading a sentence: the least, and for each character of its English text. */
@@ -37,7 +37,7 @@ export class SimulatorPace {
   /** False in a figure, which plays until the moment that its author has chosen. */
   stopsAtParts = true;
 
-  readonly #lab: Lab;
+  readonly #run: Simulation;
   #sentence = '';
   #unread = 0;
   /** The tick at which the current frame has to stop. */
@@ -45,13 +45,13 @@ export class SimulatorPace {
   /** The least speed on the way to the goal of Next. */
   #haste = { goal: -1, speed: 0 };
 
-  constructor(lab: Lab) {
-    this.#lab = lab;
+  constructor(run: Simulation) {
+    this.#run = run;
   }
 
   /** The virtual ms that pass in `elapsed` real ms; undefined at a constant speed. */
   span(elapsed: number, fraction: number, values: Values): number | undefined {
-    const { captions, view, playback, guide, story, touched } = this.#lab;
+    const { captions, view, playback, guide, story, touched } = this.#run;
     if (!playback.isPaced && captions.goal === undefined) return undefined;
     const [usual, factor] = [elapsed * playback.speed, factorOf(view, values)];
     // The time limit of a challenge must not pass while the reader thinks.
@@ -63,7 +63,7 @@ export class SimulatorPace {
 
   /** A scenario rests at each caption until that is read, hurries through silence, and stops after each part. */
   #inScenario(elapsed: number, fraction: number, isSilent: boolean): number {
-    const { captions, view, playback, timeJumpCount } = this.#lab;
+    const { captions, view, playback, jumps } = this.#run;
     const { list, index, goal } = captions;
     const until = (tick = Infinity): number => tick + 0.5 - view.now - fraction;
     const usual = elapsed * playback.speed * (isSilent ? HURRY : 1);
@@ -72,7 +72,7 @@ export class SimulatorPace {
       return Math.min(Math.max(usual, elapsed * this.#haste.speed), until(goal));
     }
     const text = textIn(list[index]?.say ?? new Map(), 'en');
-    const sentence = `${timeJumpCount} ${text}`;
+    const sentence = `${jumps} ${text}`;
     this.#unread = sentence === this.#sentence ? this.#unread - elapsed : GLANCE + LETTER * text.length;
     this.#sentence = sentence;
     // A reader who went to this caption and then starts the run has read it.
@@ -88,7 +88,7 @@ export class SimulatorPace {
 
   /** Pauses at the goal of Next, and at the end of a part; call it before each frame is drawn. */
   follow(): void {
-    const { captions, view, playback } = this.#lab;
+    const { captions, view, playback } = this.#run;
     if (!playback.playing) captions.forgetGoal();
     if ((captions.goal ?? Infinity) <= view.now || this.#stop === view.now) captions.go(captions.index);
     this.#stop = undefined;

@@ -1,6 +1,6 @@
 /** The core's reasons as sentences. Fetched on demand. It chooses words, and decides nothing about Raft. */
 import type { Decision } from '../engine/decisions.ts';
-import type { Engine } from '../engine/engine.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import { reasons } from '../i18n/en/reasons.ts';
 import { texts } from '../i18n/texts.ts';
 import type { Params, Translate } from '../i18n/translate.ts';
@@ -60,7 +60,7 @@ const keyOf = ({ party, code, facts, client }: Decision): string =>
   [party, code, client, ...Object.values(facts)].join();
 
 /** The step that has the event at this position. */
-export function explainStep(engine: Engine, event: number): ExplainedStep {
+export function explainStep(engine: EngineReader, event: number): ExplainedStep {
   const all = engine.decisions(event);
   const correct = engine.scenario()?.bugs.length ? engine.decisions(event, true) : all;
   const without = (some: readonly Decision[], others: readonly Decision[]): readonly Decision[] => {

@@ -1,42 +1,71 @@
-/** Creates addresses that open a run again. */
-import type { Lab, Origin } from './lab.ts';
-import { writeLink } from './run-link.ts';
-import { writeOptions, type RunChoices } from './url-options.ts';
-import type { Language } from '../i18n/language.ts';
+/** Creates URLs that open a run again. */
 import type { Settings, StartOptions } from '../engine/settings.ts';
+import type { Language } from '../i18n/language.ts';
+import type { RunHash } from './kept-run.ts';
+import { scenarioIdOf, type Origin } from './origin.ts';
+import { writeFragment, writeLink } from './run-link.ts';
+import { withoutTexts } from './scenario.ts';
+import type { SimulatedRun } from './simulated-run.ts';
+import { writeOptions, type RunChoices } from './url-options.ts';
 
-/** The address of the page, without parameters. */
+/** The URL of the page, without parameters. */
 export function pageAddress(): string {
   return new URL('./', location.href).href;
 }
 
 /**
- * The address of a run, at the current moment if `atMoment`. An untouched run is described by its name and options,
+ * The URL of a run, at the present moment if `atMoment`. An untouched run is described by its name and options, and
  * others contain the run itself.
  */
-export function addressOf(lab: Lab, page: string, language: Language, atMoment = true): string {
-  const { origin, start, settings, view } = lab;
+export function addressOf(run: SimulatedRun, page: string, language: Language, atMoment = true): string {
+  const { origin, touched } = run;
   const lang = `?lang=${language}`;
-  if (lab.touched || (origin.kind === 'file' && origin.id === undefined)) {
-    return `${page}${lang}${scenarioAddress(lab, atMoment)}`;
-  }
-  const query = writeOptions(lang, choicesFor(origin, start, settings));
-  return `${page}${query}${atMoment ? `&at=${view.now}` : ''}`;
+  const hasName = !touched && (origin.kind === 'options' || origin.id !== undefined);
+  return page + (hasName ? namedAddress(run, lang, atMoment) : lang + scenarioAddress(run, atMoment));
 }
 
-/** The query or hash for an address; an embedded figure accepts it as its scenario. */
-export function scenarioAddress(lab: Lab, atMoment = true): string {
-  const { engine, touched, view } = lab;
-  const link = (touched ? undefined : engine?.scriptLink()) ?? engine?.link() ?? '';
-  return `#r=${writeLink(link, lab.bookmarks.list, atMoment ? view.now : undefined)}`;
+/** The query and the fragment that Share gives. `caption` is the number of the slide at which the run opens. */
+export function sharedAddress(run: SimulatedRun, atMoment: boolean, caption?: number): string {
+  const { origin, touched } = run;
+  const isAtTick = atMoment && caption === undefined;
+  // `kvraft-lab` and the page also read such a URL from a text, but without its seed.
+  const hasName = !touched && origin.kind === 'file' && scenarioIdOf(origin) !== undefined && !origin.reseeded;
+  if (hasName) return namedAddress(run, '', isAtTick, caption);
+  // A link from the gallery has no captions.
+  if (scenarioIdOf(origin) !== undefined || caption === undefined) return scenarioAddress(run, atMoment);
+  return `?caption=${caption}${scenarioAddress(run, false)}`;
 }
 
-/** The parameters that the address of a run with this source needs. */
-export function choicesFor(
-  origin: Origin,
-  start: StartOptions,
-  settings: Settings = {},
-): RunChoices {
+/** The fragment that contains the run; an embedded figure accepts it as its scenario. */
+export function scenarioAddress(run: SimulatedRun, atMoment = true): string {
+  const at = atMoment ? run.view.now : undefined;
+  return `#r=${writeLink(linkOf(run), { at, bookmarks: run.bookmarks.list, hash: furthestHash(run) })}`;
+}
+
+function namedAddress(run: SimulatedRun, search: string, atMoment: boolean, caption?: number): string {
+  const query = writeOptions(search, { ...choicesFor(run.origin, run.start, run.settings), caption });
+  const moment = atMoment ? `&at=${run.view.now}` : '';
+  return query + moment + writeFragment({ bookmarks: run.bookmarks.list, hash: furthestHash(run) });
+}
+
+/** The texts of the page's own scenarios are most of their length, and they tell another run after an action. */
+function linkOf({ engine, origin, touched, captions, open }: SimulatedRun): string {
+  if (engine === undefined) return '';
+  if (origin.kind === 'options' || origin.id === undefined)
+    return (touched ? undefined : engine.scriptLink()) ?? engine.link();
+  return open.core.linkOf(withoutTexts((touched ? undefined : captions.recording) ?? engine.export()));
+}
+
+/** The hash at the latest place that is known of the run; none before its first event. */
+function furthestHash({ branches, branch, touched, captions, guide }: SimulatedRun): RunHash | undefined {
+  const { end = 0, events = 0, hash = '' } = branches[branch] ?? {};
+  if (!touched && events < (captions.end?.events ?? 0)) return captions.end;
+  // A lesson has a random seed.
+  return events === 0 || guide?.place === 'lesson' ? undefined : { tick: end, events, hash };
+}
+
+/** The parameters that the URL of a run with this origin needs. */
+export function choicesFor(origin: Origin, start: StartOptions, settings: Settings = {}): RunChoices {
   if (origin.kind === 'options') return { ...start, settings };
   const { id, place = 'scenario', reseeded } = origin;
   // Lessons store their seed, and challenges have a fixed one.

@@ -2,7 +2,7 @@
 import { conditionText } from '../narration/condition-text.ts';
 import { mistake, type LabError } from '../engine/errors.ts';
 import { timeText } from '../i18n/translate.ts';
-import type { Lab } from './lab.ts';
+import type { Simulation } from './simulation.ts';
 
 /** Examples for the text after `until`; a condition as JSON, as in scenario files, works, too. */
 export const UNTIL_USAGE = 'until leader · until term 3 · until committed 7 on 3 · until violation';
@@ -107,30 +107,24 @@ class Reader {
 }
 
 /** Lets time run until a condition, as JSON, is true, and says so. Throws a `LabError` if it is invalid in this run. */
-export function runUntil(lab: Lab, condition: string): void {
-  const { engine, t } = lab;
+export function runUntil(run: Simulation, condition: string): void {
+  const { engine, t } = run;
   if (engine === undefined) return;
-  if (lab.guide?.place === 'lesson') {
+  if (run.guide?.place === 'lesson') {
     throw mistake('lesson-halts', 'In a lesson time stops where the lesson says.');
   }
   const isSo = engine.holds(condition);
   const that = conditionText(JSON.parse(condition) as Condition, t);
   const tell = (text: string): void => {
-    lab.transcript.add({ kind: 'info', text });
-    lab.playback.changed();
+    run.transcript.add({ kind: 'info', text });
+    run.playback.changed();
   };
   if (isSo) {
-    lab.playback.pause();
+    run.playback.pause();
     tell(t('until.so', { time: timeText(engine.now()), that }));
     return;
   }
-  engine.stopWhen(condition);
-  lab.onstop = (): void => {
-    // Playback may have stopped earlier, at the end of the scenario.
-    if (!engine.hasStopped()) return;
-    engine.stopWhen(undefined);
-    tell(t('until.there', { time: timeText(engine.now()), that }));
-  };
-  lab.playback.play();
+  run.travel.stopWhen(condition, () => tell(t('until.there', { time: timeText(engine.now()), that })));
+  run.playback.play();
   tell(t('until.runs', { that }));
 }

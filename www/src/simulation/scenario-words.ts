@@ -1,19 +1,19 @@
 /** What a scenario makes of the headline: a small line above it, and its caption as the large sentence. No DOM. */
 import type { Headline } from '../run/headline.ts';
 import { firstSentence } from './captions.ts';
-import type { Lab } from './lab.ts';
+import type { Simulation } from './simulation.ts';
 import { textIn } from './scenario.ts';
 
 /** `usual` is the headline without a scenario; `brokenAt` is the tick of the violation that it reports, if it does. */
-export function inScenario(usual: Headline, lab: Lab, brokenAt: number | undefined): Headline {
-  const { story, captions, language, t } = lab;
+export function inScenario(usual: Headline, run: Simulation, brokenAt: number | undefined): Headline {
+  const { story, captions, language, t } = run;
   // The sentences of a challenge are its goals, which its panel shows.
-  if (story === undefined || lab.guide !== undefined) return usual;
+  if (story === undefined || run.guide !== undefined) return usual;
   const name = textIn(story.title, language) || t('story.unnamed');
   const about = `${textIn(story.caption, language)} ${story.source}`.trim();
   const { list, index } = captions;
   if (list.length === 0)
-    return { ...usual, scenario: { name, about, note: lab.touched ? t('scenario.changed') : about } };
+    return { ...usual, scenario: { name, about, note: run.touched ? t('scenario.changed') : about } };
 
   const caption = list[index];
   const { ways } = captions;

@@ -1,5 +1,5 @@
 /** The narration of a scenario. Pure. */
-import type { Engine } from '../engine/engine.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import { parseLanguage, type Language } from '../i18n/language.ts';
 import { SPEED_DEFAULT, SPEED_MIN } from '../run/playback.ts';
 import type { Expectation } from '../narration/condition-text.ts';
@@ -26,7 +26,7 @@ export interface Story {
 }
 
 /** The current scenario's narration; undefined if the run has no scenario. */
-export function storyOf(engine: Engine): Story | undefined {
+export function storyOf(engine: EngineReader): Story | undefined {
   const told = engine.scenario();
   const script = engine.script();
   if (told === undefined || script === undefined) return undefined;
@@ -67,4 +67,18 @@ export function withSeed(json: string, seed: string): string {
 export function withoutCaptions(json: string, caption: string): string {
   const file = JSON.parse(json, (key, value: unknown) => (key === 'say' || key === 'show' ? undefined : value)) as object;
   return JSON.stringify({ ...file, caption, source: undefined });
+}
+
+/** A recording with only its actions. Those of one moment become one step, which is shorter in a link. */
+export function withoutTexts(json: string): string {
+  type Step = { at?: number; after?: number; do?: string | string[] };
+  const { title: _title, caption: _caption, source: _source, steps = [], ...setup } = JSON.parse(json) as Record<string, unknown> & { steps?: Step[] };
+  const joined: { at: unknown; after: unknown; do: string | string[] }[] = [];
+  for (const { at, after, do: lines } of steps) {
+    if (lines === undefined) continue;
+    const last = joined.at(-1);
+    if (last !== undefined && last.at === at && last.after === after) last.do = [last.do, lines].flat();
+    else joined.push({ at, after, do: lines });
+  }
+  return JSON.stringify({ ...setup, steps: joined });
 }

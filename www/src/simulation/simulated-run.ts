@@ -1,34 +1,82 @@
-/** The simulator as a run for the player. */
-import type { MarkView, BranchView, ServerView, OperationView } from '../engine/engine.ts';
+/**
+ * The simulator as a run for the player, and the only way to its state. It shows one `OpenedRun` at a time. `open`
+ * begins another, `earlier` brings one back, and `travel` moves in time.
+ */
+import type { BranchView, Engine, EngineReader, MarkView, OperationView, ServerView } from '../engine/engine.ts';
 import { mistake } from '../engine/errors.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
-import type { Translate } from '../i18n/translate.ts';
+import { bugsOf, type Settings, type StartOptions } from '../engine/settings.ts';
+import type { Language } from '../i18n/language.ts';
+import { translator, type Translate } from '../i18n/translate.ts';
 import { linesOf } from '../player/steps.ts';
-import type { ClusterRun, Branching, Logs, Waiting, Accepted } from '../run/cluster-run.ts';
-import { callsIn, type Command, type Call } from '../run/command.ts';
+import type { Branching, Logs, Waiting, Accepted } from '../run/cluster-run.ts';
+import { callsIn, type Command, type Call, type CallId } from '../run/command.ts';
 import type { Headline } from '../run/headline.ts';
-import type { Moment } from '../run/playback.ts';
-import type { RunCaptions, Soon, Way, Turn } from '../run/run.ts';
+import { Playback, SPEED_DEFAULT, type Moment } from '../run/playback.ts';
+import { after, type Soon, type Way, type Turn } from '../run/run.ts';
 import type { Step } from '../run/step.ts';
+import { Transcript } from '../run/transcript.ts';
 import { NO_VALUES, readValues, callsOf } from '../run/values.ts';
-import { Lab } from './lab.ts';
+import { Bookmarks } from './bookmarks.ts';
+import { Captions } from './captions.ts';
+import { EarlierRuns } from './earlier-runs.ts';
 import { Narrator } from './narrator.ts';
+import { RunOpener, SEED_UNTIL_LOADED } from './open-run.ts';
+import type { OpenedRun, RunSlot } from './opened-run.ts';
+import { guideOf, isSameSource, type Beginning, type GuideName, type Origin } from './origin.ts';
 import { SimulatorPace } from './pace.ts';
+import { adoptedRecording } from './recording.ts';
+import { textIn, type Story } from './scenario.ts';
+import type { LoadState, Simulation } from './simulation.ts';
+import { Travel } from './time-travel.ts';
 
-export class SimulatedRun implements ClusterRun, Branching {
-  readonly lab = new Lab();
-  readonly playback = this.lab.playback;
-  readonly transcript = this.lab.transcript;
-  readonly bookmarks = this.lab.bookmarks;
-  readonly branching = this;
-  readonly narrator: Narrator = new Narrator(this, this.lab);
-  readonly pace = new SimulatorPace(this.lab);
-  values = NO_VALUES;
-  acted = 0;
+export type { LoadState };
 
+/** The rules of a challenge. `check` throws an error if a line is not allowed now. */
+export interface Rules {
+  allows(line: string): boolean;
+  check(line: string): void;
+}
+
+const BEFORE_FIRST: Beginning = {
+  origin: { kind: 'options' },
+  start: { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED },
+  settings: {},
+};
+
+export class SimulatedRun implements Simulation, Branching {
+  /** The reader's language. */
+  t: Translate = translator('en');
+  /** They end with the challenge. */
+  rules: Rules | undefined;
+  /** Whether an action makes the actions of a shared recording the reader's own; see `recording.ts`. */
+  adoptsRecordings = false;
+  /** Called before a run from another file, or without one, takes the place of this one. */
+  onleave: () => void = () => {};
+  /** Called before the core executes a line. */
+  onaction: () => void = () => {};
+
+  #opened: OpenedRun | undefined;
+  #values = NO_VALUES;
   #read = { jumps: -1, events: -1 };
+  #acted = 0;
   /** The number of lines in the latest action so far. */
   #lines = 0;
+
+  readonly #slot: RunSlot = {
+    opened: () => (this.#hasCrashed ? undefined : this.#opened),
+    show: (opened, isAgain) => this.#show(opened, isAgain),
+  };
+  readonly playback = new Playback();
+  readonly transcript = new Transcript();
+  readonly bookmarks = new Bookmarks();
+  readonly branching = this;
+  readonly open: RunOpener = new RunOpener(this, this.#slot);
+  readonly earlier: EarlierRuns = new EarlierRuns(this, this.#slot, () => this.open.core);
+  readonly travel: Travel = new Travel(this, this.#slot, (error) => this.open.fail('run', error));
+  readonly captions: Captions = new Captions(this);
+  readonly narrator: Narrator = new Narrator(this);
+  readonly pace: SimulatorPace = new SimulatorPace(this);
 
   constructor() {
     this.playback.pacer = (elapsed, fraction) =>
@@ -36,72 +84,148 @@ export class SimulatedRun implements ClusterRun, Branching {
       this.pace.span(elapsed, fraction, this.values);
   }
 
-  get t(): Translate {
-    return this.lab.t;
+  get engine(): EngineReader | undefined {
+    return this.#engine;
+  }
+  get #engine(): Engine | undefined {
+    return this.#slot.opened()?.engine;
+  }
+  /** After a crash of the core, no engine may be used or freed. */
+  get #hasCrashed(): boolean {
+    return this.load.kind === 'failed' && this.load.stage === 'run';
+  }
+  get load(): LoadState {
+    return this.open.state;
   }
   get identity(): unknown {
-    return this.lab.engine;
+    return this.engine;
   }
   get isReady(): boolean {
-    return this.lab.load.kind === 'ready' && this.lab.engine !== undefined;
+    return this.load.kind === 'ready' && this.engine !== undefined;
   }
-  get now(): number {
-    return this.lab.engine?.now() ?? 0;
+  get language(): Language {
+    return this.t.language;
   }
-  get end(): number {
-    return this.lab.engine?.end() ?? 0;
+
+  get origin(): Origin {
+    return (this.#opened ?? BEFORE_FIRST).origin;
   }
-  get until(): number | undefined {
-    return this.lab.story?.until;
+  get start(): StartOptions {
+    return (this.#opened ?? BEFORE_FIRST).start;
   }
-  get inPast(): boolean {
-    return this.lab.travel.inPast;
-  }
-  get jumps(): number {
-    return this.lab.timeJumpCount;
-  }
-  get actedAt(): number | undefined {
-    return this.lab.actedAt;
-  }
-  get view(): ClusterView {
-    return this.lab.view;
-  }
-  get marks(): readonly MarkView[] {
-    return this.lab.engine ? this.lab.travel.readMarks(this.lab.engine) : [];
-  }
-  get captions(): RunCaptions | undefined {
-    return this.lab.captions.list.length === 0 ? undefined : this.lab.captions;
+  get settings(): Settings {
+    return (this.#opened ?? BEFORE_FIRST).settings;
   }
   get clients(): number {
-    return this.lab.start.clients;
-  }
-  get loss(): number {
-    return this.lab.engine?.loss() ?? 0;
-  }
-  get isWorking(): boolean {
-    return this.lab.engine?.working() ?? false;
-  }
-  get commands(): readonly Command[] {
-    return this.lab.engine?.actions().flatMap(({ command }) => command ?? []) ?? [];
+    return this.start.clients;
   }
   get seed(): string {
-    return this.lab.start.seed;
+    return this.start.seed;
+  }
+  get bugs(): readonly string[] {
+    return bugsOf(this.settings);
+  }
+  get story(): Story | undefined {
+    return this.#opened?.story;
+  }
+  /** The title of the scenario; empty for a run without one. */
+  get title(): string {
+    return this.story === undefined ? '' : textIn(this.story.title, this.language);
+  }
+  get until(): number | undefined {
+    return this.story?.until;
+  }
+  get guide(): GuideName | undefined {
+    return guideOf(this.origin);
+  }
+  get draft(): string | undefined {
+    const { origin } = this;
+    return origin.kind === 'file' && origin.isDraft ? origin.json : undefined;
+  }
+
+  get now(): number {
+    return this.engine?.now() ?? 0;
+  }
+  get end(): number {
+    return this.engine?.end() ?? 0;
+  }
+  get inPast(): boolean {
+    return this.travel.inPast;
+  }
+  get isBusy(): boolean {
+    return this.travel.isUnderWay;
+  }
+  get jumps(): number {
+    return this.travel.jumps;
+  }
+  get view(): ClusterView {
+    return this.travel.view;
+  }
+  get values(): typeof NO_VALUES {
+    return this.#values;
+  }
+  get marks(): readonly MarkView[] {
+    return this.travel.readMarks();
   }
   get branch(): number {
-    return this.lab.engine?.branch() ?? 0;
+    return this.engine?.branch() ?? 0;
   }
   get branches(): readonly BranchView[] {
-    return this.lab.engine?.branches() ?? [];
+    return this.engine?.branches() ?? [];
+  }
+  get loss(): number {
+    return this.engine?.loss() ?? 0;
+  }
+  get isWorking(): boolean {
+    return this.engine?.working() ?? false;
+  }
+
+  get touched(): boolean {
+    return this.#opened?.touched ?? false;
+  }
+  get acted(): number {
+    return this.#acted;
+  }
+  get actedAt(): number | undefined {
+    return this.#opened?.actedAt;
+  }
+  /** The reader's latest call. */
+  get ownCall(): CallId | undefined {
+    return this.#opened?.ownCall;
+  }
+  get commands(): readonly Command[] {
+    return this.engine?.actions().flatMap(({ command }) => command ?? []) ?? [];
   }
   get key(): string | undefined {
-    return this.lab.key;
+    return this.#opened?.key;
   }
   set key(key: string | undefined) {
-    this.lab.key = key;
+    if (this.#opened !== undefined) this.#opened.key = key;
+  }
+
+  /** The reader's latest call; without one, a call of the scenario that is under way. */
+  callToFollow(): CallId | undefined {
+    const client = this.story && this.view.clients.find(({ waiting }) => waiting);
+    return this.ownCall ?? (client && { client: client.id, number: client.number });
+  }
+
+  disownCall(): void {
+    if (this.#opened !== undefined) this.#opened.ownCall = undefined;
+  }
+
+  /** Lets the headline tell the result of the last action so far, as it does for the reader's own. */
+  tellLastAction(): void {
+    if (this.#opened !== undefined) this.#opened.actedAt = this.engine?.actions().at(-1)?.tick;
+  }
+
+  /** The run as a scenario file. An untouched scenario keeps its own file, with its narration. */
+  file(): string {
+    return (this.touched ? undefined : this.engine?.script()) ?? this.engine?.export() ?? '';
   }
 
   frame(moment: Moment, draw: (moment: Moment) => void): void {
-    this.lab.frame(() => {
+    this.travel.frame((engine) => {
+      if (engine !== undefined && this.transcript.waiting) this.transcript.readReplies(this.view, this.jumps, engine);
       this.narrator.introduction?.follow();
       this.pace.follow();
       draw(moment);
@@ -109,79 +233,94 @@ export class SimulatedRun implements ClusterRun, Branching {
   }
 
   readValues(): void {
-    const { engine, view, key, timeJumpCount: jumps } = this.lab;
+    const { engine, view, key, jumps } = this;
     const isSame = jumps === this.#read.jumps && view.eventCount === this.#read.events && key === this.values.key;
     if (engine === undefined || isSame) return;
     this.#read = { jumps, events: view.eventCount };
-    this.values = { ...readValues(engine, view), key };
+    this.#values = { ...readValues(engine, view), key };
   }
 
   calls(): readonly Call[] {
     return this.view.clients.flatMap(({ id, number }) =>
-      number === 0 ? [] : callsIn(this.lab.engine?.client(id).history ?? []),
+      number === 0 ? [] : callsIn(this.engine?.client(id).history ?? []),
     );
   }
 
   latestCalls(): readonly (Call | undefined)[] {
-    return this.lab.engine ? callsOf(this.lab.engine, this.view) : [];
+    return this.engine ? callsOf(this.engine, this.view) : [];
   }
 
   isQueued(client: number): boolean {
-    return client <= this.view.clients.length && 0 < (this.lab.engine?.client(client).queued ?? 0);
+    return client <= this.view.clients.length && 0 < (this.engine?.client(client).queued ?? 0);
   }
 
   logs(): Logs & {
     leader: ServerView | undefined;
     readCall: (client: number, number: number) => OperationView | undefined;
   } {
-    const [{ lab, view }, leader] = [this, leaderOf(this.view)];
+    const leader = leaderOf(this.view);
     return {
-      view,
-      leader: leader && lab.engine?.inspect(leader.id),
+      view: this.view,
+      leader: leader && this.engine?.inspect(leader.id),
       read: this.#readLogs,
-      readCall: (client, number) => lab.engine?.operation(client, number),
+      readCall: (client, number) => this.engine?.operation(client, number),
     };
   }
 
-  readonly #readLogs: Logs['read'] = (from, to) => this.lab.engine?.logs(from, to);
+  readonly #readLogs: Logs['read'] = (from, to) => this.engine?.logs(from, to);
 
   headline(moment: Moment, waiting: Waiting): Headline {
     return this.narrator.headline(moment, waiting);
   }
 
-  readonly allows = (line: string): boolean => this.lab.rules?.allows(line) ?? true;
+  readonly allows = (line: string): boolean => this.rules?.allows(line) ?? true;
 
   /** In a challenge, a step that chooses its servers or its value could be the solution. */
   offers(step: Step): boolean {
-    return this.lab.rules === undefined || (step === 'repair' && linesOf(step, this)?.every(this.allows) === true);
+    return this.rules === undefined || (step === 'repair' && linesOf(step, this)?.every(this.allows) === true);
   }
 
-  readonly complete = (line: string, cursor: number): readonly string[] =>
-    this.lab.engine?.complete(line, cursor) ?? [];
+  readonly complete = (line: string, cursor: number): readonly string[] => this.engine?.complete(line, cursor) ?? [];
 
   linesIn(text: string): readonly string[] {
-    return this.lab.typedLines(text) ?? [text];
+    return this.engine === undefined ? [text] : this.open.core.typedLines(text);
+  }
+
+  /** Does what must come before an action of the reader. It may replace the engine. */
+  prepareAction(): void {
+    this.travel.stop();
+    this.onaction();
+    const opened = this.#slot.opened();
+    const adopted = opened && this.adoptsRecordings ? adoptedRecording(this.open.core, opened) : undefined;
+    if (adopted === undefined) return;
+    adopted.bookmarks = this.bookmarks.list;
+    this.#show(adopted, true);
+    this.travel.moved(() => undefined);
   }
 
   act(line: string, joins: boolean): Accepted {
-    const { lab } = this;
-    lab.onaction();
-    const [{ engine }, { branch }] = [lab, this];
-    if (engine === undefined) throw mistake('load', 'The core is not there yet.');
-    lab.rules?.check(line);
+    this.prepareAction();
+    const opened = this.#slot.opened();
+    if (opened === undefined) throw mistake('load', 'The core is not there yet.');
+    const { engine } = opened;
+    const branch = engine.branch();
+    this.rules?.check(line);
     const outcome = engine.run(line);
-    const { now } = (lab.view = engine.view());
-    [lab.touched, lab.actedAt, lab.playback.hasStepped] = [true, now, false];
-    this.acted++;
-    if (this.branch !== branch) this.transcript.abandon(now);
+    const { now } = this.travel.readView();
+    opened.touched = true;
+    opened.actedAt = now;
+    this.playback.hasStepped = false;
+    this.#acted++;
+    if (engine.branch() !== branch) this.transcript.abandon(now);
     if (outcome.kind === 'done') {
-      lab.linesOfActions.set(`${now} ${outcome.line}`, (this.#lines = joins ? this.#lines + 1 : 1));
+      this.#lines = joins ? this.#lines + 1 : 1;
+      opened.linesOfActions.set(`${now} ${outcome.line}`, this.#lines);
       return outcome;
     }
-    lab.ownCall = outcome;
-    lab.key = engine.actions().at(-1)?.command?.key;
+    opened.ownCall = outcome;
+    opened.key = engine.actions().at(-1)?.command?.key;
     const { patience } = engine.client(outcome.client);
-    const note = leaderOf(lab.view) === undefined ? 'no-leader' : this.playback.playing ? undefined : 'paused';
+    const note = leaderOf(this.view) === undefined ? 'no-leader' : this.playback.playing ? undefined : 'paused';
     return {
       ...outcome,
       kind: 'request',
@@ -193,48 +332,82 @@ export class SimulatedRun implements ClusterRun, Branching {
   }
 
   undo(): ReturnType<Branching['undo']> {
-    const { lab } = this;
-    let line = lab.travel.undo();
-    if (line === undefined) return lab.resumeStashedRun() ? { time: this.now } : undefined;
-    for (let left = lab.linesOfActions.get(`${this.now} ${line}`) ?? 1; 1 < left; left--)
-      line = lab.travel.undo() ?? line;
-    return { line, time: this.now };
+    const { identity } = this;
+    return after(this.travel.undo(this.#opened?.linesOfActions), (undone) => {
+      if (undone === undefined || this.identity !== identity) return undefined;
+      if (undone.line !== undefined) return { line: undone.line, time: this.now };
+      return this.earlier.previous() ? { time: this.now } : undefined;
+    });
   }
 
   restart(seed?: string): void {
-    this.lab.restart(seed === undefined ? {} : { seed });
+    this.open.restart(seed === undefined ? {} : { seed });
+  }
+
+  nameBranch(id: number, name: string): void {
+    this.#engine?.nameBranch(id, name);
   }
 
   seek(time: number): void {
-    this.lab.travel.seek(time);
+    this.travel.seek(time);
   }
 
   reach(time: number): Soon<void> {
-    this.playback.pause();
-    if (time <= this.end) return this.lab.moved((engine) => engine.seek(time));
-    const reached = this.lab.reach(time);
-    return this.now === time ? undefined : reached;
+    return this.travel.reach(time);
   }
 
   step(way: Way): boolean {
-    return 0 < way ? this.playback.step() : this.lab.travel.stepBack();
+    return 0 < way ? this.playback.step() : this.travel.stepBack();
   }
 
-  turn(turn: Turn | 'mark', way: Way): boolean {
-    if (turn === 'mark') this.lab.travel.jump(way);
-    return turn === 'mark' || this.lab.travel.turn(turn, way);
+  turn(turn: Turn | 'mark', way: Way): Soon<boolean> {
+    return this.travel.turn(turn, way);
   }
 
   toEvent(event: number): void {
-    this.lab.travel.toEvent(event + 1);
+    this.travel.toEvent(event + 1);
   }
 
   toEnd(): void {
-    this.lab.travel.toEnd();
+    this.travel.toEnd();
   }
 
   async playUntil(line: string): Promise<void> {
     const { conditionIn, runUntil } = await import('./run-until.ts');
-    runUntil(this.lab, conditionIn(line));
+    runUntil(this, conditionIn(line));
+  }
+
+  /** Frees all engines, when the element is removed. */
+  close(): void {
+    this.travel.stop();
+    this.playback.attach(undefined);
+    this.playback.stop();
+    this.#engine?.free();
+    this.#opened = undefined;
+    this.earlier.free();
+  }
+
+  #show(opened: OpenedRun, isAgain: boolean): void {
+    const { engine, origin, start, settings, story } = opened;
+    const left = this.#slot.opened();
+    const isLeft = !isAgain && !isSameSource(origin, this.origin);
+    if (isLeft) this.onleave();
+    if (left !== undefined) left.bookmarks = this.bookmarks.list;
+    const isStashed = left !== undefined && this.earlier.stash(left, isLeft);
+
+    this.#opened = opened;
+    this.travel.attach(engine);
+    if (this.guide?.place !== 'challenge') this.rules = undefined;
+    const { until = 0, delay = 0 } = story ?? {};
+    const hasCaptions = origin.kind === 'file' && this.guide === undefined;
+    const { core } = this.open;
+    this.captions.open(
+      hasCaptions ? { core, json: origin.json, until, delay, isTrusted: origin.id !== undefined } : undefined,
+    );
+    this.playback.usualSpeed = story?.pace ?? SPEED_DEFAULT;
+    this.bookmarks.open(JSON.stringify([start, origin.kind === 'file' ? origin.json : settings]));
+    this.bookmarks.adopt(opened.bookmarks);
+    this.transcript.abandon();
+    if (isStashed && !opened.touched) this.transcript.add({ kind: 'info', text: this.t('console.kept') });
   }
 }

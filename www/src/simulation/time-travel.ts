@@ -1,76 +1,155 @@
-/** Moves back in time and between branches. The core does the work; this module keeps what the page shows about it. */
-import type { Engine, EventView, MarkView } from '../engine/engine.ts';
-import type { Turn } from '../run/run.ts';
+/**
+ * Moves a simulated run in time and between branches, and keeps what the page shows of its present moment. A long jump
+ * takes several tasks, and the page shows the moments on its way. Any other move, and any action, ends it there.
+ */
+import type { Engine, MarkView } from '../engine/engine.ts';
+import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
+import { inTasks, type Portions } from '../engine/portions.ts';
+import type { ClusterRun } from '../run/cluster-run.ts';
+import { after, type Soon, type Turn, type Way } from '../run/run.ts';
+import { Feed } from './event-feed.ts';
+import type { RunSlot } from './opened-run.ts';
+import { toMark, toTurn } from './turns.ts';
 
-/** The kinds of turns that a reader can jump to, and their events. */
-export const TURNS = {
-  election: ['election-started', 'became-leader'],
-  commit: ['committed'],
-  crash: ['crashed', 'restarted', 'paused', 'resumed'],
-  message: ['delivered', 'dropped'],
-} as const;
+type TravellingRun = Pick<ClusterRun, 'playback' | 'transcript' | 'until' | 't'>;
 
-/** Events read at a time. */
-const PORTION = 512;
-/** The limits for simulating ahead in search of an event: virtual ms, and real ms. */
-const AHEAD = 10_000;
-const PATIENCE = 250;
-
-/** The run that moves through time. */
-export interface TravellingRun {
-  readonly engine: Engine | undefined;
-  readonly playback: { pause(): void; hasStepped?: boolean; invalidate(): void };
-  /** Calls the core, reports a failure, and then updates everything. */
-  moved(go: (engine: Engine) => void): void;
+/** What the page shows of the present moment. */
+interface Present {
+  view: ClusterView;
+  feed: Feed;
+  marks: readonly MarkView[];
+  end: number;
+  inPast: boolean;
+  branch: number;
+  branches: number;
 }
 
 export class Travel {
-  /** The marks of this branch, which the scrubber shows. */
-  marks: readonly MarkView[] = [];
-  /** The tick up to which this branch has been simulated. */
-  end = 0;
-  /** Whether the current time is in the past, so that an action starts another branch. */
-  inPast = false;
-  branch = 0;
-  branches = 1;
+  /** A tick at which playing stops once, in place of the end of a scenario. */
+  pausesAt: number | undefined;
 
   readonly #run: TravellingRun;
+  readonly #slot: RunSlot;
+  readonly #oncrash: (error: unknown) => void;
+  readonly #now: Present = {
+    view: EMPTY_VIEW,
+    feed: new Feed(),
+    marks: [],
+    end: 0,
+    inPast: false,
+    branch: 0,
+    branches: 1,
+  };
+  #jumps = 0;
+  /** The jump that is under way, and the tick that the next frame goes to. */
+  #jump: Portions<unknown> | undefined;
   #wanted: number | undefined;
+  #onstop: (() => void) | undefined;
+  #hasToldCompaction = false;
 
-  constructor(who: TravellingRun) {
-    this.#run = who;
+  constructor(run: TravellingRun, slot: RunSlot, oncrash: (error: unknown) => void) {
+    this.#run = run;
+    this.#slot = slot;
+    this.#oncrash = oncrash;
   }
 
-  /** Resets everything for another run. */
-  forget(): void {
-    this.marks = [];
-    this.#wanted = undefined;
-    this.branch = 0;
-    this.branches = 1;
+  get #engine(): Engine | undefined {
+    return this.#slot.opened()?.engine;
+  }
+  get view(): ClusterView {
+    return this.#now.view;
+  }
+  get feed(): Feed {
+    return this.#now.feed;
+  }
+  /** The marks of this branch as of the last `readMarks`. */
+  get marks(): readonly MarkView[] {
+    return this.#now.marks;
+  }
+  /** The tick up to which this branch had been simulated at the last frame. */
+  get end(): number {
+    return this.#now.end;
+  }
+  /** Whether an action starts another branch. */
+  get inPast(): boolean {
+    return this.#now.inPast;
+  }
+  get branch(): number {
+    return this.#now.branch;
+  }
+  get branches(): number {
+    return this.#now.branches;
+  }
+  /** Counts jumps in time and new runs. What was read before one is invalid after it. */
+  get jumps(): number {
+    return this.#jumps;
+  }
+  get isUnderWay(): boolean {
+    return this.#jump !== undefined;
   }
 
-  /** Call it once per frame: first follows a pending request, then reads the current state. */
-  read(engine: Engine): void {
-    if (this.#wanted !== undefined) {
-      const tick = this.#wanted;
-      this.#wanted = undefined;
-      this.#run.moved(() => engine.seek(tick));
-    }
-    this.end = engine.end();
-    this.inPast = engine.inPast();
-    const branch = engine.branch();
-    if (branch !== this.branch) {
-      this.branch = branch;
-      this.branches = engine.branches().length;
-      this.marks = [];
-    }
+  /** Lets the playback drive the engine of another run. */
+  attach(engine: Engine): void {
+    this.stop();
+    this.#wanted = this.#onstop = undefined;
+    this.#hasToldCompaction = false;
+    Object.assign(this.#now, { marks: [], branch: 0, branches: 1 });
+    this.#run.playback.attach({
+      advance: (ticks, milliseconds) => this.#watched(() => this.#advance(engine, ticks, milliseconds)) ?? ticks,
+      step: () => {
+        this.stop();
+        return this.#watched(() => engine.step()) ?? false;
+      },
+      retreat: (ticks) => this.#retreat(engine, ticks),
+    });
   }
 
-  /** Reads the marks, which cost more and are therefore updated only a few times a second. */
-  readMarks(engine: Engine): readonly MarkView[] {
+  /** Shows the present moment as the beginning of a run. */
+  begin(): void {
+    this.#arrived(new Feed());
+  }
+
+  /** Ends the jump that is under way. */
+  stop(): void {
+    this.#jump = undefined;
+  }
+
+  readView(): ClusterView {
+    this.#now.view = this.#engine?.view() ?? this.view;
+    return this.view;
+  }
+
+  /** The marks cost more than the view, so the page reads them only a few times a second. */
+  readMarks(): readonly MarkView[] {
+    const engine = this.#engine;
+    if (engine === undefined) return [];
+    this.#readBranch(engine);
     const fresh = engine.marks(this.marks.length);
-    if (0 < fresh.length) this.marks = [...this.marks, ...fresh];
+    if (0 < fresh.length) this.#now.marks = [...this.marks, ...fresh];
     return this.marks;
+  }
+
+  /** Follows a request of `seek`, reads the present moment, and calls `draw`. */
+  frame(draw: (engine: Engine | undefined) => void): void {
+    const tick = this.#wanted;
+    this.#wanted = undefined;
+    if (tick !== undefined) void this.#go((engine) => engine.toTick(tick));
+    const engine = this.#engine;
+    if (engine === undefined) return draw(engine);
+    this.#watched(() => {
+      this.#now.end = engine.end();
+      this.#now.inPast = engine.inPast();
+      this.#readBranch(engine);
+      this.readView();
+      draw(engine);
+    });
+  }
+
+  /** Makes a short move at once. */
+  moved(go: (engine: Engine) => void): void {
+    this.stop();
+    this.#move(go);
+    this.#run.playback.moved();
   }
 
   /** Requests a tick for the next frame. Of several requests only the last one counts. */
@@ -79,149 +158,162 @@ export class Travel {
     this.#run.playback.invalidate();
   }
 
-  stepBack(): boolean {
-    let hasMoved = false;
-    this.#run.playback.pause();
-    this.#run.moved((engine) => (hasMoved = engine.stepBack()));
-    this.#run.playback.hasStepped = true;
-    return hasMoved;
-  }
-
-  /** Goes to the next or the previous mark; after the last one to the end, and before the first one to the start. */
-  jump(way: 1 | -1): void {
-    this.#run.playback.pause();
-    this.#run.moved((engine) => {
-      this.readMarks(engine);
-      const mark = markFrom(this.marks, engine.now(), way);
-      if (mark !== undefined) engine.seekEvent(mark.event + 1);
-      else if (way < 0) engine.seek(0);
-      else if (engine.now() < engine.end()) engine.seek(engine.end());
-      else {
-        const known = this.marks.length;
-        this.#runAhead(engine, () => 0 < engine.marks(known).length);
-        this.readMarks(engine);
-        const next = this.marks[known];
-        if (next !== undefined) engine.seekEvent(next.event + 1);
+  /** Pauses at a tick, and simulates up to it if necessary. That simulation ends early if time starts to run. */
+  reach(tick: number): Soon<void> {
+    const { playback } = this.#run;
+    playback.pause();
+    return this.#go(function* (engine) {
+      for (const _ of engine.toTick(tick)) {
+        yield;
+        if (playback.playing && !engine.inPast()) return;
       }
     });
-  }
-
-  /**
-   * Goes to the next or the previous turn of a kind. After the simulated part, simulates on until there is one, within
-   * limits. Returns whether there was one.
-   */
-  turn(turn: Turn, way: 1 | -1): boolean {
-    let found: number | undefined;
-    this.#run.playback.pause();
-    this.#run.moved((engine) => {
-      const here = engine.view().eventCount;
-      const places = turn === 'violation' ? this.#violations(engine) : undefined;
-      const kinds: readonly string[] = turn === 'violation' ? [] : TURNS[turn];
-      if (0 < way) {
-        found = places === undefined ? this.#next(engine, here, kinds) : places.find((at) => here <= at);
-        if (found !== undefined) engine.seekEvent(found + 1);
-        return;
-      }
-      // Several events may share a moment, so a jump may end at the current position; then search before it.
-      for (let to = here - 1; ; to = found) {
-        found =
-          places === undefined ? before(engine, to, kinds) : places.filter((at) => at < to).at(-1);
-        engine.seekEvent(found === undefined ? here : found + 1);
-        if (found === undefined || engine.view().eventCount < here) return;
-      }
-    });
-    return found !== undefined;
-  }
-
-  #violations(engine: Engine): readonly number[] {
-    this.readMarks(engine);
-    return this.marks.filter(({ kind }) => kind === 'violation').map(({ event }) => event);
-  }
-
-  #next(engine: Engine, here: number, kinds: readonly string[]): number | undefined {
-    const isOne = (event: EventView): boolean => kinds.includes(event.kind);
-    let from = here;
-    for (;;) {
-      const events = engine.events(from, from + PORTION);
-      const found = events.find(isOne);
-      if (found !== undefined) return found.sequence;
-      if (events.length === 0) break;
-      from += events.length;
-    }
-    const now = engine.now();
-    engine.seek(engine.end());
-    let found: number | undefined;
-    this.#runAhead(engine, () => {
-      // Recent events are still remembered, so reading them is cheap.
-      const events = engine.latest(from, PORTION);
-      from = (events.at(-1)?.sequence ?? from - 1) + 1;
-      found = events.find(isOne)?.sequence;
-      return found !== undefined;
-    });
-    // Nothing was found, so return to where the search started.
-    if (found === undefined) engine.seek(now);
-    return found;
-  }
-
-  #runAhead(engine: Engine, isThere: () => boolean): void {
-    const limit = engine.now() + AHEAD;
-    const patience = performance.now() + PATIENCE;
-    while (engine.now() < limit && performance.now() < patience && engine.step()) {
-      if (isThere()) return;
-    }
   }
 
   /** Goes to the latest moment of this branch. */
   toEnd(): void {
-    this.#run.moved((engine) => engine.seek(engine.end()));
+    void this.#go((engine) => engine.toTick(engine.end()));
   }
 
-  /** Goes to just after a violation. */
+  /** Pauses at the moment at which this many events have happened. */
+  toEvent(events: number): void {
+    this.#run.playback.pause();
+    void this.#go((engine) => engine.toEvent(events));
+  }
+
+  /** Pauses just after a violation. */
   toFinding(property: string, tick: number): void {
-    this.#run.playback.pause();
-    this.#run.moved((engine) => {
-      this.readMarks(engine);
-      const mark = this.marks.find((each) => each.property === property && each.tick === tick);
-      if (mark === undefined) engine.seek(tick);
-      else engine.seekEvent(mark.event + 1);
-    });
+    const mark = this.readMarks().find((each) => each.property === property && each.tick === tick);
+    if (mark === undefined) void this.reach(tick);
+    else this.toEvent(mark.event + 1);
   }
 
-  toEvent(event: number): void {
+  /** Returns false if there is no such turn. */
+  turn(turn: Turn | 'mark', way: Way): Soon<boolean> {
+    const marks = this.readMarks();
     this.#run.playback.pause();
-    this.#run.moved((engine) => engine.seekEvent(event));
+    const isFound = this.#go((engine) =>
+      turn === 'mark' ? toMark(engine, marks, way) : toTurn(engine, marks, turn, way),
+    );
+    // A search that the reader has ended knows nothing.
+    return after(isFound, (found) => found ?? true);
+  }
+
+  stepBack(): boolean {
+    let hasMoved = false;
+    this.#run.playback.pause();
+    this.moved((engine) => (hasMoved = engine.stepBack()));
+    this.#run.playback.hasStepped = true;
+    return hasMoved;
   }
 
   switchTo(branch: number): void {
-    this.#run.moved((engine) => engine.switchBranch(branch));
+    void this.#go((engine) => engine.toBranch(branch));
   }
 
-  /** Goes to just before the last action; returns that action as a command. */
-  undo(): string | undefined {
-    let line: string | undefined;
+  /**
+   * Pauses just before the reader's last action. The result has its first line, or no line if there is no such action.
+   * `linesOfActions` is that of `OpenedRun`.
+   */
+  undo(linesOfActions?: ReadonlyMap<string, number>): Soon<{ readonly line: string | undefined } | undefined> {
     this.#run.playback.pause();
-    this.#run.moved((engine) => {
-      line = engine.undo();
+    return this.#go(function* (engine) {
+      let line = yield* engine.toLastAction();
+      for (let left = linesOfActions?.get(`${engine.now()} ${line}`) ?? 1; 1 < left; left--)
+        line = engine.undo() ?? line;
+      return { line };
     });
-    return line;
   }
-}
 
-function before(engine: Engine, here: number, kinds: readonly string[]): number | undefined {
-  for (let to = here; 0 < to; to -= PORTION) {
-    const events = engine.events(Math.max(0, to - PORTION), to);
-    const found = events.filter((event) => kinds.includes(event.kind)).at(-1);
-    if (found !== undefined) return found.sequence;
+  /** Makes playing stop as soon as a condition, as JSON, is true, and then calls `onstop`. */
+  stopWhen(condition: string, onstop: () => void): void {
+    this.#engine?.stopWhen(condition);
+    this.#onstop = onstop;
   }
-  return undefined;
-}
 
-/** The next mark after `now`, or the last one before it. */
-export function markFrom(
-  marks: readonly MarkView[],
-  now: number,
-  way: 1 | -1,
-): MarkView | undefined {
-  if (0 < way) return marks.find((mark) => now < mark.tick);
-  return marks.filter((mark) => mark.tick < now).at(-1);
+  /** Undefined if the jump has ended early. */
+  #go<T>(plan: (engine: Engine) => Portions<T>): Soon<T | undefined> {
+    const engine = this.#engine;
+    if (engine === undefined) return undefined;
+    const jump = plan(engine);
+    this.#jump = jump;
+    const result = inTasks(jump, (portion) => {
+      if (this.#jump !== jump) return;
+      this.#move(portion);
+      this.#run.playback.moved();
+    });
+    return after(result, (value) => {
+      if (this.#jump === jump) this.stop();
+      return value;
+    });
+  }
+
+  #move(go: (engine: Engine) => void): void {
+    const engine = this.#engine;
+    if (engine === undefined) return;
+    this.#watched(() => {
+      const branch = engine.branch();
+      go(engine);
+      if (engine.branch() !== branch) this.#run.transcript.abandon(engine.now());
+      this.#arrived(new Feed(true));
+    });
+  }
+
+  /** Everything must be read again after a jump in time. */
+  #arrived(feed: Feed): void {
+    this.#now.feed = feed;
+    this.readView();
+    this.#jumps += 1;
+  }
+
+  #readBranch(engine: Engine): void {
+    const branch = engine.branch();
+    if (branch === this.branch) return;
+    Object.assign(this.#now, { branch, branches: engine.branches().length, marks: [] });
+  }
+
+  /** Time stops at the end of a scenario; playing on continues after it. */
+  #advance(engine: Engine, ticks: number, milliseconds: number): number {
+    if (this.isUnderWay) return ticks;
+    const { playback, transcript, until, t } = this.#run;
+    const now = engine.now();
+    const end = this.pausesAt ?? until ?? 0;
+    const left = now < end ? end - now : Infinity;
+    const passed = engine.advance(Math.min(ticks, left), milliseconds);
+    if (!this.#hasToldCompaction && engine.compacts()) {
+      this.#hasToldCompaction = true;
+      transcript.add({ kind: 'info', text: t('console.compacts') });
+    }
+    if (!engine.hasStopped() && passed < left) return passed;
+    playback.pause();
+    if (engine.hasStopped()) {
+      engine.stopWhen(undefined);
+      this.#onstop?.();
+    }
+    return ticks;
+  }
+
+  /** Returns false at the beginning of the run. */
+  #retreat(engine: Engine, ticks: number): boolean {
+    if (this.isUnderWay) return true;
+    const tick = Math.max(0, engine.now() - ticks);
+    let isThere = false;
+    // `playback.moved` would lose the fraction of a tick.
+    this.#move(() => (isThere = engine.toTick(tick).next().done === true));
+    if (!isThere) void this.#go(() => engine.toTick(tick));
+    return 0 < tick;
+  }
+
+  /** Runs a call of the core. If the core crashes, the page goes on, shows the failure and offers to start again. */
+  #watched<T>(call: () => T): T | undefined {
+    try {
+      return call();
+    } catch (error) {
+      reportError(error);
+      this.stop();
+      this.#run.playback.pause();
+      this.#oncrash(error);
+      return undefined;
+    }
+  }
 }

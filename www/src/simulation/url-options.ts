@@ -72,6 +72,26 @@ export interface OptionProblem {
 export const OWN = ['seed', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'view', 'step', 'beside'];
 const KNOWN = [...OWN, ...SETTING_NAMES];
 
+/** Whether a query says anything about the run or its view. */
+export function namesRun(search: string): boolean {
+  return [...new URLSearchParams(search).keys()].some((name) => KNOWN.includes(name) && name !== 'lang' && name !== 'theme');
+}
+
+/**
+ * Whether an unknown name looks meant for this page: `Seed`, `server`, `scenraio` or `network.lose`. Mail and chat
+ * programs add names of their own, such as `utm_source`, `sid` or `feed`.
+ */
+function isMisspelt(name: string): boolean {
+  const sorted = (word: string): string => [...word].sort().join('');
+  const lacksOne = (short: string, long: string): boolean => [...long].some((_, at) => long.slice(0, at) + long.slice(at + 1) === short);
+  const word = name.toLowerCase();
+  const isNear = (known: string): boolean =>
+    known === word ||
+    (3 < known.length && (sorted(known) === sorted(word) || lacksOne(word, known) || lacksOne(known, word))) ||
+    (known.includes('.') && word.startsWith(known.replace(/\..*/, '.')));
+  return !KNOWN.includes(name) && KNOWN.some(isNear);
+}
+
 export function readOptions(search: string): {
   readonly options: PageOptions;
   readonly problems: readonly OptionProblem[];
@@ -79,8 +99,8 @@ export function readOptions(search: string): {
   const problems: OptionProblem[] = [];
   const query = new URLSearchParams(search);
   for (const name of new Set(query.keys())) {
-    if (!KNOWN.includes(name)) problems.push({ name, value: '', expected: 'expected.known' });
-    else if (1 < query.getAll(name).length) {
+    if (isMisspelt(name)) problems.push({ name, value: '', expected: 'expected.known' });
+    else if (KNOWN.includes(name) && 1 < query.getAll(name).length) {
       problems.push({ name, value: query.getAll(name).join(', '), expected: 'expected.once' });
     }
   }

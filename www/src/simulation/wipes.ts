@@ -1,8 +1,8 @@
 /** Answers the question of the introduction: "Can you make them forget x?" It reads only the run, so time travel is safe. */
-import type { Engine, OperationView, ServerView, ActionView } from '../engine/engine.ts';
+import type { EngineReader, OperationView, ServerView, ActionView } from '../engine/engine.ts';
 import type { Changes } from '../run/changes.ts';
 import { isWrite } from '../run/command.ts';
-import type { Lab } from './lab.ts';
+import type { Simulation } from './simulation.ts';
 import { valueIn, type Values } from '../run/values.ts';
 
 const KEY = 'x';
@@ -27,7 +27,7 @@ export class WipeReader {
   #calls = { isComplete: false, list: [] as readonly OperationView[] };
 
   /** Undefined without a wipe, and in a scenario or with a bug, where a loss has other causes. */
-  read({ engine, view, story, guide, bugs }: Lab, values: Values, { jump, action }: Changes): Wipes | undefined {
+  read({ engine, view, story, guide, bugs }: Simulation, values: Values, { jump, action }: Changes): Wipes | undefined {
     if (engine === undefined || guide !== undefined || 0 < (story?.title.size ?? 0) + bugs.length) return undefined;
     if (jump || engine.actionCount() !== this.#actions.length) this.#actions = engine.actions();
     const actions = this.#actions;
@@ -64,7 +64,7 @@ export class WipeReader {
 }
 
 /** A server that is down has the store of its snapshot, and the log of its disk. */
-function mayHaveKey(server: ServerView, engine: Engine): boolean {
+function mayHaveKey(server: ServerView, engine: EngineReader): boolean {
   const { id, last_applied: applied, last_index: last } = server;
   if (valueIn(server, KEY) !== undefined || applied + SEARCHED < last) return true;
   const entries = applied < last ? engine.logs(applied + 1, last).servers[id - 1]?.entries : [];

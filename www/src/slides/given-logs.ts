@@ -3,22 +3,22 @@ import type { ViolationView } from '../engine/engine.ts';
 import { sayIn } from '../narration/figure-texts.ts';
 import { promiseName } from '../narration/violation-text.ts';
 import type { KvraftLogs, LogMark } from '../panels/logs.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 
 /** The violations of the state at the start. */
-export function givenViolations({ story, engine }: Lab): readonly ViolationView[] {
+export function givenViolations({ story, engine }: SimulatedRun): readonly ViolationView[] {
   return story?.logs && engine ? engine.violations().filter(({ tick }) => tick === 0) : [];
 }
 
 /** The marks last until time moves. */
-export function givenLogs(lab: Lab, hidesViolations = false): Pick<KvraftLogs, 'marks' | 'notes' | 'label'> {
-  const [{ story, view, t }, marks, notes] = [lab, [] as LogMark[], new Map<number, string>()];
-  const marked = hidesViolations || 0 < view.now ? [] : givenViolations(lab);
+export function givenLogs(run: SimulatedRun, hidesViolations = false): Pick<KvraftLogs, 'marks' | 'notes' | 'label'> {
+  const [{ story, view, t }, marks, notes] = [run, [] as LogMark[], new Map<number, string>()];
+  const marked = hidesViolations || 0 < view.now ? [] : givenViolations(run);
   for (const { judge, code, index, term, servers = [] } of marked) {
     // These two rules are about an entry and the one before it.
     const before = code === 'terms-decrease' || judge === 'log-matching' ? 1 : 0;
     // The checker names one log, but the fault may be in any log with that entry.
-    const logs = judge === 'log-matching' && index ? lab.engine?.logs(index, index).servers : undefined;
+    const logs = judge === 'log-matching' && index ? run.engine?.logs(index, index).servers : undefined;
     const holders = logs?.filter(({ entries }) => entries[0]?.term === term).map(({ server }) => server);
     for (const server of holders ?? servers) {
       if (index !== undefined) marks.push({ kind: 'broken', server, index: index - before, to: index });

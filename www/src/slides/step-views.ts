@@ -2,7 +2,7 @@
 import type { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import type { KvraftStores } from '../panels/stores.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Values } from '../run/values.ts';
 import { givenLogs } from './given-logs.ts';
 import './labels.ts';
@@ -13,10 +13,10 @@ import { pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from
 /** The least and the most indexes for which the logs show all of them, and the most with commands in the cells. */
 const COLUMNS = { least: 3, most: 14, commands: 6 };
 
-const stages = new WeakMap<object, Partial<Record<Lab['language'], Stage>>>();
+const stages = new WeakMap<object, Partial<Record<SimulatedRun['language'], Stage>>>();
 
 /** The same object through a scenario; undefined without captions. */
-export function currentStage({ captions: { list }, language }: Lab): Stage | undefined {
+export function currentStage({ captions: { list }, language }: SimulatedRun): Stage | undefined {
   if (list.length === 0) return undefined;
   const known = stages.get(list) ?? {};
   stages.set(list, known);
@@ -27,8 +27,8 @@ export function currentStage({ captions: { list }, language }: Lab): Stage | und
  * The picture of the current step; undefined outside a scenario. Its subject and labels hold only with the file's
  * seed, because another seed may elect another server.
  */
-function stepPicture(lab: Lab, values: Values): StepPicture | undefined {
-  const { captions, language, view, engine, origin } = lab;
+function stepPicture(run: SimulatedRun, values: Values): StepPicture | undefined {
+  const { captions, language, view, engine, origin } = run;
   const caption = captions.list[captions.index];
   if (caption === undefined) return undefined;
   const pictured = {
@@ -42,8 +42,8 @@ function stepPicture(lab: Lab, values: Values): StepPicture | undefined {
 }
 
 /** The servers and clients that the current step is about, the most important first. They hold until the next step. */
-export function partiesOfStep(lab: Lab, values: Values): readonly number[] {
-  const { subject = [], labels = [] } = stepPicture(lab, values) ?? {};
+export function partiesOfStep(run: SimulatedRun, values: Values): readonly number[] {
+  const { subject = [], labels = [] } = stepPicture(run, values) ?? {};
   return [...subject, ...labels.map(({ on }) => on)].flatMap(({ servers }) => servers);
 }
 
@@ -52,8 +52,8 @@ export function shows(picture: Stage | StepPicture | undefined, ...panels: reado
 }
 
 /** Outside a scenario, the views are as usual. */
-export function showStep(root: ParentNode, lab: Lab, values: Values): void {
-  const [{ view, captions, t }, stage, picture] = [lab, currentStage(lab), stepPicture(lab, values)];
+export function showStep(root: ParentNode, run: SimulatedRun, values: Values): void {
+  const [{ view, captions, t }, stage, picture] = [run, currentStage(run), stepPicture(run, values)];
   const give = <E extends Element>(name: string, facts: Partial<E>): void => {
     const element = root.querySelector(name);
     if (element !== null) Object.assign(element, facts);
@@ -62,9 +62,9 @@ export function showStep(root: ParentNode, lab: Lab, values: Values): void {
   const { subject = [], labels = [] } = (isAtStep ? picture : undefined) ?? {};
   const marks = isAtStep ? removedAt(captions, subject) : [];
   const ends = [...view.servers.map(({ lastIndex }) => lastIndex), ...marks.map(({ index = 0 }) => index)];
-  const given = givenLogs(lab, picture?.hidesViolations);
+  const given = givenLogs(run, picture?.hidesViolations);
   // The entries before a given first index take one column.
-  const before = Math.max(0, (lab.story?.firstIndex ?? 1) - 2);
+  const before = Math.max(0, (run.story?.firstIndex ?? 1) - 2);
   const last = Math.max(before + COLUMNS.least, ...ends);
   const isWhole = picture !== undefined && last <= before + COLUMNS.most;
   const hasTerms = shows(stage, 'terms') && !shows(picture, 'log');

@@ -2,12 +2,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { errorText, timeText } from '../i18n/translate.ts';
 import { sayIn } from '../narration/figure-texts.ts';
-import type { Lab } from '../simulation/lab.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
 
 /** More would leave no room for the picture. */
 const SHOWN = 3;
 
-export function warningsOf({ captions, engine, t }: Lab): readonly string[] {
+export function warningsOf({ captions, engine, t }: SimulatedRun): readonly string[] {
   const [say, { untaken, expectations = [], troubles = [], missing = [] } = {}] = [sayIn(t), captions.rehearsal];
   const script = missing.length === 0 ? undefined : engine?.script();
   const { steps = [] } = JSON.parse(script ?? '{}') as { readonly steps?: readonly object[] };
@@ -24,9 +24,9 @@ export function warningsOf({ captions, engine, t }: Lab): readonly string[] {
   ];
 }
 
-export function warnings(lab: Lab): TemplateResult | typeof nothing {
-  const all = warningsOf(lab);
+export function warnings(run: SimulatedRun): TemplateResult | typeof nothing {
+  const all = warningsOf(run);
   if (all.length === 0) return nothing;
-  const more = all.length <= SHOWN ? '' : sayIn(lab.t)('more', { count: all.length - SHOWN });
+  const more = all.length <= SHOWN ? '' : sayIn(run.t)('more', { count: all.length - SHOWN });
   return html`<p class="notice" role="status" data-testid="warnings">${all.slice(0, SHOWN).join(' ')} ${more}</p>`;
 }

@@ -15,6 +15,11 @@ export const editor = {
   'editor.is.new': 'Your changes will be kept in this browser.',
   'editor.is.kept': 'Kept in this browser.',
   'editor.is.copy': 'Another tab changed this text too. Both versions are kept in the list.',
+  'editor.is.temporary':
+    'This editor is in a frame of another site, so the browser may delete your text when it quits. Press “Save file”.',
+  'editor.own-tab': 'Open the editor in a tab of its own, and drop the file there.',
+  'editor.saved': 'Last saved as a file: {time}.',
+  'check.save': 'Save your code',
   'editor.is.refused':
     'The browser cannot keep this text: its storage is full or switched off. Press “Save file” before you leave.',
   'editor.keys': 'Ctrl+Enter checks or runs again · Esc, then Tab leaves',

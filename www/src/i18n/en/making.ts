@@ -9,7 +9,16 @@ export const making = {
   violated: 'Raft cannot produce this state.',
   'from-run': 'Use the present run',
   'from-file': 'Open a scenario file…',
-  'from-draft': 'Continue your last figure',
+  kept: 'Continue a figure',
+  'kept.delete': 'Delete {name}',
+  'kept.deleted': '{name} is deleted.',
+  'is.new': 'Your changes will be kept in this browser.',
+  'is.kept': 'Kept in this browser.',
+  'is.copy': 'Another tab changed this figure too. Both versions are kept.',
+  'is.temporary':
+    'This editor is in a frame of another site, so the browser may delete your figure when it quits. Press “Save the file”.',
+  'is.refused':
+    'The browser cannot keep this figure: its storage is full or switched off. Press “Save the file” before you leave.',
   'not-scenario': '{name} is not a scenario.',
   title: 'Title',
   'title.first': 'My figure',

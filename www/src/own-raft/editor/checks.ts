@@ -31,6 +31,7 @@ export interface CheckActions {
   readonly checkStage: (stage: Stage) => void;
   readonly goToStep: (position: number) => void;
   readonly goToMethod: (name: string) => void;
+  readonly save: () => void;
   readonly play: () => void;
   readonly playOn: () => void;
   readonly begin: (hasRaft: boolean) => void;
@@ -166,6 +167,7 @@ export function checksPane(shown: Shown, act: CheckActions): TemplateResult {
   const ways = html`<p class="buttons">
     ${next && html`<button class="primary" data-testid="check-next" @click=${() => act.open(next)}>${say('check.next', { name: next.name[speech.language] })}</button>`}
     <button @click=${act.play}>${say('editor.live')}</button>
+    <button data-testid="check-save" @click=${act.save}>${say('check.save')}</button>
     ${hasSolutions() ? html`<button data-testid="check-compare" @click=${act.showOurs}>${say('ours.compare')}</button>` : nothing}
   </p>`;
   const story = (): TemplateResult | undefined =>

@@ -219,6 +219,7 @@ export class KvraftEditor extends LitElement {
     },
     goToStep: this.#goToStep,
     goToMethod: (name) => this.#sheet.code.goToMethod(name),
+    save: () => this.#sheet.save(),
     play: () => this.#run('live'),
     playOn: () => this.#run('live', this.#failure?.takeOver),
     begin: (hasRaft) => {

@@ -2,7 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 
-import type { Language } from '../../i18n/language.ts';
+import { dateText, type Language } from '../../i18n/language.ts';
+import { OpenPiece } from '../../storage/keeper.ts';
 import { download } from '../../ui/download.ts';
 import type { Program } from '../program/program.ts';
 import { authors } from '../sandbox/author.ts';
@@ -11,7 +12,7 @@ import { CONSOLE_MAX, ENDLESS } from '../sandbox/limits.ts';
 import type { Fault } from '../sandbox/reports.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
 import { Code } from './code.ts';
-import { draftOf, drafts, lastDraft, OpenDraft, type Draft } from './drafts.ts';
+import { deleteDraft, draftOf, drafts, noteSaved, savedAt, type Draft, type NamedText } from './drafts.ts';
 import { programOf, starter, withAdapter, withoutAdapter } from './starter.ts';
 import { sayIn, type Say } from './texts.ts';
 
@@ -33,8 +34,9 @@ export class Sheet {
   printed = '';
   readonly #root: ShadowRoot;
   readonly #host: SheetHost;
-  #open: OpenDraft;
-  #drafts = drafts();
+  #draft: Draft;
+  #piece: OpenPiece<NamedText>;
+  #drafts = drafts.all();
   /** The text that was just deleted, until the reader goes on. */
   #deleted: Draft | undefined;
   /** The last run; earlier ones are no longer heard. */
@@ -44,13 +46,14 @@ export class Sheet {
   constructor(root: ShadowRoot, host: SheetHost) {
     this.#root = root;
     this.#host = host;
-    this.#open = new OpenDraft(lastDraft() ?? this.#newDraft());
-    this.code = new Code(root, { changed: this.#write, run: () => host.run(), save: this.#save });
+    this.#draft = drafts.last() ?? this.#newDraft();
+    this.#piece = new OpenPiece(drafts, this.#draft.id);
+    this.code = new Code(root, { changed: this.#write, run: () => host.run(), save: this.save });
     this.code.open(this.draft.text);
   }
 
   get draft(): Draft {
-    return this.#open.draft;
+    return this.#draft;
   }
 
   get #say(): Say {
@@ -69,14 +72,15 @@ export class Sheet {
 
   edit(program: Program): void {
     const text = withoutAdapter(textOf(program.bytes));
-    this.#show(drafts().find(({ id }) => id === draftIds.get(program)) ?? draftOf(program.name, text));
+    this.#show(drafts.all().find(({ id }) => id === draftIds.get(program)) ?? draftOf(program.name, text));
     if (this.draft.text === text) this.code.take();
     this.#listenTo(program);
   }
 
   #show(draft: Draft): void {
-    this.#open = new OpenDraft(draft);
-    this.#drafts = drafts();
+    this.#draft = draft;
+    this.#piece = new OpenPiece(drafts, draft.id);
+    this.#drafts = drafts.all();
     this.code.open(draft.text);
     this.#program = this.#problem = this.#deleted = undefined;
     this.printed = '';
@@ -84,29 +88,35 @@ export class Sheet {
   }
 
   readonly #write = (text: string): void => {
-    this.#open.write(text);
+    const { name } = this.#draft;
+    this.#piece.write({ name, text });
+    this.#draft = { id: this.#piece.id, name, text, time: Date.now() };
     this.#deleted = undefined;
-    if (!this.#drafts.some(({ id }) => id === this.draft.id)) this.#drafts = drafts();
+    if (!this.#drafts.some(({ id }) => id === this.draft.id)) this.#drafts = drafts.all();
     this.#host.changed();
   };
 
   /** Takes over what another tab has stored. */
   follow(): void {
-    if (this.#open.follow()) this.code.replace(this.draft.text);
-    this.#drafts = drafts();
+    const changed = this.#piece.follow();
+    this.#draft = changed ?? this.#draft;
+    if (changed !== undefined) this.code.replace(changed.text);
+    this.#drafts = drafts.all();
     this.#host.changed();
   }
 
-  readonly #save = (): void => {
+  readonly save = (): void => {
     const { name, text } = this.draft;
     download(new Blob([withAdapter(text)], { type: 'text/javascript' }), name);
-    this.#open.wasDownloaded();
+    this.#piece.allowLeaving();
+    noteSaved(this.draft.id);
+    this.#host.changed();
   };
 
   readonly #delete = (): void => {
     const { draft } = this;
-    this.#open.delete();
-    this.#show(lastDraft() ?? this.#newDraft());
+    deleteDraft(draft.id);
+    this.#show(drafts.last() ?? this.#newDraft());
     this.#deleted = draft;
     requestAnimationFrame(() => this.#root.querySelector<HTMLElement>('.standing button')?.focus());
   };
@@ -160,27 +170,40 @@ export class Sheet {
   }
 
   files(): TemplateResult {
-    const [say, { draft, standing }] = [this.#say, this.#open];
+    const say = this.#say;
+    const { draft } = this;
+    const isListed = this.#drafts.some(({ id }) => id === draft.id);
     const all = [draft, ...this.#drafts.filter(({ id }) => id !== draft.id)];
-    const when = new Intl.DateTimeFormat(this.#host.language(), { dateStyle: 'short', timeStyle: 'short' });
     const choose = ({ target }: Event): void =>
-      this.#show(drafts().find(({ id }) => id === (target as HTMLSelectElement).value) ?? draft);
+      this.#show(drafts.all().find(({ id }) => id === (target as HTMLSelectElement).value) ?? draft);
     const option = ({ id, name, time }: Draft): TemplateResult =>
-      html`<option value=${id} .selected=${live(id === draft.id)}>${id === draft.id ? name : `${name} · ${when.format(time)}`}</option>`;
+      html`<option value=${id} .selected=${live(id === draft.id)}>${id === draft.id ? name : `${name} · ${dateText(time, this.#host.language())}`}</option>`;
     return html`${all.length === 1 ? html`<b class="mono">${draft.name}</b>` : html`<select class="mono" aria-label=${say('editor.texts')} @change=${choose}>${all.map(option)}</select>`}
-      <button class="plain" @click=${this.#save}>${say('editor.save')}</button>
+      <button class="plain" @click=${this.save}>${say('editor.save')}</button>
       <button class="plain" title=${say('editor.new.note')} @click=${() => this.#show(this.#newDraft())}>${say('editor.new')}</button>
-      <button class="plain" ?disabled=${standing === 'new'} @click=${this.#delete}>${say('editor.delete')}</button>`;
+      <button class="plain" ?disabled=${!isListed} @click=${this.#delete}>${say('editor.delete')}</button>`;
   }
 
   standing(): TemplateResult {
-    const [say, deleted, { standing, isCopy }] = [this.#say, this.#deleted, this.#open];
+    const say = this.#say;
+    const deleted = this.#deleted;
+    const { standing } = this.#piece;
     const words =
       deleted === undefined
-        ? say(`editor.is.${isCopy && standing === 'kept' ? 'copy' : standing}`)
+        ? [say(`editor.is.${standing}`), ' ', standing === 'temporary' ? this.#ownTab() : this.#lastSaved()]
         : html`${say('editor.deleted', { name: deleted.name })}
             <button class="link" @click=${() => this.#restore(deleted)}>${say('editor.undo')}</button>`;
     return html`<p role="status" class="standing ${standing === 'refused' ? 'problem' : 'muted'}">${words}</p>`;
+  }
+
+  #ownTab(): TemplateResult {
+    const address = location.href.replace(/&embed\b[^&]*/, '');
+    return html`<a href=${address} target="_blank" rel="noopener">${this.#say('editor.own-tab')}</a>`;
+  }
+
+  #lastSaved(): string {
+    const time = savedAt(this.draft.id);
+    return time === undefined ? '' : this.#say('editor.saved', { time: dateText(time, this.#host.language()) });
   }
 
   problemLine(): TemplateResult | typeof nothing {

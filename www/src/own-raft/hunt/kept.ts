@@ -1,7 +1,7 @@
 /** What earlier hunts have found: a `findings.json` for each name of a program, so that its next version gets it. */
 import * as v from 'valibot';
 
-import { recall, remember } from '../../simulation/browser-storage.ts';
+import { recall, remember } from '../../storage/keeper.ts';
 
 const KEY = 'hunts';
 /** The number of programs whose findings are stored. */
@@ -10,16 +10,11 @@ const PROGRAMS_MAX = 20;
 /** The newest is the last. */
 const stored = v.pipe(v.string(), v.parseJson(), v.array(v.tuple([v.string(), v.string()])));
 
-/** The findings that the browser has refused to store. They last as long as the tab. */
-const unstored = new Map<string, string>();
-
 const read = (): Map<string, string> => new Map(v.parse(v.fallback(stored, []), recall(KEY)));
 
-export const keptFindings = (program: string): string | undefined => unstored.get(program) ?? read().get(program);
+export const keptFindings = (program: string): string | undefined => read().get(program);
 
 export function keepFindings(program: string, findings: string): void {
   const others = [...read()].filter(([name]) => name !== program);
   remember(KEY, JSON.stringify([...others, [program, findings]].slice(-PROGRAMS_MAX)));
-  if (read().get(program) === findings) unstored.delete(program);
-  else unstored.set(program, findings);
 }

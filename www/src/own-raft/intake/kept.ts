@@ -2,7 +2,7 @@
  * The runs that stay in this browser: their files in IndexedDB, and for each tab the run and the moment that it shows.
  * Storage may be full or forbidden, so nothing here throws.
  */
-import { DATABASE, isReload } from '../../simulation/browser-storage.ts';
+import { DATABASE, fieldsIn, fieldsOf, inTab, isReload } from '../../storage/browser.ts';
 import { isSample } from './samples.ts';
 
 /** What the reader looks at. */
@@ -30,7 +30,7 @@ export interface KeptFile {
 /** The version of both stored forms. Another version is left alone. */
 const VERSION = 1;
 const STORE = 'runs';
-const TAB = 'kvraft-lab.own-raft';
+const TAB = 'own-raft';
 
 /** The number of files that are kept, and the size of each in MiB. */
 export const KEPT_MAX = 3;
@@ -60,13 +60,12 @@ async function inStore<T>(work: (store: IDBObjectStore) => IDBRequest<T>): Promi
   }
 }
 
-const membersOf = (value: unknown): Readonly<Record<string, unknown>> => Object(value) as Record<string, unknown>;
 const isText = (value: unknown): value is string => typeof value === 'string';
 
 /** The files among stored values, the newest first. */
 export function filesIn(stored: readonly unknown[]): readonly KeptFile[] {
   const isFile = (value: unknown): value is KeptFile => {
-    const { version, id, name, blob, sources, time } = membersOf(value);
+    const { version, id, name, blob, sources, time } = fieldsOf(value);
     const hasSources = Array.isArray(sources) && sources.every((source) => source instanceof File);
     return (
       version === VERSION && [id, name].every(isText) && blob instanceof Blob && hasSources && Number.isFinite(time)
@@ -131,24 +130,17 @@ export interface Shown {
   readonly spot: Spot;
 }
 
+/** If the browser refuses, a reload shows the list of files. */
 export function keepShown(shown: Shown | undefined): void {
-  try {
-    if (shown === undefined) sessionStorage.removeItem(TAB);
-    else sessionStorage.setItem(TAB, JSON.stringify({ version: VERSION, id: shown.id, ...shown.spot }));
-  } catch {
-    // Then a reload shows the door.
-  }
+  if (shown === undefined) inTab.remove(TAB);
+  else inTab.write(TAB, JSON.stringify({ version: VERSION, id: shown.id, ...shown.spot }));
 }
 
-/** What this tab showed before it was reloaded. It can be read only once, in case restoring it kills the tab. */
+/** What this tab showed before it was reloaded. It can be read only once, in case restoring it kills the tab. The file stays. */
 export function recalledShown(): Shown | undefined {
-  try {
-    const { version, id, run, finding, record } = membersOf(JSON.parse(sessionStorage.getItem(TAB) ?? '{}'));
-    if (version !== VERSION || !isText(id) || !isReload()) return undefined;
-    keepShown(undefined);
-    const whole = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? Number(value) : undefined);
-    return { id, spot: { run: whole(run), finding: whole(finding), record: whole(record) } };
-  } catch {
-    return undefined;
-  }
+  const { version, id, run, finding, record } = fieldsIn(inTab.read(TAB));
+  if (version !== VERSION || !isText(id) || !isReload()) return undefined;
+  keepShown(undefined);
+  const whole = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? Number(value) : undefined);
+  return { id, spot: { run: whole(run), finding: whole(finding), record: whole(record) } };
 }

@@ -1,4 +1,5 @@
 /** The link that `kvraft-lab cluster` prints: `#own-raft&watch=PORT.SECRET`. It names no host, so it cannot send the page to one. */
+import { inTab } from '../../storage/browser.ts';
 import { showInAddress } from '../address.ts';
 
 export interface Link {
@@ -10,7 +11,7 @@ export interface Link {
 /** The address while the page watches. */
 const BARE = '#own-raft&watch';
 /** In the tab's storage, so that a reload goes on. The secret is worthless once its `cluster` has ended. */
-const KEY = 'kvraft-lab.watch';
+const KEY = 'watch';
 
 export function linkOf(text: string): Link | undefined {
   const [, port, secret] = /^([1-9]\d{0,4})\.([\w-]{16,128})$/.exec(text) ?? [];
@@ -19,22 +20,19 @@ export function linkOf(text: string): Link | undefined {
 
 /** Takes the link out of the address, or else from the tab's storage. */
 export function takeLink(hash: string): Link | 'damaged' | 'missing' {
-  let text = /&watch=([^&]*)/.exec(hash)?.[1];
+  const given = /&watch=([^&]*)/.exec(hash)?.[1];
   try {
     showInAddress(BARE);
-    if (text === undefined) text = sessionStorage.getItem(KEY) ?? undefined;
-    else sessionStorage.setItem(KEY, text);
   } catch {
-    // Without storage, a reload needs the link again.
+    // Sandboxed frames forbid it.
   }
+  // Without storage, a reload needs the link again.
+  if (given !== undefined) inTab.write(KEY, given);
+  const text = given ?? inTab.read(KEY);
   return text === undefined ? 'missing' : (linkOf(text) ?? 'damaged');
 }
 
 /** Forgets a link, unless a newer one has taken its place. */
 export function forgetLink({ port, secret }: Link): void {
-  try {
-    if (sessionStorage.getItem(KEY) === `${port}.${secret}`) sessionStorage.removeItem(KEY);
-  } catch {
-    // Without storage there is nothing to delete.
-  }
+  if (inTab.read(KEY) === `${port}.${secret}`) inTab.remove(KEY);
 }

@@ -4,7 +4,6 @@ import type { Changes } from '../../run/changes.ts';
 import type { Headline } from '../../run/headline.ts';
 import type { Step } from '../../run/step.ts';
 import type { ClusterScreen } from '../../screen/cluster-screen.ts';
-import type { Lab } from '../../simulation/lab.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import type { PageState } from '../page-state.ts';
 import type { ScenarioSlide } from '../scenario-slide.ts';
@@ -34,7 +33,7 @@ export class PageLayout implements ReactiveController {
   properties = { all: 0, broken: 0 };
 
   readonly #page: PageState;
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   readonly #open: Openers;
   #caption: number | undefined;
   #slide: ScenarioSlide | undefined;
@@ -42,7 +41,7 @@ export class PageLayout implements ReactiveController {
   #hasFailed = false;
 
   constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, open: Openers) {
-    [this.#page, this.screen, this.#lab, this.#open] = [page, screen, screen.run.lab, open];
+    [this.#page, this.screen, this.#run, this.#open] = [page, screen, screen.run, open];
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices);
     this.server = new ServerHost(page, screen);
@@ -65,7 +64,7 @@ export class PageLayout implements ReactiveController {
 
   /** Whether a scenario is shown one step at a time. */
   get isSlide(): boolean {
-    const { captions, load } = this.#lab;
+    const { captions, load } = this.#run;
     return captions.isPresented && 0 < captions.list.length && load.kind !== 'failed' && !this.#page.own;
   }
 
@@ -88,14 +87,14 @@ export class PageLayout implements ReactiveController {
 
   /** Shows the whole page at this moment. */
   readonly takeOver = (): void => {
-    this.#lab.captions.isPresented = false;
+    this.#run.captions.isPresented = false;
     this.#page.requestUpdate();
   };
 
   #adapt(said: Headline): Headline {
     const { guide } = this.#page;
     if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
-      return { title: this.#lab.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
+      return { title: this.#run.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
     }
     if (this.isSlide || this.server.shown) return { ...said, scenario: undefined, next: undefined };
     if (said.scenario?.ways !== undefined && said.next !== 'beside' && said.next !== 'scenarios')
@@ -103,14 +102,9 @@ export class PageLayout implements ReactiveController {
     return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;
   }
 
-  /** Whether the reader has opened nothing besides what a first visit shows. */
-  get isBare(): boolean {
-    return this.isShown && this.choices.toString() === '';
-  }
-
   /** The number of the caption that the address names: the current one while the scenario is paused before its end. */
   get caption(): number | undefined {
-    const { captions, playback, view, story, origin } = this.#lab;
+    const { captions, playback, view, story, origin } = this.#run;
     const hasAddress = origin.kind === 'file' && (origin.id ?? origin.link) !== undefined;
     const isInside = this.isSlide || captions.isChosen || (0 < view.now && view.now < (story?.until ?? 0));
     return hasAddress && isInside && !playback.playing && 0 <= captions.index ? captions.index + 1 : undefined;
@@ -123,13 +117,13 @@ export class PageLayout implements ReactiveController {
     else if (step === 'present') this.#present();
     else if (step === 'scenarios') this.#find('#learn')?.showPopover();
     else if (step === 'diagram') this.#page.choose('space-time');
-    else if (step === 'bug' || step === 'beside') this.#open.beside(this.#lab.bugs[0] ?? FIRST_BUG);
+    else if (step === 'bug' || step === 'beside') this.#open.beside(this.#run.bugs[0] ?? FIRST_BUG);
     else if (step === 'learn' || step === 'disks') this.#open.lesson(LESSONS[step]);
     else player.act(step);
   };
 
   #present(): void {
-    const { captions } = this.#lab;
+    const { captions } = this.#run;
     captions.isPresented = true;
     captions.go(Math.max(0, captions.index));
     this.#page.selection = undefined;
@@ -150,11 +144,11 @@ export class PageLayout implements ReactiveController {
   };
 
   hostUpdate(): void {
-    this.shown.hasStore = 0 < this.#lab.start.clients;
+    this.shown.hasStore = 0 < this.#run.start.clients;
   }
 
   hostUpdated(): void {
-    if (this.isSlide || (this.isShown && this.#lab.story?.logs && !this.#hasFailed)) void this.fetchSlide();
+    if (this.isSlide || (this.isShown && this.#run.story?.logs && !this.#hasFailed)) void this.fetchSlide();
     this.#slide?.follow(this.isSlide);
     if (!this.isShown) return;
     this.shown.fetch();
@@ -170,7 +164,7 @@ export class PageLayout implements ReactiveController {
   }
 
   #countProperties(): void {
-    const all = this.#lab.engine?.judges() ?? [];
+    const all = this.#run.engine?.judges() ?? [];
     const broken = all.filter(({ violations }) => 0 < violations).length;
     if (broken === this.properties.broken && all.length === this.properties.all) return;
     // What the checkers report after a wiped disk does not explain where the value went. The headline does.

@@ -1,11 +1,14 @@
 /** The parts of the page that the reader has opened. They stay open at the next visit. */
-import { recall, remember } from '../../simulation/browser-storage.ts';
+import { recall, remember } from '../../storage/keeper.ts';
 import { SWITCHES, type Switch } from '../../ui/tabs.ts';
 
 export type ViewChoice = Switch | 'names' | 'signs' | 'controls' | 'fold';
 
 /** The choices that the stored word `panels` switches on. */
 const ALL_PANELS: readonly ViewChoice[] = [...SWITCHES, 'controls'];
+
+/** Whether the reader has opened anything besides what a first visit shows. */
+export const hasChosenViews = (): boolean => (recall('view') ?? '').trim() !== '';
 
 export class ViewChoices {
   readonly #open = new Set(recall('view')?.split(' ').flatMap((word) => (word === 'panels' ? ALL_PANELS : word)));

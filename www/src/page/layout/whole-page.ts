@@ -31,15 +31,15 @@ export function wholePage(
   contents: Contents,
 ): TemplateResult {
   const { run, player } = screen;
-  const { t, lab } = run;
-  const isScripted = lab.story !== undefined && page.guide === undefined;
+  const { t } = run;
+  const isScripted = run.story !== undefined && page.guide === undefined;
   return frame<Panel>(
     {
       shown,
       places: PLACES,
       name: (panel) => t(`tab.${panel}`),
       parts: (panel) => contents.panels[panel],
-      servers: lab.start.servers,
+      servers: run.start.servers,
       isWide: page.wide && shown.stage !== 'logs',
       headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .act=${act}></kvraft-headline>`,
       hasSwitchMenu: true,
@@ -48,7 +48,7 @@ export function wholePage(
         picture: [contents.cluster, keyChoice(player), cornerButtons(player, true)],
         past: pastNotice(player),
         legend: choices.has('signs') ? ringKey(t) : nothing,
-        form: storeForm(player, () => lab.callToFollow()),
+        form: storeForm(player, () => run.callToFollow()),
         // The form writes.
         actions: actionBar(player, (step) => step !== 'write'),
       },

@@ -1,10 +1,10 @@
 /** Follows one call of a simulated run from station to station. The core finds the stations. No DOM. */
 import type { Station } from '../../engine/decisions.ts';
-import type { Engine } from '../../engine/engine.ts';
+import type { EngineReader } from '../../engine/engine.ts';
 import type { CallId } from '../../run/command.ts';
 import type { Headline } from '../../run/headline.ts';
 import type { Way } from '../../run/run.ts';
-import type { Lab } from '../../simulation/lab.ts';
+import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import { decisionText, explainStep, type ExplainedStep } from '../../simulation/reason-text.ts';
 import { kindOf, serverOf } from './request-path.ts';
 import { readBefore, stateBetween, type ServerState } from './server-state.ts';
@@ -12,24 +12,24 @@ import { sayIn } from './texts.ts';
 
 export class Following {
   readonly call: CallId;
-  readonly engine: Engine;
+  readonly engine: EngineReader;
   stations: readonly Station[];
   /** The position of the latest station up to this moment; -1 before the call. */
   at = -1;
 
-  readonly #lab: Lab;
+  readonly #run: SimulatedRun;
   #before: ServerState | undefined;
   #step: ExplainedStep | undefined;
 
-  constructor(lab: Lab, engine: Engine, call: CallId) {
-    [this.#lab, this.engine, this.call] = [lab, engine, call];
+  constructor(run: SimulatedRun, engine: EngineReader, call: CallId) {
+    [this.#run, this.engine, this.call] = [run, engine, call];
     this.stations = engine.stations(call);
   }
 
   /** Undefined if the reader has acted or moved in time since the latest station. */
   get current(): Station | undefined {
     const station = this.stations[this.at];
-    return station?.after === this.#lab.view.eventCount ? station : undefined;
+    return station?.after === this.#run.view.eventCount ? station : undefined;
   }
 
   get passed(): readonly Station[] {
@@ -51,7 +51,7 @@ export class Following {
   /** The id of a reply to this call that is on its way. */
   get reply(): number | undefined {
     const replies = new Set(this.stations.map(({ reply }) => reply));
-    return this.#lab.view.messages.find(({ id }) => replies.has(id))?.id;
+    return this.#run.view.messages.find(({ id }) => replies.has(id))?.id;
   }
 
   /** The position to which Back or Next leads, if any. */
@@ -65,8 +65,8 @@ export class Following {
     if (station === undefined) return;
     const { tick, before, after } = station;
     [this.at, this.#before, this.#step] = [at, undefined, undefined];
-    this.#lab.playback.pause();
-    this.#lab.moved((engine) => {
+    this.#run.playback.pause();
+    this.#run.travel.moved((engine) => {
       engine.goTo(tick, after);
       // The core looks only so far ahead.
       if (station === this.stations.at(-1) && kindOf(station) !== 'return') this.stations = engine.stations(this.call);
@@ -84,7 +84,7 @@ export class Following {
   update(isAnother: boolean): void {
     if (isAnother) this.stations = this.engine.stations(this.call);
     else if (this.current !== undefined) return;
-    this.at = this.stations.filter(({ after }) => after <= this.#lab.view.eventCount).length - 1;
+    this.at = this.stations.filter(({ after }) => after <= this.#run.view.eventCount).length - 1;
     this.#before = this.#step = undefined;
   }
 
@@ -96,7 +96,7 @@ export class Following {
   }
 
   headline(usual: Headline): Headline {
-    const [{ current, stations }, { t }] = [this, this.#lab];
+    const [{ current, stations }, { t }] = [this, this.#run];
     if (stations.length === 0) return { title: usual.title, more: sayIn(t)('unreachable') };
     if (current === undefined) return { ...usual, next: undefined, scenario: undefined };
     this.#step ??= explainStep(this.engine, current.before);

@@ -1,6 +1,6 @@
 /** What is inside one server: at a moment of the run, or at a station in the middle of a step. No DOM. */
 import type { Station } from '../../engine/decisions.ts';
-import type { Engine, ServerView, SnapshotView } from '../../engine/engine.ts';
+import type { EngineReader, ServerView, SnapshotView } from '../../engine/engine.ts';
 import { isCommittedIn, type EntryView } from '../../run/entry-fate.ts';
 
 /** The number of entries that are drawn. */
@@ -14,7 +14,7 @@ export interface ServerState extends ServerView {
 }
 
 /** Reads the latest entries, unless the entry at `index` would not be among them. */
-export function readServer(engine: Engine, id: number, index = Infinity): ServerState {
+export function readServer(engine: EngineReader, id: number, index = Infinity): ServerState {
   const server = engine.inspect(id);
   const last = index + ENTRIES <= server.last_index ? Math.max(index, server.first_index) : server.last_index;
   const first = Math.max(server.first_index, last - ENTRIES + 1);
@@ -29,9 +29,9 @@ export function readServer(engine: Engine, id: number, index = Infinity): Server
 }
 
 /** Decoding a large snapshot takes too long for each update, so the latest one is kept. */
-const decoded = new WeakMap<Engine, { readonly key: string; readonly content: SnapshotView | undefined }>();
+const decoded = new WeakMap<EngineReader, { readonly key: string; readonly content: SnapshotView | undefined }>();
 
-function savedOn({ id, disk }: ServerView, engine: Engine): SnapshotView | undefined {
+function savedOn({ id, disk }: ServerView, engine: EngineReader): SnapshotView | undefined {
   const key = [engine.branch(), id, disk.snapshot].join();
   if (decoded.get(engine)?.key !== key) decoded.set(engine, { key, content: engine.snapshot(id) });
   return decoded.get(engine)?.content;
@@ -53,7 +53,7 @@ const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (k
  * Reads a server before a step, with its tables as at the last of the step's stations that are `done`. One step may
  * apply the entries of many clients: at the station of entry 7, entry 6 is executed and entry 8 is not.
  */
-export function readBefore(engine: Engine, done: readonly Station[]): ServerState {
+export function readBefore(engine: EngineReader, done: readonly Station[]): ServerState {
   const { party = 0, code, facts } = done.at(-1) ?? {};
   const server = readServer(engine, party, facts?.['index']);
   const applied = done.filter((each) => each.party === party && each.code === 'applied').at(-1)?.facts['index'];

@@ -1,5 +1,5 @@
 /** The server and the call that a step of a scenario or a lesson is about. No DOM. */
-import type { Engine, OperationView } from '../../engine/engine.ts';
+import type { EngineReader, OperationView } from '../../engine/engine.ts';
 import { leaderOf, type ClusterView } from '../../engine/frame.ts';
 import type { Inside } from './drawing.ts';
 import { pathOf } from './request-path.ts';
@@ -13,7 +13,7 @@ export function serverAmong(parties: readonly (number | undefined)[], view: Clus
 /** The latest call of the first client among the parties, of a client that waits, or else of `usual`. */
 export function callAmong(
   parties: readonly number[],
-  engine: Engine,
+  engine: EngineReader,
   { clients }: ClusterView,
   usual = 1,
 ): OperationView | undefined {
@@ -25,7 +25,7 @@ export function callAmong(
 }
 
 /** A server with the way that a call has taken through it so far. A call that ended earlier has none. */
-export function withPath(engine: Engine, view: ClusterView, id: number, call: OperationView | undefined): Inside {
+export function withPath(engine: EngineReader, view: ClusterView, id: number, call: OperationView | undefined): Inside {
   if (!call || (call.returned ?? view.now) < view.now) return { server: readServer(engine, id), view, call };
   const passed = engine.stations(call).filter(({ after }) => after <= view.eventCount);
   const isNow = passed.at(-1)?.tick === view.now;

@@ -1,0 +1,34 @@
+/** The reader's preferences, and how to delete what the browser keeps. Nothing leaves the browser. */
+import type { Language } from '../i18n/language.ts';
+import type { Level } from '../narration/event-text.ts';
+import type { Theme } from '../simulation/url-options.ts';
+import { DATABASE } from '../storage/browser.ts';
+import { forget, recall } from '../storage/keeper.ts';
+import { forgetRuns } from './tab-runs.ts';
+
+export function recalledLanguage(): Language | undefined {
+  const chosen = recall('lang');
+  return chosen === 'en' || chosen === 'zh-CN' ? chosen : undefined;
+}
+
+export function recalledTheme(): Theme | undefined {
+  const chosen = recall('theme');
+  return chosen === 'light' || chosen === 'dark' || chosen === 'auto' ? chosen : undefined;
+}
+
+export function recalledLevel(): Level {
+  return recall('level') === 'expert' ? 'expert' : 'newcomer';
+}
+
+const KEYS = ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts'];
+
+/** Deletes all but the reader's texts and figures, which their editors delete one by one. */
+export function forgetAll(): void {
+  for (const key of KEYS) forget(key);
+  forgetRuns();
+  try {
+    indexedDB.deleteDatabase(DATABASE);
+  } catch {
+    // Without storage there is nothing to delete.
+  }
+}

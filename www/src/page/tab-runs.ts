@@ -1,0 +1,70 @@
+/** The runs of this tab: one for each `screen` of its history. They outlast a reload and an update, and end with the tab. */
+import { parseKeptRun, type KeptRun } from '../simulation/kept-run.ts';
+import { fieldsIn, fieldsOf, inBrowser, inTab } from '../storage/browser.ts';
+import { Keeper, OpenPiece } from '../storage/keeper.ts';
+
+const keeper = new Keeper('tab-run', parseKeptRun, inTab);
+/** Above this number, runs without actions are deleted. Browsers keep about as many entries of history. */
+const SCREENS_MAX = 50;
+/** Up to release 0.1.5, all tabs shared one key for the last run, and each tab had one for its other runs. */
+const OLD_LAST = 'run';
+const OLD_OTHERS = 'left';
+
+/** What this page has kept or read. After `forgetRuns`, Back still finds these. */
+const known = new Map<number, KeptRun>();
+let isForgotten = false;
+
+/** The screen whose run was kept last. */
+export const lastScreen = (): number | undefined => Number(keeper.openId) || undefined;
+
+export function runOf(screen: number | undefined): KeptRun | undefined {
+  if (screen === undefined) return undefined;
+  const run = known.get(screen) ?? keeper.get(String(screen));
+  if (run !== undefined) known.set(screen, run);
+  return run;
+}
+
+/** Returns the stored run, which says whether the browser has refused it; nothing after `forgetRuns`. */
+export function keepRun(screen: number, run: KeptRun): OpenPiece<KeptRun> | undefined {
+  known.set(screen, run);
+  if (isForgotten) return undefined;
+  const spare = SCREENS_MAX < keeper.ids().length ? keeper.all().slice(SCREENS_MAX - 1) : [];
+  for (const { id, moment } of spare) if (moment.record === undefined) keeper.delete(id);
+  const piece = new OpenPiece(keeper, String(screen));
+  piece.write(run);
+  return piece;
+}
+
+/** The run of a screen after a reload at this query and fragment; `damaged` if what is stored is no run. */
+export function runAfterReload(screen: number, address: string): KeptRun | 'damaged' | undefined {
+  takeOverOthers();
+  if (keeper.ids().includes(String(screen))) return runOf(screen) ?? 'damaged';
+  const text = inBrowser.read(OLD_LAST);
+  if (text === undefined) return undefined;
+  const fields = fieldsIn(text);
+  const old = parseKeptRun(fields);
+  if (old === undefined) return 'damaged';
+  // It may be the run of another tab.
+  if (fields['address'] !== address) return undefined;
+  if (keeper.put(String(screen), old)) inBrowser.remove(OLD_LAST);
+  return old;
+}
+
+function takeOverOthers(): void {
+  const pairs = Object.values(fieldsIn(inTab.read(OLD_OTHERS)));
+  const areKept = pairs.map((pair) => {
+    const { 0: screen, 1: fields } = fieldsOf(pair);
+    const run = parseKeptRun(fieldsOf(fields));
+    return run === undefined || keeper.put(String(screen), run);
+  });
+  if (!areKept.includes(false)) inTab.remove(OLD_OTHERS);
+}
+
+/** Deletes all runs, and stores no other until a reload. */
+export function forgetRuns(): void {
+  isForgotten = true;
+  for (const id of keeper.ids()) keeper.delete(id);
+  inBrowser.remove(OLD_LAST);
+  inTab.remove(OLD_OTHERS);
+  inTab.remove(keeper.kind);
+}

@@ -1,0 +1,34 @@
+/** What the parts of `SimulatedRun` may ask of it. */
+import type { EngineReader } from '../engine/engine.ts';
+import type { Language } from '../i18n/language.ts';
+import type { ClusterRun } from '../run/cluster-run.ts';
+import type { Bookmarks } from './bookmarks.ts';
+import type { Captions } from './captions.ts';
+import type { Beginning, GuideName } from './origin.ts';
+import type { Story } from './scenario.ts';
+import type { Travel } from './time-travel.ts';
+
+export type LoadState =
+  | { readonly kind: 'loading' }
+  | { readonly kind: 'ready' }
+  /** The core could not be loaded, or it stopped while running. */
+  | { readonly kind: 'failed'; readonly stage: 'load' | 'run'; readonly detail: string };
+
+export interface Simulation extends ClusterRun, Beginning {
+  readonly load: LoadState;
+  readonly language: Language;
+  /** For reading. Actions go through `act`, and moves in time through `travel`. */
+  readonly engine: EngineReader | undefined;
+  readonly travel: Travel;
+  readonly captions: Captions;
+  readonly bookmarks: Bookmarks;
+  readonly story: Story | undefined;
+  readonly guide: GuideName | undefined;
+  readonly bugs: readonly string[];
+  /** The file of the run, if the reader is editing it. */
+  readonly draft: string | undefined;
+  /** Whether the run contains actions that its origin does not. */
+  readonly touched: boolean;
+  /** Forgets that the latest call was the reader's, because the introduction has made it. */
+  disownCall(): void;
+}

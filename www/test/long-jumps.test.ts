@@ -1,0 +1,87 @@
+/** A long jump takes several tasks, and ends where one call of the core would. */
+import { beforeAll, expect, test, vi } from 'vitest';
+
+import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { nextTask } from '../src/engine/next-task.ts';
+import { hashAt } from '../src/simulation/kept-run.ts';
+import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { directed } from './directed.ts';
+
+const CRASH = 40_000;
+const END = 80_000;
+
+// A session without memory has one keyframe, as far back as those of a run of many hours are.
+beforeAll(() => {
+  vi.spyOn(Session.prototype, 'stay_small').mockImplementation(function (this: Session) {
+    this.keep_memory(0);
+  });
+});
+
+async function busy() {
+  const played = await directed();
+  played.at(600, 'all work 20 50 keys 5 puts 100');
+  played.at(CRASH, 'crash 2');
+  played.at(END);
+  return played;
+}
+
+async function arrived(run: SimulatedRun) {
+  while (run.isBusy) await nextTask();
+  return hashAt(run.engine!);
+}
+
+type Played = Awaited<ReturnType<typeof busy>>;
+
+test.each<[string, (played: Played) => unknown, number]>([
+  ['goto', ({ run }) => run.reach(70_000), 70_000],
+  ['the time line', ({ run, draw }) => [run.seek(70_000), draw()], 70_000],
+  ['the previous mark', ({ run }) => run.turn('mark', -1), CRASH],
+  ['the previous crash', ({ run }) => run.turn('crash', -1), CRASH],
+  ['Undo', ({ run }) => run.undo(), CRASH - 1],
+])('%s', async (_, jump, tick) => {
+  const played = await busy();
+  jump(played);
+  expect(played.run.isBusy).toBe(true);
+  const there = await arrived(played.run);
+  expect(Math.abs(there.tick - tick)).toBeLessThanOrEqual(1);
+  played.run.travel.moved((engine) => [engine.seek(0), engine.goTo(there.tick, there.events)]);
+  expect(hashAt(played.run.engine!)).toEqual(there);
+});
+
+test('a search that finds nothing returns to where it began', async () => {
+  const { run } = await busy();
+  await run.reach(CRASH - 20_000);
+  const before = hashAt(run.engine!);
+  expect(await run.turn('crash', -1)).toBe(false);
+  expect(hashAt(run.engine!)).toEqual(before);
+});
+
+test('an action ends a jump at the moment that is shown', async () => {
+  const { run } = await busy();
+  const jump = run.reach(70_000);
+  const { now } = run;
+  run.act('crash 3', false);
+  await jump;
+  expect([run.now, run.actedAt, run.branch, run.isBusy]).toEqual([now, now, 1, false]);
+});
+
+test('a switch of branches keeps the tick', async () => {
+  const { run, at } = await busy();
+  at(70_000, 'crash 3');
+  run.travel.switchTo(0);
+  expect(run.isBusy).toBe(true);
+  expect([(await arrived(run)).tick, run.branch, run.view.servers[2]!.status]).toEqual([70_000, 0, 'up']);
+});
+
+test('a kept run is restored beside the present one, unless the reader opens another', async () => {
+  const { run } = await busy();
+  const kept = run.earlier.present()!;
+  run.restart('7');
+  const abandoned = run.earlier.restore(kept);
+  run.restart('8');
+  expect([await abandoned, run.seed]).toEqual(['left', '8']);
+  const restored = run.earlier.restore(kept);
+  expect(run.now).toBe(0);
+  expect([await restored, run.seed, run.touched]).toEqual(['restored', '12', true]);
+  expect([hashAt(run.engine!).hash, run.engine!.record()]).toEqual([kept.moment.hash, kept.moment.record]);
+});
