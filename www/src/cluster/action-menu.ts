@@ -1,6 +1,7 @@
 /** The menu of a server or a message. Each item shows the command that it runs. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
+import { isCommand } from '../ui/command-key.ts';
 import type { MenuItem, MenuPage } from './menu-items.ts';
 
 export interface MenuActions {
@@ -61,7 +62,7 @@ function onKey(event: KeyboardEvent, actions: MenuActions): void {
   const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>('button')];
   const at = items.indexOf(event.target as HTMLElement);
   const go = (index: number): void => items[(index + items.length) % items.length]?.focus();
-  switch (event.key) {
+  switch (isCommand(event) ? event.key : undefined) {
     case 'ArrowDown':
       go(at + 1);
       break;

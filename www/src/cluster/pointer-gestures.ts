@@ -2,6 +2,7 @@
  * Recognises gestures on the cluster from Pointer Events: a stroke, a dragged server, a long press. It only reports the
  * gesture; the ring acts on it.
  */
+import { isCommand } from '../ui/command-key.ts';
 import type { Point } from './geometry.ts';
 import type { Target } from './hit-test.ts';
 
@@ -116,7 +117,7 @@ export class Hand {
     this.#listening = new AbortController();
     const { signal } = this.#listening;
     const escape = (key: KeyboardEvent): void => {
-      if (key.key !== 'Escape') return;
+      if (key.key !== 'Escape' || !isCommand(key, { allowsCtrl: true })) return;
       key.preventDefault();
       key.stopPropagation();
       this.cancel();

@@ -8,6 +8,7 @@ import { guard } from 'lit/directives/guard.js';
 import { EMPTY_VIEW, type ClusterView, type MessageInFlight, type Party } from '../engine/frame.ts';
 import type { Call } from '../run/command.ts';
 import { FLOWS_FROM } from '../run/playback.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { around, beside, roomFor, type Sight } from './menu-placement.ts';
 import { Flows, type Flow } from './message-flows.ts';
@@ -724,7 +725,7 @@ export class KvraftRing extends Translated {
 
   /** Roving focus: servers are numbered 1, 2, …, clients -1, -2, …. */
   #keydown(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (!isCommand(event)) return;
     if (this.marks !== undefined && event.key !== 'Enter' && event.key !== ' ') return;
     const link = (event.target as Element).closest<SVGElement>('[data-link]');
     if (link !== null || event.key.toLowerCase() === 'l') {

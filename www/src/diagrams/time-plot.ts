@@ -3,6 +3,7 @@
  * base class of the space-time diagram and the history. Only visible things are drawn.
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { isCommand } from '../ui/command-key.ts';
 import { download } from '../ui/download.ts';
 import type { EngineReader, MarkView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
@@ -723,7 +724,7 @@ export abstract class TimePlot extends Translated {
   }
 
   #keydown(event: KeyboardEvent): void {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (!isCommand(event)) return;
     if (!this.#ownKey(event.key) && !this.key(event)) return;
     event.preventDefault();
     event.stopPropagation();

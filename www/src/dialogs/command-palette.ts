@@ -3,6 +3,7 @@
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { texts } from '../i18n/texts.ts';
+import { hasCtrl, isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import {
   isGeneral,
@@ -294,9 +295,8 @@ export class KvraftPalette extends Translated {
   }
 
   #keydown(event: KeyboardEvent, shown: readonly PaletteEntry[], at: number): void {
-    // Enter may only confirm a word in an input method, for example for Chinese.
-    if (event.isComposing) return;
-    if ((event.ctrlKey || event.metaKey) && event.key.toLowerCase() === 'k') {
+    if (!isCommand(event, { allowsCtrl: true })) return;
+    if (hasCtrl(event) && event.key.toLowerCase() === 'k') {
       event.preventDefault();
       this.#dialog?.close();
       return;

@@ -12,6 +12,7 @@ import { Explorer, LATEST, numberOf, pageThread, VERSION, worker, type Report } 
 import { errorText, grouped, isTextKey, timeText, type Say } from '../i18n/translate.ts';
 import { explore } from '../i18n/en/explore.ts';
 import { explore as chinese } from '../i18n/zh-cn/explore.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface ExploreActions {
@@ -132,7 +133,7 @@ export class KvraftExplorer extends Sheet {
           data-testid="explore-first"
           placeholder=${this.#say('explore.first.any')}
           ?disabled=${totals.running}
-          @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && this.#start()}
+          @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && isCommand(event, { allowsCtrl: true }) && this.#start()}
         />
         <button class="primary" data-testid="explore-toggle" @click=${this.#toggle}>
           ${this.#say(totals.running ? 'explore.stop' : 'explore.start')}
@@ -150,7 +151,7 @@ export class KvraftExplorer extends Sheet {
             autocomplete="off"
             spellcheck="false"
             data-testid="explore-any"
-            @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && this.#openAny()}
+            @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && isCommand(event, { allowsCtrl: true }) && this.#openAny()}
           />
           <button data-testid="explore-open" @click=${this.#openAny}>${this.#say('explore.any.go')}</button>
         </div>

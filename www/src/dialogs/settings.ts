@@ -21,6 +21,7 @@ import {
   type Settings,
   type Value,
 } from '../engine/settings.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface Size {
@@ -396,7 +397,7 @@ export class KvraftSettings extends Sheet {
       placeholder=${kind === 'count-or-none' ? sayIn(this)('none') : ''}
       .value=${value === 'none' ? '' : value}
       @input=${typed}
-      @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && this.#apply()}
+      @keydown=${(event: KeyboardEvent) => event.key === 'Enter' && isCommand(event, { allowsCtrl: true }) && this.#apply()}
     />`;
   }
 

@@ -10,6 +10,7 @@ import { Controls, reducedMotion } from '../screen/controls.ts';
 import '../slides/labels.ts';
 import '../slides/slide.ts';
 import type { KvraftSlide } from '../slides/slide.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
 import { Translated } from '../ui/translated.ts';
@@ -210,9 +211,10 @@ export class KvraftLesson extends Translated {
 
   /** Digits answer, Space pauses, and arrows and page keys turn the steps; not in a field or a dialog. */
   readonly #onKey = (event: KeyboardEvent): void => {
+    if (!isCommand(event)) return;
     const isIn = (selector: string): boolean => event.composedPath().some((each) => each instanceof Element && each.matches(selector));
     const isElsewhere = isIn(event.key.startsWith('Page') ? '[popover]' : 'input, [popover]');
-    if (isElsewhere || event.defaultPrevented || !this.checkVisibility() || event.altKey || event.ctrlKey || event.metaKey) return;
+    if (isElsewhere || event.defaultPrevented || !this.checkVisibility()) return;
     const { session } = this;
     const answer = Number(event.key) - 1;
     // A presenter's remote has only the page keys, so PageDown also shows the answer to a question.

@@ -3,6 +3,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { pageWords } from '../player/console-commands.ts';
 import { errorText, grouped, timeText } from '../i18n/translate.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { consoleStyles } from './console.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -259,7 +260,7 @@ export class KvraftConsole extends Translated {
 
   #keydown(event: KeyboardEvent): void {
     const input = this.#input;
-    if (input === null || event.isComposing) return;
+    if (input === null || !isCommand(event)) return;
     if (event.key === 'Tab' && this.ghost !== '' && !event.shiftKey) {
       event.preventDefault();
       this.offer(`${input.value}${this.ghost} `);

@@ -2,6 +2,7 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { EngineReader } from '../engine/engine.ts';
 import { texts } from '../i18n/texts.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { Finder, MOST_HITS, type Hit } from './event-finder.ts';
 import { grouped, timeText, type Say } from '../i18n/translate.ts';
@@ -196,7 +197,7 @@ export class KvraftSearch extends Translated {
   }
 
   #keydown(event: KeyboardEvent): void {
-    if (event.isComposing || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (!isCommand(event)) return;
     switch (event.key) {
       case 'Enter':
         // Do not wait for the pause in typing.

@@ -3,6 +3,7 @@ import { css, html, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Happening } from '../simulation/event-feed.ts';
 import { timeText } from '../i18n/translate.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { renamed, type Named } from '../ui/virtual-rows.ts';
 import { eventRowStyles } from '../ui/event-rows.styles.ts';
@@ -177,7 +178,7 @@ export class KvraftEvents extends Translated {
   /** The list has one tab stop: arrow keys move between the lines, and Enter activates one. */
   #keydown(event: KeyboardEvent): void {
     const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (way === undefined || !isCommand(event)) return;
     const buttons = this.#buttons();
     const at = buttons.findIndex((each) => each.matches(':focus'));
     buttons[Math.max(0, at + way)]?.focus();

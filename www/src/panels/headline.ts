@@ -4,6 +4,7 @@ import type { Translate } from '../i18n/translate.ts';
 import type { Headline } from '../run/headline.ts';
 import type { Step } from '../run/step.ts';
 import { withKey } from '../player/actions.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { FitText } from '../ui/fit-text.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
@@ -86,7 +87,7 @@ export class KvraftHeadline extends Translated {
         <p id="title" data-testid="headline">${this.#names.mark(title, names?.title)}</p>
         <p class="second" data-testid="subline">${this.#names.mark(more, names?.more)}</p>
       </div>
-      <div class="steps" @keydown=${(event: KeyboardEvent) => event.key === 'Escape' && (this.rule = undefined)}>
+      <div class="steps" @keydown=${(event: KeyboardEvent) => isCommand(event) && event.key === 'Escape' && (this.rule = undefined)}>
         ${
           step === undefined
             ? nothing

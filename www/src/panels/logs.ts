@@ -6,6 +6,7 @@ import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
 import { fateOf } from '../run/entry-fate.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { watchSize } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
@@ -389,7 +390,7 @@ export class KvraftLogs extends Translated {
   };
 
   readonly #keydown = (event: KeyboardEvent): void => {
-    if (event.target !== this.#grid || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.target !== this.#grid || !isCommand(event)) return;
     // The page handles Escape, too.
     if (event.key === 'Escape') return this.#unpoint();
     const [plan, { first, last }] = [this.#plan, this.#logs];

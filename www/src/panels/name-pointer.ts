@@ -3,6 +3,7 @@
  * stay plain text. For the keyboard `.words` is one stop, in which ↑ and ↓ go from name to name.
  */
 import { css, html, nothing, type LitElement, type ReactiveController } from 'lit';
+import { isCommand } from '../ui/command-key.ts';
 import { signal, type Named } from '../ui/view-events.ts';
 import type { Name } from './names.ts';
 
@@ -73,7 +74,7 @@ export class NamePointer implements ReactiveController {
       const way = { ArrowUp: -1, ArrowDown: 1 }[event.key];
       const name = way && all()[all().indexOf(this.#pointed) + way];
       // Beyond the last name, the keys scroll as usual.
-      if (!name) return;
+      if (!name || !isCommand(event)) return;
       event.preventDefault();
       this.#point(name);
     });

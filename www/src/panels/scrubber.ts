@@ -4,6 +4,7 @@ import type { RunCaptions } from '../run/run.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { timeText } from '../i18n/translate.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { scrubberStyles } from './scrubber.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -342,7 +343,7 @@ export class KvraftScrubber extends Translated {
   }
 
   #keydown(event: KeyboardEvent): void {
-    if (this.disabled || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (this.disabled || !isCommand(event)) return;
     const go = (tick: number): void => signal(this, 'lab-seek', { tick });
     switch (event.key) {
       case 'ArrowLeft':

@@ -5,6 +5,7 @@ import { timeText, type Translate } from '../i18n/translate.ts';
 import { promiseName } from '../narration/violation-text.ts';
 import { commandText, hasWritten, answerText, quotedIfNeeded, type Call } from '../run/command.ts';
 import { firstSentence } from '../simulation/captions.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { Translated } from '../ui/translated.ts';
@@ -47,7 +48,7 @@ export class KvraftSoFar extends Translated {
 
   #onKey(event: KeyboardEvent): void {
     const step = ARROWS[event.key];
-    if (step === undefined) return;
+    if (step === undefined || !isCommand(event)) return;
     event.preventDefault();
     const buttons = [...this.renderRoot.querySelectorAll('button')];
     buttons[buttons.indexOf(event.target as HTMLButtonElement) + step]?.focus();

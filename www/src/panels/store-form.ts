@@ -1,6 +1,7 @@
 /** The form with which a client puts, appends or gets. It only collects the request; its host sends it. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { CallId, Command } from '../run/command.ts';
+import { isCommand } from '../ui/command-key.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
 import { signal } from '../ui/view-events.ts';
@@ -11,8 +12,6 @@ export type Verb = (typeof VERBS)[number];
 
 /** More clients than this are chosen from a list. */
 const SIDE_BY_SIDE = 2;
-/** The code of a key press that belongs to an input method. Safari sends it after the composition has ended. */
-const COMPOSING = 229;
 
 export class KvraftStoreForm extends Translated {
   static override properties = {
@@ -120,7 +119,7 @@ export class KvraftStoreForm extends Translated {
 
   /** Enter in Key goes on to Value, and there it puts. */
   readonly #onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Enter' || event.repeat || event.isComposing || event.keyCode === COMPOSING) return;
+    if (event.key !== 'Enter' || event.repeat || !isCommand(event, { allowsCtrl: true })) return;
     const value = this.#field('value');
     if (event.target === value) this.#send('put');
     value.focus();

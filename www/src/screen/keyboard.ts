@@ -1,10 +1,11 @@
 /** The keys of the page: single ones, and a few with Ctrl. Not while typing, or when another element uses the key. */
 import { actionOf, type ActionRuns, type ActionId } from '../player/actions.ts';
 import type { Way } from '../run/run.ts';
+import { hasCtrl, isCommand } from '../ui/command-key.ts';
 
 /** Runs the action of a key. If `runs` lacks the action, the browser handles the key. */
 export function onPageKey(event: KeyboardEvent, page: Element, runs: ActionRuns, run = (id: ActionId, way: Way): unknown => runs[id]?.(way)): void {
-  if (event.altKey || event.defaultPrevented) return;
+  if (!isCommand(event, { allowsCtrl: true }) || event.defaultPrevented) return;
   const [target] = event.composedPath();
   const ours = event.composedPath().includes(page) || target === page.ownerDocument.body;
   const action = ours ? actionOf(nameOf(event), isTyping(event)) : undefined;
@@ -30,12 +31,13 @@ export function redirectStrayKey(event: KeyboardEvent): void {
 }
 
 /** The name of a key in `ACTIONS`, independent of Caps Lock. */
-function nameOf({ key, ctrlKey, metaKey, shiftKey }: KeyboardEvent): string {
+function nameOf(event: KeyboardEvent): string {
+  const { key, shiftKey } = event;
   if (key === ' ') return 'Space';
   if (key === 'Escape') return 'Esc';
   const isLetter = /^[a-z]$/i.test(key);
   const shift = shiftKey && isLetter ? 'Shift ' : '';
-  if (ctrlKey || metaKey) return `${shift}Ctrl ${key.toUpperCase()}`;
+  if (hasCtrl(event)) return `${shift}Ctrl ${key.toUpperCase()}`;
   if (!isLetter) return { ArrowLeft: '←', ArrowRight: '→' }[key] ?? key;
   return shift === '' ? key.toLowerCase() : `${shift}${key.toUpperCase()}`;
 }

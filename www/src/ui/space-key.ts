@@ -2,6 +2,7 @@
  * Space pauses, also after a click on a button. Browsers would press that button again, because the click has given it
  * the focus. A button that was reached with the keyboard still takes Space.
  */
+import { isCommand } from './command-key.ts';
 
 /** Where Space is typed, or belongs to a dialog or a menu. */
 const ELSEWHERE = 'input:not([type=range]), select, textarea, [contenteditable], [popover], dialog';
@@ -13,7 +14,7 @@ export function spaceAfterClick(root: EventTarget, runOf: () => (() => void) | u
   let isClicked = false;
   const onKey = (event: KeyboardEvent): void => {
     if (FOCUSING.test(event.key)) isClicked = false;
-    if (event.key !== ' ' || !isClicked || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.key !== ' ' || !isClicked || !isCommand(event)) return;
     const run = event.composedPath().some((each) => each instanceof Element && each.matches(ELSEWHERE))
       ? undefined
       : runOf();

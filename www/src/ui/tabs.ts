@@ -1,4 +1,5 @@
 /** The panels of the screen, and the keys of a bar of tabs. */
+import { isCommand } from './command-key.ts';
 
 /** The panels that a wide window shows only on request. */
 export const SWITCHES = ['inspect', 'space-time', 'history', 'events', 'console', 'judges'] as const;
@@ -18,7 +19,7 @@ export function chooseByArrow<T>(
   const step = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
   const at = (tabs.findIndex((each) => each === shown) + step + tabs.length) % tabs.length;
   const next = tabs[at];
-  if (step === 0 || next === undefined) return;
+  if (step === 0 || next === undefined || !isCommand(event)) return;
   event.preventDefault();
   const buttons = (event.currentTarget as Element).querySelectorAll<HTMLElement>('[role=tab]');
   choose(next);

@@ -1,4 +1,5 @@
 /** Collects what is typed for a field whose code is still loading, so that all of it arrives in order. */
+import { isCommand } from './command-key.ts';
 
 /** The collected text, whether it was submitted with Enter, and whether it was cancelled with Escape. */
 export interface Typed {
@@ -60,7 +61,7 @@ class TypeAhead {
   }
 
   #keydown(event: KeyboardEvent): void {
-    if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
+    if (!isCommand(event, { allowsCtrl: true }) || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     this.#entered ||= event.key === 'Enter';
     this.#left ||= event.key === 'Escape';
     // Ignore everything typed after that.

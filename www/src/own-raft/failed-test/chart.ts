@@ -2,6 +2,7 @@
 import { LitElement, html, nothing, svg, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 
+import { isCommand } from '../../ui/command-key.ts';
 import { watchSize } from '../../ui/resize-controller.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { signal } from '../../ui/view-events.ts';
@@ -134,7 +135,7 @@ export class KvraftChart extends LitElement {
 
   readonly #key = (event: KeyboardEvent): void => {
     const way = KEYS.get(event.key);
-    if (way === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
+    if (way === undefined || !isCommand(event)) return;
     event.preventDefault();
     event.stopPropagation();
     this.seek(timeAt(placeOf(this.time, this.period) + way, this.period));

@@ -2,6 +2,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { ExplanationView } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
+import { isCommand } from '../../ui/command-key.ts';
 import { watchSize } from '../../ui/resize-controller.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { signal } from '../../ui/view-events.ts';
@@ -154,7 +155,7 @@ export class KvraftRecordedLines extends LitElement {
 
   #keydown(event: KeyboardEvent): void {
     const step = KEYS[event.key];
-    if (step === undefined) return;
+    if (step === undefined || !isCommand(event)) return;
     event.preventDefault();
     const record = this.#found[Math.max(0, Math.min(this.#found.length - 1, this.#current() + step))];
     if (record !== undefined) this.#go(record);

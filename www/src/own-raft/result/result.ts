@@ -7,6 +7,7 @@ import type { DiagnosisView, Evidence, JudgedRun } from '../../engine/evidence.t
 import { Player } from '../../player/player.ts';
 import { Controls } from '../../screen/controls.ts';
 import { onPageKey } from '../../screen/keyboard.ts';
+import { isCommand } from '../../ui/command-key.ts';
 import { layoutStyles } from '../../ui/layout.styles.ts';
 import { paneStyles } from '../../ui/panes.styles.ts';
 import { shared } from '../../ui/shared.styles.ts';
@@ -45,9 +46,9 @@ const isInDialog = (event: Event): boolean =>
 
 /** The way in which an arrow key moves through the run; undefined if the key is meant for something else. */
 function wayOf(event: KeyboardEvent): 1 | -1 | undefined {
-  const { key, altKey, ctrlKey, metaKey, shiftKey, defaultPrevented } = event;
+  const { key, shiftKey, defaultPrevented } = event;
   const [target] = event.composedPath();
-  if (defaultPrevented || altKey || ctrlKey || metaKey || shiftKey || !(target instanceof Element)) return undefined;
+  if (defaultPrevented || !isCommand(event) || shiftKey || !(target instanceof Element)) return undefined;
   if (
     isInDialog(event) ||
     target.matches('input, select, textarea') ||
