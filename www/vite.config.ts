@@ -5,10 +5,12 @@ import { defineConfig } from 'vitest/config';
 import description from './package.json' with { type: 'json' };
 import { BROWSERS } from './scripts/build/browsers.mjs';
 import { CHECKS } from './scripts/build/checks.mjs';
+import { chunkFileNames } from './scripts/build/jekyll.mjs';
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
 import { hints } from './scripts/plugins/hints.mjs';
+import { lessons } from './scripts/plugins/lessons.mjs';
 import { offline } from './scripts/plugins/offline.mjs';
 import { sandbox } from './scripts/plugins/sandbox.mjs';
 import { searchIndex } from './scripts/plugins/search-index.mjs';
@@ -22,7 +24,7 @@ import { tap } from './scripts/plugins/tap.mjs';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), hints(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), hints(), offline()],
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),
@@ -43,6 +45,7 @@ export default defineConfig({
       checks: CHECKS,
       input: ['index.html', 'embed.html'],
       output: {
+        chunkFileNames,
         // Few files for the first picture, because small files compress badly and browsers fetch only six at a time.
         codeSplitting: { includeDependenciesRecursively: false, groups: [{ name: startChunkOf, debugName: 'start' }] },
       },

@@ -65,7 +65,7 @@ test('the number of actions is limited, and a forbidden condition is reported', 
 
 test('an address with an unknown lesson is explained', async ({ lab, page }) => {
   // Servers of single-page apps reply like this.
-  await page.route('**/no-such-thing.md', (route) =>
+  await page.route('**/no-such-thing.txt', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<p>The page.</p>' }),
   );
   await lab.open('?lesson=no-such-thing&lang=en');

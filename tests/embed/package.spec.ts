@@ -28,7 +28,7 @@ function installed(use: (place: string) => void): void {
 }
 
 test('it packs what is needed, and nothing else', () => {
-  const packed = execFileSync('npm', ['pack', '--dry-run', '--json', '--offline'], {
+  const packed = execFileSync('npm', ['pack', '../kvraft-lab.tgz', '--dry-run', '--json', '--offline'], {
     cwd: folder,
     encoding: 'utf8',
     shell: process.platform === 'win32',
@@ -138,7 +138,7 @@ test('the archive beside the page becomes the folder as the teachers’ guide sa
 test('the policy in the manual is the one under which it is tested', () => {
   const policy = readFileSync(new URL('pages/strict/policy.txt', import.meta.url), 'utf8').trim();
   const own = policy.replace("; style-src 'self'", '');
-  for (const file of [join(folder, 'README.md'), fileURLToPath(new URL('../../www/docs/zh-CN/embed.md', import.meta.url))]) {
+  for (const file of [join(folder, 'README.txt'), fileURLToPath(new URL('../../www/docs/zh-CN/embed.md', import.meta.url))]) {
     expect([file, readFileSync(file, 'utf8').includes(own)]).toEqual([file, true]);
   }
 });

@@ -67,7 +67,7 @@ export function layOut({ dist, out, release, isNewest = true, now = Date.now(), 
   if (isNewest) replaceNewest(dist, out, now, Math.min(limits.replaced, limits.site - needed));
   const versions = [...released].sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }));
   writeFileSync(join(out, 'versions.json'), `${JSON.stringify(Object.fromEntries(versions), undefined, 2)}\n`);
-  // Without this file, GitHub omits files whose names begin with an underscore, which the guides have.
+  // Without this file, GitHub omits files whose names begin with an underscore, which releases up to 0.1.5 have.
   writeFileSync(join(out, '.nojekyll'), '');
 }
 

@@ -10,6 +10,7 @@ import { copy, remove } from '../files.mjs';
 import { targetFolder } from '../cargo.mjs';
 import { frame } from './guide-frame.mjs';
 import { guideSources } from './guide-sources.mjs';
+import { changedByJekyll, renameMarkdown, renameSphinxFolders } from './jekyll.mjs';
 import { redirects } from './moved-guides.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
 import { pythonOf } from '../python.mjs';
@@ -38,6 +39,8 @@ export async function buildGuides() {
   for (const [path, page] of redirects()) writeFileSync(join(dist, path), page);
   const broken = brokenLinks();
   if (broken.length > 0) throw new SetupError(`These links lead nowhere:\n${broken.join('\n')}`);
+  const changed = changedByJekyll(dist);
+  if (changed.length > 0) throw new SetupError(`A host with Jekyll would leave out or change these files:\n${changed.join('\n')}`);
   writeMaps(dist);
   writeWorker(dist);
   say(`www/dist/docs: the guides in ${LANGUAGES.join(' and ')}, and the references, in ${spoken(Date.now() - began)}`);
@@ -60,7 +63,8 @@ async function guides(sphinx, language) {
   const doctrees = join(www, 'docs', '.venv', 'doctrees', language);
   // -E: Sphinx would keep a page whose file is unchanged, also if the addresses in it have changed.
   await must(sphinx, ['-q', '-E', '-W', '--keep-going', '-b', 'html', '-c', source, '-d', doctrees, texts, join(out, language)], { env });
-  for (const name of ['.buildinfo', 'objects.inv']) remove(join(out, language, name));
+  for (const name of ['.buildinfo', 'objects.inv', '_sources']) remove(join(out, language, name));
+  renameSphinxFolders(join(out, language));
 }
 
 async function rustReference() {
@@ -70,16 +74,17 @@ async function rustReference() {
   // The folder may also contain the documentation of other crates: leave out their pages.
   for (const name of readdirSync(made)) {
     const theirs = existsSync(join(made, name, 'all.html')) && !CRATES.includes(name);
-    if (!theirs && name !== 'src') copy(join(made, name), join(out, 'rust', name));
+    if (!theirs && name !== 'src' && !name.startsWith('.')) copy(join(made, name), join(out, 'rust', name));
   }
   for (const name of CRATES) copy(join(made, 'src', name), join(out, 'rust', 'src', name));
+  renameMarkdown(join(out, 'rust'));
 }
 
 async function typescriptReference() {
   const args = [
     '--entryPoints', join(dist, 'embed', 'kvraft-lab.d.ts'), '--tsconfig', join(www, 'docs', 'tsconfig.json'),
     '--out', join(out, 'typescript'), '--name', '<kvraft-lab>', '--readme', 'none', '--hideGenerator', '--disableSources',
-    '--treatWarningsAsErrors', '--logLevel', 'Warn',
+    '--githubPages', 'false', '--treatWarningsAsErrors', '--logLevel', 'Warn',
   ];
   const { ok, output } = await runNode('typedoc/bin/typedoc', args, { quiet: true });
   if (!ok) throw new SetupError(`${output}\nTypeDoc failed`);

@@ -13,6 +13,7 @@ import { say, www } from '../run.mjs';
 import { slim } from '../plugins/slim.mjs';
 import { describe, pack } from './archive.mjs';
 import { CHECKS } from './checks.mjs';
+import { chunkFileNames, renameMarkdown } from './jekyll.mjs';
 import { SITE } from './site-url.mjs';
 import { wasmFile } from './wasm.mjs';
 
@@ -36,6 +37,7 @@ export async function buildEmbed() {
   for (const [name, text] of scenarios()) writeInto(join('scenarios', name), text);
   addPackageFiles();
   await pack(embedFolder, tarball);
+  renameMarkdown(embedFolder);
   say(`www/dist/embed: ${readdirSync(embedFolder).join(' ')}`);
 }
 
@@ -59,7 +61,7 @@ async function modules(rolldown) {
     format: 'es',
     minify: true,
     entryFileNames: '[name].js',
-    chunkFileNames: 'assets/[name]-[hash].js',
+    chunkFileNames,
   });
   writeInto(join('assets', name), bytes);
 }

@@ -11,8 +11,8 @@ const source = new URL('./service-worker.js', import.meta.url);
 /** Files that the service worker does not cache: they are read online, or not by the page. */
 const ONLINE = [/^docs\//, /^embed\//, /^examples\//, /^sw\.js$/, /^404\.html$/, /^robots\.txt$/, /^sitemap\.xml$/, /^og\.png$/, /\.tgz$/];
 
-/** Files that are cached at their first use: the tools, the editor, the tap, the search's texts, the samples, and the icons for installing. */
-const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|editor|_virtual_sandbox-script)-|\.go$|^search\.json$|^(sample|icon)-/;
+/** Files that are cached at their first use: the tools, the editor, the tap, the search's texts, the samples, the icons for installing, and the script of Share's HTML file. */
+const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|editor|sandbox-script)-|\.go$|^search\.json$|^(sample|icon)-/;
 
 /** The files that the service worker caches at a first visit. */
 export function cachedAtOnce(folder) {
@@ -59,7 +59,7 @@ export function writeMaps(folder, addresses = ADDRESSES) {
 }
 
 function isGuide(path) {
-  return /^docs\/.*\.html$/.test(path) && !/\/(genindex|search|_static|rust)/.test(path);
+  return /^docs\/.*\.html$/.test(path) && !/\/(genindex|search|static|rust)/.test(path);
 }
 
 /** @returns {import('vite').Plugin} */

@@ -23,13 +23,14 @@ export interface ChallengeEntry {
 export const fetchLessons = (): Promise<readonly LessonEntry[]> => fetchList('lessons/index.json');
 export const fetchChallenges = (): Promise<readonly ChallengeEntry[]> => fetchList('challenges/index.json');
 
-/** The path of a lesson's file. */
+/** The path of a lesson's source, for messages. */
 export function lessonFile(id: string, language: Language): string {
   return `lessons/${language.toLowerCase()}/${id}.md`;
 }
 
 export async function fetchLesson(id: string, language: Language): Promise<string> {
-  const text = await file(lessonFile(id, language));
+  // Lessons are published as plain text, because some hosts convert Markdown.
+  const text = await file(lessonFile(id, language).replace(/\.md$/, '.txt'));
   if (text !== undefined) return text;
   throw mistake('lesson-missing', 'There is no lesson “{id}” here.', { id });
 }
