@@ -148,6 +148,17 @@ test('the run continues where the first picture is, instead of starting again', 
   expect(await first).toBeGreaterThan(30);
 });
 
+test('the first picture plays unless the URL names something else to open', async ({ page }) => {
+  await page.route('**/assets/*', () => {});
+  const plays = ['?utm_source=course', '?lang=zh-CN&theme=dark&fbclid=1', '#top', '#building'];
+  for (const query of [...plays, '?utm_source=course&seed=1', '?network.loss=10', '#r=A', '#h=A', '#build', '#own-raft&editor']) {
+    await page.goto('about:blank');
+    await page.goto(`./${query}`, { waitUntil: 'commit' });
+    await expect(page.locator('#first-picture')).toBeAttached();
+    await expect(page.locator('#first-picture'), query).toBeVisible({ visible: plays.includes(query) });
+  }
+});
+
 test('with reduced motion the first picture does not move', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openWithout(page);

@@ -1,7 +1,10 @@
 /** The page on a host: it requests nothing from other hosts, works in any folder, and has what search engines read. */
+import { fileURLToPath } from 'node:url';
+
 import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
+import { changedByJekyll } from '../../www/scripts/build/jekyll.mjs';
 import { SITE } from '../../www/scripts/build/site-url.mjs';
 import { expect, test } from './lab.ts';
 
@@ -84,6 +87,41 @@ test('the head describes the page, and every file that it names exists', async (
   const pages = [...map.matchAll(/<loc>(.*?)<\/loc>/g)].map(([, url]) => url ?? '');
   expect(pages).toContain(SITE);
   for (const url of pages) expect((await request.get(`./${url.slice(SITE.length)}`)).status()).toBe(200);
+});
+
+test('Jekyll would copy every file of the build as it is', () => {
+  expect(changedByJekyll(fileURLToPath(new URL('../../www/dist', import.meta.url)))).toEqual([]);
+});
+
+test('scripts that cannot be loaded cause one sentence, in the language of the reader', async ({ page }) => {
+  const expectSentence = async (address: string, words: string): Promise<void> => {
+    await page.goto(address);
+    await expect(page.getByRole('alert')).toContainText(words);
+    await expect(page.locator('#first-picture')).toBeHidden();
+  };
+  const disk = new URL('../../www/dist/', import.meta.url).href;
+  await expectSentence(`${disk}index.html`, 'after a double click');
+  await expectSentence(`${disk}embed.html?lang=zh-CN`, '双击打开时');
+  await page.route('**/*.js', async (route) => route.fulfill({ response: await route.fetch(), contentType: 'text/plain' }));
+  await expectSentence('./?scenario=figure-8', 'text/javascript');
+  await expectSentence('./embed.html?scenario=figure-8', 'text/javascript');
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await page.route('**/assets/english-*.js', (route) => route.fulfill({ status: 404 }));
+  await expectSentence('./?lang=en', 'could not load its scripts');
+  await expect(page.locator('kvraft-app')).toBeHidden();
+  await page.route('**/assets/cluster-*.js', (route) => route.fulfill({ status: 404 }));
+  await expectSentence('./?lang=zh-CN', '未能加载脚本');
+});
+
+test('the pages start under the policy that the manual of 0.1.5 gave to hosts', async ({ page }) => {
+  const policy = "script-src 'self' 'wasm-unsafe-eval' blob: 'sha256-XCauvWe4689DEe5CJMNvbVaJboNZP1twtWfYDCQcS4M=' 'sha256-cDZ0Xxi4uCbc6Fz2VoMr48khSBhPU1dJgVjbEP1X8JU=' 'sha256-2w9Rz1/dPQL/MQ48BNplFNBVPUNR4cGw++3BNOPWZvE='; connect-src 'self'";
+  await page.route(/\.html/, async (route) => route.fulfill({ response: await route.fetch(), headers: { 'content-type': 'text/html', 'content-security-policy': policy } }));
+  for (const name of ['index', 'embed']) {
+    await page.goto(`./${name}.html?lang=zh-CN`);
+    await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(5);
+    await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
+    await expect(page.locator('.no-scripts:visible')).toHaveCount(0);
+  }
 });
 
 test('the 404 page leads back to the lab, in both languages', async ({ page }) => {
