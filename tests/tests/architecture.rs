@@ -110,7 +110,7 @@ const PAGE_ARROWS: [(&str, &str); 20] = [
 ];
 
 /// The folders and files of `www/src/own-raft`, from the bottom. Each imports only earlier ones.
-const OWN_RAFT_LAYERS: &str = "address.ts speech.ts command-line.ts common.styles.ts \
+const OWN_RAFT_LAYERS: &str = "address.ts speech.ts command-line.ts tap-link.ts common.styles.ts \
     program sandbox controls trace feed watch \
     failed-test finding source recorded hunt node wasm intake result live editor \
     room.styles.ts room.ts";

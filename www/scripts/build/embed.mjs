@@ -9,6 +9,7 @@ import { gzipSync } from 'node:zlib';
 
 import { copy, remove } from '../files.mjs';
 import { scenarioFiles } from '../plugins/exhibits.mjs';
+import { writeWorker } from '../plugins/offline.mjs';
 import { say, www } from '../run.mjs';
 import { slim } from '../plugins/slim.mjs';
 import { describe, pack } from './archive.mjs';
@@ -38,6 +39,7 @@ export async function buildEmbed() {
   addPackageFiles();
   await pack(embedFolder, tarball);
   renameMarkdown(embedFolder);
+  writeWorker(join(www, 'dist'));
   say(`www/dist/embed: ${readdirSync(embedFolder).join(' ')}`);
 }
 

@@ -1,5 +1,5 @@
 // Adds to a built folder: the service worker with the list of files that it caches, and the files that search engines
-// and hosts look for. Runs again after the guides are added.
+// and hosts look for. Runs again after the element and the guides are added.
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
@@ -9,10 +9,10 @@ import { ADDRESSES, put } from '../build/site-url.mjs';
 const source = new URL('./service-worker.js', import.meta.url);
 
 /** Files that the service worker does not cache: they are read online, or not by the page. */
-const ONLINE = [/^docs\//, /^embed\//, /^examples\//, /^sw\.js$/, /^404\.html$/, /^robots\.txt$/, /^sitemap\.xml$/, /^og\.png$/, /\.tgz$/];
+const ONLINE = [/^docs\//, /^embed\/(?!kvraft-lab\.standalone\.js$)/, /^examples\//, /^sw\.js$/, /^404\.html$/, /^robots\.txt$/, /^sitemap\.xml$/, /^og\.png$/, /\.tgz$/];
 
 /** Files that are cached at their first use: the tools, the editor, the tap, the search's texts, the samples, the icons for installing, and the script of Share's HTML file. */
-const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|editor|sandbox-script)-|\.go$|^search\.json$|^(sample|icon)-/;
+const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|editor|sandbox-script)-|^embed\/|\.go$|^search\.json$|^(sample|icon)-/;
 
 /** The files that the service worker caches at a first visit. */
 export function cachedAtOnce(folder) {
@@ -26,7 +26,7 @@ function cached(folder) {
 /** Files below a folder, with forward slashes, in a fixed order. */
 export function filesBelow(folder) {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((name) => statSync(join(folder, name)).isFile())
+    .filter((name) => statSync(join(folder, name), { throwIfNoEntry: false })?.isFile())
     .map((name) => name.split(sep).join('/'))
     .sort();
 }

@@ -3,7 +3,7 @@ export const control = {
   'list.comma': ', ',
   'switch.on': 'on',
   'switch.off': 'off',
-  'note.saving': 'Saving the tools, the editor and the tap: about 2 MB.',
+  'note.saving': 'Saving the tools, the editor and the tap: about 3 MB.',
   'note.saved': 'The whole page now works without a network, except for the guides.',
   'note.not-saved': 'The page could not be saved. Check the network and the free space, accept an update if one is offered, and try again.',
   'note.part-missing':

@@ -4,7 +4,7 @@ export const control: Readonly<Record<keyof typeof english, string>> = {
   'list.comma': '、',
   'switch.on': '开',
   'switch.off': '关',
-  'note.saving': '正在保存工具、编辑器和探针，约 2 MB。',
+  'note.saving': '正在保存工具、编辑器和探针，约 3 MB。',
   'note.saved': '除指南外，整个页面现在都可以离线使用。',
   'note.not-saved': '无法保存页面。请检查网络和剩余空间；如果提示有新版本，请先更新，然后重试。',
   'note.part-missing': '页面的一部分未能加载。网络恢复后请重新加载页面：这次模拟会恢复。',

@@ -18,6 +18,7 @@ import { kindOf, Sandbox } from '../sandbox/sandbox.ts';
 import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
 import type { SourceControls } from '../controls/source.ts';
 import { withCode, type Speech } from '../speech.ts';
+import { tapLink } from '../tap-link.ts';
 import { hashOf } from '../program/ticket.ts';
 import { keepFindings, keptFindings } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
@@ -237,7 +238,7 @@ export class HuntPanel extends LitElement {
     const tell = (why: Reason): string =>
       explain(why, typeof program === 'object' ? program.name : '', this.speech.language);
     if (this.#lacksHunt) {
-      return html`<p role="alert">${withCode(say('hunt.old'))} <a href="./kvraft-tap.go" download>${say('hunt.tap')}</a></p>`;
+      return html`<p role="alert">${withCode(say('hunt.old'))} ${tapLink(say('hunt.tap'))}</p>`;
     }
     const failure = this.#hasFailed ? trouble('worker') : search?.trouble;
     if (failure !== undefined) return html`<p role="alert">${tell(failure)}</p>`;

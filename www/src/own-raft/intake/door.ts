@@ -4,6 +4,7 @@ import { commandLine, installLink } from '../command-line.ts';
 import { sayLive } from '../feed/texts.ts';
 import { SAMPLES } from './samples.ts';
 import { withCode, type Speech } from '../speech.ts';
+import { tapLink } from '../tap-link.ts';
 import { HUNT_COMMAND, TEST_COMMAND } from '../trace/summary.ts';
 import { linkNotice } from '../wasm/texts.ts';
 
@@ -22,7 +23,6 @@ const STATE = '{"e":"state","s":1,"term":2,"vote":4}';
 /** `card` takes the place of the drop zone; `kept` lists the runs in this browser; `wish` asks for a program. */
 export function door(card: TemplateResult | undefined, kept: TemplateResult | undefined, act: DoorActions, speech: Speech, wish?: string): TemplateResult {
   const { say, language } = speech;
-  const tap = new URL('kvraft-tap.go', location.href).href;
   const linked = wish ?? linkNotice(language);
   const sayOfLive = sayLive(speech);
   const submit = (event: Event): void => {
@@ -63,7 +63,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
     <div class="others">
       <div data-testid="own-tap">
         <h3>${say('door.save')}</h3>
-        <p class="muted">${say('door.save.note')} <a href=${tap} download>${say('door.save.link')}</a></p>
+        <p class="muted">${say('door.save.note')} ${tapLink(say('door.save.link'))}</p>
         ${commandLine(`${TAP} -hunt`, speech)}
       </div>
       <div>
