@@ -1,12 +1,12 @@
 /** The page without a network, and the update from one version to the next. Each test has its own host to change. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { writeWorker } from '../../www/scripts/plugins/offline.mjs';
@@ -23,7 +23,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.wasm': 'application/wasm',
 };
 
-/** A build on a host that can go down and change. */
+/** A build on a host that can go down and change. It is also in the release folder v1.0.0. */
 class Host {
   readonly folder = mkdtempSync(join(tmpdir(), 'kvraft-host-'));
   readonly #server: Server;
@@ -36,7 +36,7 @@ class Host {
     cpSync(fileURLToPath(new URL('../../www/dist/', import.meta.url)), this.folder, { recursive: true });
     this.#server = createServer((request, response) => {
       const { pathname } = new URL(request.url ?? '/', 'http://localhost');
-      const path = pathname.replace(/^\/notes\//, '').replace(/(^|\/)$/, '$1index.html');
+      const path = pathname.replace(/^\/notes\/(v1\.0\.0\/)?/, '').replace(/(^|\/)$/, '$1index.html');
       if (this.down) return void request.socket.destroy();
       try {
         const body = readFileSync(join(this.folder, path));
@@ -58,6 +58,16 @@ class Host {
   change(path: string, change: (text: string) => string): void {
     const file = join(this.folder, path);
     writeFileSync(file, change(readFileSync(file, 'utf8')));
+  }
+
+  /** Gives a script another name in all files, as a new version would. Returns its old path. */
+  rename(stem: string, hash: string): string {
+    const scripts = readdirSync(join(this.folder, 'assets')).filter((name) => name.endsWith('.js'));
+    const old = scripts.find((name) => name.slice(0, -'-12345678.js'.length) === stem)!;
+    const next = `${stem}-${hash}.js`;
+    for (const name of scripts) this.change(`assets/${name}`, (text) => text.replaceAll(old, next));
+    renameSync(join(this.folder, 'assets', old), join(this.folder, 'assets', next));
+    return `assets/${old}`;
   }
 
   /** The last step of a build. */
@@ -103,12 +113,19 @@ function kept(page: Page): Promise<boolean> {
 const update = (page: Page): Promise<void> =>
   page.evaluate(async () => void (await (await navigator.serviceWorker.getRegistration())?.update()));
 
+/** The caches with the files of a version, oldest first. */
+const versions = async (page: Page): Promise<string[]> => (await page.evaluate(() => caches.keys())).filter((name) => /:[0-9a-f]{16}$/.test(name));
+
+/** The text of a file as a tab gets it, without the browser's own cache. */
+const fetched = (page: Page, path: string): Promise<string> =>
+  page.evaluate((url) => fetch(url, { cache: 'no-store' }).then((response) => (response.ok ? response.text() : 'missing'), () => 'missing'), path);
+
 /** The cached files among those that wait for their first use. */
-const large = (page: Page): Promise<string[]> =>
-  page.evaluate(async () => {
-    const requests = await (await caches.open((await caches.keys()).at(-1)!)).keys();
+const large = async (page: Page): Promise<string[]> =>
+  page.evaluate(async (name) => {
+    const requests = await (await caches.open(name!)).keys();
     return requests.flatMap(({ url }) => /tools_bg|editor|tap(?=\.go)/.exec(url)?.[0] ?? []).sort();
-  });
+  }, (await versions(page)).at(-1));
 
 test("the host's policy holds at every visit, and allows the page's own scripts", async ({ page, host, address }) => {
   const guide = readFileSync(new URL('../../www/docs/en/embed.md', import.meta.url), 'utf8');
@@ -118,6 +135,8 @@ test("the host's policy holds at every visit, and allows the page's own scripts"
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
   host.down = true;
+  await page.goto(`${address}embed.html`);
+  await open(page, address);
   const response = await page.reload();
   expect([response?.fromServiceWorker(), response?.headers()['x-frame-options']]).toEqual([true, 'DENY']);
   await page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
@@ -180,6 +199,15 @@ test('after one visit the simulation works without a network, and all else once 
   await page.goto(address + EDITOR);
   await run(page, STARTER);
   await expectPass(page);
+  const downloaded = async (button: Locator): Promise<string> => {
+    const [file] = await Promise.all([page.waitForEvent('download', { timeout: 15_000 }), button.click()]);
+    return readFileSync(await file.path(), 'utf8');
+  };
+  await open(page, address, '?lang=en#own-raft');
+  expect(await downloaded(page.getByRole('link', { name: 'Download the tap' }))).toContain('package main');
+  await open(page, address);
+  await page.locator('header [popovertarget=share]:visible').click();
+  expect(await downloaded(page.getByTestId('download-html'))).toContain('<kvraft-lab');
 });
 
 test('without a network the search says what is missing, unless it has been used before', async ({ page, host, address }) => {
@@ -194,29 +222,67 @@ test('without a network the search says what is missing, unless it has been used
   }
 });
 
-test('a new version is offered, waits, and is then taken over completely by every tab', async ({ page, context, host, address }) => {
+test('a new version is offered, waits, and reloads only the tab that accepts it', async ({ page, context, host, address }) => {
   await open(page, address);
   await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
-  await open(page, address);
-  const other = await context.newPage();
-  await open(other, address);
+  const [later, silent] = [await context.newPage(), await context.newPage()];
+  for (const tab of [later, silent]) await open(tab, address);
+  const before = await fetched(page, 'scenarios/index.json');
+  const oldHelp = host.rename('help', 'Version2');
   host.change('index.html', (html) => html.replace('<title>KVRaft Lab', '<title>Newer Lab'));
-  host.change('scenarios/index.json', (json) => `${json}\n`);
+  host.change('scenarios/index.json', (json) => `${json} `);
   host.publish();
   await update(page);
-  await expect(page.getByTestId('update')).toBeVisible({ timeout: 30_000 });
+  await later.getByRole('button', { name: 'Later' }).click();
   // The update is offered, not forced: a reload still shows the old version, and the offer again.
   await page.reload();
   await expect(page).toHaveTitle('KVRaft Lab');
   await page.getByTestId('update').click();
   await expect(page).toHaveTitle('Newer Lab');
-  await expect(other).toHaveTitle('Newer Lab');
   await expect(page.getByTestId('update')).toHaveCount(0);
+  await expect(silent.getByTestId('update')).toBeVisible();
+  // A part that no tab has used yet comes from the host, and is then cached, too.
+  expect(await fetched(later, 'kvraft-tap.go')).toContain('package main');
+
+  // The old tabs also outlast a second update, and a worker that the browser has stopped.
+  host.change('index.html', (html) => html.replace('<title>Newer Lab', '<title>Newest Lab'));
+  host.publish();
+  await update(page);
+  await page.getByTestId('update').click();
+  await expect(page).toHaveTitle('Newest Lab');
+  await later.getByRole('button', { name: 'Later' }).click();
+  await expect.poll(() => versions(page), { timeout: 30_000 }).toHaveLength(2);
+  const browser = await context.newCDPSession(page);
+  await browser.send('ServiceWorker.enable');
+  await browser.send('ServiceWorker.stopAllWorkers');
   host.down = true;
+  expect(await fetched(page, 'scenarios/index.json')).toBe(`${before} `);
+  for (const tab of [later, silent]) {
+    await expect(tab).toHaveTitle('KVRaft Lab');
+    expect(await fetched(tab, 'scenarios/index.json')).toBe(before);
+    expect(await fetched(tab, oldHelp)).not.toBe('missing');
+    expect(await fetched(tab, 'kvraft-tap.go')).toContain('package main');
+  }
+  await expect(later.getByTestId('update')).toHaveCount(0);
+
+  await silent.getByTestId('update').click();
+  await expect(silent).toHaveTitle('Newest Lab');
+  await later.reload();
+  await expect(later).toHaveTitle('Newest Lab');
+  await expect.poll(() => versions(page), { timeout: 30_000 }).toHaveLength(1);
+});
+
+test("a release folder below the site's worker does not reload, and caches the parts that it has used", async ({ page, address }) => {
   await open(page, address);
-  await expect(page).toHaveTitle('Newer Lab');
-  const names = await page.evaluate(() => caches.keys());
-  expect(names).toHaveLength(1);
+  await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
+  await page.goto(`${address}v1.0.0/${EDITOR}`);
+  let loads = 0;
+  page.on('load', () => loads++);
+  await expect.poll(() => page.evaluate(() => navigator.serviceWorker.controller?.scriptURL), { timeout: 30_000 }).toContain('v1.0.0');
+  await expect.poll(() => large(page)).toContain('editor');
+  expect(loads).toBe(0);
+  await expect(page.getByTestId('update')).toHaveCount(0);
+  expect(await versions(page)).toHaveLength(2);
 });
 
 test('a host in the middle of an update causes no mix of versions', async ({ page, host, address }) => {
@@ -237,7 +303,7 @@ test('a host in the middle of an update causes no mix of versions', async ({ pag
   await expect(page).toHaveTitle('KVRaft Lab');
   await expect(page.getByTestId('update')).toHaveCount(0);
   // The reload made the browser try again; the cache of that failed attempt is deleted, too.
-  await expect.poll(() => page.evaluate(() => caches.keys()), { timeout: 30_000 }).toHaveLength(1);
+  await expect.poll(() => versions(page), { timeout: 30_000 }).toHaveLength(1);
   // Once the new version is complete, it is offered.
   host.change('scenarios/index.json', (json) => `${json}\n`);
   await update(page);

@@ -1,6 +1,6 @@
 /**
- * Makes the page work without a network. A new version is only offered: after the reader accepts it,
- * all open tabs reload with it and continue their runs.
+ * Makes the page work without a network. A new version is only offered, and only the tab that accepts it reloads.
+ * The service worker gives each other tab the files of the version that it runs.
  */
 
 /** The interval between checks for updates, in ms. Browsers also check whenever the page is opened. */
@@ -8,6 +8,9 @@ const ASK_EVERY = 60 * 60_000;
 
 /** Wait this many real ms after the first picture, because the worker fetches all lessons, scenarios and views. */
 const LATER = 4000;
+
+/** Whether another tab has accepted a version that is newer than this tab's. */
+let isOutdated = false;
 
 /** Not in a frame on another site, and not in browsers without service workers. */
 export function canWorkOffline(): boolean {
@@ -20,8 +23,8 @@ export async function saveForOffline(): Promise<boolean> {
   const [worker, newer] = [registration?.active, registration?.waiting, registration?.installing].filter((each) => each);
   if (!registration || !worker) return false;
   // The next version would delete what this one saves.
-  if (newer) {
-    if (registration.waiting) void offer(registration);
+  if (newer || isOutdated) {
+    if (registration.waiting || isOutdated) void offer();
     return false;
   }
   const { port1, port2 } = new MessageChannel();
@@ -35,27 +38,43 @@ export async function saveForOffline(): Promise<boolean> {
 /** Registers the service worker after the page has loaded its own parts. */
 export function keepOffline(ready: Promise<void>): void {
   if (!canWorkOffline()) return;
+  followWorker();
   const start = (): void => void register().catch(() => undefined);
   void ready.then(() => setTimeout(start, LATER));
 }
 
+/** The worker of this folder, if it serves this tab. At the first visit of a release folder, the site's own worker does. */
+function ownController(): ServiceWorker | undefined {
+  const { controller } = navigator.serviceWorker;
+  return controller?.scriptURL === new URL('sw.js', location.href).href ? controller : undefined;
+}
+
+function followWorker(): void {
+  let before = ownController();
+  navigator.serviceWorker.addEventListener('controllerchange', () => {
+    const worker = ownController();
+    if (worker === undefined) return;
+    if (before === undefined) reportUse(worker);
+    else {
+      isOutdated = true;
+      offerOnce(worker);
+    }
+    before = worker;
+  });
+  // The worker does not see a page in the back/forward cache, and may have deleted its files.
+  addEventListener('pageshow', ({ persisted }) => persisted && isOutdated && location.reload());
+}
+
 async function register(): Promise<void> {
-  const { serviceWorker } = navigator;
-  // All tabs reload together, so that none of them requests files that are gone.
-  let controlled = serviceWorker.controller !== null;
-  serviceWorker.addEventListener('controllerchange', () => {
-    if (controlled) location.reload();
-    controlled = true;
-  });
-  const registration = (await serviceWorker.register('./sw.js')) as ServiceWorkerRegistration | undefined;
+  ownController()?.postMessage('remove-unused');
+  const registration = (await navigator.serviceWorker.register('./sw.js')) as ServiceWorkerRegistration | undefined;
   if (registration === undefined) return;
-  if (!controlled) void serviceWorker.ready.then(reportUse);
   const look = (): void => {
-    if (registration.waiting !== null && serviceWorker.controller !== null) void offer(registration);
+    if (registration.waiting !== null && ownController() !== undefined) offerOnce(registration.waiting);
   };
-  registration.addEventListener('updatefound', () => {
-    registration.installing?.addEventListener('statechange', look);
-  });
+  const watch = (): void => registration.installing?.addEventListener('statechange', look);
+  registration.addEventListener('updatefound', watch);
+  watch();
   look();
   let asked = performance.now();
   document.addEventListener('visibilitychange', () => {
@@ -66,12 +85,28 @@ async function register(): Promise<void> {
 }
 
 /** Names the page's files to a worker that came too late to see their requests. Some may still be on their way. */
-function reportUse({ active }: ServiceWorkerRegistration): void {
-  const observer = new PerformanceObserver((list) => active?.postMessage({ used: list.getEntries().map(({ name }) => name) }));
+function reportUse(worker: ServiceWorker): void {
+  const observer = new PerformanceObserver((list) => worker.postMessage({ used: list.getEntries().map(({ name }) => name) }));
   observer.observe({ type: 'resource', buffered: true });
 }
 
-async function offer(registration: ServiceWorkerRegistration): Promise<void> {
+let offered: ServiceWorker | undefined;
+
+/** After Later, a version is not offered again when another tab accepts it. */
+function offerOnce(worker: ServiceWorker): void {
+  if (worker !== offered) void offer();
+  offered = worker;
+}
+
+async function offer(): Promise<void> {
   const { offerUpdate } = await import('./update-notice.ts');
-  offerUpdate(() => registration.waiting?.postMessage('take-over'));
+  offerUpdate(() => void accept());
+}
+
+async function accept(): Promise<void> {
+  const waiting = (await navigator.serviceWorker.getRegistration())?.waiting;
+  // Another tab may have accepted the version already.
+  if (!waiting) return location.reload();
+  navigator.serviceWorker.addEventListener('controllerchange', () => location.reload());
+  waiting.postMessage('take-over');
 }
