@@ -30,10 +30,10 @@ test('a shared link opens at its moment with the whole run, and an action there 
   const moment = () => lab.ask((app) => [app.time, app.hash, app.playing]);
   const shared = await moment();
   await lab.dialog('share');
-  await expect(page.getByTestId('link')).toHaveValue(/&at=700$/);
+  await expect(page.getByTestId('link')).toHaveValue(/&at=700&h=/);
   const link = await page.getByTestId('link').inputValue();
   await page.getByTestId('link-at-moment').uncheck();
-  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+$/);
+  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+&h=[\w.]+$/);
   await page.goto('about:blank');
   await lab.open(new URL(link).hash);
   expect(await moment()).toEqual(shared);
@@ -57,7 +57,7 @@ test('a link names a moment after the first hour', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=1&at=4000000');
   const hash = await lab.ask((app) => app.hash);
   await lab.dialog('share');
-  await expect(page.getByTestId('link')).toHaveValue(/&at=4000000$/);
+  await expect(page.getByTestId('link')).toHaveValue(/&at=4000000&h=/);
   const link = await page.getByTestId('link').inputValue();
   await page.goto('about:blank');
   await lab.open(new URL(link).hash);

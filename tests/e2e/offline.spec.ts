@@ -1,98 +1,14 @@
 /** The page without a network, and the update from one version to the next. Each test has its own host to change. */
-import { cpSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
-import { extname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import type { Locator, Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
-import { writeWorker } from '../../www/scripts/plugins/offline.mjs';
 import { EDITOR, expectPass, run, STARTER } from './editor.ts';
 import { frames } from './frames.ts';
-import { expect, test as base } from './lab.ts';
-
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html',
-  '.js': 'text/javascript',
-  '.css': 'text/css',
-  '.json': 'application/json',
-  '.svg': 'image/svg+xml',
-  '.wasm': 'application/wasm',
-};
-
-/** A build on a host that can go down and change. It is also in the release folder v1.0.0. */
-class Host {
-  readonly folder = mkdtempSync(join(tmpdir(), 'kvraft-host-'));
-  readonly #server: Server;
-  /** While true, requests fail. */
-  down = false;
-  /** What it sends with every file. */
-  headers: Readonly<Record<string, string>> = {};
-
-  constructor() {
-    cpSync(fileURLToPath(new URL('../../www/dist/', import.meta.url)), this.folder, { recursive: true });
-    this.#server = createServer((request, response) => {
-      const { pathname } = new URL(request.url ?? '/', 'http://localhost');
-      const path = pathname.replace(/^\/notes\/(v1\.0\.0\/)?/, '').replace(/(^|\/)$/, '$1index.html');
-      if (this.down) return void request.socket.destroy();
-      try {
-        const body = readFileSync(join(this.folder, path));
-        const type = TYPES[extname(path)] ?? 'application/octet-stream';
-        // Hosts let browsers cache files for a while; the service worker must not serve such stale files.
-        response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600', ...this.headers }).end(body);
-      } catch {
-        response.writeHead(404).end();
-      }
-    });
-  }
-
-  async listen(): Promise<string> {
-    await new Promise<void>((resolve) => this.#server.listen(0, '127.0.0.1', resolve));
-    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/notes/`;
-  }
-
-  /** Changes a file, as a new version would. */
-  change(path: string, change: (text: string) => string): void {
-    const file = join(this.folder, path);
-    writeFileSync(file, change(readFileSync(file, 'utf8')));
-  }
-
-  /** Gives a script another name in all files, as a new version would. Returns its old path. */
-  rename(stem: string, hash: string): string {
-    const scripts = readdirSync(join(this.folder, 'assets')).filter((name) => name.endsWith('.js'));
-    const old = scripts.find((name) => name.slice(0, -'-12345678.js'.length) === stem)!;
-    const next = `${stem}-${hash}.js`;
-    for (const name of scripts) this.change(`assets/${name}`, (text) => text.replaceAll(old, next));
-    renameSync(join(this.folder, 'assets', old), join(this.folder, 'assets', next));
-    return `assets/${old}`;
-  }
-
-  /** The last step of a build. */
-  publish(): void {
-    writeWorker(this.folder);
-  }
-
-  close(): void {
-    this.#server.closeAllConnections();
-    this.#server.close();
-    rmSync(this.folder, { recursive: true, force: true });
-  }
-}
-
-const test = base.extend<{ host: Host; address: string }>({
-  serviceWorkers: 'allow',
-  // A page without a network has errors in the developer tools, as it should.
-  troubles: async ({}, use) => use([]),
-  host: async ({}, use) => {
-    const host = new Host();
-    await use(host);
-    host.close();
-  },
-  address: async ({ host }, use) => use(await host.listen()),
-});
+import { kept, test, update } from './host.ts';
+import { expect } from './lab.ts';
 
 // Each test loads the page several times, with everything that it caches.
 test.setTimeout(180_000);
@@ -104,14 +20,6 @@ async function open(page: Page, address: string, query = '?seed=42&lang=en'): Pr
     (app as KvraftApp).pause(); // running tabs slow each other down
   });
 }
-
-/** Whether a complete version is cached. */
-function kept(page: Page): Promise<boolean> {
-  return page.evaluate(async () => (await navigator.serviceWorker.getRegistration())?.active?.state === 'activated');
-}
-
-const update = (page: Page): Promise<void> =>
-  page.evaluate(async () => void (await (await navigator.serviceWorker.getRegistration())?.update()));
 
 /** The caches with the files of a version, oldest first. */
 const versions = async (page: Page): Promise<string[]> => (await page.evaluate(() => caches.keys())).filter((name) => /:[0-9a-f]{16}$/.test(name));

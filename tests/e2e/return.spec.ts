@@ -151,5 +151,5 @@ test('after a reload the embed code still contains the actions', async ({ lab, p
   await page.reload();
   await lab.ask((app) => app.ready);
   await lab.dialog('share');
-  await expect(page.getByTestId('code')).toHaveValue(/<kvraft-lab scenario="#r=[\w-]+"/);
+  await expect(page.getByTestId('code')).toHaveValue(/<kvraft-lab scenario="#r=[\w-]+(&amp;h=[\w.]+)?"/);
 });

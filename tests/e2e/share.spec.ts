@@ -60,7 +60,7 @@ test('the tag shows the same run at the same moment on another page @journey', a
   const moment = await momentOf(lab);
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+" view="ring stores log form" at="1600">/);
+  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+&amp;h=[\w.]+" view="ring stores log form" at="1600">/);
   await page.getByTestId('link-at-moment').uncheck();
   await expect(code).not.toHaveValue(/at="/);
   await page.getByTestId('link-at-moment').check();
@@ -99,7 +99,7 @@ test('Share pauses the run and names one moment; the run goes on when it closes'
   expect(await lab.ask((app) => app.playing)).toBe(false);
   const { time } = await momentOf(lab);
   await expect(page.locator('#share').getByText(/\d ms/)).toHaveText([`Open at ${time} ms`]);
-  await expect(page.getByTestId('link')).toHaveValue(new RegExp(`&at=${time}$`));
+  await expect(page.getByTestId('link')).toHaveValue(new RegExp(`&at=${time}&h=`));
   await expect(page.getByTestId('code')).toHaveValue(new RegExp(` at="${time}"`));
   const [figure, trace] = [await page.getByTestId('download-html').boundingBox(), await page.getByTestId('download-etcd').boundingBox()];
   expect(figure!.y).toBeLessThan(trace!.y);
@@ -167,7 +167,7 @@ test('a scenario is embedded by its name, also in a frame', async ({ lab, page }
   const code = page.getByTestId('code');
   await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" at="9000">/);
   await page.getByTestId('form-markdown').check();
-  await expect(code).toHaveValue(/^\[图 8[\s\S]*caption=5&scenario=figure-8&lang=zh-CN>\)$/);
+  await expect(code).toHaveValue(/^\[图 8[\s\S]*caption=5&scenario=figure-8&lang=zh-CN#h=[\w.]+>\)$/);
   await page.getByTestId('form-json').check();
   expect(JSON.parse(await code.inputValue())).toMatchObject({ id: 'figure-8', title: { en: expect.any(String) } });
   await page.getByTestId('form-frame').check();
@@ -237,7 +237,7 @@ test('a QR reader gets the address of the run, and the code can fill the screen'
     return { width: size, height: size, data: [...on.getImageData(0, 0, size, size).data] };
   });
   const read = decode({ ...image, data: Uint8Array.from(image.data) });
-  expect(read).toBe(`${named(page)}?caption=5&scenario=figure-8&lang=en`);
+  expect(read?.split('#h=')).toEqual([`${named(page)}?caption=5&scenario=figure-8&lang=en`, expect.any(String)]);
   await screenshot(page, 'share-qr');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

@@ -236,7 +236,7 @@ test('it is exported as a file, a link, a picture and traces; the link opens the
   expect(out.actions).toContain('800 crash');
   expect(out.etcd?.split('\n')[0]).toMatch(/^\{/);
   expect(out.shiviz).toContain('(?<host>');
-  expect(out.link).toMatch(/\/some\/course\/\?lang=en#r=[\w-]+&at=1500$/);
+  expect(out.link).toMatch(/\/some\/course\/\?lang=en#r=[\w-]+&at=1500&h=[\w.]+$/);
   await page.goto(out.link ?? '');
   const app = page.locator('kvraft-app');
   await app.evaluate((element) => (element as unknown as { ready: Promise<void> }).ready);
@@ -253,7 +253,7 @@ test('the link in its corner names the scenario and the moment', async ({ notes,
   await notes.ask((figure) => figure.seek(9000));
   const link = page.locator(FIGURE).getByTestId('open');
   await link.focus();
-  await expect(link).toHaveAttribute('href', /\/some\/course\/\?scenario=figure-8&lang=en&at=9000$/);
+  await expect(link).toHaveAttribute('href', /\/some\/course\/\?scenario=figure-8&lang=en&at=9000#h=[\w.]+$/);
   await notes.ask((figure) => (figure.page = 'none'));
   await expect(link).toHaveCount(0);
 });

@@ -16,8 +16,8 @@ export class RunKeeper implements ReactiveController {
   #connected = new AbortController();
   /** Whether time was running when the page was hidden. */
   #resumes = false;
-  /** The number of actions when the run was last kept. */
-  #acted = 0;
+  /** The numbers of actions and bookmarks when the run was last kept. */
+  #changes = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The reader's run, if the browser has refused it. */
   #refused: OpenPiece<KeptRun> | undefined;
@@ -44,11 +44,11 @@ export class RunKeeper implements ReactiveController {
   }
 
   hostUpdated(): void {
-    if (this.#acted !== this.#run.acted) this.#timer ??= setTimeout(this.#keep, DELAY);
+    if (this.#changes !== this.#countChanges()) this.#timer ??= setTimeout(this.#keep, DELAY);
   }
 
   render(): TemplateResult | typeof nothing {
-    if (this.#refused === undefined || !this.#run.touched) return nothing;
+    if (this.#refused === undefined || !this.#isReaders) return nothing;
     const { t } = this.#run;
     return html`<div class="notice" data-testid="not-kept">
       <p role="status">${t('kept.refused')}</p>
@@ -57,19 +57,28 @@ export class RunKeeper implements ReactiveController {
     </div>`;
   }
 
+  #countChanges(): number {
+    return this.#run.acted + this.#run.bookmarks.list.length;
+  }
+
+  /** Whether the run has more than its URL says. */
+  get #isReaders(): boolean {
+    const { touched, narrator, bookmarks } = this.#run;
+    return (touched && narrator.introduction === undefined) || 0 < bookmarks.list.length;
+  }
+
   readonly #accept = (): void => {
     this.#isAccepted = true;
     this.#keep();
   };
 
   readonly #keep = (): void => {
-    const { acted, touched, narrator, playback } = this.#run;
+    const { playback } = this.#run;
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#acted = acted;
+    this.#changes = this.#countChanges();
     const piece = this.#history.keep(playback.playing || (this.#page.ownerDocument.hidden && this.#resumes));
-    const isReaders = touched && narrator.introduction === undefined;
-    const refused = piece?.standing === 'refused' && isReaders && !this.#isAccepted ? piece : undefined;
+    const refused = piece?.standing === 'refused' && this.#isReaders && !this.#isAccepted ? piece : undefined;
     if (refused === undefined) piece?.allowLeaving();
     if ((refused === undefined) !== (this.#refused === undefined)) this.#page.requestUpdate();
     this.#refused = refused;

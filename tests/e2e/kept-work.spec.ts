@@ -1,0 +1,259 @@
+/** Each kind of work that the browser keeps, in each situation that could lose it. */
+import { readFileSync } from 'node:fs';
+
+import type { BrowserContext } from '@playwright/test';
+
+import type { KvraftApp } from '../../www/src/page/app.ts';
+import { codeOf, editorOf, write } from './editor.ts';
+import { kept, test, update } from './host.ts';
+import { expect, type Locator, type Page } from './lab.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+test.setTimeout(120_000);
+
+/** Runs statements on the page's element `it`, or on the figure. */
+const ask = <T>(page: Page, code: string) =>
+  page
+    .locator('kvraft-app, kvraft-lab')
+    .evaluate(
+      (it, body) => new Function('it', `return (async () => { await it.ready; ${body} })()`)(it) as Promise<T>,
+      code,
+    );
+const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
+const crashed = async (page: Page) =>
+  Number(await page.locator('[data-server][data-status=crashed]').getAttribute('data-server'));
+const numberIn = (text: string | null) => Number(/Version (\d)/.exec(text ?? '')?.[1]);
+
+async function openEditor(page: Page) {
+  await ask(page, '');
+  await press(page, 'More');
+  await press(page, 'Make a figure');
+}
+
+/** `make` does version 1 or 2 of the work, and `read` says which one the tab shows. */
+interface Work {
+  readonly url: string;
+  make(page: Page, version: number): Promise<unknown>;
+  read(page: Page): Promise<number>;
+  /** Where the page says that the work is not kept. */
+  warning(page: Page): Locator;
+  /** Whether the tab asks before it closes then. */
+  readonly asks: boolean;
+}
+
+const WORK: Record<string, Work> = {
+  'a run': {
+    url: '?seed=42&lang=en',
+    make: (page, version) => ask(page, `it.seek(600); it.run('crash ${version}')`),
+    read: crashed,
+    warning: (page) => page.getByTestId('not-kept'),
+    asks: true,
+  },
+  'a run behind Back': {
+    url: '?seed=42&lang=en',
+    async make(page, version) {
+      await ask(
+        page,
+        `it.seek(600); it.run('crash ${version}'); await it.openScenario('?scenario=figure-8'); it.run('heal')`,
+      );
+      await expect(page).toHaveURL(/figure-8/);
+    },
+    async read(page) {
+      await ask(page, 'history.back()');
+      await expect(page).toHaveURL(/seed=42/);
+      const version = await crashed(page);
+      await page.goForward();
+      await expect(page).toHaveURL(/figure-8/);
+      return version;
+    },
+    warning: (page) => page.getByTestId('not-kept'),
+    asks: true,
+  },
+  'a bookmark': {
+    url: '?seed=42&lang=en',
+    make: (page, version) => ask(page, `it.seek(600); it.run('bookmark Version ${version}')`),
+    read: (page) =>
+      ask<string>(page, `return JSON.stringify(it.renderRoot.querySelector('kvraft-scrubber').bookmarks)`).then(
+        numberIn,
+      ),
+    warning: (page) => page.getByTestId('not-kept'),
+    asks: true,
+  },
+  'a figure': {
+    url: '?lang=en',
+    async make(page, version) {
+      await openEditor(page);
+      await page.getByLabel('Logs at the start').fill('S1: 1 2\nS2: 1\nS3: 1');
+      await page.getByLabel('Caption').fill(`Version ${version}`);
+    },
+    read: (page) => page.getByLabel('Caption').inputValue().then(numberIn),
+    warning: (page) => page.getByTestId('standing'),
+    asks: true,
+  },
+  'a text in Build': {
+    url: '?lang=en#build',
+    async make(page, version) {
+      await press(page, 'New');
+      await write(page, `// Version ${version}`);
+    },
+    read: (page) => codeOf(page).textContent().then(numberIn),
+    warning: (page) => editorOf(page).getByRole('status'),
+    asks: true,
+  },
+  'the progress in a lesson': {
+    url: '?lang=en&lesson=one-server',
+    make: (page, version) => ask(page, `it.guide.go(${version}); it.requestUpdate(); await it.updateComplete`),
+    read: (page) => ask(page, 'return it.guide.step'),
+    warning: (page) => page.getByTestId('note'),
+    asks: false,
+  },
+  'the session of an embedded figure': {
+    url: 'embed.html?lang=en&seed=5&session=mine',
+    make: (page, version) => ask(page, `await it.seek(600); await it.act('crash ${version}')`),
+    read: crashed,
+    warning: (page) => page.getByTestId('note'),
+    asks: false,
+  },
+};
+
+const FULL = `Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); }`;
+const BLOCKED = `for (const name of ['localStorage', 'sessionStorage', 'indexedDB'])
+  Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError'); } })`;
+
+async function opened(context: BrowserContext, url: string) {
+  const page = await context.newPage();
+  await page.goto(url);
+  return page;
+}
+
+for (const [name, work] of Object.entries(WORK)) {
+  test(`${name}: each of two tabs keeps its own through reloads and an update`, async ({ context, host, address }) => {
+    const tabs = [await opened(context, address + work.url), await opened(context, address + work.url)] as const;
+    const versions = async () => [await work.read(tabs[0]), await work.read(tabs[1])];
+    for (const [i, tab] of tabs.entries()) await work.make(tab, i + 1);
+    for (const tab of [...tabs, ...tabs]) {
+      await tab.reload();
+      await ask(tab, '');
+    }
+    await expect.poll(versions).toEqual([1, 2]);
+
+    // Only the page offers an update.
+    const offering = work.url.startsWith('embed') ? await opened(context, address) : tabs[1];
+    await expect.poll(() => kept(offering), { timeout: 30_000 }).toBe(true);
+    await tabs[0].evaluate('window.stays = true');
+    host.change('index.html', (text) => text.replace('<title>', '<title>New '));
+    host.publish();
+    await update(offering);
+    await offering.getByTestId('update').click({ timeout: 30_000 });
+    await expect(offering).toHaveTitle(/^New /);
+    expect(await tabs[0].evaluate('window.stays')).toBe(true);
+    await expect.poll(versions).toEqual([1, 2]);
+    await tabs[0].reload();
+    await expect.poll(versions).toEqual([1, 2]);
+  });
+
+  for (const [state, script] of Object.entries({ full: FULL, blocked: BLOCKED })) {
+    test(`${name}: with ${state} storage it stays in the tab, which says so`, async ({ context, address }) => {
+      await context.addInitScript(script);
+      const page = await opened(context, address + work.url);
+      await work.make(page, 1);
+      await expect(work.warning(page)).toContainText('The browser cannot keep');
+      expect(await page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))).toBe(
+        work.asks,
+      );
+      await expect.poll(() => work.read(page)).toBe(1);
+    });
+  }
+}
+
+test('figures of closed tabs are listed, and two tabs on one figure keep both versions', async ({
+  context,
+  address,
+}) => {
+  const first = await opened(context, `${address}?lang=en`);
+  await WORK['a figure']!.make(first, 1);
+  await first.close();
+  const tabs = [await opened(context, `${address}?lang=en`), await opened(context, `${address}?lang=en`)];
+  for (const tab of tabs) {
+    await openEditor(tab);
+    await tab
+      .getByTestId('kept-figures')
+      .getByRole('button', { name: /^My figure/ })
+      .click();
+  }
+  for (const [i, tab] of tabs.entries()) await tab.getByLabel('Title').fill(`Tab ${i}`);
+  await expect(tabs[1]!.getByTestId('standing')).toContainText('Both versions are kept');
+
+  const later = await opened(context, `${address}?lang=en`);
+  const list = later.getByTestId('kept-figures').locator('.figure');
+  await openEditor(later);
+  await expect(list).toHaveText([/Tab 1/, /Tab 0/]);
+  await press(later, 'Delete Tab 0');
+  await expect(list).toHaveText([/Tab 1/]);
+  await later.keyboard.press('Enter');
+  await expect(list).toHaveCount(2);
+});
+
+test('in a frame of another site, Build says that the text may not last', async ({ page, address }) => {
+  await page.goto(`${address.replace('127.0.0.1', 'localhost')}404.html`);
+  await page.setContent(
+    `<iframe src="${address}?lang=en#build&stage=repair&embed" width="100%" height="760"></iframe>`,
+  );
+  const status = page.frameLocator('iframe').locator('kvraft-editor').getByRole('status');
+  await expect(status).toContainText('may delete your text');
+  await expect(status.getByRole('link')).toHaveAttribute('href', `${address}?lang=en#build&stage=repair`);
+});
+
+test('a long run is offered after each reload, until it is replayed', async ({ page, address }) => {
+  await page.goto(`${address}?seed=42&lang=en`);
+  const hash = await ask(page, `it.seek(600); it.run('all work 20 50'); it.seek(2_800_000); return it.hash`);
+  for (let i = 0; i < 2; i++) {
+    await page.reload();
+    await expect(page.getByTestId('kept-run')).toContainText('is kept');
+  }
+  await page.getByTestId('replay').click();
+  await expect(page.getByTestId('kept-run')).toBeHidden({ timeout: 90_000 });
+  expect(await ask(page, 'return it.hash')).toBe(hash);
+});
+
+test('the page says when a link gives another run', async ({ page, address }) => {
+  await page.goto(`${address}?scenario=leader-crash&caption=3&lang=en`);
+  await press(page, 'Share');
+  const link = await page.getByTestId('link').inputValue();
+  await page.goto(`${link.replace(/.{8}$/, '00000000')}`.replace('?', '?lang=en&'));
+  await expect(page.getByTestId('note')).toContainText('differs from the run that was shared');
+  await expect(page).not.toHaveURL(/#/);
+});
+
+test('what release 0.1.5 stored opens whole', async ({ context, baseURL }) => {
+  type Entry = { url: string; state: object; time: number; hash: string; branch: number };
+  const stored = JSON.parse(readFileSync(new URL('./stored-0.1.5.json', import.meta.url), 'utf8'));
+  const [left, last] = stored.entries as [Entry, Entry];
+  const shown = (page: Page) =>
+    page.locator('kvraft-app').evaluate(({ time, hash, branch }: KvraftApp) => ({ time, hash, branch }));
+  const page = await opened(context, `${baseURL}icon.svg`);
+  await page.evaluate(({ local, session, entries }) => {
+    Object.assign(localStorage, local);
+    Object.assign(sessionStorage, session);
+    for (const { state, url } of entries) history.pushState(state, '', `./${url}`);
+  }, stored);
+  await page.reload();
+  await ask(page, '');
+  expect(last).toMatchObject(await shown(page));
+  await expect
+    .poll(() => ask(page, `return it.renderRoot.querySelector('kvraft-scrubber')?.bookmarks`))
+    .toMatchObject([{ name: 'my moment' }]);
+  await page.goBack();
+  await expect.poll(() => shown(page)).toEqual({ time: left.time, hash: left.hash, branch: left.branch });
+
+  await openEditor(page);
+  await expect(page.getByTestId('kept-figures').locator('.figure')).toHaveCount(2);
+  await page.getByRole('button', { name: /^Second figure/ }).click();
+  await expect(page.getByLabel('Logs at the start')).toHaveValue('S1:  3 4 leader\nS2: 3\nS3: 3');
+  await page.goto('./?lang=en&lesson=one-server');
+  expect(await ask(page, 'return it.guide.step')).toBe(1);
+  await page.goto('./?lang=en#build');
+  await expect(codeOf(page)).toHaveText('// my Raft');
+  await page.goto('./embed.html?seed=5&session=mine&lang=en');
+  expect(await ask(page, 'return { time: it.time, hash: it.state.hash }')).toEqual(stored.figure);
+});
