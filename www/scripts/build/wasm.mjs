@@ -48,14 +48,6 @@ const SHRINK = [
 ];
 
 /**
- * The engine's `#[inline]` hints are tuned for speed. Inlining less, and copying fewer blocks, saves 25 kB with
- * gzip, and costs about 12 % of the speed. Its functions that run for most messages are `inline(always)` in WebAssembly only:
- * native code is slower with that.
- */
-const INLINE_LESS =
-  'build.rustflags=["-Cllvm-args=-inlinehint-threshold=45 -inline-threshold=5 -rotation-max-header-size=0 -jump-threading-threshold=2"]';
-
-/**
  * For `error instanceof LabError`. It is JavaScript, so that it also works after `init` has failed. It looks at the name,
  * so that each module of the package knows the errors of the other.
  */
@@ -152,7 +144,6 @@ async function buildNow(module, profile) {
   // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
   const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
   const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', features.join()];
-  if (profile === 'small') settings.push('--config', INLINE_LESS);
   const [bind, compiled] = await Promise.all([
     hostProgram('kvraft-bind'),
     run('cargo', ['rustc', ...library, ...settings]),

@@ -38,7 +38,12 @@ export async function saveForOffline(): Promise<boolean> {
 /** Registers the service worker after the page has loaded its own parts. */
 export function keepOffline(ready: Promise<void>): void {
   if (!canWorkOffline()) return;
-  followWorker();
+  try {
+    followWorker();
+  } catch {
+    // Under a host's policy `sandbox`, the browser refuses all access to service workers.
+    return;
+  }
   const start = (): void => void register().catch(() => undefined);
   void ready.then(() => setTimeout(start, LATER));
 }
