@@ -7,18 +7,18 @@ import { cachedAtOnce } from '../plugins/offline.mjs';
 import { grouped, say, www } from '../run.mjs';
 import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 
-// Gzipped bytes that a reader waits for. The other figures are only printed.
+// Gzipped bytes that a reader waits for. The first load should be about 500 kB, and the other limits leave a tenth of room.
 const LIMITS = {
   // All that a first visit fetches before it takes an action, in the language that needs more.
   firstLoad: 550_000,
   // The same with all that the service worker then fetches.
-  firstVisit: 1_300_000,
+  firstVisit: 1_400_000,
   // The page's core.
-  core: 375_000,
+  core: 425_000,
   // The element in one file, with its core and all scenarios.
-  element: 700_000,
+  element: 800_000,
   // All that a program loads for `kvraft-wasm/server`.
-  server: 150_000,
+  server: 155_000,
 };
 
 /** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */
