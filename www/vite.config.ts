@@ -18,7 +18,7 @@ import { ADDRESSES, SITE, siteUrl } from './scripts/build/site-url.mjs';
 import { slim } from './scripts/plugins/slim.mjs';
 import { standalone } from './scripts/plugins/standalone.mjs';
 import { starter } from './scripts/plugins/starter.mjs';
-import { startChunkOf } from './scripts/plugins/start-chunks.mjs';
+import { compileEarly, startChunkOf } from './scripts/plugins/start-chunks.mjs';
 import { galleryStrips } from './scripts/plugins/strips.mjs';
 import { tap } from './scripts/plugins/tap.mjs';
 import { SETTING_NAMES } from './src/engine/settings.ts';
@@ -26,7 +26,7 @@ import { OWN } from './src/simulation/url-options.ts';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), hints([...OWN, ...SETTING_NAMES]), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), compileEarly(), hints([...OWN, ...SETTING_NAMES]), offline()],
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),

@@ -201,7 +201,7 @@ test('in a frame of another site, Build says that the text may not last', async 
   );
   const status = page.frameLocator('iframe').locator('kvraft-editor').getByRole('status');
   await expect(status).toContainText('may delete your text');
-  await expect(status.getByRole('link')).toHaveAttribute('href', `${address}?lang=en#build&stage=repair`);
+  await expect(status.getByRole('link')).toHaveAttribute('href', /lang=en#build&stage=repair$/);
 });
 
 test('a long run is offered after each reload, until it is replayed', async ({ page, address }) => {

@@ -1,4 +1,4 @@
-// Decides which modules share a file, by the entries that import them.
+// Decides which modules share a file, by the entries that import them, and how the files of the start are compiled.
 
 /** Modules with everything that they import: the page, the figure in a frame, and the script that waits for the figure. */
 const PAGE = '/src/page/app.ts';
@@ -17,4 +17,27 @@ export function startChunkOf(id, graph) {
   if (!isUsedBy(PAGE)) return null;
   if (isUsedBy(FRAME)) return 'base';
   return isUsedBy(FIGURE) ? 'cluster' : null;
+}
+
+/** The scripts whose functions mostly run at the start. */
+const START = /^assets\/(index|base|cluster|logs|kvraft_wasm)-[\w-]{8}\.js$/;
+
+/**
+ * Lets Chromium compile those scripts on another thread while they load. Otherwise the page's thread compiles each
+ * function at its first call. Other browsers ignore the comment.
+ * @returns {import('vite').Plugin}
+ */
+export function compileEarly() {
+  return {
+    name: 'compile-early',
+    generateBundle: {
+      // The comment counts only before all code, and Vite puts a list of imports there.
+      order: 'post',
+      handler(_, bundle) {
+        for (const file of Object.values(bundle)) {
+          if (file.type === 'chunk' && START.test(file.fileName)) file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+        }
+      },
+    },
+  };
 }

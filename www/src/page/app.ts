@@ -48,7 +48,7 @@ import { RunKeeper } from './keep-run.ts';
 import type { FigureHost } from './figure-host.ts';
 import { openingOf } from './opening.ts';
 import { recalledLanguage, recalledLevel, recalledTheme } from './preferences.ts';
-import { ReplayOffer } from './replay-offer.ts';
+import type { ReplayOffer } from './replay-offer.ts';
 import { historyEntry, reflect } from './screen-history.ts';
 import { startPage } from './startup.ts';
 import { wholePage, type Contents } from './layout/whole-page.ts';
@@ -128,7 +128,6 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, this.#run);
   readonly #opener = new Opener(this, this.#run);
   readonly #keeper = new RunKeeper(this, this.#run, this.#opener.history);
-  readonly #offer = new ReplayOffer(this, this.#run, this.#opener.history);
   readonly #dialogs = new DialogHost(this);
   readonly #beside = new BesideHost(this);
   readonly #ownRaft = new OwnRaftHost(this, this.#run, this.#opener);
@@ -151,6 +150,7 @@ export class KvraftApp extends LitElement implements PageState {
   });
   readonly #layout: PageLayout;
   #editor: FigureHost | undefined;
+  #offer: ReplayOffer | undefined;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
   /** The bugs whose names were last requested. */
@@ -318,7 +318,7 @@ export class KvraftApp extends LitElement implements PageState {
       ${((isLesson || server.shown) && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.own ? nothing : [this.#lessons.wayBack(t), this.#offer.render(), this.#keeper.render()]}
+        ${this.own ? nothing : [this.#lessons.wayBack(t), this.#offer?.render(), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${isLesson || this.own ? nothing : brokenBar(faultsOf(run.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
@@ -467,11 +467,20 @@ export class KvraftApp extends LitElement implements PageState {
     this.#provider.setValue((this.#run.t = translator(this.language)));
     this.#lessons.follow();
     if (this.#run.draft && !this.#editor) void this.makeFigure();
+    if (this.#opener.history.aside && !this.#offer) void this.#fetchOffer();
     this.guided = this.guide?.kind;
     const bugs = this.#run.bugs.join(' ');
     if (bugs === this.#named) return;
     this.#named = bugs;
     if (bugs !== '') void fetchExhibits().then((exhibits) => (this.exhibits = exhibits));
+  }
+
+  async #fetchOffer(): Promise<void> {
+    // The page has a note for a part that cannot be fetched.
+    const part = await import('./replay-offer.ts').catch(() => undefined);
+    if (part === undefined || this.#offer !== undefined) return;
+    this.#offer = new part.ReplayOffer(this, this.#run, this.#opener.history);
+    this.requestUpdate();
   }
 
   #clusterState(): ClusterState {
