@@ -10,9 +10,8 @@ import type { Call } from '../run/command.ts';
 import { FLOWS_FROM } from '../run/playback.ts';
 import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
-import { around, beside, roomFor, type Sight } from './menu-placement.ts';
 import { Flows, type Flow } from './message-flows.ts';
-import { WORDY, scaleOf, type Box, type Place, type Point, type Size } from './geometry.ts';
+import { WORDY, scaleOf, type Point, type Size } from './geometry.ts';
 import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
 import { tallyOf, type Tally } from '../run/majority.ts';
@@ -24,20 +23,17 @@ import { ringStyles } from './ring.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Drawing } from './export-picture.ts';
 import { messageUnder, nearest, type Target } from './hit-test.ts';
-import { lineOf } from './partition-gesture.ts';
 import { clientNode } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
-import { gestureDrawing, gestureText, wishOf } from './gesture-preview.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
 import { askingLines, linkHits, linkLines } from './link-lines.ts';
 import { MessagePool } from './message-pool.ts';
 import { Motion } from './moving-layer.ts';
 import { Painter, type PaintTarget } from './painter.ts';
-import { actionMenu } from './action-menu.ts';
 import { serverNode, type PartyState } from './server-node.ts';
 import { differs, signal, type Named, type Selection } from '../ui/view-events.ts';
 import { watchSize } from '../ui/resize-controller.ts';
-import { allowedItems, clientItems, linkItems, menuItems, messageItems, type Allows } from './menu-items.ts';
+import type { Allows } from './menu-items.ts';
 import { menuOf, ownerOf, type Menu } from './menu-owner.ts';
 
 /** The description of the thing under the pointer. */
@@ -53,6 +49,13 @@ const ELSEWHERE = ['pointerdown', 'scroll', 'wheel'];
 
 /** Virtual ms during which a change stays highlighted. */
 const FRESH = 40;
+
+let controls: typeof import('./ring-controls.ts') | undefined;
+
+/** The page has a note for a part that cannot be fetched. */
+export async function fetchControls(): Promise<void> {
+  controls ??= await import('./ring-controls.ts').catch(() => undefined);
+}
 
 export class KvraftRing extends Translated {
   static override properties = {
@@ -148,10 +151,7 @@ export class KvraftRing extends Translated {
       this.tip = undefined;
       this.gesture = gesture;
     },
-    finish: (gesture) => {
-      const wish = wishOf(gesture, this.#view, this.#scene);
-      if (wish !== undefined) signal(this, 'lab-run', { lines: [lineOf(wish, this.#view)] });
-    },
+    finish: (gesture) => (controls ? this.#finish(gesture) : void fetchControls().then(() => this.#finish(gesture))),
     open: (target, at) => this.#open(menuOf(target, at), at, true),
     wait: (waits) => signal(this, 'lab-wait', { waits }),
   });
@@ -181,7 +181,13 @@ export class KvraftRing extends Translated {
     // The browser treats lifting a finger soon after a long press as a tap. That would move the focus from the menu to
     // the element below the finger, and so close the menu.
     this.addEventListener('mousedown', (event) => this.#hand.spent && event.preventDefault(), { capture: true });
+    for (const name of ['pointerover', 'focusin', 'click']) this.addEventListener(name, () => void this.#fetchControls());
     this.addEventListener('click', this.#onlyClicks, { capture: true });
+  }
+
+  #finish(gesture: Gesture): void {
+    const line = controls?.gestureLine(gesture, this.#view, this.#scene);
+    if (line !== undefined) signal(this, 'lab-run', { lines: [line] });
   }
 
   /** The end of a gesture is not a click, not even on the menu that a long press has opened under the finger. */
@@ -479,34 +485,26 @@ export class KvraftRing extends Translated {
         })}
         ${this.hints ? cutHint(scene) : nothing}
         <g class="names" aria-hidden="true"></g>
-        ${this.gesture === undefined ? nothing : gestureDrawing(this.gesture, scene, view.first)}
+        ${this.gesture === undefined ? nothing : controls?.gestureDrawing(this.gesture, scene, view.first)}
       </svg>
       ${
         this.menu === undefined
           ? nothing
           : this.#menu(this.menu)
       }
-      ${this.gesture === undefined ? nothing : html`<div class="tip wall-tip" role="status">${gestureText(this.gesture, view, scene, t)}</div>`}
+      ${this.gesture === undefined ? nothing : html`<div class="tip wall-tip" role="status">${controls?.gestureText(this.gesture, view, scene, t)}</div>`}
       ${this.tip === undefined || this.gesture !== undefined ? nothing : html`<div class="tip" aria-hidden="true">${this.tip.text}</div>`}
     `;
   }
 
   #menu(menu: Menu) {
-    const nameOf = (id: number): string => partyName(id, this.#view.first);
-    const [name, items] =
-      'server' in menu
-        ? [nameOf(menu.server), menuItems(this.#view, menu.server, menu.page)]
-        : 'client' in menu
-          ? [`C${menu.client}`, clientItemsOf(this.#view, menu.client, this.values?.key)]
-          : 'link' in menu
-            ? [menu.link.map(nameOf).join('–'), linkItems(this.#view, ...menu.link)]
-            : [`m${menu.message.id}`, messageItems(menu.message)];
+    const { acts, allows, t } = this;
     const selection = ownerOf(menu);
     const inspect = (): void => {
       this.#closeMenu();
       signal(this, 'lab-select', { selection });
     };
-    return actionMenu(name, this.acts ? allowedItems(items, this.allows) : undefined, this.t, {
+    return controls?.menuView(menu, { view: this.#view, key: this.values?.key, acts, allows, t }, {
       inspect: selection && this.inspects.includes(selection.kind) ? inspect : undefined,
       run: (lines) => {
         this.#closeMenu();
@@ -589,46 +587,18 @@ export class KvraftRing extends Translated {
     return this.renderRoot.querySelector<SVGElement>(name);
   }
 
-  /** In the top layer, because the picture may have no room beside the owner. */
   #placeMenu(): void {
     const popup = this.renderRoot.querySelector<HTMLElement>('.menu');
-    const { menu } = this;
-    if (popup === null || menu === undefined) return;
-    if (!popup.matches(':popover-open')) popup.showPopover();
+    if (popup === null || this.menu === undefined) return;
     const picture = this.getBoundingClientRect();
-    // Presentation tools scale whole slides, but not the top layer.
-    const zoom = picture.width / this.#size.width;
-    const { left, top } = picture;
-    const { servers, clients } = this.#scene;
-    const boxOf = ({ x, y, radius }: Omit<Place, 'id' | 'angle'>): Box => ({
-      left: left + (x - radius - 12) * zoom,
-      right: left + (x + radius + 12) * zoom,
-      top: top + (y - radius - 12) * zoom,
-      bottom: top + (y + radius + 30) * zoom,
-    });
-    const owner =
-      'x' in menu
-        ? { ...menu, radius: 8 }
-        : 'client' in menu
-          ? clients[menu.client - 1]
-          : servers[menu.server - 1];
-    if (owner === undefined) return;
-    popup.style.maxHeight = '';
-    const size = { width: popup.offsetWidth, height: popup.offsetHeight };
-    const { x, y, height } = beside(
-      around(boxOf(owner), boxOf({ ...(this.#pressed ?? owner), radius: 0 })),
-      size,
-      roomFor(size, { width: innerWidth, height: innerHeight }, top),
-      [
-        // The narration is above the picture.
-        [{ left, right: innerWidth, top: 0, bottom: top }, 0.15],
-        [picture, 0.1],
-        ...servers.map((place, i): Sight => [boxOf(place), this.#view.servers[i]?.role === 'leader' ? 3 : 1]),
-        ...clients.map((place): Sight => [boxOf(place), 1]),
-      ],
-    );
-    if (height < size.height) popup.style.maxHeight = `${height}px`;
-    popup.style.transform = `translate(${x.toFixed(0)}px, ${y.toFixed(0)}px)`;
+    controls?.placeMenu(popup, this.menu, { view: this.#view, scene: this.#scene, picture, pressed: this.#pressed });
+  }
+
+  /** A menu that was opened before its code has arrived is shown then. */
+  async #fetchControls(): Promise<void> {
+    if (controls !== undefined) return;
+    await fetchControls();
+    if (controls !== undefined) this.requestUpdate('menu', undefined);
   }
 
   /**
@@ -813,11 +783,6 @@ export class KvraftRing extends Translated {
 function linkOf(element: SVGElement): readonly [number, number] {
   const [a = 1, b = 2] = (element.dataset['link'] ?? '').split(' ').map(Number);
   return [a, b];
-}
-
-function clientItemsOf(view: ClusterView, id: number, key: string | undefined): ReturnType<typeof clientItems> {
-  const client = view.clients[id - 1];
-  return client === undefined ? [] : clientItems(client, key);
 }
 
 function sceneKeyOf(view: ClusterView, size: Size): string {

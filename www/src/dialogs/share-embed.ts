@@ -1,7 +1,7 @@
 /** More ways to share a run: a figure as a file or a code, a QR code, pictures and a film. Fetched when it is shown. */
 import { css, html, nothing, svg, type PropertyValues, type TemplateResult } from 'lit';
 import { texts } from '../i18n/texts.ts';
-import { pageAddress } from '../simulation/run-address.ts';
+import { pageAddress } from '../simulation/url-options.ts';
 import { download } from '../ui/download.ts';
 import { Translated } from '../ui/translated.ts';
 import { fileCode, frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';

@@ -9,6 +9,7 @@ import { sharing as chinese } from '../i18n/zh-cn/sharing.ts';
 import type { Embedding } from './embed-codes.ts';
 import { embeddingOf, type SeenRun } from './run-as-figure.ts';
 import type { ShareMoreActions } from './share-embed.ts';
+import { sharedAddress } from '../simulation/run-address.ts';
 import { TICK_MAX } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
@@ -18,7 +19,7 @@ const sayIn = texts(sharing, chinese);
 
 export interface ShareActions {
   readonly seen: () => SeenRun;
-  readonly link: (atMoment: boolean) => string;
+  readonly isSlide: () => boolean;
   readonly file: () => string;
   readonly trace: (format: TraceFormat) => Iterable<string>;
   /** The actions for course notes and lectures. */
@@ -93,8 +94,16 @@ export class KvraftShare extends Sheet {
     const { act } = this;
     const now = act.more.now();
     const atMoment = this.#atMoment && 0 < now && now <= TICK_MAX;
-    this.shared = { now, link: act.link(atMoment), embedding: embeddingOf(act.seen(), atMoment) };
+    this.shared = { now, link: this.#link(atMoment), embedding: embeddingOf(act.seen(), atMoment) };
     this.copied = '';
+  }
+
+  /** A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader. */
+  #link(atMoment: boolean): string {
+    const { run } = this.act.seen();
+    const { index } = run.captions;
+    const isNamed = this.act.isSlide() && (atMoment || index === 0);
+    return location.origin + location.pathname + sharedAddress(run, atMoment, isNamed ? Math.max(1, index + 1) : undefined);
   }
 
   get #say(): Say<typeof sharing> {

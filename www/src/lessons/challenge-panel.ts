@@ -16,7 +16,6 @@ import { levelText, sayIn, shownText } from './learn-texts.ts';
 import { copyText } from '../ui/copy.ts';
 
 export interface ChallengeActions extends GuideActions {
-  readonly link: () => string;
   readonly file: () => string;
 }
 
@@ -186,7 +185,7 @@ export class KvraftChallenge extends Translated {
   }
 
   async #copy(): Promise<void> {
-    const copied = await copyText(this.act.link());
+    const copied = await copyText(this.session.link());
     this.said = sayIn(this)(copied ? 'solved.copied' : 'solved.by-hand');
   }
 

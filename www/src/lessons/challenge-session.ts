@@ -1,6 +1,7 @@
 /** An attempt at a challenge: the allowed actions, the progress, and the verdict. No DOM. */
 import type { AttemptView, ChallengeView, Core } from '../engine/engine.ts';
 import { mistake } from '../engine/errors.ts';
+import { scenarioAddress } from '../simulation/run-address.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { fetchChallenge } from './lesson-list.ts';
 import { isSolved, keepSolved } from './saved-progress.ts';
@@ -97,6 +98,11 @@ export class ChallengeSession {
   #judged(): AttemptView | undefined {
     const recording = this.#run.engine?.export();
     return recording === undefined ? undefined : this.#core.judge(recording);
+  }
+
+  /** A solution is checked with a link, which contains all actions and their times. */
+  link(): string {
+    return location.origin + location.pathname + scenarioAddress(this.#run, false);
   }
 
   hint(): void {

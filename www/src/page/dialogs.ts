@@ -11,7 +11,7 @@ import { loadTools } from '../engine/engine.ts';
 import { withBugs } from '../engine/settings.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
-import { pageAddress, sharedAddress } from '../simulation/run-address.ts';
+import { pageAddress } from '../simulation/url-options.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { BesideHost } from './beside-host.ts';
 import type { PageLayout } from './layout/page-layout.ts';
@@ -54,12 +54,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
     },
     share: {
       seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: run.key }),
-      link: (atMoment) => {
-        // A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader.
-        const isNamed = layout().isSlide && (atMoment || run.captions.index === 0);
-        const caption = isNamed ? Math.max(1, run.captions.index + 1) : undefined;
-        return location.origin + location.pathname + sharedAddress(run, atMoment, caption);
-      },
+      isSlide: () => layout().isSlide,
       file: () => run.file(),
       trace: (format) => run.engine?.trace(format) ?? [],
       more: {

@@ -8,7 +8,6 @@ import type { LessonSession } from '../lessons/lesson-session.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import { isProgressRefused } from '../lessons/saved-progress.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { scenarioAddress } from '../simulation/run-address.ts';
 import { showMoment } from '../simulation/shared-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -43,8 +42,6 @@ export class LessonHost {
         void showMoment(run, experiment.tick);
       },
       list: showList,
-      // A solution is checked with a link, which contains all actions and their times.
-      link: () => `${location.origin}${location.pathname}${scenarioAddress(run, false)}`,
       file: () => run.engine?.export() ?? '',
     };
   }

@@ -1,5 +1,8 @@
 /** The panels that the screen opens on demand. */
+import { fetchControls } from '../cluster/ring.ts';
 import '../panels/console.ts';
 import '../panels/events.ts';
 import '../panels/inspector.ts';
 import '../panels/judges.ts';
+
+void fetchControls();

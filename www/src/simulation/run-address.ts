@@ -1,17 +1,11 @@
 /** Creates URLs that open a run again. */
-import type { Settings, StartOptions } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import type { RunHash } from './kept-run.ts';
-import { scenarioIdOf, type Origin } from './origin.ts';
+import { scenarioIdOf } from './origin.ts';
 import { writeFragment, writeLink } from './run-link.ts';
 import { withoutTexts } from './scenario.ts';
 import type { SimulatedRun } from './simulated-run.ts';
-import { writeOptions, type RunChoices } from './url-options.ts';
-
-/** The URL of the page, without parameters. */
-export function pageAddress(): string {
-  return new URL('./', location.href).href;
-}
+import { choicesFor, writeOptions } from './url-options.ts';
 
 /**
  * The URL of a run, at the present moment if `atMoment`. An untouched run is described by its name and options, and
@@ -62,13 +56,4 @@ function furthestHash({ branches, branch, touched, captions, guide }: SimulatedR
   if (!touched && events < (captions.end?.events ?? 0)) return captions.end;
   // A lesson has a random seed.
   return events === 0 || guide?.place === 'lesson' ? undefined : { tick: end, events, hash };
-}
-
-/** The parameters that the URL of a run with this origin needs. */
-export function choicesFor(origin: Origin, start: StartOptions, settings: Settings = {}): RunChoices {
-  if (origin.kind === 'options') return { ...start, settings };
-  const { id, place = 'scenario', reseeded } = origin;
-  // Lessons store their seed, and challenges have a fixed one.
-  const seed = id !== undefined && place === 'scenario' && reseeded === true ? start.seed : undefined;
-  return { seed, [place]: id, servers: 5, clients: 2 };
 }

@@ -5,8 +5,9 @@
  */
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { SPEED_DEFAULT } from '../run/playback.ts';
-import { PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings } from '../engine/settings.ts';
+import { PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings, type StartOptions } from '../engine/settings.ts';
 import { type Language, parseLanguage } from '../i18n/language.ts';
+import type { Origin } from './origin.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
 
@@ -192,6 +193,20 @@ export interface RunChoices {
   readonly beside?: { readonly bug: string; readonly at: number | undefined } | undefined;
   readonly lang?: Language;
   readonly theme?: Theme;
+}
+
+/** The parameters that the URL of a run with this origin needs. */
+export function choicesFor(origin: Origin, start: StartOptions, settings: Settings = {}): RunChoices {
+  if (origin.kind === 'options') return { ...start, settings };
+  const { id, place = 'scenario', reseeded } = origin;
+  // Lessons store their seed, and challenges have a fixed one.
+  const seed = id !== undefined && place === 'scenario' && reseeded === true ? start.seed : undefined;
+  return { seed, [place]: id, servers: 5, clients: 2 };
+}
+
+/** The URL of the page, without parameters. */
+export function pageAddress(): string {
+  return new URL('./', location.href).href;
 }
 
 /** The link in an address's hash; see `run-link.ts`. */
