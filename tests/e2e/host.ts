@@ -82,7 +82,9 @@ class Host {
 export const test = base.extend<{ host: Host; address: string }>({
   serviceWorkers: 'allow',
   // A page without a network has errors in the developer tools, as it should.
+  // oxlint-disable-next-line no-empty-pattern -- Playwright asks for this form
   troubles: async ({}, use) => use([]),
+  // oxlint-disable-next-line no-empty-pattern -- Playwright asks for this form
   host: async ({}, use) => {
     const host = new Host();
     await use(host);
@@ -97,4 +99,6 @@ export function kept(page: Page): Promise<boolean> {
 }
 
 export const update = (page: Page): Promise<void> =>
-  page.evaluate(async () => void (await (await navigator.serviceWorker.getRegistration())?.update()));
+  page.evaluate(async () => {
+    await (await navigator.serviceWorker.getRegistration())?.update();
+  });

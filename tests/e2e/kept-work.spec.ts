@@ -12,13 +12,11 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 test.setTimeout(120_000);
 
 /** Runs statements on the page's element `it`, or on the figure. */
-const ask = <T>(page: Page, code: string) =>
-  page
-    .locator('kvraft-app, kvraft-lab')
-    .evaluate(
-      (it, body) => new Function('it', `return (async () => { await it.ready; ${body} })()`)(it) as Promise<T>,
-      code,
-    );
+async function ask<T>(page: Page, code: string) {
+  const element = 'kvraft-app:defined, kvraft-lab:defined';
+  await page.locator(element).waitFor({ state: 'attached' });
+  return page.evaluate<T>(`(async (it) => { await it.ready; ${code} })(document.querySelector('${element}'))`);
+}
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
 const crashed = async (page: Page) =>
   Number(await page.locator('[data-server][data-status=crashed]').getAttribute('data-server'));
@@ -158,10 +156,9 @@ for (const [name, work] of Object.entries(WORK)) {
       const page = await opened(context, address + work.url);
       await work.make(page, 1);
       await expect(work.warning(page)).toContainText('The browser cannot keep');
-      expect(await page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })))).toBe(
-        work.asks,
-      );
       await expect.poll(() => work.read(page)).toBe(1);
+      const asks = () => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+      await expect.poll(asks).toBe(work.asks);
     });
   }
 }
@@ -223,6 +220,12 @@ test('the page says when a link gives another run', async ({ page, address }) =>
   await page.goto(`${link.replace(/.{8}$/, '00000000')}`.replace('?', '?lang=en&'));
   await expect(page.getByTestId('note')).toContainText('differs from the run that was shared');
   await expect(page).not.toHaveURL(/#/);
+  await ask(page, `await it.openScenario('?scenario=figure-8')`);
+  await expect(page.getByTestId('note')).toBeHidden();
+  await ask(page, `await it.openScenario(${JSON.stringify(link)})`);
+  await expect(page).toHaveURL(/leader-crash&caption=3/);
+  await page.goto(link.replace('?', 'embed.html?lang=en&').replace(/.{8}$/, '00000000'));
+  await expect(page.getByTestId('note')).toContainText('differs from the run that was shared');
 });
 
 test('what release 0.1.5 stored opens whole', async ({ context, baseURL }) => {

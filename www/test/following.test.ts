@@ -32,7 +32,6 @@ async function followed(line: string, setup = {}) {
   following.go(0);
   return {
     run,
-    run,
     player,
     following,
     kinds: () => following.stations.map(kindOf).join(' '),

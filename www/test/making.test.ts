@@ -1,11 +1,18 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 
 import { withBugs } from '../src/engine/settings.ts';
 import { Draft } from '../src/making/draft.ts';
 import { keptFigures } from '../src/making/kept-figures.ts';
 import { fileOfLogs, reworded, rowsOf } from '../src/making/scenario-file.ts';
 import { directed } from './directed.ts';
+
+const stored: Record<string, string> = {};
+const methods = {
+  getItem: (key: string) => stored[key] ?? null,
+  setItem: (key: string, text: string) => (stored[key] = text),
+};
+vi.stubGlobal('localStorage', Object.setPrototypeOf(stored, methods));
 
 const gallery = (id: string) =>
   readFileSync(new URL(`../../core/cli/gallery/scenarios/${id}.json`, import.meta.url), 'utf8');
@@ -125,11 +132,37 @@ test('each figure is kept by itself, with a change of its settings, and is kept 
   const { draft, run } = await editing(first.replace('First', 'Second'));
   expect(kept()).toHaveLength(2);
   run.open.configure(withBugs(run.settings, ['vote-twice']));
-  draft.keep();
+  draft.follow();
   expect(
     kept()
       .map(({ text }) => text)
       .sort(),
-  ).toEqual([first, run.draft].sort());
+  ).toEqual([first, run.draft!].sort());
   expect(run.draft).toContain('vote-twice');
+});
+
+test('an older version that Back brings overwrites nothing, and is not called kept', async () => {
+  const titles = () =>
+    keptFigures()
+      .filter(({ text }) => text.includes('Back'))
+      .map(({ text }) => JSON.parse(text).title as string)
+      .sort();
+  const { draft, run, at } = await editing(JSON.stringify(fileOfLogs('S1: 1', 'A', 'Back.')));
+  const older = { origin: run.origin, start: run.start, settings: run.settings };
+  draft.change({ ...draft.file, title: 'B' });
+  expect(draft.standing).toBe('kept');
+  at(5, 'crash 1');
+  expect(draft.standing).toBe('acting');
+  run.open.like(older);
+  draft.follow();
+  expect([titles(), draft.standing]).toEqual([['B'], 'outdated']);
+});
+
+test('Undo takes back a new seed', async () => {
+  const { draft, run } = await editing();
+  const before = run.draft;
+  run.restart('77');
+  draft.follow();
+  draft.undo();
+  expect(run.draft).toBe(before);
 });

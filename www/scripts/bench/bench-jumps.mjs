@@ -1,8 +1,10 @@
 // node www/scripts/bench/bench-jumps.mjs [--folder=ANOTHER_BUILD] [--run=hours|crowd] [--view=panels]
 // Measures jumps in a long run of the built page: the longest task of the page's thread, and the time until it is there.
 // A task is measured in CPU time, from Chromium's trace, so other programs on the machine count little.
+import { parseArgs } from 'node:util';
+
 import { launch, serve } from './browser-and-site.mjs';
-import { options, say } from '../run.mjs';
+import { say } from '../run.mjs';
 
 const MINUTE = 60_000;
 const RUNS = {
@@ -13,11 +15,13 @@ const RUNS = {
 const CLICKS = [0.9, 0.7, 0.5, 0.3, 0.1];
 const MOVES = 60;
 
-const { folder, run, view } = options({
-  folder: { type: 'string' },
-  run: { type: 'string', default: 'crowd' },
-  view: { type: 'string', default: '' }, // the stored choice; empty for a first visit's screen
-});
+const { folder, run, view } = parseArgs({
+  options: {
+    folder: { type: 'string' },
+    run: { type: 'string', default: 'crowd' },
+    view: { type: 'string', default: '' }, // the stored choice; empty for a first visit's screen
+  },
+}).values;
 if (run !== 'hours' && run !== 'crowd') throw new Error('--run is hours or crowd.');
 
 const { server, site } = await serve(folder);

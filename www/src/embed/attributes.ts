@@ -11,7 +11,7 @@ const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
 /** The source of a run. */
 export type Source =
   | { readonly kind: 'own' }
-  | { readonly kind: 'name'; readonly name: string }
+  | { readonly kind: 'name'; readonly name: string; readonly fragment?: string }
   | { readonly kind: 'url'; readonly url: string }
   | { readonly kind: 'link'; readonly link: string }
   | { readonly kind: 'inline'; readonly json: string };
@@ -148,6 +148,9 @@ export function sourceOf(scenario: string): Source {
   if (text.startsWith('{')) return { kind: 'inline', json: text };
   const link = /#r=(\S*)/.exec(text)?.[1];
   if (link !== undefined) return { kind: 'link', link };
+  // The link that Share gives for an untouched scenario.
+  const [, name, fragment] = /[?&]scenario=([\w/-]+)[^#]*(#[bh]=\S*)$/.exec(text) ?? [];
+  if (name !== undefined && fragment !== undefined) return { kind: 'name', name, fragment };
   // Treat anything else as an unknown name.
   return parseName(text) === undefined && /[./:]/.test(text)
     ? { kind: 'url', url: text }

@@ -11,7 +11,7 @@ import { reducedMotion } from '../screen/controls.ts';
 import { isTyping, onPageKey } from '../screen/keyboard.ts';
 import { lookOf } from '../screen/simulator-panels.ts';
 import { scenarioAddress } from '../simulation/run-address.ts';
-import { readLink } from '../simulation/run-link.ts';
+import { readFragment, readLink } from '../simulation/run-link.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { differs, showMoment } from '../simulation/shared-run.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
@@ -151,10 +151,11 @@ export class Figure {
     this.#session = options.session === '' ? undefined : new KeptSession(run, options);
     const restored = (await this.#session?.restore()) ?? 'none';
     const back = restored === 'restored';
-    const link = source.kind === 'link' ? readLink(source.link) : undefined;
+    const link =
+      source.kind === 'link' ? readLink(source.link) : readFragment((source.kind === 'name' && source.fragment) || '');
     this.#view.note = restored === 'failed' ? 'note.not-restored' : undefined;
-    if (!back) void differs(run, link?.hash).then((does) => does && (this.#view.note = 'note.differs'));
-    const at = options.at ?? link?.at;
+    if (!back) void differs(run, link.hash).then((does) => does && (this.#view.note = 'note.differs'));
+    const at = options.at ?? link.at;
     if (!back && at !== undefined) await showMoment(run, at);
     else if (!back) this.#getReady(options);
     run.captions.isPresented ||= run.captions.list.some(({ tick }) => tick === at);

@@ -22,6 +22,7 @@ for (const name of ATTRIBUTES) {
 }
 const link = linkIn(location.hash);
 if (link !== undefined) figure.setAttribute('scenario', `#r=${link}`);
+else if (query.has('scenario') && /^#[bh]=/.test(location.hash)) figure.setAttribute('scenario', `?scenario=${query.get('scenario')}` + location.hash);
 const lang = parseLanguage(query.get('lang') ?? '');
 if (lang !== undefined) document.documentElement.lang = lang;
 // Without a chosen language, use the reader's own instead of this file's.

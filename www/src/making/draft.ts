@@ -1,5 +1,6 @@
 /** The figure that is being edited. It is an ordinary scenario file, which the page plays again after each change. No DOM. */
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import type { FileOrigin } from '../simulation/origin.ts';
 import { showMoment } from '../simulation/shared-run.ts';
 import { stageOf, type Show, type StepPanel } from '../slides/step-picture.ts';
 import { newId, OpenPiece, type Standing } from '../storage/keeper.ts';
@@ -10,8 +11,8 @@ import { slidesOf, withInsertions, withStep, type FileStep, type ScenarioFile } 
 /** Each change throws a `LabError` if the core refuses the new file, and then nothing has changed. */
 export class Draft {
   readonly run: SimulatedRun;
-  /** The figure in the browser, and its text when this tab last wrote or opened it. */
-  #kept: { readonly piece: OpenPiece<Figure>; text: string | undefined } | undefined;
+  /** The figure in the browser, as the run's origin names it, and the text that it was last given, also in vain. */
+  #stored: { readonly piece: OpenPiece<Figure>; kept: FileOrigin['kept']; text: string | undefined } | undefined;
   /** Earlier versions, for Undo. */
   #earlier: string[] = [];
   /** The field of the latest change. Typing in one field is undone as a whole. */
@@ -49,22 +50,40 @@ export class Draft {
     return 0 < this.#earlier.length;
   }
 
-  get standing(): Standing {
-    return this.#kept?.piece.standing ?? 'new';
+  /** `outdated`: the stored figure was changed or deleted elsewhere. `acting`: actions without a slide are not stored. */
+  get standing(): Exclude<Standing, 'new'> | 'outdated' | 'acting' {
+    const { id = '', standing = 'new' } = this.#stored?.piece ?? {};
+    if (standing === 'refused' || standing === 'temporary') return standing;
+    if (standing === 'new' || figures.get(id)?.text !== this.run.draft) return 'outdated';
+    return this.run.touched ? 'acting' : standing;
   }
 
-  /** Stores the draft if it has changed. Settings change it too, and the browser's Back may bring another one. */
-  keep(): void {
+  /** Follows what has happened outside the editor. Settings and the seed change the draft, and Back may bring another one. */
+  follow(): void {
+    const replaced = this.#store();
+    if (replaced === undefined) return;
+    this.#earlier.push(replaced);
+    this.#field = undefined;
+  }
+
+  /** Stores the draft if it has changed, and then returns its text before. */
+  #store(): string | undefined {
     const { draft: text, origin, open } = this.run;
-    if (text === undefined || origin.kind !== 'file') return;
-    if (this.#kept === undefined || this.#kept.piece.id !== origin.draftId) {
-      this.#kept = { piece: new OpenPiece(figures, origin.draftId, { text }), text };
+    if (text === undefined || origin.kind !== 'file') return undefined;
+    const { kept } = origin;
+    if (this.#stored === undefined || this.#stored.kept !== kept) {
+      const known = kept?.json === undefined ? undefined : { text: kept.json };
+      this.#stored = { piece: new OpenPiece(figures, kept?.id, known), kept, text: kept?.json };
       this.#earlier = [];
     }
-    const { piece } = this.#kept;
-    if (text !== this.#kept.text) piece.write({ text });
-    this.#kept.text = text;
-    open.markDraft({ draftId: piece.id });
+    const stored = this.#stored;
+    const before = stored.text;
+    if (text === before) return undefined;
+    stored.piece.write({ text });
+    stored.text = text;
+    stored.kept = { id: stored.piece.id, json: stored.piece.standing === 'refused' ? kept?.json : text };
+    open.markDraft({ kept: stored.kept });
+    return before;
   }
 
   /** Makes the present run a draft again, where only its URL was kept. The kept file has the logs as they were typed. */
@@ -79,12 +98,12 @@ export class Draft {
       }
     };
     const kept = keptFigures().find(isSame);
-    open.markDraft({ isDraft: true, ...(kept && { draftId: kept.id, json: kept.text }) });
+    open.markDraft({ isDraft: true, ...(kept && { kept: { id: kept.id, json: kept.text }, json: kept.text }) });
   }
 
   /** The reader has saved the draft as a file. */
   wasSaved(): void {
-    this.#kept?.piece.allowLeaving();
+    this.#stored?.piece.allowLeaving();
   }
 
   /** Begins with a file. */
@@ -148,8 +167,8 @@ export class Draft {
     const slide = this.run.captions.index;
     if (json === undefined) return;
     this.#field = undefined;
-    this.run.open.draft(json, this.#kept?.piece.id);
-    this.keep();
+    this.run.open.draft(json);
+    this.#store();
     this.#show(slide);
   }
 
@@ -160,19 +179,17 @@ export class Draft {
 
   #play(json: string, field?: string): void {
     const { run } = this;
-    this.keep();
+    this.follow();
     const isSameField = field !== undefined && field === this.#field && !run.touched;
     const before = run.draft === undefined ? undefined : JSON.stringify(this.withActions());
-    const known = before === undefined ? keptFigures().find(({ text }) => text === json) : this.#kept?.piece;
-    const id = known?.id ?? newId();
-    run.open.draft(json, id);
+    run.open.draft(json);
     run.playback.pause();
     if (before === undefined) {
-      this.#kept = { piece: new OpenPiece(figures, id), text: known && json };
-      this.#earlier = [];
+      const known = keptFigures().find(({ text }) => text === json);
+      run.open.markDraft({ kept: { id: known?.id ?? newId(), json: known?.text } });
     } else if (before !== json && !isSameField) this.#earlier.push(before);
     this.#field = field;
-    this.keep();
+    this.#store();
   }
 
   #show(slide: number): void {

@@ -150,7 +150,7 @@ export const editorStyles = css`
   .tools [role='status'] {
     flex-basis: 100%;
   }
-  .tools :is(.refused, .temporary, .copy) {
+  .tools :is(.refused, .temporary, .copy, .outdated) {
     color: var(--ink);
   }
   .tools button {

@@ -89,6 +89,15 @@ export const appStyles = css`
     border: 1px solid var(--faint);
     background: var(--tint);
   }
+  .notice p {
+    flex: 1;
+  }
+  .notice button {
+    flex: none;
+  }
+  .notice a {
+    color: inherit;
+  }
   .notice div {
     max-height: 5.8em;
     overflow: auto;

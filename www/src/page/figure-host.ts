@@ -29,6 +29,7 @@ export class FigureHost implements ReactiveController {
     if (styleSheet !== undefined) page.shadowRoot?.adoptedStyleSheets.push(styleSheet);
     page.renderRoot.addEventListener('click', this.#onClick, { capture: true });
     page.addController(this);
+    addEventListener('storage', () => this.#editor?.requestUpdate());
     if (historyEntry().isDraft && this.#run.draft === undefined) this.#draft.resume();
   }
 
@@ -47,7 +48,7 @@ export class FigureHost implements ReactiveController {
   hostUpdated(): void {
     const isDraft = this.#run.draft !== undefined;
     if (isDraft) this.#asks = false;
-    this.#draft.keep();
+    this.#draft.follow();
     const entry = historyEntry();
     if (entry.screen !== undefined && isDraft !== (entry.isDraft ?? false)) amendEntry({ isDraft });
     this.#page.toggleAttribute('editing', this.#isShown);

@@ -16,8 +16,9 @@ export class RunKeeper implements ReactiveController {
   #connected = new AbortController();
   /** Whether time was running when the page was hidden. */
   #resumes = false;
-  /** The numbers of actions and bookmarks when the run was last kept. */
+  /** The run that was last kept, and its number of actions and bookmarks then. */
   #changes = 0;
+  #identity: unknown;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The reader's run, if the browser has refused it. */
   #refused: OpenPiece<KeptRun> | undefined;
@@ -44,7 +45,8 @@ export class RunKeeper implements ReactiveController {
   }
 
   hostUpdated(): void {
-    if (this.#changes !== this.#countChanges()) this.#timer ??= setTimeout(this.#keep, DELAY);
+    const hasReturned = this.#identity !== this.#run.identity && this.#isReaders;
+    if (hasReturned || this.#changes !== this.#countChanges()) this.#timer ??= setTimeout(this.#keep, DELAY);
   }
 
   render(): TemplateResult | typeof nothing {
@@ -77,6 +79,7 @@ export class RunKeeper implements ReactiveController {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#changes = this.#countChanges();
+    this.#identity = this.#run.identity;
     const piece = this.#history.keep(playback.playing || (this.#page.ownerDocument.hidden && this.#resumes));
     const refused = piece?.standing === 'refused' && this.#isReaders && !this.#isAccepted ? piece : undefined;
     if (refused === undefined) piece?.allowLeaving();

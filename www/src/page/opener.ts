@@ -4,6 +4,7 @@ import { toLabError, type LabError } from '../engine/errors.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { RunHash } from '../simulation/kept-run.ts';
+import type { Origin } from '../simulation/origin.ts';
 import { readFragment, readLink } from '../simulation/run-link.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { differs, openAt, showMoment } from '../simulation/shared-run.ts';
@@ -18,12 +19,14 @@ export class Opener {
   readonly history: ScreenHistory;
   readonly #page: PageState;
   readonly #run: SimulatedRun;
+  #differing: Origin | undefined;
 
   constructor(page: PageState, run: SimulatedRun) {
     this.#page = page;
     this.#run = run;
     this.history = new ScreenHistory(page, run);
     run.adoptsRecordings = true;
+    page.addController(this);
   }
 
   /** Runs an action that needs the core: at once, or after the first run has begun if the core is still on its way. */
@@ -39,8 +42,6 @@ export class Opener {
     const page = this.#page;
     if (this.#run.open.awaitsCore) await page.ready;
     try {
-      // That note is about the run before.
-      if (page.note === 'note.differs') page.note = undefined;
       await open();
     } catch (caught) {
       const error = toLabError(caught);
@@ -95,6 +96,7 @@ export class Opener {
     this.#run.bookmarks.adopt(bookmarks);
     void this.compare(hash);
     if (at !== undefined) await showMoment(this.#run, at);
+    else this.#run.captions.go(Number(/[?&;]caption=(\d+)/.exec(text)?.[1]) - 1);
   }
 
   /** Shows a client history from a file, and pauses the run. */
@@ -118,7 +120,14 @@ export class Opener {
 
   /** Says so if the run that has just opened differs from the one that was shared. */
   async compare(hash: RunHash | undefined): Promise<void> {
-    if (await differs(this.#run, hash)) this.#page.note = 'note.differs';
+    if (!(await differs(this.#run, hash))) return;
+    this.#differing = this.#run.origin;
+    this.#page.note = 'note.differs';
+  }
+
+  /** That note ends with its run. */
+  hostUpdate(): void {
+    if (this.#page.note === 'note.differs' && this.#run.origin !== this.#differing) this.#page.note = undefined;
   }
 
   /** Follows a link that was typed into the address bar. */

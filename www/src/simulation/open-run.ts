@@ -126,18 +126,19 @@ export class RunOpener {
   }
 
   /** Plays a file that the reader is editing, in place of its last version. */
-  draft(json: string, draftId: string | undefined): void {
+  draft(json: string): void {
     const engine = this.#core?.play(json);
     if (engine === undefined) return;
     const opened = this.#slot.opened();
     const isAgain = this.#run.draft !== undefined;
     // The editor has its own Undo.
     if (isAgain && opened !== undefined) opened.touched = false;
-    this.#begin(engine, { kind: 'file', json, link: engine.scriptLink(), isDraft: true, draftId }, {}, isAgain);
+    const kept = isAgain && opened?.origin.kind === 'file' ? opened.origin.kept : undefined;
+    this.#begin(engine, { kind: 'file', json, link: engine.scriptLink(), isDraft: true, kept }, {}, isAgain);
   }
 
   /** Says whether the file of the present run is a draft, and which one. `json` is another spelling of that file. */
-  markDraft(change: Pick<FileOrigin, 'isDraft' | 'draftId'> & { readonly json?: string }): void {
+  markDraft(change: Pick<FileOrigin, 'isDraft' | 'kept'> & { readonly json?: string }): void {
     const opened = this.#slot.opened();
     if (opened?.origin.kind === 'file') opened.origin = { ...opened.origin, ...change };
   }
@@ -172,7 +173,7 @@ export class RunOpener {
     const { origin, start, captions, t } = this.#run;
     if (origin.kind === 'options') return this.#options({ ...start, ...size, settings: trimmed(settings) });
     const changed = withSettings(origin.json, settings);
-    if (origin.isDraft) return this.draft(changed, origin.draftId);
+    if (origin.isDraft) return this.draft(changed);
     if (changed === withSettings(origin.json, this.#run.settings)) return this.restart();
     // The captions tell another run now, and a step may wait for something that no longer happens.
     const json = withoutCaptions(withSettings(captions.recording ?? changed, settings), t('scenario.changed'));

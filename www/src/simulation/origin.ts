@@ -17,8 +17,8 @@ export interface FileOrigin {
   readonly reseeded?: boolean;
   /** Whether the reader is editing the file. */
   readonly isDraft?: boolean;
-  /** The id under which the browser keeps that draft. */
-  readonly draftId?: string | undefined;
+  /** The id under which the browser keeps that draft, and the version that this run has last stored or opened there. */
+  readonly kept?: { readonly id: string; readonly json: string | undefined } | undefined;
 }
 
 /** The source of a run: options, or a file, which may have a name or come from a link. */

@@ -30,7 +30,7 @@ const DIGITS = 8;
 
 /** Parses the text after `#r=`. */
 export function readLink(text: string): Link {
-  const [run = '', ...parameters] = text.split('&');
+  const [run = '', ...parameters] = text.split(/&(?:amp;)?/);
   const bookmarks: Bookmark[] = [];
   let at: number | undefined;
   let hash: RunHash | undefined;

@@ -12,7 +12,9 @@ export const making = {
   kept: 'Continue a figure',
   'kept.delete': 'Delete {name}',
   'kept.deleted': '{name} is deleted.',
-  'is.new': 'Your changes will be kept in this browser.',
+  'is.acting': 'Kept in this browser, without the actions that have no slide yet.',
+  'is.outdated':
+    'This version is not kept: the figure was changed or deleted elsewhere. Your next change keeps it as a copy.',
   'is.kept': 'Kept in this browser.',
   'is.copy': 'Another tab changed this figure too. Both versions are kept.',
   'is.temporary':
