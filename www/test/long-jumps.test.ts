@@ -26,7 +26,7 @@ async function busy() {
 }
 
 async function arrived(run: SimulatedRun) {
-  while (run.isBusy) await nextTask();
+  while (run.isJumping) await nextTask();
   return hashAt(run.engine!);
 }
 
@@ -41,7 +41,7 @@ test.each<[string, (played: Played) => unknown, number]>([
 ])('%s', async (_, jump, tick) => {
   const played = await busy();
   jump(played);
-  expect(played.run.isBusy).toBe(true);
+  expect(played.run.isJumping).toBe(true);
   const there = await arrived(played.run);
   expect(Math.abs(there.tick - tick)).toBeLessThanOrEqual(1);
   played.run.travel.moved((engine) => [engine.seek(0), engine.goTo(there.tick, there.events)]);
@@ -62,14 +62,14 @@ test('an action ends a jump at the moment that is shown', async () => {
   const { now } = run;
   run.act('crash 3', false);
   await jump;
-  expect([run.now, run.actedAt, run.branch, run.isBusy]).toEqual([now, now, 1, false]);
+  expect([run.now, run.actedAt, run.branch, run.isJumping]).toEqual([now, now, 1, false]);
 });
 
 test('a switch of branches keeps the tick', async () => {
   const { run, at } = await busy();
   at(70_000, 'crash 3');
   run.travel.switchTo(0);
-  expect(run.isBusy).toBe(true);
+  expect(run.isJumping).toBe(true);
   expect([(await arrived(run)).tick, run.branch, run.view.servers[2]!.status]).toEqual([70_000, 0, 'up']);
 });
 
@@ -84,4 +84,15 @@ test('a kept run is restored beside the present one, unless the reader opens ano
   expect(run.now).toBe(0);
   expect([await restored, run.seed, run.touched]).toEqual(['restored', '12', true]);
   expect([hashAt(run.engine!).hash, run.engine!.record()]).toEqual([kept.moment.hash, kept.moment.record]);
+});
+
+test('in a long run, a jump also passes the events just before its moment, and ends there', async () => {
+  const { run, at } = await busy();
+  at(250_000);
+  const visits = vi.spyOn(Session.prototype, 'seek_event_within');
+  await run.reach(240_000);
+  const there = hashAt(run.engine!);
+  expect(visits.mock.lastCall![0]).toBe(there.events - 5000);
+  at(240_000);
+  expect(hashAt(run.engine!)).toEqual(there);
 });

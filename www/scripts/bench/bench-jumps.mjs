@@ -48,7 +48,7 @@ try {
   const settled = () =>
     ask(`for (let last; last !== app.time; ) {
       last = app.time;
-      for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+      for (let i = 0; i < 12; i++) await new Promise(requestAnimationFrame);
     }`);
   const drag = async () => {
     await page.mouse.move(...placeOf(0.8));

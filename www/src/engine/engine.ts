@@ -211,10 +211,14 @@ function guard<T>(call: () => T): T {
   }
 }
 
+/** From about this many events on, the keyframes of a run are far apart. Views read up to `LOOK_BACK` events after a jump. */
+const SPARSE_FROM = 200_000;
+const LOOK_BACK = 5000;
+
 /** The methods that change a run, or its moment. */
 type Changing =
   | 'advance' | 'step' | 'stopWhen' | 'run' | 'repeat' | 'keepWhole' | 'nameBranch' | 'missingThings' | 'free'
-  | 'seek' | 'seekEvent' | 'goTo' | 'stepBack' | 'undo' | 'toTick' | 'toEvent' | 'toPlace' | 'toBranch' | 'toLastAction';
+  | 'seek' | 'seekWithin' | 'seekEvent' | 'goTo' | 'stepBack' | 'undo' | 'toTick' | 'toEvent' | 'toPlace' | 'toBranch' | 'toLastAction';
 
 /** An engine for those who only read it. */
 export type EngineReader = Omit<Engine, Changing>;
@@ -417,6 +421,10 @@ export class Engine {
   seek(tick: number): void {
     this.#session.seek(tick);
   }
+  /** The same, if one portion of work gets there; returns whether it has. */
+  seekWithin(tick: number): boolean {
+    return this.#session.seek_within(tick, PORTION_EVENTS);
+  }
   /** Goes to the moment at which this many events have happened. */
   seekEvent(events: number): void {
     this.#session.seek_event(events);
@@ -427,10 +435,25 @@ export class Engine {
   }
   /** `seek`, `seekEvent` and `goTo` in portions. */
   toTick(tick: number): Portions {
-    return toTick(this.#session, tick);
+    return this.#withPast(() => toTick(this.#session, tick));
   }
-  *toEvent(events: number): Portions {
+  toEvent(events: number): Portions {
+    return this.#withPast(() => this.#toEvent(events));
+  }
+  *#toEvent(events: number): Portions {
     while (!this.#session.seek_event_within(events, PORTION_EVENTS)) yield;
+  }
+  /**
+   * Views read the events just before the moment of a jump. If those lie before its keyframe, the core would simulate from the
+   * keyframe before that one, all at once. A visit there leaves keyframes close by.
+   */
+  *#withPast(go: () => Portions): Portions {
+    yield* go();
+    const events = this.#session.event_count();
+    if (events < SPARSE_FROM || this.hasStopped()) return;
+    yield;
+    yield* this.#toEvent(events - LOOK_BACK);
+    yield* go();
   }
   toPlace(tick: number, events: number): Portions {
     return goTo(this.#session, tick, { events });
@@ -446,6 +469,7 @@ export class Engine {
     const ticks = new Set(this.#lines.map(({ tick }) => tick));
     const tick = this.actions().filter((action) => ticks.has(action.tick)).at(-1)?.tick;
     if (tick !== undefined && tick < this.now()) yield* this.toTick(tick);
+    if (SPARSE_FROM <= this.#session.event_count()) yield;
     return this.undo();
   }
   stepBack(): boolean {

@@ -24,6 +24,8 @@ export interface ClusterRun extends Run {
   readonly inPast: boolean;
   /** Whether actions have to wait for a replay. */
   readonly isBusy?: boolean;
+  /** Whether a long jump is under way. Only the clock and the time line follow it. */
+  readonly isJumping?: boolean;
 
   readonly view: ClusterView;
   /** The logs and stores as of the last `readValues`, which takes too long for each frame at high speed. */

@@ -7,7 +7,7 @@ import { changesBetween, stampOf, type Changes, type Stamp } from '../run/change
 import type { ClusterRun } from '../run/cluster-run.ts';
 import type { Headline } from '../run/headline.ts';
 import type { Moment } from '../run/playback.ts';
-import { NO_VALUES, type Values } from '../run/values.ts';
+import { isCrowded, NO_VALUES, type Values } from '../run/values.ts';
 import type { Selection } from '../ui/view-events.ts';
 import { Controls, reducedMotion } from './controls.ts';
 import { FrameBudget, type FrameWork } from './frame-budget.ts';
@@ -42,6 +42,10 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   #shown = new WeakMap<Element, Stamp>();
   #announcedAt = -Infinity;
   #answer: unknown;
+  /** Whether a long jump has just ended, what it has changed, and the updates of all views. */
+  #isHeavy = false;
+  #jump: Changes | undefined;
+  #parts: readonly (() => void)[] | undefined;
 
   constructor(host: ClusterScreen['host'], run: R) {
     super(host, new ClusterPlayer(run));
@@ -111,11 +115,16 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
 
   #draw(moment: Moment): void {
     const { run, lists } = this;
+    if (run.isJumping) {
+      this.#isHeavy = true;
+      return this.showTime();
+    }
     const [{ playback }, before] = [run, this.#stamp];
     [this.moment, this.#stamp] = [moment, stampOf(run)];
     if (!run.isReady) return together(this.#tell, this.#panels.transcript)();
     const changes = changesBetween(before, this.#stamp);
     if (changes.jump) this.find('kvraft-ring')?.arrive();
+    if (this.#drawInParts(moment, changes)) return;
     // An entry appears in the logs in the same frame as in the ring, while the eye can follow it.
     if (changes.values && !playback.isFast) this.#panels.logs();
     if (changes.values && (playback.isPaced || before?.values.key !== run.key)) this.#panels.stores();
@@ -130,6 +139,31 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     // While the reader drags, frames come only with the pointer's movements.
     else if (!this.#budget.share(work, moment.realTime, playback)) playback.invalidate();
     for (const show of this.eachFrame) show(changes);
+  }
+
+  /**
+   * After a jump in a long run or a crowd, each view has much to do, so each gets a frame of its own. Returns whether this
+   * frame was one of those. The usual frame after them finds little to do.
+   */
+  #drawInParts({ playing, hasJumped }: Moment, changes: Changes): boolean {
+    const { view, playback } = this.run;
+    const isHeavy = this.#isHeavy || isCrowded(view.clients.length);
+    this.#isHeavy = false;
+    // A printed picture has no `hasJumped`, and no later frame.
+    if (playing || hasJumped === undefined || changes.action) return false;
+    if (isHeavy && changes.jump) {
+      this.#jump = changes;
+      this.#parts ??= [
+        () => this.#paintRing(true),
+        ...this.lists,
+        ...this.eachFrame.map((show) => () => show(this.#jump ?? changes)),
+      ];
+      this.#budget.postpone(this.#parts);
+    }
+    if (!this.#budget.catchUp()) return false;
+    this.showTime();
+    playback.invalidate();
+    return true;
   }
 
   #paintRing(withTexts: boolean): void {

@@ -12,6 +12,8 @@ const FAST = { clock: 250, lists: 480, spent: 0 };
 /** Near top speed every update shows another minute. Each one leaves up to 2 MB of garbage from layout and painting. */
 const TOP = { clock: 500, lists: 980, spent: 0 };
 const TOP_FROM = 40;
+/** Real ms in a frame after which other postponed updates wait. Their rendering and layout take several times as long. */
+const CATCH_UP = 1;
 
 export interface FrameWork {
   /** Called in every frame; the texts in the ring may have to wait. */
@@ -23,6 +25,7 @@ export interface FrameWork {
 export class FrameBudget {
   readonly #pace = new Pace();
   #waiting: (() => void)[] = [];
+  readonly #postponed = new Set<() => void>();
   /** The real times of the last updates. */
   #clockAt = -Infinity;
   #ringAt = -Infinity;
@@ -33,6 +36,23 @@ export class FrameBudget {
     [this.#clockAt, this.#ringAt, this.#waiting] = [realTime, realTime, []];
     work.ring(true);
     for (const show of [work.clock, ...work.lists]) show();
+  }
+
+  /** Makes these updates due, after those that still wait. */
+  postpone(updates: readonly (() => void)[]): void {
+    for (const show of updates) this.#postponed.add(show);
+  }
+
+  /** Does some of them, and returns whether there were any. */
+  catchUp(): boolean {
+    const begun = performance.now();
+    const hasAny = 0 < this.#postponed.size;
+    for (const show of this.#postponed) {
+      this.#postponed.delete(show);
+      show();
+      if (CATCH_UP <= performance.now() - begun) break;
+    }
+    return hasAny;
   }
 
   /** Does this frame's share. Returns whether all views are up to date. */

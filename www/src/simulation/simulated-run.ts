@@ -152,7 +152,7 @@ export class SimulatedRun implements Simulation, Branching {
   get inPast(): boolean {
     return this.travel.inPast;
   }
-  get isBusy(): boolean {
+  get isJumping(): boolean {
     return this.travel.isUnderWay;
   }
   get jumps(): number {

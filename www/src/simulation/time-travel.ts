@@ -1,6 +1,6 @@
 /**
  * Moves a simulated run in time and between branches, and keeps what the page shows of its present moment. A long jump
- * takes several tasks, and the page shows the moments on its way. Any other move, and any action, ends it there.
+ * takes several tasks, and the clock shows the moments on its way. Any other move, and any action, ends it there.
  */
 import type { Engine, MarkView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
@@ -299,7 +299,7 @@ export class Travel {
     const tick = Math.max(0, engine.now() - ticks);
     let isThere = false;
     // `playback.moved` would lose the fraction of a tick.
-    this.#move(() => (isThere = engine.toTick(tick).next().done === true));
+    this.#move(() => (isThere = engine.seekWithin(tick)));
     if (!isThere) void this.#go(() => engine.toTick(tick));
     return 0 < tick;
   }
