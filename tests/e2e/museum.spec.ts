@@ -53,7 +53,7 @@ test('a bug shows its effect, and its judge reports a violation @tools @journey'
   await expect(finding).toContainText(`${time} ms`);
 
   await page.getByTestId('finding-share').click();
-  await expect(page.getByTestId('link')).toHaveValue(/#r=/);
+  await expect(page.getByTestId('link')).toHaveValue(/\?scenario=bugs\/half-is-enough&at=\d+#h=/);
   await page.keyboard.press('Escape');
   await page.getByTestId('finding-shrink').click();
   await expect(page.getByTestId('shrunk-open')).toBeVisible({ timeout: 20_000 });

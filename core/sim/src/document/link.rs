@@ -216,8 +216,9 @@ fn address(text: &str) -> Option<Document> {
             |before: &str| before.ends_with(|c: char| c == '?' || c == '&' || c.is_whitespace());
         let (at, _) = text.match_indices(name).find(|&(at, _)| is_apart(&text[..at]))?;
         let behind = text[at + name.len()..].trim_start_matches(['"', '\'']);
-        let end = behind.find(|c: char| !is_of_run(c)).unwrap_or(behind.len());
-        Some(&behind[..end]).filter(|value| !value.is_empty())
+        // The museum's scenarios are in a folder.
+        let end = behind.find(|c: char| !is_of_run(c) && c != '/').unwrap_or(behind.len());
+        Some(behind[..end].trim_end_matches('/')).filter(|value| !value.is_empty())
     };
     let scenario = value("scenario=")?;
     let is_page = text.contains("://") || text.contains("<kvraft-lab") || text.starts_with('?');

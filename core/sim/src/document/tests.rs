@@ -70,6 +70,10 @@ fn an_address_names_a_scenario_of_the_page() {
         opened("<kvraft-lab scenario=\"figure-8\" at=\"20\"></kvraft-lab>"),
         figure(Some(20))
     );
+    assert_eq!(
+        opened("https://example.org/?scenario=bugs/vote-twice&at=22#h=2000.338.8b917dd8"),
+        Document::Address { scenario: "bugs/vote-twice".to_owned(), at: Some(22) }
+    );
 }
 
 #[test]
