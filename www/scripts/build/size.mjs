@@ -18,7 +18,7 @@ const LIMITS = {
   // The element in one file, with its core and all scenarios.
   element: 800_000,
   // All that a program loads for `kvraft-wasm/server`.
-  server: 155_000,
+  server: 150_000,
 };
 
 /** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */
