@@ -211,7 +211,7 @@ test('the first minute with the keyboard only: put, crash, get, go back, act aga
   await tabTo(page, 'Share');
   await keyboard.press('Enter');
   await tabTo(page, 'link');
-  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+(&at=\d+)?(&h=[\w.]+)?$/);
+  await expect(page.getByTestId('link')).toHaveValue(/\?scenario=leader-crash&caption=\d+#h=[\w.]+$/);
   await tabTo(page, 'copy-link');
   await keyboard.press('Enter');
   await expect(page.getByTestId('link-said')).not.toBeEmpty();

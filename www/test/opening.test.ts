@@ -58,7 +58,7 @@ test.each(['#_=_', '#top', '#wechat_redirect', '#at=5'])('the fragment %s change
   expect(open(hash)).toEqual(open(''));
 });
 
-test.each(['Seed', 'server', 'sevrers', 'scenarios', 'network.lose', 'bug'])(
+test.each(['Seed', 'sead', 'server', 'sevrers', 'scenarios', 'network.lose', 'bug'])(
   '%s looks misspelt, and only warns',
   (name) => {
     expect(open(`?${name}=1`)).toMatchObject({

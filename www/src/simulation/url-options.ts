@@ -86,9 +86,11 @@ function isMisspelt(name: string): boolean {
   const sorted = (word: string): string => [...word].sort().join('');
   const lacksOne = (short: string, long: string): boolean => [...long].some((_, at) => long.slice(0, at) + long.slice(at + 1) === short);
   const word = name.toLowerCase();
+  const differsInOne = (known: string): boolean =>
+    known.length === word.length && known[0] === word[0] && [...known].filter((letter, at) => letter !== word[at]).length === 1;
   const isNear = (known: string): boolean =>
     known === word ||
-    (3 < known.length && (sorted(known) === sorted(word) || lacksOne(word, known) || lacksOne(known, word))) ||
+    (3 < known.length && (sorted(known) === sorted(word) || differsInOne(known) || lacksOne(word, known) || lacksOne(known, word))) ||
     (known.includes('.') && word.startsWith(known.replace(/\..*/, '.')));
   return !KNOWN.includes(name) && KNOWN.some(isNear);
 }
