@@ -311,7 +311,7 @@ fn a_jump_in_portions_ends_where_one_jump_does() {
     }
     for events in [1001, 7, u64::MAX] {
         whole.seek_event(events);
-        let calls = (1..).find(|_| session.seek_event_within(events, 100));
+        let calls = (1..1000).find(|_| session.seek_event_within(events, 100));
         assert_eq!(calls == Some(1), events == 7);
         assert_eq!(session.place(), whole.place());
     }
