@@ -128,6 +128,8 @@ for (const [name, work] of Object.entries(WORK)) {
   test(`${name}: each of two tabs keeps its own through reloads and an update`, async ({ context, host, address }) => {
     const tabs = [await opened(context, address + work.url), await opened(context, address + work.url)] as const;
     const versions = async () => [await work.read(tabs[0]), await work.read(tabs[1])];
+    // A tab that starts later continues what the other one has kept.
+    for (const tab of tabs) await ask(tab, '');
     for (const [i, tab] of tabs.entries()) await work.make(tab, i + 1);
     for (const tab of [...tabs, ...tabs]) {
       await tab.reload();
