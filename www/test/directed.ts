@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, vi } from 'vitest';
 
 import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import type { Engine } from '../src/engine/engine.ts';
 import { ClusterPlayer } from '../src/player/cluster-player.ts';
 import { INTRODUCTION_SEED } from '../src/simulation/introduction.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
@@ -49,3 +50,6 @@ export async function directed() {
   };
   return { run, player, narrator, titles, watch, at, draw };
 }
+
+/** The engine with the methods that change it, for a test that sets up a state without the run's help. */
+export const engineOf = (run: SimulatedRun) => run.engine as Engine;

@@ -7,7 +7,7 @@ import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { briefOf } from '../src/panels/log-command.ts';
 import { requestMarks } from '../src/player/request-marks.ts';
 import { canDo, linesOf } from '../src/player/steps.ts';
-import { directed } from './directed.ts';
+import { directed, engineOf } from './directed.ts';
 
 const read = (name: string): string =>
   readFileSync(new URL(`../../core/cli/gallery/scenarios/${name}.json`, import.meta.url), 'utf8');
@@ -70,7 +70,7 @@ async function decisions() {
 
 test('the entries of a message and the cut of a value arrive as data', async () => {
   const { run, at } = await directed();
-  const engine = run.engine!;
+  const engine = engineOf(run);
   const carried = () =>
     engine.view().messages.flatMap(({ id }) => engine.fields(id).flatMap(({ entry = [] }) => [...entry]));
   at(1000, 'put x a…', `put y ${'a'.repeat(201)}`);

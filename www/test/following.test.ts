@@ -8,7 +8,7 @@ import { kindOf, pathOf } from '../src/panels/server/request-path.ts';
 import { readServer } from '../src/panels/server/server-state.ts';
 import { fetchReasons } from '../src/simulation/narrator.ts';
 import { explainStep, stepText } from '../src/simulation/reason-text.ts';
-import { directed } from './directed.ts';
+import { directed, engineOf } from './directed.ts';
 
 const GALLERY = new URL('../../core/cli/gallery/scenarios/', import.meta.url);
 
@@ -125,7 +125,7 @@ test('a crash leaves the snapshot with its store and sessions, and a restart rea
   const content = { store: [{ key: 'x', value: '1' }], sessions: [{ client: 1, number: 1 }] };
   to('return');
   act('compact 1');
-  run.engine!.seek(600);
+  engineOf(run).seek(600);
   act('crash 1');
   expect(readServer(run.engine!, 1)).toMatchObject({ store: [], sessions: [], saved: content });
   act('restart 1');
@@ -147,7 +147,7 @@ test('each step names the server that has acted in it, also within one milliseco
 
 test('a refusal for an old term names the terms, and no conflict', async () => {
   const { run, act } = await followed('get x');
-  const engine = run.engine!;
+  const engine = engineOf(run);
   act('heartbeat 1');
   act('timeout 2');
   const refusal = () => engine.view().messages.find(({ kind, a }) => kind === 'append-response' && a === 0);
@@ -168,7 +168,7 @@ test.each([
 ])('%s: the reason is what the bug did', async (id, sentence) => {
   const { run } = await directed();
   run.open.file(readFileSync(new URL(`${id}.json`, GALLERY), 'utf8'));
-  const [engine, texts] = [run.engine!, [] as string[]];
+  const [engine, texts] = [engineOf(run), [] as string[]];
   while (engine.view().violations === 0 && engine.step())
     texts.push(Object.values(stepText(explainStep(engine, engine.view().eventCount - 1), run.t) ?? {}).join(' '));
   expect(texts.filter((text) => text.includes('bug')).join('\n')).toMatch(sentence);
@@ -181,7 +181,7 @@ test('the first calls of every scenario can be followed to their ends', async ()
   );
   for (const file of files) {
     run.open.file(readFileSync(new URL(file, GALLERY), 'utf8'));
-    run.engine!.seek(run.story!.until!);
+    engineOf(run).seek(run.story!.until!);
     for (const call of run
       .engine!.operations()
       .filter(({ returned }) => returned)

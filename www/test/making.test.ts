@@ -5,7 +5,7 @@ import { withBugs } from '../src/engine/settings.ts';
 import { Draft } from '../src/making/draft.ts';
 import { keptFigures } from '../src/making/kept-figures.ts';
 import { fileOfLogs, reworded, rowsOf } from '../src/making/scenario-file.ts';
-import { directed } from './directed.ts';
+import { directed, engineOf } from './directed.ts';
 
 const stored: Record<string, string> = {};
 const methods = {
@@ -49,7 +49,7 @@ test.each(['figure-8', 'leader-crash', 'figure-7'])('the file repeats what the a
   const [until, tick] = [run.story!.until!, run.captions.list[2]!.tick + 3];
   at(tick, 'heartbeat 1', 'clock 2 101');
   run.playback.step();
-  run.engine!.run('clock 3 102');
+  engineOf(run).run('clock 3 102');
   at(until);
   const hash = run.engine!.hash();
   at(tick + 300);

@@ -5,7 +5,7 @@ import { wordsOf } from '../src/simulation/situation.ts';
 import { requestLine } from '../src/player/steps.ts';
 import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
 import { storedOn, valueIn } from '../src/run/values.ts';
-import { directed } from './directed.ts';
+import { directed, engineOf } from './directed.ts';
 
 /** The run after the introduction: S3 leads, and x is 1. */
 async function introduced() {
@@ -59,7 +59,7 @@ test('any text is stored as it was typed, is read back, and survives a link', as
   const { now } = run.view;
   const { store } = run.engine!.inspect(1);
   run.open.link(run.engine!.link());
-  run.engine!.seek(now);
+  engineOf(run).seek(now);
   expect(run.engine!.inspect(1).store).toEqual(store);
 });
 
@@ -137,8 +137,8 @@ test('the table prefers the chosen key and those that differ, and knows which ke
   expect(columnsOf(servers, [], undefined, 2)).toEqual(['a', 'b']);
   expect(columnsOf(servers, before, 'x', 2)).toEqual(['c', 'x']);
   for (let i = 0; i < 200; i++) {
-    run.engine!.run(`put k${i} 1`);
-    run.engine!.advance(100, 1000);
+    engineOf(run).run(`put k${i} 1`);
+    engineOf(run).advance(100, 1000);
   }
   at(run.engine!.now());
   after('get x');
