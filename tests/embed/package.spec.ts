@@ -129,7 +129,9 @@ test('the archive beside the page becomes the folder as the teachers’ guide sa
     cpSync(join(www, 'dist', 'kvraft-lab.tgz'), join(place, 'kvraft-lab.tgz'));
     for (const command of commands.trim().split('\n')) execSync(command, { cwd: place });
     const files = (at: string): string[] => readdirSync(at, { recursive: true, encoding: 'utf8' }).sort();
-    expect(files(join(place, 'kvraft'))).toEqual(files(folder));
+    // The site has its Markdown as `.txt`, which Jekyll leaves alone.
+    const published = files(join(place, 'kvraft')).map((name) => name.replace(/\.md$/, '.txt'));
+    expect(published).toEqual(files(folder));
   } finally {
     rmSync(place, { recursive: true, force: true });
   }
