@@ -5,7 +5,7 @@ import { fieldsIn, inBrowser, type Fields } from '../storage/browser.ts';
 import { Keeper, OpenPiece, type Standing } from '../storage/keeper.ts';
 import type { FigureOptions } from './attributes.ts';
 
-/** A run is restored only in a figure with the same `address`, which stands for its scenario, seed and size. */
+/** A run is restored only in a figure with the same `address`: the same scenario, seed and size. */
 type FigureRun = KeptRun & { readonly address: string };
 
 function parse(fields: Fields): FigureRun | undefined {
