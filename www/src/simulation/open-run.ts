@@ -185,7 +185,7 @@ export class RunOpener {
     if (this.#core !== undefined) this.#begin(this.#core.start(options), { kind: 'options' }, options.settings);
   }
 
-  /** Begins the same scenario again. A reader who has taken over stays in the whole page. */
+  /** Begins the same scenario again. If the reader has left the presentation, it does not start again. */
   #beginAgain(engine: Engine, origin: Origin): void {
     const { captions } = this.#run;
     const { isPresented } = captions;
