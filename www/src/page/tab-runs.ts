@@ -28,11 +28,15 @@ export function runOf(screen: number | undefined): KeptRun | undefined {
 export function keepRun(screen: number, run: KeptRun): OpenPiece<KeptRun> | undefined {
   known.set(screen, run);
   if (isForgotten) return undefined;
-  const spare = SCREENS_MAX < keeper.ids().length ? keeper.all().slice(SCREENS_MAX - 1) : [];
-  for (const { id, moment } of spare) if (moment.record === undefined) keeper.delete(id);
+  if (!keeper.ids().includes(String(screen))) makeRoom();
   const piece = new OpenPiece(keeper, String(screen));
   piece.write(run);
   return piece;
+}
+
+function makeRoom(): void {
+  if (keeper.ids().length < SCREENS_MAX) return;
+  for (const { id, moment } of keeper.all().slice(SCREENS_MAX - 1)) if (moment.record === undefined) keeper.delete(id);
 }
 
 /** The run of a screen after a reload at this query and fragment; `damaged` if what is stored is no run. */

@@ -47,7 +47,7 @@ const INDEXES = 64;
 const NONE: readonly Caption[] = [];
 
 export class Captions {
-  /** Whether the page shows one step at a time. False once the reader has taken over. */
+  /** Whether the page shows one step at a time. False once the reader has left the slides. */
   isPresented = true;
   /** The scenario with each action at a fixed time, if it has captions and was played to its end. */
   recording: string | undefined;

@@ -96,7 +96,7 @@ export class EarlierRuns {
   #show(opened: OpenedRun, isAgain: boolean): void {
     this.#stashed = this.#stashed.filter((each) => each !== opened);
     this.#slot.show(opened, isAgain);
-    this.#run.travel.moved(() => undefined);
+    this.#run.travel.continueHere();
     this.#run.playback.changed();
   }
 

@@ -295,7 +295,7 @@ export class SimulatedRun implements Simulation, Branching {
     if (adopted === undefined) return;
     adopted.bookmarks = this.bookmarks.list;
     this.#show(adopted, true);
-    this.travel.moved(() => undefined);
+    this.travel.continueHere();
   }
 
   act(line: string, joins: boolean): Accepted {

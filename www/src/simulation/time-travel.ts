@@ -109,6 +109,12 @@ export class Travel {
     this.#arrived(new Feed());
   }
 
+  /** Shows the present moment of a run that has a past, as after a jump. */
+  continueHere(): void {
+    this.#watched(() => this.#arrived(new Feed(true)));
+    this.#run.playback.moved();
+  }
+
   /** Ends the jump that is under way. */
   stop(): void {
     this.#jump = undefined;
