@@ -106,6 +106,8 @@ export class KvraftLabels extends Translated {
 
   protected override updated(): void {
     this.#stop();
+    // Otherwise new labels would be painted once in the places of the old ones.
+    if (this.labels.length > 0) this.place();
     this.#placeSoon();
   }
 
