@@ -96,3 +96,13 @@ test('in a long run, a jump also passes the events just before its moment, and e
   at(240_000);
   expect(hashAt(run.engine!)).toEqual(there);
 });
+
+test('a long run is restored at its tick, also if its last event is much earlier', async () => {
+  const { run, at } = await busy();
+  at(250_000, 'all rest');
+  for (const id of [1, 3, 4, 5]) at(260_000, `crash ${id}`);
+  at(300_000);
+  const kept = run.earlier.present()!;
+  run.restart('7');
+  expect([await run.earlier.restore(kept), run.now]).toEqual(['restored', 300_000]);
+});

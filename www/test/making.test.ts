@@ -156,6 +156,8 @@ test('an older version that Back brings overwrites nothing, and is not called ke
   run.open.like(older);
   draft.follow();
   expect([titles(), draft.standing]).toEqual([['B'], 'outdated']);
+  draft.change({ ...draft.file, title: 'C' });
+  expect([titles(), draft.standing]).toEqual([['B', 'C'], 'copy']);
 });
 
 test('Undo takes back a new seed', async () => {

@@ -10,7 +10,8 @@ import { guideOf, type Beginning } from './origin.ts';
 /** Goes to the place of a hash, and returns whether the run has that hash. A link has only the first digits. */
 export function* reaches(engine: Engine, { tick, events, hash }: RunHash): Portions<boolean> {
   yield* engine.toTick(tick);
-  yield* engine.toEvent(events);
+  // A jump to an event ends at that event's tick, which may be much earlier.
+  if (engine.view().eventCount !== events) yield* engine.toEvent(events);
   return engine.hash().startsWith(hash);
 }
 
