@@ -50,16 +50,23 @@ impl Session {
     }
 
     /// The decisions about one call, from its start to its return. Those in the future, at most
-    /// about 200, are what happens unless somebody acts.
+    /// about 200, are what happens unless somebody acts. `with_followers` adds the decisions in which
+    /// a follower appends, writes or executes the call's entry, and in which the leader counts that
+    /// copy. These may go on after the return.
     #[wasm_bindgen(unchecked_return_type = "ExactDecision[]")]
     pub fn stations(
         &self,
         client: &Number,
         number: &Number,
+        with_followers: Option<bool>,
     ) -> Result<Vec<Ts<DecisionView>>, JsValue> {
-        let client = client.whole("client")?;
-        let number = number.amount("number")?;
-        let stations = self.core.stations(ClientId(client), RequestNumber(number));
+        let client = ClientId(client.whole("client")?);
+        let number = RequestNumber(number.amount("number")?);
+        let stations = if with_followers.unwrap_or(false) {
+            self.core.stations_with_followers(client, number)
+        } else {
+            self.core.stations(client, number)
+        };
         list(
             stations.iter().map(|one| {
                 view(&one.decision, Some([one.after.tick.0, one.before, one.after.events]))

@@ -1,9 +1,12 @@
 //! The stations of one call: the decisions about it, from the Clerk through the servers and back.
 
+mod copies;
+
 use super::Session;
 use super::reader::Walk;
 use super::run::{Place, Run};
 use crate::sim::{Address, Decision, World};
+use copies::Copies;
 use kvraft_engine::reason::Reason;
 use kvraft_engine::types::{ClientId, EntryId, NodeId, RequestNumber};
 
@@ -13,6 +16,8 @@ const STEPS_MAX: usize = 2_000_000;
 /// The same beyond the furthest place seen, where a call may never return.
 const STATIONS_AHEAD: usize = 200;
 const STEPS_AHEAD: usize = 30_000;
+/// The most steps after a call's return in which its followers are awaited. One may be isolated.
+const STEPS_AFTER: usize = 5_000;
 
 /// A decision about a call. Stations of the same step have the same places.
 #[derive(Clone, Debug)]
@@ -31,6 +36,22 @@ impl Session {
     /// unless somebody acts. Empty if there is no such call, or if its start is out of reach.
     #[doc(hidden)]
     pub fn stations(&self, client: ClientId, number: RequestNumber) -> Vec<Station> {
+        self.follow(client, number, None)
+    }
+
+    /// The same, and what each follower does with the call's entry: it appends, writes, confirms
+    /// and executes it. So these stations may go on after the call has returned.
+    #[doc(hidden)]
+    pub fn stations_with_followers(&self, client: ClientId, number: RequestNumber) -> Vec<Station> {
+        self.follow(client, number, Some(Copies::default()))
+    }
+
+    fn follow(
+        &self,
+        client: ClientId,
+        number: RequestNumber,
+        mut copies: Option<Copies>,
+    ) -> Vec<Station> {
         let is_before = |run: &Run| {
             run.world.client(client).is_some_and(|one| one.clerk().last_number() < number)
         };
@@ -43,6 +64,7 @@ impl Session {
         let (mut stations, mut steps) = (Vec::new(), 0);
         walk.run.world.take_decisions();
         let (mut stations_max, mut steps_max) = (STATIONS_MAX, STEPS_MAX);
+        let mut has_returned = false;
         while stations.len() < stations_max && steps < steps_max {
             let before = walk.run.place().events;
             if walk.step(&self.branches, Place::END).is_none() {
@@ -55,14 +77,26 @@ impl Session {
                 steps_max = steps_max.min(steps + STEPS_AHEAD);
             }
             steps += usize::from(is_ahead || !stations.is_empty());
-            for mut decision in walk.run.world.take_decisions() {
-                let Some(reason) = call.station(&decision, &walk.run.world) else { continue };
-                decision.reason = reason;
-                stations.push(Station { decision, before, after });
-                if matches!(reason, Reason::Returned | Reason::SessionLost | Reason::GaveUp { .. })
-                {
-                    return stations;
+            let decisions = walk.run.world.take_decisions();
+            let world = &walk.run.world;
+            for mut decision in decisions {
+                let own = if has_returned { None } else { call.station(&decision, world) };
+                let is_of_copy = copies.as_mut().is_some_and(|all| all.note(&decision, own, world));
+                if own.is_none() && !is_of_copy {
+                    continue;
                 }
+                decision.reason = own.unwrap_or(decision.reason);
+                stations.push(Station { decision, before, after });
+                if matches!(
+                    own,
+                    Some(Reason::Returned | Reason::SessionLost | Reason::GaveUp { .. })
+                ) {
+                    has_returned = true;
+                    steps_max = steps_max.min(steps + STEPS_AFTER);
+                }
+            }
+            if has_returned && copies.as_ref().is_none_or(|all| all.are_applied(world)) {
+                break;
             }
         }
         stations
@@ -92,7 +126,7 @@ impl Call {
     /// The reason of a decision, if that is a station. `world` is as after the step.
     ///
     /// Of the servers that commit and apply an entry, only leaders and the server that has proposed
-    /// it count. The followers repeat the same, and no reply depends on that.
+    /// it count. `Copies` has the followers.
     #[expect(clippy::wildcard_enum_match_arm, reason = "most reasons name their call")]
     fn station(&mut self, decision: &Decision, world: &World) -> Option<Reason> {
         let Decision { party, reason, call, to, .. } = *decision;

@@ -71,6 +71,30 @@ fn every_message_has_a_reason_and_every_call_ends_in_its_reply() {
 }
 
 #[test]
+fn the_followers_add_stations_and_change_none() {
+    let places = |stations: Vec<Station>| -> Vec<_> {
+        stations.into_iter().map(|station| (station.after, station.decision)).collect()
+    };
+    let mut copies = 0;
+    for seed in 0..40 {
+        let session = random(seed, BugSet::NONE);
+        for call in session.world().history().iter().filter(|call| call.returned.is_some()).take(8)
+        {
+            let own = places(session.stations(call.client, call.number));
+            let all = places(session.stations_with_followers(call.client, call.number));
+            let (same, added): (Vec<_>, Vec<_>) = all.into_iter().partition(|it| own.contains(it));
+            assert_eq!(same, own, "seed {seed}: {call:?}");
+            for (_, decision) in added {
+                let kinds = "appended persisted matched executed executed-unchecked duplicate";
+                assert!(kinds.split(' ').any(|kind| kind == code(&decision)), "{decision:?}");
+                copies += usize::from(code(&decision) == "appended");
+            }
+        }
+    }
+    assert!(copies > 200, "{copies} copies");
+}
+
+#[test]
 fn steps_are_explained_with_each_bug_and_without_it() {
     for (seed, bug) in (0..).zip(BugId::ALL) {
         let session = random(seed, BugSet::of([*bug]));
