@@ -30,6 +30,7 @@ class KvraftLab(anywidget.AnyWidget):
     seed = traitlets.CUnicode("").tag(sync=True)
     servers = traitlets.Int(5).tag(sync=True)
     view = traitlets.Unicode("").tag(sync=True)
+    follow = traitlets.Unicode("").tag(sync=True)
     watch = traitlets.Unicode("").tag(sync=True)
     controls = traitlets.Unicode("full").tag(sync=True)
     autoplay = traitlets.Bool(False).tag(sync=True)

@@ -11,6 +11,8 @@ export interface ClusterState {
   readonly selection: Selection | undefined;
   /** Whether messages have names beside them. */
   readonly names: boolean;
+  /** Whether the rows beside the ring show the values. */
+  readonly hidesValues: boolean;
   readonly allows: Allows | undefined;
   readonly offersInspector: boolean;
 }
@@ -44,6 +46,7 @@ export function clusterPanel(
           .allows=${state.allows}
           .inspects=${state.offersInspector ? ['server', 'client', 'message'] : []}
           .names=${state.names}
+          .hides=${state.hidesValues ? ['values'] : []}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>
       `;

@@ -36,7 +36,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn } from '../simulation/command-reference.ts';
 import type { Complete } from '../panels/console.ts';
 import { signal } from '../ui/view-events.ts';
-import type { Panel } from '../ui/tabs.ts';
+import type { PagePanel } from '../screen/panels.ts';
 import type { ActionId } from '../player/actions.ts';
 
 /** What the page provides for the palette's entries. */
@@ -46,7 +46,7 @@ export interface PaletteHost {
   readonly sheet: (name: SheetName, field: string | undefined) => void;
   readonly run: (id: ActionId, way: 1 | -1) => void;
   readonly forget: (tick: number) => void;
-  readonly view: (panel: Panel) => void;
+  readonly view: (panel: PagePanel) => void;
   readonly story: (id: string, step?: number) => void;
   readonly guide: (kind: 'lesson' | 'challenge', id: string, step?: number) => void;
   readonly bugs: (bugs: readonly string[]) => void;

@@ -55,7 +55,7 @@ export const besideStyles = css`
     padding: 0 var(--margin) var(--gap-2);
   }
   section {
-    --table: calc(var(--servers) * 1.75rem + 3.25rem);
+    --table: calc(var(--servers) * 1.75rem + 4.25rem);
     display: grid;
     grid-template: auto minmax(12rem, 4fr) minmax(var(--table), 3fr) / minmax(0, 1fr);
     gap: var(--gap-1);
@@ -84,20 +84,15 @@ export const besideStyles = css`
   }
   /* The boxes give the drawings their size, never the other way round. */
   kvraft-ring,
-  kvraft-logs,
-  kvraft-stores {
+  kvraft-logs {
     width: 100%;
     height: 100%;
     contain: size;
   }
   .state {
     display: grid;
-    grid-template: minmax(0, 1fr) / minmax(0, 4fr) minmax(13.5rem, 3fr);
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     gap: var(--gap-2);
-  }
-  kvraft-stores {
-    align-self: center;
-    max-height: var(--table);
   }
   .bar,
   .moments {
@@ -155,7 +150,7 @@ export const besideStyles = css`
     }
     .state {
       order: 1;
-      grid-template: minmax(14rem, 1fr) calc(var(--table) - 1.5rem) / minmax(0, 1fr);
+      grid-template: minmax(14rem, 1fr) / minmax(0, 1fr);
     }
   }
   /* One column, which scrolls. The two logs come first, so that they are seen together. */
@@ -176,7 +171,7 @@ export const besideStyles = css`
       font-size: var(--size-1);
     }
     .state {
-      grid-template-rows: auto 15rem calc(var(--table) - 1.5rem);
+      grid-template-rows: auto 15rem;
     }
     .state::before {
       content: attr(data-label);

@@ -10,7 +10,8 @@ import { isTextKey, timeText, type Language, type Say } from '../i18n/translate.
 import { namedIn } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { LogMark } from '../panels/logs.ts';
-import '../panels/stores.ts';
+import { fill, filled } from '../ui/fill.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
 import { Player } from '../player/player.ts';
 import { Playback, SPEED_DEFAULT, type Moment } from '../run/playback.ts';
 import { Controls, reducedMotion } from '../screen/controls.ts';
@@ -173,7 +174,7 @@ export class KvraftBeside extends Translated {
       ring.calm = reducedMotion.matches;
       if (hasJumped) ring.arrive();
       ring.values = this.#values[i] ?? NO_VALUES;
-      if (due) Object.assign(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]) });
+      if (due) fill(ring, { calls: callsOf(run, view), accused: namedIn(run.violations()[0]) });
       ring.paint(
         view,
         view.now + (pair.now < pair.until ? fraction : 0),
@@ -234,17 +235,25 @@ export class KvraftBeside extends Translated {
         : this.#say('verdict.broken', { judge: isTextKey(key) ? t(key) : judge });
     // Both sides show the same indexes.
     const last = Math.max(COLUMNS, ...this.#values.flatMap(({ servers }) => servers.map((each) => each.last_index)));
+    const hasStore = 0 < view.clients.length;
+    const rows: Partial<KvraftLogs> = {
+      view,
+      marks,
+      parts: hasStore ? ['log', 'stores'] : ['log'],
+      stores: { servers: this.#values[i]?.servers ?? [], other: this.#values[1 - i]?.servers },
+      range: { from: 1, to: last },
+      notes: this.#notesOf(marks),
+      read: (from, to) => (this.isConnected ? run.logs(from, to) : undefined),
+    };
     return html`<section aria-label=${this.#say(side)} data-side=${side} .style=${`--servers: ${view.servers.length}`}>
       <div class="head">
         <h3>${this.#say(side)}</h3>
         <span class="verdict ${judge === undefined ? '' : 'broken'}" data-testid=${`verdict-${side}`}>${verdict}</span>
       </div>
       <div class="state" data-label=${this.#say(side)}>
-        <kvraft-ring .acts=${false}></kvraft-ring>
-        <kvraft-stores .view=${view} .servers=${this.#values[i]?.servers} .other=${this.#values[1 - i]?.servers}></kvraft-stores>
+        <kvraft-ring .acts=${false} .hides=${hasStore ? ['values'] : []}></kvraft-ring>
       </div>
-      <kvraft-logs plain .view=${view} .range=${{ from: 1, to: last }} .marks=${marks} .notes=${this.#notesOf(marks)}
-        .read=${(from: number, to: number) => (this.isConnected ? run.logs(from, to) : undefined)}></kvraft-logs>
+      <kvraft-logs plain ${filled<KvraftLogs>(rows)}></kvraft-logs>
     </section>`;
   }
 

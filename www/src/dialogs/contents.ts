@@ -20,6 +20,7 @@ import { runStrip, stripStyles } from './run-strip.ts';
 import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { PARTS, TOPICS, fetchItems, itemsOf, nameOf, partOf, progressOf } from './topics.ts';
 import type { BugItem, Item, TopicId } from './topics.ts';
+import { signal } from '../ui/view-events.ts';
 
 /** Resolves to the error, or to undefined. */
 type Outcome = Promise<LabError | undefined>;
@@ -95,6 +96,7 @@ export class KvraftLearn extends Sheet {
             data-testid="learn-search" .value=${typed} @focus=${() => void this.#search.load()}
             @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)} />
           <span class="muted" role="status" data-testid="learn-found">${fetched ? count : say('loading')}</span>
+          <button data-testid="learn-follow" @click=${this.#follow}>${t('step.follow')}</button>
           <button ?hidden=${this.bugs.length === 0} @click=${() => void this.#break([], '')}>${say('bugs.off')}</button>
         </div>
         <div class="said" role="status" data-testid="learn-said">${this.said}</div>
@@ -108,6 +110,11 @@ export class KvraftLearn extends Sheet {
       ${found ? html`<div class="found">${this.#list(found.items, true)}</div>` : fetched && this.#topics(fetched.items)}
     `;
   }
+
+  readonly #follow = (): void => {
+    this.close();
+    signal(this, 'lab-action', { id: 'follow' });
+  };
 
   #current({ title, caption, source }: Story): TemplateResult {
     const { t, language } = this;

@@ -12,6 +12,7 @@ import { candidacies, playElection, type Candidacy, type Election } from '../sim
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { removedBetween, styleRemoved } from '../slides/removed-entries.ts';
 import { Sheet } from '../ui/sheet.ts';
+import { fill } from '../ui/fill.ts';
 
 const sayIn = texts(english, chinese);
 
@@ -98,7 +99,7 @@ export class KvraftElection extends Sheet {
     if (logs === null) return;
     styleRemoved(logs);
     const marks = played && played.end <= run.now ? played.removed : [];
-    Object.assign(logs, run.logs(), { marks, label: 'term', hidesPeers: true });
+    fill(logs, { ...run.logs(), marks, label: 'term', hidesPeers: true });
   }
 
   #question(all: readonly Candidacy[]): TemplateResult {

@@ -16,7 +16,7 @@ import { bugName, type Exhibit } from './bug-catalog.ts';
 import { SERVERS_MAX, type Theme } from '../simulation/url-options.ts';
 import { speedText } from '../run/playback.ts';
 import type { Preset } from '../engine/settings.ts';
-import { PANELS, type Panel } from '../ui/tabs.ts';
+import { pagePanelsAt, titleOfPagePanel, type PagePanel } from '../screen/panels.ts';
 import { type ActionId, ACTIONS } from '../player/actions.ts';
 
 export type PaletteText = keyof typeof english;
@@ -28,7 +28,7 @@ export type EntryAction =
   | { readonly kind: 'run'; readonly lines: readonly string[] }
   /** Puts the beginning of a command into the console, for the reader to complete. */
   | { readonly kind: 'fill'; readonly line: string }
-  | { readonly kind: 'view'; readonly tab: Panel }
+  | { readonly kind: 'view'; readonly tab: PagePanel }
   | { readonly kind: 'sheet'; readonly sheet: SheetName; readonly field?: string }
   | { readonly kind: 'story' | 'lesson' | 'challenge'; readonly id: string; readonly step?: number | undefined }
   | { readonly kind: 'bug'; readonly id: string; readonly on: boolean }
@@ -310,10 +310,10 @@ function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly 
   ];
   const all = 1 < branches ? [...sheets, ['futures', 'futures.label'] as const] : sheets;
   return [
-    ...PANELS.map((tab) => {
-      const [one, other] = make.page(`tab.${tab}`);
+    ...pagePanelsAt('aside', 'dock', 'side').map((tab) => {
+      const [one, other] = make.page(titleOfPagePanel(tab));
       const texts = [make.own('show', { view: one })[0], make.own('show', { view: other })[1]];
-      const words = tab === 'judges' ? make.own('judges.words') : [];
+      const words = tab === 'judges' ? make.own('judges.words') : tab === 'logs' ? [...make.page('tab.logs'), ...make.page('tab.stores')] : [];
       return make.entry('group.views', [...texts, ...words], { kind: 'view', tab });
     }),
     ...all.map(([sheet, label, ...words]) =>
@@ -331,6 +331,7 @@ function pageEntries({ language }: Circumstances, make: EntryBuilder): readonly 
   const themes: readonly Theme[] = ['auto', 'light', 'dark'];
   return [
     page(make.own('new-seed'), 'new-seed'),
+    page([...make.page('step.follow'), ...make.own('follow.words')], 'follow'),
     page(make.page('calm.figure'), 'figure'),
     page(make.page('header.build'), 'build'),
     page([...make.page('header.own'), ...make.own('own.words')], 'own-raft'),

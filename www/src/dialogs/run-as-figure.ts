@@ -2,11 +2,11 @@
 import { addressOf, scenarioAddress } from '../simulation/run-address.ts';
 import { pinned, type Embedding } from './embed-codes.ts';
 import type { KvraftView } from '../embed/api.ts';
-import { heightOf } from '../embed/reserved-height.ts';
+import { heightOf, OPEN_ROW } from '../embed/reserved-height.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { textIn } from '../simulation/scenario.ts';
 import { stageOf } from '../slides/step-picture.ts';
-import type { Panel } from '../ui/tabs.ts';
+import { FIGURE_PANELS, factsOf, type PagePanel } from '../screen/panels.ts';
 
 /** The published site and its newest release, inserted by the build. Each is empty if it is not known. */
 declare const KVRAFT_SITE: string;
@@ -17,28 +17,25 @@ export interface SeenRun {
   readonly run: SimulatedRun;
   /** The address of the page for other readers. */
   readonly page: string;
-  readonly shows: (panel: Panel) => boolean;
+  readonly shows: (panel: PagePanel) => boolean;
+  /** The station of the followed call, if any. */
+  readonly follow?: string | undefined;
   /** The key that the servers show. */
   readonly key: string | undefined;
 }
 
-/** The panels of the page that a figure has as views. */
-const VIEWS: readonly (readonly [Panel, KvraftView])[] = [
-  ['stores', 'stores'],
-  ['logs', 'log'],
-  ['inspect', 'inspector'],
-  ['space-time', 'spacetime'],
-  ['history', 'history'],
-  ['console', 'console'],
-];
-
 /** The current run as a figure for other pages. */
-export function embeddingOf({ run, page, shows, key }: SeenRun, atMoment: boolean): Embedding {
+export function embeddingOf({ run, page, shows, key, follow: place }: SeenRun, atMoment: boolean): Embedding {
+  const follow = atMoment ? place : undefined;
   const { language, story, view, captions } = run;
   // Slides have their own panels, and begin at their first caption.
   const first = captions.isPresented ? captions.list[0] : undefined;
-  const views: KvraftView[] = ['ring', ...VIEWS.flatMap(([panel, name]) => (shows(panel) ? name : []))];
-  if (0 < view.clients.length) views.push('form');
+  const isShown = (name: KvraftView): boolean => {
+    const { page: own } = factsOf(name === 'stores' && 0 < run.clients ? 'log' : name);
+    return own !== undefined && shows(own.id as PagePanel);
+  };
+  const shown: readonly KvraftView[] = follow ? ['server'] : ['ring', ...FIGURE_PANELS.filter(isShown)];
+  const views: readonly KvraftView[] = 0 < view.clients.length ? [...shown, 'form'] : shown;
   const title = story === undefined ? '' : textIn(story.title, language);
   return {
     page,
@@ -46,20 +43,21 @@ export function embeddingOf({ run, page, shows, key }: SeenRun, atMoment: boolea
     attributes: [
       ...runAttributes(run),
       ...(first ? [] : [['view', views.join(' ')] as const]),
+      ...(follow === undefined ? [] : [['follow', follow] as const]),
       ...(key === undefined ? [] : [['watch', key] as const]),
       ...(atMoment && (first?.tick ?? 0) < view.now ? [['at', String(view.now)] as const] : []),
     ],
     title: title === '' ? run.t('title') : title,
     address: first
       ? addressOf(run, page, language, false).replace('?', `?caption=${atMoment ? Math.max(1, captions.index + 1) : 1}&`)
-      : addressOf(run, page, language, atMoment),
-    height: heightOf(first ? roomFor(run) : views, 'full', 'wide') + FRAME,
+      : addressOf(run, page, language, atMoment).replace('?', follow ? `?follow=${follow}&` : '?'),
+    height: (first ? roomFor(run) : heightOf(views, 'full', 'wide')) + FRAME,
   };
 }
 
 /** A figure without `view` has the height of the usual views, and adds that of an open server. */
-function roomFor({ captions }: SimulatedRun): readonly KvraftView[] {
-  return stageOf(captions.list, 'en').panels.includes('server') ? ['ring', 'log', 'server'] : ['ring', 'log'];
+function roomFor({ captions }: SimulatedRun): number {
+  return heightOf(['ring', 'log'], 'full', 'wide') + (stageOf(captions.list, 'en').panels.includes('server') ? OPEN_ROW : 0);
 }
 
 /** The height of its upper and lower border together, in pixels. */

@@ -9,7 +9,7 @@ import { sharing as chinese } from '../i18n/zh-cn/sharing.ts';
 import type { Embedding } from './embed-codes.ts';
 import { embeddingOf, type SeenRun } from './run-as-figure.ts';
 import type { ShareMoreActions } from './share-embed.ts';
-import { sharedAddress } from '../simulation/run-address.ts';
+import { scenarioAddress, sharedAddress } from '../simulation/run-address.ts';
 import { TICK_MAX } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
@@ -100,7 +100,8 @@ export class KvraftShare extends Sheet {
 
   /** A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader. */
   #link(atMoment: boolean): string {
-    const { run } = this.act.seen();
+    const { run, follow } = this.act.seen();
+    if (follow !== undefined && atMoment) return `${location.origin}${location.pathname}?follow=${follow}${scenarioAddress(run, true)}`;
     const { index } = run.captions;
     const isNamed = this.act.isSlide() && (atMoment || index === 0);
     return location.origin + location.pathname + sharedAddress(run, atMoment, isNamed ? Math.max(1, index + 1) : undefined);

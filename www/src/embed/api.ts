@@ -181,6 +181,8 @@ export interface KvraftApi {
   view: string;
   /** The key whose value the servers show, until the reader uses another. Empty: each shows its latest write. */
   watch: string;
+  /** Opens at a station of a request: `1.2.4` is station 4 of C1's request 2. `write` sends a Put, and follows that. */
+  follow: string;
   controls: KvraftControls;
   /** Whether to play while the figure is visible; ignored for readers who prefer reduced motion. */
   autoplay: boolean;

@@ -1,11 +1,12 @@
 /** Reads the attributes of `<kvraft-lab>`. An invalid value is reported and replaced by the default. Pure. */
-import { PANELS, panelNamed } from '../panels/panel-names.ts';
+import { FIGURE_PANELS, panelNamed } from '../screen/panels.ts';
+import { parseFollow, type FollowWish } from '../simulation/follow-place.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { parseName, parseServers, parseTheme, parseTick } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftTheme, KvraftView } from './api.ts';
 import { say } from './failure-texts.ts';
 
-export const VIEWS: readonly KvraftView[] = [...PANELS, 'form', 'spacetime', 'history', 'inspector', 'console'];
+export const VIEWS: readonly KvraftView[] = FIGURE_PANELS;
 const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
 
 /** The source of a run. */
@@ -26,6 +27,7 @@ export interface FigureOptions {
   readonly hasView: boolean;
   /** The key that the servers show at first. */
   readonly watch: string | undefined;
+  readonly follow: FollowWish | undefined;
   readonly controls: KvraftControls;
   readonly autoplay: boolean;
   readonly speed: number | undefined;
@@ -45,6 +47,7 @@ export const ATTRIBUTES = [
   'servers',
   'view',
   'watch',
+  'follow',
   'controls',
   'autoplay',
   'speed',
@@ -98,6 +101,7 @@ export function readAttributes(
     view: view.views,
     hasView: view.views !== DEFAULT_VIEW.views,
     watch: get('watch') || undefined,
+    follow: read('follow', undefined as FollowWish | undefined, parseFollow),
     controls: read('controls', 'full', wordOf(CONTROLS)),
     autoplay: get('autoplay') !== null && get('autoplay') !== 'false',
     speed: read('speed', undefined as number | undefined, parseSpeed),

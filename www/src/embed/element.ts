@@ -160,6 +160,12 @@ export class KvraftLab extends Base implements KvraftApi {
   set view(value: string) {
     this.#write('view', value);
   }
+  get follow(): string {
+    return this.#text('follow');
+  }
+  set follow(value: string) {
+    this.#write('follow', value);
+  }
   get watch(): string {
     return this.#text('watch');
   }
@@ -537,6 +543,7 @@ export class KvraftLab extends Base implements KvraftApi {
     if (options.watch !== before.watch) figure.chooseKey();
     if (options.until !== before.until) figure.setUntil(options.until);
     if (options.at !== before.at) await figure.seek(options.at ?? 0);
+    if (JSON.stringify(options.follow) !== JSON.stringify(before.follow)) await figure.follow(options.follow);
   }
 
   /** Reserves a session name; returns false if another figure uses it. */

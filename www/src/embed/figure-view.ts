@@ -21,12 +21,12 @@ import {
   storeForm,
   keyChoice,
   cornerButtons,
-  storeTable,
+  serverRows,
 } from '../screen/templates.ts';
 import { addressOf } from '../simulation/run-address.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Stage } from '../slides/step-picture.ts';
-import { currentStage, partiesOfStep, showStep, shows } from '../slides/step-views.ts';
+import { currentStage, partiesOfStep, rowPartsOf, showStep, shows } from '../slides/step-views.ts';
 import { warnings } from '../slides/warnings.ts';
 import { textsContext } from '../ui/translated.ts';
 import { onSignal, type Selection } from '../ui/view-events.ts';
@@ -35,6 +35,8 @@ import type { FigureOptions, InvalidAttribute } from './attributes.ts';
 import { say } from './failure-texts.ts';
 import { withOfferedSteps } from './offered-steps.ts';
 import { inRows, rowsOf, sideBySide } from './reserved-height.ts';
+import { factsOf, isOfRows } from '../screen/panels.ts';
+import type { RowPart } from '../panels/row-layout.ts';
 
 /** The least height that can show anything, in pixels. */
 const LEAST = 120;
@@ -65,7 +67,8 @@ export class FigureView extends LitElement {
   constructor() {
     super();
     addSimulatorPanels(this.screen, this);
-    onSignal(this, 'lab-follow', (call) => this.#server?.follow(call));
+    onSignal(this, 'lab-follow', (call) => this.#server?.follow(call) && this.#server.focus());
+    onSignal(this, 'lab-open', ({ server }) => this.#server?.open(server));
     this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
     this.screen.ontold = () => {
       showStep(this, this.#run, this.screen.run.values);
@@ -85,13 +88,14 @@ export class FigureView extends LitElement {
   }
 
   /** Fetches the code of the view `server`. */
-  async loadServer(): Promise<void> {
+  async loadServer(): Promise<OpenServer> {
     const { OpenServer } = await import('../screen/open-server.ts');
-    if (this.#server !== undefined) return;
+    if (this.#server !== undefined) return this.#server;
     this.#server = new OpenServer(this, this.screen);
     this.#server.subject = () => partiesOfStep(this.#run, this.screen.run.values);
     this.requestUpdate();
     this.screen.refill();
+    return this.#server;
   }
 
   renderNow(): void {
@@ -108,7 +112,8 @@ export class FigureView extends LitElement {
     this.#stage = currentStage(this.#run);
     // Without its code the panel stays empty, and the others work.
     if (this.#addsServer) this.loadServer().catch(() => undefined);
-    if (changed.has('selection') && this.selection?.kind === 'server') this.#server?.open(this.selection.id);
+    if (changed.has('selection') && this.selection?.kind === 'server' && this.#rowParts.includes('server'))
+      this.#server?.open(this.selection.id);
   }
 
   protected override updated(): void {
@@ -131,12 +136,15 @@ export class FigureView extends LitElement {
   get #views(): readonly KvraftView[] {
     const [{ view = [], hasView = true } = {}, stage] = [this.options, this.#stage];
     if (hasView || stage === undefined) return view;
-    const own = {
-      ring: shows(stage, 'ring', 'majority'),
-      log: shows(stage, 'log', 'terms'),
-      stores: shows(stage, 'stores'),
-    };
-    return (['ring', 'stores', 'log'] as const).filter((each) => own[each]);
+    return [
+      ...(shows(stage, 'ring', 'majority') ? ['ring' as const] : []),
+      ...(rowPartsOf(stage).length === 0 ? [] : ['log' as const]),
+    ];
+  }
+
+  get #rowParts(): readonly RowPart[] {
+    const { view = [], hasView = true } = this.options ?? {};
+    return hasView || this.#stage === undefined ? view.filter(isOfRows) : rowPartsOf(this.#stage);
   }
 
   readonly #act = (step: Step): void =>
@@ -146,7 +154,6 @@ export class FigureView extends LitElement {
     if (this.options === undefined) return nothing;
     const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
     const { t, language, title, bugs, start, view } = this.#run;
-    const hasServer = this.#addsServer || views.includes('server');
     const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
     return html`<div class="face" data-controls=${controls}>
       <div class="head" part="head">
@@ -159,9 +166,8 @@ export class FigureView extends LitElement {
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
       <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
-      <div class="stage ${this.#stage?.labels.length && views.length === 1 && !hasServer ? 'alone' : ''}"><div class="views" part="stage">
-        ${inRows(views).map((each) => this.#panel(each, ['left', 'right', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
-        ${this.#addsServer ? this.#panel('server', 0 < views.length ? 'added' : '') : nothing}
+      <div class="stage ${this.#stage?.labels.length && views.join() === 'ring' ? 'alone' : ''}"><div class="views" part="stage">
+        ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
         ${controls === 'full' && !this.#server?.following ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels></div>
       ${controls === 'full' && asked.includes('ring') ? html`<div class="scene try" data-testid="try">${actionBar(player, has)}</div>` : nothing}
@@ -199,30 +205,24 @@ export class FigureView extends LitElement {
     ];
     const ownCall = this.#views.includes('server') ? () => this.#run.callToFollow() : undefined;
     if (view === 'form') return html`<div class="form" part="form">${storeForm(player, ownCall)}</div>`;
-    if (view === 'server') {
-      const faults = acts && !this.#addsServer ? html`<div class="faults">${this.#server?.faults()}</div>` : nothing;
-      return html`<div class="panel server ${side}" part="server">
-        <kvraft-server ?bare=${side === 'added'}></kvraft-server>${this.#server?.bar(acts) ?? faults}
+    const parts = this.#rowParts;
+    if (isOfRows(view)) {
+      const opens = parts.includes('server') && this.options?.controls !== 'none';
+      const hasRing = this.#views.includes('ring');
+      return html`<div class="panel rows ${side} ${this.#addsServer ? 'added' : ''}" part=${parts.join(' ')} role="group" aria-label=${t(factsOf(view).title)}>
+        ${serverRows(player, { selection, parts, opens, hasRing })} ${this.#server?.bar(acts, () => this.#server?.stop())}
       </div>`;
     }
-    const corners = acts && view === 'ring' ? [keyChoice(player), cornerButtons(player)] : nothing;
+    const hasValues = parts.every((part) => part === 'log');
+    const corners = acts ? [hasValues ? keyChoice(player) : nothing, cornerButtons(player)] : nothing;
     const panels = {
-      ring: [
-        'ring.label',
-        html`<div class="scene"><kvraft-ring .selection=${selection} .acts=${acts}></kvraft-ring>${corners}</div>`,
-      ],
-      stores: ['tab.stores', html`<p><b>${t('tab.stores')}</b> ${t('stores.about')}</p>${storeTable(player)}`],
-      log: ['logs.label', html`<kvraft-logs .selection=${selection}></kvraft-logs>`],
-      inspector: [
-        'inspect.label',
-        html`<kvraft-inspector class="scroll" tabindex="0" role="group" aria-label=${t('inspect.label')}></kvraft-inspector>`,
-      ],
-      spacetime: ['tab.space-time', html`<kvraft-spacetime .theme=${scheme} .modest=${true}></kvraft-spacetime>`],
-      history: ['tab.history', html`<kvraft-history .theme=${scheme} .modest=${true}></kvraft-history>`],
-      console: ['console.label', html`<kvraft-console></kvraft-console>`],
-    } as const;
-    const [label, content] = panels[view];
-    return html`<div class="panel ${view} ${side}" part=${view} role="group" aria-label=${t(label)}>${content}</div>`;
+      ring: html`<div class="scene"><kvraft-ring .selection=${selection} .acts=${acts}></kvraft-ring>${corners}</div>`,
+      inspector: html`<kvraft-inspector class="scroll" tabindex="0" role="group" aria-label=${t('inspect.label')}></kvraft-inspector>`,
+      spacetime: html`<kvraft-spacetime .theme=${scheme} .modest=${true}></kvraft-spacetime>`,
+      history: html`<kvraft-history .theme=${scheme} .modest=${true}></kvraft-history>`,
+      console: html`<kvraft-console></kvraft-console>`,
+    };
+    return html`<div class="panel ${view} ${side}" part=${view} role="group" aria-label=${t(factsOf(view).title)}>${panels[view]}</div>`;
   }
 
   #bar(): TemplateResult {

@@ -1,4 +1,5 @@
 import { css } from 'lit';
+import { OPEN_ROW } from './reserved-height.ts';
 
 /** A figure in a column of text: compact, with the colour scheme of the text, and adapted to its width. */
 export const embedStyles = css`
@@ -179,53 +180,13 @@ export const embedStyles = css`
   kvraft-inspector {
     overflow: auto;
   }
-  .stores {
-    padding: 4px 10px;
-  }
-  .stores > p {
+  .rows > kvraft-stations {
     flex: none;
-    padding: 0 4px 2px;
-    color: var(--muted);
+    margin: 0 10px 4px;
   }
-  .stores b {
-    margin-inline-end: 4px;
-    color: var(--ink);
-  }
-  .server {
-    padding: 4px 6px;
-  }
-  .server > :not(kvraft-server) {
-    flex: none;
-  }
-  .faults {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 4px 8px;
-    padding: 4px;
-  }
-  .fault[aria-disabled='true'] {
-    opacity: 0.5;
-    cursor: default;
-  }
-  kvraft-server {
-    --font-size-max: 1rem;
-  }
-  /* A scenario's open server makes the figure higher. If the height is fixed and too small, the other panels keep it. */
+  /* A scenario's open row makes the figure higher. */
   .root:has(.added) {
-    --added: 570px;
-  }
-  .panel.added {
-    height: var(--added);
-  }
-  @container views (height < 540px) or ((width < 600px) and (height < 900px)) {
-    .panel.added {
-      display: none;
-    }
-  }
-  @media screen {
-    .views:has(.panel + .added) {
-      container: views / size;
-    }
+    --added: ${OPEN_ROW}px;
   }
   .form {
     grid-column: 1 / -1;
@@ -285,9 +246,6 @@ export const embedStyles = css`
     }
   }
   @container (min-width: 640px) {
-    .root:has(.added) {
-      --added: 390px;
-    }
     .says {
       height: 84px;
     }
@@ -309,9 +267,6 @@ export const embedStyles = css`
     }
     .panel.left {
       grid-column: 1;
-    }
-    .panel.left:has(+ .right + .right) {
-      grid-row: span 2;
     }
     .panel.right {
       grid-column: 2;
@@ -336,13 +291,9 @@ export const embedStyles = css`
   .stage.pictured .views {
     flex-basis: auto;
     grid-template-rows: none;
-    container: none;
   }
   .stage.pictured.alone .views {
     flex-basis: 0;
-  }
-  .pictured .panel.added {
-    height: auto;
   }
   .printed,
   .pictured :is(.form, .spacetime, .history, .console) {
@@ -384,10 +335,7 @@ export const embedStyles = css`
     .panel {
       height: 300px;
     }
-    .panel.server {
-      height: auto;
-    }
-    .faults,
+    kvraft-stations,
     .open,
     .try,
     .form,

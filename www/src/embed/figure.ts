@@ -1,6 +1,7 @@
 /** The element's attributes and methods on a player. Fetched when the first figure of a page comes near the window. */
 import type { KvraftSpacetime } from '../diagrams/spacetime.ts';
-import { loadStage } from '../diagrams/stages.ts';
+import { factsOf } from '../screen/panels.ts';
+import { fill } from '../ui/fill.ts';
 import { loadCore, type EngineReader } from '../engine/engine.ts';
 import { toLabError, mistake } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
@@ -161,8 +162,9 @@ export class Figure {
     run.captions.isPresented ||= run.captions.list.some(({ tick }) => tick === at);
     // A link has its author's actions, and the headline tells the reply to the last one first.
     if (source.kind === 'link') run.tellLastAction();
-    Object.assign(this.#view, { options, problems, selection: undefined });
+    fill(this.#view, { options, problems, selection: undefined });
     this.chooseKey();
+    if (!back && options.follow !== undefined) await this.follow(options.follow);
     this.#running = true;
     this.#eager = options.autoplay && !reducedMotion.matches;
     this.#view.renderNow();
@@ -217,6 +219,15 @@ export class Figure {
 
   setUntil(until: number | undefined): void {
     this.#run.travel.pausesAt = until;
+  }
+
+  /** Without a wish, following ends. */
+  async follow(wish: FigureOptions['follow']): Promise<void> {
+    const rows = await this.#view.loadServer().catch(() => undefined);
+    if (rows === undefined) return;
+    if (wish === undefined) return rows.stop();
+    const hasBegun = wish === 'write' ? rows.followNewWrite() : rows.follow(wish, wish.station);
+    if (!hasBegun) this.#view.note = 'note.no-call';
   }
 
   /** Shows the key of the attribute `watch`. */
@@ -375,7 +386,7 @@ export class Figure {
   async #svg(): Promise<string> {
     const shown = this.#view.querySelector<KvraftSpacetime>('kvraft-spacetime');
     if (shown !== null) return shown.svg();
-    await loadStage('space-time');
+    await factsOf('spacetime').load?.();
     const plot = document.createElement('kvraft-spacetime') as KvraftSpacetime;
     const stage = document.createElement('div');
     stage.className = 'offstage';
@@ -399,6 +410,5 @@ export class Figure {
 
 async function loadView(view: KvraftView, figure: FigureView): Promise<void> {
   if (view === 'server') await figure.loadServer();
-  if (view === 'spacetime') await loadStage('space-time');
-  if (view === 'history') await loadStage('history');
+  await factsOf(view).load?.();
 }

@@ -1,20 +1,12 @@
 /** The height reserved for a figure before and after it is loaded, in px, depending on its views. Pure. */
 import type { KvraftControls, KvraftView } from './api.ts';
+import { factsOf, isOfRows, PANELS } from '../screen/panels.ts';
 
-/** The views that fit side by side. */
-const SMALL: readonly KvraftView[] = ['ring', 'stores', 'log', 'inspector'];
+/** What a scenario's open row adds to a wide figure. */
+export const OPEN_ROW = 150;
+/** What the keys of the stores add to the logs. */
+const KEYS = 30;
 
-const HEIGHTS: Readonly<Record<KvraftView, { readonly narrow: number; readonly wide: number }>> = {
-  ring: { narrow: 300, wide: 330 },
-  stores: { narrow: 160, wide: 210 },
-  form: { narrow: 104, wide: 56 },
-  log: { narrow: 200, wide: 330 },
-  server: { narrow: 760, wide: 520 },
-  inspector: { narrow: 240, wide: 330 },
-  spacetime: { narrow: 260, wide: 280 },
-  history: { narrow: 240, wide: 240 },
-  console: { narrow: 170, wide: 170 },
-};
 const BARS: Readonly<Record<KvraftControls, { readonly narrow: number; readonly wide: number }>> = {
   full: { narrow: 88, wide: 84 },
   playback: { narrow: 84, wide: 52 },
@@ -37,10 +29,10 @@ export function heightOf(
 
 /** The rows of views, each with its last view. */
 export function rowsOf(view: readonly KvraftView[], width: 'narrow' | 'wide'): readonly Row[] {
-  const [left, ...right] = width === 'wide' ? sideBySide(view) : [];
+  const [left, right] = width === 'wide' ? sideBySide(view) : [];
   const heightAt = (each: KvraftView): number => {
-    if (left === undefined || !right.includes(each)) return HEIGHTS[each][width];
-    return right.length === 1 ? Math.max(HEIGHTS[left].wide, HEIGHTS[each].wide) : HEIGHTS[each].narrow;
+    const own = PANELS[each].figure[width] + (each === 'log' && width === 'narrow' && view.includes('stores') ? KEYS : 0);
+    return left !== undefined && each === right ? Math.max(PANELS[left].figure.wide, own) : own;
   };
   return inRows(view)
     .filter((each) => each !== left)
@@ -52,17 +44,19 @@ interface Row {
   readonly height: number;
 }
 
-/** The views in their order on the page: small ones first, then the form. */
+/** The views in their order on the page: small ones first, then the form. The servers' rows count as one view. */
 export function inRows(view: readonly KvraftView[]): readonly KvraftView[] {
-  return [...new Set([...view.filter(isSmall), ...view.filter((each) => each === 'form'), ...view])];
+  const whole = (['server', 'log', 'stores'] as const).find((each) => view.includes(each));
+  const merged = view.map((each) => (isOfRows(each) ? (whole ?? each) : each));
+  return [...new Set([...merged.filter(isSmall), ...merged.filter((each) => each === 'form'), ...merged])];
 }
 
-/** The view at the left of a wide figure, and those at its right: one, or two if one of them is the low table of stores. */
+/** The views at the left and at the right of a wide figure. */
 export function sideBySide(view: readonly KvraftView[]): readonly KvraftView[] {
-  const small = view.filter(isSmall);
-  return small.length < 2 ? [] : small.slice(0, small.slice(1, 3).includes('stores') ? 3 : 2);
+  const small = inRows(view).filter(isSmall);
+  return small.length < 2 ? [] : small.slice(0, 2);
 }
 
 function isSmall(view: KvraftView): boolean {
-  return SMALL.includes(view);
+  return factsOf(view).figure?.isSmall === true;
 }

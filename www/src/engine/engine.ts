@@ -322,7 +322,7 @@ export class Engine {
     return this.#session.decisions(event, isCorrect).map(decisionOf);
   }
   stations({ client, number }: Pick<OperationView, 'client' | 'number'>): readonly Station[] {
-    return this.#session.stations(client, number).map(stationOf);
+    return this.#session.stations(client, number, true).map(stationOf);
   }
   snapshot(server: number, last?: number): SnapshotView | undefined {
     return this.#session.snapshot(server, last);

@@ -2,7 +2,7 @@
 import type { ClientView, ServerView, ViolationView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
 import { glyphOf } from '../narration/message-text.ts';
-import type { Inside } from '../panels/server/drawing.ts';
+import type { Inside } from '../panels/server/inside.ts';
 import type { Values } from '../run/values.ts';
 import type { ProgramState } from './goroutines.ts';
 

@@ -1,11 +1,11 @@
 /** Reads one code block of a lesson: what a step does, shows and asks. Pure. */
-import { PANELS, panelNamed } from '../panels/panel-names.ts';
+import { panelNamed, STEP_PANELS } from '../screen/panels.ts';
 import type { Lines } from './block-lines.ts';
 import { STATEMENTS_MAX, type Goroutine } from './goroutines.ts';
 import { FACTS, isFact } from './lesson-facts.ts';
 
 export const KINDS = ['run', 'ask', 'try', 'quiz', 'order'] as const;
-const SHOWN = [...PANELS, 'terms', 'timers', 'calls', 'next', 'match', 'members'] as const;
+const SHOWN = [...STEP_PANELS, 'terms', 'timers', 'calls', 'next', 'match', 'members'] as const;
 export type Panel = (typeof SHOWN)[number];
 
 /** One stretch of a run. */

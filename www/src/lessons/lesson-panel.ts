@@ -26,10 +26,10 @@ import { cards, picturedIn, wordsOf } from './lesson-words.ts';
 import { inline } from './markdown.ts';
 import { ballot } from './scene-ballot.ts';
 import { goroutines } from './scene-goroutines.ts';
-import { sidePanels } from './scene-panels.ts';
+import { labelsIn, sidePanels } from './scene-panels.ts';
 import { ring, viewOf } from './scene-ring.ts';
 import { sceneStyles } from './scene.styles.ts';
-import { explained, labelsOf, type Scene } from './scene.ts';
+import { type Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;
@@ -145,7 +145,7 @@ export class KvraftLesson extends Translated {
     const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
     const { t, act } = this;
     const { parts, title } = session.lesson;
-    const labels = parts.map(({ block }) => labelsOf(block)).filter(({ length }) => length > 0);
+    const { labels, steps } = labelsIn(scene, session.block?.ballot === undefined ? undefined : false).beside;
     const top = { list: t('learn.label'), title, close: sayIn(this)('close'), step: session.step, steps: parts.length };
     return html`<kvraft-slide .top=${top} .act=${{ ...act, go: (step: number) => session.go(step) }}>
       <div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
@@ -155,7 +155,7 @@ export class KvraftLesson extends Translated {
       </div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
         ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
-        <kvraft-labels .labels=${explained(scene).labels} .steps=${labels} ?hidden=${labels.length === 0}></kvraft-labels>
+        <kvraft-labels .labels=${labels} .steps=${steps} ?hidden=${steps.length === 0}></kvraft-labels>
       </div>
       <div class="reply" @click=${ONLY_FIRST_CLICKS}>
         <div class="answers">${answerRow(scene)}</div>

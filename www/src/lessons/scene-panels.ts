@@ -1,14 +1,16 @@
-/** The panels beside the cluster in a lesson: logs, stores, members, calls, an open server, and what a judge reports. */
+/** The panels beside the cluster in a lesson: the servers' rows, members, calls, and what a judge reports. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { leaderOf, serversOf } from '../engine/frame.ts';
 import { breachText } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
-import type { LogMark } from '../panels/logs.ts';
-import '../panels/server/server.ts';
-import '../panels/stores.ts';
+import type { KvraftLogs, LogMark } from '../panels/logs.ts';
+import type { RowPart } from '../panels/row-layout.ts';
+import { drawnInside } from '../panels/server/inside.ts';
+import { placedLabels, type PlacedLabels } from '../slides/placed-labels.ts';
+import { filled } from '../ui/fill.ts';
 import { sayIn } from './learn-texts.ts';
-import { coveredIn, explained, type Scene } from './scene.ts';
+import { coveredIn, explained, labelsOf, type Scene } from './scene.ts';
 
 /** The least and the greatest number of indexes in the logs. */
 const COLUMNS = { least: 4, most: 12 };
@@ -16,17 +18,25 @@ const COLUMNS = { least: 4, most: 12 };
 const COMMAND_COLUMNS = 7;
 const CALLS = 3;
 
+/** What the rows show at this step; nothing if it has no rows. */
+export function rowPartsIn({ session: { panels }, shot }: Scene): readonly RowPart[] {
+  const parts = (['log', 'stores', 'server'] as const).filter((part) => panels.has(part));
+  // A single store has nothing to be compared with, and the ring shows it.
+  return parts.join() === 'stores' && shot.servers.length === 1 ? [] : parts;
+}
+
+export function labelsIn(scene: Scene, hasRows = 0 < rowPartsIn(scene).length): PlacedLabels {
+  const steps = scene.session.lesson.parts.map(({ block }) => labelsOf(block));
+  return placedLabels(explained(scene).labels, steps, hasRows ? { hasRing: true } : undefined);
+}
+
 export function sidePanels(scene: Scene): TemplateResult {
   const { session, shot, t } = scene;
   const { panels } = session;
   const { violation } = shot;
-  // A single store has nothing to be compared with. Beside an open server, only the ring has room for the values.
-  const hasStores = panels.has('stores') && !panels.has('server') && 1 < shot.servers.length;
   const leader = shot.servers[(leaderOf(shot.view)?.id ?? 0) - 1];
-  return html`${panels.has('log') ? logs(scene, leader) : nothing}
-  ${panels.has('server') ? openServer(scene) : nothing}
+  return html`${rowPartsIn(scene).length === 0 ? nothing : rows(scene, leader)}
   <div class="side">
-    ${hasStores ? stores(scene) : nothing}
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
     ${
@@ -37,16 +47,8 @@ export function sidePanels(scene: Scene): TemplateResult {
   </div>`;
 }
 
-function stores(scene: Scene): TemplateResult {
-  const { shot, t } = scene;
-  return html`<div class="stores">
-    <h3>${t('tab.stores')}</h3>
-    <kvraft-stores .view=${shot.view} .servers=${shot.servers} .lit=${scene.lit} .covered=${coveredIn(scene)}></kvraft-stores>
-  </div>`;
-}
-
-function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
-  const { session, shot, t } = scene;
+function rows(scene: Scene, leader: ServerView | undefined): TemplateResult {
+  const { session, shot } = scene;
   const { panels } = session;
   const hasMatch = panels.has('match');
   const peers = (hasMatch || panels.has('next') ? leader?.peers : undefined) ?? [];
@@ -58,22 +60,26 @@ function logs(scene: Scene, leader: ServerView | undefined): TemplateResult {
   const notes = peers.map(
     (peer) => [peer.server, hasMatch ? `matchIndex ${peer.match_index}` : `nextIndex ${peer.next_index}`] as const,
   );
-  return html`<div class="logs" data-testid="lesson-logs">
-    <h3>${t('logs.label')}</h3>
-    <kvraft-logs
-      plain
-      .view=${shot.view}
-      .read=${() => shot.values.window}
-      .range=${{ from: Math.max(1, to + 1 - COLUMNS.most), to }}
-      .label=${!hasCommands ? 'term' : panels.has('terms') ? 'command' : 'command-only'}
-      .leader=${leader && { id: leader.id, peers: peers.map((peer) => (hasMatch ? peer : { ...peer, match_index: 0 })) }}
-      .notes=${new Map(notes)}
-      .marks=${marksOf(scene)}
-      .subject=${explained(scene).subject}
-      .lit=${scene.lit}
-      .pick=${(_: number, index: number) => session.toggle(index)}
-    ></kvraft-logs>
-  </div>`;
+  const covered = coveredIn(scene);
+  const { inside } = shot;
+  const isOpen = inside !== undefined && panels.has('server');
+  const facts: Partial<KvraftLogs> = {
+    parts: rowPartsIn(scene),
+    view: shot.view,
+    read: () => shot.values.window,
+    stores: { servers: shot.servers, covered },
+    inside: isOpen ? drawnInside({ ...inside, isCovered: covered.includes(inside.server?.id ?? 0) }) : undefined,
+    range: { from: Math.max(1, to + 1 - COLUMNS.most), to },
+    label: !hasCommands ? 'term' : panels.has('terms') ? 'command' : 'command-only',
+    leader: leader && { id: leader.id, peers: peers.map((peer) => (hasMatch ? peer : { ...peer, match_index: 0 })) },
+    notes: new Map(notes),
+    marks: marksOf(scene),
+    labels: labelsIn(scene).inRows,
+    subject: explained(scene).subject,
+    lit: scene.lit,
+    pick: (_, index) => session.toggle(index),
+  };
+  return html`<div class="logs ${isOpen ? 'opened' : ''}" data-testid="lesson-logs"><kvraft-logs plain ${filled(facts)}></kvraft-logs></div>`;
 }
 
 /** The rows and entries that the step is about, and the entries to pick from. */
@@ -117,9 +123,4 @@ function calls({ shot, t }: Scene): TemplateResult {
     <h3>${sayIn(t)('calls')}</h3>
     ${latest.map(({ client, command, outcome, result }) => html`<p><b>C${client}</b> ${command} → <b>${outcome === 'pending' ? '…' : result}</b></p>`)}
   </div>`;
-}
-
-function openServer(scene: Scene): TemplateResult {
-  const { inside } = scene.shot;
-  return html`<kvraft-server bare .inside=${inside && { ...inside, isCovered: coveredIn(scene).includes(inside.server.id) }}></kvraft-server>`;
 }

@@ -11,6 +11,7 @@ import { entryAt } from '../run/values.ts';
 import type { Selection } from '../ui/view-events.ts';
 import { sayIn } from './learn-texts.ts';
 import { asksForParty, coveredIn, explained, isMeant, type Scene } from './scene.ts';
+import { rowPartsIn } from './scene-panels.ts';
 
 export function ring(scene: Scene): TemplateResult {
   const { session, shot } = scene;
@@ -21,7 +22,7 @@ export function ring(scene: Scene): TemplateResult {
   const shown = {
     terms: panels.has('terms') || panels.has('timers'),
     timers: panels.has('timers'),
-    values: panels.has('stores'),
+    values: panels.has('stores') && rowPartsIn(scene).length === 0,
     dial: tally !== undefined,
     // The first lessons do not know the paper's words yet.
     names: panels.has('terms'),

@@ -26,46 +26,23 @@ export const sceneStyles = css`
   }
   @media (min-width: 1000px) and (min-height: 501px) {
     .side + kvraft-labels {
-      grid-area: var(--labels-row, 1) / 2 / 3;
+      grid-area: 1 / 2;
       align-self: stretch;
       width: var(--side);
       padding-inline-start: var(--gap-3);
     }
-    .stage:has(.side > :not([hidden])) {
-      --labels-row: 2;
+    .side:has(> :not([hidden])) + kvraft-labels {
+      align-self: end;
     }
-    .logs:has(~ kvraft-labels:not([hidden])) {
-      grid-column: 1;
+    .stage:not(:has(.logs)) .side:has(> :not([hidden])) + kvraft-labels {
+      grid-row: 2;
     }
   }
-  kvraft-server {
-    --font-size-max: calc(2.4vh - 6px);
-    flex: none;
-    order: 1;
+  .logs.opened {
+    --open: 12.5rem;
   }
-  /* An open server has the whole width, below the ring and the logs. */
-  @media (min-width: 1000px) and (min-height: 501px) {
-    .stage:has(kvraft-server) {
-      --row: clamp(1.5rem, 4.6vh, 4rem);
-      grid-template-columns: repeat(2, minmax(0, 1fr));
-    }
-    kvraft-ring:has(~ kvraft-server) {
-      min-height: 12rem;
-    }
-    .stage .logs:has(~ kvraft-server) {
-      padding-inline-start: var(--gap-3);
-      grid-area: 1 / 2;
-    }
-    kvraft-server {
-      grid-area: 2 / 1 / 3 / 3;
-    }
-    kvraft-server ~ .side,
-    kvraft-server ~ .side + kvraft-labels {
-      grid-area: auto / 1 / auto / 3;
-      order: 2;
-      width: auto;
-      padding: 0;
-    }
+  kvraft-ring:has(~ .opened) {
+    min-height: 11rem;
   }
   /* A quiz is not about the picture. */
   .aside > * {
@@ -94,16 +71,14 @@ export const sceneStyles = css`
     grid-area: 2 / 1 / 3 / 3;
     padding-block: var(--gap-1);
   }
-  :is(.side, .logs) h3 {
+  .side h3 {
     color: var(--muted);
     font-size: var(--size-2);
     font-weight: 650;
   }
   kvraft-logs {
-    height: calc(var(--rows) * var(--row, clamp(1.5rem, (100dvh - 32rem) / var(--rows), 4rem)) + 3.5rem);
-  }
-  kvraft-stores {
-    height: calc((var(--rows) + 1) * 1.875rem);
+    --usual: clamp(1.75rem, (100dvh - 32rem - var(--open, 0rem)) / var(--rows), 4.5rem);
+    height: calc(var(--rows) * var(--row, var(--usual)) + 4.75rem + var(--open, 0rem));
   }
   .members p {
     max-width: 16rem;
@@ -272,10 +247,6 @@ export const sceneStyles = css`
     .side .list {
       flex: auto;
     }
-    /* The servers in the ring show their values. */
-    .stores {
-      display: none;
-    }
   }
   @media (max-width: 799px), (max-height: 500px) {
     .stage {
@@ -293,9 +264,6 @@ export const sceneStyles = css`
     }
     .picks kvraft-ring {
       min-height: 12rem;
-    }
-    .logs h3 {
-      display: none;
     }
     .ballot :is(th, td) {
       padding: var(--gap-3) var(--gap-1);

@@ -7,9 +7,14 @@ import { givenViolations } from '../slides/given-logs.ts';
 import { wordsIn } from '../slides/step-picture.ts';
 import { typed, type Form } from './fields.ts';
 import { fileOfLogs, reworded, rowsOf, type ScenarioFile } from './scenario-file.ts';
+import { STEP_PANELS } from '../screen/panels.ts';
+import type { StepPanel } from '../slides/step-picture.ts';
 
 const EXAMPLE = 'S1: 5 6 7\nS2: 5 8\nS3: 5 8';
-const PANELS = ['ring', 'majority', 'terms', 'log', 'stores', 'server'] as const;
+/** The ring and the logs each have a second form. */
+const PANELS = STEP_PANELS.flatMap((name): StepPanel[] =>
+  name === 'ring' ? [name, 'majority'] : name === 'log' ? ['terms', name] : [name],
+);
 /** The logs are drawn in one of two ways. */
 const RIVALS: Readonly<Record<string, string>> = { terms: 'log', log: 'terms' };
 

@@ -5,7 +5,7 @@ import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import { ClusterScreen } from '../screen/cluster-screen.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import { addSimulatorPanels } from '../screen/simulator-panels.ts';
-import { announcer, storeTable } from '../screen/templates.ts';
+import { announcer, serverRows } from '../screen/templates.ts';
 import { faultsOf } from '../engine/settings.ts';
 import { LabError } from '../engine/errors.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
@@ -30,8 +30,7 @@ import { brokenBar, noteBar, FIND, noticeBar } from './header.ts';
 import '../cluster/ring.ts';
 import '../panels/scrubber.ts';
 import { onSignal, type Found, type Selection } from '../ui/view-events.ts';
-import type { Stage } from '../diagrams/stages.ts';
-import type { Panel } from '../ui/tabs.ts';
+import type { PagePanel } from '../screen/panels.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
 import { runLine, runCommand } from '../player/console.ts';
 import type { PageState } from './page-state.ts';
@@ -50,7 +49,7 @@ import { recalledLanguage, recalledLevel, recalledTheme } from './preferences.ts
 import type { ReplayOffer } from './replay-offer.ts';
 import { historyEntry, reflect } from './screen-history.ts';
 import { startPage } from './startup.ts';
-import { wholePage, type Contents } from './layout/whole-page.ts';
+import { followedCall, wholePage, type Contents } from './layout/whole-page.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
 import { menuStyles } from '../ui/menu.styles.ts';
 import { paneStyles } from '../ui/panes.styles.ts';
@@ -187,6 +186,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.#layout = new PageLayout(this, this.#screen, {
       beside: (bug) => void this.#beside.openOrTell(bug),
       lesson: (id) => void this.#lessons.open('lesson', id, true),
+      returned: () => this.#opener.history.returned(),
     });
     this.#texts = loadFirstTexts(this.language);
     if (recalledLevel() === 'expert') this.#actions.speakTo('expert');
@@ -225,7 +225,7 @@ export class KvraftApp extends LitElement implements PageState {
   get end(): number {
     return this.#run.engine?.end() ?? 0;
   }
-  get stage(): Stage {
+  get stage(): PageState['stage'] {
     return this.#layout.shown.stage;
   }
   get branch(): number {
@@ -262,6 +262,14 @@ export class KvraftApp extends LitElement implements PageState {
 
   openBuild(): Promise<void> {
     return this.#ownRaft.openPlace(true);
+  }
+
+  async followWrite(): Promise<void> {
+    await this.ready;
+    if (this.own) this.#ownRaft.back();
+    if (this.#run.title !== '' || this.#run.guide !== undefined) this.#opener.leaveScenario();
+    if (this.#run.clients === 0) this.#run.open.restart({ servers: this.#run.start.servers, clients: 2 });
+    await this.#layout.follower.begin('write');
   }
 
   async makeFigure(): Promise<void> {
@@ -311,10 +319,9 @@ export class KvraftApp extends LitElement implements PageState {
   override render(): TemplateResult {
     const run = this.#run;
     const { t } = run;
-    const { server } = this.#layout;
     const isLesson = !this.#layout.isShown;
     return html`
-      ${((isLesson || server.shown) && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
+      ${(isLesson && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.own ? nothing : [this.#lessons.wayBack(t), this.#offer?.render(), this.#keeper.render()]}
@@ -322,7 +329,7 @@ export class KvraftApp extends LitElement implements PageState {
         ${isLesson || this.own ? nothing : brokenBar(faultsOf(run.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
       ${announcer}
-      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : (server.shown?.render(server.close) ?? wholePage(this, this.#layout, this.#contents(t)))}</main>
+      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : this.#layout.follower.isFollowing ? followedCall(this.#layout) : wholePage(this, this.#layout, this.#contents(t))}</main>
       ${this.#parts < PARTS ? nothing : this.#above(t)}
     `;
   }
@@ -373,11 +380,11 @@ export class KvraftApp extends LitElement implements PageState {
   #panels(t: Translate): Contents['panels'] {
     const { theme, wide, selection } = this;
     const loaded = (view: TemplateResult): TemplateResult | typeof nothing => (this.panelsLoaded ? view : nothing);
+    const hasStore = 0 < this.#run.clients;
     const search = html`<kvraft-search .level=${this.#run.narrator.level} .all=${this.allEvents} .host=${this.#actions.searchHost}></kvraft-search>`;
     return {
-      stores: { view: storeTable(this.#screen.player), beside: html`<span class="about">${t('stores.about')}</span>` },
       logs: {
-        view: loaded(html`<kvraft-logs .selection=${selection}></kvraft-logs>`),
+        view: loaded(serverRows(this.#screen.player, { selection, parts: hasStore ? ['log', 'stores'] : ['log'], opens: true, hasRing: true })),
         beside: this.#run.story?.logs
           ? html`<button popovertarget="election">${t('calm.election')}</button>`
           : html`<span class="about">${t('calm.logs.about')}</span>`,
@@ -447,8 +454,8 @@ export class KvraftApp extends LitElement implements PageState {
     this.#screen.find('kvraft-ring')?.rest();
   };
 
-  choose(panel: Panel): void {
-    this.#layout.shown.open(panel);
+  choose(panel: PagePanel | 'stores'): void {
+    this.#layout.shown.open(panel === 'stores' ? 'logs' : panel);
   }
 
   /** The name of the history file, and the way back to the run. */
@@ -488,6 +495,7 @@ export class KvraftApp extends LitElement implements PageState {
       load,
       selection: this.selection,
       names: this.names,
+      hidesValues: this.#layout.shown.has('logs'),
       offersInspector: !this.#layout.shown.has('inspect'),
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
     };
@@ -513,7 +521,7 @@ export class KvraftApp extends LitElement implements PageState {
       const { language: lang, theme } = this;
       const carried = origin.kind === 'file' ? origin.link : undefined;
       const link = carried && writeLink(carried, { bookmarks: this.#run.bookmarks.list });
-      const place = { caption: this.#layout.caption, isWholePage: 0 < captions.list.length && !captions.isPresented, step: this.#lessons.step, beside: this.#beside.shown };
+      const place = { caption: this.#layout.caption, isWholePage: 0 < captions.list.length && !captions.isPresented, step: this.#lessons.step, beside: this.#beside.shown, follow: this.#layout.follower.place };
       const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#run.settings), ...place, lang, theme });
       reflect(query, this.own ? undefined : link);
       playback.invalidate();

@@ -53,7 +53,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
       leave: () => opener.leaveScenario(),
     },
     share: {
-      seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: run.key }),
+      seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: run.key, follow: layout().follower.place }),
       isSlide: () => layout().isSlide,
       file: () => run.file(),
       trace: (format) => run.engine?.trace(format) ?? [],

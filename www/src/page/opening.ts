@@ -60,8 +60,9 @@ export function openingOf(visit: Visit): Opening {
     at,
     bookmarks: fragment.bookmarks,
     hash: fragment.hash,
-    plays: mayPlay && at === undefined && kept.kind !== 'offer',
-    isBare: isSimple && !visit.hasPanels && !isRoom(visit.hash) && problems.length === 0,
+    plays: mayPlay && at === undefined && options.follow === undefined && kept.kind !== 'offer',
+    isBare:
+      isSimple && options.follow === undefined && !visit.hasPanels && !isRoom(visit.hash) && problems.length === 0,
   };
 }
 

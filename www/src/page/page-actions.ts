@@ -49,6 +49,7 @@ export class PageActions {
       console: () => void this.#openConsole(),
       help: () => void dialogs.showHelp(page.shownActions()),
       print: () => window.print(),
+      follow: () => void page.followWrite(),
       figure: () => void page.makeFigure(),
       build: () => void page.openBuild(),
       'own-raft': () => void page.openOwnRaft(),

@@ -3,14 +3,13 @@
  * page.
  */
 import type { LitElement } from 'lit';
-import type { Stage } from '../diagrams/stages.ts';
 import type { Language } from '../i18n/language.ts';
 import type { TextKey } from '../i18n/translate.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
 import type { ActionRuns } from '../player/actions.ts';
 import type { OptionProblem, Theme } from '../simulation/url-options.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
-import type { Panel } from '../ui/tabs.ts';
+import type { PagePanel } from '../screen/panels.ts';
 import type { Selection } from '../ui/view-events.ts';
 import type { OpenedHistory } from './history-file.ts';
 
@@ -21,7 +20,7 @@ export interface PageState extends LitElement {
   language: Language;
   theme: Theme;
   /** The first diagram that is shown, or else the logs. */
-  readonly stage: Stage;
+  readonly stage: 'logs' | 'space-time' | 'history';
   /** Whether the diagrams also take the cluster's place. */
   wide: boolean;
   /** The invalid parameters of the address. */
@@ -47,12 +46,14 @@ export interface PageState extends LitElement {
   /** The actions that work on the screen that is shown. */
   shownActions(): ActionRuns;
   /** Shows a panel: on a phone in place of the others, on a desktop with them. */
-  choose(panel: Panel): void;
+  choose(panel: PagePanel): void;
   /** Whether the room for the reader's own Raft is shown in place of the laboratory. */
   own: boolean;
   /** Shows that room, with a file if one is given. */
   openOwnRaft(file?: File): Promise<void>;
   openBuild(): Promise<void>;
+  /** Leaves what has no store of the reader's, sends a Put, and follows it. */
+  followWrite(): Promise<void>;
   /** Opens the editor of figures. */
   makeFigure(): Promise<void>;
 }

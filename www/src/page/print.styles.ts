@@ -29,7 +29,8 @@ export const printStyles = css`
     .side,
     .dock:not(:has(#space-time, #history)),
     .time,
-    .pane:not(#stores, #logs, #space-time, #history) {
+    kvraft-stations,
+    .pane:not(#logs, #space-time, #history) {
       display: none !important;
     }
     main .switched .work {
@@ -40,7 +41,7 @@ export const printStyles = css`
       height: 165mm;
     }
     main .switched .middle {
-      --aside: 10fr;
+      --aside: 12fr;
       overflow: visible;
     }
     main .switched #logs {

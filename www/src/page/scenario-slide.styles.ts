@@ -21,49 +21,46 @@ export const scenarioSlideStyles = css`
   }
   .slide .stage {
     position: relative;
-    display: flex;
+    display: grid;
     flex: 1;
-    column-gap: var(--gap-5);
+    grid-template: minmax(13rem, 1fr) / minmax(0, 1fr) auto;
     padding-block: var(--gap-2);
   }
-  .slide .views {
-    display: flex;
-    flex: 1;
-    gap: var(--gap-5);
-    min-width: 0;
-    min-height: 13rem;
-  }
   .slide kvraft-labels {
-    width: 20%;
+    width: 19vw;
+    margin-left: var(--gap-5);
   }
   .slide kvraft-ring {
-    flex: 1;
     min-width: 0;
+    min-height: 0;
   }
-  .slide .tables {
-    display: flex;
-    flex: 1.1;
-    flex-direction: column;
-    justify-content: center;
-    min-width: 0;
+  /* Beside rows, only the labels of clients need room of their own. The clients are at the bottom of the ring. */
+  .slide .stage.has-rows {
+    grid-template: 'rows' minmax(13rem, 1fr) 'labels' auto / minmax(0, 1fr);
+  }
+  .slide .stage.has-rows.has-ring {
+    grid-template: 'ring rows' minmax(13rem, 1fr) 'labels rows' auto / minmax(0, 1fr) minmax(0, 1.75fr);
+    column-gap: var(--gap-5);
+  }
+  .slide .has-rows kvraft-labels {
+    grid-area: labels;
+    width: auto;
+    margin: 0;
+  }
+  .slide kvraft-logs {
     --size-1: clamp(0.75rem, min(1.05vw, 1.9vh), 1.25rem);
     --size-2: calc(1.08 * var(--size-1));
     --size-3: calc(1.25 * var(--size-1));
     --size-5: calc(1.5 * var(--size-1));
+    --label-size: clamp(0.875rem, min(1.4vw, 2.6vh), 2rem);
+    grid-area: rows;
+    align-self: center;
+    height: 100%;
+    max-height: calc(var(--rows) * 6.5em + 5.5em);
     font-size: max(13px, 0.92 * var(--size-1));
   }
-  .slide kvraft-logs {
-    flex: 3 1 0;
-    max-height: calc(var(--rows) * 6em + 4.5em);
-  }
-  .slide kvraft-stores {
-    flex: 2 1 0;
-    max-height: 24rem;
-  }
-  .slide h3 {
-    align-self: start;
-    color: var(--muted);
-    font-size: var(--size-3);
+  .slide .inside kvraft-logs {
+    max-height: calc(var(--rows) * 6.5em + 18em);
   }
   .slide .ways {
     position: sticky;
@@ -97,26 +94,27 @@ export const scenarioSlideStyles = css`
     .slide kvraft-headline {
       --fixed: 11rem;
     }
+    .slide .stage {
+      display: flex;
+      flex-direction: column;
+    }
     .slide kvraft-labels {
       width: auto;
-    }
-    .slide :is(.stage, .views) {
-      flex-direction: column;
-      gap: 0;
-      min-height: auto;
+      margin: 0;
     }
     .slide kvraft-ring {
+      flex: 1;
       min-height: 15rem;
     }
-    .slide .views > .tables {
-      flex: 1 0 11rem;
+    .slide .stage kvraft-logs {
+      flex: 1 0 calc(var(--rows) * 2rem + 5rem);
+      align-self: stretch;
+      order: 1;
+      height: auto;
     }
-    .slide kvraft-logs {
-      min-height: 11rem;
-      max-height: calc(var(--rows) * 3.5rem + 3.5rem);
-    }
-    .slide kvraft-stores {
-      min-height: 10rem;
+    .slide .inside kvraft-logs {
+      flex-basis: calc(var(--rows) * 3.25rem + 20rem);
+      max-height: none;
     }
     .slide .ways {
       gap: var(--gap-1);
@@ -126,47 +124,6 @@ export const scenarioSlideStyles = css`
       padding-inline: var(--gap-2);
       white-space: normal;
       line-height: 1.1;
-    }
-  }
-  /* An open server has the right of the stage. Where that is too narrow, it is between the ring and the logs. */
-  .slide .stage.inside {
-    flex-direction: column;
-  }
-  .slide .inside kvraft-labels {
-    width: auto;
-  }
-  .slide kvraft-server {
-    flex: none;
-    order: 1;
-  }
-  @media (max-width: 999px) and (orientation: portrait) {
-    .slide .inside .views {
-      display: contents;
-    }
-    .slide .inside .tables {
-      order: 2;
-    }
-  }
-  @media (min-width: 1000px) {
-    .slide .stage.inside {
-      display: grid;
-      grid-template: 1fr auto / minmax(0, 1fr) minmax(38rem, 1.7fr);
-      column-gap: var(--gap-3);
-      padding: 0;
-    }
-    .slide .inside .views {
-      flex-direction: column;
-      gap: 0;
-    }
-    .slide .inside kvraft-ring {
-      flex: 1.6;
-      min-height: 0;
-    }
-    .slide kvraft-server {
-      order: 0;
-    }
-    .slide .inside > :is(kvraft-labels, [hidden] + *) {
-      grid-column: 1 / -1;
     }
   }
   @media (max-height: 500px) {
@@ -185,7 +142,7 @@ export const scenarioSlideStyles = css`
     .slide .ways {
       display: none;
     }
-    .slide .views {
+    .slide .stage {
       min-height: 24rem;
     }
   }

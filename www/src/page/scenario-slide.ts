@@ -7,24 +7,25 @@ import '../panels/logs.ts';
 import { PAUSE, PLAY } from '../panels/transport.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import type { OpenServer } from '../screen/open-server.ts';
-import { storeTable } from '../screen/templates.ts';
+import { serverRows } from '../screen/templates.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { givenLogs } from '../slides/given-logs.ts';
 import '../slides/slide.ts';
 import { warnings } from '../slides/warnings.ts';
-import { currentStage, partiesOfStep, showStep, shows } from '../slides/step-views.ts';
+import { currentStage, partiesOfStep, rowPartsOf, showStep, shows } from '../slides/step-views.ts';
 import { withKey } from '../player/actions.ts';
 import type { Selection } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
 import { scenarioSlideStyles } from './scenario-slide.styles.ts';
-import type { ServerHost } from './server-host.ts';
+import type { FollowHost } from './follow-host.ts';
+import { fill } from '../ui/fill.ts';
 
 /** What a slide needs of the layout that shows it. */
 interface SlideLayout {
   readonly screen: ClusterScreen<SimulatedRun>;
   readonly act: (step: 'scenarios') => void;
   readonly takeOver: () => void;
-  readonly server: ServerHost;
+  readonly follower: FollowHost;
 }
 
 export class ScenarioSlide {
@@ -47,7 +48,7 @@ export class ScenarioSlide {
 
   /** Call it with each update of the texts, and after the page has rendered. */
   follow(isSlide: boolean): void {
-    if (!isSlide) return void Object.assign(this.#layout.screen.find('kvraft-logs') ?? {}, givenLogs(this.#run));
+    if (!isSlide) return fill(this.#layout.screen.find('kvraft-logs'), givenLogs(this.#run));
     if (this.#step !== this.#run.captions.index) this.#page.requestUpdate();
     this.#step = this.#run.captions.index;
     showStep(this.#page.renderRoot, this.#run, this.#layout.screen.run.values);
@@ -70,7 +71,7 @@ export class ScenarioSlide {
     const play = t(playback.playing ? 'transport.pause' : 'transport.play');
     return html`<kvraft-slide class="slide" .top=${top} .act=${act}>
       <button slot="tools" class="plain" popovertarget="share">${t('share.label')}</button>
-      <div class="sheet" data-testid="slide">${warnings(this.#run)} ${headline} ${this.#stage(t)}</div>
+      <div class="sheet" data-testid="slide">${warnings(this.#run)} ${headline} ${this.#stage()}</div>
       <div class="ways">
         <button class="play" data-testid="play" aria-label=${play} title=${withKey(play, 'play')} @click=${() => playback.toggle()}>
           <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>
@@ -82,9 +83,8 @@ export class ScenarioSlide {
   }
 
   async #fetchServer(): Promise<OpenServer | undefined> {
-    const { screen, server } = this.#layout;
-    // The page has a note for a part that cannot be fetched.
-    const panel = (await server.fetch().catch(() => undefined))?.panel;
+    const { screen, follower } = this.#layout;
+    const panel = await follower.fetch();
     if (panel) panel.subject = () => partiesOfStep(this.#run, screen.run.values);
     screen.refill();
     return panel;
@@ -97,23 +97,16 @@ export class ScenarioSlide {
     if (selection?.kind === 'server') void this.#server?.then((panel) => panel?.open(selection.id));
   };
 
-  #stage(t: Translate): TemplateResult {
+  #stage(): TemplateResult {
     const stage = currentStage(this.#run);
     const hasRing = shows(stage, 'ring', 'majority');
-    const hasLogs = shows(stage, 'log', 'terms');
-    const hasStores = shows(stage, 'stores');
-    const hasServer = shows(stage, 'server');
+    const parts = rowPartsOf(stage);
+    const hasServer = parts.includes('server');
     if (hasServer) this.#server ??= this.#fetchServer();
-    return html`<div class="stage ${hasServer ? 'inside' : ''}" @lab-select=${this.#select}>
-      <div class="views" ?hidden=${!hasRing && !hasLogs && !hasStores}>
-        ${hasRing ? html`<kvraft-ring .acts=${false}></kvraft-ring>` : nothing}
-        <div class="tables" ?hidden=${!hasLogs && !hasStores}>
-          ${hasLogs ? html`<kvraft-logs></kvraft-logs>` : nothing}
-          ${hasStores ? html`<h3>${t('tab.stores')}</h3>${storeTable(this.#layout.screen.player)}` : nothing}
-        </div>
-      </div>
-      ${hasServer ? html`<kvraft-server ?bare=${hasRing}></kvraft-server>` : nothing}
-      <kvraft-labels ?hidden=${!stage?.labels.length}></kvraft-labels>
-    </div>`;
+    const ring = hasRing ? html`<kvraft-ring .acts=${false}></kvraft-ring>` : nothing;
+    const rows =
+      parts.length === 0 ? nothing : serverRows(this.#layout.screen.player, { parts, hasRing, opens: hasServer });
+    const looks = [hasRing ? 'has-ring' : '', parts.length === 0 ? '' : 'has-rows', hasServer ? 'inside' : ''];
+    return html`<div class="stage ${looks.join(' ')}" @lab-select=${this.#select}>${ring} ${rows} <kvraft-labels></kvraft-labels></div>`;
   }
 }

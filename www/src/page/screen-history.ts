@@ -23,8 +23,8 @@ interface Entry {
   readonly aside?: number | undefined;
   /** The experiment of the lesson in the entry before. */
   readonly experiment?: Experiment;
-  /** Whether a server of this run is open. */
-  readonly isServerOpen?: boolean;
+  /** Whether this entry was added to follow a call. */
+  readonly isFollowing?: boolean;
   /** Whether the run is a figure that is being edited. */
   readonly isDraft?: boolean;
 }
@@ -92,6 +92,12 @@ export class ScreenHistory implements ReactiveController {
 
   get #entry(): Entry {
     return { screen: this.#screen, home: this.#home, aside: this.#aside };
+  }
+
+  /** Resolves when the run of the entry to which the browser has moved is shown. */
+  async returned(): Promise<void> {
+    await nextTask();
+    await this.#moves;
   }
 
   get aside(): KeptRun | undefined {

@@ -49,6 +49,7 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
     if (source.kind === 'introduction') run.narrator.introduce(!plays, firstPictureStart(page.ownerDocument));
   }
   await panels;
+  if (run.isReady && options.follow !== undefined) await layout.follower.resume(options.follow);
 }
 
 /** Returns whether a run has begun. If not, a plain one begins. */

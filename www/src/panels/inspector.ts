@@ -11,7 +11,8 @@ import { shared } from '../ui/shared.styles.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { entryPage, link, tickLink } from './entry-life.ts';
 import { messageFields, messageStory } from './message-story.ts';
-import './server/server.ts';
+import { fieldStyles } from './server/fields.styles.ts';
+import { serverFields } from './server/fields.ts';
 import type { ServerState } from './server/server-state.ts';
 import { sayIn } from './server/texts.ts';
 import type { CallId } from '../run/command.ts';
@@ -30,7 +31,7 @@ export class KvraftInspector extends Translated {
     flight: { attribute: false },
     now: { attribute: false },
   };
-  static override styles = [shared, inspectorStyles];
+  static override styles = [shared, inspectorStyles, fieldStyles];
 
   declare subject: Subject;
   /** The messages in flight, as text for readers who do not see the ring. */
@@ -113,11 +114,10 @@ export class KvraftInspector extends Translated {
           >${t(server.status === 'up' ? `role.${server.role}` : `status.${server.status}`)}</span
         >
         <span class="term">${t('ring.term', { term: server.current_term })}</span>
-        <button data-testid="enlarge" ?hidden=${!this.hasAttribute('opens')} @click=${() => signal(this, 'lab-open', { server: server.id })}>${sayIn(t)('enlarge')}</button>
         ${chosen ? this.#followButton() : nothing}
       </div>
       ${chosen ? nothing : html`<p class="auto">${t('inspect.auto')}</p>`}
-      <kvraft-server .inside=${{ server }} .link=${link} .fresh=${this.#fresh}></kvraft-server>
+      ${serverFields(server, { t, link, fresh: this.#fresh })}
       ${this.#flight()}
     `;
   }

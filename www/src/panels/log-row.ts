@@ -43,11 +43,13 @@ export interface RowDrawing extends Drawing {
   readonly view: ClusterView;
   readonly selection: Selection | undefined;
   readonly isPlain: boolean;
+  readonly hasLog: boolean;
 }
 
 const OUTLINED = new Set<LogMark['kind']>(['lit', 'conflict', 'broken', 'lacks']);
 
-export function logRow(row: LogRow, drawing: RowDrawing): TemplateResult {
+/** `end` follows the entries. */
+export function logRow(row: LogRow, drawing: RowDrawing, end: unknown): TemplateResult {
   const { log, node, marks, note, peer } = row;
   const { plan, view, partial, offset, t } = drawing;
   const name = `S${node.id + (view.first ?? 1) - 1}`;
@@ -81,9 +83,10 @@ export function logRow(row: LogRow, drawing: RowDrawing): TemplateResult {
       aria-label=${words.filter((word) => word !== '').join(t('list.comma'))}
       >${name}</span
     >
-    ${row.pieces.map((piece) => slot(piece, row, drawing))}
+    ${drawing.hasLog ? row.pieces.map((piece) => slot(piece, row, drawing)) : nothing}
     <span class="note" aria-hidden="true">${0 < plan.notes ? note : ''}</span>
-    <span class="signs" aria-hidden="true">
+    ${end}
+    <span class="signs" aria-hidden="true" ?hidden=${!drawing.hasLog}>
       ${marks.map(({ kind, index, to }) =>
         index !== undefined && OUTLINED.has(kind) ? sign(`outline ${kind}`, index, to) : nothing,
       )}

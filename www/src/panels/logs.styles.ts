@@ -44,13 +44,9 @@ export const logsStyles = css`
     --gap: 1px;
   }
   .indexes {
-    position: sticky;
-    top: 0;
-    z-index: 2;
+    position: relative;
+    flex: 1;
     height: 1.375rem;
-    /* The outlines of the first row reach into it. */
-    background: linear-gradient(var(--paper) calc(100% - 5px), transparent 0);
-    color: var(--muted);
   }
   .indexes span {
     position: absolute;
@@ -72,7 +68,6 @@ export const logsStyles = css`
     isolation: isolate;
     height: var(--row);
     padding-bottom: var(--under);
-    scroll-margin-top: 1.375rem;
     white-space: nowrap;
   }
   .row.lit {
@@ -260,15 +255,15 @@ export const logsStyles = css`
       0 0 0 1px var(--surface),
       0 0 0 3px var(--ink);
   }
-  [aria-pressed] b::before {
+  .slot [aria-pressed] b::before {
     content: '☐ ';
     content: '☐ ' / '';
   }
-  [aria-pressed='true'] b::before {
+  .slot [aria-pressed='true'] b::before {
     content: '☑ ';
     content: '☑ ' / '';
   }
-  .tight [aria-pressed] b::before {
+  .tight .slot [aria-pressed] b::before {
     content: none;
   }
   .row:not(.has-lit) [aria-pressed='false'] .cell {

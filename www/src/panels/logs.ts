@@ -1,6 +1,6 @@
 /**
- * The logs of all servers: a row for each server, a column for each index. It fills the box that it
- * is given, and reads only the indexes that it shows.
+ * A row for each server: its name, its log with a column for each index, and its store. It fills the box that it is
+ * given, and reads only the indexes that it shows.
  */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
@@ -19,9 +19,15 @@ import { differenceOf, piecesOf, type Piece } from './log-pieces.ts';
 import { NEWEST, countOf, indexesOf, planOf, ticksOf } from './log-plan.ts';
 import type { LogLabel, Place, Plan } from './log-plan.ts';
 import { LogReader, type Range, type ReadLogs } from './log-reader.ts';
-import { idOf, includes, litBy, logRow } from './log-row.ts';
+import { idOf, includes, litBy } from './log-row.ts';
 import type { LogMark, LogRow, Peer, RowDrawing } from './log-row.ts';
 import { logsStyles } from './logs.styles.ts';
+import { layoutOf, type RowLayout, type RowPart } from './row-layout.ts';
+import { storeStyles } from './row-store.styles.ts';
+import { storeColumns, storeHead, type StoreDrawing, type Stores } from './row-store.ts';
+import { serverRowStyles } from './server-row.styles.ts';
+import { serverRow, type RowInside, type RowLabel, type ServerDrawing } from './server-row.ts';
+import { choiceStyles } from './store-key.ts';
 
 export type { LogLabel, LogMark, PartialLogs, ReadLogs };
 
@@ -39,10 +45,19 @@ const TEXT = 13;
 const DRAG = 8;
 /** The height that the entry's card may need. */
 const CARD = 72;
+/** While a call is followed: the width for each column, and the most columns. */
+const FOLLOWED = { column: 130, most: 5 };
 const UNMEASURED = { width: 520, height: 220, unit: 1 };
 
 export class KvraftLogs extends Translated {
   static override properties = {
+    parts: { attribute: false, hasChanged: differs },
+    stores: { attribute: false },
+    key: { attribute: false },
+    labels: { attribute: false, hasChanged: differs },
+    opens: { attribute: false },
+    inside: { attribute: false },
+    showsFields: { state: true },
     read: { attribute: false },
     view: { attribute: false },
     leader: { attribute: false },
@@ -63,8 +78,21 @@ export class KvraftLogs extends Translated {
     pointed: { state: true },
     box: { state: true },
   };
-  static override styles = [shared, logsStyles];
+  static override styles = [shared, logsStyles, choiceStyles, storeStyles, serverRowStyles];
 
+  declare parts: readonly RowPart[];
+  declare stores: Stores | undefined;
+  /** The chosen key, which always has a column. */
+  declare key: string | undefined;
+  /** The labels of a step. With any list, even an empty one, the rows keep room for labels. */
+  declare labels: readonly RowLabel[] | undefined;
+  /** Whether each row has a button that opens it. */
+  declare opens: boolean | undefined;
+  declare inside: RowInside | undefined;
+  declare showsFields: boolean | undefined;
+  /** Whether the ring is beside the rows. It then shows the Clerks and the messages. */
+  declare hasRing: boolean | undefined;
+  declare choose: ((key: string) => void) | undefined;
   declare read: ReadLogs;
   /** The cluster at the last change of a log, a commit index or an applied index. */
   declare view: ClusterView;
@@ -103,13 +131,17 @@ export class KvraftLogs extends Translated {
   /** What was drawn last. */
   #logs: LogReader;
   #plan: Plan;
+  #layout: RowLayout;
   #rows: readonly LogRow[] = [];
   #drag: { readonly x: number; readonly from: number; hasMoved: boolean } | undefined;
+  /** The row that was last scrolled into view. */
+  #revealed: Element | null = null;
   /** The part of a column that the wheel has turned. */
   #turned = 0;
 
   constructor() {
     super();
+    this.parts = ['log'];
     this.read = () => undefined;
     this.view = EMPTY_VIEW;
     this.marks = [];
@@ -117,6 +149,7 @@ export class KvraftLogs extends Translated {
     this.box = UNMEASURED;
     this.#logs = new LogReader(this.read, this.view);
     this.#plan = planOf(this.#logs, this.box);
+    this.#layout = this.#layOut();
     const measure = ({ width, height }: DOMRectReadOnly): void => {
       const unit = parseFloat(getComputedStyle(this).fontSize) / TEXT;
       if (0 < width) this.box = { width: width / unit, height: height / unit, unit };
@@ -124,9 +157,17 @@ export class KvraftLogs extends Translated {
     watchSize(this, measure, () => this.#grid);
   }
 
+  get hasLog(): boolean {
+    return this.parts.some((part) => part !== 'stores');
+  }
+
+  get hasStore(): boolean {
+    return this.parts.some((part) => part !== 'log');
+  }
+
   /** Whether nextIndex and matchIndex are drawn: these change without a change of any log. */
   get showsPeers(): boolean {
-    if (this.hidesPeers === true) return false;
+    if (this.hidesPeers === true || this.inside?.followed !== undefined) return false;
     const isAsked = this.plain || this.pointed !== undefined || this.selection?.kind === 'server';
     return isAsked || (this.#plan.label === 'term' && !this.#plan.isBars);
   }
@@ -140,7 +181,13 @@ export class KvraftLogs extends Translated {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    const { selection, marks, notes, range, label, box } = this;
+    const { selection, marks, notes, inside } = this;
+    const layout = (this.#layout = this.#layOut());
+    const followed = inside?.followed && rangeAround(inside.followed, layout.logs.width);
+    const range = followed ?? this.range;
+    const label = followed ? 'command' : this.label;
+    this.#adopt(inside?.styles ?? []);
+    this.toggleAttribute('data-open', inside?.open !== undefined);
     if (changed.has('selection') && selection?.kind === 'entry') this.goTo(selection.index);
 
     const logs = new LogReader(this.read, this.view, this.partial !== undefined);
@@ -149,7 +196,7 @@ export class KvraftLogs extends Translated {
     if (isOver) this.place = undefined;
     const longest = Math.max(0, ...[...(notes?.values() ?? [])].map(widthOf));
     const wishes = {
-      ...box,
+      ...layout.logs,
       range,
       label,
       place: this.place,
@@ -158,7 +205,11 @@ export class KvraftLogs extends Translated {
     };
     const marked = marks.find(({ index }) => index !== undefined)?.index;
     this.#logs = logs;
-    this.#plan = planOf(logs, { ...wishes, marked, notes: notes || this.plain ? longest : undefined });
+    this.#plan = planOf(logs, {
+      ...wishes,
+      marked,
+      notes: notes || this.plain || followed || !this.hasLog ? longest : undefined,
+    });
     const { from, to } = this.#plan;
     if (this.place !== 'whole' && from <= logs.first && logs.last <= to) this.place = undefined;
     if (this.view.servers.length === 0) this.cursor = undefined;
@@ -168,6 +219,36 @@ export class KvraftLogs extends Translated {
     }
     this.#rows = this.#rowsOf(logs, this.#plan);
     this.style.setProperty('--rows', String(this.#rows.length || 5));
+  }
+
+  #layOut(): RowLayout {
+    const { box, hasLog, hasStore, inside, labels } = this;
+    return layoutOf({
+      ...box,
+      servers: this.view.servers.length,
+      hasLog,
+      hasStore,
+      opens: this.opens === true,
+      isOpen: inside?.open !== undefined,
+      hasGutter: inside?.hasGutter === true,
+      labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
+    });
+  }
+
+  #adopt(styles: RowInside['styles']): void {
+    const sheets = this.shadowRoot?.adoptedStyleSheets;
+    for (const { styleSheet } of styles)
+      if (styleSheet && sheets?.includes(styleSheet) === false) sheets.push(styleSheet);
+  }
+
+  #storeDrawing(role: StoreDrawing['role']): StoreDrawing | undefined {
+    if (!this.hasStore) return undefined;
+    const stores = this.stores ?? { servers: [] };
+    const choose = (key: string): void => {
+      this.key = key;
+      this.choose?.(key);
+    };
+    return { ...stores, ...storeColumns(stores, this.key, this.#layout.store, this.hasLog), choose, role, t: this.t };
   }
 
   #rowsOf(logs: LogReader, plan: Plan): LogRow[] {
@@ -198,7 +279,7 @@ export class KvraftLogs extends Translated {
       let note = log === led ? t('logs.server.leader') : '';
       if (difference !== undefined) note = t(`logs.note.${difference.kind}`);
       if (plan.isBars) note = String(node.lastIndex + this.#offset);
-      else if (plain || (plan.label !== 'term' && difference?.from === undefined)) note = '';
+      else if (plain || this.inside?.followed || (plan.label !== 'term' && difference?.from === undefined)) note = '';
       return {
         log,
         node,
@@ -215,8 +296,30 @@ export class KvraftLogs extends Translated {
   override render(): TemplateResult {
     const { t, view, partial, selection, plain, box, cursor } = this;
     const [logs, plan, offset] = [this.#logs, this.#plan, this.#offset];
-    const drawing: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain };
-    const sizes = (['names', 'column', 'notes', 'row'] as const).map((name) => `--${name}:${plan[name] * box.unit}px`);
+    const { hasLog, inside, labels = [], showsFields = false } = this;
+    const layout = this.#layout;
+    const isGrid = !plain && hasLog;
+    const role = isGrid ? 'gridcell' : 'cell';
+    const store = this.#storeDrawing(role);
+    const toggleFields = (): unknown => (this.showsFields = !showsFields);
+    const ofLog: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain, hasLog };
+    const drawing: ServerDrawing = { ...ofLog, layout, store, labels, inside, role, showsFields, toggleFields };
+    const sizes = [
+      ...(['names', 'column', 'notes', 'row'] as const).map((name) => `--${name}:${plan[name] * box.unit}px`),
+      ...(['gutter', 'store', 'opener', 'above', 'below'] as const).map(
+        (name) => `--${name}:${layout[name] * box.unit}px`,
+      ),
+    ];
+    const looks = Object.entries({
+      bars: plan.isBars,
+      tight: plan.column < 40,
+      framed: layout.isFramed,
+      narrow: layout.isNarrow,
+      titled: hasLog && store,
+      storeonly: !hasLog,
+      'has-open': inside?.open,
+      'tags-below': layout.labels === 0,
+    }).flatMap(([look, has]) => (has ? look : []));
     const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
     const splits = (index: number): boolean => !plan.isBars && !plain && logs.row(index).splits;
     const isSettled = box !== UNMEASURED && 0 < view.servers.length;
@@ -226,12 +329,12 @@ export class KvraftLogs extends Translated {
     const dims = this.subject?.length && this.#rows.some(({ marks }) => marks.some(isLit));
     const ways = { place: this.place, go: this.#go, jump: this.#jump };
     return html`<div
-        class="grid scroll ${plan.size} ${plan.isBars ? 'bars' : ''} ${plan.column < 40 ? 'tight' : ''} ${isSettled ? '' : 'unsettled'} ${dims ? 'dims' : ''}"
-        role=${plain ? 'table' : 'grid'}
-        tabindex=${plain ? nothing : 0}
-        aria-label=${t('logs.label')}
-        aria-colcount=${Math.max(logs.last, plan.to) + 1}
- aria-activedescendant=${cursor === undefined ? nothing : idOf(cursor.server, cursor.index)}
+        class="grid scroll ${plan.size} ${looks.join(' ')} ${isSettled ? '' : 'unsettled'} ${dims ? 'dims' : ''}"
+        role=${isGrid ? 'grid' : 'table'}
+        tabindex=${plain && !store ? nothing : 0}
+        aria-label=${t(!hasLog ? 'tab.stores' : store ? 'tab.servers' : 'logs.label')}
+        aria-colcount=${store || layout.opener ? -1 : Math.max(logs.last, plan.to) + 1}
+        aria-activedescendant=${cursor === undefined ? nothing : idOf(cursor.server, cursor.index)}
         .style=${sizes.join(';')}
         @keydown=${this.#keydown}
         @focus=${this.#focused}
@@ -242,26 +345,27 @@ export class KvraftLogs extends Translated {
         @pointermove=${this.#moved}
         @pointerleave=${(event: PointerEvent) => event.pointerType !== 'touch' && this.#unpoint()}
       >
-        <div class="indexes" aria-hidden="true">
-          ${plain ? html`<span class="word">${t('logs.index')}</span>` : nothing}
-          ${ticks.map(
-            (tick) =>
-              html`<span
-                class=${splits(tick - offset) ? 'splits' : ''}
-                .style=${`--at:${tick - offset - plan.from}`}
-                >${tick}</span
-              >`,
-          )}
+        ${inside?.head(drawing)}
+        <div class="heading-row" role=${store ? 'row' : nothing}>
+          ${hasLog && store ? html`<p class="titles" aria-hidden="true"><span>${t('rows.log')}</span><span>${t('rows.store')}</span></p>` : nothing}
+          <div class="indexes" aria-hidden="true">
+            ${plain && !store ? html`<span class="word">${t('logs.index')}</span>` : nothing}
+            ${(hasLog ? ticks : []).map(
+              (tick) =>
+                html`<span class=${splits(tick - offset) ? 'splits' : ''} .style=${`--at:${tick - offset - plan.from}`}>${tick}</span>`,
+            )}
+          </div>
+          ${store && storeHead(store)}
         </div>
-        ${this.#rows.map((row) => logRow(row, drawing))}
+        ${this.#rows.map((row) => serverRow(row, drawing))}
       </div>
-      <footer>
+      <footer ?hidden=${!hasLog}>
         ${
           logs.last === 0 && !plain
             ? html`<p class="empty muted">${partial?.empty ?? t('logs.empty')}</p>`
             : logLegend(this.#rows, drawing)
         }
-        ${this.range === undefined ? logTools(logs, drawing, ways) : nothing}
+        ${this.range === undefined && !inside?.followed ? logTools(logs, drawing, ways) : nothing}
       </footer>
       ${this.#card(drawing)}`;
   }
@@ -276,7 +380,8 @@ export class KvraftLogs extends Translated {
     const fate = hasFate ? fateOf(logs.around(index), logs.row(index), piece.term) : undefined;
     const { client = 0, number = 0 } = piece.entry ?? {};
     const call = client === 0 ? undefined : this.readCall(client, number);
-    const bottom = (log.server + 0.5) * this.#plan.row - this.#grid.scrollTop / this.box.unit;
+    const { offsetTop = 0, offsetHeight = 0 } = this.#unitOf(log.server) ?? {};
+    const bottom = (offsetTop + offsetHeight - this.#grid.scrollTop) / this.box.unit;
     const isAbove = this.box.height - CARD / 2 < bottom && CARD < bottom;
     return html`<div class="over ${isAbove ? 'above' : ''}" @click=${this.#unpoint}>
       ${
@@ -289,6 +394,23 @@ export class KvraftLogs extends Translated {
 
   get #grid(): HTMLElement {
     return this.renderRoot.querySelector('.grid') as HTMLElement;
+  }
+
+  #unitOf(server: number): HTMLElement | null {
+    return this.renderRoot.querySelector(`[data-row="${server}"]`);
+  }
+
+  /** Scrolls to the row that matters now. The page around the rows must not scroll. */
+  protected override updated(changed: PropertyValues<this>): void {
+    if (!changed.has('inside') || this.inside === undefined) return;
+    const box = this.renderRoot.querySelector('.is-current') ?? this.renderRoot.querySelector('.is-opened');
+    if (box === this.#revealed) return;
+    this.#revealed = box;
+    if (box === null) return;
+    const own = this.#grid.getBoundingClientRect();
+    const its = box.getBoundingClientRect();
+    const top = own.top + (this.renderRoot.querySelector('.heading-row')?.clientHeight ?? 0);
+    this.#grid.scrollTop += Math.min(its.top - top, Math.max(0, its.bottom - own.bottom));
   }
 
   get #offset(): number {
@@ -330,7 +452,7 @@ export class KvraftLogs extends Translated {
 
   /** Moves the columns, so that they begin at an index. */
   #slide(from: number): void {
-    if (this.range !== undefined || this.#plan.isBars || from === this.#plan.from) return;
+    if (this.range !== undefined || this.inside?.followed || this.#plan.isBars || from === this.#plan.from) return;
     this.place = this.#logs.last < from + countOf(this.#plan) ? NEWEST : { index: from, at: 0 };
     this.pointed = undefined;
   }
@@ -383,14 +505,14 @@ export class KvraftLogs extends Translated {
 
   /** The keyboard cursor starts at the leader's newest entry in view. */
   readonly #focused = (): void => {
-    if (!this.#grid.matches(':focus-visible')) return;
+    if (this.plain || !this.hasLog || !this.#grid.matches(':focus-visible')) return;
     const server = this.leader?.id ?? 1;
     this.cursor ??= { server, index: Math.min(this.#plan.to, this.#logs.last) };
     this.pointed = this.cursor;
   };
 
   readonly #keydown = (event: KeyboardEvent): void => {
-    if (event.target !== this.#grid || !isCommand(event)) return;
+    if (event.target !== this.#grid || this.plain || !this.hasLog || !isCommand(event)) return;
     // The page handles Escape, too.
     if (event.key === 'Escape') return this.#unpoint();
     const [plan, { first, last }] = [this.#plan, this.#logs];
@@ -417,8 +539,15 @@ export class KvraftLogs extends Translated {
     if (plan.to < to) this.place = to === last ? NEWEST : { index: to, at: 1 };
     this.cursor = { server: move[0], index: to };
     this.pointed = this.cursor;
-    this.#grid.children[move[0]]?.scrollIntoView({ block: 'nearest' });
+    this.#unitOf(move[0])?.scrollIntoView({ block: 'nearest' });
   };
+}
+
+/** The indexes of a followed call, with as many earlier ones as fit. */
+function rangeAround({ from, to }: Range, width: number): Range {
+  const fits = Math.max(2, Math.min(FOLLOWED.most, Math.floor(width / FOLLOWED.column)));
+  const first = Math.max(1, Math.min(from, to - fits + 1));
+  return { from: first, to: Math.max(to, first + Math.min(fits, 3) - 1) };
 }
 
 /** Estimates the width of a note. */

@@ -91,6 +91,7 @@ export const ACTIONS = {
   reset: { keys: [] },
   'new-seed': { keys: [] },
   level: { keys: [] },
+  follow: { keys: [] },
   figure: { keys: [] },
   build: { keys: [] },
   'own-raft': { keys: [] },

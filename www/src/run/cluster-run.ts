@@ -95,8 +95,8 @@ export interface Waiting {
 
 /** The properties of the table of logs. A run may add those that only it knows. */
 export interface Logs {
-  readonly view: ClusterView | undefined;
-  readonly read: ((from: number, to: number) => LogsView | undefined) | undefined;
+  readonly view: ClusterView;
+  readonly read: (from: number, to: number) => LogsView | undefined;
 }
 
 export const hasCluster = (run: Run): run is ClusterRun => 'act' in run;

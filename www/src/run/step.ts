@@ -23,6 +23,7 @@ type ScreenStep =
   | 'moment'
   | 'present'
   | 'scenarios'
+  | 'follow'
   | 'diagram'
   | 'bug'
   | 'beside'

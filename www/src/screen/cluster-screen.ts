@@ -13,6 +13,8 @@ import { Controls, reducedMotion } from './controls.ts';
 import { FrameBudget, type FrameWork } from './frame-budget.ts';
 import { sharedPanels, together } from './shared-panels.ts';
 import type { Views } from './views.ts';
+import { fill } from '../ui/fill.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
 
 /** While time runs, screen readers get at most one sentence in this many real ms. */
 const ANNOUNCE = 2000;
@@ -24,6 +26,8 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   readonly eachFrame: ((changes: Changes) => void)[];
   /** Changes a headline, so that it offers only steps that make sense on this screen. */
   adapt = (said: Headline): Headline => said;
+  /** What an open row or a followed call changes in the rows. */
+  amendRows = (_: KvraftLogs): Partial<KvraftLogs> => ({});
   /** Called after each headline. */
   ontold: (changes: Changes) => void = () => {};
   /** Called when the console has an answer that nothing else shows. */
@@ -51,8 +55,8 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     super(host, new ClusterPlayer(run));
     this.run = run;
     this.player.onframe = (moment) => this.#draw(moment);
-    const { timeLine, logs, stores, soFar, transcript } = (this.#panels = sharedPanels(this));
-    this.lists = [together(this.#tell, timeLine), logs, stores, soFar];
+    const { timeLine, logs, form, soFar, transcript } = (this.#panels = sharedPanels(this));
+    this.lists = [together(this.#tell, timeLine), logs, form, soFar];
     this.eachFrame = [transcript];
     this.ownActions = {
       'next-message': (way) => this.find('kvraft-ring')?.nextMessage(way),
@@ -83,8 +87,8 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     this.on('lab-type', ({ text }) => runTyped(run, text));
     this.on('lab-select', ({ selection }) => this.#select(selection));
     this.on('lab-point', ({ named }) => {
-      for (const name of ['kvraft-ring', 'kvraft-logs', 'kvraft-stores'] as const)
-        Object.assign(this.find(name) ?? {}, { lit: named });
+      fill(this.find('kvraft-ring'), { lit: named });
+      fill(this.find('kvraft-logs'), { lit: named });
     });
     this.on('lab-message', ({ event, message: id }) => {
       run.toEvent?.(event);
@@ -102,7 +106,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   override hostUpdated(): void {
     super.hostUpdated();
     const { playback, t, isReady } = this.run;
-    Object.assign(this.find('kvraft-ring') ?? {}, { still: !playback.playing, calm: reducedMotion.matches });
+    fill(this.find('kvraft-ring'), { still: !playback.playing, calm: reducedMotion.matches });
     this.#panels.transcript();
     const views = this.#names.flatMap((name) => (isReady || name === 'kvraft-headline' ? (this.find(name) ?? []) : []));
     if (views.some((view) => this.#shown.get(view)?.t !== t)) playback.invalidate();
@@ -127,7 +131,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     if (this.#drawInParts(moment, changes)) return;
     // An entry appears in the logs in the same frame as in the ring, while the eye can follow it.
     if (changes.values && !playback.isFast) this.#panels.logs();
-    if (changes.values && (playback.isPaced || before?.values.key !== run.key)) this.#panels.stores();
+    if (changes.values && (playback.isPaced || before?.values.key !== run.key)) this.#panels.form();
     // So does the headline of a commit or a won election, even if a busy machine updates other texts seldom.
     const isUrgent = changes.action || (playback.isPaced && hasLeaderNews(before?.values ?? NO_VALUES, run.values));
     const work: FrameWork = {
@@ -191,10 +195,10 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
         ? { title: isAlarm ? [] : namesIn(title, pictured), more: namesIn(more, pictured) }
         : undefined;
     headline.said = { ...this.said, names };
-    Object.assign(this.find('kvraft-logs') ?? {}, {
+    fill(this.find('kvraft-logs'), {
       named: names && [...names.title, ...names.more].flatMap(({ named }) => named.indexes ?? []),
     });
-    Object.assign(this.find('kvraft-ring') ?? {}, { hints: told.invites === true, accused: told.accused ?? [] });
+    fill(this.find('kvraft-ring'), { hints: told.invites === true, accused: told.accused ?? [] });
     if (run.isReady) this.#announce(`${title} ${more}`);
     if (changes.outline) this.host.requestUpdate();
     this.ontold(changes);

@@ -9,6 +9,7 @@ import { actionsOn, type ActionRuns } from '../player/actions.ts';
 import type { Player } from '../player/player.ts';
 import type { Signals } from '../ui/view-events.ts';
 import type { Views } from './views.ts';
+import { fill } from '../ui/fill.ts';
 
 export const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 
@@ -94,10 +95,12 @@ export class Controls<P extends Player = Player> implements ReactiveController {
 
   showMarks(more?: Partial<KvraftScrubber>): void {
     const { marks, until, captions } = this.player.run;
-    Object.assign(
-      this.find('kvraft-scrubber') ?? {},
-      { marks, until, captions: captions?.list ?? [], caption: captions?.index ?? -1 },
-      more,
-    );
+    fill(this.find('kvraft-scrubber'), {
+      marks,
+      until,
+      captions: captions?.list ?? [],
+      caption: captions?.index ?? -1,
+      ...more,
+    });
   }
 }

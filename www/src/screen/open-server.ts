@@ -1,23 +1,31 @@
-/** Fills the panel `server` of the page, a slide or a figure, and follows a call through it. Fetched on demand. */
-import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+/** Opens a row of the page, a slide or a figure, and follows a call through the rows. Fetched on demand. */
+import { html, type LitElement, type TemplateResult } from 'lit';
+
 import type { EngineReader } from '../engine/engine.ts';
-import type { Inside } from '../panels/server/drawing.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
 import { Following } from '../panels/server/following.ts';
-import { kindOf, pathOf } from '../panels/server/request-path.ts';
+import { drawnInside, type Clerk, type Inside } from '../panels/server/inside.ts';
+import { pathOf } from '../panels/server/request-path.ts';
 import { readServer } from '../panels/server/server-state.ts';
-import '../panels/server/server.ts';
 import '../panels/server/stations.ts';
+import type { Choice } from '../panels/server/stations.ts';
 import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
 import { sayIn } from '../panels/server/texts.ts';
-import { runLines } from '../player/console.ts';
+import { awaitLeader, outcomesFor, WhatIf, type Outcome } from '../panels/server/what-if.ts';
+import { runLine } from '../player/console.ts';
+import { linesOf, repair, requestLine } from '../player/steps.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
 import type { CallId } from '../run/command.ts';
-import { isCut } from '../run/majority.ts';
+import type { FollowPlace } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
+/** The most Clerks beside the rows of a slide. */
+const CLERKS_MAX = 3;
+/** The entries of a retry keep their columns only if they are at most this far apart. */
+const APART_MAX = 2;
+
 export class OpenServer {
-  following: Following | undefined;
   /** The servers and clients that a scenario's step is about. */
   subject = (): readonly number[] => [];
 
@@ -25,40 +33,70 @@ export class OpenServer {
   readonly #screen: ClusterScreen<SimulatedRun>;
   readonly #run: SimulatedRun;
   readonly #changes: () => Changes;
-  /** The server that the reader has opened, with the scenario's step at that time, and the server that is shown. */
-  #chosen: { readonly id: number; readonly caption: number | undefined } | undefined;
+  #whatIf: WhatIf | undefined;
+  /** What the headline adds after an outcome, until the next move. */
+  #remark: 'what-if.failed' | 'what-if.leases' | undefined;
+  /** The row that the reader has opened, or none if closed. It holds for the scenario's step at that time. */
+  #chosen: { readonly id: number | undefined; readonly caption: number } | undefined;
   #shown = 1;
 
   constructor(host: LitElement, screen: ClusterScreen<SimulatedRun>) {
-    [this.#host, this.#screen, this.#run, this.#changes] = [host, screen, screen.run, changesOf(screen.run)];
+    this.#host = host;
+    this.#screen = screen;
+    this.#run = screen.run;
+    this.#changes = changesOf(screen.run);
     const { adapt } = screen;
     screen.adapt = (said) => {
       this.#update();
-      return this.following?.headline(said) ?? adapt(said);
+      const own = this.following?.headline(said);
+      if (own === undefined || this.#remark === undefined) return own ?? adapt(said);
+      return { ...own, more: `${sayIn(this.#run.t)(this.#remark)} ${own.more}` };
     };
-    screen.lists.push(
-      screen.part('kvraft-server', (view) => {
-        this.#update();
-        const { engine } = this.#run;
-        [view.inside, view.open] = [engine && this.#read(engine), this.open];
-      }),
-    );
+    screen.amendRows = (rows) => this.#read(rows);
   }
 
-  readonly open = (id: number): void => {
-    this.#chosen = { id, caption: this.#run.captions?.index };
-    this.#run.playback.changed();
+  get following(): Following | undefined {
+    return this.#whatIf?.following;
+  }
+
+  get place(): FollowPlace | undefined {
+    const { following } = this;
+    return following && { ...following.call, station: Math.max(1, following.at + 1) };
+  }
+
+  /** Opens a row. Without `id` it closes the open one. */
+  readonly open = (id: number | undefined): void => {
+    this.#chosen = { id, caption: this.#run.captions.index };
+    this.#screen.refill();
   };
 
-  /** Goes to the first station of a call. */
-  follow(call: CallId): void {
+  /** Goes to a station of a call; they count from 1. Returns false if the run has no such call. */
+  follow(call: CallId, station = 1): boolean {
     const run = this.#run;
-    if (run.engine === undefined) return;
+    if (run.engine === undefined) return false;
+    const following = new Following(run, run.engine, call);
+    if (following.stops.length === 0 && run.engine.operation(call.client, call.number) === undefined) return false;
     run.playback.pause();
-    const following = (this.following = new Following(run, run.engine, call));
-    const move = (way: 1 | -1) => () => this.#go(following.next(way));
-    Object.assign(this.#screen.ownActions, { 'previous-caption': move(-1), 'next-caption': move(1) });
-    this.#go(0);
+    this.#whatIf = new WhatIf(run, following);
+    const move = (way: 1 | -1) => (): void => this.#go(this.following?.next(way));
+    this.#screen.ownActions = { ...this.#screen.ownActions, 'previous-caption': move(-1), 'next-caption': move(1) };
+    this.#go(Math.max(0, Math.min(station, following.stops.length) - 1));
+    return true;
+  }
+
+  /** Sends a Put straight to the leader, so that its way is the plain one. */
+  followNewWrite(): boolean {
+    const run = this.#run;
+    run.playback.pause();
+    awaitLeader(run);
+    const { view } = run;
+    const client = view.clients.find(({ waiting }) => !waiting)?.id ?? 1;
+    const leader = serverAmong([], view);
+    void runLine(run, requestLine(view, client, { verb: 'put', key: run.key ?? 'x', value: 'hello' }, leader));
+    return run.ownCall !== undefined && this.follow(run.ownCall);
+  }
+
+  focus(): void {
     void this.#host.updateComplete.then(() =>
       this.#host.renderRoot.querySelector<HTMLElement>('kvraft-stations')?.focus(),
     );
@@ -66,95 +104,167 @@ export class OpenServer {
 
   stop(): void {
     const { 'previous-caption': _back, 'next-caption': _next, ...others } = this.#screen.ownActions;
-    [this.following, this.#screen.ownActions] = [undefined, others];
-    this.open(this.#shown);
+    this.#screen.ownActions = others;
+    this.#whatIf = this.#chosen = undefined;
+    this.#screen.refill();
   }
 
-  /** The stations of the followed call, with the faults if the reader `acts`. */
-  bar(acts = true): TemplateResult | undefined {
-    const [{ following }, { t, playback }] = [this, this.#run];
+  /** The stations of the followed call, with "What if?" if the reader `acts`. `leave` ends following. */
+  bar(acts: boolean, leave: () => void): TemplateResult | undefined {
+    const { following } = this;
     if (following === undefined) return undefined;
-    const { stations, at, step } = following;
-    const track = { kinds: stations.map(kindOf), at, step, back: following.next(-1), next: following.next(1) };
-    return html`<kvraft-stations .track=${track} .go=${this.#go}>
-      ${acts ? this.faults() : nothing}
-      <button class="plain" data-testid="play-on" @click=${() => playback.play()}>${sayIn(t)('play')}</button>
+    const track = {
+      kinds: following.stops.map(({ kind }) => kind),
+      at: following.at,
+      back: following.next(-1),
+      next: following.next(1),
+    };
+    const choices = acts && this.#run.rules === undefined ? this.#choices(following) : [];
+    return html`<kvraft-stations .track=${track} .choices=${choices} .go=${this.#go}>
+      <button class="plain" data-testid="stop-following" @click=${leave}>${sayIn(this.#run.t)('close')}</button>
     </kvraft-stations>`;
   }
 
-  /** The buttons that act on the open server. */
-  faults(): unknown {
-    const [run, id, reply] = [this.#run, this.#shown, this.following?.reply];
-    const [{ view }, say] = [run, sayIn(run.t)];
-    const [server, client] = [view.servers[id - 1], view.clients[(this.following?.call.client ?? 0) - 1]];
-    const button = (
-      name: 'crash' | 'restart' | 'isolate' | 'heal' | 'drop' | 'retry' | 'compact',
-      line: string,
-      isPossible = true,
-    ): TemplateResult => {
-      const isOffered = isPossible && run.allows(line);
-      return html`<button class="fault" data-testid="fault-${name}" aria-disabled=${!isOffered} title=${name === 'drop' ? say('drop.hint') : nothing}
-        @click=${({ detail }: MouseEvent) => isOffered && detail < 2 && this.#act(line)}>${say(name, { s: `S${id}` })}</button>`;
-    };
-    const isDivided = view.servers.some((other) => isCut(view, id, other.id));
-    return [
-      server?.status === 'crashed' ? button('restart', `restart ${id}`) : button('crash', `crash ${id}`),
-      isDivided ? button('heal', 'heal') : button('isolate', `isolate ${id}`, 1 < view.servers.length),
-      this.following
-        ? [
-            button('drop', `drop m${reply}`, reply !== undefined),
-            button(
-              'retry',
-              `c${client?.id} again @${id}`,
-              client?.waiting === true && client.number === this.following.call.number,
-            ),
-          ]
-        : button('compact', `compact ${id}`, server?.status === 'up'),
-    ];
+  #choices({ call, server, isWithinStep, engine }: Following): readonly (readonly Choice[])[] {
+    const run = this.#run;
+    const say = sayIn(run.t);
+    const request = engine.operation(call.client, call.number)?.request;
+    const outcomes = (request ? outcomesFor(request, run.view) : []).map((outcome): Choice => {
+      return {
+        id: outcome,
+        text: say(`what-if.${outcome}`, { c: `C${call.client}` }),
+        choose: () => this.#play(outcome),
+      };
+    });
+    const action = (id: string, text: string, lines: readonly string[]): Choice => ({
+      id,
+      text,
+      choose: () => this.#act(lines),
+    });
+    const here: Choice[] = [];
+    if (run.view.servers[(server ?? 0) - 1]?.status === 'up')
+      here.push(action('crash', say('what-if.crash', { s: `S${server}` }), [`crash ${server}`]));
+    if (repair(run.view) !== undefined)
+      here.push(action('repair', say('what-if.repair'), linesOf('repair', run) ?? []));
+    const isRead = ({ id }: Choice): boolean => id.startsWith('read-');
+    const groups = [isWithinStep ? [] : here, outcomes.filter((each) => !isRead(each)), outcomes.filter(isRead)];
+    return groups.filter(({ length }) => 0 < length);
   }
 
-  #act(line: string): void {
-    const { playback, view } = this.#run;
-    void runLines(this.#run, [line]);
-    // The headline then gives the fault's reason, as after a step.
-    playback.hasStepped = !playback.playing && view.eventCount < this.#run.view.eventCount;
+  #play(outcome: Outcome): void {
+    const whatIf = this.#whatIf;
+    if (whatIf === undefined) return;
+    const hasOccurred = whatIf.play(outcome);
+    this.#moved();
+    if (!hasOccurred) this.#remark = 'what-if.failed';
+    else if (whatIf.hasSwitchedLeasesOn) this.#remark = 'what-if.leases';
+  }
+
+  #act(lines: readonly string[]): void {
+    this.#whatIf?.actHere(lines);
+    this.#moved();
   }
 
   readonly #go = (at: number | undefined): void => {
     if (at === undefined) return;
     this.following?.go(at);
-    this.#chosen = undefined;
+    this.#moved();
+  };
+
+  #moved(): void {
+    this.#chosen = this.#remark = undefined;
     // This move is no reason to look for the stations again.
     this.#changes();
-    this.#run.playback.changed();
-  };
+    this.#screen.refill();
+  }
 
   #update(): void {
     const { following } = this;
     const { engine, playback } = this.#run;
     const { run, action, jump, events } = this.#changes();
-    if (following !== undefined && (following.engine !== engine || playback.playing)) this.stop();
-    else if (following !== undefined && (action || events)) {
+    if (run) this.#chosen = undefined;
+    if (following === undefined) return;
+    if (following.engine !== engine || playback.playing) this.stop();
+    else if (action || events) {
       following.update(action || jump);
+      this.#remark = undefined;
       this.#host.requestUpdate();
     }
-    if (run && following !== undefined) this.#chosen = undefined;
   }
 
-  #read(engine: EngineReader): Inside {
-    const [{ following }, { view, captions, ownCall, playback }, subject] = [this, this.#run, this.subject()];
-    const chosen = this.#chosen?.caption === captions?.index || !captions?.isChosen ? this.#chosen?.id : undefined;
-    const id = serverAmong([chosen, following?.server, ...subject], view) ?? Math.min(this.#shown, view.servers.length);
-    if (id !== this.#shown) this.#host.requestUpdate();
-    this.#shown = id;
-
+  #read(rows: KvraftLogs): Partial<KvraftLogs> {
+    this.#update();
+    const { following } = this;
+    const { engine, values } = this.#run;
+    if (engine === undefined) return {};
     if (following === undefined) {
-      const call = callAmong(subject, engine, view, ownCall?.client);
-      const isAtStep = !playback.playing && captions?.list[captions.index]?.tick === view.now;
-      return isAtStep ? withPath(engine, view, id, call) : { server: readServer(engine, id), view, call };
+      const inside = this.#ofStep(rows, engine);
+      return { inside: inside && drawnInside(inside) };
     }
-    const call = engine.operation(following.call.client, following.call.number);
-    const path = call && pathOf(call, following.passed, id, following.current !== undefined);
-    return { server: following.stateOf(readServer(engine, id, path?.index)), view, call, path, isNumbered: true };
+    const servers = values.servers.map((server) => following.stateOf({ ...server, saved: undefined }));
+    const key = engine.operation(following.call.client, following.call.number)?.request?.key;
+    return { inside: drawnInside(this.#ofCall(following, engine)), read: following.logs, stores: { servers }, key };
+  }
+
+  /** The row that the reader has chosen, or else the usual one. */
+  #openRow(usual: number | undefined): number | undefined {
+    const { captions, view } = this.#run;
+    const holds = this.#chosen !== undefined && (this.#chosen.caption === captions.index || !captions.isChosen);
+    const id = holds ? this.#chosen?.id : usual;
+    return id !== undefined && id <= view.servers.length ? id : undefined;
+  }
+
+  #ofStep({ parts, hasRing }: KvraftLogs, engine: EngineReader): Inside | undefined {
+    const { view, captions, ownCall, playback } = this.#run;
+    const isAlwaysOpen = parts.includes('server');
+    const subject = isAlwaysOpen ? this.subject() : [];
+    // Without a leader, the row of the last one stays open.
+    this.#shown = serverAmong(subject, view) ?? Math.min(this.#shown, view.servers.length);
+    const id = this.#openRow(isAlwaysOpen ? this.#shown : undefined);
+    const call = callAmong(subject, engine, view, ownCall?.client);
+    const clerks =
+      isAlwaysOpen && !hasRing && 0 < view.clients.length ? this.#clerks(subject, call?.client, engine) : undefined;
+    if (id === undefined) return clerks && { server: undefined, clerks };
+    const isAtStep = isAlwaysOpen && !playback.playing && captions.list[captions.index]?.tick === view.now;
+    return { ...(isAtStep ? withPath(engine, view, id, call) : { server: readServer(engine, id), call }), clerks };
+  }
+
+  #clerks(subject: readonly number[], own: number | undefined, engine: EngineReader): readonly Clerk[] {
+    const { clients } = this.#run.view;
+    const ids = new Set([...subject.filter((party) => party < 0).map((party) => -party), own ?? 1]);
+    const shown = clients.filter(({ id }) => ids.has(id)).slice(0, CLERKS_MAX);
+    return shown.map(({ id, target, number }) => ({
+      client: id,
+      server: Math.max(1, target),
+      call: engine.operation(id, number),
+    }));
+  }
+
+  #ofCall(following: Following, engine: EngineReader): Inside {
+    const {
+      call: { client, number },
+      current,
+      passed,
+      whereabouts: entry,
+      entries,
+      server: asked = 1,
+    } = following;
+    const call = engine.operation(client, number);
+    const id = this.#openRow(asked);
+    const near = entry ?? entries[0] ?? { index: Math.max(1, this.#run.view.servers[asked - 1]?.lastIndex ?? 1) };
+    const indexes = [
+      near.index,
+      ...entries.map(({ index }) => index).filter((index) => Math.abs(index - near.index) <= APART_MAX),
+    ];
+    const isAtServer = current !== undefined && 0 < current.party && current.kind !== 'followers';
+    return {
+      server: id === undefined ? undefined : following.stateOf(readServer(engine, id)),
+      call,
+      entry,
+      path: call && pathOf(call, passed, id ?? asked, current !== undefined && current.kind !== 'followers'),
+      clerks: [{ client, server: asked, call }],
+      followed: { from: Math.min(...indexes), to: Math.max(...indexes) },
+      current: isAtServer ? (current.kind === 'confirmed' ? current.peer : current.party) : undefined,
+    };
   }
 }

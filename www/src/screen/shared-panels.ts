@@ -7,6 +7,8 @@ import type { Headline } from '../run/headline.ts';
 import type { Playback } from '../run/playback.ts';
 import type { Controls } from './controls.ts';
 import type { Views } from './views.ts';
+import { fill } from '../ui/fill.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
 
 /** With this many new entries between two updates, the logs cannot be read. */
 const RUSHING_FROM = 4;
@@ -18,6 +20,7 @@ const MARKED_MOST = 12;
 /** What the panels need of their screen. */
 interface PanelScreen extends Controls<ClusterPlayer> {
   readonly said: Headline;
+  readonly amendRows: (rows: KvraftLogs) => Partial<KvraftLogs>;
   part<N extends keyof Views>(name: N, show: (view: Views[N], changes: Changes) => 'later' | void): () => void;
 }
 
@@ -31,7 +34,7 @@ export const canWait = (view: Element, { playing, speed }: Playback): boolean =>
 
 export function sharedPanels(
   screen: PanelScreen,
-): Record<'ringTexts' | 'transcript' | 'timeLine' | 'logs' | 'stores' | 'soFar', () => void> {
+): Record<'ringTexts' | 'transcript' | 'timeLine' | 'logs' | 'form' | 'soFar', () => void> {
   const { player } = screen;
   const { run } = player;
   const lastIndex = (view = run.view): number => Math.max(...view.servers.map((each) => each.lastIndex));
@@ -60,23 +63,22 @@ export function sharedPanels(
 
     logs: screen.part('kvraft-logs', (logs, changes) => {
       const { isFast, playing } = run.playback;
-      // At high speed the logs change together with the stores, and no more often.
       if (canWait(logs, run.playback) || (isFast && !changes.values)) return 'later';
       if (!changes.all || !isFast)
         logs.isRushing = isFast && (logs.isRushing ? 1 : RUSHING_FROM) <= lastIndex() - lastIndex(logs.view);
-      // Any event may move the leader's nextIndex or matchIndex.
-      if (!changes.logs && playing && !logs.showsPeers) return isFast ? undefined : 'later';
-      if (changes.logs || changes.events) Object.assign(logs, run.logs());
+      // Any event may move the leader's nextIndex or matchIndex, or a field of the open row.
+      const isLive = logs.showsPeers || (logs.inside !== undefined && (changes.calls || logs.showsFields === true));
+      if (!changes.logs && playing && !isLive && logs.key === run.key) return isFast ? undefined : 'later';
+      if (changes.logs || changes.events) fill(logs, run.logs() ?? {});
+      if (changes.values) fill(logs, { stores: { servers: run.values.servers }, key: run.key });
+      if (changes.logs || changes.events || changes.values) fill(logs, screen.amendRows(logs));
       if (changes.jump) logs.pointed = undefined;
       return undefined;
     }),
 
-    stores: together(
-      screen.part('kvraft-store-form', (form) => void Object.assign(form, { key: run.key, note: player.note })),
+    form: together(
+      screen.part('kvraft-store-form', (form) => fill(form, { key: run.key, note: player.note })),
       screen.part('kvraft-key-choice', (choice) => void (choice.values = run.values)),
-      screen.part('kvraft-stores', (table, changes) => {
-        if (changes.values) Object.assign(table, { servers: run.values.servers, key: run.key, view: run.view });
-      }),
     ),
 
     soFar: screen.part('kvraft-so-far', (list, changes) => {

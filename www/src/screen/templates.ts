@@ -3,11 +3,12 @@ import { html, nothing, type TemplateResult } from 'lit';
 import '../panels/headline.ts';
 import { VERBS, type KvraftStoreForm, type Verb } from '../panels/store-form.ts';
 import '../panels/store-key.ts';
-import '../panels/stores.ts';
 import type { ClusterPlayer } from '../player/cluster-player.ts';
 import { canDo } from '../player/steps.ts';
 import type { ClusterRun } from '../run/cluster-run.ts';
 import type { Step } from '../run/step.ts';
+import type { KvraftLogs } from '../panels/logs.ts';
+import { filled } from '../ui/fill.ts';
 
 const LARGE = [
   ['crash', 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6'],
@@ -23,16 +24,16 @@ export const announcer = html`<div class="hidden-text" role="status" data-testid
 export function storeForm(
   player: ClusterPlayer,
   ownCall?: KvraftStoreForm['ownCall'],
-  send: KvraftStoreForm['send'] = player.send,
 ): TemplateResult | typeof nothing {
-  const { run, note, choose } = player;
+  const { run, note, choose, send } = player;
   const allows = (verb: Verb): boolean => run.allows(verb === 'get' ? 'get x' : `${verb} x 1`);
   if (run.clients === 0 || !VERBS.some(allows)) return nothing;
   return html`<kvraft-store-form .clients=${run.clients} .allows=${VERBS.every(allows) ? undefined : allows} .note=${note} .send=${send} .ownCall=${ownCall} .choose=${choose}></kvraft-store-form>`;
 }
 
-export const storeTable = ({ choose }: ClusterPlayer): TemplateResult =>
-  html`<kvraft-stores .choose=${choose}></kvraft-stores>`;
+/** The servers' rows. Their screen gives them the run. */
+export const serverRows = ({ choose }: ClusterPlayer, facts: Partial<KvraftLogs>): TemplateResult =>
+  html`<kvraft-logs ${filled<KvraftLogs>({ choose, ...facts })}></kvraft-logs>`;
 
 export const keyChoice = ({ choose }: ClusterPlayer): TemplateResult =>
   html`<kvraft-key-choice class="corner" .choose=${choose}></kvraft-key-choice>`;

@@ -9,11 +9,9 @@ import type { KvraftInspector } from '../panels/inspector.ts';
 import type { KvraftJudges } from '../panels/judges.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import type { KvraftScrubber } from '../panels/scrubber.ts';
-import type { KvraftServer } from '../panels/server/server.ts';
 import type { KvraftSoFar } from '../panels/so-far.ts';
 import type { KvraftStoreForm } from '../panels/store-form.ts';
 import type { KvraftKeyChoice } from '../panels/store-key.ts';
-import type { KvraftStores } from '../panels/stores.ts';
 import type { KvraftTransport } from '../panels/transport.ts';
 
 export interface Views {
@@ -27,10 +25,8 @@ export interface Views {
   readonly 'kvraft-logs': KvraftLogs;
   readonly 'kvraft-ring': KvraftRing;
   readonly 'kvraft-scrubber': KvraftScrubber;
-  readonly 'kvraft-server': KvraftServer;
   readonly 'kvraft-so-far': KvraftSoFar;
   readonly 'kvraft-spacetime': KvraftSpacetime;
   readonly 'kvraft-store-form': KvraftStoreForm;
-  readonly 'kvraft-stores': KvraftStores;
   readonly 'kvraft-transport': KvraftTransport;
 }

@@ -94,7 +94,7 @@ export class Introduction {
       name === undefined
         ? { ...usual, more }
         : { ...usual, name, more, params: { s: `S${leaderOf(this.#run.view)?.id}` } };
-    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'learn' };
+    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'follow' };
   }
 
   #counts(): number {

@@ -8,6 +8,7 @@ import { SPEED_DEFAULT } from '../run/playback.ts';
 import { PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings, type StartOptions } from '../engine/settings.ts';
 import { type Language, parseLanguage } from '../i18n/language.ts';
 import type { Origin } from './origin.ts';
+import { parseFollow, type FollowWish } from './follow-place.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
 
@@ -40,6 +41,7 @@ export interface PageOptions {
   readonly step: number | undefined;
   /** The bug that opens beside the correct run. Then `at` is the moment of those two runs. */
   readonly beside: string | undefined;
+  readonly follow: FollowWish | undefined;
   /** Unchecked, because the core validates them. */
   readonly settings: Settings;
 }
@@ -63,6 +65,7 @@ export interface OptionProblem {
     | 'expected.view'
     | 'expected.step'
     | 'expected.beside'
+    | 'expected.follow'
     | 'expected.preset'
     | 'expected.known'
     | 'expected.once'
@@ -70,7 +73,7 @@ export interface OptionProblem {
 }
 
 /** The page's own parameters; the others are settings of the run. */
-export const OWN = ['seed', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'view', 'step', 'beside'];
+export const OWN = ['seed', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'view', 'step', 'beside', 'follow'];
 const KNOWN = [...OWN, ...SETTING_NAMES];
 
 /** Whether a query says anything about the run or its view. */
@@ -136,6 +139,7 @@ export function readOptions(search: string): {
     view: read('view', undefined as 'page' | undefined, (text) => (text === 'page' ? text : undefined), 'expected.view'),
     step: read('step', undefined as number | undefined, integer(1, Infinity), 'expected.step'),
     beside: read('beside', undefined as string | undefined, parseId, 'expected.beside'),
+    follow: read('follow', undefined as FollowWish | undefined, parseFollow, 'expected.follow'),
     settings: {},
   };
   // Scenarios, lessons and challenges have sizes of their own, which the address cannot change.
@@ -193,6 +197,7 @@ export interface RunChoices {
   readonly isWholePage?: boolean;
   readonly step?: number | undefined;
   readonly beside?: { readonly bug: string; readonly at: number | undefined } | undefined;
+  readonly follow?: string | undefined;
   readonly lang?: Language;
   readonly theme?: Theme;
 }
@@ -232,6 +237,7 @@ export function writeOptions(search: string, run: RunChoices): string {
   if (run.step !== undefined) query.set('step', String(run.step));
   if (run.beside !== undefined) query.set('beside', run.beside.bug);
   if (run.beside?.at !== undefined) query.set('at', String(run.beside.at));
+  if (run.follow !== undefined) query.set('follow', run.follow);
   if (options.speed !== SPEED_DEFAULT) query.set('speed', String(options.speed));
   if (options.lang !== undefined) query.set('lang', run.lang ?? options.lang);
   if (options.theme !== undefined) query.set('theme', run.theme ?? options.theme);

@@ -1,10 +1,10 @@
-/** Finds the thing of a label in the cluster, the stores or the logs. */
+/** Finds the thing of a label in the ring, and names the thing under a click. */
 import type { Named } from '../ui/view-events.ts';
 
-export const VIEWS = 'kvraft-ring, kvraft-logs, kvraft-stores';
+export const VIEWS = 'kvraft-ring';
 /** What a label's line must not cross: beside the view of its thing, and inside that view. */
-const BESIDE = `${VIEWS}, .side > *, .panel`;
-const INSIDE = '.server, .client, .dial, .what, .cell, .note:not(:empty)';
+const BESIDE = `${VIEWS}, kvraft-logs, .side > *, .panel`;
+const INSIDE = '.server, .client, .dial, .what';
 
 /** The point at which a label's line ends. */
 export interface Anchor {
@@ -28,32 +28,27 @@ export function anchorIn(stage: Element, named: Named, room: DOMRect): Anchor | 
       .map((each) => each.getBoundingClientRect());
     const { right: x, top, bottom } = last.getBoundingClientRect();
     const color = first.matches('[data-hue="-1"]') ? '' : getComputedStyle(first).getPropertyValue('--hue');
-    // The second line passes below the later entries of a row.
-    return [(top + bottom) / 2, ...(named.indexes ? [bottom + 2] : [])].map((y) => {
-      return {
-        x,
-        y,
-        color,
-        isFree: room.top < y && !boxes.some((box) => x < box.right && box.top < y && y < box.bottom),
-      };
-    });
+    const y = (top + bottom) / 2;
+    return {
+      x,
+      y,
+      color,
+      isFree: room.top < y && !boxes.some((box) => x < box.right && box.top < y && y < box.bottom),
+    };
   });
   return anchors.find(({ isFree }) => isFree) ?? anchors[0];
 }
 
-function selectorOf({ servers: [party = 0], indexes }: Named): string {
-  const row = `[data-log="${party}"]`;
-  if (indexes) return `${row} :is(${indexes.map((index) => `[data-index="${index}"]`).join()}) .cell:last-child`;
-  if (party < 0) return `[data-client="${-party}"]`;
-  return `[data-server="${party}"], [data-store="${party}"], ${row} :is(.name, .cell:last-child, .note:not(:empty))`;
+function selectorOf({ servers: [party = 0] }: Named): string {
+  return party < 0 ? `[data-client="${-party}"]` : `[data-server="${party}"]`;
 }
 
 /** The name of the thing that an event has passed through, as a label has it: `S1`, `C1` or `S1:2`. */
 export function thingIn(path: readonly EventTarget[]): string | undefined {
   const data = (name: string): string | undefined =>
     path.map((each) => (each as HTMLElement).dataset?.[name]).find(Boolean);
-  const [server, client] = [data('log') ?? data('server') ?? data('store'), data('client')];
+  const [server, client] = [data('row') ?? data('server'), data('client') ?? data('clerk')];
   const isEntry = path.some((each) => (each as Element).matches?.('.slot:has(.cell)'));
-  if (server === undefined) return client && `C${client}`;
+  if (client !== undefined || server === undefined) return client && `C${client}`;
   return isEntry ? `S${server}:${data('index')}` : `S${server}`;
 }

@@ -1,7 +1,8 @@
 /**
- * The labels of a step, in room of their own. Put it last into the positioned element that has the views. Below the views
- * it is a list. To their right, each label is level with its thing, and has a line to it if nothing is in the way.
+ * The labels of a step that have no row, in room of their own. Put it last into the positioned element that has the ring.
+ * Below the ring it is a list. To its right, each label is level with its thing, and has a line to it if nothing is in the way.
  */
+
 import { css, html, svg, type TemplateResult } from 'lit';
 
 import { partyName } from '../narration/message-text.ts';

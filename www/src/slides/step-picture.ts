@@ -1,13 +1,13 @@
 /** The picture of a step: its panels, its subject and its labels. They come from its file, or from its words. Pure. */
 import type { Language } from '../i18n/language.ts';
 import { namesIn, type Pictured } from '../panels/names.ts';
-import { panelNamed, type PanelName } from '../panels/panel-names.ts';
+import { panelNamed, type StepPanelName } from '../screen/panels.ts';
 import type { Caption } from '../simulation/captions.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Named } from '../ui/view-events.ts';
 
 /** `majority` is the cluster with its count of votes or copies. `terms` is the logs with only the term in each cell. */
-export type StepPanel = PanelName | 'majority' | 'terms';
+export type StepPanel = StepPanelName | 'majority' | 'terms';
 
 export interface Label {
   readonly on: Named;

@@ -1,7 +1,6 @@
 /** Gives the picture of a scenario's current step to the views of the page or of a figure. */
 import type { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
-import type { KvraftStores } from '../panels/stores.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Values } from '../run/values.ts';
 import { givenLogs } from './given-logs.ts';
@@ -9,6 +8,9 @@ import './labels.ts';
 import type { KvraftLabels } from './labels.ts';
 import { removedAt, styleRemoved } from './removed-entries.ts';
 import { pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
+import { fill } from '../ui/fill.ts';
+import type { RowPart } from '../panels/row-layout.ts';
+import { placedLabels } from './placed-labels.ts';
 
 /** The least and the most indexes for which the logs show all of them, and the most with commands in the cells. */
 const COLUMNS = { least: 3, most: 14, commands: 6 };
@@ -51,13 +53,16 @@ export function shows(picture: Stage | StepPicture | undefined, ...panels: reado
   return picture?.panels.some((panel) => panels.includes(panel)) ?? false;
 }
 
+/** What the rows show in a scenario; nothing if it has no rows. */
+export function rowPartsOf(stage: Stage | undefined): readonly RowPart[] {
+  const isShown = { log: shows(stage, 'log', 'terms'), stores: shows(stage, 'stores'), server: shows(stage, 'server') };
+  return (['log', 'stores', 'server'] as const).filter((part) => isShown[part]);
+}
+
 /** Outside a scenario, the views are as usual. */
 export function showStep(root: ParentNode, run: SimulatedRun, values: Values): void {
   const [{ view, captions, t }, stage, picture] = [run, currentStage(run), stepPicture(run, values)];
-  const give = <E extends Element>(name: string, facts: Partial<E>): void => {
-    const element = root.querySelector(name);
-    if (element !== null) Object.assign(element, facts);
-  };
+  const rows = root.querySelector<KvraftLogs>('kvraft-logs');
   const isAtStep = captions.list[captions.index]?.tick === view.now;
   const { subject = [], labels = [] } = (isAtStep ? picture : undefined) ?? {};
   const marks = isAtStep ? removedAt(captions, subject) : [];
@@ -72,15 +77,23 @@ export function showStep(root: ParentNode, run: SimulatedRun, values: Values): v
   // The columns of the other steps are there too, as far as they fit, so that the cells keep their places.
   const most = before + (hasCommands ? COLUMNS.commands : COLUMNS.most);
   const to = Math.max(last, ...captions.list.map(({ logs }) => logs?.to ?? 0).filter((end) => end <= most));
-  styleRemoved(root.querySelector('kvraft-logs'));
-  give<KvraftRing>('kvraft-ring', {
+  styleRemoved(rows);
+  const placed = placedLabels(labels, stage?.labels ?? [], rows ?? undefined);
+  fill(root.querySelector<KvraftRing>('kvraft-ring'), {
     subject,
-    hides: picture === undefined || shows(picture, 'majority') ? [] : ['dial'],
+    hides: [
+      ...(picture === undefined || shows(picture, 'majority') ? [] : ['dial' as const]),
+      ...(rows?.hasStore ? ['values' as const] : []),
+    ],
     ...(picture?.hidesViolations && { accused: [] }),
   });
-  give<KvraftStores>('kvraft-stores', { subject });
-  give<KvraftLabels>('kvraft-labels', { labels, steps: stage?.labels ?? [], t });
-  give<KvraftLogs>('kvraft-logs', {
+  fill(root.querySelector<KvraftLabels>('kvraft-labels'), {
+    ...placed.beside,
+    hidden: placed.beside.steps.length === 0,
+    t,
+  });
+  fill(rows, {
+    labels: placed.inRows,
     subject,
     marks: [...marks, ...given.marks],
     notes: given.notes,

@@ -20,8 +20,7 @@ export interface Scene {
 export interface Places<Panel> {
   /** The subject of a run without a scene, in a row. */
   readonly upper?: readonly Panel[];
-  /** Beside the scene: two that share a row if there is room, and those below them. */
-  readonly pair?: readonly Panel[];
+  /** Beside the scene. */
   readonly aside?: readonly Panel[];
   /** In a row below the subject; in a low window, beside the scene. */
   readonly dock: readonly Panel[];
@@ -46,6 +45,8 @@ export interface Frame<Panel extends string> {
   readonly isWide?: boolean;
   /** Whether a menu has the switches of the panels, so that the time line has none. */
   readonly hasSwitchMenu?: boolean;
+  /** Whether the run has no clients, so that the logs are its subject. */
+  readonly isStoreless?: boolean;
   readonly isBusy?: boolean;
 }
 
@@ -67,7 +68,7 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
     'with-scene': scene !== undefined,
     'with-side': some(places.side),
     'with-step': some(shown.all.filter((panel) => panel === 'step')),
-    storeless: scene !== undefined && !shown.all.some((panel) => panel === 'stores'),
+    storeless: given.isStoreless ?? false,
     wide: isWide,
     docked: some(places.dock),
   };
@@ -82,7 +83,6 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
             : html`${sceneOf(scene, isTabbed, t)}
               <div class="aside">
                 ${isTabbed ? [scene.form, tabs] : nothing}
-                <div class="pair">${panes(places.pair)}</div>
                 ${panes(places.aside)}
               </div>`
         }

@@ -14,9 +14,6 @@ export const layoutStyles = css`
     --time: clamp(3.5rem, 8.5vh, 5rem);
     flex: 1;
   }
-  .pair {
-    display: contents;
-  }
   .guide {
     display: flex;
     flex-direction: column;
@@ -63,7 +60,7 @@ export const layoutStyles = css`
     contain: size;
   }
   .switched .middle {
-    --aside: 8fr;
+    --aside: 11fr;
     display: grid;
     grid-template: minmax(17rem, 13fr) / minmax(0, 11fr) minmax(0, var(--aside));
     flex: 1 1 0px;
@@ -94,35 +91,13 @@ export const layoutStyles = css`
     position: relative;
     overflow: hidden auto;
   }
-  .switched #stores {
-    flex: 0 1 calc(3.5rem + var(--servers) * clamp(1.25rem, 3.3vh, 1.875rem));
-    min-height: calc(3rem + min(5, var(--servers)) * 1.25rem);
-  }
   .switched #logs {
-    flex: 0 1 calc(5.25rem + var(--servers) * clamp(1.75rem, 4.4vh, 3.5rem));
-    min-height: calc(4.75rem + min(7, var(--servers)) * 1.375rem);
+    flex: 0 1 calc(6.25rem + var(--servers) * clamp(2.75rem, 7vh, 4rem));
+    min-height: calc(5.75rem + min(7, var(--servers)) * 1.375rem);
   }
+  .switched #logs:has([data-open]),
   .switched.storeless #logs {
     flex-grow: 20;
-  }
-  /* To leave room for a diagram or for source, the stores and the logs share a row. */
-  .switched .aside {
-    container: aside / size;
-  }
-  @container aside (min-width: 38rem) or ((min-width: 32rem) and (max-height: 21.5rem)) {
-    .switched:is(.docked, .with-step) .pair {
-      display: flex;
-      flex: 1 0 calc(4.75rem + min(7, var(--servers)) * 1.375rem);
-      gap: var(--gap-4);
-      min-height: 0;
-    }
-    .switched:is(.docked, .with-step) .pair > :is(#stores, #logs) {
-      flex: 4 1 0px;
-      min-width: 15.5rem;
-    }
-    .switched:is(.docked, .with-step) .pair > #logs {
-      flex-grow: 6;
-    }
   }
   .switched #so-far {
     flex: 1 1 0px;
@@ -199,6 +174,27 @@ export const layoutStyles = css`
     }
   }
 
+  /* While a call is followed, the rows have the whole width. */
+  .following {
+    gap: var(--gap-1);
+    padding-bottom: var(--gap-2);
+  }
+  .following > * {
+    flex: none;
+  }
+  .following > kvraft-headline {
+    --fixed: clamp(5.25rem, 11.5vh, 6.25rem);
+  }
+  .following > kvraft-logs {
+    flex: 1 1 0px;
+    min-height: 14rem;
+  }
+  @media (max-width: 599px) {
+    .following > kvraft-headline {
+      --fixed: 7.5rem;
+    }
+  }
+
   /* With tabs: one column, in which the chosen panel follows the cluster. */
   .tabbed :is(.middle, .upper, .aside, .dock, .side) {
     display: contents;
@@ -245,10 +241,14 @@ export const layoutStyles = css`
   .tabbed kvraft-store-form {
     margin-top: var(--gap-1);
   }
-  .tabbed #stores {
-    flex-basis: calc((1 + var(--servers)) * 1.25rem);
+  .tabbed #logs {
+    --open: 0rem;
+    flex-basis: calc(5rem + var(--servers) * 2.75rem + var(--open));
   }
-  .tabbed :is(#logs, #so-far) {
+  .tabbed #logs:has([data-open]) {
+    --open: 10.5rem;
+  }
+  .tabbed #so-far {
     flex-basis: calc(3.5rem + var(--servers) * 1.5rem);
   }
   .tabbed #console {

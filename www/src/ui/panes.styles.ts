@@ -9,7 +9,13 @@ export const paneStyles = css`
     min-width: 0;
     min-height: 0;
   }
-  .pane > :not(.head, .file, kvraft-search) {
+  .stores-note {
+    margin: 0;
+    padding: 0;
+    font-size: var(--size-1);
+    line-height: 1.25;
+  }
+  .pane > :not(.head, .file, .stores-note, kvraft-search) {
     flex: 1 1 0;
     min-height: 0;
   }

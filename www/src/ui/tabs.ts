@@ -1,13 +1,5 @@
-/** The panels of the screen, and the keys of a bar of tabs. */
+/** The keys of a bar of tabs. */
 import { isCommand } from './command-key.ts';
-
-/** The panels that a wide window shows only on request. */
-export const SWITCHES = ['inspect', 'space-time', 'history', 'events', 'console', 'judges'] as const;
-export const PANELS = ['stores', 'logs', 'so-far', ...SWITCHES] as const;
-export type Switch = (typeof SWITCHES)[number];
-export type Panel = (typeof PANELS)[number];
-
-export const isSwitch = (name: string): name is Switch => SWITCHES.some((each) => each === name);
 
 /** Arrow keys select the next or the previous tab, wrap around at the ends, and move the focus. */
 export function chooseByArrow<T>(

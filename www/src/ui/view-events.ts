@@ -34,8 +34,8 @@ export interface Signals {
   /** The reader points at a name in a text, or no longer. */
   'lab-point': { readonly named: Named | undefined };
   'lab-action': { readonly id: ActionId };
-  /** Opens a server on the whole page, or follows a call through the servers. */
-  'lab-open': { readonly server: number };
+  /** Opens a server's row, or closes the open one. */
+  'lab-open': { readonly server: number | undefined };
   'lab-follow': CallId;
   'lab-pause': null;
   /** The reader takes the scrubber, drags it to a tick, and releases it. */

@@ -153,7 +153,6 @@ export const calm = {
   'calm.more': 'More',
   'calm.hunt': 'Explore',
   'calm.close': 'Close {panel}',
-  'calm.logs.about': 'the commands that build the stores',
   'calm.auto': 'auto',
   'calm.reach': 'Its heartbeats, the dots, reach {have} of {all} servers.',
   'calm.solved': 'Solved!',
@@ -174,4 +173,6 @@ export const calm = {
   'calm.promises.given': 'No violation found',
   'calm.promises': 'All {all} properties hold',
   'calm.promises.broken': '{broken} of {all} properties violated',
+  'calm.logs.about': 'each store is built from the commands in its log',
+  'step.follow': 'Follow one write',
 } as const;

@@ -28,4 +28,5 @@ export const control = {
   'broken.mend': 'Fix',
   'broken.mend.label': 'Fix: start again without it',
   'explore.label': 'Explore',
+  'note.no-call': 'This run has no such request to follow. The link from Share has the run and the station.',
 } as const;

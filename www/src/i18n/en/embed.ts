@@ -49,6 +49,7 @@ export const embed = {
   'expected.view': 'a list of ring, log, stores, server, form, spacetime, history, inspector, console',
   given: 'From given logs',
   'expected.logs': 'rows such as S1: 5 6 7; S2: 5 8',
+  'expected.follow': 'a client, its request and a station, such as 1.1.4, or write',
   'expected.watch': 'a key',
   'expected.controls': 'full, playback or none',
   'expected.autoplay': 'the attribute takes no value',

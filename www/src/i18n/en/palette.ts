@@ -36,6 +36,7 @@ export const palette = {
   'learn.words': 'Lessons and challenges',
   // Texts whose key ends in `.words` are searched and never shown. They include the terms of earlier releases.
   'explore.words': 'explore random faults, fuzz, hunt for bugs',
+  'follow.words': 'follow a request, station, inside a server, write path',
   'own.words': 'hunt for bugs, visible failure, deviation, .wasm build, damage, wrong step, module',
   'judges.words': 'properties, invariants, judges, promises',
   'violation.words': 'violated property, broken promise',

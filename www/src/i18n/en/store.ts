@@ -19,8 +19,6 @@ export const store = {
 
   'menu.wipe': 'Wipe its disk',
   'tab.stores': 'Stores',
-  'stores.about': 'what each server has applied',
-  'stores.server': 'Server',
   'stores.applied': 'applied up to',
   'stores.behind': '({count} behind)',
   'stores.none': 'no keys',
@@ -31,4 +29,9 @@ export const store = {
   'stores.more': '{count, plural, one {1 more key} other {{count} more keys}}',
   'stores.shown': 'Servers show',
   'stores.latest': 'the latest write',
+  'stores.gone': 'lost in the crash',
+  'tab.servers': 'Servers',
+  'rows.log': 'Log',
+  'rows.store': 'Store',
+  'rows.inside': 'Inside {s}',
 } as const;

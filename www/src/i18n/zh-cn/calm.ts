@@ -154,7 +154,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'calm.more': '更多',
   'calm.hunt': '随机探索',
   'calm.close': '关闭{panel}',
-  'calm.logs.about': '键值表由这些命令构建而成',
   'calm.auto': '自动',
   'calm.reach': '它的心跳（小圆点）能到达 {all} 台中的 {have} 台。',
   'calm.solved': '解决了！',
@@ -175,4 +174,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'calm.promises.given': '未发现违反',
   'calm.promises': '{all} 项性质全部成立',
   'calm.promises.broken': '{all} 项性质中有 {broken} 项被违反',
+  'calm.logs.about': '每个键值表都由自己日志里的命令构建而成',
+  'step.follow': '跟踪一次写入',
 };

@@ -28,4 +28,5 @@ export const control: Readonly<Record<keyof typeof english, string>> = {
   'broken.mend': '修好',
   'broken.mend.label': '修好：去掉它重新开始',
   'explore.label': '随机探索',
+  'note.no-call': '这次运行中没有要跟踪的那个请求。“分享”给出的链接包含运行和所在的站。',
 };

@@ -48,6 +48,7 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'expected.view': '应为 ring、log、stores、server、form、spacetime、history、inspector、console 的列表',
   given: '从给定的日志开始',
   'expected.logs': '应为形如 S1: 5 6 7; S2: 5 8 的行',
+  'expected.follow': '应为客户端、它的请求和一站，例如 1.1.4，或者是 write',
   'expected.watch': '应为一个键',
   'expected.controls': '应为 full、playback 或 none',
   'expected.autoplay': '此属性不带值',

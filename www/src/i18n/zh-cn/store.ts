@@ -20,8 +20,6 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
 
   'menu.wipe': '清空磁盘',
   'tab.stores': '键值表',
-  'stores.about': '各服务器已应用的内容',
-  'stores.server': '服务器',
   'stores.applied': '已应用到',
   'stores.behind': '（落后 {count}）',
   'stores.none': '没有键',
@@ -32,4 +30,9 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'stores.more': '还有 {count} 个键',
   'stores.shown': '服务器显示',
   'stores.latest': '最近的写入',
+  'stores.gone': '崩溃时丢失',
+  'tab.servers': '服务器',
+  'rows.log': '日志',
+  'rows.store': '键值表',
+  'rows.inside': '{s} 的内部',
 };

@@ -21,6 +21,7 @@ import type { Steering } from '../feed/feed.ts';
 import type { LiveRun } from './live-run.ts';
 import { failoverButton, partsOf, type Panel, type Panels } from './panels.ts';
 import { sayLive } from '../feed/texts.ts';
+import { titleOfPagePanel } from '../../screen/panels.ts';
 
 /** The ways from the live screen to the other views of the room. */
 export interface Exits {
@@ -38,8 +39,7 @@ export interface LiveScreen extends Panels {
 
 const NONE: readonly never[] = [];
 const PLACES: Places<Panel> = {
-  pair: ['stores', 'logs'],
-  aside: ['step', 'so-far'],
+  aside: ['logs', 'step', 'so-far'],
   dock: ['space-time', 'events'],
   side: ['inspect', 'judges', 'console'],
 };
@@ -52,7 +52,7 @@ export function liveLayout(screen: LiveScreen): TemplateResult {
     {
       shown,
       places: PLACES,
-      name: (panel) => (panel === 'step' ? sayLive(speech)('live.step') : t(`tab.${panel}`)),
+      name: (panel) => (panel === 'step' ? sayLive(speech)('live.step') : t(titleOfPagePanel(panel))),
       parts: (panel) => partsOf(panel, screen, exits.finding),
       servers: viewer?.recording.run.servers ?? 5,
       isBusy: progress !== undefined,
@@ -92,11 +92,11 @@ function exitButtons({ exits, controls: { said }, run, speech, shown }: LiveScre
 
 function scene({ run, controls: { player }, shown, selection }: LiveScreen): Scene {
   const { feed, viewer, captions } = run;
-  const hasStores = viewer?.picture.hasStores;
+  const hasValues = viewer?.picture.hasStores !== false && !shown.has('logs');
   return {
     picture: html`<kvraft-ring .selection=${selection} .acts=${feed.steering !== undefined} .allows=${run.allows} .paintInWorker=${paintInWorker}
-        .hides=${hasStores === false ? ['values'] : NONE} .inspects=${shown.has('inspect') ? NONE : ['server']}></kvraft-ring>
-      ${hasStores ? keyChoice(player) : nothing} ${cornerButtons(player)}`,
+        .hides=${hasValues ? NONE : ['values']} .inspects=${shown.has('inspect') ? NONE : ['server']}></kvraft-ring>
+      ${hasValues && viewer ? keyChoice(player) : nothing} ${cornerButtons(player)}`,
     past: captions ? nothing : pastNotice(player, feed.steering ? undefined : sayLive(run.t)('live.past.servers')),
     form: storeForm(player),
     actions: actionBar(player),

@@ -7,9 +7,8 @@ import type { Variable } from '../../engine/evidence.ts';
 import '../../panels/console.ts';
 import '../../panels/logs.ts';
 import '../../panels/so-far.ts';
-import '../../panels/stores.ts';
 import type { ClusterScreen } from '../../screen/cluster-screen.ts';
-import { storeTable } from '../../screen/templates.ts';
+import { serverRows } from '../../screen/templates.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import type { ShownPanels } from '../../ui/shown-panels.ts';
 import '../recorded/diagram.ts';
@@ -23,10 +22,11 @@ import { lastStep } from './last-step.ts';
 import { sayLive } from '../feed/texts.ts';
 import type { LiveRun } from './live-run.ts';
 import type { Viewer } from './viewer.ts';
+import { SWITCHES } from '../../screen/panels.ts';
 
 export const PANELS = {
-  fixed: ['stores', 'logs', 'step', 'so-far'],
-  switches: ['inspect', 'space-time', 'events', 'console', 'judges'],
+  fixed: ['logs', 'step', 'so-far'],
+  switches: SWITCHES.filter((panel) => panel !== 'history'),
 } as const;
 export type Panel = (typeof PANELS)[keyof typeof PANELS][number];
 
@@ -50,19 +50,19 @@ export function partsOf(panel: Panel, screen: Panels, showFinding: () => void): 
     if (write !== undefined) playhead.goTo(write.record);
   };
   switch (panel) {
-    case 'logs':
-      return { view: html`<kvraft-logs></kvraft-logs>` };
+    case 'logs': {
+      const source = !picture.hasStores ? 'unknown' : picture.hasOwnStores ? 'own' : 'derived';
+      const note =
+        feed.hasService === true || !picture.hasStores ? sayLive(speech)(`live.stores.${source}`) : undefined;
+      return {
+        view: html`${serverRows(controls.player, { parts: picture.hasStores ? ['log', 'stores'] : ['log'] })}
+          ${note && html`<p class="muted stores-note">${note}</p>`}`,
+      };
+    }
     case 'step':
       return stepPane(viewer, run, (server, variable) => goToWrite(server, variable, viewer.step.record - 1));
     case 'so-far':
       return { view: html`<kvraft-so-far></kvraft-so-far>`, beside: promises(viewer, screen) };
-    case 'stores':
-      return {
-        view: picture.hasStores
-          ? html`${storeTable(controls.player)}
-              ${feed.hasService === true ? html`<p class="muted none">${sayLive(speech)(picture.hasOwnStores ? 'live.stores.own' : 'live.stores.derived')}</p>` : nothing}`
-          : html`<p class="muted none">${sayLive(speech)('live.stores.unknown')}</p>`,
-      };
     case 'inspect': {
       const inspect = (server: number): void => {
         visit.server = server;

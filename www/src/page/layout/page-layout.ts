@@ -7,7 +7,7 @@ import type { ClusterScreen } from '../../screen/cluster-screen.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import type { PageState } from '../page-state.ts';
 import type { ScenarioSlide } from '../scenario-slide.ts';
-import { ServerHost } from '../server-host.ts';
+import { FollowHost } from '../follow-host.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import { SimulatedPanels } from './shown-panels.ts';
 import { ViewChoices } from './view-choices.ts';
@@ -21,13 +21,14 @@ const LESSONS = { learn: 'one-server', disks: 'disks' };
 interface Openers {
   readonly beside: (bug: string) => void;
   readonly lesson: (id: string) => void;
+  readonly returned: () => Promise<unknown>;
 }
 
 export class PageLayout implements ReactiveController {
   readonly screen: ClusterScreen<SimulatedRun>;
   readonly choices: ViewChoices;
   readonly shown: SimulatedPanels;
-  readonly server: ServerHost;
+  readonly follower: FollowHost;
   readonly diagrams: DiagramChoices;
   /** The number of checked properties, and of those that are violated. */
   properties = { all: 0, broken: 0 };
@@ -44,9 +45,10 @@ export class PageLayout implements ReactiveController {
     [this.#page, this.screen, this.#run, this.#open] = [page, screen, screen.run, open];
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices);
-    this.server = new ServerHost(page, screen);
+    this.follower = new FollowHost(page, screen, open.returned);
+    this.shown.onserver = (id) => void this.follower.open(id);
     this.shown.onreveal = () => {
-      this.server.close();
+      this.follower.close();
       this.takeOver();
     };
     this.diagrams = new DiagramChoices(page, this.choices);
@@ -96,7 +98,7 @@ export class PageLayout implements ReactiveController {
     if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
       return { title: this.#run.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
     }
-    if (this.isSlide || this.server.shown) return { ...said, scenario: undefined, next: undefined };
+    if (this.isSlide) return { ...said, scenario: undefined, next: undefined };
     if (said.scenario?.ways !== undefined && said.next !== 'beside' && said.next !== 'scenarios')
       return { ...said, next: 'present' };
     return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;
@@ -116,6 +118,7 @@ export class PageLayout implements ReactiveController {
     else if (step === 'moment') run.narrator.toViolation();
     else if (step === 'present') this.#present();
     else if (step === 'scenarios') this.#find('#learn')?.showPopover();
+    else if (step === 'follow') void this.follower.begin('write');
     else if (step === 'diagram') this.#page.choose('space-time');
     else if (step === 'bug' || step === 'beside') this.#open.beside(this.#run.bugs[0] ?? FIRST_BUG);
     else if (step === 'learn' || step === 'disks') this.#open.lesson(LESSONS[step]);
@@ -142,10 +145,6 @@ export class PageLayout implements ReactiveController {
     const menu = this.#find('.choices:popover-open');
     setTimeout(() => this.#find('[role=dialog]:popover-open') ?? menu?.hidePopover());
   };
-
-  hostUpdate(): void {
-    this.shown.hasStore = 0 < this.#run.start.clients;
-  }
 
   hostUpdated(): void {
     if (this.isSlide || (this.isShown && this.#run.story?.logs && !this.#hasFailed)) void this.fetchSlide();

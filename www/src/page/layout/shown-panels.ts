@@ -1,21 +1,23 @@
 /** The panels of a simulated run: its switches are remembered, and a selection or a search calls its panel. */
-import { loadStage, type Stage } from '../../diagrams/stages.ts';
 import { ShownPanels } from '../../ui/shown-panels.ts';
-import { isSwitch, SWITCHES, type Panel } from '../../ui/tabs.ts';
+import { factsOf, isSwitch, nameOfPagePanel, pagePanelsAt, SWITCHES, type PagePanel } from '../../screen/panels.ts';
 import type { PageState } from '../page-state.ts';
 import type { ViewChoices } from './view-choices.ts';
 
 const DIAGRAMS = ['space-time', 'history'] as const;
 
-export class SimulatedPanels extends ShownPanels<Panel> {
+export class SimulatedPanels extends ShownPanels<PagePanel> {
+  /** Called for a server that is selected while the inspector is closed. Its row shows it. */
+  onserver: (id: number) => void = () => {};
+
   readonly #page: PageState;
-  readonly #fetched = new Set<Stage>();
+  readonly #fetched = new Set<PagePanel>();
   #selection: PageState['selection'];
 
   constructor(page: PageState, choices: ViewChoices) {
     super(
       page,
-      { fixed: [], switches: SWITCHES },
+      { fixed: pagePanelsAt('aside'), switches: SWITCHES },
       {
         get: (panel) => isSwitch(panel) && choices.has(panel),
         set: (panel, isOn) => isSwitch(panel) && choices.set(panel, isOn),
@@ -28,21 +30,18 @@ export class SimulatedPanels extends ShownPanels<Panel> {
     };
   }
 
-  /** Whether the run has clients. Without them nothing is stored. */
-  get hasStore(): boolean {
-    return this.fixed.includes('stores');
-  }
-
-  set hasStore(hasStore: boolean) {
-    this.fixed = hasStore ? ['stores', 'logs', 'so-far'] : ['logs', 'so-far'];
-  }
-
   /** The first diagram that is shown, or else the logs. */
-  get stage(): Stage {
+  get stage(): PageState['stage'] {
     return DIAGRAMS.find((each) => this.has(each)) ?? 'logs';
   }
 
   hostUpdate(): void {
+    const chosen = this.#page.selection;
+    if (chosen?.kind === 'server' && !this.has('inspect')) {
+      this.#page.selection = undefined;
+      this.open('logs');
+      this.onserver(chosen.id);
+    }
     const { selection, searching } = this.#page;
     // On a phone the inspector is below the other panel. A click in the cluster must not scroll.
     const isAsked = selection?.kind === 'entry' || (selection !== undefined && !this.has('inspect'));
@@ -52,11 +51,13 @@ export class SimulatedPanels extends ShownPanels<Panel> {
     this.call('events', searching);
   }
 
-  /** Fetches the code of each diagram when it is first shown. */
+  /** Fetches the code of each panel when it is first shown. */
   fetch(): void {
-    for (const each of DIAGRAMS.filter((diagram) => this.has(diagram) && !this.#fetched.has(diagram))) {
+    for (const each of this.all.filter((panel) => this.has(panel) && !this.#fetched.has(panel))) {
       this.#fetched.add(each);
-      void loadStage(each).then(() => this.#page.requestUpdate());
+      void factsOf(nameOfPagePanel(each))
+        .load?.()
+        .then(() => this.#page.requestUpdate());
     }
   }
 }

@@ -4,6 +4,7 @@ import type { Translate } from '../../i18n/translate.ts';
 import { switchBar } from '../../ui/panes.ts';
 import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
 import type { PageLayout } from './page-layout.ts';
+import { titleOfPagePanel } from '../../screen/panels.ts';
 
 export interface BarState extends HeaderState {
   readonly names: boolean;
@@ -40,7 +41,7 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
     <button class="plain roomy" @click=${runs('help')}>${t('header.help')}</button>
     <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${t('view.label')}</button>
     <div class="choices" id="view-menu" popover role="group" aria-label=${t('view.label')}>
-      ${shown.isTabbed ? nothing : html`${switchBar(shown, { all: t('tab.label'), name: (panel) => t(`tab.${panel}`) })}
+      ${shown.isTabbed ? nothing : html`${switchBar(shown, { all: t('tab.label'), name: (panel) => t(titleOfPagePanel(panel)) })}
         ${option(t('view.panels'), choices.hasAllPanels, choices.toggleAllPanels)}<hr />`}
       ${option(t('view.names'), state.names, () => act.run('names'))}
       ${(['signs', 'controls'] as const).map((each) => option(t(`view.${each}`), choices.has(each), () => choices.set(each)))}

@@ -1,6 +1,6 @@
 /** The parts of the page that the reader has opened. They stay open at the next visit. */
 import { recall, remember } from '../../storage/keeper.ts';
-import { SWITCHES, type Switch } from '../../ui/tabs.ts';
+import { SWITCHES, type Switch } from '../../screen/panels.ts';
 
 export type ViewChoice = Switch | 'names' | 'signs' | 'controls' | 'fold';
 

@@ -1,16 +1,24 @@
 /** A simulated run in the frame. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { ringKey } from '../../cluster/ring-key.ts';
-import { keyChoice, cornerButtons, pastNotice, storeForm, branchButton, actionBar } from '../../screen/templates.ts';
+import {
+  keyChoice,
+  cornerButtons,
+  pastNotice,
+  storeForm,
+  branchButton,
+  actionBar,
+  serverRows,
+} from '../../screen/templates.ts';
 import { frame, type Places } from '../../ui/frame.ts';
 import type { PaneParts } from '../../ui/panes.ts';
-import type { Panel } from '../../ui/tabs.ts';
+import { pagePanelsAt, titleOfPagePanel, type PagePanel } from '../../screen/panels.ts';
 import type { PageState } from '../page-state.ts';
 import type { PageLayout } from './page-layout.ts';
 
 /** The parts that the page gives to the layout. */
 export interface Contents {
-  readonly panels: Readonly<Record<Panel, PaneParts>>;
+  readonly panels: Readonly<Record<PagePanel, PaneParts>>;
   readonly cluster: unknown;
   /** The caption of a printed figure. */
   readonly caption: unknown;
@@ -18,11 +26,10 @@ export interface Contents {
   readonly guide: unknown;
 }
 
-const PLACES: Places<Panel> = {
-  pair: ['stores', 'logs'],
-  aside: ['so-far'],
-  dock: ['space-time', 'history', 'events'],
-  side: ['inspect', 'judges', 'console'],
+const PLACES: Places<PagePanel> = {
+  aside: pagePanelsAt('aside'),
+  dock: pagePanelsAt('dock'),
+  side: pagePanelsAt('side'),
 };
 
 export function wholePage(
@@ -33,19 +40,20 @@ export function wholePage(
   const { run, player } = screen;
   const { t } = run;
   const isScripted = run.story !== undefined && page.guide === undefined;
-  return frame<Panel>(
+  return frame<PagePanel>(
     {
       shown,
       places: PLACES,
-      name: (panel) => t(`tab.${panel}`),
+      name: (panel) => t(titleOfPagePanel(panel)),
       parts: (panel) => contents.panels[panel],
       servers: run.start.servers,
       isWide: page.wide && shown.stage !== 'logs',
       headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .act=${act}></kvraft-headline>`,
       hasSwitchMenu: true,
+      isStoreless: run.clients === 0,
       before: contents.guide,
       scene: {
-        picture: [contents.cluster, keyChoice(player), cornerButtons(player, true)],
+        picture: [contents.cluster, shown.has('logs') ? nothing : keyChoice(player), cornerButtons(player, true)],
         past: pastNotice(player),
         legend: choices.has('signs') ? ringKey(t) : nothing,
         form: storeForm(player, () => run.callToFollow()),
@@ -57,4 +65,13 @@ export function wholePage(
     },
     t,
   );
+}
+
+/** The same rows alone, with the stations of the followed call in place of the time line. */
+export function followedCall({ screen, follower }: PageLayout): TemplateResult {
+  const { run, player } = screen;
+  return html`<div class="frame following" data-testid="following">
+    <kvraft-headline bare role="region" aria-label=${run.t('narrator.label')}></kvraft-headline>
+    ${serverRows(player, { parts: ['server'], opens: true, plain: true })} ${follower.rows?.bar(true, follower.close)}
+  </div>`;
 }

@@ -1,108 +1,152 @@
-/** Follows one call of a simulated run from station to station. The core finds the stations. No DOM. */
+/** Follows one call of a simulated run from stop to stop. The core finds the stations. No DOM. */
 import type { Station } from '../../engine/decisions.ts';
-import type { EngineReader } from '../../engine/engine.ts';
+import type { EngineReader, LogsView } from '../../engine/engine.ts';
 import type { CallId } from '../../run/command.ts';
+import type { EntryRef } from '../../run/entry-fate.ts';
 import type { Headline } from '../../run/headline.ts';
 import type { Way } from '../../run/run.ts';
-import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import { decisionText, explainStep, type ExplainedStep } from '../../simulation/reason-text.ts';
-import { kindOf, serverOf } from './request-path.ts';
-import { readBefore, stateBetween, type ServerState } from './server-state.ts';
+import type { SimulatedRun } from '../../simulation/simulated-run.ts';
+import { entriesOf, entryAfter } from './request-path.ts';
+import { routeOf, serverOf, type Stop } from './route.ts';
+import { logsBetween, readBefore, stateBetween, type Before, type ServerState } from './server-state.ts';
+import { stopText } from './station-text.ts';
 import { sayIn } from './texts.ts';
+import { whereaboutsOf, type Whereabouts } from './whereabouts.ts';
 
 export class Following {
   readonly call: CallId;
-  readonly engine: EngineReader;
-  stations: readonly Station[];
-  /** The position of the latest station up to this moment; -1 before the call. */
+  engine: EngineReader;
+  stops: readonly Stop[] = [];
+  /** The position of the latest stop up to this moment; -1 before the call. */
   at = -1;
 
   readonly #run: SimulatedRun;
-  #before: ServerState | undefined;
+  #stations: readonly Station[] = [];
+  #before: Before | undefined;
   #step: ExplainedStep | undefined;
 
-  constructor(run: SimulatedRun, engine: EngineReader, call: CallId) {
-    [this.#run, this.engine, this.call] = [run, engine, call];
-    this.stations = engine.stations(call);
+  constructor(run: SimulatedRun, engine: EngineReader, { client, number }: CallId) {
+    this.#run = run;
+    this.engine = engine;
+    this.call = { client, number };
+    this.#read();
   }
 
-  /** Undefined if the reader has acted or moved in time since the latest station. */
-  get current(): Station | undefined {
-    const station = this.stations[this.at];
-    return station?.after === this.#run.view.eventCount ? station : undefined;
+  /** Undefined if the reader has acted or moved in time since the latest stop. */
+  get current(): Stop | undefined {
+    const stop = this.stops[this.at];
+    return stop?.after === this.#run.view.eventCount ? stop : undefined;
   }
 
+  /** All stations up to this moment, also those without a stop. */
   get passed(): readonly Station[] {
-    return this.stations.slice(0, this.at + 1);
+    const { current } = this;
+    if (current !== undefined) return this.#stations.slice(0, current.position + 1);
+    return this.#stations.filter(({ after }) => after <= this.#run.view.eventCount);
   }
 
-  /** The server of the latest station that has one. */
+  /** The stations that follow the current stop in its step. */
+  get #coming(): readonly Station[] {
+    const { position = Infinity, after } = this.current ?? {};
+    return this.#stations.slice(position + 1).filter((each) => each.after === after);
+  }
+
+  /** Whether a server is in the middle of a step. No action is possible there. */
+  get isWithinStep(): boolean {
+    return this.#before !== undefined;
+  }
+
+  /** The server that handles the call, or that the Clerk asks. Followers and vain attempts do not count. */
   get server(): number | undefined {
-    return this.passed.map(serverOf).filter(Boolean).at(-1);
+    const isOwn = ({ kind, attempts }: Stop): boolean =>
+      !['copy', 'written', 'followers', 'crash', 'leader', 'lost'].includes(kind) && attempts === undefined;
+    return this.stops
+      .slice(0, Math.max(1, this.at + 1))
+      .filter(isOwn)
+      .map(serverOf)
+      .filter(Boolean)
+      .at(-1);
   }
 
-  /** The positions of the first and the last station in the current step. A fault takes effect after the last. */
-  get step(): readonly [first: number, last: number] {
-    const { stations, current, at } = this;
-    const same = stations.flatMap(({ after }, place) => (after === current?.after ? place : []));
-    return [same[0] ?? at, same.at(-1) ?? at];
+  /** The entries of the call, also those to come. */
+  get entries(): readonly EntryRef[] {
+    return entriesOf(this.#stations);
   }
 
-  /** The id of a reply to this call that is on its way. */
-  get reply(): number | undefined {
-    const replies = new Set(this.stations.map(({ reply }) => reply));
-    return this.#run.view.messages.find(({ id }) => replies.has(id))?.id;
+  get whereabouts(): Whereabouts | undefined {
+    const entry = entryAfter(this.passed);
+    if (entry === undefined) return undefined;
+    const { view } = this.#run;
+    const servers = view.servers.map(({ id, role }) => (role === 'leader' ? this.engine.inspect(id) : { peers: [] }));
+    return whereaboutsOf(entry, view, this.logs(entry.index, entry.index), servers);
   }
 
   /** The position to which Back or Next leads, if any. */
   next(way: Way): number | undefined {
     const at = way < 0 && this.current === undefined ? this.at : this.at + way;
-    return this.stations[at] && at;
+    return this.stops[at] && at;
   }
 
   go(at: number): void {
-    const station = this.stations[at];
-    if (station === undefined) return;
-    const { tick, before, after } = station;
-    [this.at, this.#before, this.#step] = [at, undefined, undefined];
+    const stop = this.stops[at];
+    if (stop === undefined) return;
+    const { tick, before, after, party, position } = stop;
+    this.at = at;
+    this.#before = this.#step = undefined;
     this.#run.playback.pause();
     this.#run.travel.moved((engine) => {
       engine.goTo(tick, after);
       // The core looks only so far ahead.
-      if (station === this.stations.at(-1) && kindOf(station) !== 'return') this.stations = engine.stations(this.call);
-      if (this.stations[at + 1]?.after !== after || station.party < 0) return;
+      if (stop === this.stops.at(-1) && !this.#hasReturned) this.#read();
+      if (party < 0 || stop.kind === 'followers' || this.stops[at + 1]?.after !== after) return;
       engine.seekEvent(before);
-      this.#before = readBefore(
-        engine,
-        this.passed.filter((each) => each.after === after),
-      );
+      const done = this.#stations.slice(0, position + 1).filter((each) => each.after === after);
+      this.#before = readBefore(engine, done);
       engine.goTo(tick, after);
     });
   }
 
   /** Finds the place again after the run has changed. If the future `isAnother`, so are the stations. */
   update(isAnother: boolean): void {
-    if (isAnother) this.stations = this.engine.stations(this.call);
+    if (isAnother) this.#read();
     else if (this.current !== undefined) return;
-    this.at = this.stations.filter(({ after }) => after <= this.#run.view.eventCount).length - 1;
+    this.at = this.stops.filter(({ after }) => after <= this.#run.view.eventCount).length - 1;
     this.#before = this.#step = undefined;
   }
 
-  /** A server at the current station, given its state at the end of the step. */
+  /** A server at the current stop, given its state at the end of the step. */
   stateOf(after: ServerState): ServerState {
-    const [{ stations, at }, [, last]] = [this, this.step];
-    if (this.#before?.id !== after.id) return after;
-    return stateBetween(this.#before, after, stations.slice(at + 1, last + 1));
+    return this.#before?.server.id === after.id ? stateBetween(this.#before.server, after, this.#coming) : after;
   }
 
+  /** The logs at the current stop. */
+  readonly logs = (from: number, to: number): LogsView => {
+    const after = this.engine.logs(from, to);
+    return this.#before === undefined ? after : logsBetween(this.#before, after, this.#coming);
+  };
+
   headline(usual: Headline): Headline {
-    const [{ current, stations }, { t }] = [this, this.#run];
-    if (stations.length === 0) return { title: usual.title, more: sayIn(t)('unreachable') };
-    if (current === undefined) return { ...usual, next: undefined, scenario: undefined };
+    const { current, stops } = this;
+    const { t, view } = this.#run;
+    const say = sayIn(t);
+    if (stops.length === 0) return { title: usual.title, more: say('unreachable') };
+    if (current === undefined) return { title: usual.title, more: usual.more };
     this.#step ??= explainStep(this.engine, current.before);
-    const { title, more } = decisionText(current, this.#step, t);
-    const isCut = current === stations.at(-1) && kindOf(current) !== 'return';
-    const remark = isCut ? sayIn(t)('unfinished') : usual.isAlarm && this.at === this.step[1] ? usual.title : '';
+    const isAnswered = this.passed.some(({ party, answer }) => 0 < party && answer !== undefined);
+    const facts = { view, entry: this.whereabouts, isAnswered };
+    const { title, more } = stopText(current, decisionText(current, this.#step, t), facts, say);
+    const isCut = current === stops.at(-1) && !this.#hasReturned;
+    const remark = isCut ? say('unfinished') : usual.isAlarm && !this.isWithinStep ? usual.title : '';
     return { title, more: `${more} ${remark}`.trim() };
+  }
+
+  get #hasReturned(): boolean {
+    return this.stops.some(({ kind }) => kind === 'return');
+  }
+
+  #read(): void {
+    this.#stations = this.engine.stations(this.call);
+    this.stops = routeOf(this.#stations);
   }
 }

@@ -1,193 +1,219 @@
 import { css } from 'lit';
 
-/** The look of a server's layers, cards and entries. Sizes are in em, so that the picture scales as a whole. */
+/** An open row. Its layers have fixed heights, so that nothing moves from one station to the next. */
 export const layerStyles = css`
-  small {
-    color: var(--muted);
-    font-size: max(0.82em, 11px);
+  .box.is-opened {
+    --arrows: 1.6em;
+    --first-line: calc(var(--above) - var(--arrows));
+    border-color: var(--ink);
   }
-  .machine {
-    border: 0.15em solid var(--hue);
-    border-radius: var(--round-3);
-    background: var(--surface);
+  .narrow .box.is-opened {
+    --first-line: 2.2em;
   }
-  .machine.crashed {
-    border-style: dashed;
-    background: none;
-  }
-  .crashed :is(.service, .raft) .card {
-    border-style: dashed;
-    background: none;
-  }
-  .raft {
-    border-top: 1px solid var(--line);
-  }
-  .persister {
-    border-radius: 0 0 var(--round-2) var(--round-2);
-    background: var(--hair);
-  }
-  .label strong {
-    float: right;
-    color: var(--hue);
-  }
-  .crashed .label strong, [data-hue='-1'] .label strong {
-    color: var(--ink);
-  }
-  .card {
-    position: relative;
+  .service {
     display: flex;
     flex-direction: column;
-    min-width: 0;
-    min-height: 0;
-    padding: 0.35em 0.6em;
-    border: 1px solid var(--hatch);
-    border-radius: var(--round-2);
-    background: var(--raised);
-    overflow-wrap: anywhere;
+    grid-area: above;
+    height: var(--above);
   }
-  .card.lit {
-    border-color: var(--ink);
+  .persister {
+    grid-area: below;
+    min-height: var(--below);
+    margin-inline: -4px;
+  }
+  /* The name, the store and the button belong to the top layer. */
+  .is-opened .row > :is(.name, .store, .opener) {
+    position: relative;
+    top: calc(-1 * var(--above));
+    display: flex;
+    align-items: center;
+    align-self: start;
+    height: var(--first-line);
+  }
+  .framed.large .is-opened .row > :is(.name, .store, .opener) {
+    top: calc(-1 * var(--above) - 6px);
+  }
+  .lights-store + .store .chosen .value {
+    padding-inline: var(--gap-1);
+    border-radius: var(--round-1);
     outline: 2px solid var(--ink);
     background: var(--tint);
   }
-  .card .scroll {
-    position: relative;
-    flex: 1 1 auto;
-    min-height: 0;
-    overscroll-behavior: auto;
-  }
-  .name small, .row small {
-    display: inline-block;
-  }
-  .service .name small {
-    display: block;
-  }
-  .lit .row.own {
+  .layer-name {
     font-weight: 650;
+    white-space: nowrap;
   }
-  .changed {
-    border-radius: var(--round-1);
-    background: var(--tint);
+  .raft-name,
+  .raft-facts {
+    position: absolute;
+    inset-block: 0 var(--under);
+    display: flex;
+    align-items: center;
   }
-  .fact, .persister .scroll, .card > .muted {
-    font-size: max(0.85em, 11px);
+  .raft-name {
+    left: 2px;
   }
-  .persister .scroll .fact {
-    font-size: inherit;
-  }
-  .fact > span {
+  .raft-facts {
+    right: 0;
+    width: calc(var(--store) + var(--opener));
+    padding-left: calc(var(--gap-2) + 1px);
     color: var(--muted);
+    line-height: 1.15;
+    white-space: normal;
   }
-  .indexes, .copies {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 1.2em;
+  .raft-facts b {
+    color: var(--ink);
   }
-  .copies > div {
-    flex: 1 1 auto;
+  .tables {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 1fr) / auto minmax(0, 15em) minmax(0, 15em);
+    align-items: center;
+    justify-content: start;
+    gap: 0 0.6em;
+    min-height: 0;
+    margin: 0 calc(var(--store) + var(--opener) + 6px) 0 var(--names);
   }
-  ol {
-    display: flex;
-    gap: 0.35em;
-    min-height: 4.4em;
-    padding: 0 3px 0.3em;
-    list-style: none;
-    text-align: center;
+  .narrow .tables {
+    grid-template: var(--first-line) minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
+    gap: 0 4px;
+    margin: 0;
   }
-  li {
-    flex: 0 1 6.5em;
+  .narrow .tables .layer-name {
+    grid-column: 1 / -1;
+    padding-left: var(--names);
+  }
+  .table {
+    align-self: stretch;
+    grid-column: 2;
     min-width: 0;
+    padding: 0.2em 0.5em;
+    overflow: hidden;
+    border: 1px solid var(--hatch);
+    border-radius: var(--round-2);
+    background: var(--raised);
+    line-height: 1.3;
   }
-  li > small, li p > :is(b, small) {
+  .table.sessions {
+    grid-column: 3;
+  }
+  .narrow .table {
+    grid-column: 1;
+  }
+  .narrow .table.sessions {
+    grid-column: 2;
+  }
+  .table > *,
+  .disk p {
     display: block;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
-  li > small b {
-    color: var(--ink);
+  .table small {
+    color: var(--muted);
+    font-size: var(--size-1);
   }
-  li p {
-    display: grid;
-    align-content: center;
-    height: 2.7em;
-    margin-top: 3px;
-    padding: 0 0.15em;
-    border: 1.5px solid var(--hue);
-    border-radius: var(--round-1);
-    background: var(--hue);
-    color: var(--on-term);
-    line-height: 1.2;
+  .table .own {
+    font-weight: 650;
   }
-  li p small {
-    color: inherit;
+  .table.lit,
+  .disk.lit {
+    border-color: var(--ink);
+    outline: 1.5px solid var(--ink);
+    outline-offset: -1px;
+    background: var(--tint);
   }
-  .idle p {
-    background: color-mix(in srgb, var(--hue) 20%, var(--raised));
-    color: var(--ink);
+  .arrows {
+    position: relative;
+    flex: none;
+    height: var(--arrows);
   }
-  .pending p {
-    border-style: dashed;
-    background: var(--raised);
-    color: var(--ink);
+  .service .arrows {
+    background: linear-gradient(var(--line), var(--line)) center / 100% 1px no-repeat;
   }
-  .skipped p b {
-    text-decoration: line-through;
+  .persister .arrows {
+    height: calc(var(--arrows) - 4px);
+    margin-inline: 4px;
   }
-  li.own {
-    flex-shrink: 0.3;
-  }
-  li.own p {
-    outline: 2px solid var(--ink);
-    outline-offset: 1px;
-  }
-  table {
-    font-size: max(0.75em, 11px);
-    text-align: center;
+  .arrow {
+    --middle: calc(var(--names) + (var(--at) + 0.5) * var(--column));
+    position: absolute;
+    inset: 0 auto 0 calc(var(--middle) + 0.9em);
+    display: flex;
+    align-items: center;
+    gap: 0.55em;
     white-space: nowrap;
   }
-  th, td {
-    padding: 0 0.2em;
-    font-size: inherit;
-    text-align: center;
+  .arrow.start {
+    inset: 0 calc(100% - var(--middle) + 0.9em) 0 auto;
+    flex-direction: row-reverse;
   }
-  button.go:focus-visible {
-    outline-offset: -2px;
+  .arrow.persist {
+    top: calc(-1 * var(--under));
   }
-  button.go {
-    min-width: var(--target-row);
-    min-height: var(--target-row);
-    padding: 0;
-    border: 0;
-    background: none;
-    text-decoration: underline;
-    text-decoration-style: dotted;
+  .arrow span {
+    padding: 0 0.3em;
+    border-radius: var(--round-1);
+    background: var(--surface);
+    font-size: var(--size-1);
+    line-height: 1.3;
   }
-  .servers button {
-    flex-direction: column;
-    gap: 0;
-    padding: 0 0.5em;
-    border: 2px solid var(--hue);
-    border-radius: var(--round-pill);
-    line-height: 1.1;
-  }
-  .servers button small {
-    color: inherit;
-    font-size: max(0.72em, 11px);
-  }
-  .servers .leader {
-    background: var(--hue);
-    color: var(--on-term);
-  }
-  .servers .crashed {
-    border-color: var(--ink);
+  .arrow.lit span {
     background: var(--ink);
     color: var(--on-ink);
+    font-weight: 650;
   }
-  .servers .away {
-    border-style: dashed;
+  .arrow i {
+    position: relative;
+    align-self: stretch;
+    border-left: 2px solid;
   }
-  .servers [aria-current='true'] {
-    box-shadow: 0 0 0 2px var(--paper), 0 0 0 4px var(--ink);
+  .arrow.under-way i {
+    border-left-style: dashed;
+  }
+  .arrow i::after {
+    content: '';
+    position: absolute;
+    inset: auto auto -1px -6px;
+    width: 10px;
+    height: 9px;
+    background: currentcolor;
+    clip-path: polygon(0 0, 100% 0, 50% 100%);
+  }
+  .arrow.apply i::after {
+    inset: -1px auto auto -6px;
+    clip-path: polygon(50% 0, 100% 100%, 0 100%);
+  }
+  .disk {
+    display: flex;
+    align-items: center;
+    gap: 1em;
+    height: calc(var(--below) - var(--arrows) + 4px);
+    padding-left: 6px;
+    border-radius: 0 0 calc(var(--round-3) - 1px) calc(var(--round-3) - 1px);
+    background: var(--hair);
+  }
+  .disk p {
+    flex: 1;
+    max-height: 2lh;
+    line-height: 1.15;
+    white-space: normal;
+  }
+  .disk button.plain {
+    min-height: 24px;
+    height: 100%;
+    border-color: transparent;
+    background: none;
+    color: var(--ink);
+    font-size: var(--size-1);
+    text-decoration: underline dotted;
+    outline-offset: -2px;
+    forced-color-adjust: auto;
+  }
+  @media print {
+    .disk button {
+      visibility: hidden;
+    }
   }
 `;

@@ -1,56 +1,37 @@
-/** Where the stations of a call are in the picture of a server. Pure. */
+/** Which parts of one server a call has passed. Pure. */
 import type { Station } from '../../engine/decisions.ts';
 import type { OperationView } from '../../engine/engine.ts';
+import type { EntryRef } from '../../run/entry-fate.ts';
+import { kindOf, serverOf, type StationKind } from './route.ts';
 
-export type Arrow = 'request' | 'start' | 'persist' | 'commit' | 'apply' | 'execute' | 'wake' | 'reply';
-export type Card = 'clerk' | 'waiting' | 'sessions' | 'store' | 'log' | 'peers' | 'state' | 'queue' | 'snapshot';
+export type Arrow = 'request' | 'start' | 'persist' | 'apply' | 'reply';
+export type Card = 'clerk' | 'waiting' | 'sessions' | 'store' | 'state';
 
-/** For each kind of station: the codes of its reasons, and what it lights. */
-const KINDS = {
-  request: ['called opens-session session-opened', ['request', 'clerk']],
-  retry: ['follows-hint tries-next skips-hint retries reads-again', ['request', 'clerk']],
-  timeout: ['no-reply', ['request', 'clerk']],
-  start: ['started', ['start', 'waiting', 'log']],
-  wait: ['already-waiting queued pauses', []],
-  persist: ['persisted', ['persist', 'state']],
-  commit: ['committed committed-jointly learns-commit', ['commit', 'log', 'peers']],
-  apply: ['applied', ['apply', 'log']],
-  execute: ['executed executed-unchecked', ['execute', 'sessions', 'store']],
-  skip: ['duplicate no-session', ['execute', 'sessions']],
-  reply: ['woken', ['wake', 'waiting']],
-  remembered: ['remembered', ['sessions']],
-  refuse: ['not-leader no-leader transferring outdated displaced released read-refused stopped', []],
-  check: ['read-waits no-lease read-forwarded lease-held', ['start']],
-  confirm: ['read-confirmed', ['commit']],
-  read: ['read-answered read-at-once', ['store']],
-  return: ['returned session-lost gave-up', ['clerk']],
-  lost: ['lost lost-at-cut lost-when-down', []],
-  crash: ['crashed', []],
-  restart: ['restarted', ['state', 'snapshot']],
-  leader: ['became-leader', []],
-  quorum: ['quorum-lost', []],
-  reused: ['index-reused truncated', ['log']],
-  ignore: ['late-reply', ['clerk']],
-} as const satisfies Record<string, readonly [string, readonly (Arrow | Card)[]]>;
-export type StationKind = keyof typeof KINDS;
-
-const BY_CODE = new Map(
-  Object.entries(KINDS).flatMap(([kind, [codes]]) => codes.split(' ').map((code) => [code, kind as StationKind])),
-);
-
-export const kindOf = ({ code }: Station): StationKind => BY_CODE.get(code) ?? 'ignore';
-
-/** The server that a station is about; 0 if it is only about the Clerk. */
-export const serverOf = ({ party, to, peer }: Station): number => (0 < party ? party : to || peer);
+const PARTS: Partial<Record<StationKind, readonly (Arrow | Card)[]>> = {
+  request: ['request', 'clerk'],
+  retry: ['request', 'clerk'],
+  timeout: ['request', 'clerk'],
+  start: ['start', 'waiting'],
+  persist: ['persist', 'state'],
+  apply: ['apply', 'sessions', 'store'],
+  skip: ['apply', 'sessions'],
+  reply: ['waiting'],
+  released: ['waiting'],
+  remembered: ['sessions'],
+  check: ['start', 'waiting'],
+  lease: ['start'],
+  read: ['store'],
+  return: ['clerk'],
+  restart: ['state'],
+  ignore: ['clerk'],
+};
 
 export interface RequestPath {
   readonly call: OperationView;
-  /** The latest station at each part, with its number. */
-  readonly passed: ReadonlyMap<Arrow | Card, Station & { readonly place: number }>;
+  /** The latest station at each part. */
+  readonly passed: ReadonlyMap<Arrow | Card, Station>;
   /** The parts of the current station. */
   readonly lit: readonly (Arrow | Card)[];
-  /** The index of the request's entry, if it has one here. */
-  readonly index: number | undefined;
 }
 
 /** The path through one server, by the stations so far. If the last one `isCurrent`, its parts are lit. */
@@ -60,25 +41,37 @@ export function pathOf(
   server: number,
   isCurrent: boolean,
 ): RequestPath {
-  const passed = new Map<Arrow | Card, Station & { place: number }>();
+  const passed = new Map<Arrow | Card, Station>();
   let lit: RequestPath['lit'] = [];
-  for (const [at, station] of stations.entries()) {
+  for (const station of stations) {
     const isHere = serverOf(station) === server;
     lit = partsOf(station).filter((part) => isHere || part === 'clerk');
     // A new entry begins the path again, and a crash ends it.
-    const isAnew = isHere && ['started', 'crashed', 'remembered'].includes(station.code);
-    if (isAnew) for (const part of passed.keys()) if (part !== 'request') passed.delete(part);
+    const isAgain = isHere && ['started', 'appended', 'crashed', 'remembered'].includes(station.code);
+    if (isAgain) for (const part of passed.keys()) if (part !== 'request') passed.delete(part);
     if (lit.includes('request')) passed.delete('reply');
-    for (const part of lit) passed.set(part, { ...station, place: at + 1 });
+    for (const part of lit) passed.set(part, station);
   }
-  const [log, start] = [passed.get('log'), passed.get('start')];
-  // A commit names its last entry, which may be another client's.
-  const index = (log && kindOf(log) === 'commit' ? start : log)?.facts['index'];
-  return { call, passed, lit: isCurrent ? lit : [], index };
+  return { call, passed, lit: isCurrent ? lit : [] };
 }
 
 function partsOf(station: Station): RequestPath['lit'] {
   const kind = kindOf(station);
   if (kind === 'lost') return [station.party < 0 ? 'reply' : 'request'];
-  return station.reply === 0 ? KINDS[kind][1] : [...KINDS[kind][1], 'reply'];
+  const parts = PARTS[kind] ?? [];
+  return station.reply === 0 ? parts : [...parts, 'reply'];
+}
+
+/** The entry that a call has after these stations. Of the two entries of a retry, it is the one that was last named. */
+export function entryAfter(stations: readonly Station[]): EntryRef | undefined {
+  const entries = entriesOf(stations);
+  const named = stations.filter(({ code }) => ['started', 'applied', 'index-reused'].includes(code)).at(-1);
+  const isNamed = ({ index, term }: EntryRef): boolean =>
+    index === named?.facts['index'] && term === (named.facts['own'] ?? named.facts['term']);
+  return entries.find(isNamed) ?? entries.at(-1);
+}
+
+export function entriesOf(stations: readonly Station[]): readonly EntryRef[] {
+  const starts = stations.filter(({ code }) => code === 'started');
+  return starts.map(({ facts: { index = 0, term = 0 } }) => ({ index, term }));
 }

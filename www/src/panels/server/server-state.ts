@@ -1,31 +1,20 @@
 /** What is inside one server: at a moment of the run, or at a station in the middle of a step. No DOM. */
 import type { Station } from '../../engine/decisions.ts';
-import type { EngineReader, ServerView, SnapshotView } from '../../engine/engine.ts';
-import { isCommittedIn, type EntryView } from '../../run/entry-fate.ts';
+import type { EngineReader, LogsView, ServerView, SnapshotView } from '../../engine/engine.ts';
 
-/** The number of entries that are drawn. */
-const ENTRIES = 5;
+/** The indexes around an entry that are kept for the stations in the middle of a step. */
+const AROUND = 16;
 
 export interface ServerState extends ServerView {
-  /** As in the logs, an entry is committed even if this server does not know it. */
-  readonly entries: readonly (EntryView & { readonly index: number; readonly isCommitted: boolean })[];
   /** The content of the snapshot on its disk. */
   readonly saved: SnapshotView | undefined;
 }
 
-/** Reads the latest entries, unless the entry at `index` would not be among them. */
-export function readServer(engine: EngineReader, id: number, index = Infinity): ServerState {
+export function readServer(engine: EngineReader, id: number): ServerState {
   const server = engine.inspect(id);
-  const last = index + ENTRIES <= server.last_index ? Math.max(index, server.first_index) : server.last_index;
-  const first = Math.max(server.first_index, last - ENTRIES + 1);
-  const logs = engine.logs(first, Math.max(first, last));
-  const entries = (logs.servers[id - 1]?.entries ?? []).map((entry, at) => {
-    return { ...entry, index: first + at, isCommitted: isCommittedIn(logs, { index: first + at, term: entry.term }) };
-  });
-  const saved = server.disk.snapshot && savedOn(server, engine);
-  const state = { ...server, saved, entries };
+  const state = { ...server, saved: server.disk.snapshot && savedOn(server, engine) };
   // The core reports a crashed server as it will be after its restart.
-  return server.status === 'crashed' ? { ...state, entries: [], store: [], store_keys: 0, sessions: [] } : state;
+  return server.status === 'crashed' ? { ...state, store: [], store_keys: 0, sessions: [] } : state;
 }
 
 /** Decoding a large snapshot takes too long for each update, so the latest one is kept. */
@@ -49,22 +38,25 @@ const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (k
   [['read-answered'], ['reads']],
 ];
 
+/** A server before a step, and the logs around the index of a station. */
+export interface Before {
+  readonly server: ServerState;
+  readonly logs: LogsView;
+}
+
 /**
  * Reads a server before a step, with its tables as at the last of the step's stations that are `done`. One step may
  * apply the entries of many clients: at the station of entry 7, entry 6 is executed and entry 8 is not.
  */
-export function readBefore(engine: EngineReader, done: readonly Station[]): ServerState {
-  const { party = 0, code, facts } = done.at(-1) ?? {};
-  const server = readServer(engine, party, facts?.['index']);
+export function readBefore(engine: EngineReader, done: readonly Station[]): Before {
+  const { party = 0, code, facts: { index: named = 1 } = {} } = done.at(-1) ?? {};
+  const server = readServer(engine, party);
+  const logs = engine.logs(Math.max(1, named - AROUND), named + AROUND);
   const applied = done.filter((each) => each.party === party && each.code === 'applied').at(-1)?.facts['index'];
-  if (applied === undefined) return server;
+  if (applied === undefined) return { server, logs };
   const waiting = server.waiting.filter(({ index }) => applied < index || (index === applied && code !== 'woken'));
-  return {
-    ...server,
-    ...engine.snapshot(party, code === 'applied' ? applied - 1 : applied),
-    waiting,
-    last_applied: applied,
-  };
+  const tables = engine.snapshot(party, code === 'applied' ? applied - 1 : applied);
+  return { server: { ...server, ...tables, waiting, last_applied: applied }, logs };
 }
 
 /**
@@ -74,18 +66,40 @@ export function readBefore(engine: EngineReader, done: readonly Station[]): Serv
 export function stateBetween(before: ServerState, after: ServerState, coming: readonly Station[]): ServerState {
   const has = (codes: readonly string[]): boolean =>
     coming.some(({ party, code }) => party === after.id && codes.includes(code));
-  if (has(['crashed'])) return before;
   const old = CHANGED.flatMap(([codes, fields]) => (has(codes) ? fields : []));
   // A snapshot is taken at the end of a step.
   if (before.first_index < after.first_index && old.includes('store'))
-    old.push('entries', 'first_index', 'snapshot', 'disk', 'saved');
-  const skips = new Set(coming.flatMap(({ code, facts }) => (code === 'duplicate' ? facts['index'] : [])));
-  const state: ServerState = { ...after, ...Object.fromEntries(old.map((field) => [field, before[field]])) };
-  const entries = state.entries.map((entry) => ({
-    ...entry,
-    ...((skips.has(entry.index) || state.last_applied < entry.index) && { is_skipped: false }),
-    ...(has(['committed', 'committed-jointly']) && { isCommitted: false }),
-    ...(entry.index <= state.commit_index && { isCommitted: true }),
-  }));
-  return { ...state, entries };
+    old.push('first_index', 'snapshot', 'disk', 'saved');
+  return { ...after, ...Object.fromEntries(old.map((field) => [field, before[field]])) };
+}
+
+/** The same for the logs. */
+export function logsBetween({ server, logs: before }: Before, after: LogsView, coming: readonly Station[]): LogsView {
+  const has = (code: RegExp): boolean => coming.some((each) => each.party === server.id && code.test(each.code));
+  const old = before.servers[server.id - 1];
+  const isUncommitted = has(/^committed|learns-commit/);
+  const servers = after.servers.map((log) => {
+    if (
+      log.server !== server.id ||
+      old === undefined ||
+      !has(/^(committed|learns-commit|applied|executed|duplicate|woken)/)
+    )
+      return log;
+    const first = Math.max(after.from, old.first_index);
+    const known = Math.max(before.from, old.first_index);
+    // The entries that this step's snapshot takes are still there.
+    const taken = old.first_index < log.first_index && known <= first;
+    const shown = taken ? { ...old, entries: old.entries.slice(first - known, after.to - known + 1) } : log;
+    const start = Math.max(after.from, shown.first_index);
+    const entries = shown.entries.map((entry, at) =>
+      server.last_applied < start + at ? { ...entry, is_skipped: false } : entry,
+    );
+    return {
+      ...shown,
+      entries,
+      last_applied: server.last_applied,
+      commit_index: (isUncommitted ? old : log).commit_index,
+    };
+  });
+  return isUncommitted ? { from: after.from, to: after.to, servers } : { ...after, servers };
 }

@@ -13,23 +13,16 @@ export const stationStyles = css`
     display: grid;
     grid-auto-flow: column;
     grid-auto-columns: minmax(max-content, 1fr);
-    flex: 1 1 calc(100% - 16em);
+    flex: 100 1 34em;
     overflow-x: auto;
     list-style: none;
   }
   li {
     position: relative;
-    border-right: 2px dashed transparent;
     color: var(--hatch);
   }
   .passed {
     color: var(--ink);
-  }
-  .step {
-    background: var(--tint);
-  }
-  .boundary {
-    border-color: var(--ink);
   }
   li::before, li::after {
     content: '';
@@ -37,7 +30,7 @@ export const stationStyles = css`
     pointer-events: none;
   }
   li::before {
-    inset: 11px -2px auto 0;
+    inset: 11px 0 auto;
     border-top: 2px solid;
   }
   li:first-child::before {
@@ -61,29 +54,35 @@ export const stationStyles = css`
     color: var(--ink);
     font-weight: 700;
   }
-  .ways, slot {
+  .ways {
     display: flex;
-    flex-wrap: wrap;
+    flex: 1 1 auto;
+    justify-content: end;
     gap: var(--gap-1);
   }
-  .ways button {
+  .ways > button {
     min-height: 44px;
+    border-radius: var(--round-3);
     font-size: var(--size-3);
     font-weight: 650;
+  }
+  .what-if::after {
+    content: '▾';
+    content: '▾' / '';
+  }
+  .choices {
+    --width: min(24rem, 100vw - 16px);
+    right: clamp(8px, var(--right), 100vw - var(--width) - 8px);
+    left: auto;
+    width: var(--width);
+    margin: 0;
+  }
+  .choices[popover] > button.plain {
+    text-align: start;
+    white-space: normal;
   }
   [aria-disabled='true'] {
     opacity: 0.45;
     cursor: default;
-  }
-  p {
-    display: flex;
-    flex: 1 1 17em;
-    align-items: center;
-    min-height: 2.5em;
-    padding-left: 0.6em;
-    border-left: 2px dashed var(--ink);
-    color: var(--muted);
-    font-size: var(--size-1);
-    line-height: 1.25;
   }
 `;

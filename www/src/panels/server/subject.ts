@@ -1,9 +1,10 @@
 /** The server and the call that a step of a scenario or a lesson is about. No DOM. */
 import type { EngineReader, OperationView } from '../../engine/engine.ts';
 import { leaderOf, type ClusterView } from '../../engine/frame.ts';
-import type { Inside } from './drawing.ts';
-import { pathOf } from './request-path.ts';
+import type { Inside } from './inside.ts';
+import { entryAfter, pathOf } from './request-path.ts';
 import { readServer } from './server-state.ts';
+import { whereaboutsOf } from './whereabouts.ts';
 
 /** The first server among the parties, or else the leader. */
 export function serverAmong(parties: readonly (number | undefined)[], view: ClusterView): number | undefined {
@@ -26,16 +27,17 @@ export function callAmong(
 
 /** A server with the way that a call has taken through it so far. A call that ended earlier has none. */
 export function withPath(engine: EngineReader, view: ClusterView, id: number, call: OperationView | undefined): Inside {
-  if (!call || (call.returned ?? view.now) < view.now) return { server: readServer(engine, id), view, call };
-  const passed = engine.stations(call).filter(({ after }) => after <= view.eventCount);
-  const isNow = passed.at(-1)?.tick === view.now;
+  const server = readServer(engine, id);
+  const passed = call ? engine.stations(call).filter(({ after }) => after <= view.eventCount) : [];
+  const isNow = passed.some(({ tick }) => tick === view.now);
+  if (!call || (!isNow && (call.returned ?? view.now) < view.now)) return { server, call };
   // The parts that gave the result are lit, not those that passed it on.
-  const { lit } = pathOf(
-    call,
-    passed.filter(({ code }) => code !== 'woken' && code !== 'returned'),
-    id,
-    isNow,
+  const results = passed.filter(
+    ({ code, party }) => code !== 'woken' && code !== 'returned' && (party === id || party < 0),
   );
-  const path = { ...pathOf(call, passed, id, false), lit };
-  return { server: readServer(engine, id, path.index), view, call, path };
+  const { lit } = pathOf(call, results, id, results.at(-1)?.tick === view.now);
+  const own = entryAfter(passed);
+  const leaders = view.servers.map((each) => (each.role === 'leader' ? engine.inspect(each.id) : { peers: [] }));
+  const entry = own && whereaboutsOf(own, view, engine.logs(own.index, own.index), leaders);
+  return { server, call, entry, path: { ...pathOf(call, passed, id, false), lit } };
 }

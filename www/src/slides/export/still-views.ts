@@ -11,9 +11,7 @@ export type Undo = () => void;
 const SCROLLERS: Readonly<Record<string, string>> = {
   'kvraft-headline': '.words',
   'kvraft-logs': '.grid',
-  'kvraft-stores': '.scroll',
   'kvraft-ring': '',
-  'kvraft-server': '',
   'kvraft-inspector': '',
 };
 
@@ -51,7 +49,6 @@ export function finishAnimations(root: Element): void {
 
 /** Fixes the height of each view, with room for all that it would scroll to. */
 export function unfold(root: Element): Undo {
-  const inner = elementsIn(root).flatMap((each) => (each.localName === 'kvraft-server' ? unfoldServer(each) : []));
   const heights = [...root.querySelectorAll<HTMLElement>(Object.keys(SCROLLERS).join())].map((view) => {
     const part = SCROLLERS[view.localName];
     const { scrollHeight, clientHeight } = (part && view.shadowRoot?.querySelector(part)) || view;
@@ -60,28 +57,7 @@ export function unfold(root: Element): Undo {
   const undos = heights.map(({ view, height }) =>
     restyle(view, { 'min-height': height, 'max-height': height, '--fixed': height }),
   );
-  return () => [...undos, ...inner].forEach((undo) => undo());
-}
-
-function unfoldServer({ shadowRoot }: Element): Undo[] {
-  const parts = (selector: string): HTMLElement[] => [...(shadowRoot?.querySelectorAll<HTMLElement>(selector) ?? [])];
-  return [
-    ...parts('.servers').map((row) => restyle(row, { 'flex-wrap': 'wrap' })),
-    ...parts('.layer').flatMap(unfoldCards),
-  ];
-}
-
-/** In a layer of an open server, each card scrolls by itself, in a row that does not grow with its content. */
-function unfoldCards(layer: HTMLElement): Undo[] {
-  const heights = [...layer.querySelectorAll<HTMLElement>('.card')].flatMap((card) => {
-    const { scrollHeight, clientHeight } = card.querySelector('.scroll') ?? card;
-    return clientHeight < scrollHeight ? { card, height: card.offsetHeight + scrollHeight - clientHeight } : [];
-  });
-  const rows = getComputedStyle(layer).gridTemplateRows.replace(/[\d.]+px/g, 'minmax($&, auto)');
-  return [
-    restyle(layer, { 'grid-template-rows': rows }),
-    ...heights.map(({ card, height }) => restyle(card, { 'min-height': `${height}px` })),
-  ];
+  return () => undos.forEach((undo) => undo());
 }
 
 /** Dark ink on white, whatever the theme. */

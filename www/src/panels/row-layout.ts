@@ -1,0 +1,75 @@
+/** Divides the box of the servers' rows among their parts. The logs get the rest. Sizes are in px at the usual size of text. Pure. */
+
+/** What the rows show. `server` has the log and the store, and keeps one row open. */
+export type RowPart = 'log' | 'stores' | 'server';
+
+export interface RowNeeds {
+  readonly width: number;
+  readonly height: number;
+  readonly servers: number;
+  readonly hasLog: boolean;
+  readonly hasStore: boolean;
+  readonly opens: boolean;
+  readonly isOpen: boolean;
+  /** Whether Clerks and messages are drawn at the left of the rows. */
+  readonly hasGutter: boolean;
+  /** `short` labels have two or three words, and always stand beside the entries. */
+  readonly labels: 'none' | 'short' | 'long';
+}
+
+export interface RowLayout {
+  /** Whether each row has a border. Low rows have none. */
+  readonly isFramed: boolean;
+  /** Whether the tables of an open row have a line of their own. */
+  readonly isNarrow: boolean;
+  /** Whether the Clerks fit into the gutter. Otherwise they are above the rows. */
+  readonly hasWideGutter: boolean;
+  /** Widths. Without room for `labels`, a label is below its server's entries. */
+  readonly gutter: number;
+  readonly labels: number;
+  readonly store: number;
+  readonly opener: number;
+  /** The heights of an open row's KVServer and Persister, each with its arrows. */
+  readonly above: number;
+  readonly below: number;
+  /** The room for the indexes, the names and the entries. */
+  readonly logs: { readonly width: number; readonly height: number };
+}
+
+/** What a border takes of a row's height and width, and the least height of a row with one. */
+const FRAME = { height: 10, width: 10, least: 40 };
+/** The line with the words "Log" and "Store", the line of the indexes, and the line of the Clerks. */
+const TITLES = 16;
+const INDEXES = 22;
+const CLERKS = 28;
+const NAMES = 48;
+const OPENER = 28;
+/** The least height of a row for which its button is large enough to be pressed. */
+const PRESSABLE = 24;
+const NARROW = 540;
+const LARGE = 900;
+
+const clamp = (least: number, value: number, most: number): number =>
+  Math.round(Math.max(least, Math.min(value, most)));
+
+export function layoutOf(needs: RowNeeds): RowLayout {
+  const { servers, hasLog, hasStore, isOpen, hasGutter } = needs;
+  const hasWideGutter = hasGutter && LARGE <= needs.width;
+  const gutter = hasWideGutter ? 196 : hasGutter ? 30 : 0;
+  const inner = needs.width - gutter;
+  const isNarrow = inner < NARROW;
+  const above = !isOpen ? 0 : isNarrow ? 112 : LARGE <= inner ? 100 : 84;
+  const below = !isOpen ? 0 : LARGE <= inner ? 60 : 54;
+  const head = (hasStore && hasLog ? TITLES : 0) + (hasGutter && !hasWideGutter ? CLERKS : 0);
+  const height = needs.height - head - above - below;
+  const share = (height - INDEXES) / Math.max(1, servers);
+  const isFramed = FRAME.least <= share;
+  const opener = needs.opens && (isOpen || PRESSABLE <= share) ? OPENER : 0;
+  const width = inner - opener - (isFramed || isOpen ? FRAME.width : 0);
+  const store = !hasStore ? 0 : hasLog ? clamp(72, 0.25 * width, 240) : Math.max(0, width - NAMES);
+  const rest = width - store;
+  const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
+  const labels = { none: 0, short: clamp(64, 0.24 * rest, 200), long }[needs.labels];
+  const logs = { width: rest - labels, height: height - (isFramed ? servers * FRAME.height : 0) };
+  return { isFramed, isNarrow, hasWideGutter, gutter, labels, store, opener, above, below, logs };
+}

@@ -1,0 +1,161 @@
+import { css } from 'lit';
+
+/** The box of a server's row. `--gutter`, `--store`, `--opener`, `--above` and `--below` come from the layout. */
+export const serverRowStyles = css`
+  .grid {
+    --edge: 0px;
+  }
+  .framed,
+  .has-open {
+    --edge: 5px;
+  }
+  .heading-row {
+    position: sticky;
+    top: 0;
+    z-index: 2;
+    display: flex;
+    align-items: end;
+    padding: 0 calc(var(--edge) + var(--opener)) 0 calc(var(--edge) + var(--gutter));
+    /* The outlines of the first row reach into it. */
+    background: linear-gradient(var(--paper) calc(100% - 5px), transparent 0);
+    color: var(--muted);
+  }
+  .heading-row .store {
+    height: 1.375rem;
+    padding-bottom: 3px;
+  }
+  .titled .heading-row {
+    padding-top: 1.2em;
+  }
+  .titles {
+    position: absolute;
+    inset: 0 calc(var(--edge) + var(--opener)) auto calc(var(--edge) + var(--gutter) + var(--names));
+    display: flex;
+    justify-content: space-between;
+    font-weight: 650;
+    line-height: 1.2;
+  }
+  .titles > :last-child {
+    width: var(--store);
+    padding-left: var(--gap-2);
+  }
+  .unit {
+    position: relative;
+    display: grid;
+    grid-template-columns: var(--gutter) minmax(0, 1fr);
+    scroll-margin-top: 2.5rem;
+  }
+  .box {
+    display: grid;
+    grid-area: 1 / 2;
+    grid-template: 'above' auto 'row' auto 'tags' auto 'below' auto / minmax(0, 1fr);
+    align-content: center;
+    padding-inline: var(--edge);
+  }
+  .row {
+    grid-area: row;
+    align-self: center;
+  }
+  .framed .box,
+  .box.is-opened {
+    margin-bottom: 4px;
+    padding: 4px 4px 0;
+    border: 1px solid var(--line);
+    border-radius: var(--round-3);
+    background: var(--surface);
+  }
+  .framed.large {
+    --under: 12px;
+  }
+  .framed.large .row {
+    padding-top: 6px;
+  }
+  .framed .box.is-leader,
+  .box.is-opened.is-leader {
+    border-color: var(--hue);
+  }
+  .framed .box.is-crashed {
+    border-style: dashed;
+    background: none;
+  }
+  .grid .box.is-current:not(.is-opened) {
+    border-color: var(--ink);
+    background: var(--tint);
+  }
+  .framed .slot.none {
+    background: none !important;
+  }
+  .framed .signs small {
+    background: none;
+  }
+  .framed .walled::before {
+    content: '';
+    position: absolute;
+    z-index: 1;
+    inset: -3.5px 0 auto var(--gutter);
+    border-top: 3px solid var(--ink);
+  }
+  .opener {
+    display: flex;
+    flex: none;
+    align-items: center;
+    width: var(--opener);
+  }
+  .opener:not(.store + *) {
+    margin-left: auto;
+  }
+  .row .opener button {
+    min-width: 24px;
+    min-height: 24px;
+    width: 100%;
+    height: 100%;
+    padding: 0;
+    border-color: transparent;
+    background: none;
+    outline-offset: -2px;
+    forced-color-adjust: auto;
+  }
+  .tags {
+    z-index: 1;
+    display: grid;
+    grid-area: row;
+    align-content: center;
+    margin: 0 calc(var(--store) + var(--opener) + 4px) 0 calc(var(--names) + var(--at) * var(--column) + 0.6em);
+    padding-bottom: var(--under);
+    line-height: 1.15;
+    overflow-wrap: anywhere;
+    pointer-events: none;
+  }
+  .framed.large .tags {
+    padding-top: 6px;
+  }
+  .tags-below .tags {
+    grid-area: tags;
+    margin: 0 0 0 var(--names);
+    padding: 0 0 4px;
+  }
+  .tag {
+    color: var(--hue);
+    font-size: min(var(--label-size, 1.1em), max(1.1em, var(--row) * 0.36));
+  }
+  .box[data-hue='-1'] .tag:not([data-hue]) {
+    color: var(--ink);
+  }
+  .tag :is(small, .muted),
+  .state {
+    color: var(--muted);
+    font-size: max(0.75rem, 0.8em);
+  }
+  .state {
+    font-size: inherit;
+  }
+  .is-current .state {
+    color: var(--ink);
+    font-weight: 650;
+  }
+  @media print {
+    .opener {
+      visibility: hidden;
+    }
+  }
+`;

@@ -1,0 +1,116 @@
+/** All of one server's row: its log and its store, its labels, and what an open row adds. */
+import { html, nothing, type CSSResult, type TemplateResult } from 'lit';
+
+import type { ClusterView } from '../engine/frame.ts';
+import { partyName } from '../narration/message-text.ts';
+import { hueOf } from '../ui/tokens.ts';
+import { signal, type Named } from '../ui/view-events.ts';
+import type { Range } from './log-reader.ts';
+import { logRow, type LogRow, type RowDrawing } from './log-row.ts';
+import type { RowLayout } from './row-layout.ts';
+import { storeOf, type StoreDrawing } from './row-store.ts';
+
+/** A text about a server or some of its entries. Its `point` is its first sentence. */
+export interface RowLabel {
+  readonly on: Named;
+  readonly point: string;
+  readonly more: string;
+}
+
+/** What the code of an open row adds. That code is fetched on demand, so it brings its styles. */
+export interface RowInside {
+  readonly styles: readonly CSSResult[];
+  /** The server whose row is open. */
+  readonly open: number | undefined;
+  readonly hasGutter: boolean;
+  /** The indexes of a followed call. They keep their columns, and each row says how far the entry has come. */
+  readonly followed: Range | undefined;
+  readonly head: (drawing: ServerDrawing) => unknown;
+  readonly partsOf: (row: LogRow, drawing: ServerDrawing) => RowParts;
+}
+
+export interface RowParts {
+  readonly gutter?: unknown;
+  /** The other layers of an open row, and what its Raft shows beside the log. */
+  readonly layers?: unknown;
+  readonly raft?: unknown;
+  readonly state?: string;
+  /** Whether the followed call is at this server now. */
+  readonly isCurrent?: boolean;
+}
+
+export interface ServerDrawing extends RowDrawing {
+  readonly layout: RowLayout;
+  readonly store: StoreDrawing | undefined;
+  readonly labels: readonly RowLabel[];
+  readonly inside: RowInside | undefined;
+  readonly role: 'cell' | 'gridcell';
+  /** Whether the open row lists all its fields, and how the reader changes that. */
+  readonly showsFields: boolean;
+  readonly toggleFields: () => void;
+}
+
+export function serverRow(row: LogRow, drawing: ServerDrawing): TemplateResult {
+  const { id, role, status, term } = row.node;
+  const { layout, store, inside, view } = drawing;
+  const parts = inside?.partsOf(row, drawing) ?? {};
+  const looks = [
+    status === 'up' ? role : status,
+    id === inside?.open ? 'opened' : '',
+    parts.isCurrent ? 'current' : '',
+  ];
+  const end = [parts.raft, store && storeOf(id, store), 0 < layout.opener ? opener(id, drawing) : nothing];
+  return html`<div class="unit ${isWallAbove(id, view) ? 'walled' : ''}" role="rowgroup" data-row=${id}>
+    ${parts.gutter}
+    <div class="box ${looks.map((look) => look && `is-${look}`).join(' ')}" data-hue=${hueOf(term)}>
+      ${logRow(row, drawing, end)} ${tags(row, parts.state, drawing)} ${parts.layers}
+    </div>
+  </div>`;
+}
+
+/** Whether no server above this row can reach this server, or any below it. */
+function isWallAbove(id: number, view: ClusterView): boolean {
+  if (id === 1 || view.cuts.length === 0) return false;
+  const below = view.servers.slice(id - 1);
+  const isClosed = (from: number, to: number): boolean => view.cuts.some((cut) => cut.from === from && cut.to === to);
+  const isApart = (one: number, other: number): boolean => isClosed(one, other) && isClosed(other, one);
+  return view.servers.slice(0, id - 1).every((one) => below.every((other) => isApart(one.id, other.id)));
+}
+
+function opener(id: number, { inside, role, view, t }: ServerDrawing): TemplateResult {
+  const isOpen = id === inside?.open;
+  const name = t('rows.inside', { s: partyName(id, view.first) });
+  const toggle = ({ target }: Event): void =>
+    signal(target as Element, 'lab-open', { server: isOpen ? undefined : id });
+  return html`<span role=${role} class="opener">
+    <button class="plain" data-testid="open-S${id}" aria-expanded=${isOpen} aria-label=${name} title=${name} @click=${toggle}>
+      <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${isOpen ? 'M4 10l4 -4l4 4' : 'M4 6l4 4l4 -4'}></path></svg>
+    </button>
+  </span>`;
+}
+
+/** The labels of a row. They begin after its last entry. */
+function tags(row: LogRow, state: string | undefined, drawing: ServerDrawing): TemplateResult | typeof nothing {
+  const { plan, role, offset, t } = drawing;
+  const own = drawing.labels.filter(({ on }) => on.servers[0] === row.node.id);
+  if (own.length === 0 && !state) return nothing;
+  const drawn = [...row.pieces.filter(({ kind }) => kind !== 'none'), ...row.marks.filter(({ entry }) => entry)];
+  const last = Math.max(plan.from - 1, ...drawn.map((each) => ('from' in each ? each.to : (each.index ?? 0))));
+  const label = ({ on: { indexes = [] }, point, more }: RowLabel): TemplateResult => {
+    const [first, end = 0] = [indexes[0], indexes.at(-1)];
+    const term = row.pieces.find(({ from, to }) => from <= end && end <= to)?.term;
+    const entries =
+      first === end
+        ? t('logs.entry', { index: end + offset })
+        : t('logs.entries', { first: (first ?? 0) + offset, last: end + offset });
+    // A label right after its entry need not name it.
+    const name =
+      first === undefined ? nothing : html`<span class=${end === last ? 'hidden-text' : 'muted'}>${entries} · </span>`;
+    return html`<p role=${role} class="tag" data-testid="label" data-hue=${term ? hueOf(term) : nothing}>${name}<b>${point}</b> <small>${more}</small></p>`;
+  };
+  const columns =
+    row.note === '' ? Math.min(last, plan.to) - plan.from + 1 : plan.to - plan.from + 1 + plan.notes / plan.column;
+  return html`<div role="row" class="tags" .style=${`--at:${drawing.layout.logs.width < 60 ? 0 : columns}`}>
+    ${own.map(label)} ${state ? html`<p role=${role} class="state" data-testid="entry-state">${state}</p>` : nothing}
+  </div>`;
+}

@@ -1,0 +1,88 @@
+/** At the left of the rows: the Clerks, and the messages that carry or confirm the entry of a call. */
+import { html, nothing, type TemplateResult } from 'lit';
+
+import type { MessageInFlight } from '../../engine/frame.ts';
+import { commandText, quotedIfNeeded, shortened } from '../../run/command.ts';
+import { hueOf } from '../../ui/tokens.ts';
+import { briefOf } from '../log-command.ts';
+import type { ServerDrawing } from '../server-row.ts';
+import type { Clerk, Inside } from './inside.ts';
+import { kindOf } from './route.ts';
+import { sayIn } from './texts.ts';
+
+/** The Clerks above the rows, if the gutter is too narrow for them. */
+export function clerkLines(inside: Inside, drawing: ServerDrawing): TemplateResult | typeof nothing {
+  if (inside.clerks === undefined || drawing.layout.hasWideGutter) return nothing;
+  return html`<div role="row" class="clerk-lines"><div role=${drawing.role}>${inside.clerks.map((each) => clerkCard(each, inside, drawing))}</div></div>`;
+}
+
+export function gutterOf(id: number, inside: Inside, drawing: ServerDrawing): TemplateResult {
+  const { carriers = [], responses = [] } = inside.entry ?? {};
+  const messages = [...carriers, ...responses];
+  const spans = messages.map(({ from, to }) => [Math.min(from, to), Math.max(from, to)] as const);
+  const clerks = drawing.layout.hasWideGutter ? (inside.clerks ?? []).filter(({ server }) => server === id) : [];
+  const own =
+    carriers.find(({ to, lost }) => to === id && !lost) ??
+    carriers.find(({ to }) => to === id) ??
+    responses.find(({ from }) => from === id);
+  const isLeader = carriers.some(({ from }) => from === id) || responses.some(({ to }) => to === id);
+  const looks = [
+    spans.some(([top, bottom]) => top < id && id <= bottom) ? 'up' : '',
+    spans.some(([top, bottom]) => top <= id && id < bottom) ? 'down' : '',
+    id === inside.server?.id ? 'of-open' : '',
+    0 < clerks.length ? 'has-clerk' : '',
+  ];
+  return html`<div class="gutter ${looks.join(' ')}" role=${0 < clerks.length ? 'row' : nothing} data-hue=${hueOf(inside.entry?.term ?? 0)}>
+    ${clerks.map((each) => html`<div role=${drawing.role} class="asks">${clerkCard(each, inside, drawing)} ${clerkArrows(each, inside, drawing)}</div>`)}
+    <div class="wires" aria-hidden="true">
+      <i class="up"></i><i class="down"></i>
+      ${own ? messageArrow(own, inside, drawing) : isLeader ? html`<i class="wire"></i>` : nothing}
+      ${isLeader && 0 < carriers.length && drawing.layout.hasWideGutter ? html`<b class="rpc">AppendEntries</b>` : nothing}
+    </div>
+  </div>`;
+}
+
+function messageArrow(message: MessageInFlight, { entry }: Inside, { layout, view, t }: ServerDrawing): TemplateResult {
+  const isResponse = message.kind === 'append-response';
+  const { text = '', verb = '' } = entry?.content ? briefOf(entry.content) : {};
+  const words = isResponse ? sayIn(t)('has-entry', { index: entry?.index ?? 0 }) : text || verb || String(entry?.index);
+  const isDoomed = message.lost || view.servers[message.to - 1]?.status === 'crashed';
+  const chip = html`<span class="chip ${isResponse ? 'response' : ''}" data-testid=${isResponse ? 'response' : 'carrier'}>${words}</span>`;
+  return html`<i class="wire ${isResponse ? 'back' : 'forth'} ${isDoomed ? 'doomed' : ''}"></i>${layout.hasWideGutter ? chip : nothing}`;
+}
+
+function clerkCard(
+  { client, server, call }: Clerk,
+  { path }: Inside,
+  { labels, layout, t }: ServerDrawing,
+): TemplateResult {
+  const say = sayIn(t);
+  const isLit = path?.call.client === client && path.lit.includes('clerk');
+  const waits = layout.hasWideGutter ? say('clerk.waits') : say('clerk.asks', { server });
+  const state =
+    call?.outcome === 'pending' ? waits : say('clerk.got', { result: quotedIfNeeded(shortened(call?.result ?? '')) });
+  const own = labels.filter(({ on }) => on.servers[0] === -client);
+  return html`<div class="clerk ${isLit ? 'lit' : ''}" data-testid="server-clerk" data-clerk=${client}>
+    <p><b>C${client} · Clerk</b></p>
+    ${call?.request ? html`<p>${commandText(call.request)}</p><p class="muted">${state}</p>` : html`<p class="muted">${say('clerk.idle')}</p>`}
+    ${own.map(({ point, more }) => html`<p class="clerk-tag" data-testid="label"><b>${point}</b> <small>${more}</small></p>`)}
+  </div>`;
+}
+
+/** Dashed while the request or the reply is under way. */
+function clerkArrows({ client, server, call }: Clerk, { path }: Inside, { view }: ServerDrawing): TemplateResult {
+  const between = (from: number, to: number): MessageInFlight | undefined =>
+    view.messages.find((each) => each.from === from && each.to === to);
+  const own = path?.call.client === client ? path : undefined;
+  const reply = own?.passed.get('reply');
+  // Within a step, the reply is not sent before its station.
+  const back = own === undefined || reply !== undefined ? between(server, -client) : undefined;
+  const forth = between(-client, server);
+  const look = (message: MessageInFlight | undefined): string =>
+    message === undefined ? 'arrived' : message.lost ? 'doomed' : '';
+  const isLost = reply !== undefined && kindOf(reply) === 'lost';
+  return html`<div class="calls" aria-hidden="true">
+    <i class="wire forth ${look(forth)}" ?hidden=${call === undefined}></i>
+    ${back || reply || call?.returned !== undefined ? html`<i class="wire back ${isLost ? 'doomed' : look(back)}" data-testid="clerk-reply"></i>` : nothing}
+  </div>`;
+}

@@ -1,0 +1,60 @@
+/** What an open row and a followed call add to the servers' rows. */
+import type { OperationView } from '../../engine/engine.ts';
+import type { Range } from '../log-reader.ts';
+import type { RowInside } from '../server-row.ts';
+import { fieldStyles } from './fields.styles.ts';
+import { gutterStyles } from './gutter.styles.ts';
+import { clerkLines, gutterOf } from './gutter.ts';
+import { layerStyles } from './layers.styles.ts';
+import { layersOf, raftFacts } from './layers.ts';
+import type { RequestPath } from './request-path.ts';
+import type { ServerState } from './server-state.ts';
+import { sayIn } from './texts.ts';
+import type { Whereabouts } from './whereabouts.ts';
+
+export interface Inside {
+  /** The server whose row is open. */
+  readonly server: ServerState | undefined;
+  /** The call that the picture is about, its way through that server, and its entry. */
+  readonly call?: OperationView | undefined;
+  readonly path?: RequestPath | undefined;
+  readonly entry?: Whereabouts | undefined;
+  /** The Clerks beside the rows. Without them, there is no room for messages either. */
+  readonly clerks?: readonly Clerk[] | undefined;
+  /** While a call is followed: the indexes of its entries, and the server of its current station. */
+  readonly followed?: Range | undefined;
+  readonly current?: number | undefined;
+  /** Whether a lesson hides the store, because it asks for the value. */
+  readonly isCovered?: boolean;
+}
+
+export interface Clerk {
+  readonly client: number;
+  /** The server that it asks, or has asked last. */
+  readonly server: number;
+  readonly call: OperationView | undefined;
+}
+
+const STYLES = [layerStyles, gutterStyles, fieldStyles];
+
+export function drawnInside(inside: Inside): RowInside {
+  const { server, clerks, entry, followed, current } = inside;
+  return {
+    styles: STYLES,
+    open: server?.id,
+    hasGutter: clerks !== undefined,
+    followed,
+    head: (drawing) => clerkLines(inside, drawing),
+    partsOf: ({ node: { id } }, drawing) => {
+      const progress = entry?.progress[id - 1] ?? 'none';
+      const isOpen = id === server?.id;
+      return {
+        gutter: clerks && gutterOf(id, inside, drawing),
+        layers: isOpen ? layersOf(server, inside, drawing) : undefined,
+        raft: isOpen ? raftFacts(server, inside, drawing) : undefined,
+        state: followed === undefined || progress === 'none' ? '' : sayIn(drawing.t)(`progress.${progress}`),
+        isCurrent: id === current,
+      };
+    },
+  };
+}

@@ -1,0 +1,117 @@
+/** The layers of an open row: KVServer above the log, and Persister below it. They draw only what matters at this moment. */
+import { html, nothing, type TemplateResult } from 'lit';
+
+import { valueText } from '../../run/values.ts';
+import type { ServerDrawing } from '../server-row.ts';
+import { rangeText, serverFields } from './fields.ts';
+import type { Inside } from './inside.ts';
+import type { Arrow } from './request-path.ts';
+import { kindOf } from './route.ts';
+import type { ServerState } from './server-state.ts';
+import { sayIn, type Say } from './texts.ts';
+
+/** The rows of a table that its card shows. "All fields" has the others. */
+const ROWS = 2;
+
+export function layersOf(server: ServerState, inside: Inside, drawing: ServerDrawing): TemplateResult {
+  const { role, showsFields, toggleFields, isPlain, t } = drawing;
+  const say = sayIn(t);
+  const fields = { t, isCovered: inside.isCovered, hidesLongTimer: isPlain };
+  return html`<div role="row" class="layer service" aria-label="KVServer">
+      <div role=${role} class="tables">
+        <b class="layer-name">KVServer</b>
+        ${server.status === 'crashed' ? nothing : [waitingCard(server, inside, say), sessionCard(server, inside, say)]}
+      </div>
+      <div class="arrows" aria-hidden="true">${upperArrows(inside, drawing)}</div>
+    </div>
+    <div role="row" class="layer persister" aria-label="Persister">
+      <div class="arrows" aria-hidden="true">${persistArrow(server, inside, drawing)}</div>
+      <div role=${role} class="disk ${inside.path?.lit.includes('state') ? 'lit' : ''}" data-testid="server-disk">
+        <b class="layer-name">Persister</b>
+        <p>${diskText(server, drawing)}</p>
+        <button class="plain" data-testid="all-fields" aria-expanded=${showsFields} @click=${toggleFields}>${say('fields')}</button>
+      </div>
+      ${showsFields ? html`<div role=${role}>${serverFields(server, fields)}</div>` : nothing}
+    </div>`;
+}
+
+/** The store has moved up into KVServer, so its place is free for these. */
+export function raftFacts(server: ServerState, { entry, path }: Inside, { role, t }: ServerDrawing): TemplateResult {
+  const say = sayIn(t);
+  const counted = entry?.counted?.leader === server.id && !entry.isCommitted ? entry.counted : undefined;
+  const { status } = server;
+  const usual = html`${t(status === 'up' ? `role.${server.role}` : `status.${status}`)}<br />${status === 'crashed' ? nothing : t('ring.term', { term: server.current_term })}`;
+  return html`<b class="layer-name raft-name" aria-hidden="true">Raft</b>
+    <p role=${role} class="raft-facts ${path?.lit.includes('store') ? 'lights-store' : ''}" data-testid="server-raft">
+      <span>${counted ? html`<b>${say('counted', { ...counted })}</b><br />${say('needed', { ...counted })}` : usual}</span>
+    </p>`;
+}
+
+interface CardRow {
+  readonly client: number;
+  readonly text: string;
+}
+
+function card(
+  part: 'waiting' | 'sessions',
+  name: string,
+  rows: readonly CardRow[],
+  { path, call }: Inside,
+  say: Say,
+): unknown {
+  const isLit = path?.lit.includes(part) === true;
+  if (rows.length === 0 && !isLit) return nothing;
+  const isOwn = ({ client }: CardRow): boolean => client === call?.client;
+  const shown = [...rows.filter(isOwn), ...rows.filter((row) => !isOwn(row))].slice(0, ROWS);
+  const more = rows.length - shown.length;
+  return html`<div class="table ${part} ${isLit ? 'lit' : ''}" data-testid="server-${part}">
+    <small>${name}${more === 0 ? nothing : ` (${rows.length})`}</small>
+    ${shown.length === 0 ? html`<p class="muted">${say('empty')}</p>` : shown.map((row) => html`<p class=${isOwn(row) ? 'own' : ''}>${row.text}</p>`)}
+  </div>`;
+}
+
+function waitingCard({ waiting, reads = [] }: ServerState, inside: Inside, say: Say): unknown {
+  const rows = [...waiting, ...reads].map(({ index, term, client, number }) => {
+    return { client, text: `${term === 0 ? say('read') : index} → ${say('call', { client, number })}` };
+  });
+  return card('waiting', `${say('waiting.short')} · waitApplyCh`, rows, inside, say);
+}
+
+function sessionCard({ sessions }: ServerState, inside: Inside, say: Say): unknown {
+  const rows = sessions.map(({ client, number, result }) => {
+    return { client, text: `C${client} → ${say('session', { number, result: valueText(result) })}` };
+  });
+  return card('sessions', say('sessions'), rows, inside, say);
+}
+
+/** An arrow at the column of the call's entry. It is drawn once the call has reached it. */
+function arrow(part: Arrow, name: string, { path, entry }: Inside, { plan }: ServerDrawing, look = ''): unknown {
+  if (path === undefined || (!path.passed.has(part) && look === '')) return nothing;
+  const at = Math.max(0, Math.min(plan.to, entry?.index ?? plan.from + 1) - plan.from);
+  return html`<p class="arrow ${part} ${path.lit.includes(part) ? 'lit' : ''} ${look}" data-testid="arrow-${part}" .style=${`--at:${at}`}><i></i><span>${name}</span></p>`;
+}
+
+function upperArrows(inside: Inside, drawing: ServerDrawing): unknown {
+  const start = inside.path?.passed.get('start');
+  const name = { check: 'ReadIndex', lease: 'Lease' }[start ? (kindOf(start) as string) : ''] ?? 'Start()';
+  return [arrow('start', name, inside, drawing), arrow('apply', 'applyCh', inside, drawing)];
+}
+
+function persistArrow({ id }: ServerState, inside: Inside, drawing: ServerDrawing): unknown {
+  const isWriting = inside.entry?.progress[id - 1] === 'memory';
+  return arrow('persist', 'persist()', inside, drawing, isWriting ? 'under-way' : '');
+}
+
+function diskText({ disk, saved }: ServerState, { t }: ServerDrawing): string {
+  const say = sayIn(t);
+  const [last = 0] = disk.snapshot ?? [];
+  const parts = [
+    t('ring.term', { term: disk.current_term }),
+    last === 0
+      ? ''
+      : say('disk.snapshot', { last, keys: saved?.store_keys ?? 0, sessions: saved?.sessions.length ?? 0 }),
+    disk.last_index <= last ? '' : rangeText(last + 1, disk.last_index, say),
+    disk.claimed === 0 ? '' : say('disk.claimed', { count: disk.claimed }),
+  ];
+  return parts.filter((part) => part !== '').join(' · ');
+}

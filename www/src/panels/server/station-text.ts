@@ -1,0 +1,65 @@
+/** The headline at a stop of a followed call. It adds what the picture shows to the core's reason. No DOM. */
+import { leaderOf, type ClusterView } from '../../engine/frame.ts';
+import type { Headline } from '../../run/headline.ts';
+import { countOf, reachesMajority, reachOf } from '../../run/majority.ts';
+import type { Stop } from './route.ts';
+import type { Say } from './texts.ts';
+import type { Whereabouts } from './whereabouts.ts';
+
+export interface StopFacts {
+  readonly view: ClusterView;
+  readonly entry: Whereabouts | undefined;
+  /** Whether a server has sent the call's result. */
+  readonly isAnswered: boolean;
+}
+
+/** `reason` is the core's reason for the stop's decision. */
+export function stopText(stop: Stop, reason: Headline, facts: StopFacts, say: Say): Headline {
+  const { entry } = facts;
+  const joined = (...sentences: readonly string[]): Headline => ({
+    title: reason.title,
+    more: sentences.join(' ').trim(),
+  });
+  if (stop.attempts !== undefined) {
+    const c = `C${stop.client}`;
+    return { title: awaited(facts, c, say), more: say('wait.attempts', { c, count: stop.attempts }) };
+  }
+  if (entry === undefined) return reason;
+  const { index, counted } = entry;
+  const s = `S${stop.party}`;
+  const count = (test: (progress: string) => boolean): number => entry.progress.filter(test).length;
+  if (stop.kind === 'written') return { ...reason, title: say('stop.written', { s, index }) };
+  if (stop.kind === 'apply' && stop.code !== 'applied') return joined(say('stop.apply', { index }), reason.more);
+  if (stop.kind === 'crash' && !entry.isCommitted)
+    return joined(afterCrash(facts.view, entry, say), say('stop.crash', { s }));
+  if (stop.kind === 'confirmed' && counted !== undefined && counted.have < counted.needed) {
+    return joined(reason.more, say('stop.confirmed', { ...counted, s }));
+  }
+  if (stop.kind !== 'followers') return reason;
+  const applied = count((progress) => progress === 'applied');
+  return {
+    title: say('stop.followers', { index, applied, all: entry.progress.length }),
+    more: say('stop.followers.why'),
+  };
+}
+
+/** What a request waits for. */
+function awaited({ view, entry, isAnswered }: StopFacts, c: string, say: Say): string {
+  if (isAnswered || entry?.isCommitted) return say(isAnswered ? 'wait.reply' : 'wait.committed', { c });
+  const { counted, index = 0 } = entry ?? {};
+  if (counted !== undefined && counted.have < counted.needed) {
+    return say('wait.copies', { ...counted, index, s: `S${counted.leader}` });
+  }
+  const leader = leaderOf(view);
+  if (leader !== undefined && reachesMajority(leader, view)) return say('wait.leader', { c, s: `S${leader.id}` });
+  const counts = view.servers.filter(({ status }) => status === 'up').map((each) => countOf(each, reachOf(each, view)));
+  const best = counts.sort((a, b) => b.have - b.needed - (a.have - a.needed))[0];
+  if (best === undefined) return say('wait.nobody', { c });
+  return best.have < best.needed ? say('wait.majority', { ...best }) : say('wait.election', { c });
+}
+
+function afterCrash(view: ClusterView, { index, progress }: Whereabouts, say: Say): string {
+  const holders = view.servers.filter(({ id }) => progress[id - 1] !== 'none');
+  if (holders.length === 0) return say('crash.gone', { index });
+  return say(holders.some(({ status }) => status !== 'crashed') ? 'crash.open' : 'crash.down', { index });
+}

@@ -1,0 +1,235 @@
+/** The outcomes of "What if?". Each goes back to the followed call, and acts on a new branch until the outcome occurs. No DOM. */
+import { leaderOf, hasBit, type ClusterView } from '../../engine/frame.ts';
+import type { Engine } from '../../engine/engine.ts';
+import { atOnce } from '../../engine/portions.ts';
+import { runLines } from '../../player/console.ts';
+import { requestLine } from '../../player/steps.ts';
+import { isWrite, type Command } from '../../run/command.ts';
+import { countOf, reachesMajority, reachOf } from '../../run/majority.ts';
+import type { SimulatedRun } from '../../simulation/simulated-run.ts';
+import { Following } from './following.ts';
+import type { StationKind, Stop } from './route.ts';
+
+export const OUTCOMES = [
+  'reply-lost',
+  'crash-before',
+  'crash-after',
+  'no-majority',
+  'duplicate',
+  'index-reused',
+  'read-index',
+  'read-lease',
+  'read-follower',
+] as const;
+export type Outcome = (typeof OUTCOMES)[number];
+
+/** The most virtual ms to wait for a leader, and the steps in which that time passes. */
+const ELECTION_MAX = 10_000;
+const PORTION = 10;
+/** A lease needs these options on every server. */
+const LEASE_OPTIONS = ['lease_drift 100', 'check_quorum on', 'leader_stickiness on'];
+
+/** The outcomes that a call and the size of the cluster allow. */
+export function outcomesFor(command: Command, { servers }: ClusterView): readonly Outcome[] {
+  const voters = servers.filter((each) => hasBit(each.voters, each.id)).length;
+  const hasEntry = isWrite(command) || !['index', 'lease'].includes(command.via ?? '');
+  const allowed: Record<Outcome, boolean> = {
+    'reply-lost': true,
+    'crash-before': hasEntry && 3 <= voters,
+    'crash-after': hasEntry && 3 <= voters,
+    'no-majority': 2 <= voters,
+    duplicate: isWrite(command) && 3 <= voters,
+    'index-reused': hasEntry && 3 <= voters,
+    'read-index': true,
+    'read-lease': true,
+    'read-follower': 2 <= voters,
+  };
+  return OUTCOMES.filter((outcome) => allowed[outcome]);
+}
+
+/** Lets time pass until a leader has committed an entry of its term and a client is free, if that happens soon. */
+export function awaitLeader(run: SimulatedRun, client?: number): void {
+  const isReady = (view: ClusterView): boolean => {
+    const leader = leaderOf(view);
+    const isFree = client === undefined || view.clients[client - 1]?.waiting === false;
+    return (
+      isFree &&
+      leader !== undefined &&
+      reachesMajority(leader, view) &&
+      leader.lastIndex <= leader.commitIndex + view.clients.filter(({ waiting }) => waiting).length
+    );
+  };
+  run.travel.moved((engine) => {
+    const end = engine.now() + ELECTION_MAX;
+    while (!isReady(engine.view()) && engine.now() < end) engine.seek(engine.now() + PORTION);
+  });
+}
+
+export class WhatIf {
+  /** The call that is followed. An outcome about a read follows a new call. */
+  following: Following;
+  /** Whether the latest outcome had to restart the servers with leases. */
+  hasSwitchedLeasesOn = false;
+
+  readonly #run: SimulatedRun;
+  /** The branch in which the call has none of these outcomes. */
+  #plain: number | undefined;
+
+  constructor(run: SimulatedRun, following: Following) {
+    this.#run = run;
+    this.following = following;
+  }
+
+  /** Goes to the stop at which the outcome shows. Returns false if it did not occur. */
+  play(outcome: Outcome): boolean {
+    this.hasSwitchedLeasesOn = false;
+    this.#toPlainBranch();
+    const goal = this.#cause(outcome);
+    const { following } = this;
+    const at = goal === undefined ? -1 : following.stops.findIndex((stop, i) => following.at <= i && goal(stop));
+    following.go(Math.max(0, at < 0 ? following.at : at));
+    return 0 <= at;
+  }
+
+  /** Acts at the current stop, and keeps the branch without that action. */
+  actHere(lines: readonly string[]): void {
+    const { at, current } = this.following;
+    this.#plain ??= this.#run.branch;
+    if (current !== undefined) {
+      this.following.go(this.following.stops.length - 1);
+      this.following.go(at);
+    }
+    this.#act(...lines);
+  }
+
+  /** Also plays the call to its end, so that an action on its way begins a branch. */
+  #toPlainBranch(): void {
+    const { following } = this;
+    const { branches } = this.#run;
+    const called = following.stops[0]?.tick ?? 0;
+    let branch = branches[this.#run.branch];
+    while (branch?.origin !== undefined && called < branch.start) branch = branches[branch.origin];
+    const plain = (this.#plain ??= branch?.id ?? 0);
+    this.#move((engine) => atOnce(engine.toBranch(plain)));
+    following.update(true);
+    following.go(following.stops.length - 1);
+  }
+
+  /** Returns the test for the stop that shows the outcome. */
+  #cause(outcome: Outcome): ((stop: Stop) => boolean) | undefined {
+    if (outcome === 'read-index' || outcome === 'read-lease' || outcome === 'read-follower') return this.#read(outcome);
+    const is = (kind: StationKind) => (stop: Stop) => stop.kind === kind;
+    const { stops, call } = this.following;
+    if (outcome === 'reply-lost') {
+      const reply = stops.find((stop) => stop.reply !== 0 && stop.answer !== undefined && stop.number === call.number);
+      if (reply === undefined) return undefined;
+      this.#goTo(reply.tick, reply.after);
+      this.#act(`drop m${reply.reply}`);
+      return is('lost');
+    }
+    const first = stops.findIndex(
+      (stop) => ['start', 'check', 'lease'].includes(stop.kind) && stop.number === call.number,
+    );
+    const start = stops[first];
+    if (start === undefined) return undefined;
+    const leader = start.party;
+    const moment = { 'crash-after': 'written', duplicate: 'commit' }[outcome as string];
+    const stop = moment === undefined ? start : stops.slice(first).find(({ kind }) => kind === moment);
+    if (stop === undefined) return undefined;
+    this.#goTo(stop.tick, outcome === 'crash-after' ? stop.after : stop.before);
+    if (outcome === 'no-majority') {
+      this.#act(...majorityCrashes(leader, this.#run.view));
+      return ({ attempts }) => attempts !== undefined;
+    }
+    if (outcome === 'index-reused') {
+      this.#act(`isolate ${leader}`);
+      return ({ code }) => code === 'index-reused';
+    }
+    this.#act(outcome === 'crash-before' ? `crash ${leader} after 0` : `crash ${leader}`);
+    if (outcome !== 'duplicate') return is('crash');
+    this.#retryAtNewLeader();
+    return ({ code }) => code === 'duplicate';
+  }
+
+  /** The retry must arrive before the new leader has applied the first entry. Later it would get the stored result. */
+  #retryAtNewLeader(): void {
+    const { following } = this;
+    const elected = following.stops.slice(following.at).find(({ kind }) => kind === 'leader');
+    if (elected === undefined) return;
+    this.#goTo(elected.tick, elected.after);
+    this.#act(`c${following.call.client} again @${elected.party}`);
+    const retries = this.#run.view.messages.filter(
+      ({ from, to }) => from === -following.call.client && to === elected.party,
+    );
+    this.#act(`deliver m${Math.max(...retries.map(({ id }) => id))}`);
+  }
+
+  /** Reads the call's key after the call has returned. */
+  #read(outcome: 'read-index' | 'read-lease' | 'read-follower'): ((stop: Stop) => boolean) | undefined {
+    const run = this.#run;
+    const { client, number } = this.following.call;
+    const key = run.engine?.operation(client, number)?.request?.key;
+    if (key === undefined) return undefined;
+    run.travel.moved((engine) => engine.seek(engine.end()));
+    if (outcome === 'read-lease' && !hasLeases(run)) {
+      const ids = run.view.servers.map(({ id }) => id);
+      this.#act(
+        ...ids.flatMap((id) => [
+          ...LEASE_OPTIONS.map((option) => `option ${id} ${option}`),
+          `crash ${id}`,
+          `restart ${id}`,
+        ]),
+      );
+      this.hasSwitchedLeasesOn = true;
+    }
+    awaitLeader(run, client);
+    const { view } = run;
+    const leader = leaderOf(view)?.id;
+    const follower = view.servers.find(({ id, status }) => id !== leader && status === 'up')?.id;
+    const via = outcome === 'read-lease' ? 'lease' : 'index';
+    const command: Command = outcome === 'read-follower' ? { verb: 'get', key } : { verb: 'get', key, via };
+    this.#act(requestLine(view, client, command, outcome === 'read-follower' ? follower : leader));
+    if (run.engine === undefined || run.ownCall === undefined) return undefined;
+    this.following = new Following(run, run.engine, run.ownCall);
+    this.#plain = run.branch;
+    const kind = ({ 'read-lease': 'lease', 'read-index': 'check', 'read-follower': 'refuse' } as const)[outcome];
+    return (stop) => stop.kind === kind;
+  }
+
+  #move(go: (engine: Engine) => void): void {
+    this.#run.travel.moved(go);
+  }
+
+  #goTo(tick: number, events: number): void {
+    this.#move((engine) => engine.goTo(tick, events));
+  }
+
+  #act(...lines: readonly string[]): void {
+    const run = this.#run;
+    void runLines(run, lines);
+    // The first action in a shared recording replaces its engine.
+    if (run.engine !== undefined && run.engine !== this.following.engine) {
+      this.following.engine = run.engine;
+      this.#plain = undefined;
+    }
+    this.following.update(true);
+  }
+}
+
+/** The fewest crashes of followers that leave a leader without a majority. */
+function majorityCrashes(leader: number, view: ClusterView): readonly string[] {
+  const node = view.servers[leader - 1];
+  if (node === undefined) return [];
+  const reach = reachOf(node, view);
+  const { have, needed } = countOf(node, reach);
+  const followers = view.servers.filter(({ id }) => id !== leader && hasBit(reach & node.voters, id));
+  return followers
+    .reverse()
+    .slice(0, Math.max(0, have - needed + 1))
+    .map(({ id }) => `crash ${id}`);
+}
+
+function hasLeases({ settings, engine }: SimulatedRun): boolean {
+  const isSet = typeof settings['config.lease_drift'] === 'number';
+  return isSet || (engine?.actions().some(({ line }) => /lease_drift \d/.test(line)) ?? false);
+}
