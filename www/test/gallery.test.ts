@@ -7,7 +7,7 @@ import { expectationText } from '../src/narration/condition-text.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { Feed } from '../src/simulation/event-feed.ts';
 import type { GalleryEntry } from '../src/simulation/scenario-files.ts';
-import { translator } from '../src/i18n/translate.ts';
+import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
 import { storyOf } from '../src/simulation/scenario.ts';
 import { strips } from '../scripts/plugins/strips.mjs';
@@ -57,4 +57,20 @@ test.each(gallery.map(({ id }) => id))('%s: every view of it can be read', (id) 
   look();
   expect(engine.expectations().filter(({ verdict }) => verdict === 'failed')).toEqual([]);
   expect(engine.troubles()).toEqual([]);
+});
+
+type Hint = Readonly<Record<'en' | 'zh-CN', string>>;
+const hintsOf = (id: string) => (JSON.parse(read(`../challenges/${id}.json`)) as { hints: readonly Hint[] }).hints;
+
+// The form begins with another value, and the challenge allows one action.
+test.each(['en', 'zh-CN'] as const)('the first hint in %s names the field, its value and the button', async (language) => {
+  await loadLanguage(language);
+  const t = translator(language);
+  expect(hintsOf('first-write')[0]?.[language]).toMatch(new RegExp(`${t('form.value')}.* 1\\b.*${t('form.put')}`));
+});
+
+test('a hint that names the console says how to open it', () => {
+  const challenges = JSON.parse(read('../challenges/index.json')) as readonly { id: string }[];
+  const hints = challenges.flatMap(({ id }) => hintsOf(id)).flatMap((hint) => Object.values(hint));
+  expect(hints.filter((hint) => /console|控制台/.test(hint) && !hint.includes('`/`'))).toEqual([]);
 });

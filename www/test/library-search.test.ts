@@ -67,6 +67,8 @@ test.each([
   ['heartbeat 为什么还要校验 prevLogIndex？', 'append-check'],
   ['why do leases need bounded clock skew', 'lease-clock-drift#7'],
   ['byzantene', 'byzantine'],
+  ['follow a request', 'follow-request'],
+  ['跟踪一个请求', 'follow-request'],
 ])('“%s” gets the answer %s', (typed, id) => {
   expect(firstThree(typed)).toContain(id);
 });
@@ -164,4 +166,21 @@ test('the museum understands synonyms, too', () => {
   expect(bugs('split brain')).toContain('vote-twice');
   expect(bugs('duplicate element')).toContain('forget-duplicates');
   expect(bugs('duplicate element').length).toBeLessThan(30);
+});
+
+test.each([
+  // Figure 8 refutes that the next leader decides: (c) to (d), and (b) to (e).
+  ['uncommitted', /may be committed later, or overwritten.*Figure 8/, /可能被提交，也可能被覆盖.*图 8/],
+  ['change-interrupted', /can overwrite/, /可以.*覆盖/],
+  ['large-snapshot', /lab.*single RPC/, /实验.*一次 RPC/],
+])('the answer %s names its exception', (id, english, chinese) => {
+  const { about } = texts.answers.find((answer) => answer.id === id) ?? {};
+  expect(about?.['en']).toMatch(english);
+  expect(about?.['zh-CN']).toMatch(chinese);
+});
+
+test('no answer names a panel or a gesture that the page lacks', () => {
+  const missing = /in (Logs|Stores)\b|Enlarge|Click a server to see|点击服务器可以看到/;
+  const stale = texts.answers.filter(({ about }) => Object.values(about).some((text) => missing.test(text)));
+  expect(stale.map(({ id }) => id)).toEqual([]);
 });

@@ -258,3 +258,10 @@ test.each(['性质', '保证'])('“%s” finds the checkers and the next violat
 test.each(['checker', 'judge', 'violated', 'broken promise', '检查器', '裁判', '性质', '保证'])('“%s” finds the scenario in which a checker reports a violation', (typed) => {
   expect(results(typed)).toContain('story figure-8-broken');
 });
+
+test.each(['follow a request', 'Follow one write', 'inside a server', '跟踪请求', '跟踪一次写入'])(
+  'the first result for “%s” follows a write',
+  (typed) => {
+    expect(results(typed)[0]).toBe('page follow');
+  },
+);
