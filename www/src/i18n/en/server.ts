@@ -62,7 +62,7 @@ export const server = {
   'waiting.short': 'Waiting',
   fields: 'All fields',
   close: 'Stop following',
-  counted: 'Confirmed: {have} of {all}',
+  counted: 'Confirmed: {have}\u00a0of\u00a0{all}',
   needed: 'needs {needed}',
   'disk.snapshot':
     'snapshot up to {last}: {keys, plural, one {1 key} other {{keys} keys}}, {sessions, plural, one {1 session} other {{sessions} sessions}}',
@@ -83,6 +83,9 @@ export const server = {
   'station.released': 'refused',
   'station.lease': 'lease',
   'station.followers': 'followers',
+  'stop.session': '{c} has opened a session, and sends its request to {s}.',
+  'stop.session.why':
+    'Without a session, the first attempt was not executed. The request now names the new one (dissertation §6.3).',
   'stop.written': '{s} has entry {index} on its disk.',
   'stop.apply': 'applyCh has delivered entry {index}.',
   'stop.confirmed': 'That makes {have} of {all}, and {s} needs {needed}.',
@@ -102,6 +105,7 @@ export const server = {
   'wait.committed': 'The entry is committed, but {c} does not know that.',
   'wait.attempts':
     'Until the next station, {c}’s Clerk sends the same request {count, plural, one {once more} other {{count} more times}} (§8).',
+  'wait.goes-on': '{c}’s Clerk keeps sending the same request (§8).',
   'what-if': 'What if?',
   'what-if.crash': '{s} crashes now',
   'what-if.repair': 'Everything is repaired now',

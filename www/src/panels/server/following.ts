@@ -7,7 +7,7 @@ import type { Headline } from '../../run/headline.ts';
 import type { Way } from '../../run/run.ts';
 import { decisionText, explainStep, type ExplainedStep } from '../../simulation/reason-text.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
-import { entriesOf, entryAfter } from './request-path.ts';
+import { entriesOf, entryAfter, withCommits } from './request-path.ts';
 import { routeOf, serverOf, type Stop } from './route.ts';
 import { logsBetween, readBefore, stateBetween, type Before, type ServerState } from './server-state.ts';
 import { stopText } from './station-text.ts';
@@ -105,6 +105,8 @@ export class Following {
       this.#before = readBefore(engine, done);
       engine.goTo(tick, after);
     });
+    // With the further stations, the last stop may have become part of a series of attempts.
+    if (this.stops[at]?.position !== position) this.go(Math.min(at, this.stops.length - 1));
   }
 
   /** Finds the place again after the run has changed. If the future `isAnother`, so are the stations. */
@@ -123,7 +125,10 @@ export class Following {
   /** The logs at the current stop. */
   readonly logs = (from: number, to: number): LogsView => {
     const after = this.engine.logs(from, to);
-    return this.#before === undefined ? after : logsBetween(this.#before, after, this.#coming);
+    return withCommits(
+      this.#before === undefined ? after : logsBetween(this.#before, after, this.#coming),
+      this.passed,
+    );
   };
 
   headline(usual: Headline): Headline {
@@ -133,10 +138,12 @@ export class Following {
     if (stops.length === 0) return { title: usual.title, more: say('unreachable') };
     if (current === undefined) return { title: usual.title, more: usual.more };
     this.#step ??= explainStep(this.engine, current.before);
-    const isAnswered = this.passed.some(({ party, answer }) => 0 < party && answer !== undefined);
-    const facts = { view, entry: this.whereabouts, isAnswered };
+    const isAnswered = this.passed.some(
+      ({ party, number, answer }) => 0 < party && number !== 0 && answer !== undefined,
+    );
+    const facts = { view, entry: this.whereabouts, isAnswered, isLast: current === stops.at(-1) };
     const { title, more } = stopText(current, decisionText(current, this.#step, t), facts, say);
-    const isCut = current === stops.at(-1) && !this.#hasReturned;
+    const isCut = facts.isLast && !this.#hasReturned;
     const remark = isCut ? say('unfinished') : usual.isAlarm && !this.isWithinStep ? usual.title : '';
     return { title, more: `${more} ${remark}`.trim() };
   }

@@ -1,6 +1,6 @@
 /** Which parts of one server a call has passed. Pure. */
 import type { Station } from '../../engine/decisions.ts';
-import type { OperationView } from '../../engine/engine.ts';
+import type { LogsView, OperationView } from '../../engine/engine.ts';
 import type { EntryRef } from '../../run/entry-fate.ts';
 import { kindOf, serverOf, type StationKind } from './route.ts';
 
@@ -26,6 +26,9 @@ const PARTS: Partial<Record<StationKind, readonly (Arrow | Card)[]>> = {
   ignore: ['clerk'],
 };
 
+/** The stations that turn to an entry, or with a new session to none. */
+const NAMING = ['started', 'applied', 'index-reused', 'woken', 'session-opened'];
+
 export interface RequestPath {
   readonly call: OperationView;
   /** The latest station at each part. */
@@ -47,7 +50,7 @@ export function pathOf(
     const isHere = serverOf(station) === server;
     lit = partsOf(station).filter((part) => isHere || part === 'clerk');
     // A new entry begins the path again, and a crash ends it.
-    const isAgain = isHere && ['started', 'appended', 'crashed', 'remembered'].includes(station.code);
+    const isAgain = isHere && ['started', 'appended', 'crashed', 'remembered', 'session-opened'].includes(station.code);
     if (isAgain) for (const part of passed.keys()) if (part !== 'request') passed.delete(part);
     if (lit.includes('request')) passed.delete('reply');
     for (const part of lit) passed.set(part, station);
@@ -64,14 +67,30 @@ function partsOf(station: Station): RequestPath['lit'] {
 
 /** The entry that a call has after these stations. Of the two entries of a retry, it is the one that was last named. */
 export function entryAfter(stations: readonly Station[]): EntryRef | undefined {
-  const entries = entriesOf(stations);
-  const named = stations.filter(({ code }) => ['started', 'applied', 'index-reused'].includes(code)).at(-1);
-  const isNamed = ({ index, term }: EntryRef): boolean =>
-    index === named?.facts['index'] && term === (named.facts['own'] ?? named.facts['term']);
-  return entries.find(isNamed) ?? entries.at(-1);
+  const last = stations.filter(({ code }) => NAMING.includes(code)).at(-1);
+  // A step wakes its handlers after it has applied all entries, and `woken` has no term.
+  const isWoken = ({ code, facts }: Station): boolean => code === 'applied' && facts['index'] === last?.facts['index'];
+  const named = last?.code === 'woken' ? stations.filter(isWoken).at(-1) : last;
+  const { index, term, own = term } = named?.facts ?? {};
+  return index === undefined || own === undefined ? undefined : { index, term: own };
 }
 
+/** The logs with the commits that these stations show. The judges miss an entry that a snapshot takes in the step of its commit. */
+export function withCommits(logs: LogsView, stations: readonly Station[]): LogsView {
+  const committedTerms = [...(logs.committedTerms ?? [])];
+  for (const {
+    code,
+    facts: { index = 0, term },
+  } of stations) {
+    const isShown = (code === 'applied' || code === 'index-reused') && logs.from <= index && index <= logs.to;
+    if (isShown) committedTerms[index - logs.from] ??= term;
+  }
+  return { ...logs, committedTerms };
+}
+
+/** The entries up to the opening of a session have no effect on the store, and do not count after it. */
 export function entriesOf(stations: readonly Station[]): readonly EntryRef[] {
-  const starts = stations.filter(({ code }) => code === 'started');
+  const opened = stations.map(({ code }) => code).lastIndexOf('session-opened');
+  const starts = stations.slice(opened + 1).filter(({ code }) => code === 'started');
   return starts.map(({ facts: { index = 0, term = 0 } }) => ({ index, term }));
 }

@@ -56,6 +56,9 @@ export interface Stop extends Station {
 /** A retry at the right server, after one refusal, is easier to read as two stations. */
 const UNFOLDED_MAX = 2;
 
+/** The kinds of stops on a way without faults. */
+const PLAIN = new Set('request start persist copy written confirmed commit apply skip reply'.split(' '));
+
 export function routeOf(stations: readonly Station[]): readonly Stop[] {
   const stops: Stop[] = [];
   /** The servers whose own new entry is not on disk yet, and the kinds that the latest entry has had. */
@@ -89,7 +92,7 @@ export function routeOf(stations: readonly Station[]): readonly Stop[] {
     shown.add(kind);
     if (!isRepeated && !isInNext && !isVoid) stops.push({ ...station, kind, position });
   }
-  return [...folded(stops), ...lastStop(stops, lastApplying)];
+  return [...folded(afterSession(stops)), ...lastStop(stops, lastApplying)];
 }
 
 /** The later decisions of the same party in the same step. */
@@ -114,7 +117,15 @@ function lastStop(stops: readonly Stop[], applying: Stop | undefined): readonly 
   return [position < applying.position ? applying : { ...applying, tick, before, after, position }];
 }
 
-function isAttempt({ kind, party }: Stop): boolean {
+/** Opening a session takes two entries with the same stations as the request. Unless it meets a fault, they are left out. */
+function afterSession(stops: readonly Stop[]): readonly Stop[] {
+  const opened = stops.findIndex(({ code }) => code === 'session-opened');
+  return 0 < opened && stops.slice(0, opened).every(({ kind }) => PLAIN.has(kind)) ? stops.slice(opened) : stops;
+}
+
+function isAttempt({ kind, party, position }: Stop, stops: readonly Stop[]): boolean {
+  // A read outside the log is checked anew for each attempt.
+  if (kind === 'check') return stops.some((each) => each.kind === kind && each.position < position);
   return ['timeout', 'retry', 'refuse', 'wait', 'ignore'].includes(kind) || (kind === 'lost' && 0 < party);
 }
 
@@ -123,12 +134,15 @@ function folded(stops: readonly Stop[]): readonly Stop[] {
   const groups: Stop[][] = [];
   for (const stop of stops) {
     const group = groups.at(-1);
-    if (group?.[0] !== undefined && isAttempt(group[0]) && isAttempt(stop)) group.push(stop);
+    // A lost reply has a stop of its own, unless it was the refusal of an attempt.
+    const continues = isAttempt(stop, stops) || stop.kind === 'lost';
+    if (group?.[0] !== undefined && isAttempt(group[0], stops) && continues) group.push(stop);
     else groups.push([stop]);
   }
   return groups.flatMap((group): readonly Stop[] => {
-    const first = group.find(({ party }) => party < 0);
-    if (first === undefined || group.length <= UNFOLDED_MAX) return group;
-    return [{ ...first, kind: 'wait', attempts: group.filter(({ party, to }) => party < 0 && to !== 0).length }];
+    const first = group.find(({ party, kind }) => party < 0 && kind !== 'lost');
+    const attempts = group.filter(({ party, to }) => party < 0 && to !== 0).length;
+    if (first === undefined || attempts === 0 || group.length <= UNFOLDED_MAX) return group;
+    return [{ ...first, kind: 'wait', attempts }];
   });
 }

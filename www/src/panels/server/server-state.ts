@@ -42,6 +42,8 @@ const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (k
 export interface Before {
   readonly server: ServerState;
   readonly logs: LogsView;
+  /** The first index that it has taken from a leader in the step; Infinity if none. */
+  readonly appended: number;
 }
 
 /**
@@ -49,14 +51,16 @@ export interface Before {
  * apply the entries of many clients: at the station of entry 7, entry 6 is executed and entry 8 is not.
  */
 export function readBefore(engine: EngineReader, done: readonly Station[]): Before {
-  const { party = 0, code, facts: { index: named = 1 } = {} } = done.at(-1) ?? {};
+  const { party = 0, code } = done.at(-1) ?? {};
+  const named = done.flatMap(({ facts }) => facts['index'] ?? []).at(-1) ?? 1;
   const server = readServer(engine, party);
   const logs = engine.logs(Math.max(1, named - AROUND), named + AROUND);
+  const appended = done.find((each) => each.party === party && each.code === 'appended')?.facts['first'] ?? Infinity;
   const applied = done.filter((each) => each.party === party && each.code === 'applied').at(-1)?.facts['index'];
-  if (applied === undefined) return { server, logs };
+  if (applied === undefined) return { server, logs, appended };
   const waiting = server.waiting.filter(({ index }) => applied < index || (index === applied && code !== 'woken'));
   const tables = engine.snapshot(party, code === 'applied' ? applied - 1 : applied);
-  return { server: { ...server, ...tables, waiting, last_applied: applied }, logs };
+  return { server: { ...server, ...tables, waiting, last_applied: applied }, logs, appended };
 }
 
 /**
@@ -74,21 +78,23 @@ export function stateBetween(before: ServerState, after: ServerState, coming: re
 }
 
 /** The same for the logs. */
-export function logsBetween({ server, logs: before }: Before, after: LogsView, coming: readonly Station[]): LogsView {
+export function logsBetween(
+  { server, logs: before, appended }: Before,
+  after: LogsView,
+  coming: readonly Station[],
+): LogsView {
   const has = (code: RegExp): boolean => coming.some((each) => each.party === server.id && code.test(each.code));
   const old = before.servers[server.id - 1];
   const isUncommitted = has(/^committed|learns-commit/);
   const servers = after.servers.map((log) => {
-    if (
-      log.server !== server.id ||
-      old === undefined ||
-      !has(/^(committed|learns-commit|applied|executed|duplicate|woken)/)
-    )
-      return log;
+    if (log.server !== server.id || old === undefined) return log;
+    // A disk without delay writes in the same step.
+    const durable_index = has(/^persisted/) ? Math.min(old.durable_index, appended - 1) : log.durable_index;
+    if (!has(/^(committed|learns-commit|applied|executed|duplicate|woken)/)) return { ...log, durable_index };
     const first = Math.max(after.from, old.first_index);
     const known = Math.max(before.from, old.first_index);
     // The entries that this step's snapshot takes are still there.
-    const taken = old.first_index < log.first_index && known <= first;
+    const taken = old.first_index < log.first_index && known <= first && appended === Infinity;
     const shown = taken ? { ...old, entries: old.entries.slice(first - known, after.to - known + 1) } : log;
     const start = Math.max(after.from, shown.first_index);
     const entries = shown.entries.map((entry, at) =>
@@ -97,9 +103,13 @@ export function logsBetween({ server, logs: before }: Before, after: LogsView, c
     return {
       ...shown,
       entries,
+      durable_index,
       last_applied: server.last_applied,
       commit_index: (isUncommitted ? old : log).commit_index,
     };
   });
-  return isUncommitted ? { from: after.from, to: after.to, servers } : { ...after, servers };
+  if (!isUncommitted) return { ...after, servers };
+  // An earlier leader may have committed the entry already.
+  const committedTerms = after.committedTerms?.map((_, at) => before.committedTerms?.[after.from + at - before.from]);
+  return { from: after.from, to: after.to, servers, committedTerms: committedTerms ?? [] };
 }

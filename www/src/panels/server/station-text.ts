@@ -11,6 +11,8 @@ export interface StopFacts {
   readonly entry: Whereabouts | undefined;
   /** Whether a server has sent the call's result. */
   readonly isAnswered: boolean;
+  /** Whether no stop follows. */
+  readonly isLast: boolean;
 }
 
 /** `reason` is the core's reason for the stop's decision. */
@@ -20,17 +22,23 @@ export function stopText(stop: Stop, reason: Headline, facts: StopFacts, say: Sa
     title: reason.title,
     more: sentences.join(' ').trim(),
   });
+  const c = `C${stop.client}`;
   if (stop.attempts !== undefined) {
-    const c = `C${stop.client}`;
-    return { title: awaited(facts, c, say), more: say('wait.attempts', { c, count: stop.attempts }) };
+    const more = say(facts.isLast ? 'wait.goes-on' : 'wait.attempts', { c, count: stop.attempts });
+    return { title: awaited(facts, c, say), more };
+  }
+  if (stop.code === 'session-opened') {
+    return { title: say('stop.session', { c, s: `S${stop.to}` }), more: say('stop.session.why') };
   }
   if (entry === undefined) return reason;
   const { index, counted } = entry;
   const s = `S${stop.party}`;
   const count = (test: (progress: string) => boolean): number => entry.progress.filter(test).length;
-  if (stop.kind === 'written') return { ...reason, title: say('stop.written', { s, index }) };
+  // The write may be that of another entry of the same request.
+  const isWritten = ['disk', 'confirmed', 'applied'].includes(entry.progress[stop.party - 1] ?? '');
+  if (stop.kind === 'written' && isWritten) return { ...reason, title: say('stop.written', { s, index }) };
   if (stop.kind === 'apply' && stop.code !== 'applied') return joined(say('stop.apply', { index }), reason.more);
-  if (stop.kind === 'crash' && !entry.isCommitted)
+  if (stop.kind === 'crash' && !entry.isCommitted && !entry.isReplaced)
     return joined(afterCrash(facts.view, entry, say), say('stop.crash', { s }));
   if (stop.kind === 'confirmed' && counted !== undefined && counted.have < counted.needed) {
     return joined(reason.more, say('stop.confirmed', { ...counted, s }));
@@ -47,10 +55,11 @@ export function stopText(stop: Stop, reason: Headline, facts: StopFacts, say: Sa
 function awaited({ view, entry, isAnswered }: StopFacts, c: string, say: Say): string {
   if (isAnswered || entry?.isCommitted) return say(isAnswered ? 'wait.reply' : 'wait.committed', { c });
   const { counted, index = 0 } = entry ?? {};
-  if (counted !== undefined && counted.have < counted.needed) {
+  const leader = leaderOf(view);
+  // More copies would not help a leader that has a successor.
+  if (counted !== undefined && counted.leader === leader?.id && counted.have < counted.needed) {
     return say('wait.copies', { ...counted, index, s: `S${counted.leader}` });
   }
-  const leader = leaderOf(view);
   if (leader !== undefined && reachesMajority(leader, view)) return say('wait.leader', { c, s: `S${leader.id}` });
   const counts = view.servers.filter(({ status }) => status === 'up').map((each) => countOf(each, reachOf(each, view)));
   const best = counts.sort((a, b) => b.have - b.needed - (a.have - a.needed))[0];

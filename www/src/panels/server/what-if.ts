@@ -1,10 +1,11 @@
 /** The outcomes of "What if?". Each goes back to the followed call, and acts on a new branch until the outcome occurs. No DOM. */
-import { leaderOf, hasBit, type ClusterView } from '../../engine/frame.ts';
+import { leaderOf, hasBit, type ClusterView, type ServerNode } from '../../engine/frame.ts';
 import type { Engine } from '../../engine/engine.ts';
 import { atOnce } from '../../engine/portions.ts';
 import { runLines } from '../../player/console.ts';
 import { requestLine } from '../../player/steps.ts';
 import { isWrite, type Command } from '../../run/command.ts';
+import { isCommittedIn } from '../../run/entry-fate.ts';
 import { countOf, reachesMajority, reachOf } from '../../run/majority.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import { Following } from './following.ts';
@@ -37,7 +38,8 @@ export function outcomesFor(command: Command, { servers }: ClusterView): readonl
     'reply-lost': true,
     'crash-before': hasEntry && 3 <= voters,
     'crash-after': hasEntry && 3 <= voters,
-    'no-majority': 2 <= voters,
+    // A lease outlasts the majority for a while.
+    'no-majority': command.via !== 'lease' && 2 <= voters,
     duplicate: isWrite(command) && 3 <= voters,
     'index-reused': hasEntry && 3 <= voters,
     'read-index': true,
@@ -49,19 +51,19 @@ export function outcomesFor(command: Command, { servers }: ClusterView): readonl
 
 /** Lets time pass until a leader has committed an entry of its term and a client is free, if that happens soon. */
 export function awaitLeader(run: SimulatedRun, client?: number): void {
-  const isReady = (view: ClusterView): boolean => {
+  const isReady = (engine: Engine): boolean => {
+    const view = engine.view();
     const leader = leaderOf(view);
     const isFree = client === undefined || view.clients[client - 1]?.waiting === false;
+    if (!isFree || leader === undefined || !reachesMajority(leader, view)) return false;
+    const { commitIndex, lastIndex, term } = leader;
     return (
-      isFree &&
-      leader !== undefined &&
-      reachesMajority(leader, view) &&
-      leader.lastIndex <= leader.commitIndex + view.clients.filter(({ waiting }) => waiting).length
+      lastIndex <= commitIndex || isCommittedIn(engine.logs(commitIndex, commitIndex), { index: commitIndex, term })
     );
   };
   run.travel.moved((engine) => {
     const end = engine.now() + ELECTION_MAX;
-    while (!isReady(engine.view()) && engine.now() < end) engine.seek(engine.now() + PORTION);
+    while (!isReady(engine) && engine.now() < end) engine.seek(engine.now() + PORTION);
   });
 }
 
@@ -74,6 +76,8 @@ export class WhatIf {
   readonly #run: SimulatedRun;
   /** The branch in which the call has none of these outcomes. */
   #plain: number | undefined;
+  /** The number of events before the latest action. No earlier stop can be its outcome. */
+  #acted = 0;
 
   constructor(run: SimulatedRun, following: Following) {
     this.#run = run;
@@ -86,7 +90,7 @@ export class WhatIf {
     this.#toPlainBranch();
     const goal = this.#cause(outcome);
     const { following } = this;
-    const at = goal === undefined ? -1 : following.stops.findIndex((stop, i) => following.at <= i && goal(stop));
+    const at = goal === undefined ? -1 : following.stops.findIndex((stop) => this.#acted < stop.after && goal(stop));
     following.go(Math.max(0, at < 0 ? following.at : at));
     return 0 <= at;
   }
@@ -123,20 +127,19 @@ export class WhatIf {
     if (outcome === 'reply-lost') {
       const reply = stops.find((stop) => stop.reply !== 0 && stop.answer !== undefined && stop.number === call.number);
       if (reply === undefined) return undefined;
-      this.#goTo(reply.tick, reply.after);
+      this.#goAfter(reply);
       this.#act(`drop m${reply.reply}`);
-      return is('lost');
+      return ({ kind, party }) => kind === 'lost' && party < 0;
     }
-    const first = stops.findIndex(
-      (stop) => ['start', 'check', 'lease'].includes(stop.kind) && stop.number === call.number,
-    );
+    const first = decisiveStart(stops, call.number);
     const start = stops[first];
     if (start === undefined) return undefined;
     const leader = start.party;
     const moment = { 'crash-after': 'written', duplicate: 'commit' }[outcome as string];
     const stop = moment === undefined ? start : stops.slice(first).find(({ kind }) => kind === moment);
     if (stop === undefined) return undefined;
-    this.#goTo(stop.tick, outcome === 'crash-after' ? stop.after : stop.before);
+    if (outcome === 'crash-after') this.#goAfter(stop);
+    else this.#goBefore(stop);
     if (outcome === 'no-majority') {
       this.#act(...majorityCrashes(leader, this.#run.view));
       return ({ attempts }) => attempts !== undefined;
@@ -156,12 +159,12 @@ export class WhatIf {
     const { following } = this;
     const elected = following.stops.slice(following.at).find(({ kind }) => kind === 'leader');
     if (elected === undefined) return;
-    this.#goTo(elected.tick, elected.after);
+    this.#goAfter(elected);
     this.#act(`c${following.call.client} again @${elected.party}`);
     const retries = this.#run.view.messages.filter(
       ({ from, to }) => from === -following.call.client && to === elected.party,
     );
-    this.#act(`deliver m${Math.max(...retries.map(({ id }) => id))}`);
+    if (0 < retries.length) this.#act(`deliver m${Math.max(...retries.map(({ id }) => id))}`);
   }
 
   /** Reads the call's key after the call has returned. */
@@ -172,14 +175,7 @@ export class WhatIf {
     if (key === undefined) return undefined;
     run.travel.moved((engine) => engine.seek(engine.end()));
     if (outcome === 'read-lease' && !hasLeases(run)) {
-      const ids = run.view.servers.map(({ id }) => id);
-      this.#act(
-        ...ids.flatMap((id) => [
-          ...LEASE_OPTIONS.map((option) => `option ${id} ${option}`),
-          `crash ${id}`,
-          `restart ${id}`,
-        ]),
-      );
+      this.#act(...run.view.servers.flatMap(leaseLines));
       this.hasSwitchedLeasesOn = true;
     }
     awaitLeader(run, client);
@@ -188,24 +184,36 @@ export class WhatIf {
     const follower = view.servers.find(({ id, status }) => id !== leader && status === 'up')?.id;
     const via = outcome === 'read-lease' ? 'lease' : 'index';
     const command: Command = outcome === 'read-follower' ? { verb: 'get', key } : { verb: 'get', key, via };
+    const earlier = run.ownCall;
     this.#act(requestLine(view, client, command, outcome === 'read-follower' ? follower : leader));
-    if (run.engine === undefined || run.ownCall === undefined) return undefined;
+    if (run.engine === undefined || run.ownCall === undefined || run.ownCall === earlier) return undefined;
     this.following = new Following(run, run.engine, run.ownCall);
     this.#plain = run.branch;
-    const kind = ({ 'read-lease': 'lease', 'read-index': 'check', 'read-follower': 'refuse' } as const)[outcome];
-    return (stop) => stop.kind === kind;
+    // Among repeated attempts, the Clerk's retry stands for the refusal.
+    if (outcome === 'read-follower')
+      return ({ kind, code }) => kind === 'refuse' || ['follows-hint', 'tries-next'].includes(code);
+    return ({ kind }) => kind === (outcome === 'read-lease' ? 'lease' : 'check');
   }
 
   #move(go: (engine: Engine) => void): void {
     this.#run.travel.moved(go);
   }
 
-  #goTo(tick: number, events: number): void {
-    this.#move((engine) => engine.goTo(tick, events));
+  #goAfter({ tick, after }: Stop): void {
+    this.#move((engine) => engine.goTo(tick, after));
+  }
+
+  /** `goTo` cannot do this: before the first step of a tick, it goes on to the end of that tick. */
+  #goBefore({ tick, before, after }: Stop): void {
+    this.#move((engine) => {
+      engine.goTo(tick, after);
+      engine.seekEvent(before);
+    });
   }
 
   #act(...lines: readonly string[]): void {
     const run = this.#run;
+    this.#acted = run.view.eventCount;
     void runLines(run, lines);
     // The first action in a shared recording replaces its engine.
     if (run.engine !== undefined && run.engine !== this.following.engine) {
@@ -214,6 +222,20 @@ export class WhatIf {
     }
     this.following.update(true);
   }
+}
+
+/** The position of the stop at which a leader takes the request. An attempt before its session was opened is in vain. */
+function decisiveStart(stops: readonly Stop[], number: number): number {
+  const opened = stops.map(({ code }) => code).lastIndexOf('session-opened');
+  return stops.findIndex(
+    (stop, at) => opened < at && ['start', 'check', 'lease'].includes(stop.kind) && stop.number === number,
+  );
+}
+
+/** Options take effect at a restart. A server that is down stays down. */
+function leaseLines({ id, status }: ServerNode): readonly string[] {
+  const options = LEASE_OPTIONS.map((option) => `option ${id} ${option}`);
+  return status === 'crashed' ? options : [...options, `crash ${id}`, `restart ${id}`];
 }
 
 /** The fewest crashes of followers that leave a leader without a majority. */

@@ -11,6 +11,8 @@ export interface Whereabouts extends EntryRef {
   /** Undefined if no log has it. */
   readonly content: EntryView | undefined;
   readonly isCommitted: boolean;
+  /** Whether another entry is committed at its index. */
+  readonly isReplaced: boolean;
   /** For each server. */
   readonly progress: readonly Progress[];
   /** The AppendEntries that carry it to a server that lacks it, and the responses that confirm a new copy. */
@@ -29,6 +31,7 @@ export function whereaboutsOf(
 ): Whereabouts {
   const row = rowOf(logs, index);
   const isCommitted = row.committed.includes(term) || logs.committedTerms?.[index - logs.from] === term;
+  const isReplaced = !isCommitted && (row.committed[0] ?? logs.committedTerms?.[index - logs.from]) !== undefined;
   const isInSnapshot = (id: number): boolean => isCommitted && index < (logs.servers[id - 1]?.first_index ?? 0);
   const has = (id: number): boolean => row.entries[id - 1]?.term === term || isInSnapshot(id);
   const isOnDisk = (id: number): boolean => has(id) && index <= (logs.servers[id - 1]?.durable_index ?? 0);
@@ -53,7 +56,8 @@ export function whereaboutsOf(
   const carriers = view.messages.filter(carries);
 
   const progress = view.servers.map(({ id, status }): Progress => {
-    const arrives = ({ to, lost }: MessageInFlight): boolean => to === id && !lost && status !== 'crashed';
+    const arrives = ({ from, to, lost }: MessageInFlight): boolean =>
+      to === id && !lost && status !== 'crashed' && !view.cuts.some((cut) => cut.from === from && cut.to === to);
     if (!has(id)) return carriers.some(arrives) ? 'coming' : 'none';
     if (status !== 'crashed' && index <= (logs.servers[id - 1]?.last_applied ?? 0)) return 'applied';
     if (!isOnDisk(id)) return 'memory';
@@ -64,5 +68,15 @@ export function whereaboutsOf(
     ...countOf(leader, bitsOf(isOnDisk(leader.id) ? [leader.id, ...confirmed] : confirmed)),
   };
   const content = row.entries.find((entry) => entry?.term === term);
-  return { index, term, content, isCommitted, progress, carriers, responses: view.messages.filter(confirms), counted };
+  return {
+    index,
+    term,
+    content,
+    isCommitted,
+    isReplaced,
+    progress,
+    carriers,
+    responses: view.messages.filter(confirms),
+    counted,
+  };
 }
