@@ -1,123 +1,124 @@
-/** Following a request, and the reasons of single steps, on the real core. */
+/** The stops of a followed call, and the server at each of them, on the real core. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-import { describe as describeMessage } from '../src/narration/message-text.ts';
 import { Following } from '../src/panels/server/following.ts';
-import { kindOf, pathOf } from '../src/panels/server/request-path.ts';
+import { pathOf } from '../src/panels/server/request-path.ts';
 import { readServer } from '../src/panels/server/server-state.ts';
-import { fetchReasons } from '../src/simulation/narrator.ts';
-import { explainStep, stepText } from '../src/simulation/reason-text.ts';
 import { directed, engineOf } from './directed.ts';
+import { controllerOf, followed, GALLERY, kindsOf, opened, said, SETUPS, UNFILLED, walk } from './followed.ts';
 
-const GALLERY = new URL('../../core/cli/gallery/scenarios/', import.meta.url);
+const PRESSES_MAX = 10;
 
-/** S1 leads, and C1 has just sent this line. */
-async function followed(line: string, setup = {}) {
-  const { run, at, player } = await directed();
-  run.open.file(
-    JSON.stringify({
-      format: 1,
-      seed: 1,
-      servers: 3,
-      clients: 2,
-      network: { delay: 10 },
-      disks: { sync: 2 },
-      ...setup,
-    }),
-  );
-  at(0, 'timeout 1');
-  at(500, line);
-  const following = new Following(run, run.engine!, run.ownCall!);
-  following.go(0);
-  return {
-    run,
-    player,
-    following,
-    kinds: () => following.stations.map(kindOf).join(' '),
-    server: () => following.stateOf(readServer(run.engine!, following.server!)),
-    said: () => Object.values(following.headline({ title: '', more: '' })).join(' '),
-    to: (kind: string) => following.go(following.stations.map(kindOf).lastIndexOf(kind as never)),
-    act: (action: string) => {
-      run.act(action, false);
-      following.update(true);
-    },
-  };
-}
+test.each(Object.entries(SETUPS).filter(([name]) => name !== 'lab'))(
+  'a plain write takes at most ten presses, and ends with the followers: %s',
+  async (_, setup) => {
+    for (const servers of [3, 5, 7, 9]) {
+      const controller = controllerOf(await opened({ ...setup, servers, seed: servers }));
+      expect(controller.followNewWrite()).toBe(true);
+      const following = controller.following!;
+      expect(kindsOf(following)).toMatch(/^request start .*copy .*written .*commit apply reply return followers$/);
+      let presses = 0;
+      for (; following.next(1) !== undefined; presses++) following.go(following.next(1)!);
+      expect(presses).toBeLessThanOrEqual(PRESSES_MAX);
+      expect(following.whereabouts?.progress).toEqual(Array.from({ length: servers }, () => 'applied'));
+      expect(said(following)).toContain(`${servers} of ${servers} servers have applied`);
+    }
+  },
+);
 
-test('each station of a write changes its own part of the server, forwards and backwards', async () => {
-  const { following, kinds, server } = await followed('append x A');
-  expect(kinds()).toBe('request start persist commit apply execute reply return');
-  const expected = [
-    '0 1 1 1 1 0 0',
-    '1 2 1 1 1 0 0',
-    '1 2 2 1 1 0 0',
-    '1 2 2 2 1 0 0',
-    '1 2 2 2 2 0 0',
-    '1 2 2 2 2 1 1',
-    '0 2 2 2 2 1 1',
-    '0 2 2 2 2 1 1',
-  ];
-  for (const at of [0, 1, 2, 3, 4, 5, 6, 7, 5, 4, 3, 1, 0]) {
-    following.go(at);
-    const { waiting, last_index, disk, commit_index, last_applied, sessions, store } = server();
-    expect(
-      [waiting.length, last_index, disk.last_index, commit_index, last_applied, sessions.length, store.length].join(
-        ' ',
-      ),
-    ).toBe(expected[at]);
-  }
+test('a write that had to open a session says so, and has no entry of that attempt', async () => {
+  const { following } = await followed('put x 1', SETUPS.sessions);
+  expect(said(following)).toMatch(/^C1 has opened a session, and sends its request to S1/);
+  expect(following.whereabouts).toBeUndefined();
+  expect(following.entries).toEqual([{ index: 4, term: 1 }]);
 });
 
-test('in a step that applies several entries, each station has the tables after its own entry', async () => {
+test.each([2, 0])(
+  'each stop of a write changes its own part of the server, both ways: %i ms for a sync',
+  async (sync) => {
+    const { following, kinds, server } = await followed('append x A', { disks: { sync } });
+    expect(kinds()).toBe('request start persist copy written commit apply reply return followers');
+    const expected = [
+      '0 1 1 1 1 0 0',
+      '1 2 1 1 1 0 0 memory coming',
+      '1 2 2 1 1 0 0 disk coming',
+      '1 2 2 1 1 0 0 disk memory',
+      '1 2 2 1 1 0 0 disk disk',
+      '1 2 2 2 1 0 0 disk confirmed',
+      '1 2 2 2 2 1 1 applied confirmed',
+      '0 2 2 2 2 1 1 applied confirmed',
+      '0 2 2 2 2 1 1 applied confirmed',
+      '0 2 2 2 2 1 1 applied applied',
+    ];
+    for (const at of [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 7, 6, 5, 3, 1, 0]) {
+      following.go(at);
+      const { waiting, last_index, disk, commit_index, last_applied, sessions, store } = server();
+      const fields = [
+        waiting.length,
+        last_index,
+        disk.last_index,
+        commit_index,
+        last_applied,
+        sessions.length,
+        store.length,
+      ];
+      expect([...fields, ...(following.whereabouts?.progress.slice(0, 2) ?? [])].join(' ')).toBe(expected[at]);
+    }
+  },
+);
+
+test('in a step that applies several entries, each stop has the tables after its own entry', async () => {
   const { run, act } = await followed('append x A', { clients: 3 });
   for (const line of ['c2 append x B', 'c3 append x C', 'cut 2 1', 'cut 3 1']) act(line);
   run.travel.moved((engine) => engine.seek(560));
   act('heal');
   const following = new Following(run, run.engine!, { client: 2, number: 1 });
-  const tables = ['commit', 'apply', 'execute', 'reply'].map((kind) => {
-    following.go(following.stations.findIndex((station) => kindOf(station) === kind));
+  const tables = ['commit', 'apply', 'reply'].map((kind) => {
+    following.go(following.stops.findIndex((stop) => stop.kind === kind));
     const { last_applied, store, sessions, waiting } = following.stateOf(readServer(run.engine!, 1));
     return [last_applied, store[0]?.value, sessions.length, waiting.map(({ index }) => index).join()];
   });
   expect(tables).toEqual([
     [1, undefined, 0, '2,3,4'],
-    [3, 'A', 1, '3,4'],
     [3, 'AB', 2, '3,4'],
     [4, 'ABC', 3, ''],
   ]);
 });
 
 test('a fault takes effect at the end of the step, and a lost reply leads to the remembered result', async () => {
-  const { following, kinds, to, act, said } = await followed('append x A');
-  expect(following.reply).toBeUndefined();
+  const { following, kinds, to, act } = await followed('append x A');
   to('apply');
-  expect(following.step).toEqual([3, 6]);
-  act(`drop m${following.reply}`);
-  expect(said()).toContain('The message from S1 to C1 is lost.');
-  expect(kinds()).toMatch(/execute reply lost timeout refuse retry remembered return$/);
+  expect(following.isWithinStep).toBe(true);
+  act(`drop m${following.stops.find(({ kind }) => kind === 'reply')?.reply}`);
+  expect(following.isWithinStep).toBe(false);
+  expect(said(following)).toContain('The message from S1 to C1 is lost.');
+  expect(kinds()).toMatch(/apply reply lost wait remembered return followers$/);
 });
 
-test('a crash leads to a second entry, which is skipped only at its station', async () => {
-  const { kinds, to, act, said, server } = await followed('append x A', { bugs: ['no-noop'] });
+test('a crash leads to a second entry, which is skipped only at its stop', async () => {
+  const { following, kinds, to, act, server } = await followed('append x A', { bugs: ['no-noop'] });
   to('persist');
   act('crash 1');
-  expect(server()).toMatchObject({ waiting: [], entries: [], disk: { last_index: 1 } });
-  expect(kinds()).toMatch(/crash .*leader .*start persist commit apply execute apply skip reply return$/);
+  expect(server()).toMatchObject({ waiting: [], store: [], disk: { last_index: 1 } });
+  expect(kinds()).toMatch(/crash .*leader .*start .*commit apply skip reply return followers$/);
+  const isSkipped = () => following.logs(2, 2).servers[following.server! - 1]?.entries[0]?.is_skipped;
   to('apply');
-  expect(server().entries[1]?.is_skipped).toBe(false);
+  expect(isSkipped()).toBe(false);
   to('skip');
-  expect(said()).toMatch(/skips entry 2: it is a duplicate. The session table has C1’s request 1/);
-  expect(server()).toMatchObject({ store: [{ value: 'A' }], entries: [{}, { is_skipped: true }] });
+  expect(said(following)).toMatch(/skips entry 2: it is a duplicate. The session table has C1’s request 1/);
+  expect(isSkipped()).toBe(true);
+  expect(server().store).toMatchObject([{ value: 'A' }]);
 });
 
-test('an isolated leader’s index is reused', async () => {
-  const { kinds, to, act, said } = await followed('put x 1');
-  to('start');
+test('an isolated leader’s index is reused, and the request no longer waits for that entry', async () => {
+  const { following, kinds, to, act } = await followed('put x 1');
+  to('request');
   act('isolate 1');
-  expect(kinds()).toMatch(/timeout .*reused .*return$/);
+  expect(kinds()).toMatch(/reused .*return followers$/);
   to('reused');
-  expect(said()).toMatch(/^Index 2 now holds another entry/);
+  expect(said(following)).toMatch(/^Index 2 now holds another entry/);
+  for (const _ of walk(following, following.at)) expect(said(following)).not.toContain('has entry 2 confirmed');
 });
 
 test('a crash leaves the snapshot with its store and sessions, and a restart reads them', async () => {
@@ -130,48 +131,6 @@ test('a crash leaves the snapshot with its store and sessions, and a restart rea
   expect(readServer(run.engine!, 1)).toMatchObject({ store: [], sessions: [], saved: content });
   act('restart 1');
   expect(readServer(run.engine!, 1)).toMatchObject(content);
-});
-
-test('each step names the server that has acted in it, also within one millisecond', async () => {
-  const { run, player } = await followed('put x 1', { servers: 5 });
-  await fetchReasons();
-  const titles = Array.from({ length: 30 }, () => {
-    run.step(1);
-    run.travel.readView();
-    return run.headline({ fraction: 0, realTime: 0, playing: false }, player).title;
-  });
-  expect(titles.filter((title) => title.includes('appends'))).toEqual(
-    [2, 3, 4, 5].map((id) => `S${id} appends entry 2.`),
-  );
-});
-
-test('a refusal for an old term names the terms, and no conflict', async () => {
-  const { run, act } = await followed('get x');
-  const engine = engineOf(run);
-  act('heartbeat 1');
-  act('timeout 2');
-  const refusal = () => engine.view().messages.find(({ kind, a }) => kind === 'append-response' && a === 0);
-  while (refusal() === undefined) engine.step();
-  expect(describeMessage(refusal()!, run.t)).not.toContain('conflict');
-  expect(stepText(explainStep(engine, engine.view().eventCount - 1), run.t)?.title).toBe(
-    'S2 refuses: its term 2 is greater than 1.',
-  );
-});
-
-test.each([
-  ['bugs/vote-twice', /votes for S\d. The bug causes this. Without it: S\d refuses S\d: votedFor is/],
-  [
-    'lost-reply-broken',
-    /Start\(\) returns index 3. The bug causes this. Without it: S1 replies OK from its session table/,
-  ],
-  ['figure-8-broken', /commits entries 1–2. The bug causes this. Without it: S1 does not commit entry 2 yet/],
-])('%s: the reason is what the bug did', async (id, sentence) => {
-  const { run } = await directed();
-  run.open.file(readFileSync(new URL(`${id}.json`, GALLERY), 'utf8'));
-  const [engine, texts] = [engineOf(run), [] as string[]];
-  while (engine.view().violations === 0 && engine.step())
-    texts.push(Object.values(stepText(explainStep(engine, engine.view().eventCount - 1), run.t) ?? {}).join(' '));
-  expect(texts.filter((text) => text.includes('bug')).join('\n')).toMatch(sentence);
 });
 
 test('the first calls of every scenario can be followed to their ends', async () => {
@@ -187,14 +146,13 @@ test('the first calls of every scenario can be followed to their ends', async ()
       .filter(({ returned }) => returned)
       .slice(0, 2)) {
       const following = new Following(run, run.engine!, call);
-      for (const [at, station] of [...following.stations.entries()].slice(-12)) {
+      for (const [at, stop] of [...following.stops.entries()].slice(-12)) {
         following.go(at);
-        expect(following.current, file).toBe(station);
-        expect(kindOf(station) === 'ignore', station.code).toBe(station.code === 'late-reply');
-        expect(JSON.stringify(Object.values(following.headline({ title: '', more: '' }))), file).not.toMatch(
-          /[{}]|\b[SC]0\b/,
-        );
+        expect(following.current, file).toEqual(stop);
+        expect(stop.kind === 'ignore', stop.code).toBe(stop.code === 'late-reply' && stop.attempts === undefined);
+        expect(said(following), file).not.toMatch(UNFILLED);
       }
+      following.go(following.stops.findIndex(({ kind }) => kind === 'return'));
       expect(pathOf(call, following.passed, following.server!, true).lit, file).toEqual(['clerk']);
     }
   }

@@ -1,0 +1,163 @@
+/** At each stop of calls in random runs, the picture's data agrees with the core. A failure names its seed. */
+import { expect, test } from 'vitest';
+
+import type { EngineReader } from '../src/engine/engine.ts';
+import { leaderOf } from '../src/engine/frame.ts';
+import { translator } from '../src/i18n/translate.ts';
+import { Following } from '../src/panels/server/following.ts';
+import type { Stop } from '../src/panels/server/route.ts';
+import type { Whereabouts } from '../src/panels/server/whereabouts.ts';
+import { runLine } from '../src/player/console.ts';
+import type { EntryRef } from '../src/run/entry-fate.ts';
+import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { engineOf } from './directed.ts';
+import { opened, said, UNFILLED, walk } from './followed.ts';
+
+/** `SEEDS="$(seq 300)"` runs others. */
+const SEEDS = process.env['SEEDS']?.trim().split(/\s+/).map(Number) ?? Array.from({ length: 14 }, (_, i) => i + 1);
+const ACTIONS = 30;
+const CALLS_FOLLOWED = 6;
+
+/** Returns a function that picks one of its arguments. */
+function dice(seed: number) {
+  let state = Math.imul(seed, 0x9e3779b9);
+  return <T>(...choices: readonly T[]): T => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return choices[Math.floor((state / 2 ** 32) * choices.length)]!;
+  };
+}
+
+async function randomRun(seed: number): Promise<SimulatedRun> {
+  const pick = dice(seed);
+  const run = await opened({
+    seed,
+    servers: pick(3, 4, 5, 6, 7, 8, 9),
+    clients: pick(2, 3, 5),
+    preset: pick('paper', 'paper', 'production'),
+    config: { batch_max: pick(1, 64), coalesce: pick(false, true) },
+    service: { max_raft_state: pick(null, null, 1, 200), sessions_max: pick(null, null, null, 2) },
+    network: { delay: pick([1, 3], [8, 20], [5, 60]), loss: pick(0, 0, 5, 20), duplicate: pick(0, 10) },
+    disks: { sync: pick([0, 0], [1, 4], [10, 40]) },
+  });
+  const pass = (ticks: number): void => run.travel.moved((engine) => engine.seek(engine.now() + ticks));
+  pass(400);
+  for (let i = 0; i < ACTIONS; i++) {
+    const { servers, clients } = run.view;
+    const any = pick(...servers).id;
+    const leader = leaderOf(run.view)?.id ?? any;
+    const down = servers.find(({ status }) => status === 'crashed')?.id ?? any;
+    const request = `c${pick(...clients).id} ${pick(`put x ${i}`, 'append y A', 'append y B', 'get x', 'get x via index')}`;
+    const fault = pick(
+      `crash ${leader}`,
+      `crash ${any}`,
+      `isolate ${leader}`,
+      `cut ${leader} ${any}`,
+      `timeout ${any}`,
+    );
+    // The core refuses some lines, such as a second crash of a server.
+    void runLine(
+      run,
+      pick(request, `${request} @${leader}`, `${request} @${leader}`, fault, fault, `restart ${down}`, 'heal'),
+    );
+    pass(pick(3, 12, 25, 40, 200));
+  }
+  void runLine(run, 'calm');
+  pass(1500);
+  return run;
+}
+
+/** The whereabouts by other means: the events, the inspector, and the fields of each message. */
+function toldByCore(engine: EngineReader, { index, term }: EntryRef) {
+  const { servers, messages, cuts } = engine.view();
+  const insides = servers.map(({ id }) => engine.inspect(id));
+  const logs = engine.logs(index, index).servers;
+  const isCommitted = firstApplied(engine, index)?.term === term;
+  const has = (id: number): boolean =>
+    index < insides[id - 1]!.first_index ? isCommitted : logs[id - 1]!.entries[0]?.term === term;
+  const isOnDisk = (id: number): boolean =>
+    has(id) && index <= Math.min(insides[id - 1]!.disk.last_index, logs[id - 1]!.durable_index);
+  const isEntry = ({ entry = [] }: { entry?: Iterable<number> }): boolean => [...entry].join() === `${index},${term}`;
+  const carriers = messages.filter(({ id, to }) => 0 < to && !has(to) && engine.fields(id).some(isEntry));
+  const leader = insides
+    .filter(({ id, role, status }) => role === 'leader' && status === 'up' && has(id))
+    .sort((a, b) => b.current_term - a.current_term)[0];
+  const confirmed = leader?.peers.filter((peer) => index <= peer.match_index).map(({ server }) => server) ?? [];
+  const progress = insides.map(({ id, status, last_applied }) => {
+    const open = carriers.filter(
+      ({ from, to, lost }) => to === id && !lost && !cuts.some((cut) => cut.from === from && cut.to === id),
+    );
+    if (!has(id)) return status !== 'crashed' && 0 < open.length ? 'coming' : 'none';
+    if (status !== 'crashed' && index <= last_applied) return 'applied';
+    return !isOnDisk(id) ? 'memory' : confirmed.includes(id) ? 'confirmed' : 'disk';
+  });
+  const counted = leader && {
+    leader: leader.id,
+    have: confirmed.length + Number(isOnDisk(leader.id)),
+    all: servers.length,
+    needed: Math.floor(servers.length / 2) + 1,
+  };
+  return { isCommitted, progress, counted, carriers: carriers.map(({ id }) => id) };
+}
+
+const histories = new WeakMap<
+  EngineReader,
+  { read: number; first: Map<number, { sequence: number; term: number | undefined }> }
+>();
+
+/** The first entry that any server has applied at an index, up to this moment. */
+function firstApplied(engine: EngineReader, index: number) {
+  const { eventCount } = engine.view();
+  const history = histories.get(engine) ?? { read: 0, first: new Map() };
+  for (const event of history.read < eventCount ? engine.events(history.read, eventCount) : []) {
+    const isApplied = event.kind === 'applied' || event.kind === 'skipped';
+    if (isApplied && !history.first.has(event.index!)) history.first.set(event.index!, event);
+  }
+  histories.set(engine, { ...history, read: Math.max(history.read, eventCount) });
+  const event = history.first.get(index);
+  return event !== undefined && event.sequence < eventCount ? event : undefined;
+}
+
+/** What a stop says about its own server, also in the middle of a step. */
+function checkStop({ kind, code, party, facts }: Stop, entry: Whereabouts, where: string): void {
+  const own = entry.progress[party - 1];
+  const isAbout = (facts['first'] ?? facts['index']) === entry.index;
+  if (kind === 'start') expect(own, where).toBe('memory');
+  if (kind === 'start') expect(entry.isCommitted, where).toBe(false);
+  if (kind === 'commit' && isAbout) expect([entry.isCommitted, own === 'applied'], where).toEqual([true, false]);
+  if (kind === 'apply' || code === 'woken') expect([entry.isCommitted, own], where).toEqual([true, 'applied']);
+  if (code === 'index-reused') expect([entry.isCommitted, entry.isReplaced], where).toEqual([false, true]);
+}
+
+test('at each stop of a call in a random run, the whereabouts of its entry agree with the core', async () => {
+  const [seen, kinds] = [new Set<string>(), new Set<string>()];
+  for (const seed of SEEDS) {
+    const run = await randomRun(seed);
+    run.t = translator(seed % 2 === 0 ? 'en' : 'zh-CN');
+    const engine = run.engine!;
+    for (const call of engine.operations().slice(0, CALLS_FOLLOWED)) {
+      const following = new Following(run, engine, call);
+      for (const stop of walk(following)) {
+        const where = `seed ${seed}, follow=${call.client}.${call.number}.${following.at + 1}, ${stop.kind} ${stop.code}`;
+        kinds.add(stop.kind);
+        expect(following.current, where).toEqual(stop);
+        expect(said(following), where).not.toMatch(UNFILLED);
+        const entry = following.whereabouts;
+        if (entry === undefined) continue;
+        for (const each of entry.progress) seen.add(each);
+        checkStop(stop, entry, where);
+        const { isCommitted, progress, counted } = entry;
+        const shown = { isCommitted, progress, counted, carriers: entry.carriers.map(({ id }) => id) };
+        const told = toldByCore(engine, entry);
+        if (!following.isWithinStep) expect(shown, where).toEqual(told);
+        else {
+          // The core has no state in the middle of a step, but the other servers are as at its end.
+          const others = (all: readonly string[]) => all.filter((_, i) => i + 1 !== stop.party);
+          expect([others(progress), shown.carriers], where).toEqual([others(told.progress), told.carriers]);
+        }
+      }
+    }
+    engineOf(run).free();
+  }
+  expect([...seen].sort()).toEqual(['applied', 'coming', 'confirmed', 'disk', 'memory', 'none']);
+  expect([...kinds]).toEqual(expect.arrayContaining(['crash', 'leader', 'lost', 'reused', 'wait', 'remembered']));
+});

@@ -1,0 +1,186 @@
+/** Each outcome of "What if?" occurs, by the core's own state, from several seeds, settings and stops. */
+import { expect, test } from 'vitest';
+
+import { translator } from '../src/i18n/translate.ts';
+import { Following } from '../src/panels/server/following.ts';
+import { OUTCOMES, outcomesFor, WhatIf, type Outcome } from '../src/panels/server/what-if.ts';
+import { canAgree } from '../src/run/majority.ts';
+import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { follow, followed, kindsOf, opened, said, SETUPS, UNFILLED, walk } from './followed.ts';
+
+/** `ROUNDS=10` tries more seeds. */
+const ROUNDS = Number(process.env['ROUNDS'] ?? 1);
+const REQUESTS = ['put x 1', 'append x A', 'get x'];
+const SIZES = [3, 4, 5, 7, 9];
+
+/** The running servers that have the call's entry, those with it on disk, and the messages with it. */
+function placesOf({ engine, whereabouts }: Following) {
+  const { index = 0, term = 0 } = whereabouts ?? {};
+  const { servers, messages } = engine.view();
+  const holders = engine
+    .logs(index, index)
+    .servers.filter(({ server, entries }) => servers[server - 1]?.status === 'up' && entries[0]?.term === term);
+  const carried = messages.flatMap(({ id }) => engine.fields(id).map(({ entry = [] }) => [...entry].join()));
+  return {
+    holders: holders.length,
+    disks: holders.filter(({ durable_index }) => index <= durable_index).length,
+    messages: carried.filter((entry) => entry === `${index},${term}`).length,
+  };
+}
+
+const codesOf = ({ stops }: Following): readonly string[] => stops.map(({ code }) => code);
+
+/** What is true at the stop to which an outcome leads. */
+const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void> = {
+  'reply-lost': ({ current, passed }, { view }) => {
+    expect(current).toMatchObject({ code: 'lost', party: -1 });
+    expect(passed.some(({ answer }) => answer !== undefined)).toBe(true);
+    expect(view.clients[0]?.waiting).toBe(true);
+  },
+  'crash-before': (following, { view }) => {
+    expect(view.servers[following.current!.party - 1]?.status).toBe('crashed');
+    expect(placesOf(following)).toEqual({ holders: 0, disks: 0, messages: 0 });
+    expect(following.whereabouts?.progress.filter((each) => each !== 'none')).toEqual([]);
+  },
+  'crash-after': (following, { view }) => {
+    expect(view.servers[following.current!.party - 1]?.status).toBe('crashed');
+    expect(placesOf(following).disks).toBeGreaterThan(0);
+    expect(following.whereabouts?.isCommitted).toBe(false);
+  },
+  'no-majority': (following, { view }) => {
+    expect(canAgree(view)).toBe(false);
+    expect(codesOf(following)).not.toContain('returned');
+    expect(said(following)).toMatch(/majority|多数派/);
+  },
+  duplicate: ({ current, engine, entries }) => {
+    const {
+      party,
+      facts: { index = 0 },
+    } = current!;
+    expect(current?.code).toBe('duplicate');
+    expect(entries.length).toBeGreaterThan(1);
+    // A snapshot may have taken the entry in the same step.
+    expect(engine.logs(index, index).servers[party - 1]?.entries[0]?.is_skipped ?? true).toBe(true);
+    expect(engine.inspect(party).store).toMatchObject([{ key: 'x', value: expect.stringMatching(/^[1A]$/) }]);
+  },
+  'index-reused': ({ current, whereabouts }) => {
+    expect(current?.code).toBe('index-reused');
+    expect(whereabouts).toMatchObject({ isCommitted: false, isReplaced: true });
+  },
+  'read-index': (following) => {
+    expect(following.current?.code).toBe('read-waits');
+    expect(following.entries).toEqual([]);
+  },
+  'read-lease': (following, { view }) => {
+    expect(following.current?.code).toBe('lease-held');
+    expect(view.servers[following.current!.party - 1]?.role).toBe('leader');
+    expect(following.entries).toEqual([]);
+  },
+  'read-follower': (following, { view }) => {
+    expect(view.servers[following.stops[0]!.to - 1]?.role).toBe('follower');
+    expect(following.passed.map(({ code }) => code).join()).toMatch(/not-leader|no-leader/);
+  },
+};
+
+const offered = ({ engine, call }: Following, { view }: SimulatedRun): readonly Outcome[] =>
+  outcomesFor(engine.operation(call.client, call.number)!.request!, view);
+
+test.each(Object.entries(SETUPS))('the outcomes occur one after the other, from any stop: %s', async (name, setup) => {
+  const missed: string[] = [];
+  let tried = 0;
+  for (let i = 0; i < ROUNDS * REQUESTS.length; i++) {
+    const seed = 100 * name.length + i;
+    const [request, servers] = [REQUESTS[i % REQUESTS.length]!, SIZES[(name.length + i) % SIZES.length]];
+    const run = await opened({ ...setup, seed, servers });
+    run.t = translator(i % 2 === 0 ? 'en' : 'zh-CN');
+    const whatIf = new WhatIf(run, follow(run, request));
+    const outcomes = offered(whatIf.following, run);
+    expect(outcomes).toEqual(OUTCOMES.filter((outcome) => outcome !== 'duplicate' || request !== 'get x'));
+    for (const outcome of outcomes) {
+      whatIf.following.go((seed + tried++) % whatIf.following.stops.length);
+      const hasOccurred = whatIf.play(outcome);
+      const { following } = whatIf;
+      const where = `${outcome}, seed ${seed}, ${servers} servers, ${request}: ${kindsOf(following)}`;
+      if (!hasOccurred) missed.push(where);
+      else expect(() => CHECKS[outcome](following, run), where).not.toThrow();
+      for (const _ of walk(following, following.at)) expect(said(following), where).not.toMatch(UNFILLED);
+      if (outcome !== 'no-majority') expect(codesOf(following), where).toContain('returned');
+      expect(run.view.violations, where).toBe(0);
+    }
+  }
+  // A network that loses messages may prevent an outcome. The page then says so.
+  expect(missed.length, missed.join('\n')).toBeLessThanOrEqual(name === 'lab' ? tried / 10 : 0);
+});
+
+test('the outcomes also occur in the opposite order, and again', async () => {
+  const { run, following } = await followed('append x A', { servers: 5 });
+  const whatIf = new WhatIf(run, following);
+  const outcomes = OUTCOMES.filter((outcome) => !outcome.startsWith('read-')).reverse();
+  for (const outcome of [...outcomes, ...outcomes]) {
+    expect(whatIf.play(outcome), outcome).toBe(true);
+    CHECKS[outcome](whatIf.following, run);
+  }
+});
+
+test('an outcome leaves out the reader’s own fault', async () => {
+  const { run, following, to } = await followed('put x 1', { servers: 5 });
+  const whatIf = new WhatIf(run, following);
+  to('start');
+  whatIf.actHere(['crash 1']);
+  expect(whatIf.play('reply-lost')).toBe(true);
+  expect(kindsOf(following)).not.toContain('crash');
+});
+
+test.each(OUTCOMES)('%s occurs in a run that came as a link', async (outcome) => {
+  const sender = await followed('append x A', { servers: 5 });
+  sender.to('followers');
+  const run = await opened({});
+  run.adoptsRecordings = true;
+  run.open.link(sender.run.engine!.link());
+  const whatIf = new WhatIf(run, new Following(run, run.engine!, sender.following.call));
+  whatIf.following.go(2);
+  for (const each of [outcome, 'reply-lost'] as const) {
+    expect(whatIf.play(each), `${each}: ${kindsOf(whatIf.following)}`).toBe(true);
+    CHECKS[each](whatIf.following, run);
+  }
+});
+
+test('the outcomes occur among busy clients', async () => {
+  const run = await opened({ servers: 5, clients: 8 });
+  for (let client = 2; client <= 8; client++) run.act(`c${client} work 5 30`, false);
+  const whatIf = new WhatIf(run, follow(run, 'append own A'));
+  expect(OUTCOMES.filter((outcome) => !whatIf.play(outcome))).toEqual([]);
+});
+
+test.each([
+  [{}, true],
+  [{ preset: 'production' }, false],
+])('with %j, a read by lease restarts the servers: %s', async (setup, restarts) => {
+  const { run, following, act } = await followed('put x 1', setup);
+  act('crash 3');
+  const whatIf = new WhatIf(run, following);
+  expect([whatIf.play('read-lease'), whatIf.hasSwitchedLeasesOn]).toEqual([true, restarts]);
+  expect(run.view.servers[2]?.status).toBe('crashed');
+  expect([whatIf.play('read-lease'), whatIf.hasSwitchedLeasesOn]).toEqual([true, false]);
+});
+
+test.each([
+  [1, 'put x 1', 'reply-lost read-index read-lease'],
+  [2, 'put x 1', 'reply-lost no-majority read-index read-lease read-follower'],
+  [3, 'get x via index', 'reply-lost no-majority read-index read-lease read-follower'],
+  [3, 'get x via lease', 'reply-lost read-index read-lease read-follower'],
+])('%i servers and “%s” offer only what can occur', async (servers, request, expected) => {
+  const run = await opened({ servers, preset: 'production' });
+  const whatIf = new WhatIf(run, follow(run, request));
+  const outcomes = offered(whatIf.following, run);
+  expect(outcomes.join(' ')).toBe(expected);
+  expect(outcomes.filter((outcome) => !whatIf.play(outcome))).toEqual([]);
+});
+
+test('an outcome that cannot occur is reported as such', async () => {
+  const { run, following, act } = await followed('put x 1');
+  for (const line of ['crash 2', 'crash 3']) act(line);
+  const whatIf = new WhatIf(run, following);
+  const impossible = ['reply-lost', 'crash-after', 'duplicate', 'index-reused', 'read-lease'] as const;
+  expect(impossible.filter((outcome) => whatIf.play(outcome))).toEqual([]);
+});
