@@ -80,8 +80,8 @@ const PAGE_ARROWS: [(&str, &str); 20] = [
     ("cluster", "i18n engine narration run player simulation ui"),
     ("diagrams", "i18n engine narration run player simulation ui"),
     ("panels", "i18n engine narration run player simulation ui cluster"),
-    ("slides", "i18n engine narration run player simulation ui cluster panels"),
     ("screen", "i18n engine narration run player simulation ui cluster diagrams panels"),
+    ("slides", "i18n engine narration run player simulation ui cluster panels screen/panels.ts"),
     (
         "lessons",
         "i18n storage engine narration run player simulation ui cluster panels slides screen",
@@ -95,7 +95,7 @@ const PAGE_ARROWS: [(&str, &str); 20] = [
         "i18n storage engine narration run player simulation ui cluster diagrams lessons panels slides screen \
          embed/api.ts embed/reserved-height.ts",
     ),
-    ("making", "i18n storage engine narration simulation ui slides"),
+    ("making", "i18n storage engine narration simulation ui slides screen/panels.ts"),
     (
         "own-raft",
         "i18n storage engine narration run player simulation ui cluster diagrams panels screen \

@@ -151,7 +151,7 @@ const RESTART_ALL = [1, 2, 3, 4, 5].map((id) => `restart ${id}`);
 test('the dare is won with the last disk, stays won when the judges object, and is taken back by undo', async () => {
   const { run, narrator, titles, watch, at, after } = await introduced();
   watch(0.1);
-  expect(narrator.situation).toMatchObject({ name: 'turn', next: 'learn' });
+  expect(narrator.situation).toMatchObject({ name: 'turn', next: 'follow' });
   for (const line of WIPE_ALL) after(line);
   expect(titles.slice(-5)).toEqual([
     ...[1, 2, 3, 4].map((id) => `S${id} has lost its disk. x is still on ${5 - id} of 5.`),
