@@ -3,7 +3,7 @@
 
 use kvraft_engine::sorted::sort_by_number;
 use kvraft_engine::tape::Tape;
-use kvraft_engine::types::{EntryId, LogIndex, NodeId};
+use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -31,6 +31,12 @@ impl FirstEntries {
     #[inline]
     pub fn get(&self, at: usize) -> Option<(NodeId, EntryId)> {
         if at < self.len { self.continued_to(at) } else { None }
+    }
+
+    /// The term of the entry at an index, if that entry was seen.
+    pub fn term_at(&self, index: LogIndex) -> Option<Term> {
+        let (_, id) = self.get(usize::try_from(index.0.checked_sub(1)?).ok()?)?;
+        (id.term != Term(0)).then_some(id.term)
     }
 
     #[inline]

@@ -27,8 +27,7 @@ impl CommittedImmutable {
     }
 
     pub(super) fn term_at(&self, index: LogIndex) -> Option<Term> {
-        let (_, id) = self.committed.get(usize::try_from(index.0.checked_sub(1)?).ok()?)?;
-        (id != EntryId::ZERO).then_some(id.term)
+        self.committed.term_at(index)
     }
 
     pub(super) fn has_rival(&self, id: EntryId) -> bool {

@@ -209,7 +209,8 @@ impl Checker {
     }
 
     pub(crate) fn committed_term(&self, index: LogIndex) -> Option<Term> {
-        self.committed_immutable.term_at(index)
+        // That judge does not see an entry that is compacted in the step of its commit.
+        self.committed_immutable.term_at(index).or_else(|| self.state_machine_safety.term_at(index))
     }
 
     pub(crate) fn is_committed_rival(&self, index: LogIndex, term: Term) -> bool {

@@ -7,7 +7,7 @@ use super::property::Property;
 use super::report::Report;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::Applied;
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{LogIndex, NodeId, Term};
 
 /// History variable: for each index, the entry applied there first, and by which server.
 #[derive(Clone, Debug, Default)]
@@ -23,6 +23,10 @@ impl StateMachineSafety {
 
     pub(super) fn own_bytes(&self) -> u64 {
         self.applied.own_bytes() as u64
+    }
+
+    pub(super) fn term_at(&self, index: LogIndex) -> Option<Term> {
+        self.applied.term_at(index)
     }
 
     pub(super) fn observe(&mut self, server: NodeId, applied: &Applied, report: &mut Report) {

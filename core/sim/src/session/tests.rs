@@ -316,3 +316,23 @@ fn a_jump_in_portions_ends_where_one_jump_does() {
         assert_eq!(session.place(), whole.place());
     }
 }
+
+#[test]
+fn an_entry_that_is_compacted_in_the_step_of_its_commit_is_known_as_committed() {
+    let mut setup = Setup { clients: 8, disk: (5, 40), ..Setup::default() };
+    setup.kv.max_raft_state = Some(1);
+    let mut session = Session::new(setup);
+    until_leader(&mut session);
+    for client in (1..=8).cycle().take(32) {
+        session.run_line(&format!("c{client} put x 1")).expect("calls queue");
+    }
+    let mut applied = LogIndex(0);
+    while applied < LogIndex(33) {
+        assert!(session.step());
+        let nodes = session.world().nodes().iter();
+        applied = nodes.map(|node| node.raft().last_applied()).fold(applied, Ord::max);
+        for index in LogIndex(1).up_to(applied) {
+            assert!(session.committed_term(index).is_some(), "entry {index}");
+        }
+    }
+}
