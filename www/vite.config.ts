@@ -21,12 +21,13 @@ import { starter } from './scripts/plugins/starter.mjs';
 import { compileEarly, startChunkOf } from './scripts/plugins/start-chunks.mjs';
 import { galleryStrips } from './scripts/plugins/strips.mjs';
 import { tap } from './scripts/plugins/tap.mjs';
+import { typeface } from './scripts/plugins/typeface.mjs';
 import { SETTING_NAMES } from './src/engine/settings.ts';
 import { OWN } from './src/simulation/url-options.ts';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), compileEarly(), hints([...OWN, ...SETTING_NAMES]), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), compileEarly(), hints([...OWN, ...SETTING_NAMES]), typeface(), offline()],
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),

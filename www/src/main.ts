@@ -3,6 +3,7 @@ import type { KvraftApp } from './page/app.ts';
 import './page/app.ts';
 import { removeFirstPicture } from './page/first-picture.ts';
 import { keepOffline } from './page/offline.ts';
+import { loadTypeface } from './page/typeface.ts';
 
 document.addEventListener('kvraft-language', (event) => {
   document.documentElement.lang = String((event as CustomEvent<unknown>).detail);
@@ -15,5 +16,6 @@ if (app !== null) {
   // Vite reports every part that could not be loaded.
   addEventListener('vite:preloadError', () => (app.note = 'note.part-missing'));
   keepOffline(app.ready);
+  void loadTypeface(app.ready);
   removeFirstPicture(document, () => app.loadState === 'loading');
 }

@@ -39,6 +39,7 @@ export const transportStyles = css`
     transform: scaleX(-1);
   }
   .clock-place {
+    font-variant-numeric: tabular-nums;
     position: relative;
   }
   .clock {

@@ -9,7 +9,6 @@ export const shared = css`
   }
   :host {
     font: 400 var(--size-2) / 1.45 var(--font);
-    font-variant-numeric: tabular-nums;
     color: var(--ink);
     accent-color: var(--ink);
   }

@@ -43,8 +43,8 @@ export const tokens = css`
     --on-term: light-dark(#ffffff, #0e1115);
 
     --font:
-      system-ui, -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'DejaVu Sans', 'PingFang SC', 'Hiragino Sans GB',
-      'Microsoft YaHei', 'Noto Sans SC', 'Noto Sans CJK SC', sans-serif;
+      var(--page-typeface, system-ui), -apple-system, 'Segoe UI', Roboto, 'Noto Sans', 'DejaVu Sans', 'PingFang SC',
+      'Hiragino Sans GB', 'Microsoft YaHei', 'Noto Sans SC', 'Noto Sans CJK SC', sans-serif;
     --mono:
       ui-monospace, 'SF Mono', 'Cascadia Mono', Menlo, Consolas, 'DejaVu Sans Mono',
       'Noto Sans Mono CJK SC', monospace;
