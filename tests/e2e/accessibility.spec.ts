@@ -1,4 +1,4 @@
-import { PANELS } from '../../www/src/ui/tabs.ts';
+import { pagePanelsAt } from '../../www/src/screen/panels.ts';
 import { problems } from './axe.ts';
 import { elected, expect, test } from './lab.ts';
 
@@ -20,7 +20,7 @@ for (const [name, query, size, scheme] of [
     await lab.type('cut 2 3');
     await lab.type('stop');
     expect(await problems(page)).toEqual([]);
-    for (const panel of PANELS) {
+    for (const panel of pagePanelsAt('aside', 'dock', 'side')) {
       await lab.show(panel);
       expect(await problems(page), panel).toEqual([]);
     }

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-import { SWITCHES } from '../../www/src/ui/tabs.ts';
+import { SWITCHES } from '../../www/src/screen/panels.ts';
 import { problems } from './axe.ts';
 import { expect, test, type LabPage } from './lab.ts';
 

@@ -87,7 +87,7 @@ test('keys and values may be emoji, or anything in quotes', async ({ lab, page }
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
   await lab.type('get 😀');
   await expect(lab.replies.last()).toContainText('a "quoted" 🎉', { timeout: 15_000 });
-  await expect(page.getByTestId('server-store')).toContainText('😀');
+  await expect(page.getByTestId('fields-store')).toContainText('😀');
 });
 
 test('markup is shown as text', async ({ lab, page }) => {
@@ -96,7 +96,7 @@ test('markup is shown as text', async ({ lab, page }) => {
   await lab.show('inspect');
   await lab.type('put "<img src=x onerror=alert(1)>" "<b>bold</b>"');
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
-  await expect(page.getByTestId('server-store')).toContainText('<b>bold</b>');
+  await expect(page.getByTestId('fields-store')).toContainText('<b>bold</b>');
   await expect(page.locator('img')).toHaveCount(0);
 });
 

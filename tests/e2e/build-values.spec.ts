@@ -16,11 +16,11 @@ test('Play shows the data and the wrong reply of the own store', async ({ page }
   await expect(live.locator('[data-role="leader"]').first()).toBeVisible(LONG);
   await live.getByRole('textbox', { name: 'Value' }).fill('hello');
   await live.getByTestId('store-append').click();
-  await expect(live.locator('kvraft-stores')).toContainText('undefined', LONG);
+  await expect(live.locator('[data-store]')).toContainText(['undefined'], LONG);
   await live.getByTestId('store-get').click();
   await expect(live.locator('kvraft-headline')).toContainText('C1 read "undefinedhello"; expected "hello".', LONG);
   await live.locator('kvraft-scrubber').getByRole('slider').press('Home');
-  await expect(live.locator('kvraft-stores')).not.toContainText('hello');
+  await expect(live.locator('[data-store]', { hasText: 'hello' })).toHaveCount(0);
 });
 
 test('the lines of the store show their arguments', async ({ page }) => {

@@ -7,7 +7,7 @@ test('a bare address plays the introduction, and it can be skipped @journey', as
   await expect(page.getByTestId('headline')).toHaveText('S1 is the leader.', { timeout: 45_000 });
   await page.getByRole('button', { name: 'Skip intro' }).click();
   await expect(page.getByTestId('headline')).toContainText('Your turn');
-  await expect(page.locator('.chip.stored')).toHaveText(Array<string>(5).fill('x = 1'));
+  await expect(page.locator('[data-store]')).toHaveText(Array<string>(5).fill('1'));
   await expect(page.getByTestId('cut-hint')).toHaveCSS('stroke-dasharray', '0px, 9px');
 });
 

@@ -38,12 +38,11 @@ for (const [width, height] of [
       await page.keyboard.press('Escape');
     }
     expect(await lab.ask((app) => app.hash)).toBe(hash);
-    await expect(page.locator('#inspect')).toBeHidden();
+    await expect(page.locator('#inspect, .is-opened')).toBeHidden();
 
     await lab.server(2).click();
     await page.getByRole('menuitem', { name: 'Inspect' }).click();
-    await expect(page.locator('#inspect')).toContainText('S2');
-    await expect(page.locator('#inspect')).toBeInViewport();
+    await expect(page.locator('[data-row="2"] .is-opened')).toBeInViewport();
   });
 }
 

@@ -46,7 +46,7 @@ test('from an entry to its client, its neighbours, and the servers that have it'
   await committed(lab);
   const inspector = page.locator('kvraft-inspector');
   // With the keyboard only.
-  await page.getByRole('grid', { name: 'Logs' }).focus();
+  await page.getByRole('grid', { name: 'Servers' }).focus();
   await page.keyboard.press('Enter');
   await expect(inspector).toContainText('Entry 2');
   await inspector.getByRole('button', { name: 'Entry 1, before it' }).press('Enter');
@@ -104,9 +104,9 @@ test('writes wait in the queue of a slow disk', async ({ lab, page }) => {
   });
   await lab.server(4).click();
   await page.getByTestId('menu-inspect').click();
-  const queue = page.getByTestId('server-queue');
+  const queue = page.getByTestId('fields-queue');
   await expect(queue).toContainText(/entry 2 done at \d+ ms/);
-  await expect(page.getByTestId('server-waiting')).toContainText(/C\d, request 1/);
+  await expect(page.getByTestId('fields-waiting')).toContainText(/C\d, request 1/);
 });
 
 test('the inspector still explains a selected entry after it was overwritten', async ({ lab, page }) => {

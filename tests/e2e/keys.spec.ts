@@ -169,7 +169,7 @@ const cluster: Rows = {
 const lists: Rows = {
   'in the logs: from entry to entry, to the newest': async (lab) => {
     const card = lab.page.getByTestId('entry-card');
-    await lab.page.getByRole('grid', { name: 'Logs' }).focus();
+    await lab.page.getByRole('grid', { name: 'Servers' }).focus();
     await lab.page.keyboard.press('Home');
     await expect(card).toContainText('no-op');
     await lab.page.keyboard.press('ArrowRight');

@@ -5,7 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import type { TopicId } from '../../www/src/dialogs/topics.ts';
 import type { KvraftRing } from '../../www/src/cluster/ring.ts';
-import type { Panel } from '../../www/src/ui/tabs.ts';
+import type { PagePanel } from '../../www/src/screen/panels.ts';
 import { test as base } from './uncaught.ts';
 
 /** The page, as a person uses it. */
@@ -14,9 +14,9 @@ export interface LabPage {
   /** Opens the page. The default seed makes every run the same. */
   open(query?: string): Promise<void>;
   /** Shows a panel by its switch or its tab, unless it is shown. */
-  show(panel: Panel): Promise<void>;
+  show(panel: PagePanel): Promise<void>;
   /** Presses the tab of a panel, or its switch in the menu View. */
-  toggle(panel: Panel): Promise<void>;
+  toggle(panel: PagePanel): Promise<void>;
   /** Opens a dialog by its button in the header, or in the menu More. */
   dialog(id: string): Promise<void>;
   /** Opens Learn unless it is open, and unfolds a topic or the fields for one's own scenario. */
@@ -80,6 +80,7 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
       async open(query = '?seed=42&lang=en&speed=1/4') {
         await page.goto(`./${query}`);
         await page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
+        await page.evaluate(() => document.fonts.ready.then(() => {}));
       },
       async show(panel) {
         const button = page.locator(`[data-panel=${panel}]`);

@@ -41,7 +41,7 @@ test('a dropped node is the five servers: a value survives its leader @tools @jo
   for (const panel of ['inspect', 'space-time', 'events', 'judges']) {
     await live.screen.locator(`button[data-panel=${panel}]`).click();
   }
-  await expect(live.screen.locator('kvraft-stores')).toContainText('hello');
+  await expect(live.screen.locator('[data-store]')).toContainText(['hello']);
   await expect(live.screen.getByTestId('own-promises')).toContainText('Election Safety');
   expect(await problems(page)).toEqual([]);
   expect(troubles).toEqual([]);

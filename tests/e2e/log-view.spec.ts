@@ -241,7 +241,7 @@ test('buttons, dragging, the wheel and bars lead to other indexes, which stay wh
 
 test('arrow keys move through the logs, which announce the current cell', async ({ lab, page }) => {
   await diverged(lab);
-  const grid = page.getByRole('grid', { name: 'Logs' });
+  const grid = page.getByRole('grid', { name: 'Servers' });
   const card = page.getByTestId('entry-card');
   await grid.focus();
   await page.keyboard.press('Home');
@@ -316,7 +316,7 @@ test('the logs of many servers scroll, and stay high enough to be read', async (
   await expect(page.locator('kvraft-inspector .title')).toContainText('S31');
   await page.keyboard.press('Escape');
   await expect(page.locator('kvraft-logs [data-index="1"] .cell')).toHaveCount(31);
-  await page.getByRole('grid', { name: 'Logs' }).focus();
+  await page.getByRole('grid', { name: 'Servers' }).focus();
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowDown');
   await expect(cell(page, 31, 1)).toBeInViewport();
   expect((await cell(page, 31, 1).boundingBox())?.height).toBeGreaterThanOrEqual(12);

@@ -1,7 +1,7 @@
 /** Phones in landscape, and the smallest in portrait: nothing is cut off, out of reach or too small for a finger. */
 import type { Page } from '@playwright/test';
 
-import { PANELS } from '../../www/src/ui/tabs.ts';
+import { pagePanelsAt } from '../../www/src/screen/panels.ts';
 import { eventful, expect, test } from './lab.ts';
 
 test.use({ hasTouch: true, isMobile: true });
@@ -46,7 +46,7 @@ for (const [width, height, lang] of [
       app.seek(1000);
       app.run('put y 2');
     });
-    for (const tab of PANELS) {
+    for (const tab of pagePanelsAt('aside', 'dock', 'side')) {
       await page.locator(`[data-panel=${tab}]`).tap();
       await expect(page.locator(`[data-panel=${tab}]`)).toHaveAttribute('aria-selected', 'true');
       expect(await misses(page), tab).toEqual([]);

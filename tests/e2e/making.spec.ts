@@ -24,7 +24,7 @@ test('the teacher’s guide: logs, a label, an election, a slide, a reload and t
   await page.getByLabel('Caption').fill('Who can <b>win</b>?');
   await page.locator('[data-log="1"] [data-index="3"]').click();
   await page.keyboard.type('The longest log.');
-  await expect(page.getByTestId('label')).toHaveText(/S1, entry 3.*The longest log/);
+  await expect(page.locator('[data-row="1"]').getByTestId('label')).toHaveText(/entry 3.*The longest log/);
   await press(page, 'Who can be elected?');
   await expect(page.getByTestId('answer')).toHaveText('S2 and S3 can be elected.');
   await expect(page.getByTestId('candidate').first()).toContainText(

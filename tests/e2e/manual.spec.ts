@@ -103,7 +103,7 @@ for (const language of ['en', 'zh-CN']) {
       'kvraft-headline',
       'kvraft-ring',
       'kvraft-store-form, [data-testid=act-crash]',
-      '.pane#stores, .pane#logs, kvraft-so-far',
+      '.pane#logs, kvraft-so-far',
       '.transport',
     ]);
     await expectPicture(page, language, 'page');
@@ -144,7 +144,7 @@ for (const language of ['en', 'zh-CN']) {
     await live.drop(NODE);
     await live.leader();
     await live.screen.getByTestId('store-put').click();
-    await expect(live.screen.locator('kvraft-stores').getByText('hello')).toHaveCount(5, { timeout: 60_000 });
+    await expect(live.screen.locator('[data-store]').getByText('hello')).toHaveCount(5, { timeout: 60_000 });
     await live.screen.getByTestId('play').click();
     await expectPicture(page, language, 'live');
   });

@@ -1,4 +1,4 @@
-/** An open server: following a request in the page, and the panel on slides, in lessons and in figures. */
+/** A server's open row, and following a request: in the page, on slides, in lessons and in figures. */
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { problems } from './axe.ts';
 import { expect, test, type Page } from './lab.ts';
@@ -11,103 +11,147 @@ async function next(page: Page, presses: number): Promise<void> {
   for (let i = 0; i < presses; i++) await page.getByTestId('station-next').click();
 }
 
-test('a Put is followed with the keyboard, loses its reply, and is executed once @journey', async ({ lab, page }) => {
+async function whatIf(page: Page, outcome: string): Promise<void> {
+  await page.getByTestId('what-if').click();
+  await page.getByTestId(`what-if-${outcome}`).click();
+}
+
+const placesOfRows = (page: Page) =>
+  page.locator('[data-row]').evaluateAll((rows) => rows.map((row) => JSON.stringify(row.getBoundingClientRect())));
+
+test('a Put reaches every store in ten presses, and no row moves @journey', async ({ lab, page }) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').press('Enter');
   await expect(page.getByTestId('station-next')).toBeFocused();
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('headline')).toHaveText('Start() returns index 2.');
   await expect(page.getByTestId('server-waiting')).toContainText('C1, request 1');
-  await next(page, 3);
-  await expect(page.getByTestId('boundary')).toContainText('after station 7');
-  await expect(page.getByTestId('server-store')).toContainText('empty');
-  await next(page, 2);
-  await expect(page.getByTestId('server-store')).toContainText('hello');
-  await page.getByTestId('fault-drop').click();
-  await expect(page.locator('kvraft-stations')).toContainText(/lost.*timeout.*known result.*return/s);
+  await expect(page.getByTestId('carrier')).toHaveText(Array<string>(4).fill('x=hello'));
+  const places = await placesOfRows(page);
+  for (let press = 2; press <= 10 && (await page.getByTestId('station-next').isEnabled()); press++) {
+    await next(page, 1);
+    expect(await placesOfRows(page)).toEqual(places);
+  }
+  await expect(page.getByTestId('headline')).toHaveText('5 of 5 servers have applied entry 2.');
+  await expect(page.locator('[data-store]')).toHaveText(Array<string>(5).fill('hello'));
+  await whatIf(page, 'reply-lost');
+  await expect(page.locator('kvraft-stations')).toContainText(/lost.*known result.*return/s);
   await page.goBack();
-  await expect(page.getByTestId('opened')).toBeHidden();
+  await expect(page.getByTestId('following')).toBeHidden();
   await expect(lab.server(1)).toBeVisible();
 });
 
-test('a retry at the new leader is skipped, and a new value is a new request', async ({ lab, page }) => {
+test('a station survives a reload, Back and Forward, and opens from its link', async ({ lab, page, browser }) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
-  await next(page, 2);
-  await page.getByTestId('fault-crash').click();
-  await page.getByRole('button', { name: /new leader/ }).click();
-  await page.getByTestId('fault-retry').click();
-  await page.getByRole('button', { name: /\d skip/ }).click();
-  await expect(page.getByTestId('headline')).toContainText('duplicate');
-  await page.getByRole('button', { name: /\d return/ }).click();
-  await page.getByTestId('fault-isolate').click();
-  await expect(page.locator('.servers [aria-current=true]')).toContainText('cut off');
-  await page.getByTestId('fault-crash').click();
-  await expect(page.getByTestId('subline')).toContainText('Only the Persister is left');
-  await page.getByTestId('close-server').click();
+  await next(page, 1);
+  await whatIf(page, 'duplicate');
+  const headline = page.getByTestId('headline');
+  await expect(headline).toContainText('duplicate');
+  const title = (await headline.textContent()) ?? '';
+  await expect(page).toHaveURL(/follow=1\.1\.\d+/);
+  await page.reload();
+  await expect(headline).toHaveText(title);
+  await page.goBack();
+  await expect(page.getByTestId('following')).toBeHidden();
+  await page.goForward();
+  await expect(headline).toHaveText(title);
+  await lab.dialog('share');
+  await expect(page.getByTestId('link')).toHaveValue(/follow=1\.1\.\d+/);
+  const other = await browser.newPage();
+  await other.goto(await page.getByTestId('link').inputValue());
+  await expect(other.getByTestId('headline')).toHaveText(title);
+  await other.close();
+});
+
+test('a blocked request says what it waits for, and a new value is a new request', async ({ lab, page }) => {
+  await lab.open(PAUSED);
+  await page.getByTestId('store-follow').click();
+  await whatIf(page, 'no-majority');
+  await expect(page.getByTestId('headline')).toContainText(/2 of 5.*majority/);
+  await whatIf(page, 'crash-before');
+  await expect(page.getByTestId('subline')).toContainText('No server has entry 2');
+  await expect(page.getByTestId('carrier')).toHaveCount(0);
+  await page.getByRole('button', { name: 'followers' }).click();
+  await page.getByTestId('stop-following').click();
   await page.getByRole('textbox', { name: 'Value' }).fill('other');
   await page.getByTestId('store-follow').click();
   await expect(page.getByTestId('server-clerk')).toContainText('x = other');
 });
 
-test('a crash empties the upper layers, and a restart fills them from the snapshot', async ({ lab, page }) => {
-  await lab.open('?scenario=whole-cluster-restart&caption=2&lang=en');
-  const [store, snapshot] = [page.getByTestId('server-store'), page.getByTestId('server-snapshot')];
-  await expect(snapshot).toContainText(/C1.*request 2.*x = 12/s);
-  const place = await store.boundingBox();
-  await page.keyboard.press('PageDown');
-  await expect(store).toContainText('empty');
-  await expect(snapshot).toContainText('x = 12');
-  await page.keyboard.press('PageDown');
-  await expect(store).toContainText('x = 12');
-  expect(await store.boundingBox()).toEqual(place);
-  await lab.server(1).click();
-  await expect(page.getByTestId('server-title')).toContainText('S1');
-  await expect(store).toContainText('empty');
-  await expect(page.locator('.arrow.passed')).toHaveCount(0);
+test('a row opens in place, keeps the other rows, and has all fields one click away', async ({ lab, page }) => {
+  await lab.open(PAUSED);
+  await lab.ask((app) => [app.run('put sky rain'), app.seek(1500)]);
+  await page.getByTestId('open-S2').click();
+  await expect(page.locator('[data-row="2"]').getByTestId('server-sessions')).toContainText('C1');
+  for (const row of await page.locator('[data-log]').all()) await expect(row).toBeInViewport({ ratio: 0.99 });
+  await page.getByTestId('all-fields').click();
+  await expect(page.getByTestId('server-fields')).toContainText(/sky = rain.*votedFor.*commitIndex 2/s);
+  await page.getByTestId('open-S2').click();
+  await expect(page.getByTestId('server-disk')).toHaveCount(0);
 });
 
-test('a skipped duplicate is struck out in the server and in the logs', async ({ lab, page }) => {
+test('a crash empties the upper layers, and a restart fills them from the snapshot', async ({ lab, page }) => {
+  await lab.open('?scenario=whole-cluster-restart&caption=2&lang=en');
+  const [store, disk] = [page.locator('.is-opened [data-store]'), page.getByTestId('server-disk')];
+  await expect(disk).toContainText('1 key, 1 session');
+  await page.keyboard.press('PageDown');
+  await expect(store).toContainText('lost in the crash');
+  await expect(page.getByTestId('server-sessions')).toHaveCount(0);
+  await expect(disk).toContainText('1 key, 1 session');
+  await page.keyboard.press('PageDown');
+  await expect(store).toContainText('12');
+});
+
+test('a label is in the row of its server', async ({ lab, page }) => {
+  await lab.open('?scenario=index-reused&caption=6&lang=en');
+  await expect(page.locator('[data-row="2"]').getByTestId('label')).toContainText("Committed: C3's command.");
+  await expect(page.locator('[data-row="1"]').getByTestId('label')).toContainText('C2 still waits');
+});
+
+test('a lesson strikes out a skipped duplicate, and hides its timer of minutes', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?lesson=lab-duplicates&lang=en');
+  await page.getByTestId('all-fields').click();
+  await expect(page.getByTestId('server-fields')).toContainText('votedFor');
+  await expect(page.getByTestId('server-fields')).not.toContainText('timer');
+  await page.getByTestId('all-fields').click();
   await page.getByTestId('slide-step').fill('3');
   await page.getByTestId('lesson-show').click();
-  await expect(page.getByTestId('server-log')).toContainText('2 skipped');
   await expect(page.locator('[data-log="2"] [data-index="2"] b')).toHaveCSS('text-decoration-line', 'line-through');
   await page.getByTestId('lesson-rule').click();
-  await expect(page.getByTestId('server-store')).toContainText('x = AA');
+  await expect(page.locator('[data-store="2"]')).toContainText('AA');
   await expect(page.locator('.skipped')).toHaveCount(0);
 });
 
-test('a figure follows a request, and leaves out a scenario’s server if it is too low', async ({ page }) => {
+test('a figure follows a request from its form, or from its attribute', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 800 });
   await page.goto(`embed.html${PAUSED}&view=server+form`);
   await page.getByTestId('store-follow').click();
-  await next(page, 7);
+  await page.getByRole('button', { name: 'return' }).click();
   await expect(page.getByTestId('server-clerk')).toContainText('got OK');
-  await expect(page.getByTestId('server-snapshot')).toBeInViewport({ ratio: 0.99 });
-  await page.goto('embed.html?scenario=lost-reply&height=1000');
-  await expect(page.getByTestId('server-sessions')).toBeVisible();
-  await page.locator('kvraft-lab').evaluate((figure) => figure.setAttribute('height', '560'));
-  await expect(page.getByTestId('server-sessions')).toBeHidden();
+  await expect(page.locator('[data-log="5"]')).toBeInViewport({ ratio: 0.99 });
+  await page.goto('embed.html?seed=42&lang=en&view=server&follow=write');
+  await next(page, 1);
+  await expect(page.getByTestId('entry-state')).toContainText(['on its way here']);
 });
 
 for (const [width, height, look] of [
   [1366, 768, 'lang=en&theme=light'],
   [390, 844, 'lang=zh-CN&theme=dark'],
 ] as const) {
-  test(`50 clients and a long value fit into ${width} px, and axe finds nothing`, async ({ lab, page }) => {
+  test(`9 servers, 50 clients and a long value fit into ${width} px, and axe finds nothing`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
-    await lab.open(`?seed=42&at=900&clients=50&${look}`);
+    await lab.open(`?seed=42&at=900&servers=9&clients=50&${look}`);
     await lab.ask((app) => {
       for (let client = 50; 0 < client; client--) app.run(`c${client} put key${client} ${'long'.repeat(200)}`);
       return app.seek(3000);
     });
     await page.getByTestId('store-follow').click();
-    await next(page, 6);
-    await expect(page.getByTestId('server-sessions').locator('.row').nth(9)).toBeAttached();
+    await next(page, 5);
+    await expect(page.getByTestId('server-waiting')).toContainText('C1');
     await expect(page.getByTestId('station-next')).toBeInViewport({ ratio: 0.99 });
-    for (const part of ['html', 'kvraft-server']) {
+    for (const part of ['html', 'kvraft-logs .grid']) {
       expect(await page.locator(part).evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
     }
     expect(await problems(page)).toEqual([]);
@@ -118,9 +162,9 @@ test('the headline of a fault does not stay in another branch with as many event
   await lab.open(PAUSED);
   const leader = await lab.leader();
   await page.getByTestId('store-follow').click();
-  await next(page, 7);
-  await page.getByTestId('fault-crash').click();
-  await expect(page.getByTestId('headline')).toContainText(`S${leader} crashes`);
+  await page.getByRole('button', { name: 'return' }).click();
+  await whatIf(page, 'crash');
+  await expect(page.getByTestId('headline')).toContainText(`S${leader}, is down`);
   await page.locator('kvraft-app').evaluate(
     (app: KvraftApp, other) => {
       app.undo();
@@ -128,5 +172,5 @@ test('the headline of a fault does not stay in another branch with as many event
     },
     (leader % 5) + 1,
   );
-  await expect(page.getByTestId('headline')).not.toContainText(`S${leader} crashes`);
+  await expect(page.getByTestId('headline')).not.toContainText(`S${leader}, is down`);
 });

@@ -60,7 +60,7 @@ test('the tag shows the same run at the same moment on another page @journey', a
   const moment = await momentOf(lab);
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+&amp;h=[\w.]+" view="ring stores log form" at="1600">/);
+  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+&amp;h=[\w.]+" view="ring log stores form" at="1600">/);
   await page.getByTestId('link-at-moment').uncheck();
   await expect(code).not.toHaveValue(/at="/);
   await page.getByTestId('link-at-moment').check();
@@ -78,7 +78,7 @@ test('tag and frame show the panels, the key and the headline that their author 
   });
   const headline = 'sky += "bow" is committed. S5 still has “rain”.';
   await expect(page.getByTestId('headline')).toHaveText(headline);
-  await page.locator('kvraft-stores').getByRole('button', { name: 'sea' }).click();
+  await page.locator('kvraft-logs').getByRole('button', { name: 'sea' }).click();
   await share(page);
   const tag = await page.getByTestId('code').inputValue();
   await page.getByTestId('form-frame').check();
@@ -87,7 +87,7 @@ test('tag and frame show the panels, the key and the headline that their author 
     await figure.scrollIntoViewIfNeeded();
     await expect(figure.getByTestId('headline')).toHaveText(headline);
     await expect(figure.locator('[data-store="5"]')).toContainText('1 behind');
-    await expect(figure.locator('[data-values="5"]')).toContainText('blue');
+    await expect(figure.locator('[data-store="1"] .chosen')).toContainText('blue');
     await expect(figure.getByRole('textbox', { name: 'Key' })).toHaveValue('sea');
     await expect(figure.locator('kvraft-logs')).toBeVisible();
   }

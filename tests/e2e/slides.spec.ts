@@ -24,9 +24,9 @@ async function expectFreeLabels(page: Page, count: number): Promise<void> {
 test('a step shows its panel and labels, has a URL, and can be taken over @journey', async ({ lab, page }) => {
   await lab.open(`${STEP_7}&lang=en`);
   await expect(page.getByTestId('headline')).toContainText('still not committed');
-  await expect(page.locator('kvraft-stores')).toHaveCount(0);
+  await expect(page.locator('[data-store]')).toHaveCount(0);
   await expect(page.locator('[data-log="5"] .meant')).toHaveText('3');
-  await expect(page.getByTestId('label').first()).toContainText('S2, entry 2 · On 3 of 5');
+  await expect(page.locator('[data-row="2"]').getByTestId('label')).toContainText('entry 2 · On 3 of 5');
   await expect(page.locator('kvraft-ring')).toBeVisible();
   await expectFreeLabels(page, 2);
 
@@ -89,8 +89,8 @@ test("a teacher's step gets its picture from its words, keeps its labels in a li
     await app.openScenario(JSON.stringify({ format: 1, title: 'Mine', servers: 3, steps, until: 300 }));
     app.pause();
   });
-  await expect(page.locator('li.joined')).toHaveText([/<b>votes<\/b>/]);
-  await expect(page.locator('[data-testid=label]:not(.joined)')).toContainText('S1, entry 9 · Not there');
+  await expect(page.locator('[data-row="2"]').getByTestId('label')).toHaveText([/<b>votes<\/b>/]);
+  await expect(page.locator('[data-row="1"]').getByTestId('label')).toContainText('entry 9 · Not there');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.goto(await page.getByTestId('link').inputValue());
   await page.reload();

@@ -1,7 +1,7 @@
 /** The look of interactive elements under the pointer, with the focus, and when selected. */
 import type { Page } from '@playwright/test';
 
-import { SWITCHES } from '../../www/src/ui/tabs.ts';
+import { SWITCHES } from '../../www/src/screen/panels.ts';
 import { eventful, expect, still, test } from './lab.ts';
 
 /** Presses Tab again and again, and returns the focused elements whose outline is missing or cut off. */

@@ -36,7 +36,7 @@ test('a step is plain SVG, with any text and with the rows that scroll on the sc
   await expect(page.locator('kvraft-pseudo, [data-replaced]')).toHaveCount(0);
 });
 
-test('the picture of an open server has the rows that scroll in its cards', async ({ lab, page }) => {
+test('the picture of an open server has its layers', async ({ lab, page }) => {
   const keys = 'abcdefgh'.split('');
   const puts = keys.map((key, i) => ({ at: 1000 + 100 * i, do: `put ${key} 1` }));
   const file = { ...SCENARIO, steps: [...puts, { at: 2000, say: 'Full.', show: { panel: 'server' } }] };
@@ -45,12 +45,11 @@ test('the picture of an open server has the rows that scroll in its cards', asyn
   await page.getByTestId('slide').waitFor();
   await lab.ask((app) => app.pause());
   await page.keyboard.press('PageUp');
-  await expect(page.getByTestId('server-store')).toContainText('(8)');
+  await expect(page.getByTestId('server-sessions')).toContainText('request 8');
   await page.evaluate(KEEP_FILES);
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByTestId('picture-svg').click();
   await expect(page.getByTestId('picture-said')).toContainText('Saved');
   const text = (await page.evaluate<string[]>(SAVED_LINES)).join('').replace(/\s/g, '');
-  expect(text).toContain(keys.map((key) => `${key}=1`).join(''));
-  expect(text).toMatch(/Persister.*votedFor.*Snapshot/);
+  expect(text).toMatch(/KVServer.*request8,OK.*Persisterterm1·entries1–9/);
 });

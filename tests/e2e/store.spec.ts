@@ -2,7 +2,7 @@ import { problems } from './axe.ts';
 import { SIZES, expect, still, test, type LabPage, type Locator } from './lab.ts';
 
 const field = ({ page }: LabPage, name: 'Key' | 'Value'): Locator => page.getByRole('textbox', { name, exact: true });
-const row = ({ page }: LabPage, id: number): Locator => page.locator(`tr[data-store="${id}"]`);
+const row = ({ page }: LabPage, id: number): Locator => page.locator(`[data-store="${id}"]`);
 const settle = (lab: LabPage): Promise<void> =>
   lab.ask((app) => {
     app.pause();
@@ -39,15 +39,17 @@ for (const [name, size] of SIZES) {
     await settle(lab);
     await choose(lab, 5, 'Isolate');
     await choose(lab, 5, 'Inspect');
-    await expect(page.getByTestId('server-store')).toContainText('sky = rain');
-    await page.getByRole('button', { name: 'Close Inspector' }).click();
+    await page.getByTestId('all-fields').click();
+    await expect(page.getByTestId('fields-store')).toContainText('sky = rain');
+    await page.getByTestId('open-S5').click();
     for (const verb of ['Append', 'Get']) {
       await send(lab, verb, 'sky', 'bow');
       await settle(lab);
     }
     await expect(page.getByTestId('headline')).toHaveText('C1 reads “rainbow”. S5 still has “rain”.');
-    await expect(page.locator('tr.lags')).toHaveText(/^\s*S5\/\s*rain\s+1\s+4 \(2 behind\)\s*$/);
-    await expect(row(lab, 3)).toHaveText(/^\s*S3★\s*rainbow\s+1\s+6\s*$/);
+    await expect(page.locator('[data-row="5"] .lags')).toHaveText(/^\s*rain\s.*\(2 behind\)\s*$/s);
+    await expect(page.locator('.lags')).toHaveCount(1);
+    await expect(row(lab, 3).locator('.chosen')).toHaveText('rainbow');
     await page.evaluate('scrollTo(0, 0)');
     for (const each of [page.getByTestId('headline'), lab.server(1), field(lab, 'Key'), row(lab, 5)]) {
       await expect(each).toBeInViewport({ ratio: 0.99 });
@@ -56,21 +58,26 @@ for (const [name, size] of SIZES) {
   });
 }
 
-test('the dare is won by mouse and leads to the lesson on disks; the introduction leads to lesson 1', async ({
+test('the dare is won by mouse and leads to the lesson on disks; the introduction leads to a plain write', async ({
   lab,
   page,
 }) => {
   await introduced(lab);
-  await page.getByRole('button', { name: 'lesson 1' }).click();
-  await expect(page).toHaveURL(/lesson=one-server/);
-  await page.evaluate('localStorage.clear()');
+  await page
+    .getByRole('button', { name: /follow/i })
+    .first()
+    .click();
+  await expect(page.locator('kvraft-stations li')).toContainText(['request', 'Start', 'copy', 'commit', 'followers']);
+  await expect(page.locator('kvraft-stations ol')).not.toContainText(/refused|retry/);
+  await page.goto('robots.txt');
+  await page.evaluate('localStorage.clear(); sessionStorage.clear()');
   await introduced(lab);
   for (const id of [1, 2, 3, 4]) await choose(lab, id, 'Wipe its disk');
   await expect(page.getByTestId('headline')).toHaveText('S4 has lost its disk. x is still on 1 of 5.');
   await choose(lab, 5, 'Crash');
-  await expect(row(lab, 5)).toContainText('lost in the crash; the log rebuilds it');
+  await expect(row(lab, 5)).toContainText('lost in the crash');
   await choose(lab, 5, 'Wipe its disk');
-  await expect(row(lab, 5)).toContainText('its disk is empty');
+  await expect(row(lab, 5).getByTitle('its disk is empty')).toBeVisible();
   await expect(page.getByTestId('headline')).toHaveText('You did it: x is gone.');
   await page.getByTestId('act-repair').click();
   await page.getByTestId('store-get').click();
@@ -94,9 +101,9 @@ test('typing in the form fires no key of the page, and Enter puts unless it ends
   expect(await lab.ask((app) => [app.time, app.playing, app.view.clients[0]?.number])).toEqual([800, false, 1]);
   await page.keyboard.press('Enter');
   await settle(lab);
-  await expect(row(lab, 1).locator('td.chosen')).toHaveText(text);
+  await expect(row(lab, 1).locator('.chosen')).toHaveText(text);
   await page.getByTestId('play').press('Control+z');
-  await expect(row(lab, 1).locator('td.chosen')).toHaveText('–');
+  await expect(row(lab, 1).locator('.chosen')).toHaveText('–');
 });
 
 test('the form says why a request waits or is refused', async ({ lab, page }) => {
@@ -130,7 +137,7 @@ test('the form says why a request waits or is refused', async ({ lab, page }) =>
   await expect(page.locator('kvraft-store-form')).toHaveCount(0);
 });
 
-test('every key can be chosen, for the ring, the form and the menu of a client; long values keep their end', async ({
+test('every key can be chosen, for the rows, the form and the menu of a client; long values keep their end', async ({
   lab,
   page,
 }) => {
@@ -140,17 +147,15 @@ test('every key can be chosen, for the ring, the form and the menu of a client; 
     app.run(`put 名字 ${'很长'.repeat(30)}的结尾`);
     app.seek(2500);
   });
-  const stores = page.locator('kvraft-stores');
-  const shown = page.locator('.chip.stored');
-  await expect(row(lab, 1).locator('td.chosen').getByText('的结尾')).toBeInViewport({ ratio: 0.99 });
+  const stores = page.getByTestId('store-keys');
+  const shown = page.locator('[data-store] .chosen');
+  await expect(row(lab, 1).locator('.chosen').getByText('的结尾')).toBeInViewport({ ratio: 0.99 });
   const more = stores.getByRole('combobox');
   await expect(more).toHaveAccessibleName(`${14 - (await stores.getByRole('button').count())} more keys`);
   await more.selectOption('k9');
   await expect(shown).toHaveText(Array<string>(5).fill('v9'));
-  await row(lab, 2).getByText('v0').click();
-  await expect(shown.first()).toHaveText('v0');
-  await expect(field(lab, 'Key')).toHaveValue('k0');
-  await page.getByRole('combobox', { name: 'Servers show' }).selectOption('x');
+  await expect(field(lab, 'Key')).toHaveValue('k9');
+  await more.selectOption('x');
   await expect(stores.getByRole('button', { pressed: true })).toHaveText('x');
   await field(lab, 'Key').fill('k7');
   await page.keyboard.press('Tab');

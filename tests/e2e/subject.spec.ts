@@ -45,10 +45,10 @@ function makeChecker() {
     const others = [
       words,
       ...inside('kvraft-logs', '.name'),
-      ...inside('kvraft-stores', '[data-store]'),
+      ...inside('kvraft-logs', '[data-store]'),
       ...root.querySelectorAll('.reply button:enabled, .time'),
     ];
-    const labels = inside('kvraft-labels', '[data-testid=label]');
+    const labels = ['kvraft-labels', 'kvraft-logs'].flatMap((view) => inside(view, '[data-testid=label]'));
     const isCovering = (label: Element): boolean =>
       [...labels, ...pictured, ...inside('kvraft-logs', '.cell')].some((other) => {
         const [a, b] = [label.getBoundingClientRect(), other.getBoundingClientRect()];

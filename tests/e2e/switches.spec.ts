@@ -1,10 +1,10 @@
 /** The switches of the one screen: each makes room for its panel, and All panels is all of them. */
-import { SWITCHES } from '../../www/src/ui/tabs.ts';
+import { SWITCHES } from '../../www/src/screen/panels.ts';
 import { expect, overlap, still, test, type Page } from './lab.ts';
 
 const shownPanels = async (page: Page) =>
   new Set(await page.locator('.pane').evaluateAll((all) => all.map(({ id }) => id)));
-const ALWAYS = ['stores', 'logs', 'so-far'];
+const ALWAYS = ['logs', 'so-far'];
 const withPanels = (panels: readonly string[]) => new Set([...ALWAYS, ...panels]);
 
 test('each switch adds its panel, replaces none, and is remembered', async ({ lab, page }) => {

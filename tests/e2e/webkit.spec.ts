@@ -97,7 +97,7 @@ test('a request is followed through a server', async ({ webkit }) => {
   await webkit.open(PAUSED);
   await webkit.click(id('store-follow'));
   for (let i = 0; i < 5; i++) await webkit.click(id('station-next'));
-  await webkit.shows(id('server-store'), /hello/);
+  await webkit.shows(id('fields-store'), /hello/);
   expect(Math.min(...(await webkit.all('.layer .card', (card) => card.clientHeight)))).toBeGreaterThan(60);
 });
 

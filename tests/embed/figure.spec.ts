@@ -485,7 +485,7 @@ test('under the strict policy that the manual states all views run, and nothing 
   await notes.open('strict/index.html');
   await notes.ready();
   await notes.ask((figure) => figure.seek(1500));
-  for (const view of ['ring', 'stores', 'store-form', 'logs', 'spacetime', 'history', 'inspector', 'console']) {
+  for (const view of ['ring', 'store-form', 'logs', 'spacetime', 'history', 'inspector', 'console']) {
     await expect(page.locator(FIGURE).locator(`kvraft-${view}`)).toBeAttached();
   }
   await page.locator(FIGURE).locator('[data-server="2"]').click();

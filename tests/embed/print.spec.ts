@@ -53,7 +53,7 @@ for (const lang of ['en', 'zh-CN']) {
 }
 
 for (const width of [420, 720, 1200]) {
-  test(`the PDF has all rows of the cards of an open server, ${width} px wide`, async ({ notes, page }) => {
+  test(`the PDF has all nine rows and the layers of the open one, ${width} px wide`, async ({ notes, page }) => {
     const keys = 'abcdefgh'.split('');
     const steps = keys.map((key, i) => ({ at: 1000 + 200 * i, do: `put ${key} value-${key}` }));
     const file = { format: 1, servers: 9, clients: 1, steps };
@@ -63,10 +63,11 @@ for (const width of [420, 720, 1200]) {
       body.innerHTML = `<kvraft-lab scenario="./full.json" at="3000" view="server" style="width: ${px}px"></kvraft-lab>`;
     }, width);
     await expectAllReady(page, 1);
-    const store = page.getByTestId('server-store');
-    await expect(store).toContainText('value-h');
+    const store = page.locator('[data-store="9"]');
+    await expect(store).toContainText('value-');
     const before = await store.boundingBox();
-    const cards = await page.locator('kvraft-server :is(.store .scroll, .peers .scroll, .servers)').allInnerTexts();
+    const cards = await page.locator('kvraft-logs :is([data-store] .value, .table p, .disk p)').allTextContents();
+    expect(cards.length).toBeGreaterThan(10);
     const text = await printed(page);
     for (const rows of cards) expect(text).toContain(squeezed(rows));
     expect(await store.boundingBox()).toEqual(before);

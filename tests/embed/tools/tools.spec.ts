@@ -70,7 +70,7 @@ for (const language of ['en', 'zh-CN'] as const) {
       await expect(page.locator('html')).toHaveAttribute('lang', language);
       for (const figure of await page.locator('kvraft-lab').all()) {
         await figure.scrollIntoViewIfNeeded();
-        await expect(figure.locator('[data-server], [data-testid=server-title]')).not.toHaveCount(0);
+        await expect(figure.locator('[data-server], [data-row]')).not.toHaveCount(0);
       }
       expect(await notes.errors()).toEqual([]);
       onlyOurs(notes, page);
@@ -260,7 +260,7 @@ test.describe('Jupyter', () => {
     const value = figure.getByRole('textbox', { name: 'Value' });
     await value.click({ clickCount: 3 });
     await page.keyboard.type('add\n');
-    await expect(figure.locator('kvraft-stores')).toContainText('add', { timeout: 60_000 });
+    await expect(figure.locator('[data-testid=store-keys]')).toContainText('add', { timeout: 60_000 });
     onlyOurs(notes, page);
   });
 });

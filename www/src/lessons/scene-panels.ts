@@ -6,7 +6,7 @@ import { breachText } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { KvraftLogs, LogMark } from '../panels/logs.ts';
 import type { RowPart } from '../panels/row-layout.ts';
-import { drawnInside } from '../panels/server/inside.ts';
+import { drawnInside } from '../panels/server/drawn-inside.ts';
 import { placedLabels, type PlacedLabels } from '../slides/placed-labels.ts';
 import { filled } from '../ui/fill.ts';
 import { sayIn } from './learn-texts.ts';

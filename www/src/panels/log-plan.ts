@@ -56,6 +56,9 @@ export const LARGE = 1.3;
 /** Long commands make columns wider, but leave at least this many. */
 const FEWEST = 3;
 
+/** A narrower column shows the term, even if its host asks for the command. */
+const UNREADABLE = 44;
+
 export function planOf(logs: LogReader, wishes: Wishes): Plan {
   const { width, height } = wishes;
   const share = Math.floor((height - HEAD) / Math.max(1, logs.view.servers.length));
@@ -102,7 +105,8 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Range & { label:
   const label = wishes.label ?? (isAboutTerms(logs, part) ? 'term' : 'command');
   const fitted = ({ from, to }: Range): Range & { label: LogLabel } => {
     const isNarrow = room / (to - from + 1) < COMMAND.least;
-    return { from, to, label: wishes.label ?? (isNarrow ? 'term' : label) };
+    const isUnreadable = room / (to - from + 1) < UNREADABLE;
+    return { from, to, label: isUnreadable ? 'term' : (wishes.label ?? (isNarrow ? 'term' : label)) };
   };
   if (range !== undefined) return fitted(range);
 

@@ -66,7 +66,11 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const isFramed = FRAME.least <= share;
   const opener = needs.opens && (isOpen || PRESSABLE <= share) ? OPENER : 0;
   const width = inner - opener - (isFramed || isOpen ? FRAME.width : 0);
-  const store = !hasStore ? 0 : hasLog ? clamp(72, 0.25 * width, 240) : Math.max(0, width - NAMES);
+  const store = !hasStore
+    ? 0
+    : hasLog
+      ? clamp(72, (hasWideGutter ? 0.3 : 0.25) * width, 280)
+      : Math.max(0, width - NAMES);
   const rest = width - store;
   const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
   const labels = { none: 0, short: clamp(64, 0.24 * rest, 200), long }[needs.labels];

@@ -40,7 +40,7 @@ export const storeStyles = css`
   }
   .store .behind {
     flex: 0 0 auto;
-    width: max(4.5em, 60px);
+    width: max(5.6em, 60px);
     font-size: var(--size-1);
     white-space: normal;
   }

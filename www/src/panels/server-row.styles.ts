@@ -147,6 +147,9 @@ export const serverRowStyles = css`
     font-size: max(0.75rem, 0.8em);
   }
   .state {
+    /* A second line must not make the row higher. */
+    align-self: center;
+    margin-block: -1lh;
     font-size: inherit;
   }
   .is-current .state {

@@ -105,7 +105,9 @@ function tags(row: LogRow, state: string | undefined, drawing: ServerDrawing): T
         : t('logs.entries', { first: (first ?? 0) + offset, last: end + offset });
     // A label right after its entry need not name it.
     const name =
-      first === undefined ? nothing : html`<span class=${end === last ? 'hidden-text' : 'muted'}>${entries} · </span>`;
+      first === undefined
+        ? nothing
+        : html`<span class=${end === last && own.length === 1 ? 'hidden-text' : 'muted'}>${entries} · </span>`;
     return html`<p role=${role} class="tag" data-testid="label" data-hue=${term ? hueOf(term) : nothing}>${name}<b>${point}</b> <small>${more}</small></p>`;
   };
   const columns =

@@ -27,5 +27,4 @@ type ScreenStep =
   | 'diagram'
   | 'bug'
   | 'beside'
-  | 'learn'
   | 'disks';

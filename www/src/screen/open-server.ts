@@ -4,7 +4,8 @@ import { html, type LitElement, type TemplateResult } from 'lit';
 import type { EngineReader } from '../engine/engine.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { Following } from '../panels/server/following.ts';
-import { drawnInside, type Clerk, type Inside } from '../panels/server/inside.ts';
+import { drawnInside } from '../panels/server/drawn-inside.ts';
+import type { Clerk, Inside } from '../panels/server/inside.ts';
 import { pathOf } from '../panels/server/request-path.ts';
 import { readServer } from '../panels/server/server-state.ts';
 import '../panels/server/stations.ts';
@@ -66,6 +67,8 @@ export class OpenServer {
 
   /** Opens a row. Without `id` it closes the open one. */
   readonly open = (id: number | undefined): void => {
+    // An earlier change of the run must not close this row.
+    this.#update();
     this.#chosen = { id, caption: this.#run.captions.index };
     this.#screen.refill();
   };

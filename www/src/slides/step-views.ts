@@ -7,7 +7,7 @@ import { givenLogs } from './given-logs.ts';
 import './labels.ts';
 import type { KvraftLabels } from './labels.ts';
 import { removedAt, styleRemoved } from './removed-entries.ts';
-import { pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
+import { namedBy, pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
 import { fill } from '../ui/fill.ts';
 import type { RowPart } from '../panels/row-layout.ts';
 import { placedLabels } from './placed-labels.ts';
@@ -46,7 +46,9 @@ function stepPicture(run: SimulatedRun, values: Values): StepPicture | undefined
 /** The servers and clients that the current step is about, the most important first. They hold until the next step. */
 export function partiesOfStep(run: SimulatedRun, values: Values): readonly number[] {
   const { subject = [], labels = [] } = stepPicture(run, values) ?? {};
-  return [...subject, ...labels.map(({ on }) => on)].flatMap(({ servers }) => servers);
+  const { list, index } = run.captions;
+  const clients = (list[index]?.say.get('en')?.match(/\bC\d+\b/g) ?? []).map(namedBy);
+  return [...subject, ...labels.map(({ on }) => on), ...clients].flatMap(({ servers }) => servers);
 }
 
 export function shows(picture: Stage | StepPicture | undefined, ...panels: readonly StepPanel[]): boolean {
@@ -83,7 +85,7 @@ export function showStep(root: ParentNode, run: SimulatedRun, values: Values): v
     subject,
     hides: [
       ...(picture === undefined || shows(picture, 'majority') ? [] : ['dial' as const]),
-      ...(rows?.hasStore ? ['values' as const] : []),
+      ...(rows?.hasStore || (rows && picture) ? ['values' as const] : []),
     ],
     ...(picture?.hidesViolations && { accused: [] }),
   });

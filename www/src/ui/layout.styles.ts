@@ -186,8 +186,12 @@ export const layoutStyles = css`
     --fixed: clamp(5.25rem, 11.5vh, 6.25rem);
   }
   .following > kvraft-logs {
+    --size-1: clamp(0.75rem, min(1vw, 1.75vh), 1rem);
+    --size-2: calc(1.08 * var(--size-1));
+    --size-3: calc(1.25 * var(--size-1));
     flex: 1 1 0px;
     min-height: 14rem;
+    font-size: var(--size-2);
   }
   @media (max-width: 599px) {
     .following > kvraft-headline {

@@ -103,7 +103,6 @@ export const calm = {
   'step.beside': 'See it beside the correct one',
   'step.moment': 'Go to that moment',
   'step.scenarios': 'Choose another scenario',
-  'step.learn': 'Or start with lesson 1',
   'step.disks': 'Take the lesson on disks',
   'step.play': 'Let time run',
   'step.present': 'Show as slides',

@@ -62,7 +62,7 @@ export const learn = {
   never: 'At all times',
   allowed: 'Allowed:',
   'allowed.all': 'everything',
-  'allowed.how': 'Click a server, a client or a link, draw a line to cut the network, or type into the console.',
+  'allowed.how': 'Click a server, a client or a link, draw a line to cut the network, use the form, or press / to type a command.',
   moves: 'Actions: {done} of {most}',
   'moves.done': 'Actions: {done}',
   reached: 'reached',

@@ -11,7 +11,7 @@ export const store = {
   'form.append.hint': 'Adds the value to the end of the stored one',
   'form.get.hint': 'Reads the value of the key',
   'form.follow': 'Follow',
-  'form.follow.hint': 'Follows your latest request through a server. Without one, or with a new value, sends a Put',
+  'form.follow.hint': 'Follows your latest request through the cluster. Without one, or with a new value, sends a Put',
   'form.no-key': 'Type a key first: the name of the value.',
   'form.forbidden': 'The challenge does not allow this request.',
   'form.queued': '{c} sends one request at a time. This one waits its turn.',

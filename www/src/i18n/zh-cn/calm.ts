@@ -104,7 +104,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'step.beside': '与正确的实现对比',
   'step.moment': '回到那一刻',
   'step.scenarios': '换一个场景',
-  'step.learn': '或者从第一篇教程学起',
   'step.disks': '学习磁盘教程',
   'step.play': '让时间继续',
   'step.present': '以幻灯片显示',

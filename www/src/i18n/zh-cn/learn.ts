@@ -63,7 +63,7 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   never: '始终遵守',
   allowed: '允许使用：',
   'allowed.all': '一切',
-  'allowed.how': '点击服务器、客户端或链路，画一条线来切断网络，或在控制台里输入。',
+  'allowed.how': '点击服务器、客户端或链路，画一条线来切断网络，使用表单，或按 / 输入命令。',
   moves: '操作：{done} / {most}',
   'moves.done': '操作：{done}',
   reached: '已达成',

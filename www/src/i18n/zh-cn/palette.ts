@@ -36,7 +36,7 @@ export const palette: Readonly<Record<keyof typeof english, string>> = {
   'group.commands': '命令',
   'learn.words': '教程与挑战、课程',
   'explore.words': '探索随机故障、搜寻缺陷、模糊测试',
-  'follow.words': '跟踪请求 服务器内部 写入的路径',
+  'follow.words': '跟踪请求 跟踪一个请求 服务器内部 写入的路径',
   'own.words': '猎错、可见故障、偏离论文规则、损害、错误的一步、模块',
   'judges.words': '性质、不变式、裁判、保证',
   'violation.words': '性质被违反、保证被违反、违反保证',

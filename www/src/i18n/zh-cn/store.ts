@@ -12,7 +12,7 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'form.append.hint': 'Append：把这个值接在原值的末尾',
   'form.get.hint': 'Get：读取键的值',
   'form.follow': '跟踪',
-  'form.follow.hint': '跟踪你最近的请求如何经过服务器。还没有请求或输入了新值时，先写入一次',
+  'form.follow.hint': '跟踪你最近的请求如何经过整个集群。还没有请求或输入了新值时，先写入一次',
   'form.no-key': '请先输入键，也就是值的名字。',
   'form.forbidden': '这个挑战不允许这种请求。',
   'form.queued': '{c} 一次只发一个请求，这个请求正在排队。',

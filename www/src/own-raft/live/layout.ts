@@ -21,7 +21,7 @@ import type { Steering } from '../feed/feed.ts';
 import type { LiveRun } from './live-run.ts';
 import { failoverButton, partsOf, type Panel, type Panels } from './panels.ts';
 import { sayLive } from '../feed/texts.ts';
-import { titleOfPagePanel } from '../../screen/panels.ts';
+import { pagePanelsAt, titleOfPagePanel } from '../../screen/panels.ts';
 
 /** The ways from the live screen to the other views of the room. */
 export interface Exits {
@@ -40,8 +40,8 @@ export interface LiveScreen extends Panels {
 const NONE: readonly never[] = [];
 const PLACES: Places<Panel> = {
   aside: ['logs', 'step', 'so-far'],
-  dock: ['space-time', 'events'],
-  side: ['inspect', 'judges', 'console'],
+  dock: pagePanelsAt('dock').filter((panel) => panel !== 'history'),
+  side: pagePanelsAt('side').filter((panel) => panel !== 'history'),
 };
 
 export function liveLayout(screen: LiveScreen): TemplateResult {

@@ -14,8 +14,6 @@ import { ViewChoices } from './view-choices.ts';
 
 /** The bug that is offered to a reader who could not break the correct cluster. */
 const FIRST_BUG = 'vote-twice';
-/** The lessons that next steps lead to. */
-const LESSONS = { learn: 'one-server', disks: 'disks' };
 
 /** What a next step may open in place of the panels, or above them. */
 interface Openers {
@@ -121,7 +119,7 @@ export class PageLayout implements ReactiveController {
     else if (step === 'follow') void this.follower.begin('write');
     else if (step === 'diagram') this.#page.choose('space-time');
     else if (step === 'bug' || step === 'beside') this.#open.beside(this.#run.bugs[0] ?? FIRST_BUG);
-    else if (step === 'learn' || step === 'disks') this.#open.lesson(LESSONS[step]);
+    else if (step === 'disks') this.#open.lesson('disks');
     else player.act(step);
   };
 

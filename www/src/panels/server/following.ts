@@ -7,7 +7,7 @@ import type { Headline } from '../../run/headline.ts';
 import type { Way } from '../../run/run.ts';
 import { decisionText, explainStep, type ExplainedStep } from '../../simulation/reason-text.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
-import { entriesOf, entryAfter, withCommits } from './request-path.ts';
+import { entriesOf, entryAfter } from './request-path.ts';
 import { routeOf, serverOf, type Stop } from './route.ts';
 import { logsBetween, readBefore, stateBetween, type Before, type ServerState } from './server-state.ts';
 import { stopText } from './station-text.ts';
@@ -125,10 +125,7 @@ export class Following {
   /** The logs at the current stop. */
   readonly logs = (from: number, to: number): LogsView => {
     const after = this.engine.logs(from, to);
-    return withCommits(
-      this.#before === undefined ? after : logsBetween(this.#before, after, this.#coming),
-      this.passed,
-    );
+    return this.#before === undefined ? after : logsBetween(this.#before, after, this.#coming);
   };
 
   headline(usual: Headline): Headline {

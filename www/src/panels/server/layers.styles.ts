@@ -191,7 +191,7 @@ export const layerStyles = css`
     gap: 1em;
     height: calc(var(--below) - var(--arrows) + 4px);
     padding-left: 6px;
-    border-radius: 0 0 calc(var(--round-3) - 1px) calc(var(--round-3) - 1px);
+    border-radius: 0 0 var(--round-3) var(--round-3);
     background: var(--hair);
   }
   .disk p {

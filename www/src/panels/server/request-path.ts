@@ -1,6 +1,6 @@
 /** Which parts of one server a call has passed. Pure. */
 import type { Station } from '../../engine/decisions.ts';
-import type { LogsView, OperationView } from '../../engine/engine.ts';
+import type { OperationView } from '../../engine/engine.ts';
 import type { EntryRef } from '../../run/entry-fate.ts';
 import { kindOf, serverOf, type StationKind } from './route.ts';
 
@@ -73,19 +73,6 @@ export function entryAfter(stations: readonly Station[]): EntryRef | undefined {
   const named = last?.code === 'woken' ? stations.filter(isWoken).at(-1) : last;
   const { index, term, own = term } = named?.facts ?? {};
   return index === undefined || own === undefined ? undefined : { index, term: own };
-}
-
-/** The logs with the commits that these stations show. The judges miss an entry that a snapshot takes in the step of its commit. */
-export function withCommits(logs: LogsView, stations: readonly Station[]): LogsView {
-  const committedTerms = [...(logs.committedTerms ?? [])];
-  for (const {
-    code,
-    facts: { index = 0, term },
-  } of stations) {
-    const isShown = (code === 'applied' || code === 'index-reused') && logs.from <= index && index <= logs.to;
-    if (isShown) committedTerms[index - logs.from] ??= term;
-  }
-  return { ...logs, committedTerms };
 }
 
 /** The entries up to the opening of a session have no effect on the store, and do not count after it. */

@@ -2,7 +2,7 @@
 import type { EngineReader, OperationView } from '../../engine/engine.ts';
 import { leaderOf, type ClusterView } from '../../engine/frame.ts';
 import type { Inside } from './inside.ts';
-import { entryAfter, pathOf, withCommits } from './request-path.ts';
+import { entryAfter, pathOf } from './request-path.ts';
 import { readServer } from './server-state.ts';
 import { whereaboutsOf } from './whereabouts.ts';
 
@@ -38,6 +38,6 @@ export function withPath(engine: EngineReader, view: ClusterView, id: number, ca
   const { lit } = pathOf(call, results, id, results.at(-1)?.tick === view.now);
   const own = entryAfter(passed);
   const leaders = view.servers.map((each) => (each.role === 'leader' ? engine.inspect(each.id) : { peers: [] }));
-  const entry = own && whereaboutsOf(own, view, withCommits(engine.logs(own.index, own.index), passed), leaders);
+  const entry = own && whereaboutsOf(own, view, engine.logs(own.index, own.index), leaders);
   return { server, call, entry, path: { ...pathOf(call, passed, id, false), lit } };
 }
