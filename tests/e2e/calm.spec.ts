@@ -79,8 +79,8 @@ for (const [width, height, lang, theme] of [
       app.seek(400);
     });
     await expect(page.getByTestId('headline')).toContainText(lang === 'en' ? 'is stuck' : '卡住了');
-    // The servers of a low picture are too small for a value.
-    await expect(page.locator('.chip.logged')).toHaveCount(500 < height ? 2 : 0);
+    await expect(page.locator('.chip.logged')).toHaveCount(0);
+    await expect(page.locator('[data-log="1"]')).toContainText('z=9');
     expect(overlap((await page.locator('kvraft-headline').boundingBox())!, box!)).toBe(false);
     expect(await page.locator('kvraft-ring').boundingBox()).toEqual(box);
     for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(320 < width ? ['store-get'] : [])]) {
@@ -188,8 +188,7 @@ for (const [width, height] of [[1366, 650], [1000, 600]] as const) {
     await staysBeside('#judges');
     await lab.show('events');
     await staysBeside('#events');
-    await lab.server(1).click();
-    await page.getByTestId('menu-inspect').click();
+    await lab.show('inspect');
     await staysBeside('#inspect');
   });
 }

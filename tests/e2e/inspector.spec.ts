@@ -104,6 +104,7 @@ test('writes wait in the queue of a slow disk', async ({ lab, page }) => {
   });
   await lab.server(4).click();
   await page.getByTestId('menu-inspect').click();
+  await page.getByTestId('all-fields').click();
   const queue = page.getByTestId('fields-queue');
   await expect(queue).toContainText(/entry 2 done at \d+ ms/);
   await expect(page.getByTestId('fields-waiting')).toContainText(/C\d, request 1/);

@@ -75,10 +75,10 @@ test('an address with an unknown lesson is explained', async ({ lab, page }) => 
   await expect(page.getByTestId('notice')).toContainText('challenge');
 });
 
-test('Learn shows one place to begin, and a topic offers its lesson first', async ({ lab, page }) => {
+test('Learn shows where to begin, and a topic offers its lesson first', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.dialog('learn');
-  await expect(page.locator('#learn').getByRole('button')).toHaveText(['Start here: One server and a log']);
+  await expect(page.locator('#learn').getByRole('button')).toHaveText(['Follow one write', 'Start here: One server and a log']);
   const topic = await lab.topic('clients');
   await expect(topic.locator('h3')).toHaveText(['Take a lesson', 'Watch a scenario', 'Break a rule', 'Try a challenge']);
   await topic.locator('[data-entry="scenario/lost-reply"]').click();

@@ -134,6 +134,7 @@ test('the leader’s nextIndex walks back along a log that conflicts', async ({ 
 });
 
 test('cells tell commands apart, and say whole what they cut', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1790, height: 900 });
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -313,8 +314,8 @@ test('the logs of many servers scroll, and stay high enough to be read', async (
   await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(31);
   await page.locator('kvraft-ring [data-server="31"]').click();
   await page.getByTestId('menu-inspect').click();
-  await expect(page.locator('kvraft-inspector .title')).toContainText('S31');
-  await page.keyboard.press('Escape');
+  await expect(page.locator('[data-row="31"] .is-opened')).toBeInViewport();
+  await page.getByTestId('open-S31').click();
   await expect(page.locator('kvraft-logs [data-index="1"] .cell')).toHaveCount(31);
   await page.getByRole('grid', { name: 'Servers' }).focus();
   for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowDown');

@@ -75,18 +75,18 @@ async function huntedTrace(folder: string): Promise<string> {
   return join(cwd, 'kvraft-hunt', '1-conflict.jsonl');
 }
 
-test('the animation of the README: a Put at each station of a server', async ({ lab, page }) => {
+test('the animation of the README: a Put at each station', async ({ lab, page }) => {
   await lab.open('?seed=42&at=400&lang=en');
   await page.getByTestId('store-follow').click();
   await expect(page.getByTestId('station-next')).toBeFocused();
   await page.mouse.move(0, 0);
   const stations = [];
-  while (stations.length < 7) {
+  while (stations.length < 10) {
     await frames(page, 20);
     stations.push(await page.screenshot());
     await page.keyboard.press('ArrowRight');
   }
-  await expect(page.getByTestId('server-clerk')).toContainText('got OK');
+  await expect(page.getByTestId('headline')).toContainText('5 of 5 servers have applied');
   await expectPicture(page, 'en', 'request', undefined, stations);
 });
 

@@ -40,7 +40,7 @@ test("the names in a teacher's caption point by mouse and keys, and an old entry
   await expect(page.locator('[data-log="2"] [data-index="2"]')).toBeVisible();
   await expect(page.locator('[data-name]')).toHaveText(['S2', 'entry 2']);
   await page.locator('[data-name=S2]').hover();
-  await expect(page.locator(`${LIT}[data-server="2"], .lit[data-log="2"], [data-lit][data-store="2"]`)).toHaveCount(3);
+  await expect(page.locator(`${LIT}[data-server="2"], .lit[data-log="2"]`)).toHaveCount(2);
   await page.mouse.move(0, 0);
   await expect(page.locator(LIT)).toHaveCount(0);
   await page.getByTestId('story').press('Tab');

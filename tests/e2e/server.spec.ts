@@ -96,7 +96,7 @@ test('a crash empties the upper layers, and a restart fills them from the snapsh
   const [store, disk] = [page.locator('.is-opened [data-store]'), page.getByTestId('server-disk')];
   await expect(disk).toContainText('1 key, 1 session');
   await page.keyboard.press('PageDown');
-  await expect(store).toContainText('lost in the crash');
+  await expect(store).toContainText('store lost');
   await expect(page.getByTestId('server-sessions')).toHaveCount(0);
   await expect(disk).toContainText('1 key, 1 session');
   await page.keyboard.press('PageDown');
@@ -131,7 +131,7 @@ test('a figure follows a request from its form, or from its attribute', async ({
   await page.getByRole('button', { name: 'return' }).click();
   await expect(page.getByTestId('server-clerk')).toContainText('got OK');
   await expect(page.locator('[data-log="5"]')).toBeInViewport({ ratio: 0.99 });
-  await page.goto('embed.html?seed=42&lang=en&view=server&follow=write');
+  await page.goto('embed.html?seed=42&lang=en&follow=write');
   await next(page, 1);
   await expect(page.getByTestId('entry-state')).toContainText(['on its way here']);
 });
@@ -173,4 +173,24 @@ test('the headline of a fault does not stay in another branch with as many event
     (leader % 5) + 1,
   );
   await expect(page.getByTestId('headline')).not.toContainText(`S${leader}, is down`);
+});
+
+test('a learner’s copy is marked as not counting, and the arrow keys choose an outcome', async ({ lab, page }) => {
+  await lab.open(PAUSED);
+  await lab.ask((app) => [app.run('members 1 2 4 learners 5'), app.seek(1500)]);
+  await page.getByTestId('store-follow').click();
+  await page.getByTestId('what-if').press('Enter');
+  await expect(page.getByTestId('what-if-crash')).toBeFocused();
+  for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowDown');
+  await expect(page.getByTestId('what-if-no-majority')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByTestId('headline')).toContainText('1 of 3');
+  await expect(page.locator('[data-row="5"]').getByTestId('entry-state')).toHaveText('on disk, does not count');
+});
+
+test('Learn fits into the window on a slide, and leads to a followed write', async ({ lab, page }) => {
+  await lab.open('?scenario=figure-8&caption=7&lang=en');
+  await page.getByTestId('slide-list').click();
+  await page.getByTestId('learn-follow').click();
+  await expect(page.getByTestId('server-clerk')).toContainText('x = hello');
 });

@@ -75,7 +75,7 @@ test('the dare is won by mouse and leads to the lesson on disks; the introductio
   for (const id of [1, 2, 3, 4]) await choose(lab, id, 'Wipe its disk');
   await expect(page.getByTestId('headline')).toHaveText('S4 has lost its disk. x is still on 1 of 5.');
   await choose(lab, 5, 'Crash');
-  await expect(row(lab, 5)).toContainText('lost in the crash');
+  await expect(row(lab, 5)).toContainText('store lost');
   await choose(lab, 5, 'Wipe its disk');
   await expect(row(lab, 5).getByTitle('its disk is empty')).toBeVisible();
   await expect(page.getByTestId('headline')).toHaveText('You did it: x is gone.');

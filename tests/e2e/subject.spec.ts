@@ -1,4 +1,4 @@
-// On a laptop, all that a caption or a lesson's step is about is in view. The loops run inside the page, for speed.
+// On a laptop, all that a caption or a lesson's step is about is in view, and a slide has few words. The loops run inside the page, for speed.
 import { readFileSync, readdirSync } from 'node:fs';
 
 import type { KvraftLesson } from '../../www/src/lessons/lesson-panel.ts';
@@ -64,6 +64,17 @@ function makeChecker() {
       ...entries.filter((entry) => !isSeen(inside('kvraft-logs', entry)[0])),
     ];
   };
+  /** The words and numbers that are drawn in a node. */
+  const wordsIn = (node: Node): number => {
+    const inner = [...((node as Element).shadowRoot?.childNodes ?? []), ...node.childNodes];
+    if (!(node instanceof Text)) return inner.reduce((sum, each) => sum + wordsIn(each), 0);
+    const range = document.createRange();
+    range.selectNode(node);
+    const parent = node.parentElement ?? (node.parentNode as ShadowRoot).host;
+    const isDrawn =
+      parent.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !parent.closest('.hidden-text');
+    return isDrawn && 1 < range.getBoundingClientRect().width ? (node.data.match(/\S*\w\S*/g)?.length ?? 0) : 0;
+  };
   let count = 0;
   const check = async (place: string, root: ParentNode, speaker = () => root): Promise<void> => {
     // One frame for the words, and one for views whose boxes have changed.
@@ -71,6 +82,10 @@ function makeChecker() {
     await frame();
     const hidden = hiddenIn(root, speaker().querySelector('.words')!);
     if (0 < hidden.length) faults.push(`${place}: ${hidden.join(', ')}`);
+    const slide = root.querySelector('[data-testid=slide]');
+    // The paper's Figure 7 alone has up to 96 numbers.
+    const most = place.startsWith('figure-7') ? 160 : 130;
+    if (slide !== null && most < wordsIn(slide)) faults.push(`${place}: ${wordsIn(slide)} words`);
     count++;
   };
   return { frame, check, result: () => ({ faults, count }) };

@@ -39,9 +39,9 @@ for (const [stored, panels] of [
 test('a selection, a violation and an error show their panels, which are not remembered', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
   await expect(page.locator('#judges')).toBeVisible();
-  await lab.server(1).click();
+  await page.locator('[data-client="1"]').click();
   await page.getByTestId('menu-inspect').click();
-  await expect(page.locator('#inspect')).toContainText('S1');
+  await expect(page.locator('#inspect')).toContainText('C1');
   await lab.ask((app) => app.run('crsh 1'));
   await expect(lab.errors).toBeVisible();
   await page.getByRole('button', { name: 'Close Console' }).click();
@@ -71,13 +71,13 @@ test('on a phone, a diagram that is chosen comes into view', async ({ lab, page 
   await expect(page.getByRole('tab', { name: 'Space-time' })).toBeInViewport();
 });
 
-test('a message that is clicked in Space-time has its fields in the inspector beside it', async ({ lab, page }) => {
+test('an event that is chosen in Space-time opens the row of its server', async ({ lab, page }) => {
   await still(lab);
   await lab.show('space-time');
   await page.getByTestId('plot').focus();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
-  await expect(page.locator('#inspect')).toContainText('term');
+  await expect(page.locator('[data-row="1"]').getByTestId('server-raft')).toContainText('term 1');
   for (const part of ['kvraft-ring', 'kvraft-logs', 'kvraft-spacetime'])
     await expect(page.locator(part)).toBeInViewport();
 });

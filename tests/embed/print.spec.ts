@@ -66,7 +66,7 @@ for (const width of [420, 720, 1200]) {
     const store = page.locator('[data-store="9"]');
     await expect(store).toContainText('value-');
     const before = await store.boundingBox();
-    const cards = await page.locator('kvraft-logs :is([data-store] .value, .table p, .disk p)').allTextContents();
+    const cards = await page.locator('kvraft-logs :is(.name, .table p, .disk p)').allTextContents();
     expect(cards.length).toBeGreaterThan(10);
     const text = await printed(page);
     for (const rows of cards) expect(text).toContain(squeezed(rows));

@@ -14,13 +14,13 @@ const PROMISE = /\b(will|shall|soon|eventually|going to)\b|将会|终将|即将|
 const MAJORITY_DOWN = ['crash 3', 'crash 4', 'crash 5'];
 const NO_SIDE = ['partition 1 | 2 3 | 4 5'];
 const ALL_DOWN = [1, 2, 3, 4, 5].map((id) => `crash ${id}`);
-const TWO_REACH = 'At most 2 of 5 servers reach each other, and a majority is 3.';
+const TWO_REACH = 'The largest connected group has 2 of 5 servers, and a majority is 3.';
 
 test.each([
   ['put x 1', MAJORITY_DOWN, {}, 'S1 has entry 2 confirmed on 2 of 5 disks, and needs a majority of 3.'],
   ['get x', MAJORITY_DOWN, {}, 'S1 has entry 2 confirmed on 2 of 5 disks, and needs a majority of 3.'],
   ['put x 1', MAJORITY_DOWN, { clerk: { give_up_after: 8000 } }, 'confirmed on 2 of 5 disks'],
-  ['put x 1', MAJORITY_DOWN, { preset: 'production' }, /confirmed on 2 of 5 disks|At most 2 of 5/],
+  ['put x 1', MAJORITY_DOWN, { preset: 'production' }, /confirmed on 2 of 5 disks|group has 2 of 5/],
   ['put x 1', [...MAJORITY_DOWN, 'loss 20'], {}, /confirmed on [12] of 5 disks/],
   ['put x 1', NO_SIDE, {}, 'S1 has entry 2 confirmed on 1 of 5 disks, and needs a majority of 3.'],
   ['get x via index', MAJORITY_DOWN, {}, TWO_REACH],

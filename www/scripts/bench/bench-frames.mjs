@@ -116,14 +116,19 @@ async function runLive(page) {
 }
 
 /**
- * Follows a Put, and then plays on with the server open. A build without that view has no times.
+ * Plays with a server open, or follows a Put. A build without that view has no times.
  * @param {Page} page
  * @param {keyof Times} measured
  */
 async function inServer(page, measured) {
   await load(page);
   if ((await page.getByTestId('store-follow').count()) === 0) return undefined;
+  if (measured === 'frames' && 0 < (await page.getByTestId('open-S1').count())) {
+    await page.locator('[data-row]:has(.is-leader) .opener button').click();
+    return frames(page);
+  }
   await page.getByTestId('store-follow').click();
+  // Up to 0.1.5, a server opened by following a request.
   await page.getByTestId(measured === 'frames' ? 'play-on' : 'station-next').click();
   if (measured === 'frames') return frames(page);
   return during(page, 'inputs', async () => {

@@ -94,14 +94,18 @@ export function readAttributes(
   const title = { en: say('en', 'given'), 'zh-CN': say('zh-CN', 'given') };
   const clients = view.views.includes('form') || view.views.includes('console') ? 2 : 0;
   const given = read('logs', '', (logs) => JSON.stringify({ format: 1, title, clients, logs }));
+  const follow = read('follow', undefined as FollowWish | undefined, parseFollow);
+  // A followed request needs the room of an open row.
+  const asked = view.views === DEFAULT_VIEW.views ? [] : view.views;
+  const views = follow === undefined ? view.views : [...new Set([...asked, 'server' as const])];
   const options: FigureOptions = {
     source: inline === undefined ? sourceOf(get('scenario') || given) : { kind: 'inline', json: inline },
     seed: read('seed', undefined as string | undefined, parseSeed),
     servers: read('servers', 5, parseServers),
-    view: view.views,
-    hasView: view.views !== DEFAULT_VIEW.views,
+    view: views,
+    hasView: views !== DEFAULT_VIEW.views,
     watch: get('watch') || undefined,
-    follow: read('follow', undefined as FollowWish | undefined, parseFollow),
+    follow,
     controls: read('controls', 'full', wordOf(CONTROLS)),
     autoplay: get('autoplay') !== null && get('autoplay') !== 'false',
     speed: read('speed', undefined as number | undefined, parseSpeed),

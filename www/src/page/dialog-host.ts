@@ -39,8 +39,8 @@ export class DialogHost {
     if ((event as ToggleEvent).newState !== 'open') return;
     void (SHEETS[sheet.id] ?? (() => import('../dialogs/share.ts')))();
     const button = this.#page.renderRoot.querySelector(`[popovertarget=${sheet.id}]`);
-    if (button === null) return;
-    placeBeside(sheet, button.getBoundingClientRect());
+    // A slide has no such button. Its dialog, too, must stay inside the window.
+    placeBeside(sheet, button?.getBoundingClientRect() ?? new DOMRect());
   };
 
   async showHelp(actions: ActionRuns): Promise<void> {

@@ -248,7 +248,11 @@ export class KvraftLogs extends Translated {
       this.key = key;
       this.choose?.(key);
     };
-    return { ...stores, ...storeColumns(stores, this.key, this.#layout.store, this.hasLog), choose, role, t: this.t };
+    const columns = storeColumns(stores, this.key, this.#layout.store, this.hasLog);
+    // Only its own key matters to a followed call.
+    const keys = this.inside?.followed && this.key !== undefined ? [this.key] : columns.keys;
+    const more = columns.more + columns.keys.length - keys.length;
+    return { ...stores, ...columns, keys, more, choose, role, t: this.t };
   }
 
   #rowsOf(logs: LogReader, plan: Plan): LogRow[] {
@@ -318,6 +322,7 @@ export class KvraftLogs extends Translated {
       titled: hasLog && store,
       storeonly: !hasLog,
       'has-open': inside?.open,
+      followed: inside?.followed,
       'tags-below': layout.labels === 0,
     }).flatMap(([look, has]) => (has ? look : []));
     const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
@@ -402,8 +407,9 @@ export class KvraftLogs extends Translated {
 
   /** Scrolls to the row that matters now. The page around the rows must not scroll. */
   protected override updated(changed: PropertyValues<this>): void {
-    if (!changed.has('inside') || this.inside === undefined) return;
-    const box = this.renderRoot.querySelector('.is-current') ?? this.renderRoot.querySelector('.is-opened');
+    if (!changed.has('inside') && !changed.has('showsFields')) return;
+    const find = (selector: string): Element | null => this.renderRoot.querySelector(selector);
+    const box = find('.fields') ?? find('.is-current') ?? find('.is-opened');
     if (box === this.#revealed) return;
     this.#revealed = box;
     if (box === null) return;

@@ -46,6 +46,8 @@ const NAMES = 48;
 const OPENER = 28;
 /** The least height of a row for which its button is large enough to be pressed. */
 const PRESSABLE = 24;
+/** A box below this width has no room for borders and buttons. */
+const TINY = 320;
 const NARROW = 540;
 const LARGE = 900;
 
@@ -63,8 +65,8 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const head = (hasStore && hasLog ? TITLES : 0) + (hasGutter && !hasWideGutter ? CLERKS : 0);
   const height = needs.height - head - above - below;
   const share = (height - INDEXES) / Math.max(1, servers);
-  const isFramed = FRAME.least <= share;
-  const opener = needs.opens && (isOpen || PRESSABLE <= share) ? OPENER : 0;
+  const isFramed = FRAME.least <= share && TINY <= needs.width;
+  const opener = needs.opens && (isOpen || (PRESSABLE <= share && TINY <= needs.width)) ? OPENER : 0;
   const width = inner - opener - (isFramed || isOpen ? FRAME.width : 0);
   const store = !hasStore
     ? 0

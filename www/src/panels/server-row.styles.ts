@@ -82,7 +82,7 @@ export const serverRowStyles = css`
     border-color: var(--ink);
     background: var(--tint);
   }
-  .framed .slot.none {
+  :is(.framed, .followed) .slot.none {
     background: none !important;
   }
   .framed .signs small {
@@ -151,6 +151,11 @@ export const serverRowStyles = css`
     align-self: center;
     margin-block: -1lh;
     font-size: inherit;
+  }
+  .low .state {
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
   }
   .is-current .state {
     color: var(--ink);

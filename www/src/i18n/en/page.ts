@@ -128,6 +128,7 @@ export const page = {
   'logs.note.conflicts': 'conflicts',
   'logs.server.leader': 'leader',
   'logs.server.crashed': 'crashed',
+  'logs.server.voteless': 'no vote',
   'logs.server.isolated': 'isolated',
   'logs.earlier': '{n} earlier',
   'logs.later': '{n} later',

@@ -29,7 +29,7 @@ export const store = {
   'stores.more': '{count, plural, one {1 more key} other {{count} more keys}}',
   'stores.shown': 'Servers show',
   'stores.latest': 'the latest write',
-  'stores.gone': 'lost in the crash',
+  'stores.gone': 'store lost',
   'tab.servers': 'Servers',
   'rows.log': 'Log',
   'rows.store': 'Store',

@@ -129,6 +129,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'logs.note.conflicts': '有冲突',
   'logs.server.leader': '领导者',
   'logs.server.crashed': '已崩溃',
+  'logs.server.voteless': '无投票权',
   'logs.server.isolated': '被隔离',
   'logs.earlier': '前面 {n} 条',
   'logs.later': '后面 {n} 条',

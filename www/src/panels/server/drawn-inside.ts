@@ -1,4 +1,5 @@
 /** Draws what an open row and a followed call add to the servers' rows. */
+import { marksOf } from '../server-marks.ts';
 import type { RowInside } from '../server-row.ts';
 import { fieldStyles } from './fields.styles.ts';
 import { gutterStyles } from './gutter.styles.ts';
@@ -18,8 +19,13 @@ export function drawnInside(inside: Inside): RowInside {
     hasGutter: clerks !== undefined,
     followed,
     head: (drawing) => clerkLines(inside, drawing),
-    partsOf: ({ node: { id } }, drawing) => {
-      const progress = entry?.progress[id - 1] ?? 'none';
+    partsOf: ({ node }, drawing) => {
+      const { id } = node;
+      const isVoteless = marksOf(node, drawing.view).includes('voteless');
+      const isSent = entry?.carriers.some(({ to }) => to === id) === true;
+      const own = entry?.progress[id - 1] ?? 'none';
+      const counted = isVoteless && (own === 'disk' || own === 'confirmed') ? 'uncounted' : own;
+      const progress = own === 'none' && isSent ? 'blocked' : counted;
       const isOpen = id === server?.id;
       return {
         gutter: clerks && gutterOf(id, inside, drawing),

@@ -59,6 +59,11 @@ export const stationStyles = css`
     flex: 1 1 auto;
     justify-content: end;
     gap: var(--gap-1);
+    min-width: 0;
+  }
+  ::slotted(button) {
+    white-space: normal !important;
+    line-height: 1.1 !important;
   }
   .ways > button {
     min-height: 44px;

@@ -66,10 +66,8 @@ export class KvraftStations extends Translated {
       };
       return html`<button class="plain" data-testid="what-if-${id}" @click=${onClick}>${text}</button>`;
     };
-    // The page's keys would move to another station behind the menu.
-    const onKey = (event: KeyboardEvent): unknown => isCommand(event) && event.stopPropagation();
     return html`<button class="what-if" popovertarget="choices" data-testid="what-if">${name}</button>
-      <div id="choices" class="choices" popover role="group" aria-label=${name} @beforetoggle=${this.#place} @keydown=${onKey}>
+      <div id="choices" class="choices" popover role="group" aria-label=${name} @beforetoggle=${this.#place} @toggle=${this.#focusFirst} @keydown=${this.#onMenuKey}>
         ${this.choices.map((group, i) => [i === 0 ? nothing : html`<hr />`, group.map(item)])}
       </div>`;
   }
@@ -77,6 +75,21 @@ export class KvraftStations extends Translated {
   get #choices(): HTMLElement | null {
     return this.renderRoot.querySelector('#choices');
   }
+
+  readonly #focusFirst = ({ newState }: ToggleEvent): void => {
+    if (newState === 'open') this.#choices?.querySelector('button')?.focus();
+  };
+
+  readonly #onMenuKey = (event: KeyboardEvent): void => {
+    if (!isCommand(event)) return;
+    // The page's keys would move to another station behind the menu.
+    event.stopPropagation();
+    const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (way === undefined) return;
+    event.preventDefault();
+    const items = [...(this.#choices?.querySelectorAll('button') ?? [])];
+    items.at((items.findIndex((item) => item === event.target) + way) % items.length)?.focus();
+  };
 
   /** On the side of its button that has more room. */
   readonly #place = (): void => {
