@@ -36,6 +36,7 @@ for (const [name, size] of SIZES) {
     await screenshot(page, `${name}-snapshot`);
     if (name === 'phone') {
       await lab.show('logs');
+      await page.getByTestId('log-earlier').click();
       await expect(page.locator('kvraft-logs .cell.snapshot').first()).toBeVisible();
       await screenshot(page, 'phone-logs');
     } else await expect(page.locator('kvraft-logs .cell.snapshot').first()).toBeVisible();

@@ -21,7 +21,7 @@ function makeChecker() {
     if (!element) return false;
     const { left, right, top, bottom } = element.getBoundingClientRect();
     const [x, y] = [(left + right) / 2, (top + bottom) / 2];
-    const owner = element.closest('[data-server]') ?? element;
+    const owner = element.closest(element.matches('.name') ? '[data-log]' : '[data-server]') ?? element;
     const isAt = (...at: [number, number]): boolean =>
       owner.contains((element.getRootNode() as ShadowRoot).elementFromPoint(...at));
     return isAt(x, y) && isAt(left + 2, y) && isAt(right - 2, y) && isAt(x, top + 2) && isAt(x, bottom - 5);

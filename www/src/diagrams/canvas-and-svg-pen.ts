@@ -83,7 +83,8 @@ export class CanvasPen implements Pen {
 
   text(words: string, x: number, y: number, style: TextStyle): void {
     const on = this.#on;
-    on.font = `${style.weight ?? 400} ${style.size}px ${FONT}`;
+    // Only the page has the first font.
+    on.font = `${style.weight ?? 400} ${style.size}px 'KVRaft Inter', ${FONT}`;
     on.textAlign = style.anchor === 'middle' ? 'center' : style.anchor === 'end' ? 'right' : 'left';
     if (style.halo !== undefined) {
       on.strokeStyle = style.halo;

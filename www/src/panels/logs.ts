@@ -230,6 +230,7 @@ export class KvraftLogs extends Translated {
       hasStore,
       opens: this.opens === true,
       isOpen: inside?.open !== undefined,
+      isTouched: matchMedia('(pointer: coarse)').matches,
       hasGutter: inside?.hasGutter === true,
       labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
     });
@@ -307,7 +308,17 @@ export class KvraftLogs extends Translated {
     const store = this.#storeDrawing(role);
     const toggleFields = (): unknown => (this.showsFields = !showsFields);
     const ofLog: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain, hasLog };
-    const drawing: ServerDrawing = { ...ofLog, layout, store, labels, inside, role, showsFields, toggleFields };
+    const drawing: ServerDrawing = {
+      ...ofLog,
+      layout,
+      store,
+      labels,
+      inside,
+      role,
+      opens: this.opens === true,
+      showsFields,
+      toggleFields,
+    };
     const sizes = [
       ...(['names', 'column', 'notes', 'row'] as const).map((name) => `--${name}:${plan[name] * box.unit}px`),
       ...(['gutter', 'store', 'opener', 'above', 'below'] as const).map(
@@ -319,7 +330,7 @@ export class KvraftLogs extends Translated {
       tight: plan.column < 40,
       framed: layout.isFramed,
       narrow: layout.isNarrow,
-      titled: hasLog && store,
+      titled: layout.hasTitles,
       storeonly: !hasLog,
       'has-open': inside?.open,
       followed: inside?.followed,
@@ -338,7 +349,7 @@ export class KvraftLogs extends Translated {
         role=${isGrid ? 'grid' : 'table'}
         tabindex=${plain && !store ? nothing : 0}
         aria-label=${t(!hasLog ? 'tab.stores' : store ? 'tab.servers' : 'logs.label')}
-        aria-colcount=${store || layout.opener ? -1 : Math.max(logs.last, plan.to) + 1}
+        aria-colcount=${store || layout.hasOpener ? -1 : Math.max(logs.last, plan.to) + 1}
         aria-activedescendant=${cursor === undefined ? nothing : idOf(cursor.server, cursor.index)}
         .style=${sizes.join(';')}
         @keydown=${this.#keydown}
@@ -352,7 +363,7 @@ export class KvraftLogs extends Translated {
       >
         ${inside?.head(drawing)}
         <div class="heading-row" role=${store ? 'row' : nothing}>
-          ${hasLog && store ? html`<p class="titles" aria-hidden="true"><span>${t('rows.log')}</span><span>${t('rows.store')}</span></p>` : nothing}
+          ${layout.hasTitles ? html`<p class="titles" aria-hidden="true"><span>${t('rows.log')}</span><span>${t('rows.store')}</span></p>` : nothing}
           <div class="indexes" aria-hidden="true">
             ${plain && !store ? html`<span class="word">${t('logs.index')}</span>` : nothing}
             ${(hasLog ? ticks : []).map(

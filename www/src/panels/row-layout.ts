@@ -11,6 +11,7 @@ export interface RowNeeds {
   readonly hasStore: boolean;
   readonly opens: boolean;
   readonly isOpen: boolean;
+  readonly isTouched: boolean;
   /** Whether Clerks and messages are drawn at the left of the rows. */
   readonly hasGutter: boolean;
   /** `short` labels have two or three words, and always stand beside the entries. */
@@ -24,6 +25,10 @@ export interface RowLayout {
   readonly isNarrow: boolean;
   /** Whether the Clerks fit into the gutter. Otherwise they are above the rows. */
   readonly hasWideGutter: boolean;
+  /** Whether the words "Log" and "Store" stand above the rows. Low rows need that room. */
+  readonly hasTitles: boolean;
+  /** Whether each row has a button that opens it. In a narrow row, it lies on the server's name. */
+  readonly hasOpener: boolean;
   /** Widths. Without room for `labels`, a label is below its server's entries. */
   readonly gutter: number;
   readonly labels: number;
@@ -45,8 +50,8 @@ const CLERKS = 28;
 const NAMES = 48;
 const OPENER = 28;
 /** The least height of a row for which its button is large enough to be pressed. */
-const PRESSABLE = 24;
-/** A box below this width has no room for borders and buttons. */
+const PRESSABLE = { mouse: 24, finger: 48 };
+/** A box below this width has no room for borders. */
 const TINY = 320;
 const NARROW = 540;
 const LARGE = 900;
@@ -62,20 +67,23 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const isNarrow = inner < NARROW;
   const above = !isOpen ? 0 : isNarrow ? 112 : LARGE <= inner ? 100 : 84;
   const below = !isOpen ? 0 : LARGE <= inner ? 60 : 54;
-  const head = (hasStore && hasLog ? TITLES : 0) + (hasGutter && !hasWideGutter ? CLERKS : 0);
-  const height = needs.height - head - above - below;
+  const free = needs.height - (hasGutter && !hasWideGutter ? CLERKS : 0) - above - below;
+  const hasTitles = hasStore && hasLog && PRESSABLE.mouse * servers <= free - TITLES - INDEXES;
+  const height = free - (hasTitles ? TITLES : 0);
   const share = (height - INDEXES) / Math.max(1, servers);
   const isFramed = FRAME.least <= share && TINY <= needs.width;
-  const opener = needs.opens && (isOpen || (PRESSABLE <= share && TINY <= needs.width)) ? OPENER : 0;
+  const isPressable = needs.isTouched ? PRESSABLE.finger <= share : isOpen || PRESSABLE.mouse <= share;
+  const hasOpener = needs.opens && isPressable;
+  const opener = needs.opens && (isPressable || isOpen) && !isNarrow ? OPENER : 0;
   const width = inner - opener - (isFramed || isOpen ? FRAME.width : 0);
   const store = !hasStore
     ? 0
     : hasLog
-      ? clamp(72, (hasWideGutter ? 0.3 : 0.25) * width, 280)
+      ? clamp(92, (hasWideGutter ? 0.3 : 0.25) * width, 280)
       : Math.max(0, width - NAMES);
   const rest = width - store;
   const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
   const labels = { none: 0, short: clamp(64, 0.24 * rest, 200), long }[needs.labels];
   const logs = { width: rest - labels, height: height - (isFramed ? servers * FRAME.height : 0) };
-  return { isFramed, isNarrow, hasWideGutter, gutter, labels, store, opener, above, below, logs };
+  return { isFramed, isNarrow, hasWideGutter, hasTitles, hasOpener, gutter, labels, store, opener, above, below, logs };
 }

@@ -35,6 +35,9 @@ export const storeStyles = css`
   .store .others {
     flex: 0 0 2.75em;
   }
+  .store .others select {
+    left: auto;
+  }
   .store .applied {
     flex: 0 0 8.5em;
   }

@@ -115,6 +115,30 @@ export const serverRowStyles = css`
     outline-offset: -2px;
     forced-color-adjust: auto;
   }
+  .grid.narrow .box .row > .opener {
+    position: absolute;
+    top: 50%;
+    left: -4px;
+    width: 44px;
+    height: min(44px, var(--row) + 10px * var(--is-framed, 0));
+    translate: 0 -50%;
+  }
+  .framed {
+    --is-framed: 1;
+  }
+  .grid.narrow .box.is-opened .row > .opener {
+    top: calc(0px - var(--above) - 4px);
+    height: 44px;
+    translate: none;
+  }
+  .narrow .row .opener button {
+    align-items: end;
+    justify-content: start;
+    padding-left: 8px;
+  }
+  .narrow:not(.framed) .box:not(.is-opened) .opener svg {
+    display: none;
+  }
   .tags {
     z-index: 1;
     display: grid;
@@ -135,6 +159,7 @@ export const serverRowStyles = css`
     padding: 0 0 4px;
   }
   .tag {
+    pointer-events: auto;
     color: var(--hue);
     font-size: min(var(--label-size, 1.1em), max(1.1em, var(--row) * 0.36));
   }

@@ -45,6 +45,8 @@ export interface ServerDrawing extends RowDrawing {
   readonly labels: readonly RowLabel[];
   readonly inside: RowInside | undefined;
   readonly role: 'cell' | 'gridcell';
+  /** Whether the reader may open and close rows. */
+  readonly opens: boolean;
   /** Whether the open row lists all its fields, and how the reader changes that. */
   readonly showsFields: boolean;
   readonly toggleFields: () => void;
@@ -59,7 +61,12 @@ export function serverRow(row: LogRow, drawing: ServerDrawing): TemplateResult {
     id === inside?.open ? 'opened' : '',
     parts.isCurrent ? 'current' : '',
   ];
-  const end = [parts.raft, store && storeOf(id, store), 0 < layout.opener ? opener(id, drawing) : nothing];
+  const hasOpener = layout.hasOpener || (drawing.opens && id === inside?.open);
+  const end = [
+    parts.raft,
+    store && storeOf(id, store),
+    hasOpener ? opener(id, drawing) : html`<span class="opener" ?hidden=${layout.opener === 0}></span>`,
+  ];
   return html`<div class="unit ${isWallAbove(id, view) ? 'walled' : ''}" role="rowgroup" data-row=${id}>
     ${parts.gutter}
     <div class="box ${looks.map((look) => look && `is-${look}`).join(' ')}" data-hue=${hueOf(term)}>

@@ -12,6 +12,8 @@ export interface Bookmark {
 /** The most bookmarks; more would not fit on the scrubber. */
 export const BOOKMARKS_MOST = 40;
 export const NAME_MOST = 60;
+/** The fields of a scenario file that do not change its run. */
+const WORDS = ['title', 'caption', 'say', 'show'];
 
 export class Bookmarks {
   /** Sorted by time. */
@@ -26,7 +28,8 @@ export class Bookmarks {
     this.#run = run;
     const old = parse(fieldsIn(inTab.read(OLD_KEY)));
     if (old !== undefined) keeper.takeOver(OLD_KEY, old);
-    const kept = keeper.all().find((each) => each.run === run);
+    const all = keeper.all();
+    const kept = all.find((each) => each.run === run) ?? all.find((each) => unworded(each.run) === unworded(run));
     this.#id = kept?.id ?? newId();
     this.list = kept?.list ?? [];
   }
@@ -58,6 +61,17 @@ export class Bookmarks {
     this.list = list;
     if (list.length === 0) keeper.delete(this.#id);
     else keeper.put(this.#id, { run: this.#run, list });
+  }
+}
+
+/** A run without the texts and pictures of its scenario. A release may change those of the gallery. */
+function unworded(run: string): string {
+  const isOfRun = (key: string, value: unknown): unknown => (WORDS.includes(key) ? undefined : value);
+  try {
+    const [start, file] = JSON.parse(run) as readonly unknown[];
+    return typeof file === 'string' ? JSON.stringify([start, JSON.parse(file, isOfRun)]) : run;
+  } catch {
+    return run;
   }
 }
 

@@ -247,10 +247,10 @@ export const layoutStyles = css`
   }
   .tabbed #logs {
     --open: 0rem;
-    flex-basis: calc(5rem + var(--servers) * 2.75rem + var(--open));
+    flex-basis: calc(3rem + var(--servers) * 1.25rem + var(--open));
   }
   .tabbed #logs:has([data-open]) {
-    --open: 10.5rem;
+    --open: 13rem;
   }
   .tabbed #so-far {
     flex-basis: calc(3.5rem + var(--servers) * 1.5rem);
