@@ -29,7 +29,7 @@ import { goroutines } from './scene-goroutines.ts';
 import { labelsIn, sidePanels } from './scene-panels.ts';
 import { ring, viewOf } from './scene-ring.ts';
 import { sceneStyles } from './scene.styles.ts';
-import { type Scene } from './scene.ts';
+import type { Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;

@@ -26,16 +26,16 @@ export const sceneStyles = css`
   }
   @media (min-width: 1000px) and (min-height: 501px) {
     .side + kvraft-labels {
-      grid-area: 1 / 2;
-      align-self: stretch;
+      grid-area: var(--labels-row, 1) / 2;
+      align-self: var(--labels-place, stretch);
       width: var(--side);
       padding-inline-start: var(--gap-3);
     }
-    .side:has(> :not([hidden])) + kvraft-labels {
-      align-self: end;
+    .stage:has(.side > :not([hidden])) {
+      --labels-place: end;
     }
-    .stage:not(:has(.logs)) .side:has(> :not([hidden])) + kvraft-labels {
-      grid-row: 2;
+    .stage:has(.side > :not([hidden])):not(:has(.logs)) {
+      --labels-row: 2;
     }
   }
   .logs.opened {

@@ -27,7 +27,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
   /** Changes a headline, so that it offers only steps that make sense on this screen. */
   adapt = (said: Headline): Headline => said;
   /** What an open row or a followed call changes in the rows. */
-  amendRows = (_: KvraftLogs): Partial<KvraftLogs> => ({});
+  amendRows: (rows: KvraftLogs) => Partial<KvraftLogs> = () => ({});
   /** Called after each headline. */
   ontold: (changes: Changes) => void = () => {};
   /** Called when the console has an answer that nothing else shows. */
@@ -191,10 +191,10 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     };
     // The title of a violation keeps its one colour. Names count servers from 1.
     const names =
-      isTold && (run.view.first ?? 1) === 1
+      (isTold || isAlarm) && (run.view.first ?? 1) === 1
         ? { title: isAlarm ? [] : namesIn(title, pictured), more: namesIn(more, pictured) }
         : undefined;
-    headline.said = { ...this.said, names };
+    headline.said = { ...this.said, names: isTold ? names : undefined };
     fill(this.find('kvraft-logs'), {
       named: names && [...names.title, ...names.more].flatMap(({ named }) => named.indexes ?? []),
     });

@@ -207,7 +207,8 @@ export const layerStyles = css`
     background: none;
     color: var(--ink);
     font-size: var(--size-1);
-    text-decoration: underline dotted;
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
     outline-offset: -2px;
     forced-color-adjust: auto;
   }
