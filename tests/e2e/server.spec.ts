@@ -41,7 +41,7 @@ test('a Put reaches every store in ten presses, and no row moves @journey', asyn
   await expect(lab.server(1)).toBeVisible();
 });
 
-test('a station survives a reload, Back and Forward, and opens from its link', async ({ lab, page, browser }) => {
+test('a station survives a reload, Back and Forward, and opens from its link', async ({ lab, page, browser, uncaught }) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
   await next(page, 1);
@@ -58,10 +58,10 @@ test('a station survives a reload, Back and Forward, and opens from its link', a
   await expect(headline).toHaveText(title);
   await lab.dialog('share');
   await expect(page.getByTestId('link')).toHaveValue(/follow=1\.1\.\d+/);
-  const other = await browser.newPage();
+  const other = await uncaught.watch(await browser.newContext()).newPage();
   await other.goto(await page.getByTestId('link').inputValue());
   await expect(other.getByTestId('headline')).toHaveText(title);
-  await other.close();
+  await other.context().close();
 });
 
 test('a blocked request says what it waits for, and a new value is a new request', async ({ lab, page }) => {

@@ -55,7 +55,7 @@ const test = base.extend<{ cluster: Cluster }>({
 test.skip(process.platform === 'win32', 'It has no signals.');
 
 const server = (page: Page, id: number): Locator => page.locator(`kvraft-live [data-server="${id}"]`);
-const values = (page: Page, id: number): Locator => page.locator(`kvraft-live [data-values="${id}"]`);
+const values = (page: Page, id: number): Locator => page.locator(`kvraft-live [data-store="${id}"]`);
 const headline = (page: Page): Locator => page.locator('kvraft-live kvraft-headline');
 
 test('the page shows real servers, writes to their store, and sees a kill, a restart and a stop', async ({

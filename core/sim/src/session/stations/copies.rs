@@ -8,7 +8,7 @@ use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 pub(super) struct Copies {
     /// The entries with the call's request. A retry may add a second one.
     entries: Vec<EntryId>,
-    copies: Vec<Held>,
+    held: Vec<Held>,
     /// The highest index at which any server has applied one of those entries.
     applied: Option<LogIndex>,
     /// Whether the entry that was applied last is one of them.
@@ -36,11 +36,11 @@ impl Copies {
                 false
             }
             Reason::Appended { first, index } => {
-                let known = self.copies.len();
+                let known = self.held.len();
                 let is_new = |id: &&EntryId| (first..=index).contains(&id.index) && has(node, **id);
                 let copy = |&id| Held { server, id, is_durable: false, is_confirmed: false };
-                self.copies.extend(self.entries.iter().filter(is_new).map(copy));
-                known < self.copies.len()
+                self.held.extend(self.entries.iter().filter(is_new).map(copy));
+                known < self.held.len()
             }
             Reason::Persisted { .. } => {
                 self.mark(server, |copy| node.disk().holds(copy.id).then_some(&mut copy.is_durable))
@@ -68,8 +68,7 @@ impl Copies {
     /// Sets the flag that `flag_of` gives for each copy on a server. Returns whether any was not set.
     fn mark(&mut self, server: NodeId, flag_of: impl Fn(&mut Held) -> Option<&mut bool>) -> bool {
         let mut is_news = false;
-        for flag in self.copies.iter_mut().filter(|copy| copy.server == server).filter_map(flag_of)
-        {
+        for flag in self.held.iter_mut().filter(|copy| copy.server == server).filter_map(flag_of) {
             is_news |= !*flag;
             *flag = true;
         }
