@@ -93,12 +93,12 @@ test('a slide dims the same entries and servers after PageDown as when its URL o
   await expect.poll(looks).toEqual(byUrl);
 });
 
-test('a request is followed through a server', async ({ webkit }) => {
+test('a request is followed through the rows', async ({ webkit }) => {
   await webkit.open(PAUSED);
   await webkit.click(id('store-follow'));
-  for (let i = 0; i < 5; i++) await webkit.click(id('station-next'));
-  await webkit.shows(id('fields-store'), /hello/);
-  expect(Math.min(...(await webkit.all('.layer .card', (card) => card.clientHeight)))).toBeGreaterThan(60);
+  for (let i = 0; i < 7; i++) await webkit.click(id('station-next'));
+  await webkit.shows('.is-opened [data-store]', /hello/);
+  expect(Math.min(...(await webkit.all('.layer .table', (card) => card.clientHeight)))).toBeGreaterThan(50);
 });
 
 test('a lesson goes on, and explains an answer', async ({ webkit }) => {
