@@ -423,6 +423,10 @@ export const logsStyles = css`
     footer {
       min-height: 1lh;
     }
+    /* So that the last row of a phone stays above the time line. */
+    .narrow + footer {
+      min-height: 1.25lh;
+    }
     .legend {
       max-height: 1lh;
     }
