@@ -41,7 +41,12 @@ test('a Put reaches every store in ten presses, and no row moves @journey', asyn
   await expect(lab.server(1)).toBeVisible();
 });
 
-test('a station survives a reload, Back and Forward, and opens from its link', async ({ lab, page, browser, uncaught }) => {
+test('a station survives a reload, Back and Forward, and opens from its link', async ({
+  lab,
+  page,
+  browser,
+  uncaught,
+}) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
   await next(page, 1);
