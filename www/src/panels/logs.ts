@@ -128,6 +128,7 @@ export class KvraftLogs extends Translated {
   /** Hears a click on an entry that is marked as a choice. */
   pick: (server: number, index: number) => void = () => {};
 
+  readonly #finger = matchMedia('(pointer: coarse)');
   /** What was drawn last. */
   #logs: LogReader;
   #plan: Plan;
@@ -230,7 +231,7 @@ export class KvraftLogs extends Translated {
       hasStore,
       opens: this.opens === true,
       isOpen: inside?.open !== undefined,
-      isTouched: matchMedia('(pointer: coarse)').matches,
+      isTouched: this.#finger.matches,
       hasGutter: inside?.hasGutter === true,
       labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
     });

@@ -29,7 +29,7 @@ export class Bookmarks {
     const old = parse(fieldsIn(inTab.read(OLD_KEY)));
     if (old !== undefined) keeper.takeOver(OLD_KEY, old);
     const all = keeper.all();
-    const kept = all.find((each) => each.run === run) ?? all.find((each) => unworded(each.run) === unworded(run));
+    const kept = all.find((each) => each.run === run) ?? findReworded(all, run);
     this.#id = kept?.id ?? newId();
     this.list = kept?.list ?? [];
   }
@@ -62,6 +62,12 @@ export class Bookmarks {
     if (list.length === 0) keeper.delete(this.#id);
     else keeper.put(this.#id, { run: this.#run, list });
   }
+}
+
+function findReworded<Kept extends { readonly run: string }>(all: readonly Kept[], run: string): Kept | undefined {
+  if (all.length === 0) return undefined;
+  const wanted = unworded(run);
+  return all.find((each) => unworded(each.run) === wanted);
 }
 
 /** A run without the texts and pictures of its scenario. A release may change those of the gallery. */

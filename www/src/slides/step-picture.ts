@@ -100,6 +100,11 @@ export function namedBy(name: string): Named {
   return { servers: [party], indexes: Array.from({ length }, (_, i) => from + i) };
 }
 
+/** The clients that a text names. */
+export function clientsIn(text: string): readonly Named[] {
+  return (text.match(/\bC\d+\b/g) ?? []).map(namedBy);
+}
+
 /** The entries that a text names; without any, its servers and clients. */
 function subjectIn(text: string, pictured: Pictured): readonly Named[] {
   const names = namesIn(text, pictured).map(({ named }) => named);
@@ -108,7 +113,7 @@ function subjectIn(text: string, pictured: Pictured): readonly Named[] {
   // A client's call is about the servers, too, so a client alone dims nothing.
   const servers = new Set(named.flatMap((each) => each.servers));
   if (entries.length === 0 && servers.size === pictured.servers.length) return [];
-  return named.length === 0 ? [] : [...named, ...(text.match(/\bC\d+\b/g) ?? []).map(namedBy)];
+  return named.length === 0 ? [] : [...named, ...clientsIn(text)];
 }
 
 /** The panels that a step names, or else those that its words and subject call for. */

@@ -7,7 +7,7 @@ import { givenLogs } from './given-logs.ts';
 import './labels.ts';
 import type { KvraftLabels } from './labels.ts';
 import { removedAt, styleRemoved } from './removed-entries.ts';
-import { namedBy, pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
+import { clientsIn, pictureOf, stageOf, type Stage, type StepPanel, type StepPicture } from './step-picture.ts';
 import { fill } from '../ui/fill.ts';
 import type { RowPart } from '../panels/row-layout.ts';
 import { placedLabels } from './placed-labels.ts';
@@ -47,7 +47,7 @@ function stepPicture(run: SimulatedRun, values: Values): StepPicture | undefined
 export function partiesOfStep(run: SimulatedRun, values: Values): readonly number[] {
   const { subject = [], labels = [] } = stepPicture(run, values) ?? {};
   const { list, index } = run.captions;
-  const clients = (list[index]?.say.get('en')?.match(/\bC\d+\b/g) ?? []).map(namedBy);
+  const clients = clientsIn(list[index]?.say.get('en') ?? '');
   return [...subject, ...labels.map(({ on }) => on), ...clients].flatMap(({ servers }) => servers);
 }
 

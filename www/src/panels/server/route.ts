@@ -49,7 +49,7 @@ export interface Stop extends Station {
   readonly kind: StationKind;
   /** Its position among all stations. */
   readonly position: number;
-  /** If it stands for repeated attempts of the Clerk: their number. */
+  /** The number of the Clerk's attempts, if this stop replaces several of them. */
   readonly attempts?: number;
 }
 
@@ -124,7 +124,7 @@ function afterSession(stops: readonly Stop[]): readonly Stop[] {
 }
 
 function isAttempt({ kind, party, position }: Stop, stops: readonly Stop[]): boolean {
-  // A read outside the log is checked anew for each attempt.
+  // A read outside the log is checked again for each attempt.
   if (kind === 'check') return stops.some((each) => each.kind === kind && each.position < position);
   return ['timeout', 'retry', 'refuse', 'wait', 'ignore'].includes(kind) || (kind === 'lost' && 0 < party);
 }

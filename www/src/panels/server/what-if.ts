@@ -189,7 +189,7 @@ export class WhatIf {
     if (run.engine === undefined || run.ownCall === undefined || run.ownCall === earlier) return undefined;
     this.following = new Following(run, run.engine, run.ownCall);
     this.#plain = run.branch;
-    // Among repeated attempts, the Clerk's retry stands for the refusal.
+    // Repeated attempts share one stop. It shows the Clerk's retry, not the refusal.
     if (outcome === 'read-follower')
       return ({ kind, code }) => kind === 'refuse' || ['follows-hint', 'tries-next'].includes(code);
     return ({ kind }) => kind === (outcome === 'read-lease' ? 'lease' : 'check');
