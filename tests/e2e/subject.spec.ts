@@ -151,7 +151,10 @@ for (const viewport of [
 }
 
 for (const lang of ['en', 'zh-CN']) {
-  test(`on a phone, no slide cuts its text or the row of a server: ${lang}`, async ({ lab, page }) => {
+  test(`on a phone, no slide cuts its text, a server or its row, or covers the text of a client: ${lang}`, async ({
+    lab,
+    page,
+  }) => {
     test.slow();
     await page.setViewportSize({ width: 390, height: 844 });
     await lab.open(`?seed=42&lang=${lang}`);
@@ -160,6 +163,24 @@ for (const lang of ['en', 'zh-CN']) {
       const app = document.querySelector<KvraftApp>('kvraft-app')!;
       const next = () => app.renderRoot.querySelector<HTMLElement>('.next-caption[aria-disabled=false]');
       const found = { cut: [] as string[], count: 0 };
+      const faultsOf = (ring: Element): string[] => {
+        const boxes = (selector: string) =>
+          [...ring.shadowRoot!.querySelectorAll(selector)].map((each) => each.getBoundingClientRect());
+        const picture = ring.getBoundingClientRect();
+        return boxes('.server :is(.body, .halo)').flatMap(({ left, right, top, bottom, width }) => {
+          const [x, y] = [(left + right) / 2, (top + bottom) / 2];
+          const covers = (text: DOMRect): boolean =>
+            Math.hypot(Math.max(text.left - x, 0, x - text.right), Math.max(text.top - y, 0, y - text.bottom)) <
+            width / 2 - 1;
+          const margin = Math.min(left - picture.left, picture.right - right, picture.bottom - bottom);
+          return [
+            ...(margin < -1 ? ['a server'] : []),
+            ...boxes('.client-text')
+              .filter(covers)
+              .map(() => 'a client'),
+          ];
+        });
+      };
       for (const { name, file } of scenarios.filter((each) => !each.name.startsWith('bugs'))) {
         await app.openScenario(file);
         while (app.renderRoot.querySelector('[data-testid=slide]') === null) await frame();
@@ -172,6 +193,8 @@ for (const lang of ['en', 'zh-CN']) {
           if (0 < lacking) found.cut.push(`${name}, step ${step}: ${lacking} px`);
           const words = app.renderRoot.querySelector('kvraft-headline')!.shadowRoot!.querySelector('.words')!;
           if (words.clientHeight < words.scrollHeight) found.cut.push(`${name}, step ${step}: the text`);
+          const ring = app.renderRoot.querySelector('kvraft-ring');
+          if (ring) found.cut.push(...faultsOf(ring).map((fault) => `${name}, step ${step}: ${fault}`));
           if (rows) found.count++;
           if (next() === null) break;
           next()?.click();

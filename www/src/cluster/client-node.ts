@@ -2,9 +2,9 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ClientNode, ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { answerText, lineOf, type Call } from '../run/command.ts';
+import { answerText, commandText, lineOf, type Call } from '../run/command.ts';
 import { isCrowded } from '../run/values.ts';
-import { serverBoxes, type Place } from './geometry.ts';
+import { HALO, serverBoxes, type Place } from './geometry.ts';
 import { fitted } from './message-glyphs.ts';
 import { halo, markSigns, markedName } from './party-marks.ts';
 import type { Scene } from './ring-layout.ts';
@@ -16,7 +16,7 @@ const FONT = 12;
 /** What a client asks, or what it got; and the same for less room. */
 function textsOf(call: Call | undefined, t: Translate): readonly [string, string?] {
   if (call === undefined) return [t('ring.client')];
-  if (call.returned === undefined) return [`${lineOf(call.command)} …`];
+  if (call.returned === undefined) return [`${lineOf(call.command)} …`, `${commandText(call.command, '')} …`];
   if (call.answer === undefined) return [t('ring.client.gave-up')];
   const answer = answerText(call.answer);
   return call.answer.kind === 'value'
@@ -69,10 +69,19 @@ function roomBelow(place: Place, view: ClusterView, scene: Scene): readonly [num
       .flatMap((each, i) => serverBoxes(each).slice(0, hasLabel(view, i) ? undefined : -1))
       .filter((box) => top < box.bottom && box.top < top + FONT)
       .flatMap(({ left, right }) => [left, right]),
+    ...scene.servers.flatMap((each) => endsOfHalo(each, top)),
     ...scene.clients.filter(({ id, y }) => id !== place.id && y === place.y).map(({ x }) => (x + place.x) / 2),
   ];
   const ends = [0, scene.size.width, ...taken].map((x) => x - place.x);
   return [Math.max(...ends.filter((x) => x < 0)) + 3, Math.min(...ends.filter((x) => 0 < x)) - 3];
+}
+
+/** Where a line of text with this top enters and leaves the halo of a server. */
+function endsOfHalo({ x, y, radius }: Place, top: number): readonly number[] {
+  const away = Math.max(top - y, 0, y - top - FONT);
+  if (radius + HALO <= away) return [];
+  const half = Math.sqrt((radius + HALO) ** 2 - away ** 2);
+  return [x - half, x + half];
 }
 
 /** Centred if there is room, else moved away from the nearer end, and cut only after that. */

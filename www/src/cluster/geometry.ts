@@ -46,6 +46,9 @@ export function scaleOf(radius: number): number {
 export const ROOMY = 30;
 export const WORDY = 24;
 
+/** The width of the halo around a marked party. It encloses the timer. */
+export const HALO = 14;
+
 /** The distance of a server's label below its centre. */
 export function labelLine(radius: number): number {
   return radius + 13 + 12 * scaleOf(radius);

@@ -1,5 +1,6 @@
 /** The marks that a lesson puts on servers and clients: what can be clicked, what is meant, and what was right. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
+import { HALO } from './geometry.ts';
 import { fitted } from './message-glyphs.ts';
 
 export interface Mark {
@@ -24,7 +25,7 @@ export function markedName(name: string, { offer = '', note = '' }: Mark = {}): 
 export function halo(r: number, { offer, look }: Mark = {}): SVGTemplateResult | typeof nothing {
   const isLit = look === 'lit' || look === 'right';
   if (offer === undefined && !isLit) return nothing;
-  return svg`<circle class="halo ${offer === undefined ? '' : 'offer'} ${isLit ? 'lit' : ''}" r=${r + 14}></circle>`;
+  return svg`<circle class="halo ${offer === undefined ? '' : 'offer'} ${isLit ? 'lit' : ''}" r=${r + HALO}></circle>`;
 }
 
 /** The signs above a party of radius `r`. */

@@ -1,6 +1,6 @@
 /** Seats the servers on a ring, the first on top and the others clockwise, and the clients below them. Pure. */
 import { isCrowded } from '../run/values.ts';
-import { WORDY, clientBox, onRing, serverBoxes, touch, type Place, type Ring, type Size } from './geometry.ts';
+import { HALO, WORDY, clientBox, onRing, serverBoxes, touch, type Place, type Ring, type Size } from './geometry.ts';
 
 export interface Seating {
   readonly ring: Ring;
@@ -40,10 +40,10 @@ function ringIn(count: number, { width, height }: Size, squeeze: number): Omit<S
   const share = Math.min(1, 5 / count);
   const largest = Math.min(60, width / (count === 1 ? 6 : 9)) * share ** 0.75;
   const radius = Math.max(14, Math.min(largest, (share * (height - 50)) / (count === 1 ? 4.4 : count < 5 ? 6.3 : 8)));
-  const room = height - 2 * radius - ABOVE - (radius < WORDY ? 10 : BELOW);
+  const room = height - 2 * radius - ABOVE - (radius < WORDY ? HALO : BELOW);
   // A regular figure with an odd number of servers reaches less far down.
   const depth = count % 2 === 0 || 5 < count ? 2 : 1 + Math.cos(Math.PI / count);
-  const widest = Math.max(40, width / 2 - radius - (width < NARROW ? 10 : 30));
+  const widest = Math.max(40, width / 2 - radius - (width < NARROW ? HALO : 30));
   const ry = count < 2 ? 0 : Math.max(30, Math.min(room / depth, 1.25 * widest));
   const centre = { x: width / 2, y: ABOVE + radius + ry + (room - ry * depth) / 2 };
   const ring = { centre, rx: squeeze * Math.min(widest, 1.7 * ry), ry };
