@@ -1,6 +1,5 @@
 //! The search of a hunt, on made-up runs in made-up time.
 
-use kvraft_core::evidence::CauseKeys;
 use kvraft_core::hunt::search::{
     Conclusion, Coverage, Kept, KeptRun, Next, Order, Outcome, Part, Plan, Run, Scope, Search,
     Sighting, Strength, Summary,
@@ -162,11 +161,15 @@ fn its_kept_runs_tell_a_finding_from_another_with_its_symptom() {
     let next = |run: &Run| Some(Sighting { text: "nil".into(), ..found("panic", "a:9", run)? });
     assert_eq!(hunt(seeds(1), &kept, next).gone[0].kept_run, KeptRun::FailsOtherwise);
 
-    let (mut behind_worse, _) = play(seeds(1), Kept::read(&kept).expect("it is ours"), |order| {
-        let both = ["gap", "panic"].iter().filter_map(|kind| found(kind, "a:1", &order.run));
-        Outcome::new(both.collect(), Coverage::default())
-    });
-    assert_eq!(conclude(&mut behind_worse, &[], &[]).numbers, [(2, false), (1, true)]);
+    // Without seeds, only the kept runs show the worse finding.
+    for count in [0, 1] {
+        let kept = Kept::read(&kept).expect("it is ours");
+        let (mut behind_worse, _) = play(seeds(count), kept, |order| {
+            let both = ["gap", "panic"].iter().filter_map(|kind| found(kind, "a:1", &order.run));
+            Outcome::new(both.collect(), Coverage::default())
+        });
+        assert_eq!(conclude(&mut behind_worse, &[], &[]).numbers, [(2, false), (1, true)]);
+    }
 }
 
 #[test]
@@ -250,7 +253,7 @@ fn a_finding_with_another_cause_keeps_its_number() {
     assert_eq!(hunt(&cured.replace("causeKnown", "unknown")).numbers, [(2, false)]);
 
     let (mut clean, _) = play(seeds(400), Kept::read(&cured).expect("it is ours"), |_| ended(None));
-    clean.note_deviation(CauseKeys(vec!["cut-without-conflict in Raft.AppendEntries".into()]));
+    clean.explain_deviations(trace);
     let gone = &conclude(&mut clean, &[], &[]).gone[0];
     assert!(gone.has_cause_left && gone.strength == Strength::None, "{cured}");
 }

@@ -332,6 +332,11 @@ impl HuntSearch {
         Ok(trace.to_owned())
     }
 
+    /// Takes the trace of the first run with each kind of deviation, before the end.
+    pub fn explain_deviations(&mut self, trace: &str) {
+        self.search.explain_deviations(trace);
+    }
+
     /// Ends it. A module has no `scope`.
     pub fn conclude(
         &mut self,

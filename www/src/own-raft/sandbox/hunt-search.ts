@@ -47,6 +47,8 @@ export class Search {
   /** Why no run can be played. It ends the search. */
   trouble: Trouble | undefined;
   #scope: Played['scope'];
+  /** For each kind of deviation, the trace of the first run that has it and no finding. */
+  readonly #deviations = new Map<string, string>();
   /** The players that wait for an outcome. */
   readonly #waiting: (() => void)[] = [];
   readonly #began = performance.now();
@@ -67,6 +69,7 @@ export class Search {
     await Promise.all(players.map((player, at) => this.#work(player, at, signal)));
     this.#update();
     this.groups = this.groups.map((group, at) => this.#explained(group, at));
+    for (const trace of new Set(this.#deviations.values())) this.#core.explain_deviations(trace);
     this.summary = this.#core.conclude(this.#scope);
     this.#core.free();
     return this.summary;
@@ -131,6 +134,8 @@ export class Search {
     if (stop !== undefined && findings.length === 0 && only === undefined) this.unfinished.set(seed, stop);
     if (played.kind === 'ended') {
       this.#scope = played.scope;
+      for (const code of findings.length === 0 ? wrong_steps : [])
+        if (!this.#deviations.has(code)) this.#deviations.set(code, played.trace);
       for (const remark of played.remarks) this.remarks.set(remark.text, remark);
       const lines = new Set(played.unreached);
       this.unreached = this.unreached?.filter((line) => lines.has(line)) ?? played.unreached;

@@ -109,7 +109,7 @@ pub fn run(target: &mut dyn Target, task: Task) -> Result<Hunted, String> {
     let setting = format!("{setting}, skipped {:?}", skip.ids());
     let traces: Vec<_> = search.groups().iter().map(|group| group.payload.trace.clone()).collect();
     (0..).zip(&traces).for_each(|(at, trace)| search.explain(at, trace));
-    sums.notes.wrong_steps().for_each(|(.., cause)| search.note_deviation(cause.clone()));
+    sums.notes.wrong_steps().for_each(|(_, _, trace, _)| search.explain_deviations(trace));
     let summary = search.conclude(&target.scope(search.tally()), &required, &setting);
     let trials =
         search.groups().into_iter().zip(traces).map(|(group, trace)| trial_of(group, trace, &skip));

@@ -1,14 +1,20 @@
 //! Finds the cause of each group, once its run is shrunk.
 
 use super::Search;
-use crate::evidence::CauseKeys;
+use crate::evidence::{self, Analysis, Harm};
 use crate::hunt::Verdict;
 
 impl<T> Search<T> {
-    /// Takes the cause of a deviation. No kept finding with that cause is then called fixed.
-    #[doc(hidden)]
-    pub fn note_deviation(&mut self, cause: CauseKeys) {
-        self.deviations.push(cause);
+    /// Takes the trace of a run with deviations. No kept finding with the cause of one is then called
+    /// fixed.
+    pub fn explain_deviations(&mut self, trace: &str) {
+        let Ok(file) = evidence::read(trace) else { return };
+        let Some(run) = file.runs.first() else { return };
+        let analysis = Analysis::new(&file, run);
+        for note in analysis.review().notes.iter().filter(|it| it.harm() == Harm::WrongStep) {
+            let explained = analysis.explain((&file, run), Some(note), 0);
+            self.deviations.extend(explained.map(|it| it.cause_keys()));
+        }
     }
 
     /// Takes the trace of the best run of one of [`Self::groups`].

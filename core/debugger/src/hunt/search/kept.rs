@@ -178,7 +178,7 @@ impl KeptFinding {
     }
 
     /// Whether this is the same failure. A panic at another line needs the same message.
-    fn fails_as(&self, found: &Sighting) -> bool {
+    pub(super) fn fails_as(&self, found: &Sighting) -> bool {
         let words = |text: &str| text.replace(|c: char| c.is_ascii_digit(), "");
         self.has_kind_of(found)
             && (self.has_place_of(found)
@@ -218,11 +218,9 @@ impl KeptFinding {
         }
     }
 
-    /// Takes the outcome of one of its runs. Its own failure is put first, so that a worse one does not
-    /// hide it.
-    pub fn note(&mut self, run: &Run, outcome: &mut Outcome) {
+    /// Takes the outcome of one of its runs.
+    pub fn note(&mut self, run: &Run, outcome: &Outcome) {
         let Outcome::Ended { findings, .. } = outcome else { return };
-        findings.sort_by_key(|found| !self.fails_as(found));
         if self.runs.first() == Some(run) {
             self.replayed = Some(findings.clone());
         } else {

@@ -210,7 +210,10 @@ impl<T> Search<T> {
     }
 
     /// Takes the outcome of an order.
-    pub fn take(&mut self, order: Order, mut outcome: Outcome, payload: T, now: Duration) {
+    pub fn take(&mut self, order: Order, mut outcome: Outcome, payload: T, now: Duration)
+    where
+        T: Clone,
+    {
         // A run that has only begun too late means nothing, but one that hangs must be reported.
         let had_time = self.plan.time_limit().is_some_and(|limit| order.began < limit / 2);
         if matches!(outcome, Outcome::Abandoned) && had_time && !self.is_interrupted {
@@ -218,14 +221,29 @@ impl<T> Search<T> {
         }
         match order.purpose {
             Purpose::Group(at) => return self.groups[at].take(order, &outcome, payload, now),
-            Purpose::Kept(at) => self.kept.findings[at].note(&order.run, &mut outcome),
+            Purpose::Kept(at) => self.kept.findings[at].note(&order.run, &outcome),
             Purpose::Seed => self.tally.add(order.run.seed, &outcome, now),
         }
         self.under_way -= 1;
-        // The later findings of a run are mostly consequences of its worst.
         let Outcome::Ended { findings, .. } = outcome else { return };
-        let Some(found) = findings.into_iter().next() else { return };
-        let (is_hit, example) = (order.is_search(), Example::new(order.run, found));
+        // The later findings of a run are mostly consequences of its worst. But that must not hide
+        // the failure for which the run was kept.
+        let own = match order.purpose {
+            Purpose::Kept(at) => findings.iter().position(|it| self.kept.findings[at].fails_as(it)),
+            Purpose::Seed | Purpose::Group(_) => None,
+        };
+        if let Some(at) = own.filter(|at| *at > 0) {
+            let example = Example::new(order.run.clone(), findings[at].clone());
+            self.add(example, false, payload.clone(), now);
+        }
+        if let Some(worst) = findings.into_iter().next() {
+            let is_hit = order.is_search();
+            self.add(Example::new(order.run, worst), is_hit, payload, now);
+        }
+    }
+
+    /// Adds a run to the group of its finding, or begins that group.
+    fn add(&mut self, example: Example, is_hit: bool, payload: T, now: Duration) {
         let known = self.groups.iter_mut().find(|group| group.best.found.is_like(&example.found));
         if let Some(group) = known {
             return group.add(example, is_hit, payload);
