@@ -4,10 +4,11 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { isSolved, keepLesson, keepSolved, recalledLesson } from '../src/lessons/saved-progress.ts';
 import { keptFigures } from '../src/making/kept-figures.ts';
 import { draftOf, drafts } from '../src/own-raft/editor/drafts.ts';
+import { KeptFindings } from '../src/own-raft/hunt/kept.ts';
 import { forgetAll } from '../src/page/preferences.ts';
 import { keepRun, runAfterReload, runOf } from '../src/page/tab-runs.ts';
 import { Bookmarks } from '../src/simulation/bookmarks.ts';
-import { KEPT_MAX, OpenPiece } from '../src/storage/keeper.ts';
+import { forgetKind, KEPT_MAX, OpenPiece } from '../src/storage/keeper.ts';
 
 const MOMENT = { link: 'abc', tick: 500, events: 900, hash: '0011223344556677' };
 const RUN = { moment: MOMENT, playing: true };
@@ -37,6 +38,7 @@ function fillStorage() {
 afterEach(() => {
   vi.restoreAllMocks();
   for (const id of drafts.ids()) drafts.delete(id);
+  forgetKind('hunt');
   localStorage.clear();
   sessionStorage.clear();
 });
@@ -143,6 +145,41 @@ test('the bookmarks of release 0.1.5 come back, without the damaged ones', () =>
   expect(bookmarks.list).toEqual(list);
 });
 
+test('two tabs that hunt one name at once each keep their findings', () => {
+  new KeptFindings('raft.mjs').keep('before');
+  const [one, other] = [new KeptFindings('raft.mjs'), new KeptFindings('raft.mjs')];
+  one.keep('one');
+  const sessionOfOne = Object.entries(sessionStorage);
+  other.keep('other');
+  expect(new KeptFindings('raft.mjs').text).toBe('other');
+  Object.assign(sessionStorage, Object.fromEntries(sessionOfOne));
+  expect(new KeptFindings('raft.mjs').text).toBe('one');
+});
+
+test('no findings make room for others, and a later hunt takes no further key', () => {
+  const names = Array.from({ length: 30 }, (_, i) => `raft${'.mjs'.repeat(i)}`);
+  for (const name of [...names, ...names]) new KeptFindings(name).keep(`of ${name}`);
+  expect(names.map((name) => new KeptFindings(name).text)).toEqual(names.map((name) => `of ${name}`));
+  expect(localStorage).toHaveLength(30);
+});
+
+test('the findings of release 0.1.5 come back, and their key stays until the browser accepts the new ones', () => {
+  localStorage['kvraft-lab.hunts'] = '[["raft.mjs","{\\"version\\":1}"],["lab.wasm","second"]]';
+  const both = () => ['raft.mjs', 'lab.wasm'].map((name) => new KeptFindings(name).text);
+  const full = fillStorage();
+  expect([both(), Object.keys(localStorage)]).toEqual([['{"version":1}', 'second'], ['kvraft-lab.hunts']]);
+  full.mockRestore();
+  expect([both(), localStorage.length]).toEqual([['{"version":1}', 'second'], 2]);
+  expect(localStorage['kvraft-lab.hunts']).toBeUndefined();
+});
+
+test('findings that the browser refuses last as long as the tab', () => {
+  localStorage['kvraft-lab.hunts'] = '[["raft.mjs","old"]]';
+  fillStorage();
+  expect(new KeptFindings('raft.mjs').keep('new')).toBe(false);
+  expect([new KeptFindings('raft.mjs').text, mayLeave()]).toEqual(['new', true]);
+});
+
 test('progress in lessons is stored, and validated when read', () => {
   expect(recalledLesson('elections')).toBeUndefined();
   keepLesson('elections', PROGRESS);
@@ -166,6 +203,7 @@ test('a tab that does not know of a finished lesson leaves it finished', () => {
 test('Settings delete all but texts and figures; later runs stay in memory for Back', () => {
   const { id } = written('mine');
   keepRun(1, RUN);
+  new KeptFindings('raft.mjs').keep('found');
   keepLesson('elections', PROGRESS);
   new Bookmarks().add(5, 'here');
   sessionStorage['kvraft-lab.bookmarks'] = '{}';

@@ -4,7 +4,7 @@ import type { Level } from '../narration/event-text.ts';
 import { forgetBookmarks } from '../simulation/bookmarks.ts';
 import type { Theme } from '../simulation/url-options.ts';
 import { DATABASE } from '../storage/browser.ts';
-import { forget, recall } from '../storage/keeper.ts';
+import { forget, forgetKind, recall } from '../storage/keeper.ts';
 import { forgetRuns } from './tab-runs.ts';
 
 export function recalledLanguage(): Language | undefined {
@@ -29,6 +29,7 @@ const KEYS = ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges'
  */
 export function forgetAll(): void {
   for (const key of KEYS) forget(key);
+  forgetKind('hunt');
   forgetRuns();
   forgetBookmarks();
   try {

@@ -1,7 +1,7 @@
 /** The runs of this tab: one for each `screen` of its history. They outlast a reload and an update, and end with the tab. */
 import { parseKeptRun, type KeptRun } from '../simulation/kept-run.ts';
 import { fieldsIn, fieldsOf, inBrowser, inTab } from '../storage/browser.ts';
-import { Keeper, OpenPiece } from '../storage/keeper.ts';
+import { forgetKind, Keeper, OpenPiece } from '../storage/keeper.ts';
 
 const keeper = new Keeper('tab-run', parseKeptRun, inTab);
 /** Above this number, runs without actions are deleted. Browsers keep about as many entries of history. */
@@ -67,8 +67,7 @@ function takeOverOthers(): void {
 /** Deletes all runs, and stores no other until a reload. */
 export function forgetRuns(): void {
   isForgotten = true;
-  for (const id of keeper.ids()) keeper.delete(id);
+  forgetKind(keeper.kind);
   inBrowser.remove(OLD_LAST);
   inTab.remove(OLD_OTHERS);
-  inTab.remove(keeper.kind);
 }

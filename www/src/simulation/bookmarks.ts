@@ -2,7 +2,7 @@
  * Moments named by the reader. They are stored with the session: they survive a reload, but not closing the window.
  */
 import { fieldsIn, inTab, type Fields } from '../storage/browser.ts';
-import { Keeper, newId } from '../storage/keeper.ts';
+import { forgetKind, Keeper, newId } from '../storage/keeper.ts';
 
 export interface Bookmark {
   readonly tick: number;
@@ -66,7 +66,7 @@ export class Bookmarks {
 
 /** Deletes the stored bookmarks of all runs. */
 export function forgetBookmarks(): void {
-  for (const id of keeper.ids()) keeper.delete(id);
+  forgetKind(keeper.kind);
   inTab.remove(OLD_KEY);
 }
 

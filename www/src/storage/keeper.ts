@@ -43,6 +43,19 @@ export function forget(key: string, area = inBrowser): void {
   area.remove(key);
 }
 
+/** The rest of each key that begins with `start`, also of those that the browser has refused. */
+function keysAfter(start: string, area: Area): readonly string[] {
+  const unkept = [...refused.keys()].filter((key) => key.startsWith(start)).map((key) => key.slice(start.length));
+  return [...new Set([...area.keysAfter(start), ...unkept])];
+}
+
+/** Deletes all pieces of a kind, and of the kinds whose names continue it after a dot. */
+export function forgetKind(kind: string): void {
+  const start = `${kind}.`;
+  for (const area of [inBrowser, inTab]) for (const rest of keysAfter(start, area)) forget(start + rest, area);
+  inTab.remove(kind);
+}
+
 export const newId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-');
 
 /** A piece of work, its id, and when it was last changed, in ms since 1970. */
@@ -66,9 +79,7 @@ export class Keeper<T extends object> {
   }
 
   ids(): readonly string[] {
-    const start = this.keyOf('');
-    const unkept = [...refused.keys()].filter((key) => key.startsWith(start)).map((key) => key.slice(start.length));
-    return [...new Set([...this.area.keysAfter(start), ...unkept])];
+    return keysAfter(this.keyOf(''), this.area);
   }
 
   get(id: string): Kept<T> | undefined {

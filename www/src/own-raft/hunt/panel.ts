@@ -20,7 +20,7 @@ import type { SourceControls } from '../controls/source.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { tapLink } from '../tap-link.ts';
 import { hashOf } from '../program/ticket.ts';
-import { keepFindings, keptFindings } from './kept.ts';
+import { KeptFindings } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Group } from '../sandbox/hunt-search.ts';
 
@@ -106,15 +106,13 @@ export class HuntPanel extends LitElement {
       abandon: () => sandbox.close(),
     }));
     authors.get(program)?.begin();
-    const search = new Search(
-      new tools.HuntSearch(0, keptFindings(program.name), hashOf(program.bytes)),
-      this.#changed,
-    );
+    const kept = new KeptFindings(program.name);
+    const search = new Search(new tools.HuntSearch(0, kept.text, hashOf(program.bytes)), this.#changed);
     this.#search = search;
     const clock = setInterval(() => this.requestUpdate(), 250);
     try {
       const summary = await search.run(players, signal);
-      this.#isRefused = !keepFindings(program.name, summary.kept);
+      this.#isRefused = !kept.keep(summary.kept);
       if (search.trouble !== undefined) authors.get(program)?.fail(search.trouble);
     } finally {
       clearInterval(clock);
