@@ -253,7 +253,11 @@ fn a_finding_with_another_cause_keeps_its_number() {
     assert_eq!(hunt(&cured.replace("causeKnown", "unknown")).numbers, [(2, false)]);
 
     let (mut clean, _) = play(seeds(400), Kept::read(&cured).expect("it is ours"), |_| ended(None));
-    clean.explain_deviations(trace);
+    // Without the commit and the crash, the removed entry is only a deviation.
+    let harmless = trace.lines().take_while(|line| !line.contains(r#""what":"crash""#));
+    let harmless: Vec<_> = harmless.filter(|line| !line.contains(r#""e":"apply""#)).collect();
+    let harmless = harmless.join("\n").replace(r#""commit":2"#, r#""commit":1"#);
+    clean.explain_deviations(&harmless.replace(r#""applied":2"#, r#""applied":1"#));
     let gone = &conclude(&mut clean, &[], &[]).gone[0];
     assert!(gone.has_cause_left && gone.strength == Strength::None, "{cured}");
 }
