@@ -12,6 +12,7 @@ describe.each([
   { width: 860, height: 375 },
   { width: 590, height: 330 },
   { width: 366, height: 360 },
+  { width: 366, height: 400 },
 ])('a picture of $width × $height', (size) => {
   const sceneOf = (servers: number, facts: Parameters<typeof aCluster>[1] = {}) => {
     const view = aCluster(servers, { clients: [aClient(1), aClient(2)], ...facts });

@@ -5,7 +5,7 @@ import { distance, fromSegment, pointsOf, type Place, type Point, type Size } fr
 const BERTH = 22;
 /** The control points that are tried: along the direct line and beside it, as fractions of its length. */
 const ALONG = [0.5, 0.25, 0, -0.2, 0.75];
-const BESIDE = [0.15, 0.3, 0.45, 0.6, 0.8, 1].flatMap((each) => [each, -each]);
+const BESIDE = [0.08, 0.15, 0.22, 0.3, 0.45, 0.6, 0.8, 1].flatMap((each) => [each, -each]);
 
 /** The results for each client's place, by server; a new layout has new places. */
 const known = new WeakMap<Place, Map<Place, Point | undefined>>();
