@@ -60,6 +60,7 @@ const LATER_TESTS = [
 /** The tests in Rust that take a minute or more each. They wait for the third level. */
 const LONG_TESTS = [
   'a_correct_queue_with_a_nan_and_hash_sets_passes_long_runs',
+  'a_follower_that_applies_slowly_does_not_take_the_whole_log',
   'each_mistake_is_found_and_named',
   'fates_are_those_of_a_plain_search',
   'planted_bugs_are_found_and_told_in_few_steps',
