@@ -128,7 +128,7 @@ test('on a phone a client says what it asks and got, within the picture', async 
     app.run('put 名字 张三');
   });
   const text = page.locator('[data-client="1"] .client-text');
-  await expect(text).toContainText('put 名');
+  await expect(text).toContainText('名字=张三');
   const left = (each: Element): number => each.getBoundingClientRect().left;
   const edge = await page.locator('kvraft-ring').evaluate(left);
   expect(await text.evaluate(left)).toBeGreaterThanOrEqual(edge);
