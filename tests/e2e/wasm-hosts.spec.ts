@@ -62,7 +62,10 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
     await live.drop(module, 'raft.test.wasm');
     await live.leader();
     await live.type('goto 2000', 'put x 1', 'goto 2500', 'crash leader', 'loss 10', 'goto 4500', 'append x 2', 'goto 5500');
-    await expect(live.screen.locator('[data-store]')).toContainText(['12']);
+    const leader = live.screen.locator('[data-role=leader][data-status=up]');
+    const store = async () =>
+      live.screen.locator(`[data-store="${await leader.getAttribute('data-server')}"]`).textContent();
+    await expect.poll(store).toMatch(/^\D*12\D*$/);
     await expect(live.screen.getByTestId('live-step').locator('[aria-current=location]')).toContainText('rf.');
     return live;
   };
