@@ -1,5 +1,5 @@
 /** The text of a command in a cell of the logs, and its width. Pure. */
-import { isWrite, type Command } from '../run/command.ts';
+import { isWrite, signsOf } from '../run/command.ts';
 import type { EntryView } from '../run/entry-fate.ts';
 
 /** A command in a cell: its verb, and below it what it does. */
@@ -15,19 +15,6 @@ export function briefOf({ command, members, isOpaque, text: own }: EntryView): B
   if (command === undefined)
     return isOpaque ? { verb: '', text: own, isIdle: false } : { verb: 'no-op', text: '', isIdle: true };
   return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
-}
-
-function signsOf(command: Command): string {
-  const [key, value, expected] = [command.key, command.value, command.expected].map((word) => word || '""');
-  const texts = {
-    put: `${key}=${value}`,
-    append: `${key}+=${value}`,
-    get: `${key}?`,
-    delete: `−${key}`,
-    cas: `${key}=${expected}→${value}`,
-    'open-session': '',
-  };
-  return texts[command.verb];
 }
 
 /** In pixels: a bold letter, and what a column needs besides its text for the term, the borders and the gap. */

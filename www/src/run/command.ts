@@ -41,6 +41,20 @@ export function lineOf({ verb, key, expected, value, version, via }: Command, wo
   return [verb, ...words, ...(version === undefined ? [] : ['at', version]), ...(via ? ['via', via] : [])].join(' ');
 }
 
+/** A command as all pictures write it: `city=Paris`, `users+=,bob`, `city?`. */
+export function signsOf(command: Command): string {
+  const [key, value, expected] = [command.key, command.value, command.expected].map((word) => word || '""');
+  const texts = {
+    put: `${key}=${value}`,
+    append: `${key}+=${value}`,
+    get: `${key}?`,
+    delete: `−${key}`,
+    cas: `${key}=${expected}→${value}`,
+    'open-session': '',
+  };
+  return texts[command.verb];
+}
+
 /** A command for a sentence: `x = 1` for a put, `x += "1"` for an append, otherwise its line. */
 export function commandText(command: Command, space = ' '): string {
   const { verb, key, value = '…' } = command;
