@@ -151,6 +151,13 @@ impl Session {
         to_js(&view::server(self.node(server)?, self.core.world().now()))
     }
 
+    /// One key of a server's store, also one that `inspect` does not list; none if it has no value.
+    pub fn pair(&self, server: &Number, key: &Text) -> Result<Option<Ts<view::PairView>>, JsValue> {
+        let (server, key) = (server.whole("server")?, key.read("key")?);
+        let value = self.node(server)?.server().store().get(&key);
+        value.map(|value| to_js(&view::pair(&key, value))).transpose()
+    }
+
     /// The content of the snapshot on a server's disk; none if there is none. With `last`, that of
     /// the snapshot that it would take after applying the rest of its log up to this index.
     pub fn snapshot(

@@ -25,7 +25,7 @@ import type {
   OperationView,
   Outcome,
   ScenarioView,
-  ServerView,
+  ServerView as CoreServerView,
   Session,
   SnapshotView,
   ToldView,
@@ -62,12 +62,16 @@ export type {
   OperationView,
   Outcome,
   ScenarioView,
-  ServerView,
   ShrinkView,
   SnapshotView,
   ToldView,
   ViolationView,
 };
+
+export interface ServerView extends CoreServerView {
+  /** A key that was asked for, if `store` does not list all keys. Without a pair, it has no value. */
+  readonly asked?: { readonly key: string; readonly pair: CoreServerView['store'][number] | undefined };
+}
 
 export interface LogsView extends CoreLogsView {
   /** The term of the committed entry at each index from `from` on, whether or not a server still knows of the commit. */
@@ -265,10 +269,11 @@ export class Engine {
   view(): ClusterView {
     return decodeFrame(this.#session.frame(), this.#session.majorities());
   }
-  inspect(server: number): ServerView {
+  inspect(server: number, key?: string): ServerView {
     const view = guard(() => this.#session.inspect(server));
     for (const pair of view.store) pair.key = pair.whole_key ?? pair.key;
-    return view;
+    if (key === undefined || view.store.length === view.store_keys) return view;
+    return { ...view, asked: { key, pair: this.#session.pair(server, key) } };
   }
   /** What `Answers.fatesOf` needs. Undefined after a change of members, a violation or a faulty disk, and with a bug. */
   moment(): Float64Array | undefined {

@@ -25,7 +25,7 @@ pub(crate) use self::numbers::{asked, id, party};
 pub use self::server::{
     DiskView, PairView, PeerView, RoleName, ServerView, SessionView, Status, WaitingView, server,
 };
-pub(crate) use self::server::{SnapshotView, snapshot};
+pub(crate) use self::server::{SnapshotView, pair, snapshot};
 pub use self::text::answer;
 pub(crate) use self::text::{VALUE_SHOWN, command, cut};
 

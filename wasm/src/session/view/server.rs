@@ -118,6 +118,9 @@ pub struct PairView {
     /// Present only if `value` is cut.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub is_cut: Option<bool>,
+    /// The last 100 characters of the value, only if `value` is cut.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub end: Option<String>,
 }
 
 /// One row of the duplicate table: a client's last applied request and its cached result.
@@ -138,6 +141,8 @@ pub struct WaitingView {
 }
 
 const KEYS_SHOWN: usize = 200;
+
+const END_SHOWN: usize = 100;
 
 const WRITES_SHOWN: usize = 20;
 
@@ -225,16 +230,19 @@ fn extent(snapshot: &raft::Snapshot) -> [u64; 3] {
 }
 
 fn pairs(store: &Store) -> Vec<PairView> {
-    store
-        .iter()
-        .take(KEYS_SHOWN)
-        .map(|(key, value)| PairView {
-            key: cut(key, VALUE_SHOWN),
-            value: cut(value, VALUE_SHOWN),
-            whole_key: key.char_indices().nth(VALUE_SHOWN).map(|_| String::from(&**key)),
-            is_cut: value.char_indices().nth(VALUE_SHOWN).map(|_| true),
-        })
-        .collect()
+    store.iter().take(KEYS_SHOWN).map(|(key, value)| pair(key, value)).collect()
+}
+
+pub(crate) fn pair(key: &str, value: &str) -> PairView {
+    let is_cut = value.char_indices().nth(VALUE_SHOWN).map(|_| true);
+    let end = is_cut.and_then(|_| value.char_indices().nth_back(END_SHOWN - 1));
+    PairView {
+        key: cut(key, VALUE_SHOWN),
+        value: cut(value, VALUE_SHOWN),
+        whole_key: key.char_indices().nth(VALUE_SHOWN).map(|_| key.to_owned()),
+        is_cut,
+        end: end.map(|(start, _)| value[start..].to_owned()),
+    }
 }
 
 fn sessions(table: &Sessions) -> Vec<SessionView> {
