@@ -3,9 +3,11 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { changesMembers, type LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
+import type { Measure } from './cut-text.ts';
+import { READABLE, widthOf } from './log-columns.ts';
 import { briefOf, fitted } from './log-command.ts';
 import type { Piece } from './log-pieces.ts';
-import { LARGE, countOf, type Plan } from './log-plan.ts';
+import { LARGE, type Plan } from './log-plan.ts';
 
 /** The differences of a recorded run, whose logs are known only in part. */
 export interface PartialLogs {
@@ -23,27 +25,36 @@ export interface Drawing {
   readonly partial: PartialLogs | undefined;
   /** The difference between the index that a column shows and its number. */
   readonly offset: number;
+  /** The width of a command in a cell of the usual size. */
+  readonly measure: Measure;
   readonly t: Translate;
+}
+
+const roomOf = (piece: Piece, plan: Plan): number => widthOf(piece, plan) / (plan.size === 'large' ? LARGE : 1);
+
+export function showsCommand(piece: Piece, plan: Plan): boolean {
+  return plan.label !== 'term' && READABLE <= Math.round(roomOf(piece, plan));
 }
 
 export function cellOf(
   piece: Piece,
   log: LogView,
   looks: string,
-  { plan, offset, t }: Drawing,
+  { plan, offset, measure, t }: Drawing,
 ): TemplateResult | typeof nothing {
   const { kind, term, entry } = piece;
   if (kind === 'none') return nothing;
-  const width = countOf(piece) * plan.column;
+  const width = widthOf(piece, plan);
   let [verb, text, corner, look] = ['', '', '', `cell ${kind} ${looks}`];
   if (kind === 'snapshot') {
     text = width < 72 ? '…' : t('logs.snapshot');
     if (190 <= width) text = t('logs.snapshot.to', { last: log.first_index - 1 + offset });
-  } else if (plan.label === 'term' || entry === undefined) {
-    if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
+  } else if (entry === undefined || !showsCommand(piece, plan)) {
+    if (plan.label === 'command-only') text = '…';
+    else if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {
     const brief = briefOf(entry);
-    [verb, text] = [brief.verb, fitted(entry, plan.size === 'large' ? width / LARGE : width)];
+    [verb, text] = [brief.verb, fitted(entry, roomOf(piece, plan), measure)];
     corner = plan.label === 'command' ? String(term) : '';
     look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
   }

@@ -1,6 +1,8 @@
 /** The text of a command in a cell of the logs, and its width. Pure. */
 import { isWrite, signsOf } from '../run/command.ts';
 import type { EntryView } from '../run/entry-fate.ts';
+import { cutEnd, type Measure } from './cut-text.ts';
+import { READABLE } from './log-columns.ts';
 
 /** A command in a cell: its verb, and below it what it does. */
 export interface Brief {
@@ -17,18 +19,12 @@ export function briefOf({ command, members, isOpaque, text: own }: EntryView): B
   return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
 }
 
-/** In pixels: a bold letter, and what a column needs besides its text for the term, the borders and the gap. */
-const LETTER = 7.6;
-const AROUND = 26;
+/** What a column needs besides its text: the term, the borders and the gap. */
+const around = (term: number): number => 21 + 7 * String(term).length;
 
-/** The length of a text in letters; a Chinese character is twice as wide. */
-export function lettersIn(text: string): number {
-  return text.replace(/[\u2e80-\uffff]/g, '..').length;
-}
-
-/** An estimate of the width of a column that shows all of a text. */
-export function columnFor(text: string): number {
-  return AROUND + LETTER * lettersIn(text);
+/** The width of a column that shows all of a text. */
+export function columnFor(text: string, term: number, measure: Measure): number {
+  return Math.max(READABLE, Math.ceil(around(term) + measure(text)));
 }
 
 /** `S1 S2 S3 → S1 S4`; a short text has ranges: `S1–3→S1 S4`. */
@@ -41,14 +37,14 @@ function membersText({ voters, outgoing, learners }: NonNullable<EntryView['memb
   return `${before && before + (isShort ? '→' : ' → ')}${after}${others && ` learners ${others}`}`;
 }
 
-/** Shortens a text that is too long for its column. Of a write it shortens the key, because the value tells writes apart. */
-export function fitted(entry: EntryView, column: number): string {
-  const [{ command, members }, { text }] = [entry, briefOf(entry)];
-  if (columnFor(text) <= column) return text;
+/** Shortens a text that is too long for its column. A write loses a part of its key first, because the value tells writes apart. */
+export function fitted(entry: EntryView, column: number, measure: Measure): string {
+  const [{ command, members, term }, { text }] = [entry, briefOf(entry)];
+  const room = column - around(term) + 0.01;
+  if (measure(text) <= room) return text;
   if (members !== undefined) return membersText(members, true);
-  if (command?.value === undefined || command.key.length < 4) return text;
-  const letters = Array.from(command.key).slice(0, Math.ceil(column / LETTER));
-  const short = (): string => signsOf({ ...command, key: `${letters.join('')}…` });
-  while (letters.length > 1 && column < columnFor(short()) + LETTER) letters.pop();
-  return short();
+  if (command === undefined) return text;
+  const rest = measure(text) - measure(command.key);
+  const key = cutEnd(command.key, Math.max(room - rest, room / 3), measure);
+  return cutEnd(signsOf({ ...command, key }), room, measure);
 }

@@ -1,9 +1,11 @@
 /** Below the logs: the legend of the signs in view, and the ways to other indexes. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Drawing } from './log-cell.ts';
+import { hueOf } from '../ui/tokens.ts';
+import { showsCommand, type Drawing } from './log-cell.ts';
+import { countOf } from './log-columns.ts';
 import { briefOf } from './log-command.ts';
 import type { Piece } from './log-pieces.ts';
-import { NEWEST, countOf, type Place } from './log-plan.ts';
+import { NEWEST, type Place } from './log-plan.ts';
 import type { LogReader } from './log-reader.ts';
 import type { LogRow, RowDrawing } from './log-row.ts';
 import { MARKS, marksOf } from './server-marks.ts';
@@ -12,27 +14,35 @@ import { MARKS, marksOf } from './server-marks.ts';
 const LONG = 40;
 
 export function logLegend(rows: readonly LogRow[], { plan, partial, view, isPlain, t }: RowDrawing): TemplateResult {
-  const sign = (look: string, text: string, isShown = true): TemplateResult | typeof nothing =>
-    isShown ? html`<span><i class=${look}></i>${text}</span>` : nothing;
+  const entries = rows.flatMap(({ pieces }) => pieces).filter(({ term }) => 0 < term);
+  const newestTerm = (pieces: readonly Piece[]): number => Math.max(0, ...pieces.map(({ term }) => term));
+  /** A sign has the hue of the newest entry that it explains. */
+  const sign = (look: string, text: string, isShown = true, of = entries): TemplateResult | typeof nothing => {
+    const term = newestTerm(of) || newestTerm(entries) || Math.max(1, ...view.servers.map((server) => server.term));
+    return isShown ? html`<span><i class=${look} data-hue=${hueOf(term)}></i>${text}</span>` : nothing;
+  };
+  const ofKind = (kind: Piece['kind']): Piece[] => entries.filter((piece) => piece.kind === kind);
   const hasConflict = rows.some(({ marks }) => marks.some(({ kind }) => kind === 'conflict'));
   const hasUnknown = rows.some(({ pieces }) => pieces.some(({ kind }) => kind === 'unknown'));
   const hasCopy = rows.some(({ log, node }) => log.durable_index === 0 && 0 < node.lastIndex);
-  const isIdle = ({ kind, entry }: Piece): boolean =>
-    kind === 'committed' && entry !== undefined && briefOf(entry).isIdle;
-  const hasIdle = plan.label !== 'term' && rows.some(({ pieces }) => pieces.some(isIdle));
-  const hasSkipped = !plan.isBars && rows.some(({ pieces }) => pieces.some(({ entry }) => entry?.is_skipped));
+  const idle = ofKind('committed').filter(
+    (piece) => piece.entry && briefOf(piece.entry).isIdle && showsCommand(piece, plan),
+  );
+  const skipped = plan.isBars ? [] : entries.filter(({ entry }) => entry?.is_skipped);
+  const hasTerms =
+    plan.label === 'term' || (plan.label === 'command' && entries.some((piece) => !showsCommand(piece, plan)));
   const hasCommit = rows.some(({ log }) => 0 < log.commit_index);
   const peers = rows.flatMap(({ peer, showsPeer }) => (showsPeer ? (peer ?? []) : []));
   const hasMatch = peers.some((peer) => 0 < peer.match_index);
   // Elsewhere the cluster beside the logs explains these.
   const marks = new Set(isPlain ? rows.flatMap(({ node }) => marksOf(node, view)) : []);
   return html`<p class="legend" aria-hidden="true">
-    ${sign('committed', t('logs.committed'))} ${sign('open', t('logs.open'))}
-    ${sign('unknown', partial?.unknown ?? '', hasUnknown)} ${sign('idle skipped', t('logs.skipped'), hasSkipped)}
+    ${sign('committed', t('logs.committed'), true, ofKind('committed'))} ${sign('open', t('logs.open'), true, ofKind('open'))}
+    ${sign('unknown', partial?.unknown ?? '', hasUnknown)} ${sign('idle skipped', t('logs.skipped'), 0 < skipped.length, skipped)}
     ${sign('commit', 'commitIndex', hasCommit)} ${sign('conflict', t('logs.foreign'), hasConflict)}
-    ${plan.label === 'term' ? html`<span>${t('logs.terms')}</span>` : nothing}
+    ${hasTerms ? html`<span>${t('logs.terms')}</span>` : nothing}
     ${sign('copy', partial?.copy ?? '', hasCopy && partial !== undefined)}
-    ${sign('next', 'nextIndex', 0 < peers.length)} ${sign('match', 'matchIndex', hasMatch)} ${sign('idle', t('logs.idle'), hasIdle)}
+    ${sign('next', 'nextIndex', 0 < peers.length)} ${sign('match', 'matchIndex', hasMatch)} ${sign('idle', t('logs.idle'), 0 < idle.length, idle)}
     ${[...marks].map((mark) => html`<span>${MARKS[mark]} ${t(`logs.server.${mark}`)}</span>`)}
   </p>`;
 }

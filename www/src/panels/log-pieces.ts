@@ -1,6 +1,6 @@
 /** Cuts one log into the pieces of its row, cells or bars, and compares it with the leader's. Pure. */
 import { entryLookOf, type EntryLook, type EntryView, type LogView } from '../run/entry-fate.ts';
-import { countOf, indexesOf } from './log-plan.ts';
+import { countOf, indexesOf } from './log-columns.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
 export interface Piece extends Range {

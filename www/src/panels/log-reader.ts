@@ -1,6 +1,7 @@
 /** The logs of one moment, read as little as possible: a million entries cost as much as fifty. Pure. */
 import type { LogsView } from '../engine/engine.ts';
 import type { ClusterView } from '../engine/frame.ts';
+import { isWrite, type Command } from '../run/command.ts';
 import { rowOf, type LogView, type Row } from '../run/entry-fate.ts';
 
 /** Reads the logs from index `from` to `to`; undefined before a run has begun. */
@@ -55,6 +56,16 @@ export class LogReader {
     const row = this.#rows.get(index) ?? rowOf(this.around(index), index);
     this.#rows.set(index, row);
     return row;
+  }
+
+  /** The writes among the newest entries after an index, the newest first. */
+  writesAfter(after: number): Command[] {
+    const writes: Command[] = [];
+    for (let index = this.last; Math.max(after, this.newest.from - 1) < index; index--) {
+      const command = this.row(index).best?.command;
+      if (command && isWrite(command)) writes.push(command);
+    }
+    return writes;
   }
 
   lastOf({ server }: LogView): number {

@@ -6,8 +6,8 @@ import type { EntryView, LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { Named, Selection } from '../ui/view-events.ts';
 import { cellOf, wordsOf, type Drawing } from './log-cell.ts';
+import { placeOf } from './log-columns.ts';
 import type { Piece } from './log-pieces.ts';
-import { countOf } from './log-plan.ts';
 import type { Range } from './log-reader.ts';
 import { MARKS, marksOf } from './server-marks.ts';
 
@@ -48,8 +48,8 @@ export interface RowDrawing extends Drawing {
 
 const OUTLINED = new Set<LogMark['kind']>(['lit', 'conflict', 'broken', 'lacks']);
 
-/** `end` follows the entries. */
-export function logRow(row: LogRow, drawing: RowDrawing, end: unknown): TemplateResult {
+/** `end` follows the entries. A row that `hasLabel` there has no room to say where its log ends. */
+export function logRow(row: LogRow, drawing: RowDrawing, end: unknown, hasLabel: boolean): TemplateResult {
   const { log, node, marks, note, peer } = row;
   const { plan, view, partial, offset, t } = drawing;
   const name = `S${node.id + (view.first ?? 1) - 1}`;
@@ -67,9 +67,9 @@ export function logRow(row: LogRow, drawing: RowDrawing, end: unknown): Template
   const sign = (look: string, from: number, to = from): TemplateResult | typeof nothing => {
     const [left, right] = [Math.max(from, plan.from), Math.min(to, plan.to + +(look === 'next'))];
     if (right < left) return nothing;
-    return html`<i class=${look} .style=${`--at:${left - plan.from};--n:${right - left + 1}`}></i>`;
+    return html`<i class=${look} .style=${placeOf({ from: left, to: right }, plan)}></i>`;
   };
-  const isBehind = 0 < node.lastIndex && log.last_index < plan.from;
+  const isBehind = !hasLabel && 0 < node.lastIndex && log.last_index < plan.from;
   return html`<div
     role="row"
     class="row ${looks.join(' ')} ${isCopy ? 'copy' : ''}"
@@ -117,7 +117,7 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
     selection.index === piece.from &&
     piece.entry !== undefined &&
     (selection.term ?? piece.term) === piece.term;
-  const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''} ${markOf('lit') ? 'meant' : ''}`;
+  const looks = `${lost ? 'lost' : ''} ${isSelected ? 'selected' : ''}`;
   const cell = [removed && cellOf(pieceOf(removed.entry), log, 'removed', drawing), cellOf(piece, log, looks, drawing)];
   const words =
     entry === undefined
@@ -131,7 +131,7 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
     aria-colindex=${piece.from + 1}
     data-index=${piece.from}
     aria-label=${words}
-    .style=${`--n:${countOf(piece)}`}
+    .style=${placeOf(piece, plan)}
     >${
       choice === undefined
         ? cell

@@ -1,6 +1,6 @@
 import { css } from 'lit';
 
-/** `--names`, `--column`, `--notes` and `--row` come from the plan; `--at` and `--n` count columns. */
+/** `--names`, `--column`, `--notes` and `--row` come from the plan; `--at` and `--n` count mean columns. */
 export const logsStyles = css`
   :host {
     display: flex;
@@ -12,7 +12,9 @@ export const logsStyles = css`
   }
   .grid {
     --gap: 4px;
+    --over: 0px;
     --under: 7px;
+    --indent: 2px;
     --text: var(--size-1);
     flex: 1 1 0;
     overflow-x: hidden;
@@ -50,12 +52,12 @@ export const logsStyles = css`
   }
   .indexes span {
     position: absolute;
-    left: calc(var(--names) + (var(--at) + 0.5) * var(--column));
+    left: calc(var(--names) + (var(--at) + var(--n) / 2) * var(--column));
     translate: -50%;
     line-height: 1.1875rem;
   }
   .indexes .word {
-    left: 2px;
+    left: var(--indent);
     translate: none;
   }
   .indexes .splits {
@@ -67,24 +69,8 @@ export const logsStyles = css`
     position: relative;
     isolation: isolate;
     height: var(--row);
-    padding-bottom: var(--under);
+    padding-block: var(--over) var(--under);
     white-space: nowrap;
-  }
-  .row.lit {
-    border-radius: var(--round-1);
-    background: linear-gradient(var(--tint) calc(100% - var(--under)), transparent 0);
-  }
-  .row.lit::before {
-    content: '';
-    position: absolute;
-    z-index: -1;
-    inset: -2px 0 calc(var(--under) - 2px);
-    border: 1.5px solid var(--muted);
-    border-radius: var(--round-1);
-  }
-  /* Colour, fill and border all have meanings, so the other entries recede by their size. */
-  .dims .row:not(.lit) .cell:not(.meant) {
-    scale: 0.82;
   }
   .row.quiet .slot {
     filter: grayscale(1);
@@ -97,7 +83,7 @@ export const logsStyles = css`
   }
   .name {
     width: var(--names);
-    padding-left: 2px;
+    padding-left: var(--indent);
     font-weight: 650;
   }
   .large .name {
@@ -130,9 +116,6 @@ export const logsStyles = css`
     justify-content: center;
     width: calc(var(--n) * var(--column));
   }
-  :host(:not([plain])) .slot.none {
-    background: linear-gradient(var(--line), var(--line)) center / 100% 1px no-repeat;
-  }
   .slot button {
     flex: 1;
     align-items: stretch;
@@ -152,7 +135,7 @@ export const logsStyles = css`
     border-radius: min(var(--round-2), var(--row) / 5);
     background: var(--hue);
     color: var(--on-term);
-    font-size: clamp(var(--size-1), min(var(--row) * 0.36, var(--column) * 0.45), 1.625rem);
+    font-size: clamp(var(--size-1), min(var(--row) * 0.36, var(--n) * var(--column) * 0.45), 1.625rem);
     line-height: 1.2;
   }
   [role='grid'] .cell {
@@ -171,7 +154,7 @@ export const logsStyles = css`
     grid-template: 'verb term' auto 'text text' auto / minmax(0, 1fr) auto;
     place-content: center stretch;
     padding: 0 0.3em 0 0.4em;
-    font-size: clamp(min(0.75rem, var(--text)), var(--column) / 5.5, var(--text));
+    font-size: var(--text);
     text-align: start;
   }
   .command::before {
@@ -240,7 +223,7 @@ export const logsStyles = css`
   }
   .legend .copy {
     border-width: 0.375rem 0 0;
-    border-color: var(--muted);
+    border-color: var(--hue);
   }
   .cell.lost {
     --hue: var(--broken);
@@ -276,7 +259,7 @@ export const logsStyles = css`
   }
   .signs {
     position: absolute;
-    inset: 0 0 var(--under) var(--names);
+    inset: var(--over) 0 var(--under) var(--names);
     pointer-events: none;
   }
   .signs > * {
@@ -288,16 +271,16 @@ export const logsStyles = css`
     top: 50%;
     translate: 0 -50%;
     padding: 0 0.375em;
-    background: var(--paper);
     color: var(--muted);
     font-size: inherit;
   }
   .outline {
+    --around: clamp(3px, var(--under) / 2, 5px);
     z-index: -1;
-    inset-block: max(-5px, var(--under) / -2);
-    width: calc(var(--n) * var(--column) + 4px);
-    margin-left: -2px;
-    border-radius: min(var(--round-3), var(--row) / 4);
+    inset-block: calc(-1 * var(--around));
+    width: calc(var(--n) * var(--column) - var(--gap) + 2 * var(--around));
+    margin-left: calc(var(--gap) / 2 - var(--around));
+    border-radius: calc(min(var(--round-2), var(--row) / 5) + var(--around));
     background: var(--tint);
   }
   .outline,
@@ -306,7 +289,6 @@ export const logsStyles = css`
   }
   .outline.lit {
     border-color: var(--muted);
-    box-shadow: 0 0 0 3px var(--tint);
   }
   .outline.lacks {
     border-color: var(--broken);
@@ -338,8 +320,8 @@ export const logsStyles = css`
   .signs .commit {
     /* It overlaps its entry, so that it does not seem to belong to the row below. */
     top: calc(100% - 2px);
-    left: calc(var(--left) + var(--column) / 2 - 0.3125rem);
-    max-height: var(--under);
+    left: calc(var(--left) + var(--n) * var(--column) / 2 - 0.3125rem);
+    max-height: calc(var(--under) + 3px);
   }
   :host([plain]) .large .signs .commit {
     scale: 1.7;
@@ -351,7 +333,7 @@ export const logsStyles = css`
   }
   .signs .match {
     bottom: -0.125rem;
-    left: calc(var(--left) + var(--column) - var(--gap) / 2 - 0.375rem);
+    left: calc(var(--left) + var(--n) * var(--column) - var(--gap) / 2 - 0.375rem);
   }
   footer {
     flex: none;
@@ -364,7 +346,6 @@ export const logsStyles = css`
   }
   /* Its height is a whole number of lines, so a sign that does not fit is left out whole. */
   .legend {
-    --hue: var(--muted);
     flex: 1;
     display: flex;
     flex-wrap: wrap;
@@ -419,13 +400,27 @@ export const logsStyles = css`
       display: none;
     }
   }
-  @container (max-height: 190px) {
+  @container (max-height: 230px) {
     footer {
-      min-height: 1lh;
+      height: 1.25lh;
+      min-height: 0;
     }
-    /* So that the last row of a phone stays above the time line. */
-    .narrow + footer {
-      min-height: 1.25lh;
+    /* The buttons are higher than their line, and reach up into the rows. */
+    .tools {
+      z-index: 1;
+      align-self: end;
+      align-items: end;
+    }
+    .tools button.plain {
+      align-items: end;
+      padding-bottom: 1px;
+      box-shadow: none;
+    }
+    .tools form {
+      display: none;
+    }
+    .legend:only-child {
+      align-self: center;
     }
     .legend {
       max-height: 1lh;

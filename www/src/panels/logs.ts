@@ -5,28 +5,33 @@
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import type { OperationView } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
+import type { Command } from '../run/command.ts';
 import { fateOf } from '../run/entry-fate.ts';
 import { isCommand } from '../ui/command-key.ts';
 import { watchSize } from '../ui/resize-controller.ts';
 import { shared } from '../ui/shared.styles.ts';
+import { TextRuler } from '../ui/text-ruler.ts';
 import { Translated } from '../ui/translated.ts';
 import { differs, signal, type Named, type Selection } from '../ui/view-events.ts';
+import { ColumnNeeds, type Content } from './column-needs.ts';
 import { entryCard } from './entry-card.ts';
 import { wordsOf, type PartialLogs } from './log-cell.ts';
-import { lettersIn } from './log-command.ts';
+import { countOf, indexesOf, placeOf } from './log-columns.ts';
 import { logLegend, logTools } from './log-footer.ts';
 import { differenceOf, piecesOf, type Piece } from './log-pieces.ts';
-import { NEWEST, countOf, indexesOf, planOf, ticksOf } from './log-plan.ts';
+import { LARGE, NEWEST, ticksOf } from './log-plan.ts';
 import type { LogLabel, Place, Plan } from './log-plan.ts';
 import { LogReader, type Range, type ReadLogs } from './log-reader.ts';
 import { idOf, includes, litBy } from './log-row.ts';
 import type { LogMark, LogRow, Peer, RowDrawing } from './log-row.ts';
 import { logsStyles } from './logs.styles.ts';
 import { layoutOf, type RowLayout, type RowPart } from './row-layout.ts';
+import { planRows, rangeAround, type RowPlan } from './row-plan.ts';
 import { storeStyles } from './row-store.styles.ts';
-import { storeColumns, storeHead, type StoreDrawing, type Stores } from './row-store.ts';
+import { storeHead, type StoreDrawing } from './row-store.ts';
 import { serverRowStyles } from './server-row.styles.ts';
 import { serverRow, type RowInside, type RowLabel, type ServerDrawing } from './server-row.ts';
+import type { Stores } from './store-columns.ts';
 import { choiceStyles } from './store-key.ts';
 
 export type { LogLabel, LogMark, PartialLogs, ReadLogs };
@@ -45,8 +50,9 @@ const TEXT = 13;
 const DRAG = 8;
 /** The height that the entry's card may need. */
 const CARD = 72;
-/** While a call is followed: the width for each column, and the most columns. */
-const FOLLOWED = { column: 130, most: 5 };
+/** The sizes of large text, of a value and of a label, as in the styles. A command has size 1. */
+const SIZES = { large: 1.25, value: 1.125, label: 1.1 };
+const NO_STORES: Stores = { servers: [] };
 const UNMEASURED = { width: 520, height: 220, unit: 1 };
 
 export class KvraftLogs extends Translated {
@@ -72,6 +78,8 @@ export class KvraftLogs extends Translated {
     notes: { attribute: false },
     plain: { type: Boolean, reflect: true },
     isRushing: { attribute: false },
+    hasTraffic: { attribute: false },
+    coming: { attribute: false, hasChanged: differs },
     selection: { attribute: false },
     place: { state: true },
     cursor: { state: true },
@@ -105,7 +113,7 @@ export class KvraftLogs extends Translated {
   declare marks: readonly LogMark[];
   /** The thing whose name the reader points at. */
   declare lit: Named | undefined;
-  /** The things that a step is about. The other entries are dimmed. */
+  /** The things that a step is about. */
   declare subject: readonly Named[] | undefined;
   declare hidesPeers: boolean | undefined;
   /** The indexes that the caption names. They stay in view. */
@@ -116,6 +124,10 @@ export class KvraftLogs extends Translated {
   declare plain: boolean;
   /** Whether entries arrive faster than anybody can read them. */
   declare isRushing: boolean | undefined;
+  /** Whether clients send requests by themselves. */
+  declare hasTraffic: boolean | undefined;
+  /** The reader's request, until it is in a log. */
+  declare coming: Command | undefined;
   declare selection: Selection | undefined;
   declare place: Place | undefined;
   /** The cell with the keyboard cursor, and the one that the card describes. */
@@ -129,10 +141,11 @@ export class KvraftLogs extends Translated {
   pick: (server: number, index: number) => void = () => {};
 
   readonly #finger = matchMedia('(pointer: coarse)');
+  readonly #needs = new ColumnNeeds();
+  readonly #ruler = new TextRuler(this, () => this.refit());
   /** What was drawn last. */
   #logs: LogReader;
-  #plan: Plan;
-  #layout: RowLayout;
+  #columns: RowPlan;
   #rows: readonly LogRow[] = [];
   #drag: { readonly x: number; readonly from: number; hasMoved: boolean } | undefined;
   /** The row that was last scrolled into view. */
@@ -149,11 +162,15 @@ export class KvraftLogs extends Translated {
     this.plain = false;
     this.box = UNMEASURED;
     this.#logs = new LogReader(this.read, this.view);
-    this.#plan = planOf(this.#logs, this.box);
-    this.#layout = this.#layOut();
+    this.#columns = this.#planColumns();
     const measure = ({ width, height }: DOMRectReadOnly): void => {
       const unit = parseFloat(getComputedStyle(this).fontSize) / TEXT;
-      if (0 < width) this.box = { width: width / unit, height: height / unit, unit };
+      if (width === 0) return;
+      if (width / unit !== this.box.width) {
+        this.#ruler.useFontOf(this.renderRoot.querySelector('footer') ?? this);
+        this.refit();
+      }
+      this.box = { width: width / unit, height: height / unit, unit };
     };
     watchSize(this, measure, () => this.#grid);
   }
@@ -173,6 +190,12 @@ export class KvraftLogs extends Translated {
     return isAsked || (this.#plan.label === 'term' && !this.#plan.isBars);
   }
 
+  /** Lets the columns shrink to their content. By themselves they only grow. */
+  refit(): void {
+    this.#needs.forget();
+    this.requestUpdate();
+  }
+
   /** Shows an index as a cell, and puts the keyboard cursor there. */
   goTo(index: number): void {
     if (!this.hasUpdated || this.#plan.isBars || !includes(this.#plan, index)) {
@@ -182,11 +205,7 @@ export class KvraftLogs extends Translated {
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
-    const { selection, marks, notes, inside } = this;
-    const layout = (this.#layout = this.#layOut());
-    const followed = inside?.followed && rangeAround(inside.followed, layout.logs.width);
-    const range = followed ?? this.range;
-    const label = followed ? 'command' : this.label;
+    const { selection, inside } = this;
     this.#adopt(inside?.styles ?? []);
     this.toggleAttribute('data-open', inside?.open !== undefined);
     if (changed.has('selection') && selection?.kind === 'entry') this.goTo(selection.index);
@@ -195,22 +214,8 @@ export class KvraftLogs extends Translated {
     // The reader's choice ends with its run, and the wish for the newest entries when nothing else matters.
     const isOver = logs.last <= 1 || (this.place === NEWEST && logs.parting() === undefined);
     if (isOver) this.place = undefined;
-    const longest = Math.max(0, ...[...(notes?.values() ?? [])].map(widthOf));
-    const wishes = {
-      ...layout.logs,
-      range,
-      label,
-      place: this.place,
-      named: [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),
-      isRushing: this.isRushing,
-    };
-    const marked = marks.find(({ index }) => index !== undefined)?.index;
     this.#logs = logs;
-    this.#plan = planOf(logs, {
-      ...wishes,
-      marked,
-      notes: notes || this.plain || followed || !this.hasLog ? longest : undefined,
-    });
+    this.#columns = this.#planColumns();
     const { from, to } = this.#plan;
     if (this.place !== 'whole' && from <= logs.first && logs.last <= to) this.place = undefined;
     if (this.view.servers.length === 0) this.cursor = undefined;
@@ -220,6 +225,43 @@ export class KvraftLogs extends Translated {
     }
     this.#rows = this.#rowsOf(logs, this.#plan);
     this.style.setProperty('--rows', String(this.#rows.length || 5));
+  }
+
+  get #plan(): Plan {
+    return this.#columns.plan;
+  }
+
+  #planColumns(): RowPlan {
+    const { marks, notes, hasLog, coming, hasTraffic, stores = NO_STORES } = this;
+    const [logs, layout, followed] = [this.#logs, this.#layOut(), this.inside?.followed];
+    const measure = this.#measureIn(layout);
+    const needs = this.#needs.of({ logs, stores, chosen: this.key, coming, followed, hasTraffic, measure });
+    const longest = Math.max(0, ...[...(notes?.values() ?? [])].map((note) => this.#widthOf(note, 1)));
+    return planRows(logs, layout, {
+      hasLog,
+      needs: needs.entries,
+      keys: this.hasStore ? needs.store : undefined,
+      range: followed ? rangeAround(followed.indexes, layout.logs.width) : this.range,
+      label: followed ? 'command' : this.label,
+      place: this.place,
+      named: followed?.indexes ?? [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),
+      isRushing: this.isRushing,
+      marked: marks.find(({ index }) => index !== undefined)?.index,
+      notes: notes || this.plain || followed || !hasLog ? longest : undefined,
+    });
+  }
+
+  #measureIn({ isLarge }: RowLayout): Content['measure'] {
+    const [size, unit] = isLarge ? [SIZES.large, LARGE * this.box.unit] : [1, this.box.unit];
+    return {
+      command: (text) => this.#ruler.widthOf(text, size) / unit,
+      value: (text) => this.#ruler.widthOf(text, size * SIZES.value) / unit,
+    };
+  }
+
+  /** The width of a note or a label, with the space before it. */
+  #widthOf(text: string, size: number): number {
+    return 12 + this.#ruler.widthOf(text, size) / this.box.unit;
   }
 
   #layOut(): RowLayout {
@@ -232,9 +274,10 @@ export class KvraftLogs extends Translated {
       opens: this.opens === true,
       isOpen: inside?.open !== undefined,
       isTouched: this.#finger.matches,
+      hasRange: (inside?.followed ?? this.range) !== undefined,
       hasGutter: inside?.hasGutter === true,
       labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
-      texts: (labels ?? []).map(({ point, more }) => widthOf(point + more)),
+      texts: (labels ?? []).map(({ point, more }) => this.#widthOf(point + more, SIZES.label)),
     });
   }
 
@@ -245,17 +288,15 @@ export class KvraftLogs extends Translated {
   }
 
   #storeDrawing(role: StoreDrawing['role']): StoreDrawing | undefined {
-    if (!this.hasStore) return undefined;
-    const stores = this.stores ?? { servers: [] };
+    const { store, layout } = this.#columns;
+    if (store === undefined) return undefined;
     const choose = (key: string): void => {
       this.key = key;
       this.choose?.(key);
     };
-    const columns = storeColumns(stores, this.key, this.#layout.store, this.hasLog);
-    // Only its own key matters to a followed call.
-    const keys = this.inside?.followed && this.key !== undefined ? [this.key] : columns.keys;
-    const more = columns.more + columns.keys.length - keys.length;
-    return { ...stores, ...columns, keys, more, choose, role, t: this.t };
+    const { stores = NO_STORES, t } = this;
+    const chosen = this.inside?.followed?.command?.key || this.key;
+    return { ...stores, ...store, chosen, choose, measure: this.#measureIn(layout).value, role, t };
   }
 
   #rowsOf(logs: LogReader, plan: Plan): LogRow[] {
@@ -304,12 +345,13 @@ export class KvraftLogs extends Translated {
     const { t, view, partial, selection, plain, box, cursor } = this;
     const [logs, plan, offset] = [this.#logs, this.#plan, this.#offset];
     const { hasLog, inside, labels = [], showsFields = false } = this;
-    const layout = this.#layout;
+    const { layout } = this.#columns;
+    const measure = this.#measureIn(layout).command;
     const isGrid = !plain && hasLog;
     const role = isGrid ? 'gridcell' : 'cell';
     const store = this.#storeDrawing(role);
     const toggleFields = (): unknown => (this.showsFields = !showsFields);
-    const ofLog: RowDrawing = { plan, view, partial, selection, offset, t, isPlain: plain, hasLog };
+    const ofLog: RowDrawing = { plan, view, partial, selection, offset, measure, t, isPlain: plain, hasLog };
     const drawing: ServerDrawing = {
       ...ofLog,
       layout,
@@ -322,6 +364,7 @@ export class KvraftLogs extends Translated {
       toggleFields,
     };
     const sizes = [
+      `--unit:${(layout.isLarge ? LARGE : 1) * box.unit}px`,
       ...(['names', 'column', 'notes', 'row'] as const).map((name) => `--${name}:${plan[name] * box.unit}px`),
       ...(['gutter', 'store', 'opener', 'above', 'below'] as const).map(
         (name) => `--${name}:${layout[name] * box.unit}px`,
@@ -331,6 +374,7 @@ export class KvraftLogs extends Translated {
       bars: plan.isBars,
       tight: plan.column < 40,
       framed: layout.isFramed,
+      compact: layout.isCompact,
       narrow: layout.isNarrow,
       titled: layout.hasTitles,
       storeonly: !hasLog,
@@ -341,13 +385,9 @@ export class KvraftLogs extends Translated {
     const ticks = ticksOf({ ...plan, from: plan.from + offset, to: plan.to + offset });
     const splits = (index: number): boolean => !plan.isBars && !plain && logs.row(index).splits;
     const isSettled = box !== UNMEASURED && 0 < view.servers.length;
-    const isLit = ({ kind, index, to = index }: LogMark): boolean =>
-      kind === 'lit' && (index ?? 0) <= plan.to && plan.from <= (to ?? Infinity);
-    // Not by `:has(.lit)` in the styles: WebKit does not restyle the cells when that changes.
-    const dims = this.subject?.length && this.#rows.some(({ marks }) => marks.some(isLit));
     const ways = { place: this.place, go: this.#go, jump: this.#jump };
     return html`<div
-        class="grid scroll ${plan.size} ${looks.join(' ')} ${isSettled ? '' : 'unsettled'} ${dims ? 'dims' : ''}"
+        class="grid scroll ${plan.size} ${looks.join(' ')} ${isSettled ? '' : 'unsettled'}"
         role=${isGrid ? 'grid' : 'table'}
         tabindex=${plain && !store ? nothing : 0}
         aria-label=${t(!hasLog ? 'tab.stores' : store ? 'tab.servers' : 'logs.label')}
@@ -370,7 +410,7 @@ export class KvraftLogs extends Translated {
             ${plain && !store ? html`<span class="word">${t('logs.index')}</span>` : nothing}
             ${(hasLog ? ticks : []).map(
               (tick) =>
-                html`<span class=${splits(tick - offset) ? 'splits' : ''} .style=${`--at:${tick - offset - plan.from}`}>${tick}</span>`,
+                html`<span class=${splits(tick - offset) ? 'splits' : ''} .style=${placeOf({ from: tick - offset, to: tick - offset }, plan)}>${tick}</span>`,
             )}
           </div>
           ${store && storeHead(store)}
@@ -560,18 +600,6 @@ export class KvraftLogs extends Translated {
     this.pointed = this.cursor;
     this.#unitOf(move[0])?.scrollIntoView({ block: 'nearest' });
   };
-}
-
-/** The indexes of a followed call, with as many earlier ones as fit. */
-function rangeAround({ from, to }: Range, width: number): Range {
-  const fits = Math.max(2, Math.min(FOLLOWED.most, Math.floor(width / FOLLOWED.column)));
-  const first = Math.max(1, Math.min(from, to - fits + 1));
-  return { from: first, to: Math.max(to, first + Math.min(fits, 3) - 1) };
-}
-
-/** Estimates the width of a note or a label. */
-function widthOf(note: string): number {
-  return 12 + 7 * lettersIn(note);
 }
 
 customElements.define('kvraft-logs', KvraftLogs);

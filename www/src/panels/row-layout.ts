@@ -12,6 +12,8 @@ export interface RowNeeds {
   readonly opens: boolean;
   readonly isOpen: boolean;
   readonly isTouched: boolean;
+  /** Whether the host has chosen the indexes. */
+  readonly hasRange: boolean;
   /** Whether Clerks and messages are drawn at the left of the rows. */
   readonly hasGutter: boolean;
   /** `short` labels have two or three words, and always stand beside the entries. */
@@ -21,8 +23,11 @@ export interface RowNeeds {
 }
 
 export interface RowLayout {
-  /** Whether each row has a border. Low rows have none. */
+  /** Whether each row has a border. Low rows have less space around it, and the lowest have none. */
   readonly isFramed: boolean;
+  readonly isCompact: boolean;
+  /** Whether the text is for the back of a lecture hall. */
+  readonly isLarge: boolean;
   /** Whether the tables of an open row have a line of their own. */
   readonly isNarrow: boolean;
   /** Whether the Clerks fit into the gutter. Otherwise they are above the rows. */
@@ -44,15 +49,18 @@ export interface RowLayout {
 }
 
 /** What a border takes of a row's height and width, and the least height of a row with one. */
-const FRAME = { height: 10, width: 10, least: 40 };
+const FRAME = { height: 6, width: 10, least: 38 };
+const COMPACT = { height: 4, least: 26 };
+/** The least height of a row with large text, and the least width of its log, with and without given indexes. */
+const LARGE_TEXT = { row: 62, given: 380, log: 640 };
 /** The line with the words "Log" and "Store", the line of the indexes, and the line of the Clerks. */
-const TITLES = 16;
+const TITLES = 12;
 const INDEXES = 22;
 const CLERKS = 28;
 /** A line of a label below its server's entries. */
 const LABEL = 20;
 const NAMES = 48;
-const OPENER = 28;
+const OPENER = 24;
 /** The least height of a row for which its button is large enough to be pressed. */
 const PRESSABLE = { mouse: 24, finger: 48 };
 /** A box below this width has no room for borders. */
@@ -69,13 +77,14 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const gutter = hasWideGutter ? 196 : hasGutter ? 30 : 0;
   const inner = needs.width - gutter;
   const isNarrow = inner < NARROW;
-  const above = !isOpen ? 0 : isNarrow ? 112 : LARGE <= inner ? 100 : 84;
+  const above = !isOpen ? 0 : isNarrow ? 116 : LARGE <= inner ? 104 : 88;
   const below = !isOpen ? 0 : LARGE <= inner ? 60 : 54;
   const free = needs.height - (hasGutter && !hasWideGutter ? CLERKS : 0) - above - below;
   const hasTitles = hasStore && hasLog && PRESSABLE.mouse * servers <= free - TITLES - INDEXES;
   const height = free - (hasTitles ? TITLES : 0);
   const share = (height - INDEXES) / Math.max(1, servers);
-  const isFramed = FRAME.least <= share && TINY <= needs.width;
+  const isFramed = COMPACT.least <= share && TINY <= needs.width;
+  const isCompact = share < FRAME.least;
   const isPressable = needs.isTouched ? PRESSABLE.finger <= share : isOpen || PRESSABLE.mouse <= share;
   const hasOpener = needs.opens && isPressable;
   const opener = needs.opens && (isPressable || isOpen) && !isNarrow ? OPENER : 0;
@@ -89,7 +98,10 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
   const labels = { none: 0, short: clamp(64, 0.24 * rest, 200), long }[needs.labels];
   const lines = needs.texts.reduce((sum, text) => sum + Math.ceil(text / Math.max(NAMES, width - NAMES)), 0);
-  const taken = (isFramed ? servers * FRAME.height : 0) + (labels === 0 ? lines * LABEL : 0);
+  const taken = (isFramed ? servers * (isCompact ? COMPACT : FRAME).height : 0) + (labels === 0 ? lines * LABEL : 0);
   const logs = { width: rest - labels, height: height - taken };
-  return { isFramed, isNarrow, hasWideGutter, hasTitles, hasOpener, gutter, labels, store, opener, above, below, logs };
+  const isHigh = LARGE_TEXT.row * Math.max(1, servers) <= logs.height - INDEXES;
+  const isLarge = isHigh && (needs.hasRange ? LARGE_TEXT.given : LARGE_TEXT.log) <= logs.width;
+  const looks = { isFramed, isCompact, isLarge, isNarrow, hasWideGutter, hasTitles, hasOpener };
+  return { ...looks, gutter, labels, store, opener, above, below, logs };
 }

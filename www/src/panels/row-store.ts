@@ -3,73 +3,43 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { ServerView } from '../engine/engine.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { keysIn, valueIn, valueText } from '../run/values.ts';
-import { columnsOf, lagOf } from './store-columns.ts';
+import type { LogView } from '../run/entry-fate.ts';
+import { valueIn, valueText } from '../run/values.ts';
+import { cutMiddle, type Measure } from './cut-text.ts';
+import { lagOf, mostAdvanced, OTHERS, PADDING } from './store-columns.ts';
+import type { KeyColumn, StoreColumns, Stores } from './store-columns.ts';
 import { keySelect } from './store-key.ts';
 
-export interface Stores {
-  readonly servers: readonly ServerView[];
-  /** The servers of another run. Values that differ from theirs are marked. */
-  readonly other?: readonly ServerView[] | undefined;
-  /** The servers whose values are hidden. */
-  readonly covered?: readonly number[];
-}
-
-export interface StoreDrawing extends Stores {
-  /** The keys with a column, the chosen one, and the number of the others. */
-  readonly keys: readonly string[];
+export interface StoreDrawing extends Stores, StoreColumns {
   readonly chosen: string | undefined;
-  readonly more: number;
-  /** What the last column says: each server's lastApplied, or only by how much a store is behind. */
-  readonly progress: 'applied' | 'behind' | 'none';
   readonly choose: (key: string) => void;
+  /** The width of a value. */
+  readonly measure: Measure;
   readonly role: 'cell' | 'gridcell';
   readonly t: Translate;
 }
 
-/** In px: the least width of a key's column, and the widths of the list of other keys and of the last column. */
-const COLUMN = 56;
-const OTHERS = 40;
-const APPLIED = 104;
-const BEHIND = 64;
-/** The last letters of a long value stay in view, because Append changes them. */
-const TAIL = 3;
-
-/** Chooses the columns for a store that is `width` wide. */
-export function storeColumns(
-  { servers, other = [] }: Stores,
-  chosen: string | undefined,
-  width: number,
-  hasLog: boolean,
-): Pick<StoreDrawing, 'keys' | 'chosen' | 'more' | 'progress'> {
-  const all = keysIn([...servers, ...other]);
-  const count = Math.max(new Set([...all, chosen ?? all].flat()).size, ...servers.map((each) => each.store_keys));
-  const room = hasLog ? width : width - APPLIED;
-  const fits = count * COLUMN <= room ? count : Math.floor((room - OTHERS) / COLUMN);
-  const keys = columnsOf(servers, other, chosen, Math.max(hasLog ? 1 : 2, fits));
-  const isRoomy = count === keys.length && count * 1.25 * COLUMN + BEHIND <= room;
-  return { keys, chosen, more: count - keys.length, progress: !hasLog ? 'applied' : isRoomy ? 'behind' : 'none' };
-}
+const sized = (width: number): string => `--width:${width}`;
 
 export function storeHead(drawing: StoreDrawing): TemplateResult {
-  const { servers, other = [], keys, chosen, more, progress, choose, t } = drawing;
-  const head = (key: string): TemplateResult =>
-    html`<span role="columnheader" class="key ${key === chosen ? 'chosen' : ''}">
+  const { servers, other = [], columns, chosen, more, progress, choose, t } = drawing;
+  const head = ({ key, width }: KeyColumn): TemplateResult =>
+    html`<span role="columnheader" class="key ${key === chosen ? 'chosen' : ''}" .style=${sized(width)}>
       <button class="plain" title=${key} aria-pressed=${key === chosen} @click=${() => choose(key)}><span>${key}</span></button>
     </span>`;
   const others = (): TemplateResult =>
-    html`<span role="columnheader" class="others"><label class="choice"><span aria-hidden="true">+${more}</span>
+    html`<span role="columnheader" class="others" .style=${sized(OTHERS)}><label class="choice"><span aria-hidden="true">+${more}</span>
       ${keySelect(t('stores.more', { count: more }), [...servers, ...other], undefined, choose, t)}</label></span>`;
   return html`<div class="store" data-testid="store-keys">
-    ${keys.length === 0 ? html`<span role="columnheader" class="key">${t('stores.none')}</span>` : keys.map(head)}
+    ${columns.length === 0 ? html`<span role="columnheader" class="no-keys">${t('stores.none')}</span>` : columns.map(head)}
     ${more === 0 ? nothing : others()}
     ${progress === 'applied' ? html`<span role="columnheader" class="applied">${t('stores.applied')}</span>` : nothing}
-    ${progress === 'behind' ? html`<span class="behind"></span>` : nothing}
   </div>`;
 }
 
-export function storeOf(id: number, drawing: StoreDrawing): TemplateResult | typeof nothing {
-  const { servers, covered, keys, more, progress, role, t } = drawing;
+export function storeOf(log: LogView, drawing: StoreDrawing): TemplateResult | typeof nothing {
+  const id = log.server;
+  const { servers, covered, columns, more, progress, role, t } = drawing;
   const server = servers[id - 1];
   if (server === undefined) return nothing;
   const isCovered = covered?.includes(id) ?? false;
@@ -85,21 +55,37 @@ export function storeOf(id: number, drawing: StoreDrawing): TemplateResult | typ
     behind: html`<span role=${0 < lag ? role : nothing} class="behind">${behind}</span>`,
     none: 0 < lag ? html`<span role=${role} class="hidden-text">${behind}</span>` : nothing,
   };
+  const ahead = 0 < lag ? mostAdvanced(servers) : undefined;
+  const isOld = ({ key }: KeyColumn): boolean => ahead !== undefined && valueIn(server, key) !== valueIn(ahead, key);
+  const hidesOld = 0 < lag && !columns.some(isOld);
   return html`<div class="store ${0 < lag ? 'lags' : ''}" data-store=${id}>
-    ${keys.length === 0 ? html`<span class="key"></span>` : keys.map((key) => valueCell(key, server, drawing))}
-    ${more === 0 ? nothing : html`<span class="others"></span>`} ${last[progress]}
+    ${columns.map((column) => valueCell(column, isOld(column), server, log, drawing))}
+    ${more === 0 ? nothing : html`<span class="others ${hidesOld ? 'old' : ''}" .style=${sized(OTHERS)}></span>`} ${last[progress]}
   </div>`;
 }
 
-function valueCell(key: string, server: ServerView, { other, chosen, choose, role, t }: StoreDrawing): TemplateResult {
+function valueCell(
+  { key, width }: KeyColumn,
+  isOld: boolean,
+  server: ServerView,
+  log: LogView,
+  drawing: StoreDrawing,
+): TemplateResult {
+  const { other, chosen, choose, measure, role, t } = drawing;
   const value = valueIn(server, key);
-  const letters = Array.from(valueText(value));
   const title = value === null ? t('stores.unlisted', { count: server.store.length }) : (value ?? t('stores.missing'));
-  const cut = letters.length < 2 * TAIL ? letters.length : -TAIL;
-  const text = html`<span>${letters.slice(0, cut).join('')}</span><span>${letters.slice(cut).join('')}</span>`;
+  const text = cutMiddle(valueText(value), width - PADDING, measure, appendedTo(key, value ?? '', log));
   const twin = other?.[server.id - 1];
   const isOther = twin !== undefined && value !== valueIn(twin, key);
-  return html`<span role=${role} class="key ${key === chosen ? 'chosen' : ''}" title=${title} aria-label=${`${key}: ${title}`} @click=${() => choose(key)}>
+  return html`<span role=${role} class="key ${key === chosen ? 'chosen' : ''} ${isOld ? 'old' : ''}" .style=${sized(width)} title=${title} aria-label=${`${key}: ${title}`} @click=${() => choose(key)}>
     ${isOther ? html`<mark class="value">${text}</mark>` : html`<span class="value">${text}</span>`}
   </span>`;
+}
+
+/** The end of a value, if one of the newest entries has appended it. */
+function appendedTo(key: string, value: string, { entries }: LogView): string | undefined {
+  return entries
+    .flatMap(({ command }) => (command?.verb === 'append' && command.key === key ? (command.value ?? []) : []))
+    .filter((added) => value.endsWith(added))
+    .at(-1);
 }

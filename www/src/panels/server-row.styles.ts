@@ -25,7 +25,7 @@ export const serverRowStyles = css`
     padding-bottom: 3px;
   }
   .titled .heading-row {
-    padding-top: 1.2em;
+    padding-top: 1em;
   }
   .titles {
     position: absolute;
@@ -33,11 +33,11 @@ export const serverRowStyles = css`
     display: flex;
     justify-content: space-between;
     font-weight: 650;
-    line-height: 1.2;
+    line-height: 1;
   }
   .titles > :last-child {
     width: var(--store);
-    padding-left: var(--gap-2);
+    padding-left: calc(10 * var(--unit));
   }
   .unit {
     position: relative;
@@ -51,6 +51,7 @@ export const serverRowStyles = css`
     grid-template: 'above' auto 'row' auto 'tags' auto 'below' auto / minmax(0, 1fr);
     align-content: center;
     padding-inline: var(--edge);
+    border-radius: var(--round-1);
   }
   .row {
     grid-area: row;
@@ -59,16 +60,25 @@ export const serverRowStyles = css`
   .framed .box,
   .box.is-opened {
     margin-bottom: 4px;
-    padding: 4px 4px 0;
+    padding: 0 4px;
     border: 1px solid var(--line);
     border-radius: var(--round-3);
     background: var(--surface);
   }
-  .framed.large {
-    --under: 12px;
+  .grid.framed {
+    --over: var(--under);
+    --under: 5px;
+    --indent: 0.4em;
   }
-  .framed.large .row {
-    padding-top: 6px;
+  .grid.framed.large {
+    --under: 11px;
+  }
+  .grid.framed.compact {
+    --under: clamp(2px, (var(--row) - 18px) / 3, 4px);
+  }
+  .framed.compact .box:not(.is-opened) {
+    margin-bottom: 2px;
+    border-radius: var(--round-2);
   }
   .framed .box.is-leader,
   .box.is-opened.is-leader {
@@ -78,15 +88,16 @@ export const serverRowStyles = css`
     border-style: dashed;
     background: none;
   }
-  .grid .box.is-current:not(.is-opened) {
-    border-color: var(--ink);
+  .grid .box:is(.is-lit, .is-current):not(.is-opened) {
     background: var(--tint);
   }
-  :is(.framed, .followed) .slot.none {
-    background: none !important;
-  }
-  .framed .signs small {
-    background: none;
+  /* The reader's own colours have no tint. */
+  @media (forced-colors: active) {
+    .box:is(.is-lit, .is-current),
+    .store .old {
+      outline: 2px solid Highlight;
+      outline-offset: -2px;
+    }
   }
   .framed .walled::before {
     content: '';
@@ -120,14 +131,14 @@ export const serverRowStyles = css`
     top: 50%;
     left: -4px;
     width: 44px;
-    height: min(44px, var(--row) + 10px * var(--is-framed, 0));
+    height: min(44px, var(--row) + 6px * var(--is-framed, 0));
     translate: 0 -50%;
   }
   .framed {
     --is-framed: 1;
   }
   .grid.narrow .box.is-opened .row > .opener {
-    top: calc(0px - var(--above) - 4px);
+    top: calc(-1 * var(--above));
     width: calc(var(--names) + 7.5em);
     height: 44px;
     translate: none;
@@ -143,7 +154,7 @@ export const serverRowStyles = css`
     justify-content: end;
     padding-top: 0.85em;
   }
-  .narrow:not(.framed) .box:not(.is-opened) .opener svg {
+  .narrow.compact .box:not(.is-opened) .opener svg {
     display: none;
   }
   .tags {
@@ -152,13 +163,10 @@ export const serverRowStyles = css`
     grid-area: row;
     align-content: center;
     margin: 0 calc(var(--store) + var(--opener) + 4px) 0 calc(var(--names) + var(--at) * var(--column) + 0.6em);
-    padding-bottom: var(--under);
+    padding-bottom: calc(var(--under) - var(--over));
     line-height: 1.15;
     overflow-wrap: anywhere;
     pointer-events: none;
-  }
-  .framed.large .tags {
-    padding-top: 6px;
   }
   .tags-below .tags {
     grid-area: tags;

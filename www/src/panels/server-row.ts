@@ -5,7 +5,8 @@ import type { ClusterView } from '../engine/frame.ts';
 import { partyName } from '../narration/message-text.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { signal, type Named } from '../ui/view-events.ts';
-import type { Range } from './log-reader.ts';
+import type { FollowedCall } from './column-needs.ts';
+import { widthOf } from './log-columns.ts';
 import { logRow, type LogRow, type RowDrawing } from './log-row.ts';
 import type { RowLayout } from './row-layout.ts';
 import { storeOf, type StoreDrawing } from './row-store.ts';
@@ -23,8 +24,8 @@ export interface RowInside {
   /** The server whose row is open. */
   readonly open: number | undefined;
   readonly hasGutter: boolean;
-  /** The indexes of a followed call. They keep their columns, and each row says how far the entry has come. */
-  readonly followed: Range | undefined;
+  /** The entries of a followed call keep their columns, and each row says how far the entry has come. */
+  readonly followed: FollowedCall | undefined;
   readonly head: (drawing: ServerDrawing) => unknown;
   readonly partsOf: (row: LogRow, drawing: ServerDrawing) => RowParts;
 }
@@ -60,17 +61,19 @@ export function serverRow(row: LogRow, drawing: ServerDrawing): TemplateResult {
     status === 'up' ? role : status,
     id === inside?.open ? 'opened' : '',
     parts.isCurrent ? 'current' : '',
+    row.marks.some(({ kind, index }) => kind === 'lit' && index === undefined) ? 'lit' : '',
   ];
+  const labels = tags(row, parts.state, drawing);
   const hasOpener = layout.hasOpener || (drawing.opens && id === inside?.open);
   const end = [
     parts.raft,
-    store && storeOf(id, store),
+    store && storeOf(row.log, store),
     hasOpener ? opener(id, drawing) : html`<span class="opener" ?hidden=${layout.opener === 0}></span>`,
   ];
   return html`<div class="unit ${isWallAbove(id, view) ? 'walled' : ''}" role="rowgroup" data-row=${id}>
     ${parts.gutter}
     <div class="box ${looks.map((look) => look && `is-${look}`).join(' ')}" data-hue=${hueOf(term)}>
-      ${logRow(row, drawing, end)} ${tags(row, parts.state, drawing)} ${parts.layers}
+      ${logRow(row, drawing, end, labels !== nothing && 0 < layout.labels)} ${labels} ${parts.layers}
     </div>
   </div>`;
 }
@@ -117,9 +120,11 @@ function tags(row: LogRow, state: string | undefined, drawing: ServerDrawing): T
         : html`<span class=${end === last && own.length === 1 ? 'hidden-text' : 'muted'}>${entries} · </span>`;
     return html`<p role=${role} class="tag" data-testid="label" data-hue=${term ? hueOf(term) : nothing}>${name}<b>${point}</b> <small>${more}</small></p>`;
   };
-  const columns =
-    row.note === '' ? Math.min(last, plan.to) - plan.from + 1 : plan.to - plan.from + 1 + plan.notes / plan.column;
-  return html`<div role="row" class="tags" .style=${`--at:${drawing.layout.logs.width < 60 ? 0 : columns}`}>
+  const left =
+    row.note === ''
+      ? widthOf({ from: plan.from, to: Math.min(last, plan.to) }, plan)
+      : widthOf(plan, plan) + plan.notes;
+  return html`<div role="row" class="tags" .style=${`--at:${drawing.layout.logs.width < 60 ? 0 : left / plan.column}`}>
     ${own.map(label)} ${state ? html`<p role=${role} class="state" data-testid="entry-state">${state}</p>` : nothing}
   </div>`;
 }

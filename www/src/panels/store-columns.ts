@@ -1,24 +1,97 @@
-/** Chooses the keys that the table of stores has room for, and finds the servers that lag. Pure. */
+/** Divides a row between its log and the keys of its store, and finds the servers that lag. Sizes are those of the plan. Pure. */
 import type { ServerView } from '../engine/engine.ts';
-import { keysIn, valueIn } from '../run/values.ts';
+import { sum } from './log-columns.ts';
 
-/** At most `room` keys, sorted: the chosen one, then those whose values differ in another run. */
-export function columnsOf(
-  own: readonly ServerView[],
-  other: readonly ServerView[],
-  chosen: string | undefined,
-  room: number,
-): readonly string[] {
-  const keys = keysIn([...own, ...other]);
-  const isChanged = (key: string): boolean =>
-    own.some((server, i) => other[i] !== undefined && valueIn(server, key) !== valueIn(other[i], key));
-  const first = [...(chosen === undefined ? [] : [chosen]), ...keys.filter(isChanged)];
-  return [...new Set([...first, ...keys])].slice(0, room).sort();
+export interface Stores {
+  readonly servers: readonly ServerView[];
+  /** The servers of another run. Values that differ from theirs are marked. */
+  readonly other?: readonly ServerView[] | undefined;
+  /** The servers whose values are hidden. */
+  readonly covered?: readonly number[];
+}
+
+export interface KeyColumn {
+  readonly key: string;
+  readonly width: number;
+}
+
+export interface StoreWishes {
+  /** The width that the log and the store share, and the store's part of it while both have enough. */
+  readonly room: number;
+  readonly usual: number;
+  /** What the log needs for its most important entry, for two entries, and so on. Empty without a log. */
+  readonly log: readonly number[];
+  /** The keys with the widths that they need, the most important first, and the number of all keys. */
+  readonly keys: readonly KeyColumn[];
+  readonly count: number;
+}
+
+export interface StoreColumns {
+  readonly width: number;
+  /** Sorted by key. */
+  readonly columns: readonly KeyColumn[];
+  /** The number of keys without a column. */
+  readonly more: number;
+  /** What the last column says: each server's lastApplied, or only by how much a store is behind. */
+  readonly progress: 'applied' | 'behind' | 'none';
+}
+
+/** What a key's column needs besides its text. */
+export const PADDING = 13;
+/** The width of a key's column: the least, the most while another column lacks room, and the most. */
+const KEY = { least: 44, fair: 150, most: 360 };
+/** The widths of the line between log and store, of the list of other keys, and of the last column. */
+const DIVIDER = 4;
+export const OTHERS = 34;
+const APPLIED = 104;
+const BEHIND = 70;
+
+export function storeColumns(wishes: StoreWishes): StoreColumns {
+  const { room, usual, log, count } = wishes;
+  const hasLog = 0 < log.length;
+  const around = DIVIDER + (hasLog ? 0 : APPLIED);
+  const whole = taking(wishes, room - around);
+  const { columns, free } = whole.columns.length === count ? whole : taking(wishes, room - around - OTHERS);
+  const more = count - columns.length;
+  const needed = around + sum(columns.map(({ width }) => width)) + (more === 0 ? 0 : OTHERS);
+  const width = Math.max(needed, Math.min(usual, needed + free), Math.min(usual, BEHIND));
+  const progress = !hasLog ? 'applied' : needed + BEHIND <= width ? 'behind' : 'none';
+  return { width, columns: columns.sort((a, b) => (a.key < b.key ? -1 : 1)), more, progress };
+}
+
+/** Keys and entries take their room in turns. The first key is always shown, and long values get what is left. */
+function taking({ log, keys }: StoreWishes, room: number): { columns: KeyColumn[]; free: number } {
+  const taken: (KeyColumn & { readonly need: number })[] = [];
+  let [ofStore, ofLog] = [0, 0];
+  for (let turn = 0; turn < Math.max(keys.length, log.length); turn++) {
+    const [next, entries = 0] = [keys[turn], log[turn]];
+    if (next !== undefined) {
+      const most = turn === 0 ? Math.max(room - entries, 0.45 * room) : KEY.fair;
+      const width = Math.max(KEY.least, Math.min(next.width, KEY.fair, most));
+      if (turn === 0 || ofStore + ofLog + width <= room) {
+        taken.push({ key: next.key, width, need: Math.min(next.width, KEY.most) });
+        ofStore += width;
+      }
+    }
+    if (turn === 0 || ofStore + entries <= room) ofLog = Math.max(ofLog, entries);
+  }
+  let free = Math.max(0, room - ofStore - ofLog);
+  const columns = taken.map(({ key, width, need }) => {
+    const more = Math.max(0, Math.min(free, need - width));
+    free -= more;
+    return { key, width: width + more };
+  });
+  return { columns, free };
+}
+
+/** The server that has applied the most entries. */
+export function mostAdvanced(servers: readonly ServerView[]): ServerView | undefined {
+  return servers.reduce((a, b) => ((a?.last_applied ?? 0) < b.last_applied ? b : a), servers[0]);
 }
 
 /** The number of entries by which a server is behind the most advanced one; 0 if those entries changed nothing. */
 export function lagOf(server: ServerView, servers: readonly ServerView[]): number {
-  const ahead = servers.reduce((a, b) => (a.last_applied < b.last_applied ? b : a), server);
+  const ahead = mostAdvanced(servers) ?? server;
   const isSame =
     server.store_keys === ahead.store_keys &&
     server.store.every(({ key, value }, i) => key === ahead.store[i]?.key && value === ahead.store[i].value);

@@ -100,6 +100,10 @@ export interface Waiting {
 export interface Logs {
   readonly view: ClusterView;
   readonly read: (from: number, to: number) => LogsView | undefined;
+  /** Whether clients send requests that the reader has not typed. */
+  readonly hasTraffic?: boolean;
+  /** The reader's request, until it is in a log. */
+  readonly coming?: Command | undefined;
 }
 
 export const hasCluster = (run: Run): run is ClusterRun => 'act' in run;

@@ -1,7 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { EngineReader, LogsView, ServerView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
-import { isWrite, commandText, callsIn, type Command, type Call } from './command.ts';
+import { isWrite, commandText, callsIn, type Command, type Call, type CallId } from './command.ts';
 import { isCommittedIn, type EntryView } from './entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
@@ -31,11 +31,16 @@ export interface Values {
 }
 
 /** A store, and the number of its keys. The core lists only the first 200. */
-export type Store = Pick<ServerView, 'store' | 'store_keys'>;
+export type Store = Pick<ServerView, 'store' | 'store_keys' | 'asked'>;
 
 export const NO_VALUES: Values = { servers: [], logs: [], window: { from: 1, to: 0, servers: [] }, requests: [] };
 
-export function readValues(engine: Pick<EngineReader, 'logs' | 'inspect' | 'command'>, view: ClusterView): Values {
+/** The value of `key` is read even in a store that is not listed whole. */
+export function readValues(
+  engine: Pick<EngineReader, 'logs' | 'inspect' | 'command'>,
+  view: ClusterView,
+  key?: string,
+): Values {
   const last = Math.max(1, ...view.servers.map(({ lastIndex }) => lastIndex));
   const window = engine.logs(Math.max(1, last - WINDOW + 1), last);
   const { from, servers } = window;
@@ -43,8 +48,9 @@ export function readValues(engine: Pick<EngineReader, 'logs' | 'inspect' | 'comm
     return { command, key: command && isWrite(command) ? command.key : undefined, index, term, client, number };
   };
   return {
+    key,
     window,
-    servers: view.servers.map(({ id }) => engine.inspect(id)),
+    servers: view.servers.map(({ id }) => engine.inspect(id, key)),
     logs: servers.map(({ entries, first_index: first }) =>
       // The unknown entries of a recorded run are holes in the list.
       entries.flatMap((entry, i) => entryOf(entry, Math.max(from, first) + i)),
@@ -55,6 +61,17 @@ export function readValues(engine: Pick<EngineReader, 'logs' | 'inspect' | 'comm
 
 export function entryAt({ logs }: Values, server: number, index: number): Entry | undefined {
   return logs[server - 1]?.find((entry) => entry.index === index);
+}
+
+/** The command of a call that waits and will need an entry, but has none yet. */
+export function comingEntry(
+  { client, number }: CallId,
+  view: ClusterView,
+  { requests, logs }: Values,
+): Command | undefined {
+  const command = view.clients[client - 1]?.number === number ? requests[client - 1] : undefined;
+  const isLogged = logs.some((log) => log.some((entry) => entry.client === client && entry.number === number));
+  return isLogged || command?.via !== undefined ? undefined : command;
 }
 
 export function isCommitted({ window }: Values, entry: Entry): boolean {
@@ -72,9 +89,17 @@ export function latestWrite({ logs }: Values, server: number, after: number, las
   return logs[server - 1]?.filter(({ key, index }) => key !== undefined && after < index && index <= last).at(-1);
 }
 
-/** The value of a key; undefined if the store has none, and null if it may be among the keys that are not listed. */
-export function valueIn({ store, store_keys: count }: Store, key: string): string | undefined | null {
-  return store.find((pair) => pair.key === key)?.value ?? (store.length < count ? null : undefined);
+/**
+ * The value of a key, without its middle if it is very long. Undefined if the store has none, and null if it may be among
+ * the keys that are not listed.
+ */
+export function valueIn({ store, store_keys: count, asked }: Store, key: string): string | undefined | null {
+  const pair = asked?.key === key ? asked.pair : store.find((each) => each.key === key);
+  if (pair === undefined) return asked?.key !== key && store.length < count ? null : undefined;
+  if (pair.end === undefined) return pair.value;
+  return `${Array.from(pair.value)
+    .slice(0, -1 - Array.from(pair.end).length)
+    .join('')}…${pair.end}`;
 }
 
 /** A result of `valueIn` as it is shown. */

@@ -289,7 +289,7 @@ export class OpenServer {
       entry,
       path: call && pathOf(call, passed, id ?? asked, current !== undefined && current.kind !== 'followers'),
       clerks: [{ client, call, ...following.clerk }],
-      followed: { from: Math.min(...indexes), to: Math.max(...indexes) },
+      followed: [...new Set(indexes)].sort((a, b) => a - b),
       current: isAtServer ? (current.kind === 'confirmed' ? current.peer : current.party) : undefined,
     };
   }

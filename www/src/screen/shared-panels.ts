@@ -70,12 +70,13 @@ export function sharedPanels(
         logs.isRushing = isFast && (logs.isRushing ? 1 : RUSHING_FROM) <= lastIndex() - lastIndex(logs.view);
       // Any event may move the leader's nextIndex or matchIndex, or a field of the open row.
       const isLive = logs.showsPeers || (logs.inside !== undefined && (changes.calls || logs.showsFields === true));
-      const isDue = changes.logs || mayBeOld;
+      const isDue = changes.logs || changes.action || mayBeOld;
       if (!isDue && playing && !isLive && logs.key === run.key) return isFast ? undefined : 'later';
       mayBeOld = isFast && changes.logs;
       if (isDue || changes.events) fill(logs, run.logs() ?? {});
       if (changes.values) fill(logs, { stores: { servers: run.values.servers }, key: run.key });
       if (isDue || changes.events || changes.values) fill(logs, screen.amendRows(logs));
+      if (changes.action || changes.run) logs.refit();
       if (changes.jump) logs.pointed = undefined;
       return undefined;
     }),

@@ -16,7 +16,7 @@ import { Playback, SPEED_DEFAULT, type Moment } from '../run/playback.ts';
 import { after, type Soon, type Way, type Turn } from '../run/run.ts';
 import type { Step } from '../run/step.ts';
 import { Transcript } from '../run/transcript.ts';
-import { NO_VALUES, readValues, callsOf } from '../run/values.ts';
+import { NO_VALUES, readValues, callsOf, comingEntry } from '../run/values.ts';
 import { Bookmarks } from './bookmarks.ts';
 import { Captions } from './captions.ts';
 import { EarlierRuns } from './earlier-runs.ts';
@@ -239,7 +239,7 @@ export class SimulatedRun implements Simulation, Branching {
     const isSame = jumps === this.#read.jumps && view.eventCount === this.#read.events && key === this.values.key;
     if (engine === undefined || isSame) return;
     this.#read = { jumps, events: view.eventCount };
-    this.#values = { ...readValues(engine, view), key };
+    this.#values = readValues(engine, view, key);
   }
 
   calls(): readonly Call[] {
@@ -265,6 +265,8 @@ export class SimulatedRun implements Simulation, Branching {
       view: this.view,
       leader: leader && this.engine?.inspect(leader.id),
       read: this.#readLogs,
+      hasTraffic: this.isWorking,
+      coming: this.ownCall && comingEntry(this.ownCall, this.view, this.values),
       readCall: (client, number) => this.engine?.operation(client, number),
     };
   }

@@ -117,7 +117,7 @@ export class Picture {
       serverView(view.servers[id - 1], stores[id - 1], logs.leader?.id === id ? logs.leader.peers : []);
     const read = (from: number, to: number) => logs.read(from, to) ?? NO_VALUES.window;
     const command = (id: number): Command | undefined => this.latest[id - 1]?.command;
-    this.values = { ...readValues({ logs: read, inspect, command }, view), key };
+    this.values = readValues({ logs: read, inspect, command }, view, key);
   }
 
   #server(node: ServerNode, { servers }: ClusterView, moment: MomentView, scene: SceneView): ServerNode {

@@ -183,7 +183,8 @@ export class LiveRun implements ClusterRun {
   }
 
   logs(): Logs | undefined {
-    return this.viewer?.picture.logs;
+    const logs = this.viewer?.picture.logs;
+    return logs && { ...logs, hasTraffic: this.feed.kind === 'servers' };
   }
 
   headline(_: Moment, { remark }: Waiting): Headline {

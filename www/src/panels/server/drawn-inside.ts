@@ -17,7 +17,7 @@ export function drawnInside(inside: Inside): RowInside {
     styles: STYLES,
     open: server?.id,
     hasGutter: clerks !== undefined,
-    followed,
+    followed: followed && { command: inside.call?.request, indexes: followed },
     head: (drawing) => clerkLines(inside, drawing),
     partsOf: ({ node }, drawing) => {
       const { id } = node;

@@ -1,6 +1,5 @@
 /** What an open row and a followed call add to the servers' rows. */
 import type { OperationView } from '../../engine/engine.ts';
-import type { Range } from '../log-reader.ts';
 import type { Exchange } from './exchange.ts';
 import type { RequestPath } from './request-path.ts';
 import type { ServerState } from './server-state.ts';
@@ -16,7 +15,7 @@ export interface Inside {
   /** The Clerks beside the rows. Without them, there is no room for messages either. */
   readonly clerks?: readonly Clerk[] | undefined;
   /** While a call is followed: the indexes of its entries, and the server of its current station. */
-  readonly followed?: Range | undefined;
+  readonly followed?: readonly number[] | undefined;
   readonly current?: number | undefined;
   /** Whether a lesson hides the store, because it asks for the value. */
   readonly isCovered?: boolean;

@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const layerStyles = css`
   .box.is-opened {
     --arrows: 1.6em;
-    --first-line: calc(var(--above) - var(--arrows));
+    --first-line: calc(var(--above) - var(--arrows) - 4px);
     border-color: var(--ink);
   }
   .narrow .box.is-opened {
@@ -15,6 +15,7 @@ export const layerStyles = css`
     flex-direction: column;
     grid-area: above;
     height: var(--above);
+    padding-top: 4px;
   }
   .persister {
     grid-area: below;
@@ -24,18 +25,13 @@ export const layerStyles = css`
   /* The name, the store and the button belong to the top layer. */
   .is-opened .row > :is(.name, .store, .opener) {
     position: relative;
-    top: calc(-1 * var(--above));
+    top: calc(4px - var(--above) - var(--over));
     display: flex;
     align-items: center;
     align-self: start;
     height: var(--first-line);
   }
-  .framed.large .is-opened .row > :is(.name, .store, .opener) {
-    top: calc(-1 * var(--above) - 6px);
-  }
   .lights-store + .store .chosen .value {
-    padding-inline: var(--gap-1);
-    border-radius: var(--round-1);
     outline: 2px solid var(--ink);
     background: var(--tint);
   }
@@ -46,12 +42,12 @@ export const layerStyles = css`
   .raft-name,
   .raft-facts {
     position: absolute;
-    inset-block: 0 var(--under);
+    inset-block: var(--over) var(--under);
     display: flex;
     align-items: center;
   }
   .raft-name {
-    left: 2px;
+    left: var(--indent);
   }
   .raft-facts {
     right: 0;
@@ -137,7 +133,7 @@ export const layerStyles = css`
     margin-inline: 4px;
   }
   .arrow {
-    --middle: calc(var(--names) + (var(--at) + 0.5) * var(--column));
+    --middle: calc(var(--names) + (var(--at) + var(--n) / 2) * var(--column));
     position: absolute;
     inset: 0 auto 0 calc(var(--middle) + 0.9em);
     display: flex;

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 
 import { valueText } from '../../run/values.ts';
+import { placeOf } from '../log-columns.ts';
 import type { ServerDrawing } from '../server-row.ts';
 import { rangeText, serverFields } from './fields.ts';
 import type { Inside } from './inside.ts';
@@ -87,8 +88,8 @@ function sessionCard({ sessions }: ServerState, inside: Inside, say: Say): unkno
 /** An arrow at the column of the call's entry. It is drawn once the call has reached it. */
 function arrow(part: Arrow, name: string, { path, entry }: Inside, { plan }: ServerDrawing, look = ''): unknown {
   if (path === undefined || (!path.passed.has(part) && look === '')) return nothing;
-  const at = Math.max(0, Math.min(plan.to, entry?.index ?? plan.from + 1) - plan.from);
-  return html`<p class="arrow ${part} ${path.lit.includes(part) ? 'lit' : ''} ${look}" data-testid="arrow-${part}" .style=${`--at:${at}`}><i></i><span>${name}</span></p>`;
+  const at = Math.max(plan.from, Math.min(plan.to, entry?.index ?? plan.from + 1));
+  return html`<p class="arrow ${part} ${path.lit.includes(part) ? 'lit' : ''} ${look}" data-testid="arrow-${part}" .style=${placeOf({ from: at, to: at }, plan)}><i></i><span>${name}</span></p>`;
 }
 
 function upperArrows(inside: Inside, drawing: ServerDrawing): unknown {
