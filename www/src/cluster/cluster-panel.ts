@@ -11,8 +11,6 @@ export interface ClusterState {
   readonly selection: Selection | undefined;
   /** Whether messages have names beside them. */
   readonly names: boolean;
-  /** Whether the rows beside the ring show the values. */
-  readonly hidesValues: boolean;
   readonly allows: Allows | undefined;
   readonly offersInspector: boolean;
 }
@@ -46,7 +44,7 @@ export function clusterPanel(
           .allows=${state.allows}
           .inspects=${state.offersInspector ? ['server', 'client', 'message'] : []}
           .names=${state.names}
-          .hides=${state.hidesValues ? ['values'] : []}
+          .hides=${['values']}
           .paintInWorker=${act.paintInWorker}
         ></kvraft-ring>
       `;

@@ -496,7 +496,6 @@ export class KvraftApp extends LitElement implements PageState {
       load,
       selection: this.selection,
       names: this.names,
-      hidesValues: this.#layout.shown.has('logs'),
       offersInspector: !this.#layout.shown.has('inspect'),
       allows: this.guide?.kind === 'challenge' ? this.guide.allows : undefined,
     };

@@ -19,6 +19,7 @@ export const printStyles = css`
     }
     header,
     kvraft-headline,
+    kvraft-store-form,
     .notice,
     .scene > :not(.picture),
     .past,
@@ -41,7 +42,7 @@ export const printStyles = css`
       height: 165mm;
     }
     main .switched .middle {
-      --aside: 12fr;
+      --cluster: 40%;
       overflow: visible;
     }
     main .switched #logs {

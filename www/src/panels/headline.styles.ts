@@ -159,6 +159,30 @@ export const headlineStyles = css`
       top: 100%;
     }
   }
+  /* In a phone's browser, a headline that yields room to the picture has its buttons beside its words. */
+  @media (max-height: 760px) {
+    @container (width < 45em) {
+      :host([yields]:not([scripted])) .box {
+        --large: var(--size-4);
+        grid-template: 'scenario steps' auto 'words steps' minmax(0, 1fr) / minmax(0, 1fr) auto;
+        column-gap: var(--gap-2);
+        height: 5.5rem;
+      }
+      :host([yields]:not([scripted])) :is(#title, .second) {
+        line-height: 1.2;
+      }
+      :host([yields]:not([scripted])) .steps {
+        flex-direction: column;
+        align-items: end;
+        gap: 0;
+      }
+      :host([yields]:not([scripted])) .steps button {
+        max-width: 6.25rem;
+        padding-inline: var(--gap-2);
+        font-size: var(--size-2);
+      }
+    }
+  }
   @media print {
     .steps {
       display: none;

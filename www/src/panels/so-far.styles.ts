@@ -6,8 +6,18 @@ export const soFarStyles = css`
     display: block;
     position: relative;
     min-height: 0;
-    overflow: auto;
     container-type: size;
+  }
+  /* As many whole lines as fit. The list spans them, so it never ends in a part of a line. */
+  div {
+    display: grid;
+    grid-template: repeat(auto-fill, var(--target-small)) / minmax(0, 1fr);
+    height: 100cqh;
+  }
+  div > * {
+    grid-row: 1 / -1;
+    overflow: auto;
+    scroll-snap-type: y mandatory;
   }
   /* Without room for one line, nothing is shown. */
   @container (max-height: 1.75rem) {
@@ -16,13 +26,16 @@ export const soFarStyles = css`
     }
   }
   .none {
-    padding: var(--gap-2);
+    padding: var(--gap-1) var(--gap-2);
   }
   ol {
     list-style: none;
   }
   li button.plain {
+    display: flex;
     width: 100%;
+    min-height: var(--target-small);
+    scroll-snap-align: start;
     padding: 0 0.25rem;
     color: var(--ink);
     font-size: var(--size-3);

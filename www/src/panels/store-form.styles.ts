@@ -11,16 +11,14 @@ export const storeFormStyles = css`
     position: relative;
     display: flex;
     gap: var(--gap-2);
-    padding: var(--gap-2);
-    border: 1px solid var(--line);
-    border-radius: var(--round-3);
-    background: var(--surface);
+    min-height: 2.25rem;
   }
   .form > button {
+    border-color: var(--hatch);
     font-size: var(--size-3);
     font-weight: 600;
   }
-  .follow {
+  .form > .follow {
     border-color: var(--ink);
   }
   [aria-disabled='true'] {
@@ -29,7 +27,7 @@ export const storeFormStyles = css`
   div.clients {
     display: flex;
     border-radius: var(--round-2);
-    background: var(--sunken);
+    background: var(--hair);
   }
   .clients button {
     padding: 0 var(--gap-2);
@@ -83,7 +81,7 @@ export const storeFormStyles = css`
   /* The note lies above the form, so that nothing moves. */
   p {
     position: absolute;
-    inset: auto 0 calc(100% - var(--gap-1));
+    inset: auto 0 calc(100% + 1px);
     z-index: 2;
     display: flex;
     justify-content: center;
@@ -98,7 +96,6 @@ export const storeFormStyles = css`
   @container (width < 680px) {
     .form {
       gap: var(--gap-1);
-      padding: var(--gap-1);
     }
     .form > button {
       padding: 0 var(--gap-2);
@@ -115,6 +112,10 @@ export const storeFormStyles = css`
     }
     .form > button {
       flex: auto;
+    }
+    p span {
+      padding: 0 var(--gap-2);
+      font-size: var(--size-1);
     }
   }
 `;

@@ -10,12 +10,15 @@ import type { Step } from '../run/step.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { filled } from '../ui/fill.ts';
 
-const LARGE = [
-  ['crash', 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6'],
-  ['write', 'M2 14l1-3.8L11.2 2L14 4.8L5.8 13zM9.5 4l2.5 2.5'],
-  ['cut', 'M10 1.5L6 14.5M1 8h3M12 8h3'],
-  ['lose', 'M1 8h5M9 8h.1M12 8h.1M15 8h.1'],
-] as const;
+const ICONS: Partial<Record<Step, string>> = {
+  crash: 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6',
+  write: 'M2 14l1-3.8L11.2 2L14 4.8L5.8 13zM9.5 4l2.5 2.5',
+  cut: 'M10 1.5L6 14.5M1 8h3M12 8h3',
+  lose: 'M1 8h5M9 8h.1M12 8h.1M15 8h.1',
+};
+const LARGE: readonly Step[] = ['crash', 'write', 'cut', 'lose'];
+/** A phone has the first three in view. */
+const WITH_CORNER: readonly Step[] = ['crash', 'cut', 'repair', 'write', 'lose', 'work'];
 const FORK = 'M3.5 14V2.5M3.5 10.5c0 -4 8 -1.5 8 -8M8.7 5L11.5 2.2L14.3 5';
 
 export const announcer = html`<div class="hidden-text" role="status" data-testid="announcer"></div>`;
@@ -38,13 +41,15 @@ export const serverRows = ({ choose }: ClusterPlayer, facts: Partial<KvraftLogs>
 export const keyChoice = ({ choose }: ClusterPlayer): TemplateResult =>
   html`<kvraft-key-choice class="corner" .choose=${choose}></kvraft-key-choice>`;
 
-/** The large buttons below the cluster, as far as the screen `has` them. */
-export function actionBar(player: ClusterPlayer, has: (step: Step) => boolean = () => true): TemplateResult {
+/** The large buttons, as far as the screen `has` them. A cluster without room in its corner has those buttons here too. */
+export function actionBar(player: ClusterPlayer, has: (step: Step) => boolean, withCorner = false): TemplateResult {
   const { run, pending } = player;
-  const buttons = LARGE.filter(([step]) => run.offers(step) && has(step)).map(
-    ([step, icon]) => html`<button data-testid="act-${step}" class=${pending.includes(step) ? 'pending' : ''}
-      aria-pressed=${step === 'lose' ? 0 < run.loss : nothing} ?disabled=${!canDo(step, run)} @click=${press(step, player)}>
-      <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${icon}></path></svg>${run.t(`step.${step}`)}
+  const isOn: Partial<Record<Step, boolean>> = { lose: 0 < run.loss, work: run.isWorking };
+  const steps = (withCorner ? WITH_CORNER : LARGE).filter((step) => run.offers(step) && has(step));
+  const buttons = steps.map(
+    (step) => html`<button data-testid="act-${step}" class=${pending.includes(step) ? 'pending' : ''}
+      aria-pressed=${isOn[step] ?? nothing} ?disabled=${!canDo(step, run)} @click=${press(step, player)}>
+      ${withCorner ? nothing : html`<svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d=${ICONS[step]}></path></svg>`}${run.t(`step.${step}`)}
     </button>`,
   );
   return html`<div class="actions">${buttons}</div>`;

@@ -6,7 +6,7 @@ import type { Translate } from '../i18n/translate.ts';
 import { pane, switchBar, tabBar, type PaneParts, type PaneTexts } from './panes.ts';
 import type { ShownPanels } from './shown-panels.ts';
 
-/** A cluster that the reader can act on. With tabs, it stays above them. */
+/** A cluster that the reader can act on. With tabs, it stays above them, and so do the rows and the form. */
 export interface Scene {
   readonly picture: unknown;
   /** The notice that the reader is viewing the past. */
@@ -82,9 +82,11 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
             ? html`<div class="upper">${panes(places.upper)}</div>`
             : html`${sceneOf(scene, isTabbed, t)}
               <div class="aside">
-                ${isTabbed ? [scene.form, tabs] : nothing}
-                ${panes(places.aside)}
-              </div>`
+                ${panes(places.aside?.filter((panel) => panel === shown.pinned))}
+                ${isTabbed ? html`${scene.form} <div class="scene faults">${scene.actions}</div> ${tabs}` : nothing}
+                ${panes(places.aside?.filter((panel) => panel !== shown.pinned))}
+              </div>
+              ${isTabbed ? nothing : scene.form}`
         }
         <div class="dock" ?hidden=${!look.docked}>${panes(places.dock)}</div>
       </div>
@@ -92,15 +94,15 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
     </div>
     ${given.after}
     <section class="time" aria-label=${t('transport.label')}>
-      ${given.transport} ${isTabbed || given.hasSwitchMenu === true ? nothing : switchBar(shown, texts)}
+      ${isTabbed ? scene?.past : nothing} ${given.transport} ${isTabbed || given.hasSwitchMenu === true ? nothing : switchBar(shown, texts)}
     </section>
   </div>`;
 }
 
-function sceneOf({ picture, past, legend, form, actions }: Scene, isTabbed: boolean, t: Translate): TemplateResult {
+function sceneOf({ picture, legend, actions }: Scene, isTabbed: boolean, t: Translate): TemplateResult {
   return html`<section class="scene" id="cluster" aria-label=${t('ring.label')}>
     <h2 class="hidden-text">${t('ring.label')}</h2>
-    <div class="picture">${picture} ${isTabbed ? past : nothing}</div>
-    ${legend} ${isTabbed ? nothing : form} ${actions}
+    <div class="picture">${picture}</div>
+    ${legend} ${isTabbed ? nothing : actions}
   </section>`;
 }

@@ -60,18 +60,25 @@ export const layoutStyles = css`
     contain: size;
   }
   .switched .middle {
-    --aside: 11fr;
+    --cluster: clamp(min(20rem, 42%), 100% - 56.5rem, 38%);
     display: grid;
-    grid-template: minmax(17rem, 13fr) / minmax(0, 11fr) minmax(0, var(--aside));
+    grid-template: minmax(14rem, 13fr) auto / var(--cluster) minmax(0, 1fr);
     flex: 1 1 0px;
-    gap: var(--gap-2) var(--between);
+    column-gap: var(--between);
     min-width: 0;
   }
   .switched.storeless .middle {
-    --aside: 20fr;
+    --cluster: 35%;
+  }
+  .switched .scene {
+    grid-row: 1 / 3;
+  }
+  .switched kvraft-store-form {
+    grid-area: 2 / 2;
+    margin-top: var(--gap-1);
   }
   .switched.docked .middle {
-    grid-template-rows: minmax(22rem, 13fr) minmax(14rem, 9fr);
+    grid-template-rows: minmax(19rem, 12fr) auto minmax(14.5rem, 9fr);
   }
   .switched :is(.scene, .aside, .side, .guide) {
     contain: size;
@@ -92,8 +99,22 @@ export const layoutStyles = css`
     overflow: hidden auto;
   }
   .switched #logs {
-    flex: 0 1 calc(6.25rem + var(--servers) * clamp(2.75rem, 7vh, 4rem));
-    min-height: calc(5.75rem + min(7, var(--servers)) * 1.375rem);
+    --head: 1.75rem;
+    flex: 0 1 calc(var(--head) + 4.25rem + var(--servers) * clamp(2.75rem, 7vh, 4rem));
+    min-height: calc(var(--head) + 3.75rem + min(7, var(--servers)) * 1.375rem);
+  }
+  /* In a low window, the titles Log and Store are heading enough. */
+  @media screen and (max-height: 54rem) {
+    .switched.with-scene:not(.storeless) #logs:not(:has(.head button)) {
+      --head: 0rem;
+    }
+    .switched.with-scene:not(.storeless) #logs .head:not(:has(button)) {
+      position: absolute;
+      clip-path: inset(50%);
+    }
+    .switched .middle .aside {
+      gap: 0;
+    }
   }
   .switched #logs:has([data-open]),
   .switched.storeless #logs {
@@ -115,7 +136,8 @@ export const layoutStyles = css`
   }
   .switched .dock {
     display: flex;
-    grid-area: 2 / 1 / auto / -1;
+    grid-area: 3 / 1 / auto / -1;
+    margin-top: var(--gap-2);
     flex-wrap: wrap;
     gap: var(--gap-2) var(--gap-4);
   }
@@ -128,21 +150,22 @@ export const layoutStyles = css`
   /* A laptop has no room below the cluster, so the cluster keeps its height and the row moves beside it. */
   @media screen and (max-height: 54rem) {
     .switched.with-scene.docked .middle {
-      --aside: 16fr;
-      grid-template-rows: min(14rem, 47%) minmax(0, 1fr);
-      row-gap: 0;
+      grid-template-rows: min(13rem, 42%) auto minmax(0, 1fr);
+    }
+    .switched.with-scene .dock {
+      margin-top: 0;
     }
     .switched.with-scene .dock > .pane {
       min-height: max(12rem, 100%);
     }
     .switched.docked .scene {
-      grid-row: span 2;
+      grid-row-end: 4;
     }
     .switched.with-scene:not(.wide) .dock {
       grid-column-start: 2;
     }
   }
-  .switched.wide :is(.scene, .aside) {
+  .switched.wide :is(.scene, .aside, kvraft-store-form) {
     display: none;
   }
   .switched.wide .dock {
@@ -170,7 +193,10 @@ export const layoutStyles = css`
       display: none;
     }
     .switched:not(.docked).with-side .guide ~ .middle .scene {
-      grid-column: span 2;
+      grid-area: 1 / 1 / 2 / 3;
+    }
+    .switched:not(.docked).with-side .guide ~ .middle kvraft-store-form {
+      grid-column: 1 / 3;
     }
   }
 
@@ -199,13 +225,22 @@ export const layoutStyles = css`
     }
   }
 
-  /* With tabs: one column, in which the chosen panel follows the cluster. */
+  /* With tabs: one column. The cluster, the rows, the form and a line of actions fill the window, and the tabs follow. */
   .tabbed :is(.middle, .upper, .aside, .dock, .side) {
     display: contents;
   }
   .frame.tabbed {
     --time: 3.5rem;
     --widen: none;
+    --row-height: clamp(1.625rem, 1.625rem + (100svh - 41.5rem) / 18, 3rem);
+    --logs: calc(3.375rem + var(--servers) * var(--row-height));
+    /* The header, the headline, the form, the actions and the time line. */
+    --others: 20.75rem;
+  }
+  @media (min-height: 761px) {
+    .frame.tabbed {
+      --others: 23.25rem;
+    }
   }
   /* Whatever is scrolled into view stays clear of the time line. */
   .tabbed .work * {
@@ -224,16 +259,13 @@ export const layoutStyles = css`
   .tabbed .scene {
     gap: var(--gap-1);
   }
-  .tabbed .corner {
-    margin-top: var(--gap-2);
+  .tabbed .faults {
+    margin-top: var(--gap-1);
   }
   .tabbed .scene .picture {
     flex: none;
-    height: clamp(18.125rem, 100svh - 35.25rem, min(90vw, 32rem));
-  }
-  /* Without a store, the logs are the subject. */
-  .tabbed.storeless .scene .picture {
-    height: clamp(15rem, 100svh - 38rem, min(90vw, 32rem));
+    height: clamp(max(9.25rem, var(--servers) * 1.75rem), 100svh - var(--others) - var(--logs), min(90vw, 32rem));
+    min-height: 0;
   }
   .tabbed.with-scene .pane {
     flex: 1 0 22rem;
@@ -242,12 +274,16 @@ export const layoutStyles = css`
   .tabbed.with-scene .pane.tab {
     order: 1;
   }
-  .tabbed kvraft-store-form {
-    margin-top: var(--gap-1);
-  }
   .tabbed #logs {
     --open: 0rem;
-    flex-basis: calc(3rem + var(--servers) * 1.25rem + var(--open));
+    flex-basis: calc(var(--logs) + var(--open));
+  }
+  .tabbed.with-scene #logs {
+    flex: none;
+    order: 0;
+  }
+  .tabbed.with-scene #logs kvraft-logs {
+    flex: 0 0 calc(var(--logs) + var(--open));
   }
   .tabbed #logs:has([data-open]) {
     --open: 13rem;
@@ -258,8 +294,15 @@ export const layoutStyles = css`
   .tabbed #console {
     flex-basis: 12rem;
   }
+  .tabbed .time {
+    flex-wrap: wrap;
+    row-gap: 2px;
+  }
   .tabbed .past {
-    inset: auto 0 0;
+    position: static;
+    flex: 0 0 100%;
+    justify-content: space-between;
+    max-width: none;
   }
 
   /* With tabs in a window that is wider than high: the cluster stays at the left, and the panel scrolls beside it. */
@@ -267,7 +310,7 @@ export const layoutStyles = css`
     .tabbed.with-scene {
       position: relative;
       display: grid;
-      grid-template: auto minmax(0, 1fr) auto / 56% minmax(0, 1fr);
+      grid-template: auto minmax(0, 1fr) auto / 46% minmax(0, 1fr);
       column-gap: var(--gap-4);
       contain: size;
       min-height: 17rem;
@@ -284,8 +327,18 @@ export const layoutStyles = css`
     }
     .tabbed .scene {
       position: absolute;
-      inset: 0 0 var(--gap-1);
+      inset: 0 0 calc(var(--target) + var(--gap-2));
       grid-area: 2 / 1 / 3 / 2;
+    }
+    .tabbed .faults {
+      inset: auto 0 var(--gap-1);
+    }
+    .tabbed .faults button {
+      flex-basis: 0;
+    }
+    .tabbed .past {
+      position: absolute;
+      inset: auto var(--margin) calc(100% + 2px) 48%;
     }
     .frame.tabbed .scene .picture {
       flex: 1;

@@ -25,7 +25,7 @@ export function pane<Panel extends string>(
   texts: PaneTexts<Panel>,
 ): TemplateResult {
   const name = texts.name(panel);
-  const isTab = shown.isTabbed && shown.tab === panel;
+  const isTab = shown.isTabbed && (shown.tab === panel || shown.pinned === panel);
   return html`<section class="pane ${isTab ? 'tab' : ''}" id=${panel} aria-label=${name}>
     <div class="head">
       <h2 class=${isTab ? 'hidden-text' : ''}>${name}</h2>
@@ -63,7 +63,7 @@ export function switchBar<Panel extends string>(
 }
 
 export function tabBar<Panel extends string>(shown: ShownPanels<Panel>, texts: PaneTexts<Panel>): TemplateResult {
-  const { all: panels } = shown;
+  const { tabs: panels } = shown;
   const open = (panel: Panel): void => shown.open(panel);
   const onKey = (event: KeyboardEvent): void => chooseByArrow(event, panels, shown.tab, open);
   return html`<div class="tabs" role="tablist" aria-label=${texts.all} @keydown=${onKey}>

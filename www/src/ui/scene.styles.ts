@@ -56,6 +56,13 @@ export const sceneStyles = css`
     grid-auto-flow: column;
     gap: var(--gap-2);
   }
+  .faults .actions {
+    display: flex;
+    flex-wrap: wrap;
+  }
+  .faults button {
+    flex: 1 1 min(30%, 7rem);
+  }
   .actions button {
     gap: var(--gap-2);
     min-height: 2.75rem;
@@ -110,7 +117,7 @@ export const sceneStyles = css`
       padding-inline: 0.625rem;
     }
   }
-  @container scene (max-width: 22rem) {
+  @container scene (max-width: 23.5rem) {
     .actions svg {
       display: none;
     }

@@ -17,6 +17,8 @@ export class ShownPanels<Panel extends string> implements ReactiveController {
   /** The panels that a wide screen always shows, and those that it shows on request. */
   fixed: readonly Panel[];
   switches: readonly Panel[];
+  /** One of the fixed panels that is shown with tabs too, above them. */
+  readonly pinned: Panel | undefined;
   isTabbed = false;
   isRoomy = true;
   /** Called when the reader closes a panel that was called. */
@@ -35,12 +37,13 @@ export class ShownPanels<Panel extends string> implements ReactiveController {
 
   constructor(
     host: LitElement,
-    { fixed, switches }: Pick<ShownPanels<Panel>, 'fixed' | 'switches'>,
+    { fixed, switches, pinned }: Pick<ShownPanels<Panel>, 'fixed' | 'switches'> & { readonly pinned?: Panel },
     states: SwitchStates<Panel> = new Map<Panel, boolean>(),
   ) {
     this.#host = host;
     this.fixed = fixed;
     this.switches = switches;
+    this.pinned = pinned;
     this.#states = states;
     this.#measure();
     host.addController(this);
@@ -71,13 +74,17 @@ export class ShownPanels<Panel extends string> implements ReactiveController {
     return [...this.fixed, ...this.switches];
   }
 
+  get tabs(): readonly Panel[] {
+    return this.all.filter((each) => each !== this.pinned);
+  }
+
   /** The chosen tab. Unlike a switch, it is never remembered. */
   get tab(): Panel | undefined {
-    return this.all.find((each) => each === this.#tab) ?? this.all[0];
+    return this.tabs.find((each) => each === this.#tab) ?? this.tabs[0];
   }
 
   has(panel: Panel): boolean {
-    if (this.#called.has(panel)) return true;
+    if (this.#called.has(panel) || panel === this.pinned) return true;
     if (this.isTabbed) return panel === this.tab;
     if (!this.switches.includes(panel)) return this.fixed.includes(panel);
     return this.#usual.has(panel) || this.#states.get(panel) === true;
@@ -90,7 +97,7 @@ export class ShownPanels<Panel extends string> implements ReactiveController {
   }
 
   open(panel: Panel): void {
-    if (this.isTabbed) {
+    if (this.isTabbed && panel !== this.pinned) {
       // A tab that is chosen takes the place of everything that was open.
       for (const each of this.#called) if (each !== panel) this.#dismiss(each);
       this.#tab = panel;

@@ -6,15 +6,7 @@ import { paintInWorker } from '../../cluster/painter-thread.ts';
 import '../../cluster/ring.ts';
 import '../../dialogs/branches.ts';
 import type { FuturesActions } from '../../dialogs/branches.ts';
-import {
-  announcer,
-  branchButton,
-  keyChoice,
-  cornerButtons,
-  pastNotice,
-  storeForm,
-  actionBar,
-} from '../../screen/templates.ts';
+import { announcer, branchButton, cornerButtons, pastNotice, storeForm, actionBar } from '../../screen/templates.ts';
 import { frame, type Places, type Scene } from '../../ui/frame.ts';
 import type { Selection } from '../../ui/view-events.ts';
 import type { Steering } from '../feed/feed.ts';
@@ -91,15 +83,14 @@ function exitButtons({ exits, controls: { said }, run, speech, shown }: LiveScre
 }
 
 function scene({ run, controls: { player }, shown, selection }: LiveScreen): Scene {
-  const { feed, viewer, captions } = run;
-  const hasValues = viewer?.picture.hasStores !== false && !shown.has('logs');
+  const { feed, captions } = run;
   return {
     picture: html`<kvraft-ring .selection=${selection} .acts=${feed.steering !== undefined} .allows=${run.allows} .paintInWorker=${paintInWorker}
-        .hides=${hasValues ? NONE : ['values']} .inspects=${shown.has('inspect') ? NONE : ['server']}></kvraft-ring>
-      ${hasValues && viewer ? keyChoice(player) : nothing} ${cornerButtons(player)}`,
+        .hides=${['values']} .inspects=${shown.has('inspect') ? NONE : ['server']}></kvraft-ring>
+      ${shown.isTabbed ? nothing : cornerButtons(player)}`,
     past: captions ? nothing : pastNotice(player, feed.steering ? undefined : sayLive(run.t)('live.past.servers')),
     form: storeForm(player),
-    actions: actionBar(player),
+    actions: actionBar(player, (step) => step !== 'work', shown.isTabbed),
   };
 }
 

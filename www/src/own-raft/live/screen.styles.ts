@@ -46,23 +46,12 @@ const own = css`
     inset: 0 0 auto;
     width: 100%;
   }
-  .switched .middle {
-    --aside: 14fr;
-  }
   .switched #step {
     flex: 12 1 0px;
     min-height: 10rem;
   }
   .switched #so-far {
     flex-basis: 3rem;
-  }
-  .tabbed .scene .picture {
-    height: clamp(15.5rem, 100svh - 38rem, min(90vw, 32rem));
-  }
-  /* The notice has room below the ring, so that it covers no reply of a client. */
-  .tabbed .picture:has(.past) {
-    box-sizing: content-box;
-    padding-bottom: 2.75rem;
   }
   .tabbed #step {
     flex-basis: 15rem;

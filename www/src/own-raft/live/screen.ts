@@ -31,7 +31,7 @@ export class KvraftLive extends LitElement implements LiveScreen {
   readonly feed: Feed;
   readonly run: LiveRun;
   readonly controls: ClusterScreen<LiveRun>;
-  readonly shown: ShownPanels<Panel> = new ShownPanels<Panel>(this, PANELS);
+  readonly shown: ShownPanels<Panel> = new ShownPanels<Panel>(this, { ...PANELS, pinned: 'logs' });
 
   #steppedAt = 0;
 

@@ -17,7 +17,7 @@ export class SimulatedPanels extends ShownPanels<PagePanel> {
   constructor(page: PageState, choices: ViewChoices) {
     super(
       page,
-      { fixed: pagePanelsAt('aside'), switches: SWITCHES },
+      { fixed: pagePanelsAt('aside'), switches: SWITCHES, pinned: 'logs' },
       {
         get: (panel) => isSwitch(panel) && choices.has(panel),
         set: (panel, isOn) => isSwitch(panel) && choices.set(panel, isOn),
@@ -37,7 +37,7 @@ export class SimulatedPanels extends ShownPanels<PagePanel> {
 
   hostUpdate(): void {
     const chosen = this.#page.selection;
-    // The tab of the rows would replace the diagram in which the reader works.
+    // The page would scroll away from the diagram in which the reader works.
     const isInDiagram = this.isTabbed && this.stage !== 'logs';
     if (chosen?.kind === 'server' && !this.has('inspect') && !isInDiagram) {
       this.#page.selection = undefined;

@@ -90,7 +90,7 @@ export const topBarStyles = css`
   @media (max-width: 799px) {
     .bar {
       gap: 0;
-      min-height: 3rem;
+      min-height: 2.75rem;
     }
     h1 {
       margin-inline-end: var(--gap-1);

@@ -4,7 +4,7 @@ import type { Translate } from '../../i18n/translate.ts';
 import { switchBar } from '../../ui/panes.ts';
 import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
 import type { PageLayout } from './page-layout.ts';
-import { titleOfPagePanel } from '../../screen/panels.ts';
+import { titleOfPagePanel, type PagePanel } from '../../screen/panels.ts';
 
 export interface BarState extends HeaderState {
   readonly names: boolean;
@@ -30,6 +30,9 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
       <button class="plain own ${look}" aria-current=${state.place === 'own-raft' ? 'page' : nothing} @click=${runs('own-raft')}>${t('header.own')}</button>`;
   const option = (text: string, isOn: boolean, toggle: () => unknown): TemplateResult =>
     html`<label><input type="checkbox" .checked=${isOn} @change=${toggle} />${text}</label>`;
+  // On a phone, the tabs may be below the window.
+  const toTab = (panel: PagePanel): TemplateResult =>
+    html`<button popovertarget="view-menu" popovertargetaction="hide" @click=${() => shown.open(panel)}>${t(titleOfPagePanel(panel))}</button>`;
   return html`<header class="bar">
     <h1>${leave ? html`<button class="plain" data-testid="own-leave" title=${t('calm.leave')} @click=${leave}>${t('title')}</button>` : t('title')}</h1>
     ${opens('learn', t('learn.label'))} ${places('roomy')}
@@ -41,7 +44,7 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
     <button class="plain roomy" @click=${runs('help')}>${t('header.help')}</button>
     <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${t('view.label')}</button>
     <div class="choices" id="view-menu" popover role="group" aria-label=${t('view.label')}>
-      ${shown.isTabbed ? nothing : html`${switchBar(shown, { all: t('tab.label'), name: (panel) => t(titleOfPagePanel(panel)) })}
+      ${shown.isTabbed ? html`<div class="switches">${shown.switches.map(toTab)}</div><hr />` : html`${switchBar(shown, { all: t('tab.label'), name: (panel) => t(titleOfPagePanel(panel)) })}
         ${option(t('view.panels'), choices.hasAllPanels, choices.toggleAllPanels)}<hr />`}
       ${option(t('view.names'), state.names, () => act.run('names'))}
       ${(['signs', 'controls'] as const).map((each) => option(t(`view.${each}`), choices.has(each), () => choices.set(each)))}

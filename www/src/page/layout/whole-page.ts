@@ -1,15 +1,7 @@
 /** A simulated run in the frame. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { ringKey } from '../../cluster/ring-key.ts';
-import {
-  keyChoice,
-  cornerButtons,
-  pastNotice,
-  storeForm,
-  branchButton,
-  actionBar,
-  serverRows,
-} from '../../screen/templates.ts';
+import { cornerButtons, pastNotice, storeForm, branchButton, actionBar, serverRows } from '../../screen/templates.ts';
 import { frame, type Places } from '../../ui/frame.ts';
 import type { PaneParts } from '../../ui/panes.ts';
 import { pagePanelsAt, titleOfPagePanel, type PagePanel } from '../../screen/panels.ts';
@@ -48,17 +40,17 @@ export function wholePage(
       parts: (panel) => contents.panels[panel],
       servers: run.start.servers,
       isWide: page.wide && shown.stage !== 'logs',
-      headline: html`<kvraft-headline role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .act=${act}></kvraft-headline>`,
+      headline: html`<kvraft-headline yields role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .act=${act}></kvraft-headline>`,
       hasSwitchMenu: true,
       isStoreless: run.clients === 0,
       before: contents.guide,
       scene: {
-        picture: [contents.cluster, shown.has('logs') ? nothing : keyChoice(player), cornerButtons(player, true)],
+        picture: [contents.cluster, shown.isTabbed ? nothing : cornerButtons(player, true)],
         past: pastNotice(player),
         legend: choices.has('signs') ? ringKey(t) : nothing,
         form: storeForm(player, () => run.callToFollow()),
         // The form writes.
-        actions: actionBar(player, (step) => step !== 'write'),
+        actions: actionBar(player, (step) => step !== 'write', shown.isTabbed),
       },
       after: contents.caption,
       transport: html`<div class="transport">${screen.transport(choices.has('controls') ? undefined : ['play'], branchButton(run))}</div>`,
