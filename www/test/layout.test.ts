@@ -146,8 +146,13 @@ const drawn = ({ left, right, top, bottom }: Box): Box => {
   return { left: left + 4, right: right - 4, top: top + 4, bottom: bottom - 4 };
 };
 
-/** The ring's box on a laptop, with all panels, on a phone, beside Figure 7, and in the element. */
+/** The ring's box above the rows of a phone. */
+const LOW = [165, 180, 200].map((height) => ({ width: 366, height }));
+
+/** The ring's box beside the rows, on a laptop, with all panels, on a tall phone, beside Figure 7, and in the element. */
 const SCREENS = [
+  ...LOW,
+  { width: 400, height: 370 },
   { width: 760, height: 520 },
   { width: 560, height: 320 },
   { width: 370, height: 290 },
@@ -200,6 +205,18 @@ test.each(SCREENS)('in $width × $height two clients have the lower corners, cle
     expect(box.height - left!.y).toBeLessThan(40);
     const ofServers = boxesOf({ ...scene, clients: [] });
     for (const client of scene.clients) expect(ofServers.some((each) => touch(clientBox(client), each)), `${count} servers`).toBe(false);
+  }
+});
+
+test.each(LOW)('in $width × $height servers have room for their terms and timers, and clients for their captions', (box) => {
+  for (const count of [3, 4, 5, 6, 7, 8, 9]) {
+    const { servers, clients } = layout(aCluster(count, { clients: two }), box);
+    for (const client of clients) expect(clientBox(client).bottom).toBeLessThanOrEqual(box.height);
+    for (const [i, a] of servers.entries()) {
+      if (count <= 5) expect(a.radius).toBeGreaterThanOrEqual(22);
+      expect(Math.min(a.x, a.y, box.width - a.x, box.height - a.y) - a.radius).toBeGreaterThan(13);
+      for (const b of servers.slice(i + 1)) expect(distance(a, b) - 2 * a.radius, `${count} servers`).toBeGreaterThan(24);
+    }
   }
 });
 

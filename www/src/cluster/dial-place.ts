@@ -10,6 +10,8 @@ const SMALLEST = 26;
 const AIR = 10;
 /** The least distance of the middle of a message from the dial. */
 const BERTH = 20;
+/** In a ring with a smaller vertical radius, the dial would look like one more server. */
+const LOWEST = 72;
 const STEPS = Array.from({ length: 21 }, (_, i) => (i - 10) / 16);
 
 function radiusIn({ rx, ry }: Ring, server: number): number {
@@ -28,7 +30,7 @@ export function dialPlace(ring: Ring, servers: readonly Place[], walls: readonly
   const { centre, rx, ry } = ring;
   const inMiddle = radiusIn(ring, servers[0]?.radius ?? 0);
   const most = Math.max(inMiddle, SMALLEST + 4);
-  if (servers.length < 2) return undefined;
+  if (servers.length < 2 || ry < LOWEST) return undefined;
   if (walls.length === 0 && most === inMiddle) return { ...centre, r: most };
   const taken = [
     ...walls.flatMap((wall) => pointsOf(wall, 60)).map((at) => ({ ...at, radius: 0 })),

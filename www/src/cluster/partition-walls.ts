@@ -52,6 +52,8 @@ export function partitionSides(
 
 /** The room for the handle at a wall's end. */
 const HANDLE = 9;
+/** Below this height of a picture, its ring is flat. */
+const LOW = 242;
 
 /**
  * Draws a wall around each group of neighbours that is not on the largest side. It runs half way between the servers if
@@ -116,6 +118,7 @@ function clearest(
   { width, height }: Size,
 ): Curve {
   const count = places.length;
+  const isLow = height < LOW;
   const beyond = (places[0]?.radius ?? 0) + 30;
   /** The angle at a fraction of the way from a server to the next one. */
   const after = (i: number, share: number): number => {
@@ -126,13 +129,16 @@ function clearest(
   };
   const inSight = ({ x, y }: Point): Point => ({
     x: Math.max(HANDLE, Math.min(width - HANDLE, x)),
-    // The page has buttons in the upper corners.
-    y: Math.max(Math.min(44, height / 7), Math.min(height - HANDLE, y)),
+    // The page has buttons in the upper corners, unless the picture is low.
+    y: Math.max(isLow ? HANDLE : Math.min(44, height / 7), Math.min(height - HANDLE, y)),
   });
+  // In a flat ring, a wall that ends inside would miss the link between two neighbours.
+  const outside = (reach: number): number => beyond * (isLow ? Math.max(0, reach) : reach);
   const curveOf = ([first, out, second, away, x, y]: Shape): Curve => ({
-    from: inSight(onRing(ring, after(from, first), out * beyond)),
-    bend: { x: ring.centre.x + x * ring.rx, y: ring.centre.y + y * ring.ry },
-    to: inSight(onRing(ring, after(to, second), away * beyond)),
+    from: inSight(onRing(ring, after(from, first), outside(out))),
+    // In a flat ring, the bend around one server lies beyond the opposite side.
+    bend: { x: ring.centre.x + x * ring.rx, y: ring.centre.y + y * Math.max(ring.ry, ring.rx / 1.7) },
+    to: inSight(onRing(ring, after(to, second), outside(away))),
   });
   return curveOf(search(curveOf, boxes));
 }

@@ -68,6 +68,9 @@ export function serverNode(
   const hasTerm = !hides.includes('terms');
   const name = partyName(server.id, view.first);
   const words = wordsOf(server, name, standing, hasTerm, t);
+  // A small server has room for "term 9", but only for the number of term 10.
+  const spellsTerm = !terse || (WORDY - 2 <= r && server.term < 10);
+  const [nameLine, termLine] = roomy ? [-0.4 * r, 0.44 * r + 8] : terse && spellsTerm ? [-2, 10.5] : [0, 14.5 * k];
   const pair = values === 'covered' ? undefined : values && storedOn(values, server.id);
   const stored = values === 'covered' ? '?' : pair && `${pair.key} = ${pair.value}`;
   const at = `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`;
@@ -106,8 +109,8 @@ export function serverNode(
     ${state.accused ? svg`<circle class="accused" r=${r + TIMER}></circle>` : nothing}
     ${standing === 'learner' ? svg`<circle class="inner" r=${r - 5}></circle>` : nothing}
     ${isDown ? downMark(r) : nothing}
-    <text class="name" y=${roomy ? -0.4 * r : hasTerm ? 0 : 6 * k}>${name} </text>
-    ${terse || !hasTerm ? nothing : svg`<text class="term" y=${roomy ? 0.44 * r + 8 : 14.5 * k}>${words.term} </text>`}
+    <text class="name" y=${roomy || hasTerm ? nameLine : 6 * k}>${name} </text>
+    ${!spellsTerm || !hasTerm ? nothing : svg`<text class="term" y=${termLine}>${words.term} </text>`}
     ${
       server.role === 'leader' && !isDown
         ? svg`<path class="star" d=${STAR} transform="translate(0 ${-r - 5}) scale(${Math.max(1, r / 32)})"></path>`
@@ -127,7 +130,7 @@ export function serverNode(
     data-hue=${hueOf(server.term)}
     transform=${at}
   >
-    ${terse && hasTerm ? svg`<text class="term" y=${Math.max(10, r * 0.6)}>${server.labels?.term ?? server.term}</text>` : nothing}
+    ${!spellsTerm && hasTerm ? svg`<text class="term" y=${Math.max(10, r * 0.6)}>${server.labels?.term ?? server.term}</text>` : nothing}
     ${roomy ? valueChips(server, r, values, t) : nothing}
     ${server.pendingWrites > 0 ? disk(server.pendingWrites, r) : nothing}
     ${server.clock === 100 ? nothing : clockBadge(server.clock, r)}
