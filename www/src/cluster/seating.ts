@@ -76,7 +76,7 @@ function ringIn(count: number, size: Size, squeeze: number): Servers {
 /** In a low picture the ring takes the width. Its servers have no labels, and shrink only to leave room for messages. */
 function flatRingIn(count: number, size: Size, squeeze: number, radius: number): Servers {
   // A regular figure whose corners have moved away from the narrow ends, and so from the clients.
-  const few = sharesOf(count).map((share) => angleOf(share) - 0.2 * Math.sin(4 * Math.PI * share));
+  const few = sharesOf(count).map((share) => angleOf(share) - 0.24 * Math.sin(4 * Math.PI * share));
   const depth = count <= 5 ? 1 + Math.max(...few.map(Math.sin)) : 2;
   const ry = Math.max(20, (size.height - 2 * radius - FLAT.above - HALO) / depth);
   const rx = squeeze * Math.max(40, Math.min(size.width / 2 - radius - HALO, FLAT.each * count * ry));
