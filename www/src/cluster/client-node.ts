@@ -2,10 +2,10 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ClientNode, ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { answerText, commandText, lineOf, type Call } from '../run/command.ts';
+import { answerText, shortSignsOf, type Call } from '../run/command.ts';
 import { isCrowded } from '../run/values.ts';
 import { HALO, serverBoxes, type Place } from './geometry.ts';
-import { fitted } from './message-glyphs.ts';
+import { fitted } from '../run/letters.ts';
 import { halo, markSigns, markedName } from './party-marks.ts';
 import type { Scene } from './ring-layout.ts';
 import { hasLabel, type PartyState } from './server-node.ts';
@@ -16,12 +16,18 @@ const FONT = 12;
 /** What a client asks, or what it got; and the same for less room. */
 function textsOf(call: Call | undefined, t: Translate): readonly [string, string?] {
   if (call === undefined) return [t('ring.client')];
-  if (call.returned === undefined) return [`${lineOf(call.command)} …`, `${commandText(call.command, '')} …`];
+  if (call.returned === undefined) return [shortSignsOf(call.command)];
   if (call.answer === undefined) return [t('ring.client.gave-up')];
   const answer = answerText(call.answer);
   return call.answer.kind === 'value'
     ? [t('ring.client.read', { answer }), `“${answer}”`]
     : [t('ring.client.got', { answer }), answer];
+}
+
+/** Whether a client has room for a text below it. */
+export function hasCaption(id: number, { clients, size }: Scene): boolean {
+  const place = clients[id - 1];
+  return place !== undefined && !isCrowded(clients.length) && place.y + place.radius + 18 < size.height;
 }
 
 export function clientNode(
@@ -38,8 +44,7 @@ export function clientNode(
   const crowded = isCrowded(scene.clients.length);
   const half = crowded ? 16 : r + 8;
   const [text, short = text] = textsOf(call, t);
-  const hasText = !crowded && place.y + r + 18 < scene.size.height;
-  const shown = hasText ? caption([text, short], roomBelow(place, view, scene)) : undefined;
+  const shown = hasCaption(id, scene) ? caption([text, short], roomBelow(place, view, scene)) : undefined;
   // A name begins with the words that are seen, for those who speak to their computer.
   const words = [...new Set([shown?.text ?? text, text])].join(', ');
   return svg`<g

@@ -1,5 +1,6 @@
 /** The drawings of messages: built once per message, then only moved. */
 import type { Glyph } from '../narration/message-text.ts';
+import { fitted } from '../run/letters.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 
@@ -21,30 +22,25 @@ export function drawGlyph(glyph: Glyph, value?: string): readonly SVGElement[] {
   ];
 }
 
-/** A text cut to a width in letters, and its width. Chinese letters are wider, and spaces narrower. */
-export function fitted(whole: string, most: number): { readonly text: string; readonly width: number } {
-  let text = '';
-  let width = 0;
-  for (const each of whole) {
-    const wide = each === ' ' ? 0.6 : each < '\u2e80' ? 1.1 : 1.8;
-    if (most < width + wide) return { text: `${[...text].slice(0, -1).join('')}…`, width: width + 0.6 };
-    text += each;
-    width += wide;
-  }
-  return { text, width };
+/** Half the height of a parcel. */
+export const PARCEL = 11;
+
+/** The text on a parcel, and half the parcel's width. */
+export function parcelOf(label: string): { readonly text: string; readonly half: number } {
+  const { text, width } = fitted(label, 20);
+  return { text, half: 3.4 * width + 6 };
 }
 
 /** Entries or a request: the value if it is known, else the number of entries. */
 function parcel(label: string): readonly SVGElement[] {
-  const { text, width } = fitted(label, 14);
-  const half = 3.9 * width + 6;
-  return [svgElement('rect', { class: 'open parcel', x: -half, y: -11, width: 2 * half, height: 21, rx: 5 }), letter(text, 'value')];
+  const { text, half } = parcelOf(label);
+  return [svgElement('rect', { class: 'open parcel', x: -half, y: -PARCEL, width: 2 * half, height: 21, rx: 5 }), letter(text, 'value')];
 }
 
 /** Turns the pointer of a drawn message, and moves it out of a wide parcel. */
 export function aim(message: SVGElement, heading: number): void {
   const half = Number(message.querySelector('.parcel')?.getAttribute('width') ?? 0) / 2;
-  const edge = Math.min(half / Math.abs(Math.cos(heading)), 11 / Math.abs(Math.sin(heading)));
+  const edge = Math.min(half / Math.abs(Math.cos(heading)), PARCEL / Math.abs(Math.sin(heading)));
   const turn = ((heading * 180) / Math.PI).toFixed(1);
   message.querySelector('.pointer')?.setAttribute('transform', `rotate(${turn}) translate(${Math.max(0, edge - 9).toFixed(1)})`);
 }

@@ -1,7 +1,7 @@
 /** The marks that a lesson puts on servers and clients: what can be clicked, what is meant, and what was right. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import { HALO } from './geometry.ts';
-import { fitted } from './message-glyphs.ts';
+import { fitted } from '../run/letters.ts';
 
 export interface Mark {
   /** What a click does. An empty text offers the party without a tag. */

@@ -11,7 +11,7 @@ import { FLOWS_FROM } from '../run/playback.ts';
 import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { Flows, type Flow } from './message-flows.ts';
-import { WORDY, scaleOf, type Point, type Size } from './geometry.ts';
+import { scaleOf, type Point, type Size } from './geometry.ts';
 import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
 import { tallyOf, type Tally } from '../run/majority.ts';
@@ -23,11 +23,11 @@ import { ringStyles } from './ring.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Drawing } from './export-picture.ts';
 import { messageUnder, nearest, type Target } from './hit-test.ts';
-import { clientNode } from './client-node.ts';
+import { clientNode, hasCaption } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
 import { askingLines, linkHits, linkLines } from './link-lines.ts';
-import { MessagePool } from './message-pool.ts';
+import { LEGIBLE, MessagePool, glyphScale } from './message-pool.ts';
 import { Motion } from './moving-layer.ts';
 import { Painter, type PaintTarget } from './painter.ts';
 import { serverNode, type PartyState } from './server-node.ts';
@@ -115,6 +115,8 @@ export class KvraftRing extends Translated {
   /** The values in stores, logs and messages, for the next `paint`. A recorded run has none. */
   values: Values | undefined;
 
+  /** The view as it was given, and with the texts on its messages, which depend on the size. */
+  #given: ClusterView = EMPTY_VIEW;
   #view: ClusterView = EMPTY_VIEW;
   #time = 0;
   #box: Size = { width: 0, height: 0 };
@@ -176,7 +178,7 @@ export class KvraftRing extends Translated {
       this.#box = { width, height };
       // While the canvas is in use, the next frame paints it anyway.
       if (this.#moving) this.#layOut(this.#view);
-      else this.paint(this.#view, this.#time, this.#speed, this.#realTime);
+      else this.paint(this.#given, this.#time, this.#speed, this.#realTime);
       // A menu that followed its owner would move under the pointer.
       this.#closeMenu();
     });
@@ -249,8 +251,8 @@ export class KvraftRing extends Translated {
     if (isRacing) this.#flows.see(view, realTime);
     else this.#flows.clear();
     this.#layOut(view);
-    const hasRoom = WORDY <= (this.#scene.servers[0]?.radius ?? 0);
-    this.#view = this.values && !isRacing ? labelled(view, this.values, hasRoom) : view;
+    this.#given = view;
+    this.#view = this.values && !isRacing ? labelled(view, this.values, this.#scene) : view;
     if (due) this.#look(view);
     this.#move();
   }
@@ -798,9 +800,10 @@ function sceneKeyOf(view: ClusterView, size: Size): string {
   return `${size.width}×${size.height} ${view.first} ${view.servers.length} ${view.clients.length} ${cuts}`;
 }
 
-/** The same view, with what the logs say about its messages. */
-function labelled(view: ClusterView, values: Values, hasRoom: boolean): ClusterView {
-  const valueOf = (each: MessageInFlight): string | undefined => (hasRoom ? carriedBy(each, view, values) : undefined) ?? each.value;
+/** The same view, with what the logs say about its messages. A request is written below its client, or else on its message. */
+function labelled(view: ClusterView, values: Values, scene: Scene): ClusterView {
+  const hasText = ({ from }: MessageInFlight): boolean => LEGIBLE <= glyphScale(scene) && !hasCaption(-from, scene);
+  const valueOf = (each: MessageInFlight): string | undefined => (hasText(each) ? carriedBy(each, view, values) : undefined) ?? each.value;
   return { ...view, messages: view.messages.map((each) => ({ ...each, value: valueOf(each), isCommitted: endsCommitted(each, values) })) };
 }
 

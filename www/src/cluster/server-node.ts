@@ -14,7 +14,7 @@ import { ROOMY, WORDY, labelLine, scaleOf, type Place } from './geometry.ts';
 import { partyName } from '../narration/message-text.ts';
 import { storedOn, type Values } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { fitted } from './message-glyphs.ts';
+import { fitted } from '../run/letters.ts';
 import { halo, markSigns, markedName, type Detail, type Mark } from './party-marks.ts';
 import { valueChips } from './value-chips.ts';
 

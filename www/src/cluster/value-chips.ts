@@ -2,10 +2,10 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { commandText } from '../run/command.ts';
+import { shortSignsOf } from '../run/command.ts';
 import { isCommitted, latestWrite, storedOn, valueIn, type Entry, type Stored, type Values } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';
-import { fitted } from './message-glyphs.ts';
+import { fitted } from '../run/letters.ts';
 
 /** The least size of a value's letters. */
 const SMALLEST = 11;
@@ -33,7 +33,7 @@ export function valueChips(
         : chip(logged === undefined ? 'stored arrived' : 'stored', briefly(stored, 1.75 * r), 0, size, 1.75 * r)
     }
     ${stored?.others && 44 <= r ? svg`<text class="word" x=${r * 0.58} y=${-r * 0.36} font-size=${SMALLEST}>+${stored.others}</text>` : nothing}
-    ${logged ? chip(isCommitted(values, logged) ? 'logged safe' : 'logged', tightly(logged, 2.1 * r), rim, size, 2.1 * r) : nothing}
+    ${logged ? chip(isCommitted(values, logged) ? 'logged safe' : 'logged', written(logged), rim, size, 2.1 * r) : nothing}
   </g>`;
 }
 
@@ -50,10 +50,8 @@ function briefly(stored: Stored, room: number): Stored {
   return fits(stored.text, room) ? stored : { ...stored, text: stored.value };
 }
 
-/** A write without the spaces around its sign, if it does not fit with them. */
-function tightly({ command, term }: Entry, room: number): { readonly text: string; readonly term: number } {
-  const [wide = '', tight = ''] = [' ', ''].map((space) => command && commandText(command, space));
-  return { text: fits(wide, room) ? wide : tight, term };
+function written({ command, term }: Entry): { readonly text: string; readonly term: number } {
+  return { text: command ? shortSignsOf(command) : '', term };
 }
 
 /** A value in a box at most `room` wide. A long one gets smaller letters before it is cut. */

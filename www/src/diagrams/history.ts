@@ -1,4 +1,5 @@
 /** The clients' history: a bar for each call, and the moments that explain all replies, or why there are none. */
+import { signsOf } from '../run/command.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EngineReader, OperationView } from '../engine/engine.ts';
 import { timeText } from '../i18n/translate.ts';
@@ -233,7 +234,8 @@ export class KvraftHistory extends TimePlot {
     return (at) => {
       const operation = this.#texts.all[at - this.#texts.from];
       if (operation === undefined) return '';
-      return operation.result === '' ? operation.command : `${operation.command} → ${operation.result}`;
+      const command = operation.request ? signsOf(operation.request) : operation.command;
+      return operation.result === '' ? command : `${command} → ${operation.result}`;
     };
   }
 

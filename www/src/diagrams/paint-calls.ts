@@ -1,4 +1,5 @@
 /** Paints the clients' history: a lane for each client, a bar for each call. */
+import { fitted } from '../run/letters.ts';
 import { paintAxis, paintGrid } from './axis.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { OUTCOME, READ, type CallStore, type Contradiction } from './client-calls.ts';
@@ -153,7 +154,7 @@ function paintText(pen: Pen, picture: HistoryPicture, at: number, x1: number, ro
   const hasRoom = (timeless ? LINE : TEXT_PITCH) <= plot.pitch;
   if (words === '' || !hasRoom || letters < Math.min(7, words.length)) return;
   const guilty = contradiction?.culprits.includes(at) === true;
-  const shown = words.length <= letters ? words : `${words.slice(0, letters - 1)}…`;
+  const shown = fitted(words, 1.05 * letters).text;
   const isAbove = ABOVE_PITCH <= plot.pitch;
   const above = barHeight(plot) / 2 + (plot.pitch < TEXT_PITCH ? 4 : 7);
   pen.text(shown, left, isAbove ? y - above : y + 4, {

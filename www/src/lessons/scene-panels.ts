@@ -7,6 +7,7 @@ import '../panels/logs.ts';
 import type { KvraftLogs, LogMark } from '../panels/logs.ts';
 import type { RowPart } from '../panels/row-layout.ts';
 import { drawnInside } from '../panels/server/drawn-inside.ts';
+import { shortSignsOf } from '../run/command.ts';
 import { ROW_PANELS } from '../screen/panels.ts';
 import { placedLabels, type PlacedLabels } from '../slides/placed-labels.ts';
 import { filled } from '../ui/fill.ts';
@@ -122,6 +123,6 @@ function calls({ shot, t }: Scene): TemplateResult {
     .slice(-CALLS);
   return html`<div class="list" ?hidden=${latest.length === 0}>
     <h3>${sayIn(t)('calls')}</h3>
-    ${latest.map(({ client, command, outcome, result }) => html`<p><b>C${client}</b> ${command} → <b>${outcome === 'pending' ? '…' : result}</b></p>`)}
+    ${latest.map(({ client, request, outcome, result }) => html`<p><b>C${client}</b> ${request && shortSignsOf(request)} → <b>${outcome === 'pending' ? '…' : result}</b></p>`)}
   </div>`;
 }

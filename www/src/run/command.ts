@@ -1,5 +1,6 @@
 /** Commands, answers and calls as data, and their texts for display. Nothing reads these texts again. */
 import type { AnswerView, CommandView, OperationView } from '../engine/engine.ts';
+import { cutEnd, lettersOf } from './letters.ts';
 
 export type Command = CommandView;
 /** A reader's own service, or a real server, may name other errors. */
@@ -55,12 +56,18 @@ export function signsOf(command: Command): string {
   return texts[command.verb];
 }
 
+/** The same with a long key or value shortened, so that a picture that cuts the end still shows the sign. */
+export function shortSignsOf(command: Command): string {
+  const { verb, key, value } = command;
+  return signsOf({ ...command, key: cutEnd(key, 10), ...(value && { value: shortened(value, 40) }) }) || verb;
+}
+
 /** A command for a sentence: `x = 1` for a put, `x += "1"` for an append, otherwise its line. */
-export function commandText(command: Command, space = ' '): string {
+export function commandText(command: Command): string {
   const { verb, key, value = '…' } = command;
-  if (verb === 'put') return `${shortened(key)}${space}=${space}${quotedIfNeeded(shortened(value, 40))}`;
+  if (verb === 'put') return `${shortened(key)} = ${quotedIfNeeded(shortened(value, 40))}`;
   // Without quotes, readers expect 1 += 1 to be 2.
-  if (verb === 'append') return `${shortened(key)}${space}+=${space}"${shortened(value, 40)}"`;
+  if (verb === 'append') return `${shortened(key)} += "${shortened(value, 40)}"`;
   return lineOf(command, (word) => quotedIfNeeded(shortened(word)));
 }
 
@@ -80,6 +87,7 @@ export function quotedIfNeeded(value: string): string {
 
 /** A value for a sentence. A long one loses its middle, because Append changes its end. */
 export function shortened(value: string, most = 20): string {
-  const letters = Array.from(value);
+  if (value.length <= most) return value;
+  const letters = lettersOf(value);
   return letters.length <= most ? value : [...letters.slice(0, most - 9), '…', ...letters.slice(-8)].join('');
 }

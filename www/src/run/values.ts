@@ -1,7 +1,7 @@
 /** The values of a moment: in stores, in logs and in messages. No DOM. */
 import type { EngineReader, LogsView, ServerView } from '../engine/engine.ts';
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
-import { isWrite, commandText, callsIn, type Command, type Call } from './command.ts';
+import { isWrite, shortSignsOf, callsIn, type Command, type Call } from './command.ts';
 import { isCommittedIn, type EntryView } from './entry-fate.ts';
 
 /** The number of latest log indexes that are read. */
@@ -118,7 +118,7 @@ export function carriedBy(
   view: ClusterView,
   values: Values,
 ): string | undefined {
-  const textOf = (command: Command | undefined): string | undefined => command && commandText(command);
+  const textOf = (command: Command | undefined): string | undefined => command && shortSignsOf(command);
   if (kind === 'client-request')
     return view.clients[-from - 1]?.number === a ? textOf(values.requests[-from - 1]) : undefined;
   // The sender's log may have changed in a later term.

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 
 import type { MessageInFlight } from '../../engine/frame.ts';
-import { commandText, quotedIfNeeded, shortened } from '../../run/command.ts';
+import { quotedIfNeeded, shortened, shortSignsOf } from '../../run/command.ts';
 import { hueOf } from '../../ui/tokens.ts';
 import { briefOf } from '../log-command.ts';
 import type { ServerDrawing } from '../server-row.ts';
@@ -66,7 +66,7 @@ function clerkCard(
   const own = labels.filter(({ on }) => on.servers[0] === -client);
   return html`<div class="clerk ${isLit ? 'lit' : ''}" data-testid="server-clerk" data-clerk=${client}>
     <p><b>C${client} · Clerk</b></p>
-    ${call?.request ? html`<p>${commandText(call.request)}</p><p class="muted">${state}</p>` : html`<p class="muted">${say('clerk.idle')}</p>`}
+    ${call?.request ? html`<p>${shortSignsOf(call.request)}</p><p class="muted">${state}</p>` : html`<p class="muted">${say('clerk.idle')}</p>`}
     ${own.map(({ point, more }) => html`<p class="clerk-tag" data-testid="label"><b>${point}</b> <small>${more}</small></p>`)}
   </div>`;
 }
