@@ -65,6 +65,11 @@ function around({ x, y }: Point, half: number, top: number, bottom: number): Box
   return { left: x - half, right: x + half, top: y + top, bottom: y + bottom };
 }
 
+/** The box that reaches this far from a point to each side. */
+export function boxAt(at: Point, wide: number, high: number): Box {
+  return around(at, wide, -high, high);
+}
+
 /** The boxes that a wall must not cross: a server, the marks above it, and last its label. */
 export function serverBoxes(place: Place): readonly Box[] {
   const r = place.radius;

@@ -1,7 +1,8 @@
 /** Finds the target of a touch: the nearest thing within reach, because a finger cannot hit a single pixel. Pure. */
 import type { MessageInFlight } from '../engine/frame.ts';
 import { fromSegment, type Place, type Point } from './geometry.ts';
-import { messageAt, type Scene } from './ring-layout.ts';
+import { placeMessages } from './message-places.ts';
+import type { Scene } from './ring-layout.ts';
 
 /** The things in the cluster that react to a press. */
 export type Target =
@@ -51,10 +52,9 @@ export function messageUnder(
 }
 
 function closestMessage(at: Point, messages: readonly MessageInFlight[], time: number, scene: Scene) {
-  return closest(messages, (each) => {
-    const place = messageAt(each, time, scene);
-    return place === undefined ? Number.POSITIVE_INFINITY : Math.hypot(place.x - at.x, place.y - at.y);
-  });
+  const found = closest(placeMessages(messages, time, scene), ({ x, y }) => Math.hypot(x - at.x, y - at.y));
+  const what = messages.find(({ id }) => id === found?.what.message.id);
+  return found && what && { what, distance: found.distance };
 }
 
 function closest<T>(

@@ -1,13 +1,11 @@
 /** The messages in flight as SVG elements, while time is paused and in exported pictures. See also moving-layer.ts. */
 import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
-import { messageAt, type Scene } from './ring-layout.ts';
+import { glyphScale, isDying, placeMessages } from './message-places.ts';
+import type { Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { hueOf } from '../ui/tokens.ts';
 import { placeNames, type NamedMessage } from './message-names.ts';
 import { aim, drawGlyph, svgElement } from './message-glyphs.ts';
-
-/** A lost message shows its cross during the last part of its way, from this fraction on. */
-const DYING = 0.62;
 
 /** Below this scale there is no room for a number in a glyph. */
 export const LEGIBLE = 0.75;
@@ -48,12 +46,9 @@ export class MessagePool {
     this.#layer.classList.toggle('little', scale < LEGIBLE);
     // With more messages the names would cover each other.
     this.#names.classList.toggle('named', view.messages.length <= NAMED);
-    for (const message of view.messages) {
-      if (flowing && !message.held) continue;
-      const place = this.calm
-        ? messageAt({ ...message, held: false }, (message.sent + message.due) / 2, scene)
-        : messageAt(message, time, scene);
-      if (place === undefined) continue;
+    const messages = flowing ? view.messages.filter(({ held }) => held) : view.messages;
+    for (const place of placeMessages(messages, this.calm ? undefined : time, scene)) {
+      const { message } = place;
       seen.add(message.id);
       let drawn = this.#drawn.get(message.id);
       if (drawn?.what !== whatIs(message)) {
@@ -64,7 +59,7 @@ export class MessagePool {
         'transform',
         `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})${sized}`,
       );
-      if (drawn.name !== undefined) named.push({ name: drawn.name, at: place, half: 12 + 3.5 * (message.value?.length ?? 0) });
+      if (drawn.name !== undefined) named.push({ name: drawn.name, at: place, half: place.half });
       drawn.element.classList.toggle('held', message.held);
       drawn.element.classList.toggle('safe', isSafe(message, view));
       const dying = isDying(message, place.progress);
@@ -104,7 +99,8 @@ export class MessagePool {
       this.#names.append(name);
     }
     aim(element, heading);
-    if (isOnTop(message)) this.#layer.append(element);
+    // No heartbeat on the same way may cover a text.
+    if (message.value) this.#layer.append(element);
     else this.#layer.prepend(element);
     const drawn: Drawn = { element, name, what: whatIs(message), dying: false };
     this.#drawn.set(message.id, drawn);
@@ -133,21 +129,6 @@ export function hueOfMessage({ from, to, term }: MessageInFlight): number {
 export function isSafe({ kind, from, term, a, b, isCommitted }: MessageInFlight, { servers }: ClusterView): boolean {
   const sender = servers[from - 1];
   return kind === 'append-entries' && 0 < a && sender?.term === term && (b + a <= sender.commitIndex || isCommitted === true);
-}
-
-/** Entries and requests have a text, which no heartbeat on the same way may cover. */
-export function isOnTop({ kind, a }: MessageInFlight): boolean {
-  return kind === 'client-request' || (kind === 'append-entries' && 0 < a);
-}
-
-/** Whether a lost message is on the last part of its way. */
-export function isDying(message: MessageInFlight, progress: number): boolean {
-  return message.lost && DYING < progress;
-}
-
-/** Messages shrink together with the servers. */
-export function glyphScale(scene: Scene): number {
-  return Math.max(0.5, Math.min(1, (scene.servers[0]?.radius ?? 30) / 27));
 }
 
 function erase({ element, name }: Drawn): void {

@@ -4,12 +4,13 @@
  * canvas is a separate layer and takes 1.1 ms, or 0.2 ms if a worker paints it.
  */
 import type { Flow } from './message-flows.ts';
-import type { ClusterView, MessageInFlight } from '../engine/frame.ts';
+import type { ClusterView } from '../engine/frame.ts';
 import type { Size } from './geometry.ts';
-import { messageAt, timerLeft, type Scene } from './ring-layout.ts';
+import { timerLeft, type Scene } from './ring-layout.ts';
 import { glyphOf } from '../narration/message-text.ts';
 import { dashesAt, drawFlow, keyOfFlow, styleOfFlow } from './flow-lines.ts';
-import { LEGIBLE, drawMessage, glyphScale, hueOfMessage, isDying, isOnTop, isSafe } from './message-pool.ts';
+import { glyphScale, isDying, placeMessages, type PlacedMessage } from './message-places.ts';
+import { LEGIBLE, drawMessage, hueOfMessage, isSafe } from './message-pool.ts';
 import type { PaintTarget, Picture, Sprite } from './painter.ts';
 import { TIMER } from './server-node.ts';
 import { Sprites } from './sprites.ts';
@@ -138,16 +139,13 @@ export class Motion {
   #stampMessages(moving: Moving): void {
     const scale = glyphScale(moving.scene);
     this.#probes.messages.classList.toggle('little', scale < LEGIBLE);
-    for (const onTop of [false, true]) {
-      for (const message of moving.view.messages) {
-        if (isOnTop(message) === onTop && (moving.flows === undefined || message.held)) this.#stampMessage(message, moving, scale);
-      }
-    }
+    const { view, flows, time, scene } = moving;
+    const messages = flows === undefined ? view.messages : view.messages.filter(({ held }) => held);
+    for (const place of placeMessages(messages, time, scene)) this.#stampMessage(place, moving, scale);
   }
 
-  #stampMessage(message: MessageInFlight, { view, time, scene, marked }: Moving, scale: number): void {
-    const place = messageAt(message, time, scene);
-    if (place === undefined) return;
+  #stampMessage(place: PlacedMessage, { view, marked }: Moving, scale: number): void {
+    const { message } = place;
     const states = [
       isDying(message, place.progress) ? 'dying' : '',
       message.held ? 'held' : '',

@@ -12,7 +12,7 @@ import { isCommand } from '../ui/command-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { Flows, type Flow } from './message-flows.ts';
 import { scaleOf, type Point, type Size } from './geometry.ts';
-import { layout, magnification, messageAt, timerLeft, type Scene } from './ring-layout.ts';
+import { layout, magnification, timerLeft, type Scene } from './ring-layout.ts';
 import { describe, messageName, partyName } from '../narration/message-text.ts';
 import { tallyOf, type Tally } from '../run/majority.ts';
 import { carriedBy, endsCommitted, storedOn, type Values } from '../run/values.ts';
@@ -27,7 +27,8 @@ import { clientNode, hasCaption } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
 import { askingLines, linkHits, linkLines } from './link-lines.ts';
-import { LEGIBLE, MessagePool, glyphScale } from './message-pool.ts';
+import { glyphScale, placeMessages } from './message-places.ts';
+import { LEGIBLE, MessagePool } from './message-pool.ts';
 import { Motion } from './moving-layer.ts';
 import { Painter, type PaintTarget } from './painter.ts';
 import { serverNode, type PartyState } from './server-node.ts';
@@ -227,8 +228,7 @@ export class KvraftRing extends Translated {
 
   /** The position of a message, in CSS pixels from the corner of this element. */
   placeOf(id: number): Point | undefined {
-    const message = this.#view.messages.find((each) => each.id === id);
-    const place = message && messageAt(message, this.#time, this.#scene);
+    const place = placeMessages(this.#view.messages, this.#time, this.#scene).find(({ message }) => message.id === id);
     return place && { x: place.x * this.#zoom, y: place.y * this.#zoom };
   }
 
@@ -449,6 +449,7 @@ export class KvraftRing extends Translated {
         ${wallLines(scene, view.first, t)}
         ${this.#bridges?.bridgeLine(this.#bridges.bridgesOf(view, scene), view.clients.length)}
         ${askingLines(view, scene)}
+        ${cutLines(scene, view.first)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>
@@ -473,7 +474,6 @@ export class KvraftRing extends Translated {
         <g class="flows" aria-hidden="true"></g>
         <g class="messages" aria-hidden="true"></g>
         ${tally && scene.dial ? dial(tally, view, scene.dial, t) : nothing}
-        ${cutLines(scene, view.first)}
         ${view.clients.map((client, i) => clientNode(client, this.calls[i], view, scene, this.#stateOf(-client.id), t))}
         ${view.servers.map((server, i) => {
           const place = scene.servers[i];
