@@ -6,6 +6,7 @@ import type { KvraftApp } from '../../www/src/page/app.ts';
 import type { TopicId } from '../../www/src/dialogs/topics.ts';
 import type { KvraftRing } from '../../www/src/cluster/ring.ts';
 import type { PagePanel } from '../../www/src/screen/panels.ts';
+import { ORDINARY_LINES } from '../../www/test/ordinary-data.ts';
 import { test as base } from './uncaught.ts';
 
 /** The page, as a person uses it. */
@@ -187,6 +188,17 @@ export async function eventful(lab: LabPage): Promise<void> {
     app.run('crash leader');
     app.seek(1500);
   });
+}
+
+/** The ordinary data is applied (seed 12), S1 leads, and time is paused. */
+export async function withData(lab: LabPage, lines = ORDINARY_LINES, query = 'lang=en'): Promise<void> {
+  await lab.open(`?seed=12&at=600&${query}`);
+  await lab.page.locator('kvraft-app').evaluate((app: KvraftApp, all) => {
+    for (const line of all) {
+      app.run(line);
+      app.seek(app.time + 150);
+    }
+  }, lines);
 }
 
 /** Runs in the page: moves a time line to an exact tick, which a pointer cannot hit. */

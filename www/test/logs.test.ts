@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import type { LogsView } from '../src/engine/engine.ts';
 import { EMPTY_VIEW, type ServerNode } from '../src/engine/frame.ts';
 import { entryIn } from '../src/own-raft/trace/commands.ts';
+import { ColumnNeeds } from '../src/panels/column-needs.ts';
 import { briefOf, fitted } from '../src/panels/log-command.ts';
 import { differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
-import { NEWEST, planOf, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
+import { NEWEST, planOf as planWith, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
 import { LogReader } from '../src/panels/log-reader.ts';
 import { marksOf } from '../src/panels/server-marks.ts';
 import { aClient, aCluster, aServer, partition } from './views.ts';
@@ -17,7 +18,7 @@ interface Log extends Partial<ServerNode> {
 }
 
 /** Logs of any length, with the number of indexes that were read. */
-function logsOf(all: readonly Log[], { text = 'put x 1', isPartial = false } = {}) {
+function logsOf(all: readonly Log[], { text = 'put key 123', isPartial = false } = {}) {
   const servers = all.map((log, i) => aServer(i + 1, { term: 50, ...log, lastIndex: log.terms.at(-1)?.[1] ?? 0 }));
   const read = { indexes: 0 };
   const window = (from: number, to: number): LogsView => {
@@ -44,6 +45,11 @@ const FIGURE_7 = ['11144556668', '111445566', '1114', '11144556666', '1114455666
 const figure7 = () => logsOf(FIGURE_7.map(aLog), { text: 'no-op' });
 const even = (last: number, facts: Partial<Log> = {}): Log => ({ terms: [[1, last]], ...facts });
 const BOX = { width: 560, height: 230 };
+const measure = (text: string) => 7 * text.length;
+function planOf(logs: LogReader, wishes: Omit<Wishes, 'needs'>) {
+  const content = { logs, stores: { servers: [] }, measure: { command: measure, value: measure } };
+  return planWith(logs, { ...wishes, needs: new ColumnNeeds().of(content).entries });
+}
 const shown = (logs: LogReader, wishes: Partial<Wishes> = {}): string => {
   const { from, to, label, isBars } = planOf(logs, { ...BOX, ...wishes });
   return `${from}–${to} ${isBars ? 'bars' : label}`;
@@ -66,16 +72,32 @@ test.each([
   expect(0 < notes).toBe(560 <= width);
 });
 
-test('columns are as wide as their commands need, and a narrow one keeps the value', () => {
+test('columns are as wide as their commands need, up to a limit', () => {
   const cell = (last: number, text: string): string =>
-    fitted(entryIn(1, text), planOf(logsOf([even(last)], { text }), BOX).column);
-  expect([1, 4, 6, 40].map((last) => cell(last, 'put color blue'))).toEqual([
-    'color=blue',
-    'color=blue',
-    'c…=blue',
-    'color=blue',
+    fitted(entryIn(1, text), planOf(logsOf([even(last)], { text }), BOX).widths![0]!, measure);
+  for (const last of [1, 4, 6, 40]) expect(cell(last, 'put color blue')).toBe('color=blue');
+  expect(cell(40, `put motto ${'y'.repeat(99)}`)).toBe(`motto=${'y'.repeat(23)}…`);
+  expect(cell(40, `put ${'k'.repeat(99)} blue`)).toBe(`${'k'.repeat(24)}…=blue`);
+  expect(shown(logsOf([even(40)], { text: `put x ${'y'.repeat(99)}` }))).toBe('39–40 command');
+});
+
+test('in too little room, the named entries keep their commands, or else the newest', () => {
+  const withCommands = (named: number[]) => {
+    const { widths = [] } = planOf(logsOf([even(5)]), { ...BOX, width: 280, range: { from: 1, to: 5 }, named });
+    return widths.flatMap((width, i) => (84 <= width ? i + 1 : []));
+  };
+  expect([[], [2], [1, 3]].map(withCommands)).toEqual([
+    [4, 5],
+    [2, 5],
+    [1, 3],
   ]);
-  expect(shown(logsOf([even(40)], { text: `put x ${'y'.repeat(99)}` }))).toBe('38–40 command');
+});
+
+test('the entry of the headline keeps its command, also where the logs part', () => {
+  const phone = { width: 200, height: 150, spoken: 7 };
+  expect(shown(logsOf([even(9)]), phone)).toBe('7–7 command');
+  const { from, widths = [] } = planOf(logsOf([aLog('111111222'), aLog('1111111')]), phone);
+  expect([from, ...widths.map((width) => 77 <= width)]).toEqual([6, false, true, false, false]);
 });
 
 test('entries that rush by are bars, unless the reader has chosen a place', () => {
@@ -124,7 +146,7 @@ test('where logs part stays in view with the newest entry, in less and less deta
   expect([103, 107, 115, 150, 900].map((last) => shown(parted(last)))).toEqual([
     '98–103 command',
     '100–107 command',
-    '100–115 term',
+    '100–115 command',
     '100–150 bars',
     '1–900 bars',
   ]);
@@ -244,7 +266,7 @@ test.each([
   ['S1 S2 S3 → S3 S4 S5', 'S1–3→S3–5'],
   ['S1 S3 S9 S10 learners S11', 'S1 S3 S9–10 learners S11'],
 ])('a narrow cell writes the members %s with ranges', (members, text) => {
-  expect(fitted(entryIn(1, `members ${members}`), 80)).toBe(text);
+  expect(fitted(entryIn(1, `members ${members}`), 80, measure)).toBe(text);
 });
 
 test('a server is marked as leader, as down, or as cut off from a majority', () => {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { clientItems } from '../src/cluster/menu-items.ts';
 import { wordsOf } from '../src/simulation/situation.ts';
 import { requestLine } from '../src/player/steps.ts';
-import { columnsOf, lagOf } from '../src/panels/store-columns.ts';
+import { lagOf } from '../src/panels/store-columns.ts';
 import { storedOn, valueIn } from '../src/run/values.ts';
 import { directed, engineOf } from './directed.ts';
 
@@ -128,21 +128,24 @@ test('the answer to the reader is told among busy clients', async () => {
   expect(words().title).toBe('C1 reads “1”.');
 });
 
-test('the table prefers the chosen key and those that differ, and knows which keys the core does not list', async () => {
+test('the key in use is read even if the core does not list it', async () => {
   const { run, at, after, shown } = await introduced();
-  after('put a 1', 'put b 1', 'put c 1');
-  const before = run.values.servers;
-  after('put c 2');
-  const { servers } = run.values;
-  expect(columnsOf(servers, [], undefined, 2)).toEqual(['a', 'b']);
-  expect(columnsOf(servers, before, 'x', 2)).toEqual(['c', 'x']);
+  after('put y 2');
   for (let i = 0; i < 200; i++) {
     engineOf(run).run(`put k${i} 1`);
     engineOf(run).advance(100, 1000);
   }
   at(run.engine!.now());
   after('get x');
-  expect([valueIn(run.values.servers[0]!, 'x'), shown()[0]]).toEqual([null, '?']);
+  expect([valueIn(run.values.servers[0]!, 'y'), shown()[0]]).toEqual([null, '1']);
+  after('get z');
+  expect(valueIn(run.values.servers[0]!, 'z')).toBeUndefined();
+});
+
+test('a value of over 200 letters ends in what was appended', async () => {
+  const { run, after } = await introduced();
+  after(`put x ${'长'.repeat(197)}`, 'append x ,bob');
+  expect(valueIn(run.values.servers[0]!, 'x')).toBe(`${'长'.repeat(100)}…${'长'.repeat(96)},bob`);
 });
 
 const WIPE_ALL = [1, 2, 3, 4, 5].map((id) => `wipe ${id}`);

@@ -123,6 +123,6 @@ export class ColumnNeeds {
     const shown = followed && chosen !== undefined ? [chosen] : this.#order;
     const keys = shown.map((key) => ({ key, width: widthOf(key) }));
     this.#keys = new Map(keys.map(({ key, width }) => [key, width]));
-    return { keys, count: Math.max(known.size, ...servers.map((server) => server.store_keys)) };
+    return { keys, count: followed ? keys.length : Math.max(known.size, ...servers.map((each) => each.store_keys)) };
   }
 }

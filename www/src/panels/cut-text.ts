@@ -1,11 +1,8 @@
 /** Shortens a text to a width, never inside an emoji or an accented letter. Pure. */
+import { lettersOf } from '../run/letters.ts';
 
 /** Returns the width of a text. */
 export type Measure = (text: string) => number;
-
-const segmenter = new Intl.Segmenter();
-
-const lettersOf = (text: string): string[] => Array.from(segmenter.segment(text), ({ segment }) => segment);
 
 /** The longest of the texts with 0 to `most` letters that fits. */
 function longest(most: number, textOf: (letters: number) => string, width: number, measure: Measure): string {

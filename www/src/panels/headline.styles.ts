@@ -164,9 +164,10 @@ export const headlineStyles = css`
     @container (width < 45em) {
       :host([yields]:not([scripted])) .box {
         --large: var(--size-4);
+        --button: 2.5rem;
         grid-template: 'scenario steps' auto 'words steps' minmax(0, 1fr) / minmax(0, 1fr) auto;
         column-gap: var(--gap-2);
-        height: 5.5rem;
+        height: 5.25rem;
       }
       :host([yields]:not([scripted])) :is(#title, .second) {
         line-height: 1.2;

@@ -25,6 +25,8 @@ export interface Wishes {
   readonly marked?: number | undefined;
   /** The indexes that a caption names. They keep their commands. */
   readonly named?: readonly number[] | undefined;
+  /** The index of the call that the headline speaks of. It keeps its command too. */
+  readonly spoken?: number | undefined;
   /** Whether entries arrive faster than anybody can read them. */
   readonly isRushing?: boolean | undefined;
   /** The width of the host's notes. */
@@ -93,7 +95,8 @@ export function planOf(logs: LogReader, wishes: Wishes): Plan {
 
 /** What the logs ask of the `room` that they share with the stores: for their most important entry, for two, and so on. */
 export function claimsOf(logs: LogReader, wishes: Wishes, room: number): number[] {
-  const { range, needs, named = [], notes = 0 } = wishes;
+  const { range, needs, notes = 0 } = wishes;
+  const named = keptOf(wishes);
   const hasTerms = labelOf(logs, wishes) === 'term';
   if (range !== undefined) {
     if (hasTerms || room < countOf(range) * TERM.least) return [notes + countOf(range) * TERM.usual];
@@ -108,6 +111,9 @@ export function claimsOf(logs: LogReader, wishes: Wishes, room: number): number[
   return [...widths.map((_, i) => Math.max(least, sum(widths.slice(0, i + 1)))), 0.4 * room];
 }
 
+const keptOf = ({ named = [], spoken }: Wishes): readonly number[] =>
+  named.length === 0 && spoken !== undefined ? [spoken] : named;
+
 function columnAt(index: number, needs: EntryNeeds): number {
   return Math.max(COMMAND.least, needs.of(index) || COMMAND.usual);
 }
@@ -118,7 +124,7 @@ function labelOf(logs: LogReader, { label }: Wishes): LogLabel {
 
 function choose(logs: LogReader, wishes: Wishes, room: number): Choice {
   const { first, last } = logs;
-  const { range, place, marked, needs, named = [] } = wishes;
+  const { range, place, marked, needs, named = [], spoken = Infinity } = wishes;
   const label = labelOf(logs, wishes);
   const fitted = (all: Range): Choice => {
     const widths = label === 'term' ? undefined : widthsOfAll(all, wishes, room);
@@ -158,8 +164,10 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Choice {
   }
   if (marked !== undefined) return window(marked, 0.5);
   const part = logs.parting();
-  if (part === undefined || newest.from < part) return newest;
-  const shared = Math.max(first, part - 1);
+  if (part === undefined || newest.from < part) return spoken < newest.from ? window(spoken, 0) : newest;
+  const shared = Math.max(first, Math.min(spoken, part - 1));
+  // In a narrow row, that entry matters more than a long conflict.
+  if (spoken <= last && room < (last - shared) * TERM.least + widthAt(spoken)) return window(spoken, 1);
   if (last - shared < room / TERM.least - 1) return fitted({ from: shared, to: needs.end });
   // Bars have room for all that is not committed, and for the rest if that adds little.
   const committed = Math.max(first, ...logs.newest.servers.map((log) => log.commit_index));
@@ -168,11 +176,12 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Choice {
 }
 
 /** The widths of commands that must all be in view. Equal widths come first, because they stay through a scenario's steps. */
-function widthsOfAll(range: Range, { needs, named = [] }: Wishes, room: number): number[] | undefined {
+function widthsOfAll(range: Range, wishes: Wishes, room: number): number[] | undefined {
+  const { needs } = wishes;
   const even = Math.min(room / countOf(range), FIXED.command);
   if (READABLE <= even && indexesOf(range).every((index) => needs.of(index) <= even))
     return indexesOf(range).map(() => even);
-  return squeezed(range, room, needs.of, named);
+  return squeezed(range, room, needs.of, keptOf(wishes));
 }
 
 /** As many whole columns as fit, with `index` at the left (0), in the middle (0.5) or at the right (1). */

@@ -354,9 +354,7 @@ export const logsStyles = css`
     max-height: 2lh;
     overflow: hidden;
     color: var(--muted);
-  }
-  /* The first line stays in its place when a second one is added. */
-  .legend:only-child {
+    /* The first line stays in its place when a second one is added. */
     align-self: start;
   }
   .legend span {
@@ -379,6 +377,8 @@ export const logsStyles = css`
   }
   .tools {
     display: flex;
+    align-self: start;
+    margin-top: -0.25rem;
     margin-left: auto;
   }
   .tools :is(button, input) {
@@ -416,13 +416,14 @@ export const logsStyles = css`
       padding-bottom: 1px;
       box-shadow: none;
     }
-    .tools form {
-      display: none;
-    }
-    .legend:only-child {
-      align-self: center;
+    /* A field for a finger would cover the last row. */
+    @media (max-width: 999px), (pointer: coarse) {
+      .tools form {
+        display: none;
+      }
     }
     .legend {
+      align-self: center;
       max-height: 1lh;
     }
   }

@@ -75,6 +75,7 @@ export class KvraftLogs extends Translated {
     subject: { attribute: false, hasChanged: differs },
     hidesPeers: { attribute: false },
     named: { attribute: false, hasChanged: differs },
+    spoken: { attribute: false },
     notes: { attribute: false },
     plain: { type: Boolean, reflect: true },
     isRushing: { attribute: false },
@@ -118,6 +119,8 @@ export class KvraftLogs extends Translated {
   declare hidesPeers: boolean | undefined;
   /** The indexes that the caption names. They stay in view. */
   declare named: readonly number[] | undefined;
+  /** The index of the call that the headline speaks of. */
+  declare spoken: number | undefined;
   /** A text for the end of a server's row. */
   declare notes: ReadonlyMap<number, string> | undefined;
   /** Whether it is a picture only, which compares nothing by itself, and selects nothing. */
@@ -245,6 +248,7 @@ export class KvraftLogs extends Translated {
       label: followed ? 'command' : this.label,
       place: this.place,
       named: followed?.indexes ?? [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),
+      spoken: coming === undefined && (this.spoken ?? 0) <= logs.last ? this.spoken : undefined,
       isRushing: this.isRushing,
       marked: marks.find(({ index }) => index !== undefined)?.index,
       notes: notes || this.plain || followed || !hasLog ? longest : undefined,

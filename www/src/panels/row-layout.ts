@@ -96,7 +96,7 @@ export function layoutOf(needs: RowNeeds): RowLayout {
       : Math.max(0, width - NAMES);
   const rest = width - store;
   const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
-  const labels = { none: 0, short: clamp(64, 0.24 * rest, 200), long }[needs.labels];
+  const labels = { none: 0, short: clamp(56, 0.24 * rest, 200), long }[needs.labels];
   const lines = needs.texts.reduce((sum, text) => sum + Math.ceil(text / Math.max(NAMES, width - NAMES)), 0);
   const taken = (isFramed ? servers * (isCompact ? COMPACT : FRAME).height : 0) + (labels === 0 ? lines * LABEL : 0);
   const logs = { width: rest - labels, height: height - taken };

@@ -81,7 +81,7 @@ export const storeStyles = css`
     min-width: 0;
     min-height: var(--target-row);
     margin-bottom: calc(1.125rem - var(--target-row));
-    padding: 0 0 0 calc(6 * var(--unit));
+    padding: 2px 0 0 calc(6 * var(--unit));
     border: 0;
     background: none;
     box-shadow: none;

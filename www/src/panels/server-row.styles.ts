@@ -89,6 +89,7 @@ export const serverRowStyles = css`
     background: none;
   }
   .grid .box:is(.is-lit, .is-current):not(.is-opened) {
+    --line: var(--hatch);
     background: var(--tint);
   }
   /* The reader's own colours have no tint. */

@@ -37,7 +37,7 @@ export interface StoreColumns {
 }
 
 /** What a key's column needs besides its text. */
-export const PADDING = 13;
+export const PADDING = 15;
 /** The width of a key's column: the least, the most while another column lacks room, and the most. */
 const KEY = { least: 44, fair: 150, most: 360 };
 /** The widths of the line between log and store, of the list of other keys, and of the last column. */
@@ -45,6 +45,9 @@ const DIVIDER = 4;
 export const OTHERS = 34;
 const APPLIED = 104;
 const BEHIND = 70;
+/** A store has room for words such as "store lost". */
+const WORDS = 68;
+const FAIR_TURNS = 3;
 
 export function storeColumns(wishes: StoreWishes): StoreColumns {
   const { room, usual, log, count } = wishes;
@@ -54,34 +57,35 @@ export function storeColumns(wishes: StoreWishes): StoreColumns {
   const { columns, free } = whole.columns.length === count ? whole : taking(wishes, room - around - OTHERS);
   const more = count - columns.length;
   const needed = around + sum(columns.map(({ width }) => width)) + (more === 0 ? 0 : OTHERS);
-  const width = Math.max(needed, Math.min(usual, needed + free), Math.min(usual, BEHIND));
+  const width = Math.max(needed, Math.min(usual, needed + free), Math.min(usual, WORDS));
   const progress = !hasLog ? 'applied' : needed + BEHIND <= width ? 'behind' : 'none';
   return { width, columns: columns.sort((a, b) => (a.key < b.key ? -1 : 1)), more, progress };
 }
 
-/** Keys and entries take their room in turns. The first key is always shown, and long values get what is left. */
+/**
+ * Keys and entries take their room in turns. The first key is always shown, and after three turns it gets all that it
+ * needs. Other long values get what is left.
+ */
 function taking({ log, keys }: StoreWishes, room: number): { columns: KeyColumn[]; free: number } {
-  const taken: (KeyColumn & { readonly need: number })[] = [];
-  let [ofStore, ofLog] = [0, 0];
+  const widths = new Map<string, number>();
+  let ofLog = 0;
+  const free = (): number => room - ofLog - sum([...widths.values()]);
+  const widen = ({ key, width: need }: KeyColumn): void => {
+    const width = widths.get(key);
+    if (width !== undefined) widths.set(key, Math.max(width, Math.min(need, KEY.most, width + free())));
+  };
   for (let turn = 0; turn < Math.max(keys.length, log.length); turn++) {
     const [next, entries = 0] = [keys[turn], log[turn]];
+    if (turn === FAIR_TURNS && keys[0]) widen(keys[0]);
     if (next !== undefined) {
       const most = turn === 0 ? Math.max(room - entries, 0.45 * room) : KEY.fair;
       const width = Math.max(KEY.least, Math.min(next.width, KEY.fair, most));
-      if (turn === 0 || ofStore + ofLog + width <= room) {
-        taken.push({ key: next.key, width, need: Math.min(next.width, KEY.most) });
-        ofStore += width;
-      }
+      if (turn === 0 || width <= free()) widths.set(next.key, width);
     }
-    if (turn === 0 || ofStore + entries <= room) ofLog = Math.max(ofLog, entries);
+    if (turn === 0 || entries - ofLog <= free()) ofLog = Math.max(ofLog, entries);
   }
-  let free = Math.max(0, room - ofStore - ofLog);
-  const columns = taken.map(({ key, width, need }) => {
-    const more = Math.max(0, Math.min(free, need - width));
-    free -= more;
-    return { key, width: width + more };
-  });
-  return { columns, free };
+  keys.forEach(widen);
+  return { columns: [...widths].map(([key, width]) => ({ key, width })), free: Math.max(0, free()) };
 }
 
 /** The server that has applied the most entries. */

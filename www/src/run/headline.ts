@@ -1,4 +1,5 @@
 /** The words above a run, with one next step. */
+import type { CallId } from './command.ts';
 import type { Step } from './step.ts';
 
 export interface Headline {
@@ -17,6 +18,8 @@ export interface Headline {
   readonly accused?: readonly string[];
   /** The client whose request cannot be committed. */
   readonly stuck?: number | undefined;
+  /** The call that it speaks of. */
+  readonly call?: CallId | undefined;
   /** Whether it asks the reader to act, so that the cluster shows how. */
   readonly invites?: boolean;
   readonly scenario?:

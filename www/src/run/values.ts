@@ -63,15 +63,16 @@ export function entryAt({ logs }: Values, server: number, index: number): Entry 
   return logs[server - 1]?.find((entry) => entry.index === index);
 }
 
+/** The index of a call's newest entry, if that is among the latest entries. */
+export function indexOfCall({ client, number }: CallId, { logs }: Values): number | undefined {
+  const own = logs.flat().filter((entry) => entry.client === client && entry.number === number);
+  return own.sort((a, b) => a.term - b.term || a.index - b.index).at(-1)?.index;
+}
+
 /** The command of a call that waits and will need an entry, but has none yet. */
-export function comingEntry(
-  { client, number }: CallId,
-  view: ClusterView,
-  { requests, logs }: Values,
-): Command | undefined {
-  const command = view.clients[client - 1]?.number === number ? requests[client - 1] : undefined;
-  const isLogged = logs.some((log) => log.some((entry) => entry.client === client && entry.number === number));
-  return isLogged || command?.via !== undefined ? undefined : command;
+export function comingEntry(call: CallId, { clients }: ClusterView, values: Values): Command | undefined {
+  const command = clients[call.client - 1]?.number === call.number ? values.requests[call.client - 1] : undefined;
+  return command?.via === undefined && indexOfCall(call, values) === undefined ? command : undefined;
 }
 
 export function isCommitted({ window }: Values, entry: Entry): boolean {

@@ -14,6 +14,7 @@ import { FrameBudget, type FrameWork } from './frame-budget.ts';
 import { sharedPanels, together } from './shared-panels.ts';
 import type { Views } from './views.ts';
 import { fill } from '../ui/fill.ts';
+import { indexOfCall } from '../run/values.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 
 /** While time runs, screen readers get at most one sentence in this many real ms. */
@@ -197,6 +198,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     headline.said = { ...this.said, names: isTold ? names : undefined };
     fill(this.find('kvraft-logs'), {
       named: names && [...names.title, ...names.more].flatMap(({ named }) => named.indexes ?? []),
+      spoken: told.call && !isTold && !run.isWorking ? indexOfCall(told.call, run.values) : undefined,
     });
     fill(this.find('kvraft-ring'), { hints: told.invites === true, accused: told.accused ?? [] });
     if (run.isReady) this.#announce(`${title} ${more}`);

@@ -92,7 +92,7 @@ export class Narrator {
     if (0 < pending.length) this.#introduction = undefined;
     this.#read(engine, moment, changes);
     const situation = (this.situation = this.#choose(moment, changes, pending.length));
-    const [{ title, more }, { name, why, next, stuck }, isAlarm] = [
+    const [{ title, more }, { name, why, next, stuck, call }, isAlarm] = [
       wordsOf(situation, t),
       situation,
       this.violation !== undefined,
@@ -111,6 +111,7 @@ export class Narrator {
       ...(words && { ...words, isTold: false, explained: title }),
       accused,
       stuck,
+      call,
       invites: name === 'turn',
     };
   }

@@ -11,7 +11,7 @@ import type { Params, Translate } from '../i18n/translate.ts';
 import { narrate } from '../narration/event-text.ts';
 import { breachText, promiseName } from '../narration/violation-text.ts';
 import { repair } from '../player/steps.ts';
-import { commandText, isWrite, answerText, quotedIfNeeded, shortened } from '../run/command.ts';
+import { commandText, isWrite, answerText, quotedIfNeeded, shortened, type CallId } from '../run/command.ts';
 import type { Step } from '../run/step.ts';
 import type { Happening } from './event-feed.ts';
 import { canAgree, countOf, inRole, isCut, leaderBehind, reachOf, reachesMajority } from '../run/majority.ts';
@@ -30,6 +30,8 @@ export interface Situation {
   readonly next?: Step | undefined;
   /** The client whose request cannot be committed. */
   readonly stuck?: number;
+  /** The call that it speaks of. */
+  readonly call?: CallId | undefined;
 }
 
 export interface Facts {
@@ -55,7 +57,7 @@ export function situationOf(facts: Facts, t: Translate): Situation {
   const pressing = alarm ?? withLeaders(waiting.map((each) => stuck(each, facts)).find((each) => each !== undefined), facts, t);
   const own = answered(ownReply(facts), facts, t);
   if (pressing === undefined) {
-    return own ?? leaderless(facts, t) ?? withLeaders(client && request(client, facts), facts, t) ?? answered(newsOf(facts), facts, t) ?? divided(facts) ?? latest(facts, t);
+    return own ?? leaderless(facts, t) ?? withLeaders(client && { ...request(client, facts), call: callOf(client) }, facts, t) ?? answered(newsOf(facts), facts, t) ?? divided(facts) ?? latest(facts, t);
   }
   // The reader's answer is told while another client is stuck, or after a wipe, but it does not hide that.
   if (own === undefined || (alarm !== undefined && alarm.name !== 'broken.disk')) return pressing;
@@ -123,9 +125,11 @@ function isAnswered({ id, number }: ClientNode, { messages }: ClusterView): bool
   return messages.some(({ kind, to, a, b, lost }) => kind === 'client-reply' && to === -id && a === number && b === 1 && !lost);
 }
 
+const callOf = ({ id, number }: ClientNode): CallId => ({ client: id, number });
+
 function stuck(client: ClientNode, { view }: Facts): Situation | undefined {
   if (isAnswered(client, view)) return undefined;
-  const told = { stuck: client.id, params: { c: `C${client.id}` }, why: 'partitioned.no-majority', next: repair(view) };
+  const told = { stuck: client.id, call: callOf(client), params: { c: `C${client.id}` }, why: 'partitioned.no-majority', next: repair(view) };
   // Without a majority anywhere, the reason is the same whichever server the client tries.
   const leader = leaderBehind(client.target, view) ?? (canAgree(view) ? undefined : leaderOf(view));
   if (leader === undefined) return canAgree(view) ? undefined : { ...told, name: 'stuck.leaderless' };
@@ -198,11 +202,11 @@ function answered(news: Happening | undefined, { view, values }: Facts, t: Trans
   const [{ verb, key }, result] = [command, answerText(answer)];
   const params = { c: `C${news.event.client}`, key: shortened(key), value: commandText(command), result: shortened(result) };
   const mend = repair(view);
-  const read = { params, why: 'returned', next: mend ?? 'diagram' };
+  const read = { params, call: news.context.call, why: 'returned', next: mend ?? 'diagram' };
   if (verb === 'get' && answer.kind === 'no-key') return { ...read, name: 'read.none' };
   const isWritten = answer.kind === 'ok';
   if (verb !== 'get' && !isWritten) return { ...read, name: 'reply', params: { ...params, result: quotedIfNeeded(params.result) } };
-  const told: Situation = isWritten ? { name: 'committed', params, why: 'committed', next: mend ?? 'read' } : { ...read, name: 'read' };
+  const told: Situation = isWritten ? { ...read, name: 'committed', why: 'committed', next: mend ?? 'read' } : { ...read, name: 'read' };
   const leader = values.servers[(leaderOf(view)?.id ?? 0) - 1];
   const value = leader && valueIn(leader, key);
   if (leader === undefined || typeof value !== 'string' || (!isWritten && value !== result)) return told;

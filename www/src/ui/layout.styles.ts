@@ -60,7 +60,7 @@ export const layoutStyles = css`
     contain: size;
   }
   .switched .middle {
-    --cluster: clamp(min(20rem, 42%), 100% - 56.5rem, 38%);
+    --cluster: clamp(min(20rem, 42%), 100% - 56.5rem, 33%);
     display: grid;
     grid-template: minmax(14rem, 13fr) auto / var(--cluster) minmax(0, 1fr);
     flex: 1 1 0px;
@@ -99,9 +99,12 @@ export const layoutStyles = css`
     overflow: hidden auto;
   }
   .switched #logs {
-    --head: 1.75rem;
+    --head: 2rem;
     flex: 0 1 calc(var(--head) + 4.25rem + var(--servers) * clamp(2.75rem, 7vh, 4rem));
-    min-height: calc(var(--head) + 3.75rem + min(7, var(--servers)) * 1.375rem);
+    min-height: min(var(--head) + 3.75rem + min(7, var(--servers)) * 1.375rem, 100% - var(--target-small));
+  }
+  .switched #logs .head {
+    margin-bottom: var(--gap-1);
   }
   /* In a low window, the titles Log and Store are heading enough. */
   @media screen and (max-height: 54rem) {
@@ -150,7 +153,7 @@ export const layoutStyles = css`
   /* A laptop has no room below the cluster, so the cluster keeps its height and the row moves beside it. */
   @media screen and (max-height: 54rem) {
     .switched.with-scene.docked .middle {
-      grid-template-rows: min(13rem, 42%) auto minmax(0, 1fr);
+      grid-template-rows: min(13rem, 45%) auto minmax(0, 1fr);
     }
     .switched.with-scene .dock {
       margin-top: 0;
@@ -232,14 +235,19 @@ export const layoutStyles = css`
   .frame.tabbed {
     --time: 3.5rem;
     --widen: none;
-    --row-height: clamp(1.625rem, 1.625rem + (100svh - 41.5rem) / 18, 3rem);
+    --row-height: clamp(1.625rem, 1.625rem + (100svh - 41.5rem) / 24, 3rem);
     --logs: calc(3.375rem + var(--servers) * var(--row-height));
     /* The header, the headline, the form, the actions and the time line. */
-    --others: 20.75rem;
+    --others: 23.25rem;
   }
-  @media (min-height: 761px) {
-    .frame.tabbed {
-      --others: 23.25rem;
+  @media (max-height: 760px) {
+    .frame.tabbed.with-scene {
+      --others: 19.625rem;
+      --time: 3.375rem;
+      padding-top: 0;
+    }
+    .tabbed :is(kvraft-store-form, .faults) {
+      --target: 2.5rem;
     }
   }
   /* Whatever is scrolled into view stays clear of the time line. */
@@ -264,7 +272,7 @@ export const layoutStyles = css`
   }
   .tabbed .scene .picture {
     flex: none;
-    height: clamp(max(9.25rem, var(--servers) * 1.75rem), 100svh - var(--others) - var(--logs), min(90vw, 32rem));
+    height: clamp(max(9.5rem, var(--servers) * 1.75rem), 100svh - var(--others) - var(--logs), min(90vw, 32rem));
     min-height: 0;
   }
   .tabbed.with-scene .pane {
@@ -303,6 +311,7 @@ export const layoutStyles = css`
     flex: 0 0 100%;
     justify-content: space-between;
     max-width: none;
+    margin-top: 2px;
   }
 
   /* With tabs in a window that is wider than high: the cluster stays at the left, and the panel scrolls beside it. */
@@ -327,7 +336,7 @@ export const layoutStyles = css`
     }
     .tabbed .scene {
       position: absolute;
-      inset: 0 0 calc(var(--target) + var(--gap-2));
+      inset: 0 0 3.25rem;
       grid-area: 2 / 1 / 3 / 2;
     }
     .tabbed .faults {

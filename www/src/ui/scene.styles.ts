@@ -114,7 +114,8 @@ export const sceneStyles = css`
       font-size: var(--size-1);
     }
     .corner > button {
-      padding-inline: 0.625rem;
+      min-height: var(--target-small);
+      padding-inline: var(--gap-2);
     }
   }
   @container scene (max-width: 23.5rem) {
