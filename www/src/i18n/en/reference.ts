@@ -3,7 +3,7 @@ export const reference = {
   'help.title': 'Help',
   'help.close': 'Close',
   'first.store': 'Write a value, and read it',
-  'first.store.how': 'Type a key and a value below the cluster, then press Put, Append or Get. Each server’s row shows its log and its store. Follow shows each step of a request.',
+  'first.store.how': 'Type a key and a value into the form, then press Put, Append or Get. Each server’s row shows its log and its store. Follow shows each step of a request.',
   'first.break': 'Break something',
   'first.break.how': 'Click a server to crash, freeze or isolate it. Draw a line across the cluster to cut the network. Checkers verify that Raft’s properties hold.',
   'first.time': 'Pause, and go back',

@@ -4,7 +4,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'help.title': '帮助',
   'help.close': '关闭',
   'first.store': '写入一个值，再读出来',
-  'first.store.how': '在集群下方输入键和值，再按“写入”“追加”或“读取”。每台服务器的那一行显示它的日志和键值表。“跟踪”逐步展示一个请求。',
+  'first.store.how': '在表单里输入键和值，再按“写入”“追加”或“读取”。每台服务器的那一行显示它的日志和键值表。“跟踪”逐步展示一个请求。',
   'first.break': '制造故障',
   'first.break.how': '点击服务器，可以让它崩溃、冻结或隔离它。画一条线穿过集群，就切断了网络。检查器会验证 Raft 的各项性质是否成立。',
   'first.time': '暂停，回到过去',
