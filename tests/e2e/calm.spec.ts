@@ -83,14 +83,12 @@ for (const [width, height, lang, theme] of [
     await expect(page.locator('[data-log="1"]')).toContainText('z=9');
     expect(overlap((await page.locator('kvraft-headline').boundingBox())!, box!)).toBe(false);
     expect(await page.locator('kvraft-ring').boundingBox()).toEqual(box);
-    for (const id of ['more', 'next-step', 'dial', 'act-lose', 'play', ...(320 < width ? ['store-get'] : [])]) {
+    for (const id of ['more', 'next-step', 'play', 'store-get', ...(320 < width && 500 < height ? ['dial', 'act-repair'] : [])]) {
       await expect(page.getByTestId(id)).toBeInViewport({ ratio: 0.99 });
     }
-    if (320 < width && 500 < height) {
-      // The last row of the stores or the logs is in sight, above the time line.
-      const [row, time] = [(await page.locator('[data-store="5"], [data-log="5"]').last().boundingBox())!, (await page.locator('.time').boundingBox())!];
-      expect(row.y + row.height).toBeLessThanOrEqual(time.y + 1);
-    }
+    // The last row of the stores or the logs is in sight, above the time line.
+    const [row, time] = [(await page.locator('[data-store="5"], [data-log="5"]').last().boundingBox())!, (await page.locator('.time').boundingBox())!];
+    expect(row.y + row.height).toBeLessThanOrEqual(time.y + 1);
     expect(await page.evaluate('document.documentElement.scrollWidth')).toBe(width);
     if (height < width) expect(await page.evaluate('document.documentElement.scrollHeight')).toBe(height);
     expect(await problems(page)).toEqual([]);

@@ -98,9 +98,9 @@ test('on a phone, buttons keep apart, and a short write on a disk can be read', 
     app.seek(1500);
     app.run('crash leader');
   });
-  // The ring shows values while the rows are not beside it.
-  await lab.show('so-far');
-  await expect.soft(page.locator('.chip.logged text')).toHaveText('sky=rain');
+  // The rows stay above any tab.
+  await lab.show('events');
+  await expect.soft(page.locator('[data-row]:has(.is-crashed) .cell').last()).toHaveText('sky=rain');
   const headline = (await page.locator('kvraft-headline').boundingBox())!;
   const repair = (await page.getByTestId('act-repair').boundingBox())!;
   expect(repair.y).toBeGreaterThan(headline.y + headline.height + 4);

@@ -134,12 +134,17 @@ test('the leader’s nextIndex walks back along a log that conflicts', async ({ 
 });
 
 test('cells tell commands apart, and say whole what they cut', async ({ lab, page }) => {
-  await page.setViewportSize({ width: 1790, height: 900 });
+  await page.setViewportSize({ width: 2000, height: 900 });
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();
     app.seek(400);
-    for (const line of ['put sky rain', 'append sky bow', 'get sky', 'put 名字 <b>很长很长很长的名字</b>']) {
+    for (const line of [
+      'put sky rain',
+      'append sky bow',
+      'get sky',
+      'put 名字 <b>很长很长很长很长很长很长的名字</b>',
+    ]) {
       app.run(line);
       app.seek(app.time + 100);
     }
@@ -153,7 +158,7 @@ test('cells tell commands apart, and say whole what they cut', async ({ lab, pag
     'sky=rain',
     'sky+=bow',
     'sky?',
-    '名字=<b>很长很长很长的名字</b>',
+    /^名字=<b>很长很长.*…$/,
     'x=2',
   ]);
   await expect(row.locator('.cell.idle')).toHaveText(['no-op', 'sky?']);
@@ -165,16 +170,11 @@ test('cells tell commands apart, and say whole what they cut', async ({ lab, pag
   const [mark, long] = [(await row.locator('.commit').boundingBox())!, (await cell(page, 4, 5).boundingBox())!];
   expect(mark.x + mark.width / 2).toBeCloseTo(long.x + long.width / 2, 0);
 
-  expect(
-    await cell(page, 4, 5)
-      .locator('b')
-      .evaluate((text) => text.clientWidth < text.scrollWidth),
-  ).toBe(true);
   await expect(cell(page, 4, 5)).toHaveAccessibleName(
-    /^put 名字 <b>很长很长很长的名字<\/b>, entry 5, term 1, committed/,
+    /^put 名字 <b>很长很长很长很长很长很长的名字<\/b>, entry 5, term 1, committed/,
   );
   await cell(page, 4, 5).hover();
-  await expect(page.getByTestId('entry-card')).toContainText('put 名字 <b>很长很长很长的名字</b>');
+  await expect(page.getByTestId('entry-card')).toContainText('put 名字 <b>很长很长很长很长很长很长的名字</b>');
 
   // A cut changes no log.
   await lab.ask((app) => app.run('isolate 5'));

@@ -3,6 +3,8 @@ import { fileURLToPath } from 'node:url';
 
 import type { Page } from '@playwright/test';
 
+import type { KvraftApp } from '../../www/src/page/app.ts';
+import { ORDINARY_LINES, WINDOWS } from '../../www/test/ordinary-data.ts';
 import { LEADER, expect, test, type LabPage } from './lab.ts';
 import { pixelsOf } from './png.ts';
 
@@ -36,10 +38,11 @@ const PARTS: readonly Part[] = [
   { selector: '.wall', at: [0.5, 0.5] },
   { selector: '.down-mark circle', at: [0.5, 0.5, 0, -6] },
   { selector: '.message :is(.solid, .open)', at: [0.4, 0, 0, 3], most: 8 },
-  { selector: 'kvraft-logs .cell', at: [0, 0.5, 4, 0], most: 12 },
+  { selector: 'kvraft-logs .box', at: [0, 0.5, 3, 0] },
+  { selector: 'kvraft-logs .legend .committed', at: [0.5, 0.5] },
   { selector: 'kvraft-scrubber svg', at: [0.1, 0.5] },
   { selector: '[data-testid=play]', at: [0, 0.5, 4, 0] },
-  { selector: 'kvraft-store-form', at: [0.5, 0, 0, 3] },
+  { selector: 'kvraft-store-form', at: [0.3, 0, 0, 4] },
   { selector: ':is(#space-time, #history) canvas', at: 'mean' },
 ];
 
@@ -131,26 +134,24 @@ function writeGolden(name: string, look: Look): void {
   writeFileSync(fileOf(name), `{\n${rows.join(',\n')}\n}\n`);
 }
 
-const SIZES = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } } as const;
-
 interface View {
   readonly name: string;
-  readonly size: keyof typeof SIZES;
+  readonly size: keyof typeof WINDOWS;
   readonly theme: 'light' | 'dark';
   readonly lang: 'en' | 'zh-CN';
   readonly show: (lab: LabPage, page: Page) => Promise<void>;
 }
 
-/** Two entries in the logs, messages in flight. */
+/** Ordinary data in the logs, messages in flight. */
 async function busy(lab: LabPage): Promise<void> {
-  await lab.ask((app) => {
+  await lab.page.locator('kvraft-app').evaluate((app: KvraftApp, lines) => {
     app.pause();
     app.seek(300);
-    app.run('put x 1');
-    app.seek(420);
-    app.run('append x 2');
-    app.seek(434);
-  });
+    for (const line of lines) app.run(line);
+    app.seek(1420);
+    app.run('append users ,olivia');
+    app.seek(1434);
+  }, ORDINARY_LINES);
   await expect(lab.page.locator(LEADER)).toHaveCount(1);
 }
 
@@ -159,7 +160,7 @@ async function parted(lab: LabPage): Promise<void> {
   await lab.ask((app) => {
     app.run('partition 1 2 | 3 4 5');
     app.run('crash 5');
-    app.seek(700);
+    app.seek(1700);
   });
 }
 
@@ -170,7 +171,7 @@ const stage = (name: 'space-time' | 'history') => async (lab: LabPage, page: Pag
 };
 
 const VIEWS: readonly View[] = [
-  ...(['desktop', 'phone'] as const).flatMap((size) =>
+  ...(['laptop', 'phone'] as const).flatMap((size) =>
     (['light', 'dark'] as const).flatMap((theme) =>
       (['en', 'zh-CN'] as const).map((lang) => ({ name: 'busy', size, theme, lang, show: busy })),
     ),
@@ -182,7 +183,7 @@ const VIEWS: readonly View[] = [
 ];
 
 async function show(lab: LabPage, page: Page, view: View): Promise<void> {
-  await page.setViewportSize(SIZES[view.size]);
+  await page.setViewportSize(WINDOWS[view.size]);
   await lab.open(`?seed=42&theme=${view.theme}&lang=${view.lang}`);
   await view.show(lab, page);
   await page.mouse.move(1, 1);

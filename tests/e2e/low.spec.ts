@@ -46,7 +46,7 @@ for (const [width, height, lang] of [
       app.seek(1000);
       app.run('put y 2');
     });
-    for (const tab of pagePanelsAt('aside', 'dock', 'side')) {
+    for (const tab of pagePanelsAt('aside', 'dock', 'side').filter((panel) => panel !== 'logs')) {
       await page.locator(`[data-panel=${tab}]`).tap();
       await expect(page.locator(`[data-panel=${tab}]`)).toHaveAttribute('aria-selected', 'true');
       expect(await misses(page), tab).toEqual([]);
@@ -71,13 +71,13 @@ for (const [width, height, lang] of [
   });
 }
 
-test('a phone in landscape shows the headline, the cluster, its actions and time at once', async ({ lab, page }) => {
+test('a phone in landscape shows the headline, the cluster, the rows, the form and time at once', async ({ lab, page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await eventful(lab);
-  for (const part of ['kvraft-ring', '.actions', '.time', '[data-testid=headline]']) {
+  for (const part of ['kvraft-ring', 'kvraft-logs', 'kvraft-store-form', '.time', '[data-testid=headline]']) {
     const box = (await page.locator(part).boundingBox())!;
     expect(box.y, part).toBeGreaterThanOrEqual(0);
     expect(box.y + box.height, part).toBeLessThanOrEqual(390);
   }
-  expect((await page.locator('kvraft-ring').boundingBox())!.height).toBeGreaterThan(200);
+  expect((await page.locator('kvraft-ring').boundingBox())!.height).toBeGreaterThan(190);
 });

@@ -9,10 +9,11 @@ import { dirname, join } from 'node:path';
 import { root, run } from '../../www/scripts/run.mjs';
 import { builtCommand, goEnv } from '../../www/scripts/test/go.mjs';
 import { transcriptOf } from '../../www/scripts/test/transcript.mjs';
+import { ORDINARY_LINES } from '../../www/test/ordinary-data.ts';
 import { solution } from '../stages/solution.ts';
 import { codeOf, write } from './editor.ts';
 import { frames } from './frames.ts';
-import { expect, test, type Locator, type Page } from './lab.ts';
+import { expect, test, withData, type Locator, type Page } from './lab.ts';
 import { LivePage, NODE } from './live.ts';
 import { commentOf, withPalette } from './png.ts';
 
@@ -92,18 +93,14 @@ test('the animation of the README: a Put at each station', async ({ lab, page })
 
 for (const language of ['en', 'zh-CN']) {
   test(`the tour of the page, ${language}`, async ({ lab, page }) => {
-    await lab.open(`?seed=42&at=400&lang=${language}`);
-    await lab.ask((app) => {
-      app.run('put x hello');
-      app.seek(800);
-    });
+    await withData(lab, ORDINARY_LINES.slice(3, 7), `lang=${language}`);
     await frames(page, 50);
     await mark(page, [
       'header.bar',
       'kvraft-headline',
-      'kvraft-ring',
-      'kvraft-store-form, [data-testid=act-crash]',
+      'kvraft-ring, [data-testid=act-crash]',
       '.pane#logs, kvraft-so-far',
+      'kvraft-store-form',
       '.transport',
     ]);
     await expectPicture(page, language, 'page');

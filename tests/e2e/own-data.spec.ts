@@ -89,7 +89,7 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
         expect(await columnsIn(lab)).toEqual(first);
         await expect(page.locator('[data-row]:has(.state) .signs small')).toHaveCount(0);
       }
-      await expect(page.locator('[data-row]').getByText('users+=,bob')).toHaveCount(4);
+      await expect(page.locator('[data-log]').getByText('users+=,bob')).toHaveCount(4);
       await expect(page.locator('.is-opened .chosen')).toHaveText('alice,bob');
     });
   });

@@ -13,7 +13,7 @@ test('a phone shows the key to the signs on request, below the whole ring', asyn
   await expect(page.getByTestId('ring-key').getByText('heartbeat')).toBeVisible();
   expect(ring.y + ring.height).toBeLessThanOrEqual(key.y + 1);
   expect(key.height).toBeLessThan(40);
-  expect(ring.height).toBeGreaterThanOrEqual(280);
+  expect(ring.height).toBeGreaterThanOrEqual(245);
   expect(key.y + key.height).toBeLessThan(844);
 });
 

@@ -149,7 +149,7 @@ test('every key can be chosen, for the rows, the form and the menu of a client; 
   });
   const stores = page.getByTestId('store-keys');
   const shown = page.locator('[data-store] .chosen');
-  await expect(row(lab, 1).locator('.chosen').getByText('的结尾')).toBeInViewport({ ratio: 0.99 });
+  await expect(row(lab, 1).locator('.chosen .value').getByText('的结尾')).toBeInViewport({ ratio: 0.99 });
   const more = stores.getByRole('combobox');
   await expect(more).toHaveAccessibleName(`${14 - (await stores.getByRole('button').count())} more keys`);
   await more.selectOption('k9');

@@ -49,6 +49,8 @@ test.beforeEach(async ({ lab }) => {
   await elected(lab, '?seed=42&lang=en&speed=1/4');
   await lab.ask((app) => app.pause());
   await lab.show('console');
+  await expect(lab.page.getByTestId('console-input')).toBeVisible();
+  await lab.page.evaluate('scrollTo(0, 0)');
 });
 
 test('a long press opens the menu of a server, and lifting the finger chooses nothing', async ({ lab, page }) => {

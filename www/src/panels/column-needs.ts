@@ -98,8 +98,9 @@ export class ColumnNeeds {
     const { servers, other = [] } = stores;
     const all = [...servers, ...other];
     const ahead = mostAdvanced(servers);
-    const own = followed?.command ?? content.coming;
-    const due = [...(own && isWrite(own) ? [own] : []), ...logs.writesAfter(ahead?.last_applied ?? 0)];
+    const applied = ahead?.last_applied ?? 0;
+    const own = followed?.indexes.some((index) => applied < index) ? followed.command : content.coming;
+    const due = [...(own && isWrite(own) ? [own] : []), ...logs.writesAfter(applied)];
     const chosen = followed?.command?.key || content.chosen;
     const known = new Set([...(chosen === undefined ? [] : [chosen]), ...keysIn(all)]);
     const differs = (key: string): boolean =>

@@ -164,7 +164,6 @@ export const headlineStyles = css`
     @container (width < 45em) {
       :host([yields]:not([scripted])) .box {
         --large: var(--size-4);
-        --button: 2.5rem;
         grid-template: 'scenario steps' auto 'words steps' minmax(0, 1fr) / minmax(0, 1fr) auto;
         column-gap: var(--gap-2);
         height: 5.25rem;

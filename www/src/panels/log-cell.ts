@@ -74,6 +74,7 @@ export function wordsOf(piece: Piece, log: LogView, drawing: Drawing): string {
     term === 0 || plan.label === 'command-only' ? '' : t('ring.term', { term }),
   ];
   if (entry?.is_skipped) words.push(t('logs.skipped'));
+  else if (kind === 'snapshot') words.push(t('logs.snapshot.to', { last: log.first_index - 1 + offset }));
   else if (look !== undefined && look !== 'pending') words.push(t(`logs.cell.${look}`));
   else words.push(kind === 'unknown' ? (partial?.unknown ?? '') : t(`logs.${kind}`));
   if (entry !== undefined && log.durable_index < piece.from) {

@@ -280,7 +280,7 @@ export const logsStyles = css`
     inset-block: calc(-1 * var(--around));
     width: calc(var(--n) * var(--column) - var(--gap) + 2 * var(--around));
     margin-left: calc(var(--gap) / 2 - var(--around));
-    border-radius: calc(min(var(--round-2), var(--row) / 5) + var(--around));
+    border-radius: min(var(--round-3), var(--row) / 3);
     background: var(--tint);
   }
   .outline,

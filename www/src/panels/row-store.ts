@@ -75,10 +75,12 @@ function valueCell(
   const value = valueIn(server, key);
   const title = value === null ? t('stores.unlisted', { count: server.store.length }) : (value ?? t('stores.missing'));
   const text = cutMiddle(valueText(value), width - PADDING, measure, appendedTo(key, value ?? '', log));
+  const [name, isCut] = [`${key}: ${title}`, text !== valueText(value)];
   const twin = other?.[server.id - 1];
   const isOther = twin !== undefined && value !== valueIn(twin, key);
-  return html`<span role=${role} class="key ${key === chosen ? 'chosen' : ''} ${isOld ? 'old' : ''}" .style=${sized(width)} title=${title} aria-label=${`${key}: ${title}`} @click=${() => choose(key)}>
-    ${isOther ? html`<mark class="value">${text}</mark>` : html`<span class="value">${text}</span>`}
+  return html`<span role=${role} class="key ${key === chosen ? 'chosen' : ''} ${isOld ? 'old' : ''}" .style=${sized(width)} title=${title} aria-label=${isCut ? nothing : name} @click=${() => choose(key)}>
+    ${isOther ? html`<mark class="value" aria-hidden=${isCut}>${text}</mark>` : html`<span class="value" aria-hidden=${isCut}>${text}</span>`}
+    ${isCut ? html`<span class="hidden-text">${name}</span>` : nothing}
   </span>`;
 }
 

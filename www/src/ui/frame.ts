@@ -80,13 +80,12 @@ export function frame<Panel extends string>(given: Frame<Panel>, t: Translate): 
         ${
           scene === undefined
             ? html`<div class="upper">${panes(places.upper)}</div>`
-            : html`${sceneOf(scene, isTabbed, t)}
+            : html`${sceneOf(scene, isTabbed, t)} ${isTabbed ? nothing : scene.form}
               <div class="aside">
                 ${panes(places.aside?.filter((panel) => panel === shown.pinned))}
                 ${isTabbed ? html`${scene.form} <div class="scene faults">${scene.actions}</div> ${tabs}` : nothing}
                 ${panes(places.aside?.filter((panel) => panel !== shown.pinned))}
-              </div>
-              ${isTabbed ? nothing : scene.form}`
+              </div>`
         }
         <div class="dock" ?hidden=${!look.docked}>${panes(places.dock)}</div>
       </div>

@@ -153,7 +153,7 @@ export const layoutStyles = css`
   /* A laptop has no room below the cluster, so the cluster keeps its height and the row moves beside it. */
   @media screen and (max-height: 54rem) {
     .switched.with-scene.docked .middle {
-      grid-template-rows: min(13rem, 45%) auto minmax(0, 1fr);
+      grid-template-rows: min(12.375rem, 45%) auto minmax(0, 1fr);
     }
     .switched.with-scene .dock {
       margin-top: 0;
@@ -242,12 +242,12 @@ export const layoutStyles = css`
   }
   @media (max-height: 760px) {
     .frame.tabbed.with-scene {
-      --others: 19.625rem;
+      --others: 20rem;
       --time: 3.375rem;
       padding-top: 0;
     }
     .tabbed :is(kvraft-store-form, .faults) {
-      --target: 2.5rem;
+      --gap-1: 2px;
     }
   }
   /* Whatever is scrolled into view stays clear of the time line. */
@@ -314,7 +314,7 @@ export const layoutStyles = css`
     margin-top: 2px;
   }
 
-  /* With tabs in a window that is wider than high: the cluster stays at the left, and the panel scrolls beside it. */
+  /* With tabs in a window that is wider than high: the cluster and the form stay at the left, and the rest scrolls. */
   @media screen and (min-width: 600px) and (orientation: landscape) {
     .tabbed.with-scene {
       position: relative;
@@ -334,16 +334,16 @@ export const layoutStyles = css`
     .tabbed.with-scene .work * {
       scroll-margin: 0;
     }
-    .tabbed .scene {
+    .tabbed :is(#cluster.scene, kvraft-store-form) {
       position: absolute;
-      inset: 0 0 3.25rem;
+      inset: auto 0 2px;
       grid-area: 2 / 1 / 3 / 2;
     }
-    .tabbed .faults {
-      inset: auto 0 var(--gap-1);
+    .frame.tabbed #cluster.scene {
+      top: 0;
     }
-    .tabbed .faults button {
-      flex-basis: 0;
+    .frame.tabbed:not(.storeless) #cluster.scene {
+      bottom: calc(2 * var(--target) + var(--gap-2));
     }
     .tabbed .past {
       position: absolute;
@@ -356,7 +356,7 @@ export const layoutStyles = css`
     }
     /* A phone in landscape has no room for the headline above the cluster. */
     @media (max-height: 500px) {
-      .tabbed .scene {
+      .frame.tabbed #cluster.scene {
         grid-row-start: 1;
       }
       .tabbed > kvraft-headline {
