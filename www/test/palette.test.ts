@@ -265,3 +265,9 @@ test.each(['follow a request', 'Follow one write', 'inside a server', '跟踪请
     expect(results(typed)[0]).toBe('page follow');
   },
 );
+
+test('the name of an action finds that action first, also if it begins like a command', () => {
+  const actions = all().filter(({ action, group }) => action.kind === 'run' && group !== 'group.messages' && group !== 'group.links');
+  expect(actions.map(({ text }) => text)).toContain('Isolate the leader');
+  for (const { text, id } of actions) expect(results(text.toLowerCase())[0], text).toBe(id);
+});

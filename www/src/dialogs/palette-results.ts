@@ -79,7 +79,12 @@ export function paletteResults(typed: string, searched: Searched): readonly Pale
   // `append twice` names an answer; `append x twice` and `break no-noop` give orders.
   const [answer] = library.named(text).filter(({ phrases }) => phrases !== undefined);
   const first = answer ? found.slice(0, 1 + answer.see.length) : isLine ? asTyped : [];
-  const list = [...first, ...close, ...(asks ? [] : named.slice(0, 1)), ...found, ...named, ...asTyped];
+  // "Isolate the leader" begins like a command, but is the name of an action.
+  const isTyped = (name: string): boolean => name.toLowerCase() === text.toLowerCase().replace(/\s+/g, ' ');
+  const actions = entries.filter(
+    (entry) => entry.action.kind === 'run' && (isTyped(entry.text) || (!answer && isLine && entry.also.some(isTyped))),
+  );
+  const list = [...actions, ...first, ...close, ...(asks ? [] : named.slice(0, 1)), ...found, ...named, ...asTyped];
   return list.filter(({ id }, i) => list.findIndex((each) => each.id === id) === i);
 }
 
