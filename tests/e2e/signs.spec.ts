@@ -92,7 +92,7 @@ test('the page, the element and a recorded run have the same signs', async ({ la
     handles: 2,
     entry: { dashes: '4px, 3px' },
   });
-  await expect(ring.locator('.picture .message text').last()).toHaveText('x = 2');
+  await expect(ring.locator('.picture .message text').last()).toHaveText('x=2');
 
   await page.goto('./embed.html?seed=42&view=ring&lang=en');
   await expect(ring.locator('[data-server]')).toHaveCount(5);

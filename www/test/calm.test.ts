@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-import { fitted } from '../src/cluster/message-glyphs.ts';
+import { fitted } from '../src/run/letters.ts';
 import { ChallengeSession } from '../src/lessons/challenge-session.ts';
 import { ruleText } from '../src/narration/raft-rules.ts';
 import { commandIn } from '../src/own-raft/trace/commands.ts';
@@ -97,7 +97,7 @@ test('a value travels, is counted, and reaches a store only when it is applied',
   const { run, at } = await directed();
   const carried = () => run.view.messages.flatMap((each) => carriedBy(each, run.view, run.values) ?? []);
   at(225, 'put x 1');
-  expect(carried()).toEqual(['x = 1']);
+  expect(carried()).toEqual(['x=1']);
   at(245);
   expect(carried()).toHaveLength(4);
   expect(tallyOf(run.view, run.values)).toMatchObject({ kind: 'copies', have: 1, needed: 3, all: 5 });

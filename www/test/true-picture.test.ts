@@ -4,11 +4,12 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { bridgesOf } from '../src/cluster/bridges.ts';
+import { answeredAcross, bridgesOf } from '../src/cluster/bridges.ts';
 import { distance, pointsOf } from '../src/cluster/geometry.ts';
 import { laneOf, layout } from '../src/cluster/ring-layout.ts';
 import { Engine, type EngineReader } from '../src/engine/engine.ts';
 import { entryLookOf, fateOf, isCommittedIn, rowOf } from '../src/run/entry-fate.ts';
+import { callsOf } from '../src/run/values.ts';
 import { wordsOf } from '../src/simulation/situation.ts';
 import { directed, engineOf } from './directed.ts';
 import '../src/cluster/wall-search.ts';
@@ -137,6 +138,19 @@ test('a cut link of a client has a cross, and no bridge', async () => {
   expect([scene.broken.length, bridgesOf(run.view, scene)]).toEqual([1, '']);
   at(301, 'c2 put x 2 @1');
   expect(bridgesOf(run.view, scene)).not.toBe('');
+});
+
+test('a bridge stays while its client shows the reply that came over it', async () => {
+  const { run, at } = await directed();
+  at(300, 'partition 3 4 | 1 2 5', 'c1 put x 1 @1');
+  at(600);
+  const { view } = run;
+  expect(view.clients[0]?.waiting).toBe(false);
+  for (const scene of [layout(view, { width: 400, height: 370 }), layout(view, { width: 366, height: 200 })]) {
+    const answered = answeredAcross(view, scene, callsOf(run.engine!, view));
+    expect(answered).toEqual([1]);
+    expect(bridgesOf(view, scene, answered)).not.toBe('');
+  }
 });
 
 test('a client at the old leader is stuck only if it cannot reach the majority', async () => {

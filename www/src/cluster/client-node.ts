@@ -55,13 +55,13 @@ export function clientNode(
     data-client=${id}
     aria-label=${markedName(`C${id} ${words}, ${t(waiting ? 'ring.client' : 'ring.client.idle')}`, mark)}
   >
-    ${halo(r, mark)}
+    ${halo(r, mark, selected, half)}
     ${crowded ? nothing : svg`<rect class="hit" x="-25" y="-22" width="50" height="48"></rect>`}
     <rect class="focus-ring" x=${-half - 3} y=${-r - 3} rx="10"
       width=${2 * half + 6} height=${2 * r + 6}></rect>
     <rect class="client-body" x=${-half} y=${-r} rx="8" width=${2 * half} height=${2 * r}></rect>
     <text class="client-name" y=${r / 3} font-size=${Math.max(11, 6 + r / 2)}>C${id} </text>
-    ${shown && svg`<text class="client-text ${shown.anchor}" x=${shown.x} y=${r + 16} font-size=${FONT}>${shown.text}</text>`}
+    ${shown && svg`<text class="client-text ${shown.anchor}" x=${shown.x} y=${r + 16} font-size=${shown.size}>${shown.text}</text>`}
     ${markSigns(r, mark)}
   </g>`;
 }
@@ -89,15 +89,16 @@ function endsOfHalo({ x, y, radius }: Place, top: number): readonly number[] {
   return [x - half, x + half];
 }
 
-/** Centred if there is room, else moved away from the nearer end, and cut only after that. */
+/** Centred if there is room, else moved away from the nearer end, then smaller, and cut only after that. */
 function caption(
   [long, short]: readonly [string, string],
   [from, to]: readonly [number, number],
-): { readonly text: string; readonly x: number; readonly anchor: string } {
-  const letter = 0.52 * FONT;
+): { readonly text: string; readonly x: number; readonly anchor: string; readonly size: number } {
+  const size = 0.52 * FONT * fitted(short, 28).width <= to - from ? FONT : FONT - 1;
+  const letter = 0.52 * size;
   const most = Math.min(28, (to - from) / letter);
   const { text, width } = fitted(fitted(long, most).text === long ? long : short, most);
   const half = (width * letter) / 2;
   const [x, anchor] = -half < from ? [from, 'start'] : to < half ? [to, 'end'] : [0, ''];
-  return { text, x, anchor };
+  return { text, x, anchor, size };
 }

@@ -25,6 +25,8 @@ function search(from: Point, to: Point, others: readonly Place[], { width, heigh
   for (const beside of BESIDE) {
     for (const along of ALONG) {
       const bend = { x: from.x + along * dx - beside * dy, y: from.y + along * dy + beside * dx };
+      // A way starts towards its control point, so one next to the client would make it start sideways.
+      if (distance(from, bend) < 2 * BERTH) continue;
       let cost = distance(from, bend) + distance(bend, to);
       for (const at of cost < least ? pointsOf({ from, bend, to }, 20) : []) {
         cost += Math.max(0, BERTH - Math.min(at.x, at.y, width - at.x, height - at.y)) ** 2;

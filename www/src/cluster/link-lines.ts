@@ -1,10 +1,11 @@
 /** The links between servers: a thin visible line each, and a wider one that reacts to the pointer and the keyboard. */
 import { svg, type SVGTemplateResult } from 'lit';
 import type { ClusterView } from '../engine/frame.ts';
-import { pathOf, type Place } from './geometry.ts';
+import { WORDY, labelLine, pathOf, scaleOf, type Place } from './geometry.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { laneOf, type Scene } from './ring-layout.ts';
+import { hasLabel } from './server-node.ts';
 
 /** The visible lines, below everything that moves: from leaders and candidates. */
 export function linkLines({ servers }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
@@ -17,10 +18,27 @@ export function linkLines({ servers }: ClusterView, scene: Scene): readonly SVGT
   );
 }
 
-/** The lines from clients that wait. They lie above walls and bridges. */
-export function askingLines({ clients }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
-  const lanes = clients.flatMap(({ id, waiting, target }) => (waiting && laneOf(-id, target, scene)) || []);
+/** The lines from clients that wait, and from those that are `bridged`. They lie above walls and bridges. */
+export function askingLines(
+  { clients }: ClusterView,
+  scene: Scene,
+  bridged: readonly number[] = [],
+): readonly SVGTemplateResult[] {
+  const lanes = clients.flatMap(
+    ({ id, waiting, target }) => ((waiting || bridged.includes(id)) && laneOf(-id, target, scene)) || [],
+  );
   return lanes.map((lane) => svg`<path class="asking" d=${pathOf(lane)}></path>`);
+}
+
+/** Hides all lines behind the servers and their labels, which are translucent while they are dimmed or paused. */
+export function grounds(view: ClusterView, { servers }: Scene): SVGTemplateResult {
+  const shapes = servers.map(({ x, y, radius: r }, i) => {
+    const disc = `M${x - r} ${y}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0z`;
+    const k = scaleOf(r);
+    const label = `M${x - 22 * k} ${y + labelLine(r) + 2}h${44 * k}v${-13 * k}h${-44 * k}z`;
+    return WORDY <= r && hasLabel(view, i) ? disc + label : disc;
+  });
+  return svg`<path class="ground" d=${shapes.join('')}></path>`;
 }
 
 /** The lines that react. Servers in rows have none: hundreds of links would only be in the way. */

@@ -1,6 +1,6 @@
 /** Puts the names of messages beside them, where they cover no server, no wall, no other message and no other name. */
 import { fitted } from '../run/letters.ts';
-import { boxAt, clientBox, pointsOf, serverBoxes, touch, type Box, type Point } from './geometry.ts';
+import { boxAt, clientBox, pointsOf, serverBoxes, touch, type Point } from './geometry.ts';
 import type { Scene } from './ring-layout.ts';
 
 export interface NamedMessage {

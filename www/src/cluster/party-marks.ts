@@ -21,11 +21,18 @@ export function markedName(name: string, { offer = '', note = '' }: Mark = {}): 
   return `${offer} ${name}${note === '' ? '' : `, ${note}`}`.trim();
 }
 
-/** The disc behind a party of radius `r`. */
-export function halo(r: number, { offer, look }: Mark = {}): SVGTemplateResult | typeof nothing {
-  const isLit = look === 'lit' || look === 'right';
+/** The tint behind a server of radius `r`, or behind a client that reaches `half` to each side. */
+export function halo(
+  r: number,
+  { offer, look }: Mark = {},
+  isSelected = false,
+  half?: number,
+): SVGTemplateResult | typeof nothing {
+  const isLit = look === 'lit' || look === 'right' || isSelected;
   if (offer === undefined && !isLit) return nothing;
-  return svg`<circle class="halo ${offer === undefined ? '' : 'offer'} ${isLit ? 'lit' : ''}" r=${r + HALO}></circle>`;
+  const looks = `halo ${offer === undefined ? '' : 'offer'} ${isLit ? 'lit' : ''}`;
+  if (half === undefined) return svg`<circle class=${looks} r=${r + HALO}></circle>`;
+  return svg`<rect class=${looks} x=${-half - 4} y=${-r - 4} width=${2 * half + 8} height=${2 * r + 8} rx="12"></rect>`;
 }
 
 /** The signs above a party of radius `r`. */

@@ -168,14 +168,8 @@ export const ringStyles = css`
     fill: none;
     stroke: none;
   }
-  .selected .focus-ring {
-    stroke: var(--faint);
-    stroke-width: 1.5;
-    stroke-dasharray: 1 5;
-    stroke-linecap: round;
-  }
   @media (hover: hover) {
-    [role='button']:hover .focus-ring {
+    [role='button']:hover:not(:focus-visible) .focus-ring:not(.halo ~ *) {
       stroke: var(--faint);
       stroke-width: 1.5;
     }
@@ -220,7 +214,7 @@ export const ringStyles = css`
   .client-text {
     paint-order: stroke;
     stroke: var(--paper);
-    stroke-width: 4px;
+    stroke-width: 5px;
     stroke-linejoin: round;
   }
   .role {
@@ -404,6 +398,7 @@ export const ringStyles = css`
     fill: var(--on-term);
   }
 
+  .ground,
   .face {
     fill: var(--paper);
   }
@@ -441,9 +436,8 @@ export const ringStyles = css`
   [role='button']:hover .halo {
     fill: var(--tint);
   }
-  .server .lit:not(.offer) {
-    stroke: var(--muted);
-    stroke-width: 1.5;
+  .halo.lit ~ :is(.body, .client-body) {
+    --surface: var(--tint);
   }
   /* The timer is on the canvas below it. */
   .moving .halo.lit {
@@ -709,6 +703,7 @@ export const ringStyles = css`
   }
   @media (forced-colors: active) {
     .body,
+    .halo.lit,
     .client-body {
       stroke: CanvasText;
     }

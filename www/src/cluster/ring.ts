@@ -26,7 +26,7 @@ import { messageUnder, nearest, type Target } from './hit-test.ts';
 import { clientNode, hasCaption } from './client-node.ts';
 import { dashesAt, drawFlow, keyOfFlow } from './flow-lines.ts';
 import { Hand, type Gesture } from './pointer-gestures.ts';
-import { askingLines, linkHits, linkLines } from './link-lines.ts';
+import { askingLines, grounds, linkHits, linkLines } from './link-lines.ts';
 import { glyphScale, placeMessages } from './message-places.ts';
 import { LEGIBLE, MessagePool } from './message-pool.ts';
 import { Motion } from './moving-layer.ts';
@@ -440,6 +440,7 @@ export class KvraftRing extends Translated {
     const tally = this.hides.includes('dial') ? undefined : (this.tally ?? (this.values && tallyOf(view, this.values)));
     // Nobody writes to a cluster without clients.
     const hasValues = !this.hides.includes('values') && (0 < view.clients.length || view.servers.some(({ storeKeys }) => 0 < storeKeys));
+    const bridged = this.#bridges?.answeredAcross(view, scene, this.calls);
     const box = `0 0 ${Math.max(1, scene.size.width)} ${Math.max(1, scene.size.height)}`;
     // With its own size, a drawing does not lay out all its texts once more between a resize and its next update.
     const size = `width:${this.#box.width}px;height:${this.#box.height}px`;
@@ -447,9 +448,10 @@ export class KvraftRing extends Translated {
       <svg viewBox=${box} .style=${size} role="none">
         ${linkLines(view, scene)}
         ${wallLines(scene, view.first, t)}
-        ${this.#bridges?.bridgeLine(this.#bridges.bridgesOf(view, scene), view.clients.length)}
-        ${askingLines(view, scene)}
+        ${this.#bridges?.bridgeLine(this.#bridges.bridgesOf(view, scene, bridged), scene)}
+        ${askingLines(view, scene, bridged)}
         ${cutLines(scene, view.first)}
+        ${grounds(view, scene)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>

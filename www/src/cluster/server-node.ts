@@ -99,7 +99,7 @@ export function serverNode(
     aria-expanded=${menuOpen ?? nothing}
     aria-label=${markedName(stored ? `${words.name}, ${fitted(stored, 40).text}` : words.name, mark)}
   >
-    ${halo(r, mark)}
+    ${halo(r, mark, state.selected)}
     <circle class="hit" r=${r + 9}></circle>
     <circle class="focus-ring" r=${r + 14}></circle>
     <circle class="track" r=${r + TIMER}></circle>
@@ -205,8 +205,9 @@ function votes(server: ServerNode, view: ClusterView, r: number): SVGTemplateRes
 }
 
 function disk(count: number, r: number): SVGTemplateResult {
-  const at = (r * 0.82).toFixed(1);
-  return svg`<g transform="translate(${at} ${at})">
+  // The term of a small server reaches its rim.
+  const [x, y] = r < WORDY ? [r + 6, r * 0.6] : [r * 0.82, r * 0.82];
+  return svg`<g transform="translate(${x.toFixed(1)} ${y.toFixed(1)})">
     <path class="disk" d="M-8 -6v11c0 2 3.6 3.5 8 3.5s8 -1.5 8 -3.5v-11"></path>
     <ellipse class="disk" cy="-6" rx="8" ry="3.5"></ellipse>
     <text class="disk-count" y="6">${count}</text>
