@@ -9,7 +9,7 @@ import { placesOf } from '../src/panels/scrubber-marks.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
 import { runLine } from '../src/player/console.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
-import { stageOf } from '../src/slides/step-picture.ts';
+import { pictureOf, stageOf } from '../src/slides/step-picture.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -124,4 +124,14 @@ test('the stage of every scenario has the panels that its steps call for', async
       missing.add(`${id}: server`);
   }
   expect([...missing]).toEqual([]);
+});
+
+test('a step marks its subject, and not every server that it mentions', async () => {
+  const { captions, view, values } = await playing('figure-8');
+  const pictured = { servers: view.servers, newest: values.window, read: () => undefined };
+  const caption = captions.list[4]!;
+  const marked = (show: string | undefined) =>
+    pictureOf({ ...caption, show }, 'en', pictured).subject.flatMap(({ servers }) => servers);
+  expect(marked(caption.show)).toEqual([1]);
+  expect(marked(undefined)).toEqual([5, 1]);
 });

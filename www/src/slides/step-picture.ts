@@ -2,7 +2,7 @@
 import type { Language } from '../i18n/language.ts';
 import { namesIn, type Pictured } from '../panels/names.ts';
 import { panelNamed, type StepPanelName } from '../screen/panels.ts';
-import type { Caption } from '../simulation/captions.ts';
+import { firstSentence, type Caption } from '../simulation/captions.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Named } from '../ui/view-events.ts';
 
@@ -126,7 +126,7 @@ export function clientsIn(text: string): readonly Named[] {
   return (text.match(/\bC\d+\b/g) ?? []).map(namedBy);
 }
 
-/** The entries that a text names; without any, its servers and clients. */
+/** The entries that a text names; without any, its servers and clients. Of too many servers, only its first sentence counts. */
 function subjectIn(text: string, pictured: Pictured): readonly Named[] {
   const names = namesIn(text, pictured).map(({ named }) => named);
   const entries = names.filter(({ indexes }) => indexes !== undefined);
@@ -134,6 +134,9 @@ function subjectIn(text: string, pictured: Pictured): readonly Named[] {
   // A client's call is about the servers, too, so a client alone dims nothing.
   const servers = new Set(named.flatMap((each) => each.servers));
   if (entries.length === 0 && servers.size === pictured.servers.length) return [];
+  const [point, more] = firstSentence(text);
+  const isMost = entries.length === 0 && Math.max(2, pictured.servers.length / 2) < servers.size;
+  if (isMost && more !== '') return subjectIn(point, pictured);
   return named.length === 0 ? [] : [...named, ...clientsIn(text)];
 }
 
