@@ -109,14 +109,14 @@ for (const [kind, id] of [
     await expect(guide).toBeVisible();
     await page.locator('#learn').evaluate((list: HTMLElement) => list.showPopover());
     await page.getByTestId('learn-follow').click();
-    await expect(page.getByTestId('server-clerk')).toContainText('x = hello');
+    await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
     await page.goBack();
     await expect(guide).toBeVisible();
     await page.goForward();
     await page.getByTestId('stop-following').click();
     await expect(page.getByTestId('store-follow')).toBeVisible();
     await page.goBack();
-    await expect(page.getByTestId('server-clerk')).toContainText('x = hello');
+    await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
   });
 }
 
@@ -132,7 +132,7 @@ test('a blocked request says what it waits for, and a new value is a new request
   await page.getByTestId('stop-following').click();
   await page.getByRole('textbox', { name: 'Value' }).fill('other');
   await page.getByTestId('store-follow').click();
-  await expect(page.getByTestId('server-clerk')).toContainText('x = other');
+  await expect(page.getByTestId('server-clerk')).toContainText('x=other');
 });
 
 test('a row opens in place, keeps the other rows, and has all fields one click away', async ({ lab, page }) => {
@@ -268,7 +268,7 @@ test('Learn fits into the window on a slide, and leads to a followed write', asy
   await lab.open('?scenario=figure-8&caption=7&lang=en');
   await page.getByTestId('slide-list').click();
   await page.getByTestId('learn-follow').click();
-  await expect(page.getByTestId('server-clerk')).toContainText('x = hello');
+  await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
 });
 
 test('the Clerk has no reply when it gives up, and a cross where its request is lost', async ({ lab, page }) => {
@@ -336,4 +336,24 @@ test('Share’s tag shows the station of the page, also in a long log', async ({
   );
   await page.goto('host.html');
   await expect(headline).toHaveText(title);
+});
+
+test('an entry of an earlier term has no count, and an empty session table is drawn as the subject', async ({
+  page,
+}) => {
+  await page.goto('./?lesson=lab-duplicates&step=2');
+  await expect.soft(page.getByTestId('server-raft')).toHaveText(/Earlier term\s*waits for an entry of term\s2/);
+  await expect(page.getByTestId('server-sessions')).toContainText('empty');
+});
+
+test('a command that is refused while following says why, until the next station', async ({ lab, page }) => {
+  await lab.open(PAUSED);
+  await page.getByTestId('store-follow').click();
+  await next(page, 1);
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('crash 77');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('kvraft-headline')).toContainText('77');
+  await next(page, 1);
+  await expect(page.locator('kvraft-headline')).not.toContainText('77');
 });

@@ -91,12 +91,16 @@ function toldByCore(engine: EngineReader, { index, term }: EntryRef) {
     if (status !== 'crashed' && index <= last_applied) return 'applied';
     return !isOnDisk(id) ? 'memory' : confirmed.includes(id) ? 'confirmed' : 'disk';
   });
-  const counted = leader && {
-    leader: leader.id,
-    have: confirmed.length + Number(isOnDisk(leader.id)),
-    all: servers.length,
-    needed: Math.floor(servers.length / 2) + 1,
-  };
+  // No number of copies commits an entry of an earlier term.
+  const counted =
+    leader?.current_term !== term
+      ? undefined
+      : {
+          leader: leader.id,
+          have: confirmed.length + Number(isOnDisk(leader.id)),
+          all: servers.length,
+          needed: Math.floor(servers.length / 2) + 1,
+        };
   const responses = messages
     .filter(({ kind, a: isAccepted, b: matched }) => kind === 'append-response' && isAccepted === 1 && index <= matched)
     .filter(({ from, to }) => to === leader?.id && has(from) && !confirmed.includes(from));
@@ -160,7 +164,31 @@ function checkStop({ kind, code, party, facts }: Stop, entry: Whereabouts, where
   if (kind === 'start') expect(entry.isCommitted, where).toBe(false);
   if (kind === 'commit' && isAbout) expect([entry.isCommitted, own === 'applied'], where).toEqual([true, false]);
   if (kind === 'apply' || code === 'woken') expect([entry.isCommitted, own], where).toEqual([true, 'applied']);
-  if (code === 'index-reused') expect([entry.isCommitted, entry.isReplaced], where).toEqual([false, true]);
+}
+
+/** The followed entry, by the core's logs: the call's newest entry that the stop covers, and no dead one beside a live one. */
+function checkChoice(
+  { engine, call }: Following,
+  { kind, party, facts }: Stop,
+  entry: Whereabouts,
+  where: string,
+): void {
+  const last = Math.max(...engine.view().servers.map(({ lastIndex }) => lastIndex));
+  const logs = engine
+    .logs(1, last)
+    .servers.map(({ entries, first_index }) =>
+      entries.flatMap(({ client, number, term }, i) =>
+        client === call.client && [0, call.number].includes(number) ? { index: first_index + i, term } : [],
+      ),
+    );
+  const isLive = ({ index, term }: EntryRef): boolean => (firstApplied(engine, index)?.term ?? term) === term;
+  const covered = logs[party - 1]
+    ?.filter(({ index }) => (facts['first'] ?? 0) <= index && index <= facts['index']!)
+    .at(-1);
+  if (covered && ['start', 'persist', 'copy', 'written', 'confirmed', 'commit'].includes(kind)) {
+    if (isLive(covered)) expect({ index: entry.index, term: entry.term }, where).toEqual(covered);
+  } else if (kind === 'reused' && logs.flat().some((each) => facts['own']! < each.term && isLive(each)))
+    expect(isLive(entry), where).toBe(true);
 }
 
 test('at each stop of a call in a random run, its entry and its messages agree with the core', async () => {
@@ -180,6 +208,7 @@ test('at each stop of a call in a random run, its entry and its messages agree w
         const entry = following.whereabouts;
         if (entry === undefined) continue;
         for (const each of entry.progress) seen.add(each);
+        checkChoice(following, stop, entry, where);
         checkStop(stop, entry, where);
         const { isCommitted, progress, counted } = entry;
         const shown = { isCommitted, progress, counted, carriers: entry.carriers.map(({ id }) => id) };

@@ -63,9 +63,14 @@ const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void>
     expect(engine.logs(index, index).servers[party - 1]?.entries[0]?.is_skipped ?? true).toBe(true);
     expect(engine.inspect(party).store).toMatchObject([{ key: 'x', value: expect.stringMatching(/^[1A]$/) }]);
   },
-  'index-reused': ({ current, whereabouts }) => {
+  'index-reused': ({ current, passed, whereabouts }) => {
     expect(current?.code).toBe('index-reused');
-    expect(whereabouts).toMatchObject({ isCommitted: false, isReplaced: true });
+    const retry = passed
+      .filter(({ code, facts }) => code === 'started' && current!.facts['own']! < facts['term']!)
+      .at(-1);
+    expect(whereabouts).toMatchObject(
+      retry ? { ...retry.facts, isReplaced: false } : { isCommitted: false, isReplaced: true },
+    );
   },
   'read-index': (following) => {
     expect(following.current?.code).toBe('read-waits');

@@ -6,7 +6,8 @@ import { FACTS, isFact } from './lesson-facts.ts';
 
 export const KINDS = ['run', 'ask', 'try', 'quiz', 'order'] as const;
 const SHOWN = [...STEP_PANELS, 'terms', 'timers', 'calls', 'next', 'match', 'members'] as const;
-export type Panel = (typeof SHOWN)[number];
+/** `sessions` comes with `server`, and draws its session table even if that is empty. */
+export type Panel = (typeof SHOWN)[number] | 'sessions';
 
 /** One stretch of a run. */
 export interface Course {
@@ -171,6 +172,7 @@ export function readBlock(kind: Block['kind'], line: number, body: Lines): Reado
         for (const name of rest.split(/\s+/).map(panelNamed)) {
           block[word].push(like(new RegExp(`^(${SHOWN.join('|')})$`), `one of ${SHOWN.join(', ')}`, name) as Panel);
         }
+        if (/\bsessions\b/.test(rest)) block[word].push('sessions');
         break;
       case 'dial':
         block.dial = Number(like(/^\d+$/, 'an index'));

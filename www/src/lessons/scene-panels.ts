@@ -70,7 +70,13 @@ function rows(scene: Scene, leader: ServerView | undefined): TemplateResult {
     view: shot.view,
     read: () => shot.values.window,
     stores: { servers: shot.servers, covered },
-    inside: isOpen ? drawnInside({ ...inside, isCovered: covered.includes(inside.server?.id ?? 0) }) : undefined,
+    inside: isOpen
+      ? drawnInside({
+          ...inside,
+          isAboutSessions: panels.has('sessions'),
+          isCovered: covered.includes(inside.server?.id ?? 0),
+        })
+      : undefined,
     range: { from: Math.max(1, to + 1 - COLUMNS.most), to },
     label: !hasCommands ? 'term' : panels.has('terms') ? 'command' : 'command-only',
     leader: leader && { id: leader.id, peers: peers.map((peer) => (hasMatch ? peer : { ...peer, match_index: 0 })) },

@@ -3,6 +3,7 @@ import { html, type LitElement, type TemplateResult } from 'lit';
 
 import type { EngineReader } from '../engine/engine.ts';
 import type { ClientNode } from '../engine/frame.ts';
+import { errorText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { Following } from '../panels/server/following.ts';
 import { drawnInside } from '../panels/server/drawn-inside.ts';
@@ -12,7 +13,7 @@ import { pathOf, type RequestPath } from '../panels/server/request-path.ts';
 import { readServer } from '../panels/server/server-state.ts';
 import '../panels/server/stations.ts';
 import type { Choice } from '../panels/server/stations.ts';
-import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
+import { callAmong, serverAmong, withPath, type StepSubject } from '../panels/server/subject.ts';
 import { sayIn } from '../panels/server/texts.ts';
 import { awaitLeader, outcomesFor, WhatIf, type Outcome } from '../panels/server/what-if.ts';
 import { runLine } from '../player/console.ts';
@@ -28,12 +29,10 @@ const CLERKS_MAX = 3;
 /** The entries of a retry keep their columns only if they are at most this far apart. */
 const APART_MAX = 2;
 
-/** The servers and clients that a scenario's step is about, and those of them that have a label. */
-type Subject = Record<'all' | 'labelled', readonly number[]>;
-const NO_SUBJECT: Subject = { all: [], labelled: [] };
+const NO_SUBJECT: StepSubject = { all: [], labelled: [] };
 
 export class OpenServer {
-  subject = (): Subject => NO_SUBJECT;
+  subject = (): StepSubject => NO_SUBJECT;
 
   readonly #host: LitElement;
   readonly #screen: ClusterScreen<SimulatedRun>;
@@ -45,6 +44,8 @@ export class OpenServer {
   /** The row that the reader has opened, or none if closed. It holds for the scenario's step at that time. */
   #chosen: { readonly id: number | undefined; readonly caption: number } | undefined;
   #shown = 1;
+  /** The console's last line at the latest move. */
+  #answered: unknown;
 
   constructor(host: LitElement, screen: ClusterScreen<SimulatedRun>) {
     this.#host = host;
@@ -55,6 +56,10 @@ export class OpenServer {
     screen.adapt = (said) => {
       this.#update();
       const own = this.following?.headline(said);
+      const answer = this.#run.transcript.entries.at(-1);
+      // The console, which reports a refused command elsewhere, is not on this screen.
+      if (own !== undefined && answer?.kind === 'error' && answer !== this.#answered)
+        return { ...own, more: errorText(answer.error, this.#run.t.language).replaceAll('`', '') };
       if (own === undefined || this.#remark === undefined) return own ?? adapt(said);
       return { ...own, more: `${sayIn(this.#run.t)(this.#remark)} ${own.more}` };
     };
@@ -183,6 +188,7 @@ export class OpenServer {
 
   #moved(): void {
     this.#chosen = this.#remark = undefined;
+    this.#answered = this.#run.transcript.entries.at(-1);
     // This move is no reason to look for the stations again.
     this.#changes();
     this.#screen.refill();
@@ -227,7 +233,7 @@ export class OpenServer {
   #ofStep({ parts, hasRing }: KvraftLogs, engine: EngineReader): Inside | undefined {
     const { view, captions, ownCall, playback } = this.#run;
     const isAlwaysOpen = parts.includes('server');
-    const { all: subject, labelled } = isAlwaysOpen ? this.subject() : NO_SUBJECT;
+    const { all: subject, labelled, isAboutSessions = false } = isAlwaysOpen ? this.subject() : NO_SUBJECT;
     // Without a leader, the row of the last one stays open.
     this.#shown = serverAmong(subject, view) ?? Math.min(this.#shown, view.servers.length);
     const id = this.#openRow(isAlwaysOpen ? this.#shown : undefined);
@@ -236,6 +242,7 @@ export class OpenServer {
     let inside: Inside | undefined;
     if (id !== undefined)
       inside = isAtStep ? withPath(engine, view, id, call) : { server: readServer(engine, id), call };
+    inside &&= { ...inside, isAboutSessions };
     if (!isAlwaysOpen || hasRing || view.clients.length === 0) return inside;
     const clerks = this.#clientsOf({ all: subject, labelled }, call?.client).map((each) =>
       this.#clerk(each, inside?.path, engine),
@@ -243,7 +250,7 @@ export class OpenServer {
     return { server: undefined, ...inside, clerks };
   }
 
-  #clientsOf(subject: Subject, own: number | undefined): readonly ClientNode[] {
+  #clientsOf(subject: StepSubject, own: number | undefined): readonly ClientNode[] {
     const { clients } = this.#run.view;
     const ids = new Set([...subject.all.filter((party) => party < 0).map((party) => -party), own ?? 1]);
     const named = clients.filter(({ id }) => ids.has(id));

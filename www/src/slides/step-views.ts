@@ -3,6 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { KvraftRing } from '../cluster/ring.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
+import type { StepSubject } from '../panels/server/subject.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Values } from '../run/values.ts';
 import { givenLogs, withoutTerms } from './given-logs.ts';
@@ -51,12 +52,17 @@ function stepPicture(run: SimulatedRun, values: Values): StepPicture | undefined
  * The servers and clients that the current step is about, the most important first, and those of them that have a label.
  * They hold until the next step.
  */
-export function partiesOfStep(run: SimulatedRun, values: Values): Record<'all' | 'labelled', readonly number[]> {
+export function partiesOfStep(run: SimulatedRun, values: Values): StepSubject {
   const { subject = [], labels = [] } = stepPicture(run, values) ?? {};
   const { list, index } = run.captions;
-  const clients = clientsIn(list[index]?.say.get('en') ?? '');
+  const text = list[index]?.say.get('en') ?? '';
+  const clients = clientsIn(text);
   const all = [...subject, ...labels.map(({ on }) => on), ...clients].flatMap(({ servers }) => servers);
-  return { all, labelled: labels.flatMap(({ on }) => on.servers.slice(0, 1)) };
+  return {
+    all,
+    labelled: labels.flatMap(({ on }) => on.servers.slice(0, 1)),
+    isAboutSessions: /\bsessions?\b/i.test(text),
+  };
 }
 
 export function shows(picture: Stage | StepPicture | undefined, ...panels: readonly StepPanel[]): boolean {

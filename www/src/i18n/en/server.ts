@@ -64,6 +64,8 @@ export const server = {
   close: 'Stop following',
   counted: 'Confirmed: {have}\u00a0of\u00a0{all}',
   needed: 'needs {needed}',
+  inherited: 'Earlier term',
+  'inherited.waits': 'waits for an entry of term\u00a0{term}',
   'disk.snapshot':
     'snapshot up to {last}: {keys, plural, one {1 key} other {{keys} keys}}, {sessions, plural, one {1 session} other {{sessions} sessions}}',
   'disk.claimed': '{count, plural, one {1 write} other {{count} writes}} only in its cache',
@@ -90,6 +92,8 @@ export const server = {
     'Without a session, the first attempt was not executed. The request now names the new one (dissertation §6.3).',
   'stop.written': '{s} has entry {index} on its disk.',
   'stop.apply': 'applyCh has delivered entry {index}.',
+  'stop.inherited':
+    'Entry {index} is of an earlier term, so {s} commits it only with an entry of its own term (§5.4.2).',
   'stop.confirmed': 'That makes {have} of {all}, and {s} needs {needed}.',
   'stop.crash': 'Of {s}, only the Persister is left.',
   'stop.followers': '{applied} of {all} servers have applied entry {index}.',

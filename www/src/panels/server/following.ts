@@ -10,7 +10,7 @@ import { decisionText, explainStep, type ExplainedStep } from '../../simulation/
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import { exchangeAfter } from './exchange.ts';
 import type { Clerk } from './inside.ts';
-import { entriesOf, entryAfter } from './request-path.ts';
+import { entriesOf, entryAfter } from './followed-entry.ts';
 import { routeOf, serverOf, type Stop } from './route.ts';
 import { logsBetween, readBefore, stateBetween, type Before, type ServerState } from './server-state.ts';
 import { stopText } from './station-text.ts';

@@ -18,6 +18,8 @@ export interface Inside {
   /** While a call is followed: the indexes of its entries, and the server of its current station. */
   readonly followed?: Range | undefined;
   readonly current?: number | undefined;
+  /** Whether the step is about the session table, which is then drawn even if it is empty. */
+  readonly isAboutSessions?: boolean;
   /** Whether a lesson hides the store, because it asks for the value. */
   readonly isCovered?: boolean;
 }

@@ -38,12 +38,17 @@ export function layersOf(server: ServerState, inside: Inside, drawing: ServerDra
 /** The store has moved up into KVServer, so its place is free for these. */
 export function raftFacts(server: ServerState, { entry, path }: Inside, { role, t }: ServerDrawing): TemplateResult {
   const say = sayIn(t);
-  const counted = entry?.counted?.leader === server.id && !entry.isCommitted ? entry.counted : undefined;
+  const isOpen = entry !== undefined && !entry.isCommitted && !entry.isReplaced;
+  const counted = isOpen && entry.counted?.leader === server.id ? entry.counted : undefined;
   const { status } = server;
   const usual = html`${t(status === 'up' ? `role.${server.role}` : `status.${status}`)}<br />${status === 'crashed' ? nothing : t('ring.term', { term: server.current_term })}`;
+  const waits = isOpen && entry.heir === server.id;
+  const uncounted = waits
+    ? html`<b>${say('inherited')}</b><br />${say('inherited.waits', { term: server.current_term })}`
+    : usual;
   return html`<b class="layer-name raft-name" aria-hidden="true">Raft</b>
     <p role=${role} class="raft-facts ${path?.lit.includes('store') ? 'lights-store' : ''}" data-testid="server-raft">
-      <span>${counted ? html`<b>${say('counted', { ...counted })}</b><br />${say('needed', { ...counted })}` : usual}</span>
+      <span>${counted ? html`<b>${say('counted', { ...counted })}</b><br />${say('needed', { ...counted })}` : uncounted}</span>
     </p>`;
 }
 
@@ -56,11 +61,11 @@ function card(
   part: 'waiting' | 'sessions',
   name: string,
   rows: readonly CardRow[],
-  { path, call }: Inside,
+  { path, call, isAboutSessions }: Inside,
   say: Say,
 ): unknown {
   const isLit = path?.lit.includes(part) === true;
-  if (rows.length === 0 && !isLit) return nothing;
+  if (rows.length === 0 && !isLit && !(part === 'sessions' && isAboutSessions)) return nothing;
   const isOwn = ({ client }: CardRow): boolean => client === call?.client;
   const shown = [...rows.filter(isOwn), ...rows.filter((row) => !isOwn(row))].slice(0, ROWS);
   const more = rows.length - shown.length;

@@ -1,7 +1,6 @@
 /** Which parts of one server a call has passed. Pure. */
 import type { Station } from '../../engine/decisions.ts';
 import type { OperationView } from '../../engine/engine.ts';
-import type { EntryRef } from '../../run/entry-fate.ts';
 import { kindOf, serverOf, type StationKind } from './route.ts';
 
 export type Arrow = 'request' | 'start' | 'persist' | 'apply' | 'reply';
@@ -25,9 +24,6 @@ const PARTS: Partial<Record<StationKind, readonly (Arrow | Card)[]>> = {
   restart: ['state'],
   ignore: ['clerk'],
 };
-
-/** The stations that turn to an entry, or with a new session to none. */
-const NAMING = ['started', 'applied', 'index-reused', 'woken', 'session-opened'];
 
 export interface RequestPath {
   readonly call: OperationView;
@@ -65,21 +61,4 @@ function partsOf(station: Station): RequestPath['lit'] {
   if (kind === 'lost') return [station.party < 0 ? 'reply' : 'request'];
   const parts = PARTS[kind] ?? [];
   return station.reply === 0 ? parts : [...parts, 'reply'];
-}
-
-/** The entry that a call has after these stations. Of the two entries of a retry, it is the one that was last named. */
-export function entryAfter(stations: readonly Station[]): EntryRef | undefined {
-  const last = stations.filter(({ code }) => NAMING.includes(code)).at(-1);
-  // A step wakes its handlers after it has applied all entries, and `woken` has no term.
-  const isWoken = ({ code, facts }: Station): boolean => code === 'applied' && facts['index'] === last?.facts['index'];
-  const named = last?.code === 'woken' ? stations.filter(isWoken).at(-1) : last;
-  const { index, term, own = term } = named?.facts ?? {};
-  return index === undefined || own === undefined ? undefined : { index, term: own };
-}
-
-/** The entries up to the opening of a session have no effect on the store, and do not count after it. */
-export function entriesOf(stations: readonly Station[]): readonly EntryRef[] {
-  const opened = stations.map(({ code }) => code).lastIndexOf('session-opened');
-  const starts = stations.slice(opened + 1).filter(({ code }) => code === 'started');
-  return starts.map(({ facts: { index = 0, term = 0 } }) => ({ index, term }));
 }

@@ -41,9 +41,11 @@ export function stopText(stop: Stop, reason: Headline, facts: StopFacts, say: Sa
   if (stop.kind === 'apply' && stop.code !== 'applied') return joined(say('stop.apply', { index }), reason.more);
   if (stop.kind === 'crash' && !entry.isCommitted && !entry.isReplaced)
     return joined(afterCrash(facts.view, entry, say), say('stop.crash', { s }));
-  if (stop.kind === 'confirmed' && counted !== undefined && counted.have < counted.needed) {
+  if (stop.kind === 'confirmed' && counted?.leader === stop.party && counted.have < counted.needed) {
     return joined(reason.more, say('stop.confirmed', { ...counted, s }));
   }
+  if (stop.kind === 'confirmed' && entry.heir === stop.party && !entry.isCommitted)
+    return joined(reason.more, say('stop.inherited', { s, index }));
   if (stop.kind !== 'followers') return reason;
   // A learner applies entries, too. A server outside the membership gets none.
   const { voters = 0, learners = 0 } = bestInformed(facts.view) ?? {};

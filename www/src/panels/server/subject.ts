@@ -2,9 +2,17 @@
 import type { EngineReader, OperationView } from '../../engine/engine.ts';
 import { leaderOf, type ClusterView } from '../../engine/frame.ts';
 import type { Inside } from './inside.ts';
-import { entryAfter, pathOf } from './request-path.ts';
+import { entryAfter } from './followed-entry.ts';
+import { pathOf } from './request-path.ts';
 import { readServer } from './server-state.ts';
 import { readWhereabouts } from './whereabouts.ts';
+
+export interface StepSubject {
+  /** The servers and clients that a scenario's step is about, and those of them that have a label. */
+  readonly all: readonly number[];
+  readonly labelled: readonly number[];
+  readonly isAboutSessions?: boolean;
+}
 
 /** The first server among the parties, or else the leader. */
 export function serverAmong(parties: readonly (number | undefined)[], view: ClusterView): number | undefined {

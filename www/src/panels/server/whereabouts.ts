@@ -18,8 +18,10 @@ export interface Whereabouts extends EntryRef {
   /** The AppendEntries that carry it to a server that lacks it, and the responses that confirm a new copy. */
   readonly carriers: readonly MessageInFlight[];
   readonly responses: readonly MessageInFlight[];
-  /** The newest leader that has it, and the disks that this leader has counted. */
+  /** The newest leader that has it, and the disks that this leader has counted. Only for an entry of its own term. */
   readonly counted: (Count & { readonly leader: number }) | undefined;
+  /** That leader, if the entry is of an earlier term. No number of copies commits such an entry (§5.4.2). */
+  readonly heir: number | undefined;
 }
 
 /** Reads the whereabouts from the core. `logs` may be those of a moment in the middle of a step. */
@@ -88,6 +90,7 @@ function whereaboutsOf(
     progress,
     carriers,
     responses: view.messages.filter(confirms),
-    counted,
+    counted: leader?.term === term ? counted : undefined,
+    heir: leader?.term === term ? undefined : leader?.id,
   };
 }
