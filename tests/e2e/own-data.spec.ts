@@ -76,11 +76,11 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
       expect(await problems(page)).toEqual([]);
     });
 
-    test('a followed Append keeps its command, and no column moves', async ({ lab, page }) => {
-      await withData(lab, [...ORDINARY_LINES.slice(0, 5), 'isolate 4', ...ORDINARY_LINES.slice(5, 7)]);
+    test('a followed request keeps its command, and no column moves', async ({ lab, page }) => {
+      await withData(lab, [...ORDINARY_LINES.slice(1, 6), 'isolate 4', ORDINARY_LINES[0]!, 'put motto Onward']);
       await page.getByTestId('store-follow').click();
       const next = page.getByTestId('station-next');
-      await expect(page.locator('.is-opened .chosen')).toHaveText('alice');
+      await expect(page.locator('.is-opened .chosen .value')).toHaveText(/^The/);
       const first = await columnsIn(lab);
       while (await next.isEnabled()) {
         const before = await page.getByTestId('subline').textContent();
@@ -89,8 +89,8 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
         expect(await columnsIn(lab)).toEqual(first);
         await expect(page.locator('[data-row]:has(.state) .signs small')).toHaveCount(0);
       }
-      await expect(page.locator('[data-log]').getByText('users+=,bob')).toHaveCount(4);
-      await expect(page.locator('.is-opened .chosen')).toHaveText('alice,bob');
+      await expect(page.locator('[data-log]').getByText('motto=Onward')).toHaveCount(4);
+      await expect(page.locator('.is-opened .chosen')).toHaveText('Onward');
     });
   });
 }

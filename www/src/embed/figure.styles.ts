@@ -257,6 +257,9 @@ export const embedStyles = css`
     .views {
       grid-template: var(--rows-wide) / repeat(2, minmax(0, 1fr));
     }
+    .views:has(> .right[part~='stores']) {
+      grid-template-columns: max(300px, 36%) minmax(0, 1fr);
+    }
     .panel {
       grid-column: 1 / -1;
     }

@@ -59,7 +59,7 @@ export const storeStyles = css`
     margin-left: auto;
     padding-left: var(--gap-1);
   }
-  .store .others + .applied {
+  .store .others:has(+ :is(.applied, .behind)) {
     margin-left: 0;
   }
   .store .behind {

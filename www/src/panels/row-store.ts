@@ -34,6 +34,7 @@ export function storeHead(drawing: StoreDrawing): TemplateResult {
     ${columns.length === 0 ? html`<span role="columnheader" class="no-keys">${t('stores.none')}</span>` : columns.map(head)}
     ${more === 0 ? nothing : others()}
     ${progress === 'applied' ? html`<span role="columnheader" class="applied">${t('stores.applied')}</span>` : nothing}
+    ${progress === 'behind' ? html`<span class="behind"></span>` : nothing}
   </div>`;
 }
 

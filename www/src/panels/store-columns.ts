@@ -32,7 +32,7 @@ export interface StoreColumns {
   readonly columns: readonly KeyColumn[];
   /** The number of keys without a column. */
   readonly more: number;
-  /** What the last column says: each server's lastApplied, or only by how much a store is behind. */
+  /** What a last column says, if the keys leave room for it: each server's lastApplied, or only by how much a store is behind. */
   readonly progress: 'applied' | 'behind' | 'none';
 }
 
@@ -51,14 +51,13 @@ const FAIR_TURNS = 3;
 
 export function storeColumns(wishes: StoreWishes): StoreColumns {
   const { room, usual, log, count } = wishes;
-  const hasLog = 0 < log.length;
-  const around = DIVIDER + (hasLog ? 0 : APPLIED);
-  const whole = taking(wishes, room - around);
-  const { columns, free } = whole.columns.length === count ? whole : taking(wishes, room - around - OTHERS);
+  const whole = taking(wishes, room - DIVIDER);
+  const { columns, free } = whole.columns.length === count ? whole : taking(wishes, room - DIVIDER - OTHERS);
   const more = count - columns.length;
-  const needed = around + sum(columns.map(({ width }) => width)) + (more === 0 ? 0 : OTHERS);
+  const needed = DIVIDER + sum(columns.map(({ width }) => width)) + (more === 0 ? 0 : OTHERS);
   const width = Math.max(needed, Math.min(usual, needed + free), Math.min(usual, WORDS));
-  const progress = !hasLog ? 'applied' : needed + BEHIND <= width ? 'behind' : 'none';
+  const spare = width - needed;
+  const progress = log.length === 0 && APPLIED <= spare ? 'applied' : BEHIND <= spare ? 'behind' : 'none';
   return { width, columns: columns.sort((a, b) => (a.key < b.key ? -1 : 1)), more, progress };
 }
 

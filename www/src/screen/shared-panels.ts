@@ -76,7 +76,8 @@ export function sharedPanels(
       if (isDue || changes.events) fill(logs, run.logs() ?? {});
       if (changes.values) fill(logs, { stores: { servers: run.values.servers }, key: run.key });
       if (isDue || changes.events || changes.values) fill(logs, screen.amendRows(logs));
-      if (changes.action || changes.run) logs.refit();
+      // A view that is filled again hears of all changes, although nobody has acted.
+      if ((changes.action || changes.run) && !changes.all) logs.refit();
       if (changes.jump) logs.pointed = undefined;
       return undefined;
     }),
