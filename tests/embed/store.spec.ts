@@ -1,4 +1,5 @@
 /** The parts of the page in a figure: form, stores, headline and time line. */
+import { THREE_PUTS } from '../../www/test/ordinary-data.ts';
 import { FIGURE, expect, test } from './notes.ts';
 
 for (const [place, width, hasTouch] of [
@@ -30,6 +31,17 @@ for (const [place, width, hasTouch] of [
     });
   });
 }
+
+test('the tag of the README shows three keys whole in a column of text', async ({ page }) => {
+  await page.setViewportSize({ width: 760, height: 650 });
+  await page.goto('embed.html?view=ring+stores+form&seed=12&speed=0.5&lang=en');
+  for (const { key, value } of THREE_PUTS) {
+    await page.getByRole('textbox', { name: 'Key' }).fill(key);
+    await page.getByRole('textbox', { name: 'Value' }).fill(value!);
+    await page.getByTestId('store-put').click();
+  }
+  await expect(page.locator('[data-store="5"] .value')).toHaveText(THREE_PUTS.map(({ value }) => value!));
+});
 
 test('a narrow figure in a wide window has captions, steps, speed and restart', async ({ notes, page }) => {
   await notes.open('plain/course/week-3/index.html');
