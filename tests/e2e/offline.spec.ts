@@ -230,3 +230,17 @@ test('a page in a frame caches nothing', async ({ page, host, address }) => {
   await frames(page);
   expect(await page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length)).toBe(0);
 });
+
+test('a visit fills a cache again that another site of the origin has deleted', async ({ page, host, address }) => {
+  const count = () => page.evaluate(async (name) => (await (await caches.open(name)).keys()).length, cache!);
+  await open(page, address);
+  await expect.poll(() => kept(page), { timeout: 30_000 }).toBe(true);
+  const [cache] = await versions(page);
+  const files = await count();
+  await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
+  await page.reload();
+  await expect.poll(count, { timeout: 60_000 }).toBe(files);
+  host.down = true;
+  await open(page, address, '?scenario=figure-8');
+  await expect(page.getByTestId('told')).toBeVisible();
+});

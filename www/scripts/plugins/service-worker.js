@@ -26,6 +26,8 @@ self.addEventListener('activate', (event) => event.waitUntil(noteTabs().finally(
 self.addEventListener('message', (event) => {
   if (event.data === 'take-over') void self.skipWaiting();
   if (event.data === 'remove-unused' && self.registration.active?.state === 'activated') event.waitUntil(removeUnused());
+  // The browser may have deleted the cache, and so may any other site of this origin.
+  if (event.data === 'refill') event.waitUntil(takeAll(OWN, Object.keys(FILES).filter((path) => !ON_DEMAND.test(path))).catch(() => undefined));
   if (event.data === 'keep-all') {
     const kept = takeAll(OWN, Object.keys(FILES)).then(() => true, () => false);
     event.waitUntil(kept.then((isKept) => event.ports[0].postMessage(isKept)));

@@ -74,6 +74,7 @@ async function register(): Promise<void> {
   ownController()?.postMessage('remove-unused');
   const registration = (await navigator.serviceWorker.register('./sw.js')) as ServiceWorkerRegistration | undefined;
   if (registration === undefined) return;
+  registration.active?.postMessage('refill');
   const look = (): void => {
     if (registration.waiting !== null && ownController() !== undefined) offerOnce(registration.waiting);
   };
