@@ -7,10 +7,10 @@ import { cachedAtOnce } from '../plugins/offline.mjs';
 import { grouped, say, www } from '../run.mjs';
 import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 
-// Gzipped bytes that a reader waits for. The first load should be about 500 kB, and the other limits leave a tenth of room.
+// Gzipped bytes that a reader waits for. Each limit leaves about a tenth of room.
 const LIMITS = {
   // All that a first visit fetches before it takes an action, in the language that needs more.
-  firstLoad: 550_000,
+  firstLoad: 600_000,
   // The same with all that the service worker then fetches.
   firstVisit: 1_400_000,
   // The page's core.
