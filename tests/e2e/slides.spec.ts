@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
+import { WINDOWS } from '../../www/test/ordinary-data.ts';
 import { problems } from './axe.ts';
 import { LEADER, expect, overlap, test, type Page } from './lab.ts';
 
@@ -25,7 +26,7 @@ test('a step shows its panel and labels, has a URL, and can be taken over @journ
   await lab.open(`${STEP_7}&lang=en`);
   await expect(page.getByTestId('headline')).toContainText('still not committed');
   await expect(page.locator('[data-store]')).toHaveCount(0);
-  await expect(page.locator('[data-log="5"] .meant')).toHaveText('3');
+  await expect(page.locator('[data-log="5"] .outline.lit')).toBeVisible();
   await expect(page.locator('[data-row="2"]').getByTestId('label')).toContainText('entry 2 · On 3 of 5');
   await expect(page.locator('kvraft-ring')).toBeVisible();
   await expectFreeLabels(page, 2);
@@ -96,7 +97,7 @@ test("a teacher's step gets its picture from its words, keeps its labels in a li
   await page.reload();
   await expect(page.getByTestId('label')).toHaveCount(2);
   await page.getByTestId('next-caption').click();
-  await expect(page.locator('.cell.meant')).toHaveCount(3);
+  await expect(page.locator('.outline.lit')).toHaveCount(3);
   await expect(page.locator('kvraft-ring')).toHaveCount(0);
 });
 
@@ -224,12 +225,17 @@ for (const [width, height] of [
   });
 }
 
-test('a dimmed entry keeps the colour of its term', async ({ lab, page }) => {
-  await lab.open('?scenario=figure-7&caption=3&lang=en');
-  const dimmed = page.locator('.dims .row:not(.lit) .cell:not(.meant)');
-  await expect(dimmed.first()).toBeVisible();
-  const looks = await dimmed.evaluateAll((cells) => cells.map((cell) => getComputedStyle(cell).borderColor));
-  expect(new Set(looks).size).toBe(new Set(await dimmed.allTextContents()).size);
+test("on a phone, a slide and its labels are in the browser's window", async ({ lab, page }) => {
+  await page.setViewportSize(WINDOWS.phone);
+  for (const step of ['index-reused&caption=6', 'figure-8&caption=7']) {
+    await lab.open(`?scenario=${step}&lang=en`);
+    await expect(page.getByTestId('label').first()).toBeVisible();
+    const ways = (await page.locator('.ways').boundingBox())!;
+    for (const each of await page.locator('[data-row]').all()) {
+      await expect(each).toBeInViewport({ ratio: 0.9 });
+      expect(overlap((await each.boundingBox())!, ways)).toBe(false);
+    }
+  }
 });
 
 test('a removed entry stays for one step, struck out beside its successor', async ({ lab, page }) => {

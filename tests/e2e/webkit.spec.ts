@@ -77,14 +77,14 @@ test('names in a caption are underlined', async ({ webkit }) => {
   await expect.poll(lines).toContain('underline');
 });
 
-test('a slide dims the same entries and servers after PageDown as when its URL opens it', async ({ webkit }) => {
+test('a slide marks the same entries and servers after PageDown as when its URL opens it', async ({ webkit }) => {
   const looks = () =>
     webkit.all('.row .cell, [data-server]', (element) => {
       const { color, opacity, scale } = getComputedStyle(element);
       return `${color} ${opacity} ${scale}`;
     });
   await webkit.open('?scenario=figure-8&caption=7&lang=en');
-  await webkit.shows('.dims .meant');
+  await webkit.shows('.outline.lit');
   const byUrl = await looks();
   await webkit.open('?scenario=figure-8&caption=6&lang=en');
   await webkit.shows(id('headline'), /S\d/);

@@ -70,6 +70,7 @@ export const scenarioSlideStyles = css`
   .slide .ways {
     position: sticky;
     bottom: 0;
+    z-index: 3;
     display: flex;
     align-items: center;
     gap: var(--gap-2);
@@ -129,6 +130,28 @@ export const scenarioSlideStyles = css`
       padding-inline: var(--gap-2);
       white-space: normal;
       line-height: 1.1;
+    }
+  }
+  /* What a phone's browser leaves of its screen: the ring is flat, and the rows are low. */
+  @media (max-width: 799px) and (orientation: portrait) and (max-height: 760px) {
+    .slide kvraft-headline {
+      --large: var(--size-4);
+      --fixed: 6.25rem;
+    }
+    .slide .stage {
+      padding-block: 0;
+    }
+    .slide kvraft-ring {
+      min-height: 10rem;
+    }
+    .slide .stage kvraft-logs {
+      flex-basis: calc(var(--rows) * 1.75rem + 5rem);
+    }
+    .slide .inside kvraft-logs {
+      flex-basis: calc(var(--rows) * 2.25rem + 20.5rem);
+    }
+    .slide .ways {
+      min-height: 3.25rem;
     }
   }
   @media (max-height: 500px) {
