@@ -82,7 +82,7 @@ test('the console says when a client gives up, according to its timeout', async 
 });
 
 test('the address reproduces the run @journey', async ({ lab, page }) => {
-  await lab.open('?lang=en');
+  await lab.open('?servers=3&lang=en');
   await expect(page).toHaveURL(/seed=\d+/);
   const hashAt500 = () =>
     lab.ask(async (app) => {

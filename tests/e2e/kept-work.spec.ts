@@ -83,14 +83,14 @@ const WORK: Record<string, Work> = {
         page,
         `it.seek(600); it.run('crash ${version}'); await it.openScenario('?scenario=figure-8'); it.run('heal')`,
       );
-      await expect(page).toHaveURL(/figure-8/);
     },
     async read(page) {
+      const seed = () => ask(page, 'return it.seed');
       await ask(page, 'history.back()');
-      await expect(page).toHaveURL(/seed=42/);
+      await expect.poll(seed).toBe('42');
       const version = await crashed(page);
       await page.goForward();
-      await expect(page).toHaveURL(/figure-8/);
+      await expect.poll(seed).not.toBe('42');
       return version;
     },
     warning: (page) => page.getByTestId('not-kept'),
@@ -403,9 +403,10 @@ test('the page says when a link gives another run', async ({ page, address }) =>
   await expect(page.getByTestId('note')).toContainText('differs from the run that was shared');
 });
 
-test('what release 0.1.5 stored opens whole', async ({ context, baseURL }) => {
+/** Gives a tab the storage and the history that a release has left, and checks the runs of its two entries. */
+async function withStored(release: string, context: BrowserContext, baseURL: string | undefined) {
   type Entry = { url: string; state: object; time: number; hash: string; branch: number };
-  const stored = JSON.parse(readFileSync(new URL('./stored-0.1.5.json', import.meta.url), 'utf8'));
+  const stored = JSON.parse(readFileSync(new URL(`./stored-${release}.json`, import.meta.url), 'utf8'));
   const [left, last] = stored.entries as [Entry, Entry];
   const shown = (page: Page) =>
     page.locator('kvraft-app').evaluate(({ time, hash, branch }: KvraftApp) => ({ time, hash, branch }));
@@ -423,7 +424,11 @@ test('what release 0.1.5 stored opens whole', async ({ context, baseURL }) => {
     .toMatchObject([{ name: 'my moment' }]);
   await page.goBack();
   await expect.poll(() => shown(page)).toEqual({ time: left.time, hash: left.hash, branch: left.branch });
+  return { page, stored };
+}
 
+test('what release 0.1.5 stored opens whole @tools @journey', async ({ context, baseURL }) => {
+  const { page, stored } = await withStored('0.1.5', context, baseURL);
   await openEditor(page);
   await expect(page.getByTestId('kept-figures').locator('.figure')).toHaveCount(2);
   await page.getByRole('button', { name: /^Second figure/ }).click();
@@ -433,5 +438,31 @@ test('what release 0.1.5 stored opens whole', async ({ context, baseURL }) => {
   await page.goto('./?lang=en#build');
   await expect(codeOf(page)).toHaveText('// my Raft');
   await page.goto('./embed.html?seed=5&session=mine&lang=en');
+  expect(await ask(page, 'return { time: it.time, hash: it.state.hash }')).toEqual(stored.figure);
+});
+
+test('what release 0.1.6 stored opens whole @tools @journey', async ({ context, baseURL }) => {
+  const { page, stored } = await withStored('0.1.6', context, baseURL);
+  await expect(page.getByTestId('futures-button')).toHaveText('2');
+  await openEditor(page);
+  await page.getByRole('button', { name: /^My figure/ }).click();
+  await expect(page.getByLabel('Caption')).toHaveValue('Version 1');
+
+  const visit = async (url: string) => {
+    await page.goto('./icon.svg');
+    await page.goto(`./${url}`);
+    await ask(page, '');
+  };
+  await visit(stored.link);
+  expect(stored.entries[0]).toMatchObject(await ask(page, 'return { time: it.time, hash: it.hash }'));
+  await visit('?lang=en#build');
+  await expect(codeOf(page)).toHaveText('// Version 2');
+  await visit('?lang=en&challenge=two-leaders');
+  await WORK['a solved challenge']!.read(page, 1);
+  for (const name of ['a passed stage', 'the findings of a hunt', 'the progress in a lesson']) {
+    await visit(WORK[name]!.url);
+    expect(await WORK[name]!.read(page, 1), name).toBe(1);
+  }
+  await visit('embed.html?seed=5&session=mine&lang=en');
   expect(await ask(page, 'return { time: it.time, hash: it.state.hash }')).toEqual(stored.figure);
 });

@@ -6,7 +6,7 @@ import { keptFigures } from '../src/making/kept-figures.ts';
 import { draftOf, drafts } from '../src/own-raft/editor/drafts.ts';
 import { KeptFindings } from '../src/own-raft/hunt/kept.ts';
 import { forgetAll } from '../src/page/preferences.ts';
-import { keepRun, runAfterReload, runOf } from '../src/page/tab-runs.ts';
+import { keepRun, runAtStart, runOf } from '../src/page/tab-runs.ts';
 import { Bookmarks } from '../src/simulation/bookmarks.ts';
 import { forgetKind, KEPT_MAX, OpenPiece } from '../src/storage/keeper.ts';
 
@@ -102,9 +102,9 @@ test('a key of release 0.1.5 goes only when its work has a new one', () => {
 
 test('reading deletes no run, and the last run of release 0.1.5 waits for its own tab', () => {
   localStorage['kvraft-lab.run'] = JSON.stringify(OLD_RUN);
-  expect(runAfterReload(0.1, '?seed=7')).toBeUndefined();
-  expect(runAfterReload(0.2, '?seed=42')).toMatchObject(RUN);
-  expect(runAfterReload(0.2, '?seed=42')).toMatchObject(RUN);
+  expect(runAtStart(0.1, '?seed=7')).toBeUndefined();
+  expect(runAtStart(0.2, '?seed=42')).toMatchObject(RUN);
+  expect(runAtStart(0.2, '?seed=42')).toMatchObject(RUN);
   expect(localStorage).toHaveLength(0);
 });
 
@@ -119,7 +119,7 @@ test.each([
 ])('%s is no run, and stays', (text) => {
   sessionStorage['kvraft-lab.tab-run.0.3'] = text;
   localStorage['kvraft-lab.run'] = text;
-  expect([runAfterReload(0.3, ''), runAfterReload(0.4, '?seed=42')]).toEqual(['damaged', 'damaged']);
+  expect([runAtStart(0.3, ''), runAtStart(0.4, '?seed=42')]).toEqual(['damaged', 'damaged']);
   expect([sessionStorage.length, localStorage.length]).toEqual([1, 1]);
 });
 

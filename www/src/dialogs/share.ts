@@ -9,7 +9,7 @@ import { sharing as chinese } from '../i18n/zh-cn/sharing.ts';
 import type { Embedding } from './embed-codes.ts';
 import { embeddingOf, type SeenRun } from './run-as-figure.ts';
 import type { ShareMoreActions } from './share-embed.ts';
-import { scenarioAddress, sharedAddress } from '../simulation/run-address.ts';
+import { linkToShare } from '../simulation/run-address.ts';
 import { TICK_MAX } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
@@ -98,13 +98,9 @@ export class KvraftShare extends Sheet {
     this.copied = '';
   }
 
-  /** A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader. */
   #link(atMoment: boolean): string {
     const { run, follow } = this.act.seen();
-    if (follow !== undefined && atMoment) return `${location.origin}${location.pathname}?follow=${follow}${scenarioAddress(run, true)}`;
-    const { index } = run.captions;
-    const isNamed = this.act.isSlide() && (atMoment || index === 0);
-    return location.origin + location.pathname + sharedAddress(run, atMoment, isNamed ? Math.max(1, index + 1) : undefined);
+    return location.origin + location.pathname + linkToShare(run, { follow, isSlide: this.act.isSlide() }, atMoment);
   }
 
   get #say(): Say<typeof sharing> {

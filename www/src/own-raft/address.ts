@@ -4,6 +4,9 @@ export const ADDRESS = '#own-raft';
 /** The room with its editor. */
 export const BUILD = '#build';
 
+/** The state of an entry that the room has added. As with every text as a state, the tab's last run lies below it. */
+const INNER_ENTRY = 'in-own-raft';
+
 export const isBuild = (hash = location.hash): boolean => hash.split('&')[0] === BUILD;
 export const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS || isBuild(hash);
 
@@ -15,6 +18,6 @@ export const hasSolutions = (hash = location.hash): boolean => new URLSearchPara
 export function showInAddress(link: string, isNewEntry = false): void {
   const hash = hasSolutions() || !hasSolutions(link) ? link : link + NO_SOLUTIONS;
   if (!isRoom() || hash === location.hash) return;
-  if (isNewEntry) history.pushState(null, '', hash);
+  if (isNewEntry) history.pushState(INNER_ENTRY, '', hash);
   else history.replaceState(history.state, '', hash);
 }

@@ -15,9 +15,8 @@ import { preferredLanguage, type Language } from '../i18n/language.ts';
 import { onPageKey, redirectStrayKey } from '../screen/keyboard.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
-import { writeLink } from '../simulation/run-link.ts';
 import { bugName, fetchExhibits, storyId, type Exhibit } from '../dialogs/bug-catalog.ts';
-import { choicesFor, writeOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
+import type { OptionProblem, Theme } from '../simulation/url-options.ts';
 import { paintInWorker } from '../cluster/painter-thread.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { OpenedHistory } from './history-file.ts';
@@ -48,7 +47,9 @@ import type { FigureHost } from './figure-host.ts';
 import { openingOf } from './opening.ts';
 import { recalledLanguage, recalledLevel, recalledTheme } from './preferences.ts';
 import type { ReplayOffer } from './replay-offer.ts';
-import { historyEntry, reflect } from './screen-history.ts';
+import { historyEntry } from './screen-history.ts';
+import { AddressBar } from './address-bar.ts';
+import type { ShownPlace } from './shown-address.ts';
 import { startPage } from './startup.ts';
 import { followedCall, wholePage, type Contents } from './layout/whole-page.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
@@ -148,6 +149,7 @@ export class KvraftApp extends LitElement implements PageState {
     layout: () => this.#layout,
   });
   readonly #layout: PageLayout;
+  readonly #address = new AddressBar(this, this.#screen, () => this.#place());
   #editor: FigureHost | undefined;
   #offer: ReplayOffer | undefined;
   /** Removes all event listeners outside the element. */
@@ -179,7 +181,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.searching = false;
     this.found = null;
     this.exhibits = new Map();
-    this.note = undefined;
+    this.note = opening.lacksRun ? 'note.no-link' : undefined;
     this.guide = undefined;
     this.guided = undefined;
     this.names = false;
@@ -508,7 +510,6 @@ export class KvraftApp extends LitElement implements PageState {
   };
 
   protected override updated(changed: PropertyValues<this>): void {
-    const { playback, start, load, origin, captions } = this.#run;
     if (changed.has('language')) {
       this.dispatchEvent(
         new CustomEvent('kvraft-language', { detail: this.language, bubbles: true }),
@@ -517,15 +518,16 @@ export class KvraftApp extends LitElement implements PageState {
     if (changed.has('theme')) {
       this.dispatchEvent(new CustomEvent('kvraft-theme', { detail: this.theme, bubbles: true }));
     }
-    if (load.kind === 'ready') {
-      const { language: lang, theme } = this;
-      const carried = origin.kind === 'file' ? origin.link : undefined;
-      const link = carried && writeLink(carried, { bookmarks: this.#run.bookmarks.list });
-      const place = { caption: this.#layout.caption, isWholePage: 0 < captions.list.length && !captions.isPresented, step: this.#lessons.step, beside: this.#beside.shown, follow: this.#layout.follower.place };
-      const query = writeOptions(location.search, { ...choicesFor(origin, start, this.#run.settings), ...place, lang, theme });
-      reflect(query, this.own ? undefined : link);
-      playback.invalidate();
-    }
+    this.#address.follow();
+    if (this.#run.load.kind === 'ready') this.#run.playback.invalidate();
+  }
+
+  #place(): ShownPlace {
+    const { captions } = this.#run;
+    const { caption, isSlide, follower } = this.#layout;
+    const isWholePage = 0 < captions.list.length && !captions.isPresented;
+    const inRun = { caption, isSlide, isWholePage, follow: follower.place, step: this.#lessons.step };
+    return { ...inRun, beside: this.#beside.shown, isInRoom: this.own, lang: this.language, theme: this.theme };
   }
 
   /** What Space does; undefined where it is not the page's key. */

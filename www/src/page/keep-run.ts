@@ -45,12 +45,12 @@ export class RunKeeper implements ReactiveController {
   }
 
   hostUpdated(): void {
-    const hasReturned = this.#identity !== this.#run.identity && this.#isReaders;
+    const hasReturned = this.#identity !== this.#run.identity && this.#run.isReaders;
     if (hasReturned || this.#changes !== this.#countChanges()) this.#timer ??= setTimeout(this.#keep, DELAY);
   }
 
   render(): TemplateResult | typeof nothing {
-    if (this.#refused === undefined || !this.#isReaders) return nothing;
+    if (this.#refused === undefined || !this.#run.isReaders) return nothing;
     const { t } = this.#run;
     return html`<div class="notice" data-testid="not-kept">
       <p role="status">${t('kept.refused')}</p>
@@ -61,12 +61,6 @@ export class RunKeeper implements ReactiveController {
 
   #countChanges(): number {
     return this.#run.acted + this.#run.bookmarks.list.length;
-  }
-
-  /** Whether the run has more than its URL says. */
-  get #isReaders(): boolean {
-    const { touched, narrator, bookmarks } = this.#run;
-    return (touched && narrator.introduction === undefined) || 0 < bookmarks.list.length;
   }
 
   readonly #accept = (): void => {
@@ -81,7 +75,7 @@ export class RunKeeper implements ReactiveController {
     this.#changes = this.#countChanges();
     this.#identity = this.#run.identity;
     const piece = this.#history.keep(playback.playing || (this.#page.ownerDocument.hidden && this.#resumes));
-    const refused = piece?.standing === 'refused' && this.#isReaders && !this.#isAccepted ? piece : undefined;
+    const refused = piece?.standing === 'refused' && this.#run.isReaders && !this.#isAccepted ? piece : undefined;
     if (refused === undefined) piece?.allowLeaving();
     if ((refused === undefined) !== (this.#refused === undefined)) this.#page.requestUpdate();
     this.#refused = refused;

@@ -3,13 +3,13 @@ import { isRoom } from '../own-raft/address.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import { isLong, type KeptRun, type RunHash } from '../simulation/kept-run.ts';
 import { readFragment } from '../simulation/run-link.ts';
-import { linkIn, namesRun, readOptions, type OptionProblem, type PageOptions } from '../simulation/url-options.ts';
+import { linkIn, namesRun, NO_LINK, readOptions, type OptionProblem, type PageOptions } from '../simulation/url-options.ts';
 
 export interface Visit {
   /** The query and the fragment of the URL, each with its first sign. */
   readonly search: string;
   readonly hash: string;
-  /** The run that this entry of the history had before a reload. */
+  /** The run that this entry of the history had when it was last shown. */
   readonly kept: KeptRun | 'damaged' | undefined;
   /** Whether the reader has opened panels at an earlier visit. */
   readonly hasPanels: boolean;
@@ -37,6 +37,8 @@ export interface Opening {
   readonly at: number | undefined;
   readonly bookmarks: readonly Bookmark[];
   readonly hash: RunHash | undefined;
+  /** Whether the URL was copied from a tab whose run is too long for it. */
+  readonly lacksRun: boolean;
   /** Whether time runs in the source, unless its first caption waits for the reader. */
   readonly plays: boolean;
   /** Whether the first screen needs none of the texts and panels that load later. */
@@ -51,7 +53,8 @@ export function openingOf(visit: Visit): Opening {
   const at = fragment.at ?? (options.beside === undefined ? options.at : undefined);
   const mayPlay = !visit.prefersReducedMotion && !isRoom(visit.hash) && source.kind !== 'lesson';
   const kept = returnOf(visit.kept, source, mayPlay);
-  const isSimple = (source.kind === 'introduction' || source.kind === 'plain') && kept.kind === 'none';
+  const lacksRun = visit.hash === NO_LINK && visit.kept === undefined;
+  const isSimple = (source.kind === 'introduction' || source.kind === 'plain') && kept.kind === 'none' && !lacksRun;
   return {
     options,
     problems,
@@ -60,6 +63,7 @@ export function openingOf(visit: Visit): Opening {
     at,
     bookmarks: fragment.bookmarks,
     hash: fragment.hash,
+    lacksRun,
     plays: mayPlay && at === undefined && options.follow === undefined && kept.kind !== 'offer',
     isBare:
       isSimple && options.follow === undefined && !visit.hasPanels && !isRoom(visit.hash) && problems.length === 0,

@@ -1,10 +1,10 @@
 /**
- * The strip for each kept run that the page has not restored: it is too long to do that unasked, the
- * reader has ended the wait, or the run now goes differently.
+ * The strip for each kept run that the page has not restored: it belongs to an earlier visit of the URL, it is too
+ * long to do that unasked, the reader has ended the wait, or the run now goes differently.
  */
 import { html, nothing, type TemplateResult } from 'lit';
 import { timeText } from '../i18n/translate.ts';
-import type { KeptRun } from '../simulation/kept-run.ts';
+import { isLong, type KeptRun } from '../simulation/kept-run.ts';
 import { writeLink } from '../simulation/run-link.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { TICK_MAX } from '../simulation/url-options.ts';
@@ -37,7 +37,7 @@ export class ReplayOffer {
     const { link, tick } = kept.moment;
     const text = hasFailed
       ? t('note.not-restored')
-      : t(replay ? 'kept.replaying' : 'kept.long', { time: timeText(tick) });
+      : t(replay ? 'kept.replaying' : isLong(kept) ? 'kept.long' : 'kept.earlier', { time: timeText(tick) });
     const way = replay
       ? html`<progress max="100" .value=${replay.percent} aria-label=${t('kept.replay')}></progress>`
       : html`<button data-testid="replay" @click=${() => void this.#start(screen, kept)}>${t('kept.replay')}</button>`;

@@ -1,6 +1,6 @@
 /**
- * Gives the reader's run, and each scenario, lesson and challenge, an entry in the browser's history. A URL alone cannot
- * bring a run back, because it lacks the reader's actions. So each entry names a `screen`, whose run the tab keeps.
+ * Gives the reader's run, and each scenario, lesson and challenge, an entry in the browser's history. A URL has at most one
+ * branch of a short run. So each entry names a `screen`, whose whole run the tab keeps.
  */
 import type { ReactiveController } from 'lit';
 import { prepareFor } from '../engine/answers.ts';
@@ -11,10 +11,9 @@ import type { FollowWish } from '../simulation/follow-place.ts';
 import { isLong, type KeptRun } from '../simulation/kept-run.ts';
 import { guideOf } from '../simulation/origin.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { isReload } from '../storage/browser.ts';
 import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
-import { keepRun, lastScreen, runAfterReload, runOf } from './tab-runs.ts';
+import { forgetVisits, keepRun, lastScreen, noteVisit, runAtStart, runOf, screenOfVisit } from './tab-runs.ts';
 
 /** A kept run that was not restored. The page offers it. */
 export interface Aside {
@@ -55,18 +54,6 @@ export function amendEntry(more: Entry, how: 'replaceState' | 'pushState' = 'rep
   }
 }
 
-/** Makes the URL name the present run. A fragment stays, unless it was about a run. */
-export function reflect(query: string, link: string | undefined): void {
-  const other = /^#[rbh]=/.test(location.hash) ? '' : location.hash;
-  const hash = link === undefined ? other : `#r=${link}`;
-  if (query === location.search && hash === location.hash) return;
-  try {
-    history.replaceState(history.state, '', `${location.pathname}${query}${hash}`);
-  } catch {
-    // Sandboxed frames forbid it; nothing depends on it.
-  }
-}
-
 export class ScreenHistory implements ReactiveController {
   /** Whether the browser has last moved to one of these entries, and not to a URL that was typed. */
   hasReturned = false;
@@ -75,9 +62,11 @@ export class ScreenHistory implements ReactiveController {
 
   readonly #page: PageState;
   readonly #run: SimulatedRun;
-  #screen = historyEntry().screen ?? (isReload() ? lastScreen() : undefined) ?? Math.random();
+  /** The URL at which the page was loaded. A frame is loaded there again, without its entries, when its notes are reloaded. */
+  readonly #visited = location.pathname + location.search + location.hash;
+  #screen = historyEntry().screen ?? (typeof history.state === 'string' ? lastScreen() : undefined) ?? Math.random();
   #home = historyEntry().home;
-  #asides = historyEntry().asides ?? [];
+  #asides = historyEntry().asides ?? this.#earlierVisit();
   /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
   #isAbove = typeof history.state === 'string' || isRoom();
   /** False while the page starts or returns to a run: those runs have their entries. */
@@ -120,9 +109,17 @@ export class ScreenHistory implements ReactiveController {
     return this.#asides;
   }
 
-  /** The run that this entry had before the page was reloaded. Nothing overwrites it before `restore` or `setAside`. */
+  /** A new entry opens what its URL says, and offers the run that the reader has made after the last visit of that URL. */
+  #earlierVisit(): readonly Aside[] {
+    const screen = history.state === null ? screenOfVisit(this.#visited) : undefined;
+    return screen === undefined ? [] : [{ screen, hasFailed: false }];
+  }
+
+  /** The run that is stored for this entry. Nothing overwrites it before `restore` or `setAside`. */
   keptAtStart(): KeptRun | 'damaged' | undefined {
-    const kept = isReload() ? runAfterReload(this.#screen, location.search + location.hash) : undefined;
+    const kept = runAtStart(this.#screen, location.search + location.hash);
+    // A damaged run of release 0.1.5 may be that of any tab.
+    if (kept === 'damaged' ? history.state === null : kept?.isIntroduction) return undefined;
     const isLesson = typeof kept === 'object' && kept.origin !== undefined && guideOf(kept.origin)?.place === 'lesson';
     if (kept !== undefined && !isLesson) this.#awaited = this.#screen;
     return kept;
@@ -130,8 +127,12 @@ export class ScreenHistory implements ReactiveController {
 
   /** Keeps the present run as that of this entry. */
   keep(playing = this.#run.playback.playing): OpenPiece<KeptRun> | undefined {
-    const present = this.#awaited === this.#screen ? undefined : this.#run.earlier.present();
-    return present && keepRun(this.#screen, { ...present, playing });
+    const { earlier, isIntroduction, isReaders, guide, draft } = this.#run;
+    const present = this.#awaited === this.#screen ? undefined : earlier.present();
+    if (present === undefined) return undefined;
+    // Lessons, challenges and figures keep their own progress.
+    if (isReaders && guide === undefined && draft === undefined) noteVisit(this.#visited, this.#screen);
+    return keepRun(this.#screen, { ...present, playing, isIntroduction: isIntroduction || undefined });
   }
 
   /** Shows the kept run of this entry in place of the present one, and returns whether it could. */
@@ -158,6 +159,7 @@ export class ScreenHistory implements ReactiveController {
 
   /** Ends the offer of such a run. */
   dropAside(screen: number): void {
+    forgetVisits(screen);
     this.#asides = this.#asides.filter((aside) => aside.screen !== screen);
     this.#amend();
   }

@@ -6,6 +6,8 @@ import { forgetKind, Keeper, OpenPiece } from '../storage/keeper.ts';
 const keeper = new Keeper('tab-run', parseKeptRun, inTab);
 /** Above this number, runs without actions are deleted. Browsers keep about as many entries of history. */
 const SCREENS_MAX = 50;
+/** The start of the keys that lead from a visited URL to a screen. */
+const VISIT = 'tab-visit';
 /** Up to release 0.1.5, all tabs shared one key for the last run, and each tab had one for its other runs. */
 const OLD_LAST = 'run';
 const OLD_OTHERS = 'left';
@@ -39,8 +41,26 @@ function makeRoom(): void {
   for (const { id, moment } of keeper.all().slice(SCREENS_MAX - 1)) if (moment.record === undefined) keeper.delete(id);
 }
 
-/** The run of a screen after a reload at this query and fragment; `damaged` if what is stored is no run. */
-export function runAfterReload(screen: number, address: string): KeptRun | 'damaged' | undefined {
+/** Notes the screen in which the reader has last acted after a visit of this URL. */
+export function noteVisit(url: string, screen: number): void {
+  if (!isForgotten) inTab.write(`${VISIT}.${url}`, String(screen));
+}
+
+export function screenOfVisit(url: string): number | undefined {
+  const screen = Number(inTab.read(`${VISIT}.${url}`));
+  // The reader may have started that screen again since.
+  return runOf(screen)?.moment.record === undefined ? undefined : screen;
+}
+
+/** No later visit offers the run of this screen. */
+export function forgetVisits(screen: number): void {
+  for (const url of inTab.keysAfter(`${VISIT}.`)) {
+    if (inTab.read(`${VISIT}.${url}`) === String(screen)) inTab.remove(`${VISIT}.${url}`);
+  }
+}
+
+/** The run of a screen when the page is loaded at this query and fragment; `damaged` if what is stored is no run. */
+export function runAtStart(screen: number, address: string): KeptRun | 'damaged' | undefined {
   takeOverOthers();
   if (keeper.ids().includes(String(screen))) return runOf(screen) ?? 'damaged';
   const text = inBrowser.read(OLD_LAST);
@@ -68,6 +88,7 @@ function takeOverOthers(): void {
 export function forgetRuns(): void {
   isForgotten = true;
   forgetKind(keeper.kind);
+  forgetKind(VISIT);
   inBrowser.remove(OLD_LAST);
   inTab.remove(OLD_OTHERS);
 }

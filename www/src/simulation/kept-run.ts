@@ -24,6 +24,8 @@ export interface KeptRun extends Partial<Beginning> {
   readonly playing: boolean;
   readonly key?: string | undefined;
   readonly isPresented?: boolean;
+  /** A reload starts the introduction again, as its URL says. */
+  readonly isIntroduction?: true | undefined;
 }
 
 /** The most events that are simulated again without asking the reader: about three seconds on a laptop. */
@@ -46,7 +48,7 @@ export function isLong({ moment }: KeptRun): boolean {
 
 /** Reads stored fields; undefined if they are not a run. The core checks the rest when it begins the run. */
 export function parseKeptRun(fields: Fields): KeptRun | undefined {
-  const { origin, start, settings, key, isPresented, playing } = fields;
+  const { origin, start, settings, key, isPresented, isIntroduction, playing } = fields;
   const { link, hash, tick, events, record } = fieldsOf(fields['moment'] ?? fields);
   const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && 0 <= Number(value);
   if (typeof link !== 'string' || typeof hash !== 'string' || typeof playing !== 'boolean') return undefined;
@@ -55,5 +57,5 @@ export function parseKeptRun(fields: Fields): KeptRun | undefined {
   const hasRecord = Array.isArray(lines) && Array.isArray(branches) && branches.every(Boolean);
   const moment = { tick, events, hash, link, record: hasRecord ? record : undefined };
   const hasBeginning = [origin, start, settings].every((each) => typeof each === 'object' && each !== null);
-  return { ...(hasBeginning && { origin, start, settings }), moment, playing, key, isPresented } as KeptRun;
+  return { ...(hasBeginning && { origin, start, settings }), moment, playing, key, isPresented, isIntroduction } as KeptRun;
 }

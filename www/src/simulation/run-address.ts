@@ -18,7 +18,21 @@ export function addressOf(run: SimulatedRun, page: string, language: Language, a
   return page + (hasName ? namedAddress(run, lang, atMoment) : lang + scenarioAddress(run, atMoment));
 }
 
-/** The query and the fragment that Share gives. `caption` is the number of the slide at which the run opens. */
+/** How the page shows a run. `follow` is the station of a followed call, as in a URL. */
+export interface SharedView {
+  readonly follow?: string | undefined;
+  readonly isSlide: boolean;
+}
+
+/** The query and the fragment that Share gives. */
+export function linkToShare(run: SimulatedRun, { follow, isSlide }: SharedView, atMoment: boolean): string {
+  if (follow !== undefined && atMoment) return `?follow=${follow}${scenarioAddress(run, true)}`;
+  // A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader.
+  const { index } = run.captions;
+  return sharedAddress(run, atMoment, isSlide && (atMoment || index === 0) ? Math.max(1, index + 1) : undefined);
+}
+
+/** The same for a run in which no call is followed. `caption` is the number of the slide at which the run opens. */
 export function sharedAddress(run: SimulatedRun, atMoment: boolean, caption?: number): string {
   const { origin, touched } = run;
   const isAtTick = atMoment && caption === undefined;

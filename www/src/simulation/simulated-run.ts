@@ -185,6 +185,14 @@ export class SimulatedRun implements Simulation, Branching {
   get touched(): boolean {
     return this.#opened?.touched ?? false;
   }
+  /** Whether this is the introduction, to which the reader has added nothing. */
+  get isIntroduction(): boolean {
+    return this.narrator.introduction !== undefined && this.bookmarks.list.length === 0;
+  }
+  /** Whether the reader has added an action or a bookmark. */
+  get isReaders(): boolean {
+    return (this.touched && !this.isIntroduction) || 0 < this.bookmarks.list.length;
+  }
   get acted(): number {
     return this.#acted;
   }

@@ -17,6 +17,9 @@ export const CLIENTS_MAX = 50;
 /** The latest moment at which a run can open: one day, which is also the longest run in a link. */
 export const TICK_MAX = 86_400_000;
 
+/** The fragment of a tab whose run is too long for the address bar. */
+export const NO_LINK = '#only-in-this-tab';
+
 export interface PageOptions {
   /** Undefined: a random seed. */
   readonly seed: string | undefined;
@@ -206,9 +209,10 @@ export interface RunChoices {
   readonly isWholePage?: boolean;
   readonly step?: number | undefined;
   readonly beside?: { readonly bug: string; readonly at: number | undefined } | undefined;
+  readonly at?: number | undefined;
   readonly follow?: string | undefined;
-  readonly lang?: Language;
-  readonly theme?: Theme;
+  readonly lang?: Language | undefined;
+  readonly theme?: Theme | undefined;
 }
 
 /** The parameters that the URL of a run with this origin needs. */
@@ -245,7 +249,8 @@ export function writeOptions(search: string, run: RunChoices): string {
   if (run.isWholePage === true) query.set('view', 'page');
   if (run.step !== undefined) query.set('step', String(run.step));
   if (run.beside !== undefined) query.set('beside', run.beside.bug);
-  if (run.beside?.at !== undefined) query.set('at', String(run.beside.at));
+  const { at } = run.beside ?? run;
+  if (at !== undefined) query.set('at', String(at));
   if (run.follow !== undefined) query.set('follow', run.follow);
   if (options.speed !== SPEED_DEFAULT) query.set('speed', String(options.speed));
   if (options.lang !== undefined) query.set('lang', run.lang ?? options.lang);

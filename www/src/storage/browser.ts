@@ -51,12 +51,6 @@ export const inBrowser = new Area(() => localStorage);
 /** It lasts as long as the tab, and comes back with a tab that the browser reopens. */
 export const inTab = new Area(() => sessionStorage);
 
-/** Whether the page was reloaded or returned to, and not newly opened. */
-export function isReload(): boolean {
-  const [entry] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return entry?.type === 'reload' || entry?.type === 'back_forward';
-}
-
 /** Whether the page is in a frame of another site. Safari deletes the storage of such a frame when it quits. */
 export function isInForeignFrame(): boolean {
   try {

@@ -2,7 +2,7 @@
  * The runs that stay in this browser: their files in IndexedDB, and for each tab the run and the moment that it shows.
  * Storage may be full or forbidden, so nothing here throws.
  */
-import { DATABASE, fieldsIn, fieldsOf, inTab, isReload } from '../../storage/browser.ts';
+import { DATABASE, fieldsIn, fieldsOf, inTab } from '../../storage/browser.ts';
 import { isSample } from './samples.ts';
 
 /** What the reader looks at. */
@@ -136,10 +136,10 @@ export function keepShown(shown: Shown | undefined): void {
   else inTab.write(TAB, JSON.stringify({ version: VERSION, id: shown.id, ...shown.spot }));
 }
 
-/** What this tab showed before it was reloaded. It can be read only once, in case restoring it kills the tab. The file stays. */
+/** What this tab showed before the page was loaded. It can be read only once, in case restoring it kills the tab. The file stays. */
 export function recalledShown(): Shown | undefined {
   const { version, id, run, finding, record } = fieldsIn(inTab.read(TAB));
-  if (version !== VERSION || !isText(id) || !isReload()) return undefined;
+  if (version !== VERSION || !isText(id)) return undefined;
   keepShown(undefined);
   const whole = (value: unknown): number | undefined => (Number.isSafeInteger(value) ? Number(value) : undefined);
   return { id, spot: { run: whole(run), finding: whole(finding), record: whole(record) } };
