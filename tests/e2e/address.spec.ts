@@ -34,8 +34,13 @@ test('the introduction keeps the bare address, and a reload starts it again', as
   expect(page.url()).toBe(baseURL);
 });
 
-test('after an action, the address is the link of Share, in the same entry @journey', async (
-  { lab, page, browser, uncaught, baseURL }) => {
+test('after an action, the address is the link of Share, in the same entry @journey', async ({
+  lab,
+  page,
+  browser,
+  uncaught,
+  baseURL,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
   const entries = await page.evaluate(() => history.length);
@@ -68,8 +73,12 @@ test('a copied address opens a paused moment, and a followed station', async ({ 
   await other.context().close();
 });
 
-test('the address of a long run is no link, says so, and a reload keeps the run', async (
-  { lab, page, browser, uncaught }) => {
+test('the address of a long run is no link, says so, and a reload keeps the run', async ({
+  lab,
+  page,
+  browser,
+  uncaught,
+}) => {
   await withData(lab);
   await expect(page).toHaveURL(/\?lang=en#r=/);
   await lab.ask((app) => {
@@ -105,10 +114,15 @@ test('200 quick actions stay within the limit of Safari, and the address has the
   await expect(page).toHaveURL(/#r=.*&at=800&/);
 });
 
-test('a run is offered after its frame or its first URL is loaded again, until the reader declines', async (
-  { page, baseURL }) => {
+test('a run is offered after its frame or its first URL is loaded again, until the reader declines', async ({
+  page,
+  baseURL,
+}) => {
   await page.route('**/notes.html', (route) =>
-    route.fulfill({ contentType: 'text/html', body: '<iframe src="./?seed=5&at=700&lang=en" width=1300 height=600></iframe>' }),
+    route.fulfill({
+      contentType: 'text/html',
+      body: '<iframe src="./?seed=5&at=700&lang=en" width=1300 height=600></iframe>',
+    }),
   );
   for (const [url, again] of [
     [`${baseURL}notes.html`, () => page.reload()],
@@ -117,10 +131,12 @@ test('a run is offered after its frame or its first URL is loaded again, until t
     const place = () => page.frames().at(-1)!;
     await page.goto(url);
     await shownIn(place());
-    await place().locator('kvraft-app').evaluate((app: KvraftApp, line) => {
-      app.run(line);
-      app.seek(1000);
-    }, ORDINARY_LINES[0]!);
+    await place()
+      .locator('kvraft-app')
+      .evaluate((app: KvraftApp, line) => {
+        app.run(line);
+        app.seek(1000);
+      }, ORDINARY_LINES[0]!);
     const mine = await shownIn(place());
     await again();
     await expect(place().getByTestId('kept-run')).toContainText('Your earlier run');

@@ -153,7 +153,7 @@ test('a lesson leads to a scenario on the reader’s code, in Chinese, on a phon
   await page.setViewportSize({ width: 844, height: 390 });
   const box = (part: string) =>
     live.screen.locator(part).evaluate((it) => it.getBoundingClientRect().toJSON() as DOMRect);
-  expect((await box('.scene')).right).toBeLessThanOrEqual((await box('.work')).left);
+  expect((await box('#cluster')).right).toBeLessThanOrEqual((await box('.work')).left);
   expect(troubles).toEqual([]);
 });
 

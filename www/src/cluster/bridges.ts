@@ -9,11 +9,13 @@ import { WORDY, distance, onCurve, pathOf, pointsOf, type Point } from './geomet
 import { laneOf, type Scene } from './ring-layout.ts';
 import './wall-search.ts';
 
+type Seats = Pick<Scene, 'servers' | 'clients'>;
+
 /** A bridge reaches this far from its wall. A way that stays half as far away needs none. */
 const REACH = 26;
 /** Between small servers, a bridge for both lanes would hide most of the wall. It has only the lane of requests. */
 const NARROW_REACH = 9;
-const isNarrow = ({ servers }: Scene): boolean => (servers[0]?.radius ?? 0) < WORDY;
+const isNarrow = ({ servers }: Seats): boolean => (servers[0]?.radius ?? WORDY) < WORDY;
 /** The number of points of a way, and of a wall, that are compared. */
 const POINTS = 80;
 
@@ -53,7 +55,7 @@ export function bridgesOf(view: ClusterView, scene: Scene, answered: readonly nu
 }
 
 /** Two rails and a deck. Those of a crowd would hide the whole wall, so each of its lines only gets a narrow gap. */
-export function bridgeLine(path: string, scene: Scene): SVGTemplateResult | undefined {
+export function bridgeLine(path: string, scene: Seats): SVGTemplateResult | undefined {
   if (path === '') return undefined;
   if (isCrowded(scene.clients.length)) return svg`<path class="wall-gap" stroke-width="2" d=${path}></path>`;
   const [rails, deck] = isNarrow(scene) ? [10, 7.5] : [28, 24];

@@ -49,8 +49,8 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     [server({}), 'sign.follower'],
     [server({ status: 'crashed' }), 'sign.crashed'],
     [server({ status: 'paused' }), 'sign.paused'],
-    [row(message(entries, -20, '', 'x = 1'), message(entries, 28)), 'sign.entries'],
-    [row(message(entries, -20, 'safe', 'x = 1'), message(entries, 28, 'safe')), 'sign.committed'],
+    [row(message(entries, -20, '', 'x=1'), message(entries, 28)), 'sign.entries'],
+    [row(message(entries, -20, 'safe', 'x=1'), message(entries, 28, 'safe')), 'sign.committed'],
     [row(message({ kind: 'vote-request', pre: false })), 'sign.request'],
     [
       row(message({ kind: 'vote-reply', yes: true, pre: false }, -16), message({ kind: 'ack', yes: false }, 16)),
@@ -62,7 +62,7 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     [row(message({ kind: 'read' }, -16), message({ kind: 'read-reply' }, 16)), 'sign.read'],
     [
       row(
-        message({ kind: 'client-request' }, -23, '', 'x = 1'),
+        message({ kind: 'client-request' }, -23, '', 'x=1'),
         message({ kind: 'client-request' }, 13),
         message({ kind: 'client-reply', yes: true }, 36),
       ),
@@ -70,7 +70,13 @@ function signs(): readonly (readonly [TemplateResult, ReferenceKey])[] {
     ],
     [row(message({ kind: 'heartbeat' }, 0, 'dying')), 'sign.lost'],
     [row(wall, cut), 'sign.wall'],
-    [row(wallLine({ from: at(-38), bend: at(0), to: at(38) }, 3), bridgeLine('M0 -12V12', 1)), 'sign.bridge'],
+    [
+      row(
+        wallLine({ from: at(-38), bend: at(0), to: at(38) }, 3),
+        bridgeLine('M0 -12V12', { servers: [], clients: [] }),
+      ),
+      'sign.bridge',
+    ],
   ];
 }
 

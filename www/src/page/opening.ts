@@ -3,7 +3,14 @@ import { isRoom } from '../own-raft/address.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import { isLong, type KeptRun, type RunHash } from '../simulation/kept-run.ts';
 import { readFragment } from '../simulation/run-link.ts';
-import { linkIn, namesRun, NO_LINK, readOptions, type OptionProblem, type PageOptions } from '../simulation/url-options.ts';
+import {
+  linkIn,
+  namesRun,
+  NO_LINK,
+  readOptions,
+  type OptionProblem,
+  type PageOptions,
+} from '../simulation/url-options.ts';
 
 export interface Visit {
   /** The query and the fragment of the URL, each with its first sign. */

@@ -9,8 +9,10 @@ import { choicesFor, NO_LINK, TICK_MAX, writeOptions, type RunChoices } from '..
 export const ADDRESS_MAX = 2000;
 
 /** Where the reader is, apart from the run. */
-export interface ShownPlace
-  extends Pick<RunChoices, 'caption' | 'isWholePage' | 'step' | 'beside' | 'follow' | 'lang' | 'theme'> {
+export interface ShownPlace extends Pick<
+  RunChoices,
+  'caption' | 'isWholePage' | 'step' | 'beside' | 'follow' | 'lang' | 'theme'
+> {
   readonly isSlide: boolean;
   /** Whether Build or the debugger is shown. The fragment is then theirs. */
   readonly isInRoom: boolean;

@@ -57,5 +57,12 @@ export function parseKeptRun(fields: Fields): KeptRun | undefined {
   const hasRecord = Array.isArray(lines) && Array.isArray(branches) && branches.every(Boolean);
   const moment = { tick, events, hash, link, record: hasRecord ? record : undefined };
   const hasBeginning = [origin, start, settings].every((each) => typeof each === 'object' && each !== null);
-  return { ...(hasBeginning && { origin, start, settings }), moment, playing, key, isPresented, isIntroduction } as KeptRun;
+  return {
+    ...(hasBeginning && { origin, start, settings }),
+    moment,
+    playing,
+    key,
+    isPresented,
+    isIntroduction,
+  } as KeptRun;
 }
