@@ -32,6 +32,10 @@ const RECHECK_TICKS: u64 = 1_050;
 /// A server waits this many ticks for its peers' digests, plus twice the time that its own took.
 const PATIENCE: u64 = 5_000;
 
+/// After a server has missed so many comparisons in a row because of its snapshots, the next snapshot
+/// waits. A single miss may be a coincidence.
+const MISSES_MAX: u32 = 2;
+
 /// The number of entries whose digests are kept, for servers that are behind.
 const ROUNDS_MAX: usize = 8;
 
@@ -63,6 +67,8 @@ pub struct Comparison {
     earlier_cost: Option<u64>,
     /// The ticks for which a copy has stopped this turn.
     pub paused: u64,
+    /// The comparisons that came during a snapshot, since the last digest or the end of the last wait.
+    misses: u32,
     has_warned: bool,
     /// Whether a peer has connected since the last comparison.
     has_new_peer: bool,
@@ -94,6 +100,19 @@ impl Comparison {
 
     pub fn has_copy(&self) -> bool {
         !matches!(self.stage, Stage::Idle)
+    }
+
+    /// Whether a snapshot should wait for the next comparison. A server whose snapshots follow each other
+    /// without a pause would otherwise never be compared.
+    pub fn delays_snapshot(&self) -> bool {
+        self.misses >= MISSES_MAX
+    }
+
+    /// A snapshot that could not wait ends the wait, because no further comparison may come.
+    pub fn snapshot_began(&mut self) {
+        if self.delays_snapshot() {
+            self.misses = 0;
+        }
     }
 
     /// The latest round in which this server has made a digest.
@@ -170,6 +189,8 @@ impl<S: Service> Driver<S> {
         self.give_up_agreed_copy();
         if !self.has_copy_of_state() {
             self.comparison.stage = Stage::Due(index);
+        } else if self.snapshots.is_under_way() {
+            self.comparison.misses = self.comparison.misses.saturating_add(1);
         }
     }
 
@@ -193,6 +214,7 @@ impl<S: Service> Driver<S> {
         self.judge_state();
         self.comparison.earlier_cost = self.comparison.began.map(|_| self.comparison.last_cost());
         self.comparison.copied = index;
+        self.comparison.misses = 0;
         let began = self.host.microseconds();
         let digester = self.machine.data.digester();
         self.comparison.copy_time = self.host.microseconds().saturating_sub(began);

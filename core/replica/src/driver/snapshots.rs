@@ -119,7 +119,8 @@ impl<S: Service> Driver<S> {
             && needless > self.options.snapshot_bytes;
         // An outvoted server gives its snapshot to nobody, so a follower that is behind needs its log.
         let is_outvoted = self.unfit() == Some(Unfit::Outvoted);
-        let is_long = applied_bytes > budget.compaction() || (applied_bytes > most && !is_outvoted);
+        let waits = is_outvoted || self.comparison.delays_snapshot();
+        let is_long = applied_bytes > budget.compaction() || (applied_bytes > most && !waits);
         let is_due = match &self.snapshots.failed {
             Some(failed) => self.now >= failed.retry_at,
             None => is_long || has_shrunk || needs_repair || self.owes_snapshot(),
@@ -144,6 +145,7 @@ impl<S: Service> Driver<S> {
     }
 
     fn begin_snapshot(&mut self) {
+        self.comparison.snapshot_began();
         let snapshots = &mut self.snapshots;
         (snapshots.data_bytes, snapshots.began) = (self.machine.bytes(), self.now);
         snapshots.under_way = Some(std::mem::take(&mut snapshots.applied_bytes));

@@ -163,6 +163,25 @@ fn comparisons_are_spaced_by_their_cost_also_across_leaders() {
 }
 
 #[test]
+fn a_server_whose_snapshots_follow_each_other_without_a_pause_is_compared() {
+    for is_leader in [false, true] {
+        for_clusters(3, |world| {
+            let (leader, follower) = world.roles();
+            let slow = if is_leader { leader } else { follower };
+            world.sites[slow].snapshot_period = 400;
+            world.run(3_000);
+            // Without the digest of the slow server, no state has a majority.
+            outvote(world, 3 - leader - follower);
+            let applied = world.status(slow).expect("it runs").applied;
+            world.run_until("its snapshots go on", |world| {
+                world.status(slow).is_some_and(|it| it.snapshot > applied)
+            });
+            world.sites[slow].snapshot_period = 1;
+        });
+    }
+}
+
+#[test]
 fn if_all_servers_differ_the_leader_stays_and_answers() {
     for_clusters(3, |world| {
         let (leader, follower) = world.roles();

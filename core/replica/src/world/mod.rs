@@ -150,6 +150,8 @@ pub struct Site<S: Service> {
     pub representation: u64,
     /// The time that each digest seems to take.
     pub digest_time: Duration,
+    /// Its worker for snapshots and digests ends a job only at the multiples of this time.
+    pub snapshot_period: u64,
     /// Whether its next crash also loses what is not synced.
     pub loses_power: bool,
     /// Whether it has refused the list, because its log is several changes behind.
@@ -227,6 +229,7 @@ impl<W: Workload> World<W> {
             delay: 0,
             representation: 0,
             digest_time: Duration::ZERO,
+            snapshot_period: 1,
             loses_power: false,
             needs_old_list: false,
             is_listed_alone: false,
@@ -315,7 +318,11 @@ impl<W: Workload> World<W> {
         if self.now < site.frozen_until {
             return;
         }
-        for jobs in process.jobs.iter_mut().filter(|_| self.now >= site.hangs_until) {
+        for (worker, jobs) in Worker::ALL.into_iter().zip(&mut process.jobs) {
+            let period = if worker == Worker::Snapshot { site.snapshot_period } else { 1 };
+            if self.now < site.hangs_until || !self.now.is_multiple_of(period) {
+                continue;
+            }
             let job = jobs.pop_front_if(|_| self.rng.chance(self.disk_speed));
             let result = job.and_then(|job| job());
             process.inbox.extend(
