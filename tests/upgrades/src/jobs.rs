@@ -1,4 +1,4 @@
-//! One state machine for `kvraft-replica` of releases 0.1.4 and 0.1.5, and of today.
+//! One state machine for `kvraft-replica` of releases 0.1.4 to 0.1.6, and of today.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -70,6 +70,7 @@ macro_rules! release {
 
 release!(old, replica_4);
 release!(comparing, replica_5);
+release!(with_fitness, replica_6);
 release!(new, kvraft_replica);
 
 pub fn port() -> std::net::TcpListener {

@@ -2,7 +2,7 @@
 //! Then it gives the cluster a session rule, and changes that rule and the options.
 
 use crate::cluster::{Cluster, Faults, STEP};
-use crate::release::Release::{self, Today, V013, V014, V015};
+use crate::release::Release::{self, Today, V013, V014, V015, V016};
 use crate::release::{Input, Options, OwnNumbers};
 use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode, SessionRule};
 use kvraft_engine::rng::Rng;
@@ -25,17 +25,22 @@ struct Run {
     clients: Vec<(ClientId, Release)>,
     /// The clients that may have a session without an id.
     without_id: BTreeSet<ClientId>,
+    /// Whether a server of an earlier release has had a session rule in its snapshot.
+    had_rule_before_today: bool,
 }
 
 impl Run {
     fn new(seed: u64) -> Self {
         let mut rng = Rng::new(seed).fork(1);
-        let paths: [&[Release]; 5] = [
+        let paths: [&[Release]; 8] = [
             &[V013, Today],
             &[V014, Today],
             &[V015, Today],
+            &[V016, Today],
             &[V013, V014, Today],
             &[V013, V015, Today],
+            &[V013, V016, Today],
+            &[V015, V016, Today],
         ];
         let path = *rng.pick(&paths).unwrap();
         let sessions_max = *rng.pick(&[None, None, Some(2), Some(3), Some(100)]).unwrap();
@@ -58,7 +63,14 @@ impl Run {
             snapshot_ticks: *rng.pick(&[0, 0, 30, 300]).unwrap(),
             isolated: None,
         };
-        let mut run = Self { cluster, rng, path, clients: Vec::new(), without_id: BTreeSet::new() };
+        let mut run = Self {
+            cluster,
+            rng,
+            path,
+            clients: Vec::new(),
+            without_id: BTreeSet::new(),
+            had_rule_before_today: false,
+        };
         run.clients = (0..run.rng.between(1, 4)).map(|_| run.client(path[0])).collect();
         run
     }
@@ -139,11 +151,13 @@ impl Run {
         self.cluster.options.kv.sessions_max = usual;
     }
 
-    /// Upgrades what is left, and then proposes rules while the faults and the calls go on. Clerks of
-    /// 0.1.4 and 0.1.5 may stay.
+    /// Gives each server one of the path's releases that have session rules, and then proposes rules while
+    /// the faults, the upgrades and the calls go on. Clerks from 0.1.4 on may stay.
     fn switch(&mut self) {
+        let with_rules = &self.path[self.path.partition_point(|&release| release < V016)..];
         for id in self.cluster.ids() {
-            self.restart(id, Today);
+            let release = *self.rng.pick(with_rules).unwrap();
+            self.restart(id, release);
             self.step();
         }
         for at in 0..self.clients.len() {
@@ -158,6 +172,9 @@ impl Run {
                 self.cluster.propose_rule(rule);
             }
             self.step();
+            let mut nodes = self.cluster.nodes.iter();
+            self.had_rule_before_today |=
+                nodes.any(|(&id, node)| node.release < Today && self.cluster.has_stored_rule(id));
         }
     }
 
@@ -201,6 +218,7 @@ impl Run {
 struct Passed {
     is_checkable: bool,
     has_rule: bool,
+    had_rule_before_today: bool,
 }
 
 fn play(seed: u64) -> Result<Passed, String> {
@@ -217,7 +235,8 @@ fn play(seed: u64) -> Result<Passed, String> {
     let Options { kv, uses_start, .. } = &run.cluster.options;
     let describe = |why| format!("seed {seed}: {why}; {:?}, {kv:?}, start: {uses_start}", run.path);
     let has_rule = run.cluster.has_stored_rule(NodeId(1));
-    outcome.map(|()| Passed { is_checkable, has_rule }).map_err(describe)
+    let had_rule_before_today = run.had_rule_before_today;
+    outcome.map(|()| Passed { is_checkable, has_rule, had_rule_before_today }).map_err(describe)
 }
 
 #[test]
@@ -231,8 +250,9 @@ fn rolling_upgrades_keep_stores_equal_and_histories_linearizable() {
     );
     let (all, switched) =
         (outcomes.len(), outcomes.iter().flatten().filter(|it| it.has_rule).count());
-    println!("{switched} of {all} clusters got a session rule");
+    let early = outcomes.iter().flatten().filter(|it| it.had_rule_before_today).count();
+    println!("{switched} of {all} clusters got a session rule, {early} before their last upgrade");
     let failures: Vec<String> = outcomes.into_iter().filter_map(Result::err).collect();
     assert!(failures.is_empty(), "{} seeds fail:\n{}", failures.len(), failures.join("\n"));
-    assert!(all < 100 || all / 2 < switched);
+    assert!(all < 100 || (all / 2 < switched && all / 20 < early));
 }

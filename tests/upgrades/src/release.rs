@@ -12,6 +12,7 @@ pub enum Release {
     V013,
     V014,
     V015,
+    V016,
     Today,
 }
 
@@ -37,7 +38,7 @@ pub enum Input {
     Persisted(u64),
     Message(Envelope<Op>),
     Request(Op),
-    /// Only for today's release.
+    /// Only for releases from 0.1.6 on.
     Rule(SessionRule),
 }
 
@@ -68,12 +69,15 @@ impl Release {
         start: u64,
     ) -> Box<dyn Server> {
         let start_id = options.start_ids_from.filter(|&first| first <= self).map(|_| start);
-        let make = [v013::server, v014::server, v015::server, today::server][self as usize];
+        let make =
+            [v013::server, v014::server, v015::server, v016::server, today::server][self as usize];
         make(id, options, disk, start_id)
     }
 
     pub fn clerk(self, id: ClientId, servers: u32) -> Box<dyn Clerk> {
-        [v013::clerk, v014::clerk, v015::clerk, today::clerk][self as usize](id, servers)
+        [v013::clerk, v014::clerk, v015::clerk, v016::clerk, today::clerk][self as usize](
+            id, servers,
+        )
     }
 }
 
@@ -129,6 +133,7 @@ macro_rules! session_rule {
     (with_rule) => {
         fn propose_rule(server: &mut kv::KvServer, rule: SessionRule) -> Vec<kv::KvEffect> {
             let mut effects = Vec::new();
+            let rule = kv::SessionRule::from_number(rule.number());
             // Only the leader accepts it.
             _ = server.propose_session_rule(rule, &mut effects);
             effects
@@ -250,6 +255,7 @@ macro_rules! release {
 release!(v013, engine_3, new, without_rule);
 release!(v014, engine_4, start, without_rule);
 release!(v015, engine_5, start, without_rule);
+release!(v016, engine_6, start, with_rule);
 release!(today, kvraft_engine, start, with_rule);
 
 /// A client that numbers its requests itself, for example by the time: `first + n * stride`.

@@ -1,6 +1,6 @@
-//! Real servers of `kvraft-replica` go from 0.1.4 or 0.1.5 to today's release one at a time, and back.
+//! Real servers of `kvraft-replica` go from 0.1.4, 0.1.5 or 0.1.6 to today's release one at a time, and back.
 
-use crate::jobs::{Jobs, address, comparing, new, old, port};
+use crate::jobs::{Jobs, address, comparing, new, old, port, with_fitness};
 use std::net::TcpListener;
 use std::path::Path;
 use std::time::Duration;
@@ -8,6 +8,7 @@ use std::time::Duration;
 enum Server {
     Old(old::Replica<Jobs>),
     Comparing(comparing::Replica<Jobs>),
+    WithFitness(with_fitness::Replica<Jobs>),
     New(new::Replica<Jobs>),
 }
 
@@ -16,6 +17,7 @@ impl Server {
         match self {
             Self::Old(server) => assert_eq!(server.stop().await, old::Stop::Asked),
             Self::Comparing(server) => assert_eq!(server.stop().await, comparing::Stop::Asked),
+            Self::WithFitness(server) => assert_eq!(server.stop().await, with_fitness::Stop::Asked),
             Self::New(server) => assert_eq!(server.stop().await, new::Stop::Asked),
         }
     }
@@ -24,6 +26,10 @@ impl Server {
         match self {
             Self::Old(server) => server.handle().query(0).await.expect("it answers"),
             Self::Comparing(server) => server.handle().query(0).await.expect("it answers"),
+            Self::WithFitness(server) => {
+                assert_eq!(server.watch().unfit(), None);
+                server.handle().query(0).await.expect("it answers")
+            }
             Self::New(server) => {
                 assert_eq!(server.watch().unfit(), None);
                 server.handle().query(0).await.expect("it answers")
@@ -41,6 +47,14 @@ async fn servers_and_handles_of_0_1_4_and_of_today_work_together() {
 async fn servers_of_0_1_5_and_of_today_work_together() {
     upgrade("0.1.5", |at, ports, folder| {
         Server::Comparing(comparing::start(at, ports, folder, 1_000))
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn servers_of_0_1_6_and_of_today_work_together() {
+    upgrade("0.1.6", |at, ports, folder| {
+        Server::WithFitness(with_fitness::start(at, ports, folder, 1_000))
     })
     .await;
 }

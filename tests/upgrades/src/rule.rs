@@ -1,7 +1,7 @@
-//! A server of an earlier release does not take the session rule for something else.
+//! A server before release 0.1.6 does not take the session rule for something else. Later servers share it.
 
 use crate::cluster::Cluster;
-use crate::release::Release::{Today, V013, V014, V015};
+use crate::release::Release::{Today, V013, V014, V015, V016};
 use crate::release::{Input, Options};
 use kvraft_engine::kv::{Answer, Command, KvConfig, Request, SessionRule};
 use kvraft_engine::raft::Durable;
@@ -20,7 +20,7 @@ fn switched_disk(cluster: &mut Cluster) -> Durable<kvraft_engine::kv::Op> {
 }
 
 #[test]
-fn no_earlier_release_can_decode_the_entry() {
+fn no_release_before_016_can_decode_the_entry() {
     let disk = switched_disk(&mut cluster());
     assert_eq!((disk.log.len(), &disk.snapshot), (2, &None));
     macro_rules! decodes {
@@ -33,11 +33,11 @@ fn no_earlier_release_can_decode_the_entry() {
         }};
     }
     assert_eq!([decodes!(engine_3), decodes!(engine_4), decodes!(engine_5)], [[false; 2]; 3]);
-    assert_eq!(decodes!(kvraft_engine), [true; 2]);
+    assert_eq!([decodes!(engine_6), decodes!(kvraft_engine)], [[true; 2]; 2]);
 }
 
 #[test]
-fn releases_from_014_on_stop_at_the_snapshot() {
+fn releases_014_and_015_stop_at_the_snapshot() {
     for release in [V014, V015] {
         let mut cluster = cluster();
         let client = cluster.add_client(|id, servers| Today.clerk(id, servers));
@@ -46,6 +46,23 @@ fn releases_from_014_on_stop_at_the_snapshot() {
         assert!(switched_disk(&mut cluster).log.is_empty());
         cluster.restart(NodeId(3), release);
         assert!(cluster.error().expect("it stops").contains("cannot be decoded"));
+    }
+}
+
+#[test]
+fn release_016_and_today_read_the_snapshots_of_each_other() {
+    for (writer, reader) in [(V016, Today), (Today, V016)] {
+        let mut cluster = Cluster::new(writer, Options { servers: 3, ..Options::default() }, 1);
+        let client = cluster.add_client(|id, servers| writer.clerk(id, servers));
+        let append = || Command::Append { key: "x".into(), value: "1".into() };
+        assert_eq!(cluster.call(client, append()), Some(Answer::Ok));
+        switched_disk(&mut cluster);
+        assert!(cluster.has_stored_rule(NodeId(3)));
+        cluster.restart(NodeId(3), reader);
+        assert_eq!(cluster.call(client, append()), Some(Answer::Ok));
+        cluster.run(500);
+        assert_eq!(cluster.nodes[&NodeId(3)].server.value("x"), "11");
+        assert_eq!(cluster.check_stores(), Ok(()));
     }
 }
 

@@ -8,9 +8,9 @@ import { remove } from '../files.mjs';
 import { ask, must } from '../run.mjs';
 
 /** The newest commit that counts as released. It kept all that the earlier ones had. */
-export const RELEASED = 'b55bf43f';
+export const RELEASED = '4fbf2b20';
 /** The commit of each release whose engine tests/upgrades links. */
-export const ENGINES = { '0.1.3': '07e2e038', '0.1.4': 'fa72ebe4', '0.1.5': 'b55bf43f' };
+export const ENGINES = { '0.1.3': '07e2e038', '0.1.4': 'fa72ebe4', '0.1.5': 'b55bf43f', '0.1.6': '4fbf2b20' };
 
 /**
  * Unpacks those files of the newest release into a folder that lasts as long as this process.
