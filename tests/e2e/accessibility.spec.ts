@@ -66,7 +66,7 @@ for (const [name, query, width] of [
   ['dark Chinese phone', '?seed=42&lang=zh-CN&theme=dark', 390],
 ] as const) {
   test(`axe finds nothing in the museum and the settings: ${name}`, async ({ lab, page }) => {
-    await page.setViewportSize({ width, height: 850 });
+    await page.setViewportSize({ width, height: 664 });
     await lab.open(query);
     await lab.dialog('learn');
     await page.getByTestId('learn-search').fill('vote');
@@ -100,7 +100,9 @@ test('a server is a button whose name says what it shows', async ({ lab }) => {
   expect(name?.startsWith(shown ?? '?')).toBe(true);
 });
 
-test('on a phone all controls are large enough', async ({ lab, page }) => {
+const byTouch = test.extend({ hasTouch: true });
+
+byTouch('on a phone all controls are large enough', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open();
   await lab.leader();
@@ -224,7 +226,8 @@ for (const lang of ['en', 'zh-CN'] as const) {
         return {
           right: Math.max(...buttons('header').map((each) => each.right)),
           scrolls: document.documentElement.scrollWidth,
-          rows: new Set(buttons('.actions').map((each) => Math.round(each.top))).size,
+          // A phone has the rarer actions in a second row.
+          rows: new Set(buttons('.actions').slice(0, 3).map((each) => Math.round(each.top))).size,
         };
       });
       expect({ width, ...found, right: found.right <= width }).toEqual({ width, right: true, scrolls: width, rows: 1 });

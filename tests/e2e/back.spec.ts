@@ -32,7 +32,7 @@ test('Back and × return to the reader’s run with its branches, and Forward to
   await openScenario(lab, 'figure-7');
   await page.getByRole('button', { name: 'Leave the scenario' }).click();
   await expect.poll(() => moment(lab)).toEqual(own);
-  await expect(page).toHaveURL(/\?seed=42&lang=en$/);
+  await expect(page).toHaveURL(/\?lang=en#r=.*&at=700&/);
 });
 
 test('the reader’s run outlasts a reload in a scenario', async ({ lab, page }) => {
@@ -124,7 +124,7 @@ test('Undo leaves a scenario its entry', async ({ lab, page }) => {
   await still(lab);
   await openScenario(lab, 'figure-8');
   await lab.ask((app) => app.undo());
-  await expect(page).toHaveURL(/seed=42/);
+  await expect(page).toHaveURL(/\?lang=en#r=/);
   await page.goBack();
   await expect(page.getByTestId('slide')).toBeVisible();
 });

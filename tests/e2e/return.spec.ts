@@ -46,10 +46,10 @@ test('a newly opened page starts a new run, and so does one whose stored data we
   await page.getByTestId('forget').click();
   await expect(page.getByTestId('settings-said')).toHaveText('Forgotten.');
   expect(await page.evaluate('Object.keys(localStorage).length')).toBe(0);
-  await page.reload();
-  await lab.ask((app) => app.ready);
+  await lab.open('?seed=42&lang=en&speed=1/4');
   await expect(page.locator('[data-server][data-status=crashed]')).toHaveCount(0);
-  await expect(page.getByTestId('note')).toBeHidden();
+  await expect(page.getByTestId('note').or(page.getByTestId('kept-run'))).toBeHidden();
+  expect(await page.evaluate('Object.keys(sessionStorage).filter((key) => /tab-visit/.test(key))')).toEqual([]);
 });
 
 for (const [name, strip, spoil] of [
@@ -71,8 +71,8 @@ for (const [name, strip, spoil] of [
     await page.reload();
     await lab.ask((app) => app.ready);
     await expect(page.getByTestId(strip)).toHaveText(/could not be restored/);
-    await expect(page.locator('[data-server][data-status=crashed]')).toHaveCount(0);
-    await lab.leader();
+    // The URL has the actions too.
+    await expect(page.locator('[data-server][data-status=crashed]')).toHaveCount(1);
     await page.getByTestId(strip).getByRole('button').click();
     await expect(page.getByTestId(strip)).toBeHidden();
     await page.reload();
@@ -123,7 +123,7 @@ for (const [how, replace] of [
     expect(await lab.ask(moment)).toBe(left);
     await expect(page.locator('[data-server]')).toHaveCount(5);
     await expect(page.locator('[data-bookmark="1200"]')).toBeAttached();
-    await expect(page).toHaveURL(/seed=42/);
+    await expect(page).toHaveURL(/#r=.*&at=2000&b=1200:there&/);
     // Both branches are there, and time runs on.
     await expect(page.getByTestId('futures-button')).toContainText('2');
     await page.keyboard.press('Control+z');

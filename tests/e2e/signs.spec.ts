@@ -98,7 +98,7 @@ test('the page, the element and a recorded run have the same signs', async ({ la
   await expect(ring.locator('[data-server]')).toHaveCount(5);
   await page.locator('kvraft-lab').evaluate(disturb);
   expect(await signsOf(ring)).toEqual(signs);
-  await expect(ring.locator('.picture .message text').last()).toHaveText('x = 2');
+  await expect(ring.locator('.picture .message text').last()).toHaveText('x=2');
   await expect(ring.locator('.chip.stored').first()).toHaveText('1');
 
   expect(await signsOf(await recorded(lab, trace(5)))).toEqual(signs);

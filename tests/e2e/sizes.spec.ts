@@ -34,12 +34,12 @@ for (const [name, size] of SIZES) {
     await lab.ask(snapshotInFlight);
     await expect(page.locator('[data-kind="install-snapshot"]')).not.toHaveCount(0);
     await screenshot(page, `${name}-snapshot`);
-    if (name === 'phone') {
-      await lab.show('logs');
+    const snapshot = page.locator('kvraft-logs .cell.snapshot').first();
+    await expect(async () => {
       await page.getByTestId('log-earlier').click();
-      await expect(page.locator('kvraft-logs .cell.snapshot').first()).toBeVisible();
-      await screenshot(page, 'phone-logs');
-    } else await expect(page.locator('kvraft-logs .cell.snapshot').first()).toBeVisible();
+      await expect(snapshot).toBeVisible({ timeout: 1000 });
+    }).toPass();
+    if (name === 'phone') await screenshot(page, 'phone-logs');
   });
 }
 

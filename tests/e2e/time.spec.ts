@@ -202,7 +202,7 @@ test('a scenario named in the address is narrated, judged, and left again', asyn
   // Time stops at the end of the scenario.
   await expect.poll(() => lab.ask((app) => app.playing)).toBe(false);
   expect(await lab.ask((app) => app.time)).toBe(2000);
-  await expect(page).toHaveURL(/\?scenario=sample&view=page&speed=10&lang=en$/);
+  await expect(page).toHaveURL(/\?scenario=sample&view=page&at=2000&speed=10&lang=en$/);
   await lab.menu('more');
   await page.getByTestId('language').click();
   await expect(page.getByTestId('story')).toContainText('领导者倒下');

@@ -31,7 +31,7 @@ async function rowsIn(width: number) {
     isOpen: false,
     isTouched: false,
     hasRange: false,
-    hasGutter: false,
+    clerks: undefined,
     labels: 'none',
     texts: [],
   });

@@ -42,7 +42,7 @@ export const printStyles = css`
       height: 165mm;
     }
     main .switched .middle {
-      --cluster: 40%;
+      --cluster: 43%;
       overflow: visible;
     }
     main .switched #logs {

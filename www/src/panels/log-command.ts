@@ -13,7 +13,8 @@ export interface Brief {
 }
 
 export function briefOf({ command, members, isOpaque, text: own }: EntryView): Brief {
-  if (members !== undefined) return { verb: 'members', text: membersText(members, false), isIdle: false };
+  if (members !== undefined)
+    return { verb: 'members', text: membersText(members, 0 < members.outgoing.length), isIdle: false };
   if (command === undefined)
     return isOpaque ? { verb: '', text: own, isIdle: false } : { verb: 'no-op', text: '', isIdle: true };
   return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
@@ -29,14 +30,14 @@ export function columnFor(text: string, term: number, measure: Measure): number 
   return Math.max(READABLE, Math.ceil(around(term) + SPACE + measure(text)));
 }
 
-/** `S1 S2 S3 → S1 S4`; a short text has ranges: `S1–3→S1 S4`. */
+/** `S1 S2 S3 learners S4`; a short text has ranges: `S1–3→S1 S4`. */
 function membersText({ voters, outgoing, learners }: NonNullable<EntryView['members']>, isShort: boolean): string {
   const name = (id: number, at: number, ids: readonly number[]): string => {
     if (!isShort || ids[at - 1] !== id - 1) return ` S${id}`;
     return ids[at + 1] === id + 1 ? '' : `–${id}`;
   };
   const [before, after, others] = [outgoing, voters, learners].map((ids) => ids.map(name).join('').trim());
-  return `${before && before + (isShort ? '→' : ' → ')}${after}${others && ` learners ${others}`}`;
+  return `${before && `${before}→`}${after}${others && ` learners ${others}`}`;
 }
 
 /** Shortens a text that is too long for its column. A write loses a part of its key first, because the value tells writes apart. */

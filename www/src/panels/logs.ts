@@ -279,7 +279,7 @@ export class KvraftLogs extends Translated {
       isOpen: inside?.open !== undefined,
       isTouched: this.#finger.matches,
       hasRange: (inside?.followed ?? this.range) !== undefined,
-      hasGutter: inside?.hasGutter === true,
+      clerks: inside?.clerks,
       labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
       texts: (labels ?? []).map(({ point, more }) => this.#widthOf(point + more, SIZES.label)),
     });

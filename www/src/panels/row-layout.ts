@@ -14,8 +14,8 @@ export interface RowNeeds {
   readonly isTouched: boolean;
   /** Whether the host has chosen the indexes. */
   readonly hasRange: boolean;
-  /** Whether Clerks and messages are drawn at the left of the rows. */
-  readonly hasGutter: boolean;
+  /** The number of Clerks, if they and the messages are drawn at the left of the rows. */
+  readonly clerks: number | undefined;
   /** `short` labels have two or three words, and always stand beside the entries. */
   readonly labels: 'none' | 'short' | 'long';
   /** The width of each label's text. */
@@ -53,7 +53,7 @@ const FRAME = { height: 6, width: 10, least: 38 };
 const COMPACT = { height: 4, least: 26 };
 /** The least height of a row with large text, and the least width of its log, with and without given indexes. */
 const LARGE_TEXT = { row: 62, given: 380, log: 640 };
-/** The line with the words "Log" and "Store", the line of the indexes, and the line of the Clerks. */
+/** The line with the words "Log" and "Store", the line of the indexes, and the line of each Clerk. */
 const TITLES = 12;
 const INDEXES = 22;
 const CLERKS = 28;
@@ -72,14 +72,15 @@ const clamp = (least: number, value: number, most: number): number =>
   Math.round(Math.max(least, Math.min(value, most)));
 
 export function layoutOf(needs: RowNeeds): RowLayout {
-  const { servers, hasLog, hasStore, isOpen, hasGutter } = needs;
+  const { servers, hasLog, hasStore, isOpen, clerks } = needs;
+  const hasGutter = clerks !== undefined;
   const hasWideGutter = hasGutter && LARGE <= needs.width;
   const gutter = hasWideGutter ? 196 : hasGutter ? 30 : 0;
   const inner = needs.width - gutter;
   const isNarrow = inner < NARROW;
   const above = !isOpen ? 0 : isNarrow ? 116 : LARGE <= inner ? 104 : 88;
   const below = !isOpen ? 0 : LARGE <= inner ? 60 : 54;
-  const free = needs.height - (hasGutter && !hasWideGutter ? CLERKS : 0) - above - below;
+  const free = needs.height - (hasGutter && !hasWideGutter ? CLERKS * Math.max(1, clerks) : 0) - above - below;
   const hasTitles = hasStore && hasLog && PRESSABLE.mouse * servers <= free - TITLES - INDEXES;
   const height = free - (hasTitles ? TITLES : 0);
   const share = (height - INDEXES) / Math.max(1, servers);

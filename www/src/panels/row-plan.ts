@@ -20,13 +20,16 @@ export interface RowWishes extends Omit<Wishes, 'width' | 'height' | 'isLarge'> 
 
 /** While a call is followed: the width for each column, and the most columns. */
 const FOLLOWED = { column: 150, most: 5 };
+/** The width of an open row's tables, which are above its log. */
+const TABLES = 440;
 
 export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, ...others }: RowWishes): RowPlan {
   const wishes = { ...others, ...usual.logs, isLarge: usual.isLarge };
   if (keys === undefined) return { layout: usual, plan: planOf(logs, wishes), store: undefined };
   const scale = usual.isLarge ? LARGE : 1;
   const room = ((hasLog ? roomIn(logs, wishes) : 0) + usual.store) / scale;
-  const log = hasLog ? claimsOf(logs, wishes, room) : [];
+  const least = 0 < usual.above && !usual.isNarrow ? Math.min(TABLES, room - usual.store / scale) : 0;
+  const log = hasLog ? claimsOf(logs, wishes, room).map((claim) => Math.max(claim, least)) : [];
   const store = storeColumns({ ...keys, room, usual: usual.store / scale, log });
   const width = usual.logs.width + usual.store - store.width * scale;
   const layout = { ...usual, store: store.width * scale, logs: { ...usual.logs, width } };

@@ -23,7 +23,8 @@ export interface RowInside {
   readonly styles: readonly CSSResult[];
   /** The server whose row is open. */
   readonly open: number | undefined;
-  readonly hasGutter: boolean;
+  /** The number of Clerks that are drawn; undefined without a gutter. */
+  readonly clerks: number | undefined;
   /** The entries of a followed call keep their columns, and each row says how far the entry has come. */
   readonly followed: FollowedCall | undefined;
   readonly head: (drawing: ServerDrawing) => unknown;

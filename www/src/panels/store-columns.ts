@@ -45,7 +45,7 @@ const DIVIDER = 4;
 export const OTHERS = 34;
 const APPLIED = 104;
 const BEHIND = 70;
-/** A store has room for words such as "store lost". */
+/** A store has room for words such as "store lost". Without keys it has its usual width, so that a no-op moves nothing. */
 const WORDS = 68;
 const FAIR_TURNS = 3;
 
@@ -55,7 +55,7 @@ export function storeColumns(wishes: StoreWishes): StoreColumns {
   const { columns, free } = whole.columns.length === count ? whole : taking(wishes, room - DIVIDER - OTHERS);
   const more = count - columns.length;
   const needed = DIVIDER + sum(columns.map(({ width }) => width)) + (more === 0 ? 0 : OTHERS);
-  const width = Math.max(needed, Math.min(usual, needed + free), Math.min(usual, WORDS));
+  const width = Math.max(needed, Math.min(usual, needed + free), Math.min(usual, count === 0 ? usual : WORDS));
   const spare = width - needed;
   const progress = log.length === 0 && APPLIED <= spare ? 'applied' : BEHIND <= spare ? 'behind' : 'none';
   return { width, columns: columns.sort((a, b) => (a.key < b.key ? -1 : 1)), more, progress };

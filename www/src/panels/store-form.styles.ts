@@ -118,4 +118,14 @@ export const storeFormStyles = css`
       font-size: var(--size-1);
     }
   }
+  /* A third line would cover the cluster of a phone in landscape. */
+  @container (width < 340px) {
+    .form {
+      column-gap: 2px;
+    }
+    .form > button {
+      padding: 0 2px;
+      font-size: var(--size-1);
+    }
+  }
 `;

@@ -272,7 +272,7 @@ export const layoutStyles = css`
   }
   .tabbed .scene .picture {
     flex: none;
-    height: clamp(max(9.5rem, var(--servers) * 1.75rem), 100svh - var(--others) - var(--logs), min(90vw, 32rem));
+    height: clamp(max(9.5rem, min(9, var(--servers)) * 1.75rem), 100svh - var(--others) - var(--logs), min(90vw, 32rem));
     min-height: 0;
   }
   .tabbed.with-scene .pane {
@@ -289,6 +289,7 @@ export const layoutStyles = css`
   .tabbed.with-scene #logs {
     flex: none;
     order: 0;
+    min-height: var(--logs);
   }
   .tabbed.with-scene #logs kvraft-logs {
     flex: 0 0 calc(var(--logs) + var(--open));

@@ -8,7 +8,7 @@ export const control = {
   'note.not-saved': 'The page could not be saved. Check the network and the free space, accept an update if one is offered, and try again.',
   'note.part-missing':
     'A part of the page could not be loaded. Reload the page when you are online again: the run will be restored.',
-  'note.not-restored': 'The last run could not be restored. This is a new one.',
+  'note.not-restored': 'The last run could not be restored, so the page has opened its URL again.',
   'note.link-damaged': 'The run is here, but some other parts of the link could not be read.',
   'note.no-link': 'This URL has no run, because the run was too long for the address bar. Ask its sender for the link from Share.',
   'note.differs': 'This run differs from the run that was shared. Another release of KVRaft Lab may have made the link.',

@@ -8,7 +8,7 @@ export const control: Readonly<Record<keyof typeof english, string>> = {
   'note.saved': '除指南外，整个页面现在都可以离线使用。',
   'note.not-saved': '无法保存页面。请检查网络和剩余空间；如果提示有新版本，请先更新，然后重试。',
   'note.part-missing': '页面的一部分未能加载。网络恢复后请重新加载页面：这次模拟会恢复。',
-  'note.not-restored': '上次的模拟无法恢复，这是一次新的模拟。',
+  'note.not-restored': '上次的模拟无法恢复，页面重新打开了它的 URL。',
   'note.link-damaged': '这次模拟已打开，但链接中其余的内容未能全部读出。',
   'note.no-link': '这个 URL 不含模拟：那次模拟太长，地址栏放不下。请向发送者索取“分享”给出的链接。',
   'note.differs': '这次模拟与分享时的不同。链接可能来自 KVRaft Lab 的另一个版本。',

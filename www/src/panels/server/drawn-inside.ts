@@ -16,7 +16,7 @@ export function drawnInside(inside: Inside): RowInside {
   return {
     styles: STYLES,
     open: server?.id,
-    hasGutter: clerks !== undefined,
+    clerks: clerks?.length,
     followed: followed && { command: inside.call?.request, indexes: followed },
     head: (drawing) => clerkLines(inside, drawing),
     partsOf: ({ node }, drawing) => {
