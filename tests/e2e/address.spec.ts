@@ -161,3 +161,26 @@ test('a run comes back when its own address is opened again', async ({ lab, page
   await page.reload();
   expect(await shownIn(page)).toEqual(mine);
 });
+
+test('between two stations, a reload and a copied address keep the moment', async ({
+  lab,
+  page,
+  browser,
+  uncaught,
+}) => {
+  await lab.open('?seed=12&at=600&follow=write');
+  await page.getByTestId('station-next').click();
+  await lab.ask((app) => {
+    app.run('crash 3');
+    app.seek(app.time + 3);
+  });
+  const mine = await shownIn(page);
+  await expect(page).toHaveURL(new RegExp(`follow=1\\.1\\.0#r=.*&at=${mine.time}&`));
+  await page.reload();
+  expect(await shownIn(page)).toEqual(mine);
+  const other = await copied(page, browser, uncaught);
+  expect(await shownIn(other)).toEqual(mine);
+  await other.getByTestId('station-next').click();
+  await expect(other).toHaveURL(/follow=1\.1\.[3-9]#/);
+  await other.context().close();
+});

@@ -135,6 +135,10 @@ class Walk {
   }
 
   async #copyAddress() {
+    await rested(this.#page);
+    // A link names a station or a whole millisecond, and no event within one.
+    if (!/follow=\d+\.\d+\.[1-9]/.test(this.#page.url()))
+      await this.#page.locator('kvraft-app').evaluate((app: KvraftApp) => app.seek(app.time));
     const mine = await rested(this.#page);
     if (!['run', 'following'].includes(mine.mode) || !/[?&]at=|#r=.*&at=/.test(this.#page.url())) return;
     const reader = await this.#newReader();

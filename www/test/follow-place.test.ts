@@ -7,6 +7,7 @@ import { controllerOf, followed } from './followed.ts';
 test.each([
   ['write', 'write'],
   ['1.2.4', { client: 1, number: 2, station: 4 }],
+  ['1.2.0', { client: 1, number: 2, station: 0 }],
   ['50.7', { client: 50, number: 7, station: 1 }],
   ['999.999999999999999.99999', { client: 999, number: 999_999_999_999_999, station: 99_999 }],
 ])('“%s” is read', (text, wish) => {
@@ -15,7 +16,7 @@ test.each([
 
 test.each([
   ['incomplete', ['', '1', '1.', '.1', '1..2', '1.2.', '1.2.3.4']],
-  ['not counted from 1', ['0.1.1', '1.0.1', '1.1.0', '-1.1', '1.-1', '01.1', '1.1.01']],
+  ['not counted from 1', ['0.1.1', '1.0.1', '-1.1', '1.-1', '01.1', '1.1.01']],
   ['too large', ['1000.1', '1.9007199254740993', '1.1.100000']],
   ['no plain digits', ['1e2.1', '0x1.1', '+1.1', '1,2,3', 'C1.2', '１.２', 'NaN.1', '1.Infinity']],
   ['with more around it', [' 1.2', '1.2 ', '1.2\n', 'x\n1.2', 'write.1', 'Write', 'writes']],

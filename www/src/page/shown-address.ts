@@ -44,7 +44,7 @@ export function shownAddress(run: SimulatedRun, place: ShownPlace, present: Addr
   if (!run.touched) return untouchedAddress(run, named, present.search, other);
 
   const query = writeOptions(present.search, looks);
-  const link = opensAtOnce(run) ? linkToShare(run, place, 0 < run.now) : undefined;
+  const link = opensAtOnce(run) ? linkToShare(run, place, 0 < run.now || place.follow !== undefined) : undefined;
   if (link === undefined || ADDRESS_MAX < link.length) return query + NO_LINK;
   return query + (query === '' ? link : link.replace(/^\?/, '&'));
 }

@@ -14,7 +14,11 @@ export interface Brief {
 
 export function briefOf({ command, members, isOpaque, text: own }: EntryView): Brief {
   if (members !== undefined)
-    return { verb: 'members', text: membersText(members, 0 < members.outgoing.length), isIdle: false };
+    return {
+      verb: 'members',
+      text: membersText(members, 0 < members.outgoing.length + members.learners.length),
+      isIdle: false,
+    };
   if (command === undefined)
     return isOpaque ? { verb: '', text: own, isIdle: false } : { verb: 'no-op', text: '', isIdle: true };
   return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
@@ -30,7 +34,7 @@ export function columnFor(text: string, term: number, measure: Measure): number 
   return Math.max(READABLE, Math.ceil(around(term) + SPACE + measure(text)));
 }
 
-/** `S1 S2 S3 learners S4`; a short text has ranges: `S1–3→S1 S4`. */
+/** `S1 S2 S3`; a short text has ranges: `S1–3→S1 S4`. */
 function membersText({ voters, outgoing, learners }: NonNullable<EntryView['members']>, isShort: boolean): string {
   const name = (id: number, at: number, ids: readonly number[]): string => {
     if (!isShort || ids[at - 1] !== id - 1) return ` S${id}`;

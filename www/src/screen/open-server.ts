@@ -72,7 +72,9 @@ export class OpenServer {
 
   get place(): FollowPlace | undefined {
     const { following } = this;
-    return following && { ...following.call, station: Math.max(1, following.at + 1) };
+    return (
+      following && { ...following.call, station: following.current?.tick === this.#run.now ? following.at + 1 : 0 }
+    );
   }
 
   /** Opens a row. Without `id` it closes the open one. */
@@ -83,17 +85,19 @@ export class OpenServer {
     this.#screen.refill();
   };
 
-  /** Goes to a station of a call; they count from 1. Returns false if the run has no such call. */
+  /** Goes to a station of a call; they count from 1, and 0 stays at the present moment. Returns false if the run has no such call. */
   follow(call: CallId, station = 1): boolean {
     const run = this.#run;
     if (run.engine === undefined) return false;
     const following = new Following(run, run.engine, call);
-    if (following.stops.length === 0 && run.engine.operation(call.client, call.number) === undefined) return false;
+    if (!following.exists) return false;
     run.playback.pause();
     this.#whatIf = new WhatIf(run, following);
     const move = (way: 1 | -1) => (): void => this.#go(this.following?.next(way));
     this.#screen.ownActions = { ...this.#screen.ownActions, 'previous-caption': move(-1), 'next-caption': move(1) };
-    this.#go(Math.max(0, Math.min(station, following.stops.length) - 1));
+    if (station === 0) following.update(false);
+    else following.go(Math.max(0, Math.min(station, following.stops.length) - 1));
+    this.#moved();
     return true;
   }
 
@@ -203,6 +207,8 @@ export class OpenServer {
     if (following.engine !== engine || playback.playing) this.stop();
     else if (action || events) {
       following.update(action || jump);
+      // Undo may have removed the call.
+      if (!following.exists) this.stop();
       this.#remark = undefined;
       this.#host.requestUpdate();
     }

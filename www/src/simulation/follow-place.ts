@@ -2,7 +2,7 @@
 import type { CallId } from '../run/command.ts';
 
 export interface FollowPlace extends CallId {
-  /** From 1. */
+  /** From 1; 0 between two stations, where the run's own moment counts. */
   readonly station: number;
 }
 
@@ -10,7 +10,7 @@ export type FollowWish = FollowPlace | 'write';
 
 export function parseFollow(text: string): FollowWish | undefined {
   if (text === 'write') return text;
-  const [, client, number, station = '1'] = /^([1-9]\d{0,2})\.([1-9]\d{0,14})(?:\.([1-9]\d{0,4}))?$/.exec(text) ?? [];
+  const [, client, number, station = '1'] = /^([1-9]\d{0,2})\.([1-9]\d{0,14})(?:\.(0|[1-9]\d{0,4}))?$/.exec(text) ?? [];
   return client === undefined
     ? undefined
     : { client: Number(client), number: Number(number), station: Number(station) };

@@ -36,6 +36,11 @@ export class Following {
     this.#read();
   }
 
+  /** Whether the run has the call. */
+  get exists(): boolean {
+    return 0 < this.stops.length || this.engine.operation(this.call.client, this.call.number) !== undefined;
+  }
+
   /** Undefined if the reader has acted or moved in time since the latest stop. */
   get current(): Stop | undefined {
     const stop = this.stops[this.at];
