@@ -184,3 +184,18 @@ test('between two stations, a reload and a copied address keep the moment', asyn
   await expect(other).toHaveURL(/follow=1\.1\.[3-9]#/);
   await other.context().close();
 });
+
+test('after following, the address has the moment at which the reader has stopped', async ({ lab, page }) => {
+  await withData(lab, ORDINARY_LINES.slice(3, 4));
+  await page.getByTestId('store-follow').click();
+  await page.locator('kvraft-stations ol button').last().click();
+  const { time } = await shownIn(page);
+  await page.getByTestId('stop-following').click();
+  await expect.poll(() => page.evaluate(() => history.state.isFollowing)).toBeUndefined();
+  await expect(page).toHaveURL(new RegExp(`lang=en#r=.*&at=${time}&`));
+});
+
+test('an offer that the reader has not answered stays beside the next one', async ({ lab, page }) => {
+  for (const lines of [ORDINARY_LINES.slice(0, 1), ORDINARY_LINES.slice(1, 3), []]) await withData(lab, lines);
+  await expect(page.getByTestId('kept-run')).toHaveText([/750/, /900/]);
+});

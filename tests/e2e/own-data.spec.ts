@@ -2,6 +2,7 @@
 import { signsOf } from '../../www/src/run/command.ts';
 import { ORDINARY_LINES, THREE_PUTS, WINDOWS } from '../../www/test/ordinary-data.ts';
 import { problems } from './axe.ts';
+import { DRAWN, frames } from './frames.ts';
 import { expect, overlap, test, withData, type LabPage, type Locator } from './lab.ts';
 
 const five = (text: string | RegExp) => Array<string | RegExp>(5).fill(text);
@@ -148,4 +149,36 @@ test('with nine servers, 50 clients and 1,000 keys, every server shows the key i
   await expect(page.locator('[data-store] .chosen')).toHaveText(Array<string>(9).fill('value999'));
   await expect(page.getByTestId('store-keys').locator('.others span')).toHaveText(/^\+99\d$/);
   expect(await unreadable(rowTexts(lab))).toEqual([]);
+});
+
+test('keys of eight letters leave room for three entries and three values', async ({ lab, page }) => {
+  await page.setViewportSize(WINDOWS.laptop);
+  const pairs = ['username Washington', 'country Madagascar', 'language Portuguese'];
+  await withData(
+    lab,
+    ['x 1', ...pairs].map((pair) => `put ${pair}`),
+  );
+  for (const text of pairs.flatMap((pair) => [pair.replace(' ', '='), pair.split(' ')[1]!]))
+    await expect(page.locator('[data-row]').getByText(text, { exact: true })).toHaveCount(5);
+});
+
+test('on a phone, each station draws the entry that it names, and no state is cut', async ({ lab, page }) => {
+  await page.setViewportSize(WINDOWS.phone);
+  await withData(lab, ORDINARY_LINES.slice(0, 1));
+  await page.getByTestId('store-follow').click();
+  await page.getByTestId('what-if').click();
+  await page.getByRole('menuitem', { name: /crashes after the copy/ }).click();
+  let named = 0;
+  for (const station of await page.locator('kvraft-stations ol button').all()) {
+    await station.dispatchEvent('click');
+    await frames(page, DRAWN);
+    expect(await unreadable(page.getByTestId('entry-state'))).toEqual([]);
+    const index = /(?:confirmed entry |commits entries \d+–)(\d+)/.exec(
+      (await page.getByTestId('headline').textContent())!,
+    )?.[1];
+    if (index === undefined) continue;
+    named = Number(index);
+    await expect(page.locator(`[data-index="${index}"] .cell`).first()).toBeVisible();
+  }
+  expect(named).toBe(3);
 });

@@ -1,7 +1,7 @@
 /** All pictures write a command in one way, and never cut it inside a letter. */
 import { expect, test } from 'vitest';
 
-import { shortened, shortSignsOf, signsOf } from '../src/run/command.ts';
+import { commandText, shortened, shortSignsOf, signsOf } from '../src/run/command.ts';
 import { cutEnd, fitted } from '../src/run/letters.ts';
 import { carriedBy, readValues } from '../src/run/values.ts';
 import { directed } from './directed.ts';
@@ -33,4 +33,10 @@ test('an AppendEntries writes its command as the log does', async () => {
     }
   }
   expect([...carried].filter(Boolean)).toEqual(ORDINARY.slice(1, 7).map(signsOf));
+});
+
+test('a key or value that runs from right to left does not turn the signs around it', () => {
+  const command = { verb: 'append', key: 'اسم', value: ' 123' } as const;
+  expect(signsOf(command)).toBe('\u2068اسم\u2069+= 123');
+  expect(commandText(command)).toBe('\u2068اسم\u2069 += " 123"');
 });

@@ -37,6 +37,7 @@ export class AddressBar implements ReactiveController {
   }
 
   hostConnected(): void {
+    addEventListener('popstate', this.#onMove);
     void this.#page.ready.then(() => {
       this.#hasStarted = true;
       this.follow();
@@ -44,8 +45,14 @@ export class AddressBar implements ReactiveController {
   }
 
   hostDisconnected(): void {
+    removeEventListener('popstate', this.#onMove);
     clearTimeout(this.#timer);
   }
+
+  /** Two entries may share a run, which has gone on since the address of this one was written. */
+  readonly #onMove = (): void => {
+    if (this.#hasStarted) this.#writeIn(REST);
+  };
 
   /** Called after each update of the page, when its other parts have added their entries to the history. */
   follow(): void {

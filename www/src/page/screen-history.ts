@@ -13,7 +13,7 @@ import { guideOf } from '../simulation/origin.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
-import { forgetVisits, keepRun, lastScreen, noteVisit, runAtStart, runOf, screenOfVisit } from './tab-runs.ts';
+import { forgetVisits, keepRun, lastScreen, noteVisit, runAtStart, runOf, screensOfVisit } from './tab-runs.ts';
 
 /** A kept run that was not restored. The page offers it. */
 export interface Aside {
@@ -65,6 +65,8 @@ export class ScreenHistory implements ReactiveController {
   /** The URL at which the page was loaded. A frame is loaded there again, without its entries, when its notes are reloaded. */
   readonly #visited = location.pathname + location.search + location.hash;
   #screen = historyEntry().screen ?? (typeof history.state === 'string' ? lastScreen() : undefined) ?? Math.random();
+  /** The screen of this visit that a later one would offer. */
+  #noted: number | undefined;
   #home = historyEntry().home;
   #asides = historyEntry().asides ?? this.#earlierVisit();
   /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
@@ -109,10 +111,10 @@ export class ScreenHistory implements ReactiveController {
     return this.#asides;
   }
 
-  /** A new entry opens what its URL says, and offers the run that the reader has made after the last visit of that URL. */
+  /** A new entry opens what its URL says, and offers the last run with actions of each earlier visit of that URL. */
   #earlierVisit(): readonly Aside[] {
-    const screen = history.state === null ? screenOfVisit(this.#visited) : undefined;
-    return screen === undefined ? [] : [{ screen, hasFailed: false }];
+    const screens = history.state === null ? screensOfVisit(this.#visited) : [];
+    return screens.map((screen) => ({ screen, hasFailed: false }));
   }
 
   /** The run that is stored for this entry. Nothing overwrites it before `restore` or `setAside`. */
@@ -127,11 +129,14 @@ export class ScreenHistory implements ReactiveController {
 
   /** Keeps the present run as that of this entry. */
   keep(playing = this.#run.playback.playing): OpenPiece<KeptRun> | undefined {
-    const { earlier, isIntroduction, isReaders, guide, draft } = this.#run;
-    const present = this.#awaited === this.#screen ? undefined : earlier.present();
+    const { isIntroduction, isReaders, guide, draft } = this.#run;
+    const present = this.#awaited === this.#screen ? undefined : this.#run.earlier.present();
     if (present === undefined) return undefined;
     // Lessons, challenges and figures keep their own progress.
-    if (isReaders && guide === undefined && draft === undefined) noteVisit(this.#visited, this.#screen);
+    if (isReaders && guide === undefined && draft === undefined) {
+      const earlier = screensOfVisit(this.#visited).filter((each) => each !== this.#noted && each !== this.#screen);
+      noteVisit(this.#visited, [...earlier, (this.#noted = this.#screen)]);
+    }
     return keepRun(this.#screen, { ...present, playing, isIntroduction: isIntroduction || undefined });
   }
 

@@ -40,7 +40,8 @@ export function shownAddress(run: SimulatedRun, place: ShownPlace, present: Addr
   if (run.isIntroduction) return writeOptions(present.search, { ...looks, beside }) + other;
 
   const named = { ...choicesFor(run.origin, run.start, run.settings), ...place };
-  if (isInRoom || beside !== undefined || run.guide !== undefined) return writeOptions(present.search, named) + other;
+  if (isInRoom || beside !== undefined) return writeOptions(present.search, { ...named, follow: undefined }) + other;
+  if (run.guide !== undefined) return writeOptions(present.search, named) + other;
   if (!run.touched) return untouchedAddress(run, named, present.search, other);
 
   const query = writeOptions(present.search, looks);

@@ -6,7 +6,7 @@ import { forgetKind, Keeper, OpenPiece } from '../storage/keeper.ts';
 const keeper = new Keeper('tab-run', parseKeptRun, inTab);
 /** Above this number, runs without actions are deleted. Browsers keep about as many entries of history. */
 const SCREENS_MAX = 50;
-/** The start of the keys that lead from a visited URL to a screen. */
+/** The start of the keys that lead from a visited URL to its screens. */
 const VISIT = 'tab-visit';
 /** Up to release 0.1.5, all tabs shared one key for the last run, and each tab had one for its other runs. */
 const OLD_LAST = 'run';
@@ -41,22 +41,25 @@ function makeRoom(): void {
   for (const { id, moment } of keeper.all().slice(SCREENS_MAX - 1)) if (moment.record === undefined) keeper.delete(id);
 }
 
-/** Notes the screen in which the reader has last acted after a visit of this URL. */
-export function noteVisit(url: string, screen: number): void {
-  if (!isForgotten) inTab.write(`${VISIT}.${url}`, String(screen));
+/** Notes the screens that a later visit of this URL offers. */
+export function noteVisit(url: string, screens: readonly number[]): void {
+  if (!isForgotten) inTab.write(`${VISIT}.${url}`, JSON.stringify(screens));
 }
 
-export function screenOfVisit(url: string): number | undefined {
-  const screen = Number(inTab.read(`${VISIT}.${url}`));
-  // The reader may have started that screen again since.
-  return runOf(screen)?.moment.record === undefined ? undefined : screen;
+const notedAt = (url: string): readonly number[] => Object.values(fieldsIn(inTab.read(`${VISIT}.${url}`))).map(Number);
+
+/** Without those that the reader has started again since. */
+export function screensOfVisit(url: string): readonly number[] {
+  return notedAt(url).filter((screen) => runOf(screen)?.moment.record !== undefined);
 }
 
 /** No later visit offers the run of this screen. */
 export function forgetVisits(screen: number): void {
-  for (const url of inTab.keysAfter(`${VISIT}.`)) {
-    if (inTab.read(`${VISIT}.${url}`) === String(screen)) inTab.remove(`${VISIT}.${url}`);
-  }
+  for (const url of inTab.keysAfter(`${VISIT}.`))
+    noteVisit(
+      url,
+      notedAt(url).filter((each) => each !== screen),
+    );
 }
 
 /** The run of a screen when the page is loaded at this query and fragment; `damaged` if what is stored is no run. */

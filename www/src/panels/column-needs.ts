@@ -14,6 +14,8 @@ import { mostAdvanced, PADDING, type KeyColumn, type Stores } from './store-colu
 export interface FollowedCall {
   readonly command: Command | undefined;
   readonly indexes: readonly number[];
+  /** The last index that must be in view. */
+  readonly through?: number | undefined;
 }
 
 export interface Content {

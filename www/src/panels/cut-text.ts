@@ -20,7 +20,16 @@ export function cutEnd(text: string, width: number, measure: Measure): string {
   if (measure(text) <= width) return text;
   const letters = lettersOf(text);
   if (letters.length < 3) return text;
-  return longest(letters.length - 2, (count) => `${letters.slice(0, count + 1).join('')}…`, width, measure);
+  return longest(
+    letters.length - 2,
+    (count) =>
+      `${letters
+        .slice(0, count + 1)
+        .join('')
+        .replace(/…$/, '')}…`,
+    width,
+    measure,
+  );
 }
 
 /** `alice,b…,mallory`. The end gets half of the width, or more if `ending` needs more. */

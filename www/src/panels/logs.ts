@@ -244,7 +244,7 @@ export class KvraftLogs extends Translated {
       hasLog,
       needs: needs.entries,
       keys: this.hasStore ? needs.store : undefined,
-      range: followed ? rangeAround(followed.indexes, layout.logs.width) : this.range,
+      range: followed ? rangeAround(followed, layout.logs.width) : this.range,
       label: followed ? 'command' : this.label,
       place: this.place,
       named: followed?.indexes ?? [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),

@@ -75,7 +75,7 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const { servers, hasLog, hasStore, isOpen, clerks } = needs;
   const hasGutter = clerks !== undefined;
   const hasWideGutter = hasGutter && LARGE <= needs.width;
-  const gutter = hasWideGutter ? 196 : hasGutter ? 30 : 0;
+  const gutter = hasWideGutter ? 196 : hasGutter ? (needs.width < NARROW ? 20 : 30) : 0;
   const inner = needs.width - gutter;
   const isNarrow = inner < NARROW;
   const above = !isOpen ? 0 : isNarrow ? 116 : LARGE <= inner ? 104 : 88;
@@ -97,7 +97,7 @@ export function layoutOf(needs: RowNeeds): RowLayout {
       : Math.max(0, width - NAMES);
   const rest = width - store;
   const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
-  const labels = { none: 0, short: clamp(56, 0.24 * rest, 200), long }[needs.labels];
+  const labels = { none: 0, short: clamp(66, 0.24 * rest, 200), long }[needs.labels];
   const lines = needs.texts.reduce((sum, text) => sum + Math.ceil(text / Math.max(NAMES, width - NAMES)), 0);
   const taken = (isFramed ? servers * (isCompact ? COMPACT : FRAME).height : 0) + (labels === 0 ? lines * LABEL : 0);
   const logs = { width: rest - labels, height: height - taken };

@@ -1,5 +1,5 @@
 /** All columns of the servers' rows: what the store takes, and the plan of the logs in the rest. Pure. */
-import type { KeyNeeds } from './column-needs.ts';
+import type { FollowedCall, KeyNeeds } from './column-needs.ts';
 import { LARGE, claimsOf, planOf, roomIn, type Plan, type Wishes } from './log-plan.ts';
 import type { LogReader, Range } from './log-reader.ts';
 import type { RowLayout } from './row-layout.ts';
@@ -37,8 +37,8 @@ export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, ...o
 }
 
 /** The indexes of a followed call, with as many earlier ones as fit. */
-export function rangeAround(indexes: readonly number[], width: number): Range {
-  const [from, to] = [Math.min(...indexes), Math.max(...indexes)];
+export function rangeAround({ indexes, through = 0 }: FollowedCall, width: number): Range {
+  const [from, to] = [Math.min(...indexes), Math.max(...indexes, through)];
   const fits = Math.max(1, Math.min(FOLLOWED.most, Math.floor(width / FOLLOWED.column)));
   const first = Math.max(1, Math.min(from, to - fits + 1));
   return { from: first, to: Math.max(to, first + Math.min(fits, 3) - 1) };

@@ -198,6 +198,15 @@ export const serverRowStyles = css`
     text-overflow: ellipsis;
     white-space: nowrap;
   }
+  .narrow.low .state {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    overflow-wrap: normal;
+    font-size: 0.6875rem;
+    line-height: 1.1;
+    white-space: normal;
+  }
   .is-current .state {
     color: var(--ink);
     font-weight: 650;

@@ -38,8 +38,8 @@ export interface StoreColumns {
 
 /** What a key's column needs besides its text. */
 export const PADDING = 15;
-/** The width of a key's column: the least, the most while another column lacks room, and the most. */
-const KEY = { least: 44, fair: 150, most: 360 };
+/** The width of a key's column: the least, that beside entries that must be cut anyway, the most while another column lacks room, and the most. */
+const KEY = { least: 44, pressed: 78, fair: 150, most: 360 };
 /** The widths of the line between log and store, of the list of other keys, and of the last column. */
 const DIVIDER = 4;
 export const OTHERS = 34;
@@ -77,7 +77,7 @@ function taking({ log, keys }: StoreWishes, room: number): { columns: KeyColumn[
     const [next, entries = 0] = [keys[turn], log[turn]];
     if (turn === FAIR_TURNS && keys[0]) widen(keys[0]);
     if (next !== undefined) {
-      const most = turn === 0 ? Math.max(room - entries, 0.45 * room) : KEY.fair;
+      const most = turn === 0 ? Math.max(room - entries, room < entries ? KEY.pressed : 0.45 * room) : KEY.fair;
       const width = Math.max(KEY.least, Math.min(next.width, KEY.fair, most));
       if (turn === 0 || width <= free()) widths.set(next.key, width);
     }

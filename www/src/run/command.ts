@@ -42,9 +42,14 @@ export function lineOf({ verb, key, expected, value, version, via }: Command, wo
   return [verb, ...words, ...(version === undefined ? [] : ['at', version]), ...(via ? ['via', via] : [])].join(' ');
 }
 
+/** Keeps a text that runs from right to left from turning the signs and quotes around it. */
+function isolated(text: string): string {
+  return /[\p{Script=Arabic}\p{Script=Hebrew}]/u.test(text) ? `\u2068${text}\u2069` : text;
+}
+
 /** A command as all pictures write it: `city=Paris`, `users+=,bob`, `city?`. */
 export function signsOf(command: Command): string {
-  const [key, value, expected] = [command.key, command.value, command.expected].map((word) => word || '""');
+  const [key, value, expected] = [command.key, command.value, command.expected].map((word) => isolated(word || '""'));
   const texts = {
     put: `${key}=${value}`,
     append: `${key}+=${value}`,
@@ -87,7 +92,6 @@ export function quotedIfNeeded(value: string): string {
 
 /** A value for a sentence. A long one loses its middle, because Append changes its end. */
 export function shortened(value: string, most = 20): string {
-  if (value.length <= most) return value;
-  const letters = lettersOf(value);
-  return letters.length <= most ? value : [...letters.slice(0, most - 9), '…', ...letters.slice(-8)].join('');
+  const letters = value.length <= most ? [] : lettersOf(value);
+  return isolated(letters.length <= most ? value : [...letters.slice(0, most - 9), '…', ...letters.slice(-8)].join(''));
 }

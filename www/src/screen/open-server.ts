@@ -295,6 +295,10 @@ export class OpenServer {
       near.index,
       ...entries.map(({ index }) => index).filter((index) => Math.abs(index - near.index) <= APART_MAX),
     ];
+    // An entry of an earlier term is confirmed and committed together with the new leader's no-op.
+    const spoken = following.stops
+      .flatMap(({ kind, facts }) => (kind === 'confirmed' || kind === 'commit' ? (facts['index'] ?? []) : []))
+      .filter((index) => index <= near.index + APART_MAX);
     const isAtServer = current !== undefined && 0 < current.party && current.kind !== 'followers';
     return {
       server: id === undefined ? undefined : following.stateOf(readServer(engine, id)),
@@ -303,6 +307,7 @@ export class OpenServer {
       path: call && pathOf(call, passed, id ?? asked, current !== undefined && current.kind !== 'followers'),
       clerks: [{ client, call, ...following.clerk }],
       followed: [...new Set(indexes)].sort((a, b) => a - b),
+      through: Math.max(...indexes, ...spoken),
       current: isAtServer ? (current.kind === 'confirmed' ? current.peer : current.party) : undefined,
     };
   }

@@ -60,7 +60,7 @@ export const layoutStyles = css`
     contain: size;
   }
   .switched .middle {
-    --cluster: clamp(min(20rem, 42%), 100% - 56.5rem, 33%);
+    --cluster: clamp(min(20rem, 42%), 100% - 58.5rem, 33%);
     display: grid;
     grid-template: minmax(14rem, 13fr) auto / var(--cluster) minmax(0, 1fr);
     flex: 1 1 0px;

@@ -12,12 +12,12 @@ import { sayIn } from './texts.ts';
 const STYLES = [layerStyles, gutterStyles, fieldStyles];
 
 export function drawnInside(inside: Inside): RowInside {
-  const { server, clerks, entry, followed, current } = inside;
+  const { server, clerks, entry, followed, through, current } = inside;
   return {
     styles: STYLES,
     open: server?.id,
     clerks: clerks?.length,
-    followed: followed && { command: inside.call?.request, indexes: followed },
+    followed: followed && { command: inside.call?.request, indexes: followed, through },
     head: (drawing) => clerkLines(inside, drawing),
     partsOf: ({ node }, drawing) => {
       const { id } = node;

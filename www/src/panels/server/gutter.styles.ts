@@ -4,7 +4,7 @@ import { css } from 'lit';
 export const gutterStyles = css`
   .gutter {
     --level: calc(50% - 2px);
-    --bus: 22px;
+    --bus: min(22px, var(--gutter) - 4px);
     position: relative;
     grid-area: 1 / 1;
   }

@@ -16,6 +16,8 @@ export interface Inside {
   readonly clerks?: readonly Clerk[] | undefined;
   /** While a call is followed: the indexes of its entries, and the server of its current station. */
   readonly followed?: readonly number[] | undefined;
+  /** The last index that its stations speak of. */
+  readonly through?: number | undefined;
   readonly current?: number | undefined;
   /** Whether the step is about the session table, which is then drawn even if it is empty. */
   readonly isAboutSessions?: boolean;
