@@ -1,5 +1,5 @@
 /**
- * A reader who does random ordinary things. The choices are seeded, but the page's clock is real, so two walks of a seed
+ * Simulates a user with random ordinary actions. The choices are seeded, but the page's clock is real, so two walks of a seed
  * may part. A failure lists the actions before it. `KVRAFT_WALKS=0..40` chooses other seeds.
  */
 import type { BrowserContext } from '@playwright/test';

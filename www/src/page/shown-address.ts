@@ -6,7 +6,7 @@ import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { choicesFor, NO_LINK, TICK_MAX, writeOptions, type RunChoices } from '../simulation/url-options.ts';
 
 /** The most characters of Share's link that the address bar takes. Chat programs and web servers cut longer URLs. */
-export const ADDRESS_MAX = 2000;
+const ADDRESS_MAX = 2000;
 
 /** Where the reader is, apart from the run. */
 export interface ShownPlace extends Pick<
