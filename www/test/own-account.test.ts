@@ -78,20 +78,16 @@ describe('the browser', () => {
     expect(await keepFile({ ...file, sources: [source] })).toBe('too-large');
   });
 
-  test('recalls the moment once, after a reload only, and only its whole numbers', () => {
-    let [text, type] = ['', 'reload'];
+  test('recalls the moment once, and only its whole numbers', () => {
+    let text = '';
     vi.stubGlobal('sessionStorage', {
       getItem: () => text,
       setItem: (_: string, value: string) => (text = value),
       removeItem: () => (text = ''),
     });
-    vi.stubGlobal('performance', { getEntriesByType: () => [{ type }] });
     expect(recalledShown()).toBeUndefined();
     keepShown({ id: 'a', spot: { run: 1, finding: -1, record: 0.5 } });
     expect(recalledShown()).toEqual({ id: 'a', spot: { run: 1, finding: -1 } });
-    expect(recalledShown()).toBeUndefined();
-    keepShown({ id: 'a', spot: {} });
-    type = 'navigate';
     expect(recalledShown()).toBeUndefined();
   });
 });
