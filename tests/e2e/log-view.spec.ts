@@ -221,9 +221,11 @@ test('buttons, dragging, the wheel and bars lead to other indexes, which stay wh
   await page.mouse.wheel(-3.5 * width, 0);
   await expect.poll(end).toBe(last - length - 5);
 
+  // Longer values may widen the columns, so only the first index stays.
+  const [first] = await indexes(page);
   await lab.ask((app) => app.seek(app.time + 50));
   await frames(page, DRAWN);
-  expect(await end()).toBe(last - length - 5);
+  expect((await indexes(page))[0]).toBe(first);
   // A snapshot names its own end, not that of the view.
   await lab.ask((app) => app.run('compact 5'));
   const applied = await lab.ask((app) => app.view.servers[4]?.lastApplied);

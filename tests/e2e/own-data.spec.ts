@@ -106,6 +106,15 @@ test.describe('on a phone', () => {
     await expect(page.locator('.is-opened .cell.command')).toHaveText(['x=hello', 'x=hello']);
   });
 
+  test('of two long entries, the one that the headline speaks of keeps its command', async ({ lab, page }) => {
+    await withData(lab);
+    await page.getByTestId('store-follow').click();
+    await page.getByTestId('what-if').click();
+    await page.getByTestId('what-if-duplicate').click();
+    await expect(page.getByTestId('headline')).toContainText('skips entry 19');
+    await expect(page.locator('.is-opened [data-index="19"]')).toContainText(/\+=,mal/);
+  });
+
   test('the notice about the past covers no client, and View leads to a panel', async ({ lab, page }) => {
     await withData(lab, ORDINARY_LINES.slice(0, 2));
     await lab.ask((app) => app.seek(app.time - 100));

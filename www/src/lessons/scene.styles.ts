@@ -42,7 +42,7 @@ export const sceneStyles = css`
     --open: 12.5rem;
   }
   kvraft-ring:has(~ .opened) {
-    min-height: 11rem;
+    min-height: 10rem;
   }
   /* A quiz is not about the picture. */
   .aside > * {

@@ -21,8 +21,9 @@ export class AddressBar implements ReactiveController {
   readonly #place: () => ShownPlace;
   /** While the page starts, the address still has to say what to open. */
   #hasStarted = false;
-  /** What the address was last made for. */
+  /** The facts of the run for which the address was last made, and the URL after that. */
   #subject: readonly unknown[] = [];
+  #url: string | undefined;
   #moment: number | string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** The real time at which a whole burst is allowed again. */
@@ -67,10 +68,11 @@ export class AddressBar implements ReactiveController {
       run.narrator.introduction,
       JSON.stringify([this.#place(), run.bookmarks.list]),
     ];
-    const isSame = subject.every((each, i) => each === this.#subject[i + 1]) && location.href === this.#subject[0];
+    const isSame = subject.every((each, i) => each === this.#subject[i]) && location.href === this.#url;
     if (isSame) return this.#followMoment();
     this.#write();
-    this.#subject = [location.href, ...subject];
+    this.#subject = subject;
+    this.#url = location.href;
   }
 
   /** The moment is the time of a paused run. While time runs, only a new headline counts as another moment. */

@@ -134,8 +134,8 @@ export class ScreenHistory implements ReactiveController {
     if (present === undefined) return undefined;
     // Lessons, challenges and figures keep their own progress.
     if (isReaders && guide === undefined && draft === undefined) {
-      const earlier = screensOfVisit(this.#visited).filter((each) => each !== this.#noted && each !== this.#screen);
-      noteVisit(this.#visited, [...earlier, (this.#noted = this.#screen)]);
+      noteVisit(this.#visited, this.#screen, this.#noted);
+      this.#noted = this.#screen;
     }
     return keepRun(this.#screen, { ...present, playing, isIntroduction: isIntroduction || undefined });
   }

@@ -41,8 +41,12 @@ function makeRoom(): void {
   for (const { id, moment } of keeper.all().slice(SCREENS_MAX - 1)) if (moment.record === undefined) keeper.delete(id);
 }
 
-/** Notes the screens that a later visit of this URL offers. */
-export function noteVisit(url: string, screens: readonly number[]): void {
+/** A later visit of this URL offers the run of `screen`, and no longer that of `replaced`. */
+export function noteVisit(url: string, screen: number, replaced: number | undefined): void {
+  writeVisit(url, [...screensOfVisit(url).filter((each) => each !== replaced && each !== screen), screen]);
+}
+
+function writeVisit(url: string, screens: readonly number[]): void {
   if (!isForgotten) inTab.write(`${VISIT}.${url}`, JSON.stringify(screens));
 }
 
@@ -56,7 +60,7 @@ export function screensOfVisit(url: string): readonly number[] {
 /** No later visit offers the run of this screen. */
 export function forgetVisits(screen: number): void {
   for (const url of inTab.keysAfter(`${VISIT}.`))
-    noteVisit(
+    writeVisit(
       url,
       notedAt(url).filter((each) => each !== screen),
     );

@@ -5,7 +5,7 @@ import { changesMembers, type LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { Measure } from './cut-text.ts';
 import { READABLE, widthOf } from './log-columns.ts';
-import { briefOf, fitted } from './log-command.ts';
+import { briefOf, fitted, verbFits } from './log-command.ts';
 import type { Piece } from './log-pieces.ts';
 import { LARGE, type Plan } from './log-plan.ts';
 
@@ -54,7 +54,10 @@ export function cellOf(
     else if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {
     const brief = briefOf(entry);
-    [verb, text] = [brief.verb, fitted(entry, roomOf(piece, plan), measure)];
+    const room = roomOf(piece, plan);
+    text = fitted(entry, room, measure);
+    // The signs of a command say the same as its verb.
+    verb = entry.command && text !== '' && !verbFits(entry, room, measure) ? '' : brief.verb;
     corner = plan.label === 'command' ? String(term) : '';
     look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
   }

@@ -34,6 +34,13 @@ export function columnFor(text: string, term: number, measure: Measure): number 
   return Math.max(READABLE, Math.ceil(around(term) + SPACE + measure(text)));
 }
 
+/** The width of a verb, which is not bold, as a share of its measured width. */
+const PLAIN = 0.94;
+
+export function verbFits(entry: EntryView, column: number, measure: Measure): boolean {
+  return around(entry.term) + PLAIN * measure(briefOf(entry).verb) <= column;
+}
+
 /** `S1 S2 S3`; a short text has ranges: `S1–3→S1 S4`. */
 function membersText({ voters, outgoing, learners }: NonNullable<EntryView['members']>, isShort: boolean): string {
   const name = (id: number, at: number, ids: readonly number[]): string => {

@@ -177,11 +177,16 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Choice {
 
 /** The widths of commands that must all be in view. Equal widths come first, because they stay through a scenario's steps. */
 function widthsOfAll(range: Range, wishes: Wishes, room: number): number[] | undefined {
-  const { needs } = wishes;
+  const { needs, spoken } = wishes;
   const even = Math.min(room / countOf(range), FIXED.command);
   if (READABLE <= even && indexesOf(range).every((index) => needs.of(index) <= even))
     return indexesOf(range).map(() => even);
-  return squeezed(range, room, needs.of, keptOf(wishes));
+  const kept = keptOf(wishes);
+  const shared = squeezed(range, room, needs.of, kept);
+  if (spoken === undefined || !kept.includes(spoken)) return shared;
+  // Two commands that are cut to a few letters say less than one that can be read.
+  const isCut = (shared?.[spoken - range.from] ?? 0) < Math.min(needs.of(spoken), COMMAND.usual);
+  return isCut ? squeezed(range, room, needs.of, [spoken]) : shared;
 }
 
 /** As many whole columns as fit, with `index` at the left (0), in the middle (0.5) or at the right (1). */

@@ -240,6 +240,7 @@ export class KvraftLogs extends Translated {
     const measure = this.#measureIn(layout);
     const needs = this.#needs.of({ logs, stores, chosen: this.key, coming, followed, hasTraffic, measure });
     const longest = Math.max(0, ...[...(notes?.values() ?? [])].map((note) => this.#widthOf(note, 1)));
+    const spoken = coming === undefined && (this.spoken ?? 0) <= logs.last ? this.spoken : undefined;
     return planRows(logs, layout, {
       hasLog,
       needs: needs.entries,
@@ -248,7 +249,7 @@ export class KvraftLogs extends Translated {
       label: followed ? 'command' : this.label,
       place: this.place,
       named: followed?.indexes ?? [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),
-      spoken: coming === undefined && (this.spoken ?? 0) <= logs.last ? this.spoken : undefined,
+      spoken: followed ? this.inside?.entry : spoken,
       isRushing: this.isRushing,
       marked: marks.find(({ index }) => index !== undefined)?.index,
       notes: notes || this.plain || followed || !hasLog ? longest : undefined,

@@ -27,6 +27,8 @@ export interface RowInside {
   readonly clerks: number | undefined;
   /** The entries of a followed call keep their columns, and each row says how far the entry has come. */
   readonly followed: FollowedCall | undefined;
+  /** The index of the entry that the call has now. A retry has two entries. */
+  readonly entry: number | undefined;
   readonly head: (drawing: ServerDrawing) => unknown;
   readonly partsOf: (row: LogRow, drawing: ServerDrawing) => RowParts;
 }

@@ -3,7 +3,8 @@
 let segmenter: Intl.Segmenter | undefined;
 
 export function lettersOf(text: string): readonly string[] {
-  if (/^[ -~]*$/.test(text)) return text.split('');
+  // The segmenter is slow, and each frame cuts texts with these signs.
+  if (/^[ -~…→−]*$/.test(text)) return text.split('');
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }

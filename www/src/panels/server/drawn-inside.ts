@@ -18,6 +18,7 @@ export function drawnInside(inside: Inside): RowInside {
     open: server?.id,
     clerks: clerks?.length,
     followed: followed && { command: inside.call?.request, indexes: followed, through },
+    entry: entry?.index,
     head: (drawing) => clerkLines(inside, drawing),
     partsOf: ({ node }, drawing) => {
       const { id } = node;
