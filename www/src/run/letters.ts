@@ -1,10 +1,11 @@
 /** Texts as the letters that a reader sees, so that no cut falls inside an emoji or before an accent. Pure. */
 
+/** Latin, punctuation, our signs and Chinese, in which each code unit is a letter. The segmenter is slow, also to create. */
+const SINGLE = /^[ -\u02ff\u2010-\u2027→−\u3000-\u3029\u4e00-\u9fff\uff01-\uff5e]*$/;
 let segmenter: Intl.Segmenter | undefined;
 
 export function lettersOf(text: string): readonly string[] {
-  // The segmenter is slow, and each frame cuts texts with these signs.
-  if (/^[ -~…→−]*$/.test(text)) return text.split('');
+  if (SINGLE.test(text)) return text.split('');
   segmenter ??= new Intl.Segmenter();
   return Array.from(segmenter.segment(text), ({ segment }) => segment);
 }
