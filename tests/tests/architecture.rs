@@ -167,8 +167,15 @@ const RAFT_WITH_DICE: &str = "server.rs";
 
 /// Words that the core must not contain, because they mean results that depend on the machine,
 /// clocks, output, or unsafe code.
-const BANNED: [&str; 9] =
-    ["unsafe", "HashMap", "HashSet", "Instant", "SystemTime", "f32", "f64", "SmallRng", "println!"];
+const BANNED: &str = "unsafe f32 f64 SmallRng print! println! eprint! eprintln! dbg! thread_local! \
+    env! option_env! include!";
+
+/// The parts of `std` that the core may name. None has I/O, a clock, threads or randomness.
+const PURE_STD: &str = "array borrow boxed cell char cmp convert error fmt hint iter marker mem num \
+    ops option ptr rc result slice str string vec \
+    collections::BTreeMap collections::BTreeSet collections::BinaryHeap collections::VecDeque \
+    collections::btree_map collections::btree_set collections::vec_deque \
+    hash::Hash hash::Hasher sync::Arc sync::OnceLock time::Duration";
 
 /// Words that mark unfinished work. They are split, so that this file does not contain them.
 const PROMISES: [&str; 4] = [
@@ -448,12 +455,17 @@ fn first_names(path: &str) -> Vec<String> {
     };
     let Some(list) = path.strip_prefix('{') else { return vec![first(path)] };
     let list = list.split("};").next().unwrap_or_default();
+    list_items(list).map(first).filter(|name| !name.is_empty()).collect()
+}
+
+/// The items of a list whose braces are removed. An inner list stays one item.
+fn list_items(list: &str) -> impl Iterator<Item = &str> {
     let mut depth = 0;
-    let is_end = |c: char| {
+    let is_end = move |c: char| {
         depth += i32::from(c == '{') - i32::from(c == '}');
         c == ',' && depth == 0
     };
-    list.split(is_end).map(first).filter(|name| !name.is_empty()).collect()
+    list.split(is_end).filter(|item| !item.trim().is_empty())
 }
 
 /// Whether `code`, which belongs to the folder `own`, uses the module `other` of that folder. A
@@ -772,12 +784,66 @@ fn the_table_of_the_papers_rules_names_functions_that_exist() {
     }
 }
 
+/// The whole paths at the beginning of `code`: `a::{b, c::D}` has `a::b` and `a::c::D`.
+fn whole_paths(code: &str) -> Vec<String> {
+    let code = code.trim_start();
+    let (path, rest) =
+        code.split_at(code.find(|c| !is_in_name(c) && c != ':').unwrap_or(code.len()));
+    let Some(list) = rest.strip_prefix('{').filter(|_| path.is_empty() || path.ends_with("::"))
+    else {
+        return vec![path.to_owned()];
+    };
+    let mut depth = 1;
+    let is_end = |c: char| {
+        depth += i32::from(c == '{') - i32::from(c == '}');
+        depth == 0
+    };
+    let list = list.split(is_end).next().unwrap_or_default();
+    list_items(list).flat_map(whole_paths).map(|inner| format!("{path}{inner}")).collect()
+}
+
+/// The banned words in `code`, and its paths into `std` that are not in `PURE_STD`.
+fn impurities(code: &str) -> Vec<String> {
+    let is_pure = |path: &String| {
+        let path = format!("{path}::");
+        PURE_STD.split_whitespace().any(|pure| path.starts_with(&format!("std::{pure}::")))
+    };
+    let starts = code.match_indices("std").filter(|(at, _)| {
+        !code[..*at].ends_with(is_in_name) && !code[at + "std".len()..].starts_with(is_in_name)
+    });
+    let paths = starts.flat_map(|(at, _)| whole_paths(&code[at..])).filter(|path| !is_pure(path));
+    let words = BANNED.split_whitespace().filter(|word| contains_word(code, word));
+    paths.chain(words.map(str::to_owned)).collect()
+}
+
 #[test]
-fn the_core_has_nothing_that_differs_between_runs() {
-    for source in CORE.into_iter().flat_map(sources) {
-        for word in BANNED {
-            assert!(!contains_word(&source.code, word), "{}: `{word}`", source.path);
+fn the_core_has_no_io_no_clock_and_nothing_that_differs_between_runs() {
+    for folder in CORE.into_iter().chain(["core/src"]) {
+        for source in sources(folder) {
+            assert_eq!(impurities(&source.code), [""; 0], "in {folder}/{}", source.path);
         }
+    }
+}
+
+#[test]
+fn each_way_to_leave_the_pure_parts_of_std_is_found() {
+    for (code, found) in [
+        ("std::fs::read_to_string(name)", "std::fs::read_to_string"),
+        ("::std::net::TcpListener::bind(a)", "std::net::TcpListener::bind"),
+        ("std::time::UNIX_EPOCH.elapsed()", "std::time::UNIX_EPOCH"),
+        ("use std::{fmt, sync::{Arc, mpsc}, mem};", "std::sync::mpsc"),
+        ("use std::time::{self, Duration};", "std::time::self"),
+        ("use std::time::*;", "std::time::"),
+        ("use std::collections::HashMap as Map;", "std::collections::HashMap"),
+        ("use std::hash::{\n    Hash,\n    RandomState,\n};", "std::hash::RandomState"),
+        ("use std as system;", "std"),
+        ("eprintln!(\"{text}\");", "eprintln!"),
+        ("use std::fmt::{self, Write as _}; let stdout = my_std;", ""),
+        ("impl<T> Canonical for std::sync::Arc<T> {", ""),
+        ("impl std::error::Error for Refusal {}", ""),
+        ("if let std::cmp::Ordering::Less = order { std::mem::take(a) }", ""),
+    ] {
+        assert_eq!(impurities(code).join(" "), found, "{code}");
     }
 }
 
