@@ -7,6 +7,8 @@ pub mod script;
 
 pub mod pinned;
 
+pub mod seeds;
+
 pub mod public_histories;
 
 /// The public Jepsen histories, for a browser; empty if they were not found when this was built.

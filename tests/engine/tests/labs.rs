@@ -1,22 +1,15 @@
 //! The course's tests on our servers in the simulation; their scripts are in `core/sim/src/course`.
-//! Each runs with twenty seeds; `KVRAFT_SEEDS=a..b` selects others.
+//! Each runs with two seeds, and twenty before a release.
 
 use kvraft_engine::raft::Bug;
+use kvraft_engine_tests::seeds;
 use kvraft_sim::course::Test;
-use std::ops::Range;
-
-fn seeds() -> Range<u64> {
-    let chosen = std::env::var("KVRAFT_SEEDS").unwrap_or_else(|_| "0..20".to_owned());
-    let (from, to) = chosen.split_once("..").expect("KVRAFT_SEEDS is a range such as 0..20");
-    let number = |text: &str| text.parse().expect("seeds are numbers");
-    number(from)..number(to)
-}
 
 fn assert_passes(name: &str) {
     let (tests, mut failures) = (Test::named(name), Vec::new());
     assert!(!tests.is_empty(), "{name} names no test");
     for test in tests {
-        for seed in seeds() {
+        for seed in seeds::first(2) {
             let failure = test.simulate(test.setup(seed)).err();
             failures.extend(failure.map(|why| format!("{}, seed {seed}: {why}", test.name)));
         }

@@ -65,7 +65,7 @@ fn libraries(features: &str, packages: &[&str], inner: &[&str]) -> Vec<Interface
 
 /// With `KVRAFT_STORE_API`, today's interfaces become the released ones.
 #[test]
-#[ignore = "documents the crates three times; the group `api` runs it"]
+#[ignore = "api: it documents the crates three times"]
 fn all_that_was_released_is_still_there() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("released");
     let mut released: BTreeMap<&str, Released> = BTreeMap::new();

@@ -216,7 +216,7 @@ fn examine_judgement(history: &[Call]) -> Result<(), TestCaseError> {
 }
 
 proptest! {
-    #![proptest_config(config(20_000))]
+    #![proptest_config(config(kvraft_tests::seeds::scaled(2_000)))]
 
     #[test]
     fn histories_of_few_values_are_judged_rightly(

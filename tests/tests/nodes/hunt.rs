@@ -100,28 +100,31 @@ fn a_server_that_catches_up_only_with_the_next_command_is_not_left_behind() {
     assert_eq!(hunt.run(0, Some(&[]), &mut nodes).failure, None);
 }
 
+/// Each bug has a seed that finds it. If a change gives that seed another run, the hunt searches.
 #[test]
 fn planted_bugs_are_found_and_told_in_few_steps() {
-    for (bug, list, kind, class) in [
-        ("vote-twice", "all", "one-vote", Class::Network),
-        ("unsorted-quorum", "all", "committed-on-quorum", Class::Network),
-        ("truncate-always", "all", "committed-immutable", Class::Network),
-        ("count-old-votes", "all", "majority-elects", Class::Network),
-        ("count-answers", "all,duplicate", "majority-elects", Class::Duplicate),
-        ("install-old-snapshot", "network", "rollback", Class::Network),
-        ("snapshot-keeps-tail", "network", "stale-tail", Class::Network),
-        ("snapshot-sent-once", "network", "left-behind", Class::Network),
+    for (bug, list, kind, class, noted) in [
+        ("vote-twice", "all", "one-vote", Class::Network, 2),
+        ("unsorted-quorum", "all", "committed-on-quorum", Class::Network, 6),
+        ("truncate-always", "all", "committed-immutable", Class::Network, 127),
+        ("count-old-votes", "all", "majority-elects", Class::Network, 80),
+        ("count-answers", "all,duplicate", "majority-elects", Class::Duplicate, 217),
+        ("install-old-snapshot", "network", "rollback", Class::Network, 674),
+        ("snapshot-keeps-tail", "network", "stale-tail", Class::Network, 26),
+        ("snapshot-sent-once", "network", "left-behind", Class::Network, 25),
     ] {
         let mut nodes = guilty(bug);
         let hunt = Hunt::new(faults(list), &mut nodes);
         let is_meant = |(_, found): &(u64, Finding)| found.kind == kind && found.class == class;
-        let cases: Vec<_> = findings(&hunt, 0..2000, &mut nodes).filter(is_meant).take(2).collect();
-        let steps = cases.iter().map(|(seed, goal)| {
-            let (run, found) = shrink(goal, |only| hunt.run(*seed, Some(only), &mut nodes));
-            found.story(&run.trace).len() + 1
-        });
-        let fewest = steps.min();
-        assert!(fewest.is_some_and(|steps| steps <= 12), "{bug}: {fewest:?}");
+        let is_told_briefly = |seeds| {
+            let cases: Vec<_> =
+                findings(&hunt, seeds, &mut nodes).filter(is_meant).take(2).collect();
+            cases.iter().any(|(seed, goal)| {
+                let (run, found) = shrink(goal, |only| hunt.run(*seed, Some(only), &mut nodes));
+                found.story(&run.trace).len() < 12
+            })
+        };
+        assert!([noted..noted + 1, 0..2000].into_iter().any(is_told_briefly), "{bug}");
     }
 }
 

@@ -185,7 +185,7 @@ fn distort(value: &mut Value, rng: &mut Rng) {
 }
 
 #[test]
-#[ignore = "slow; the group `nodes` runs it"]
+#[ignore = "nodes: it is slow"]
 fn a_liar_is_caught_and_makes_neither_our_servers_nor_the_judges_panic() {
     let is_caught = |&seed: &u64| {
         let mut rng = Rng::new(seed);

@@ -22,7 +22,8 @@ fn check(id: &str) -> &'static Check {
 fn our_node_passes_each_check_of_raft_on_many_seeds() {
     for check in Check::ALL.iter().filter(|check| check.stage() != "hunt") {
         // A part of a search has ten runs.
-        for seed in 0..if check.id.ends_with("-search") { 3 } else { 200 } {
+        let count = u64::from(kvraft_tests::seeds::scaled(20));
+        for seed in 0..if check.id.ends_with("-search") { count.div_ceil(80) } else { count } {
             let checked = check.run(seed, seed % check.parts(), &mut Witnesses::default(), "");
             let code = checked.headline.as_ref().map(|headline| headline.code);
             if code == Some("stage-no-service") {
@@ -31,7 +32,7 @@ fn our_node_passes_each_check_of_raft_on_many_seeds() {
             assert_eq!(checked.ending, Ending::Passed, "{} {seed}: {code:?}", check.id);
             assert_eq!(checked.notes, [], "{} {seed}", check.id);
             // No check makes a correct Raft look wrong.
-            if seed < 5 {
+            if seed < count.div_ceil(40) {
                 let read = evidence::read(&checked.run.trace).expect("it is a trace");
                 assert_eq!(
                     evidence::review(&read.runs[0], &read.entries).violations,

@@ -23,7 +23,7 @@ fn a_starter_speaks_the_protocol_and_is_no_solution() {
 }
 
 #[test]
-#[ignore = "needs five more languages; the group `starters` installs them and runs it"]
+#[ignore = "starters: it needs five more languages"]
 fn all_starters_make_the_same_run() {
     let folder = folder("starters");
     let expected = hello(&folder, &[RUST]);

@@ -25,19 +25,19 @@ fn it_passes_the_short_tests() {
 }
 
 #[test]
-#[ignore = "slow; the group `nodes` runs it"]
+#[ignore = "nodes: it is slow"]
 fn it_passes_the_tests_of_raft() {
     assert_clean(&["raft"]);
 }
 
 #[test]
-#[ignore = "slow; the group `nodes` runs it"]
+#[ignore = "nodes: it is slow"]
 fn it_passes_the_tests_of_the_service() {
     assert_clean(&["kv"]);
 }
 
 #[test]
-#[ignore = "slow; the group `nodes` runs it"]
+#[ignore = "nodes: it is slow"]
 fn its_bugs_are_caught() {
     for (bug, test, complaint) in [
         (Bug::VoteTwice, "ManyElections", "one-vote"),

@@ -144,7 +144,8 @@ fn equivalent_orders_are_reduced_without_changing_any_result() {
     for &bug in BugId::ALL {
         let Some(scope) = scope_of(bug) else { continue };
         // A search for one property continues after violations of the others.
-        for (wanted, most) in [(None, 25_000), (Some(Property::StateMachineSafety), 2_000)] {
+        for (wanted, most) in [(None, 2_500), (Some(Property::StateMachineSafety), 200)] {
+            let most = kvraft_tests::seeds::scaled(most).try_into().expect("it is small");
             let search = || Search::new(scope.clone(), wanted);
             assert_eq!(results(search(), most), results(search().unreduced(), most), "{bug}");
         }

@@ -9,6 +9,7 @@ use kvraft_core::sim::{
     Work,
 };
 use kvraft_core::types::{ClientId, NodeId};
+use kvraft_tests::seeds::scaled;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -192,7 +193,7 @@ fn passes(session: &mut Session, ticks: u64) -> bool {
 }
 
 proptest! {
-    #![proptest_config(config(20_000))]
+    #![proptest_config(config(scaled(2_000)))]
 
     /// An action is recorded as a line, and the line means the same action.
     #[test]
@@ -203,7 +204,7 @@ proptest! {
 }
 
 proptest! {
-    #![proptest_config(config(400))]
+    #![proptest_config(config(scaled(40)))]
 
     /// After any actions, possible or not, the run continues. No judge reports a violation unless a
     /// disk lied or was replaced. The recording gives the same run, as text and if played in slices

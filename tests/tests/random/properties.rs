@@ -249,7 +249,7 @@ fn disk() -> impl Strategy<Value = Durable<Number>> {
 }
 
 proptest! {
-    #![proptest_config(config(4000))]
+    #![proptest_config(config(kvraft_tests::seeds::scaled(400)))]
 
     /// With any messages from any sender and with any bugs, a server never panics. It applies each
     /// index once and in order, its term never decreases, and the invariants in the documentation

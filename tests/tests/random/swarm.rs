@@ -6,13 +6,9 @@ use kvraft_core::nemesis::{self, Kind, Nemesis, Seed, Version};
 use kvraft_core::raft::{Bug, BugSet};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
-use std::ops::Range;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
-
-/// The seeds of a normal test run.
-const SEEDS: Range<u64> = 0..2000;
 
 /// Seeds that once failed. 64: a membership change that was refused let the leader continue with
 /// it. 1058001: four servers had to receive a long log one after another, one entry per round trip,
@@ -21,18 +17,9 @@ const SEEDS: Range<u64> = 0..2000;
 /// violation.
 const ONCE_FAILED: [u64; 6] = [64, 9_397, 28_409, 45_763, 95_643, 1_058_001];
 
-fn seeds() -> Range<u64> {
-    let Ok(range) = std::env::var("KVRAFT_SEEDS") else { return SEEDS };
-    let parsed = range.split_once("..").and_then(|(start, end)| {
-        let (start, end) = (start.trim().parse().ok()?, end.trim().parse().ok()?);
-        Some(start..end)
-    });
-    parsed.unwrap_or_else(|| panic!("KVRAFT_SEEDS should be like 0..1000, not {range:?}"))
-}
-
 #[test]
 fn every_seed_is_safe_in_trouble_and_lives_again_afterwards() {
-    let seeds = seeds();
+    let seeds = kvraft_tests::seeds::first(200);
     let next = AtomicU64::new(seeds.start);
     let work = || {
         let mut failures = Vec::new();

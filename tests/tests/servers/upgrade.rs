@@ -5,7 +5,7 @@ use crate::wire::ask;
 use std::process::Command;
 
 #[test]
-#[ignore = "it needs the program of an earlier release"]
+#[ignore = "upgrades: it needs the program of an earlier release"]
 fn servers_are_upgraded_one_at_a_time() {
     let earlier = std::env::var("KVRAFT_EARLIER").expect("KVRAFT_EARLIER names a program");
     let mut servers = Servers::listed("upgrade", 3, &format!("{CALM}snapshot_bytes = 1000\n"));

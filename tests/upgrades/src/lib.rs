@@ -14,3 +14,6 @@ mod rule;
 mod jobs;
 
 mod replicas;
+
+#[path = "../../engine/src/seeds.rs"]
+pub mod seeds;

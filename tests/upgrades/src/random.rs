@@ -241,12 +241,11 @@ fn play(seed: u64) -> Result<Passed, String> {
 
 #[test]
 fn rolling_upgrades_keep_stores_equal_and_histories_linearizable() {
-    let seeds = std::env::var("KVRAFT_SEEDS").unwrap_or("0..1000".to_owned());
-    let range = seeds.split_once("..").and_then(|(a, b)| Some(a.parse().ok()?..b.parse().ok()?));
-    let outcomes: Vec<_> = range.expect("KVRAFT_SEEDS is like 0..1000").map(play).collect();
+    let seeds = crate::seeds::first(100);
+    let outcomes: Vec<_> = seeds.clone().map(play).collect();
     let unchecked = outcomes.iter().flatten().filter(|passed| !passed.is_checkable).count();
     println!(
-        "seeds {seeds}: in {unchecked}, a session of 0.1.3 repeated a write; only their stores are compared"
+        "seeds {seeds:?}: in {unchecked}, a session of 0.1.3 repeated a write; only their stores are compared"
     );
     let (all, switched) =
         (outcomes.len(), outcomes.iter().flatten().filter(|it| it.has_rule).count());

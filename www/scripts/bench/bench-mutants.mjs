@@ -44,12 +44,21 @@ const chosen = [...all].sort((a, b) => rank(a).localeCompare(rank(b))).slice(0, 
 const first = Number(sample) * 1_000_000_000;
 const range = `${first}..${first + Number(seeds)}`;
 say(`${chosen.length} of ${all.length} mutants, with the seeds v4:${range}`);
-const test = ['--test-package=kvraft-sim', '--profile=mutants', '--cargo-arg=--test=search', '--baseline=skip'];
+const test = [
+  '--test-package=kvraft-engine-tests',
+  '--profile=mutants',
+  '--cargo-arg=--test=search',
+  '--baseline=skip',
+];
 const env = { KVRAFT_SEEDS: range, RUST_TEST_NOCAPTURE: '1' };
-const original = await run('cargo', ['test', '--package=kvraft-sim', '--profile=mutants', '--test=search', 'clean'], {
-  env,
-  quiet: true,
-});
+const original = await run(
+  'cargo',
+  ['test', '--package=kvraft-engine-tests', '--profile=mutants', '--test=search', 'clean'],
+  {
+    env,
+    quiet: true,
+  },
+);
 if (!original.ok) fail(`The search has a finding without a mutant:\n${original.output}`);
 const names = chosen.map((name) => `--re=^${name.replaceAll(/[\\^$.*+?()[\]{}|]/g, String.raw`\$&`)}$`);
 const timeout = `--timeout=${30 + Number(seeds) / 100}`;

@@ -109,20 +109,28 @@ fn simulation(mistake: Option<Mistake>) -> Simulation<'static, Jobs> {
 
 #[test]
 fn a_correct_queue_with_a_nan_and_hash_sets_passes_long_runs() {
-    let summary = simulation(None).commands(1_000).run().expect("it is correct");
-    assert!(summary.calls > 9 * 1_000, "{summary}");
+    let summary = simulation(None).seeds(crate::seeds::first(1)).commands(1_000).run();
+    let summary = summary.expect("it is correct");
+    assert!(summary.calls > 1_000 * (summary.seeds.end - summary.seeds.start), "{summary}");
 }
 
 #[test]
 fn each_mistake_is_found_and_named() {
-    for (mistake, commands, kind, words) in [
-        (Mistake::AckPanics, 0, FailureKind::Panic, "a valid Ack"),
-        (Mistake::LeasesTwice, 0, FailureKind::InvariantBroken, "only a free job"),
-        (Mistake::IdsWrap, 1_200, FailureKind::InvariantBroken, "ids only grow"),
-        (Mistake::CommandChanges, 0, FailureKind::EncodingChangesValue, "a command changes"),
-        (Mistake::OutputChanges, 0, FailureKind::EncodingChangesValue, "an output changes"),
+    for (mistake, kind, words) in [
+        (Mistake::AckPanics, FailureKind::Panic, "a valid Ack"),
+        (Mistake::LeasesTwice, FailureKind::InvariantBroken, "only a free job"),
+        (Mistake::CommandChanges, FailureKind::EncodingChangesValue, "a command changes"),
+        (Mistake::OutputChanges, FailureKind::EncodingChangesValue, "an output changes"),
     ] {
-        let failure = simulation(Some(mistake)).commands(commands).run().expect_err("it has one");
+        let failure = simulation(Some(mistake)).run().expect_err("it has one");
         assert!(failure.kind == kind && failure.message.contains(words), "{mistake:?}: {failure}");
     }
+}
+
+#[test]
+#[ignore = "long: it shrinks a run of 1,200 commands"]
+fn a_mistake_after_a_thousand_commands_is_found_and_named() {
+    let failure = simulation(Some(Mistake::IdsWrap)).commands(1_200).run().expect_err("it has one");
+    assert_eq!(failure.kind, FailureKind::InvariantBroken, "{failure}");
+    assert!(failure.message.contains("ids only grow"), "{failure}");
 }

@@ -9,6 +9,8 @@ mod logged;
 mod mistakes;
 mod queue;
 mod releases;
+#[path = "../../../../tests/engine/src/seeds.rs"]
+pub mod seeds;
 mod stored;
 mod unfit;
 mod unreadable;

@@ -1,6 +1,6 @@
 //! Compares the answers with searches over all interleavings, which share no code with them.
 
-use crate::verdict;
+use crate::{seeds, verdict};
 use kvraft_sim::logs::{Fate, Log, Logs, Moment, STEPS};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -257,7 +257,7 @@ fn fates_are_those_of_a_plain_search() {
     let small = [(2, 4, 3), (3, 4, 3), (4, 3, 2), (5, 3, 2)].into_iter();
     let small =
         small.flat_map(|(servers, terms, length)| multisets(&all_logs(terms, length), servers));
-    for case in small.chain([several_elections]) {
+    for case in seeds::sample(small).chain([several_elections]) {
         let Some(fates) = Moment::of_logs(&Logs::of_terms(case.clone())).fates(STEPS) else {
             continue;
         };
@@ -281,5 +281,5 @@ fn fates_are_those_of_a_plain_search() {
         }
         assert_eq!(named.len(), case.iter().map(Vec::len).sum::<usize>(), "{case:?}");
     }
-    assert!(counts.iter().all(|count| *count > 1000), "{counts:?}");
+    assert!(counts.iter().all(|count| *count > 100), "{counts:?}");
 }

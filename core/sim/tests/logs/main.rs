@@ -5,6 +5,8 @@ mod brute_force;
 mod defaults;
 mod questions;
 mod runs;
+#[path = "../../../../tests/engine/src/seeds.rs"]
+pub mod seeds;
 mod witnesses;
 
 use kvraft_sim::logs::{Arising, Logs, STEPS};

@@ -14,6 +14,10 @@ mod formats;
 
 mod cases;
 
+#[path = "../../../../tests/engine/src/seeds.rs"]
+#[allow(dead_code, reason = "other packages use the rest")]
+mod seeds;
+
 use clients::Clients;
 use kvraft_replica::world::run::{chosen_seeds, failing};
 use std::ops::Range;
@@ -57,16 +61,10 @@ fn a_seed_repeats_its_run() {
 
 #[test]
 fn no_fault_loses_a_write_or_stops_the_cluster() {
-    for_seeds(0..20, |seed| drop(run(seed)));
+    for_seeds(seeds::first(40), |seed| drop(run(seed)));
 }
 
 #[test]
 fn a_server_whose_first_entries_are_not_written_yet_keeps_its_identity() {
     run(31_174);
-}
-
-#[test]
-#[ignore = "it takes a minute"]
-fn the_same_holds_for_many_more_seeds() {
-    for_seeds(20..400, |seed| drop(run(seed)));
 }

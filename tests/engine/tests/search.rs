@@ -2,25 +2,21 @@
 //! the bugs of the museum. `KVRAFT_SEEDS=5000..90000 cargo test --test search clean` runs other seeds.
 
 use kvraft_engine::raft::{BugId, BugSet, Revision, counted_start};
+use kvraft_engine_tests::seeds;
 use kvraft_sim::nemesis::{Nemesis, Seed, Situations, Version};
-use std::ops::Range;
 
-fn seeds(usual: Range<u64>) -> impl Iterator<Item = Seed> {
-    let range = std::env::var("KVRAFT_SEEDS").map_or(usual, |text| {
-        let ends = text.split_once("..").map(|(start, end)| (start.parse(), end.parse()));
-        let Some((Ok(start), Ok(end))) = ends else {
-            panic!("KVRAFT_SEEDS should be like 0..1000, not {text:?}")
-        };
-        start..end
-    });
-    range.map(|number| Seed::new(Version::LATEST, number))
+/// For each bug, the number of seeds from 0 up to the first that finds it.
+const NOTED: &str = include_str!("../../../core/cli/gallery/scenarios/bugs/seeds.txt");
+
+fn latest(number: u64) -> Seed {
+    Seed::new(Version::LATEST, number)
 }
 
 /// `bench-mutants.mjs` runs this test alone, and reads the digest.
 #[test]
 fn every_seed_is_clean() {
     let mut digest = 0u64;
-    for seed in seeds(0..3000) {
+    for seed in seeds::first(1000).map(latest) {
         let outcome = seed.explore();
         if let Some(finding) = &outcome.finding {
             panic!("{finding}\n  run again: cargo run --release -p kvraft-lab -- replay {seed}");
@@ -96,9 +92,9 @@ fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {
 #[test]
 fn every_possible_situation_is_reached() {
     let mut situations = Situations::default();
-    for seed in seeds(3000..5000) {
+    for number in seeds::chosen().unwrap_or(3000..5000) {
         // Version 2 also has drivers that give no start id.
-        let seed = Seed::new(Version::V2, seed.number);
+        let seed = Seed::new(Version::V2, number);
         let mut nemesis = Nemesis::of(seed, BugSet::NONE);
         assert_eq!(nemesis.run().finding, None, "{seed}");
         situations.add(nemesis.situations().expect("version 2 counts them"));
@@ -107,13 +103,19 @@ fn every_possible_situation_is_reached() {
     assert!(situations.cells().all(|(_, _, count)| count > 0), "\n{situations}");
 }
 
-/// With `--nocapture` it prints the lines of the museum's `seeds.txt`.
+/// It tries the noted seed first. With `KVRAFT_SEEDS=0..20000` it searches from the start, and with
+/// `--nocapture` it then prints the lines of the museum's `seeds.txt`.
 #[test]
 fn every_bug_of_the_museum_is_found() {
     for &bug in BugId::ALL {
-        let finding_of = |seed| Nemesis::of(seed, BugSet::of([bug])).run().finding;
-        let found =
-            seeds(0..20_000).zip(1..).find_map(|(seed, count)| Some((finding_of(seed)?, count)));
+        let finding_of = |number| Nemesis::of(latest(number), BugSet::of([bug])).run().finding;
+        let row = NOTED.lines().find_map(|line| line.strip_prefix(&format!("| `{bug}` | ")));
+        let noted = row.and_then(|row| row.split(' ').next()?.parse::<u64>().ok());
+        if seeds::chosen().is_none() && noted.is_some_and(|count| finding_of(count - 1).is_some()) {
+            continue;
+        }
+        let numbers = seeds::chosen().unwrap_or(0..20_000);
+        let found = numbers.zip(1..).find_map(|(number, count)| Some((finding_of(number)?, count)));
         let (finding, count) = found.unwrap_or_else(|| panic!("{bug} is not found"));
         println!("| `{bug}` | {count} | {} |", finding.kind);
     }
