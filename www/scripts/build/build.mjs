@@ -14,10 +14,14 @@ async function all(...steps) {
   return !(await Promise.all(steps)).includes(false);
 }
 
-/** These share a folder of cargo, so the later ones would only wait. */
-async function smallModules() {
-  const hasCore = await step('core .wasm', buildCore);
-  return hasCore && (await step('server .wasm', buildServer)) && step('answers .wasm', buildAnswers);
+/** Cargo compiles one module at a time, and wasm-opt runs beside the next. So the order is that of wasm-opt's times. */
+function modules() {
+  return all(
+    step('core .wasm', buildCore),
+    step('tools .wasm', buildTools),
+    step('answers .wasm', buildAnswers),
+    step('server .wasm', buildServer),
+  );
 }
 
 async function buildPage() {
@@ -33,7 +37,7 @@ const began = Date.now();
 await setUpOrExit(FOR_PAGE);
 say('Building www/dist. The four .wasm files take most of the time …');
 const built =
-  (await all(smallModules(), step('tools .wasm', buildTools))) &&
+  (await modules()) &&
   (await step('page', buildPage)) &&
   (await all(step('bindings', buildBindings), step('element', buildEmbed), step('example', buildExample)));
 say(built ? `Built www/dist in ${spoken(Date.now() - began)}.` : 'The build failed: see the output above.');

@@ -12,7 +12,7 @@ export const pkg = join(root, 'wasm', 'pkg');
 export const TARGET = 'wasm32-unknown-unknown';
 
 /** @typedef {{ name: string, folder: string, features: string[], options?: string[] }} Module */
-/** @typedef {'serve' | 'small' | 'tools'} Profile of Cargo.toml */
+/** @typedef {'serve' | 'small'} Profile of Cargo.toml */
 
 /** The answers take a few ms, so their size matters more than the simulator's speed. */
 const SMALLEST = ['--config', 'profile.small.package.kvraft-sim.opt-level="z"'];
@@ -33,7 +33,7 @@ const MODULES = {
 /** Options of wasm-opt for the tools. A higher level takes three times as long, and gives no speed. */
 const OPTIMISE = ['--reorder-functions-by-name', '-O1'];
 /**
- * Its options for the profile `small`: smallest download. Functions with similar names compress better side by side.
+ * Its options for the other modules: smallest download. Functions with similar names compress better side by side.
  * Inlined functions compress worse, and browsers inline the hot ones. Rebuilding the control flow and optimising again
  * saves 1.5 %. The first kilobyte of memory is the far end of the stack, so it is unused.
  */
@@ -81,7 +81,7 @@ function fileOf({ name, folder }) {
 }
 
 /**
- * Builds the optimised modules for publication. Each has a profile of its own, so they compile side by side.
+ * Builds the page's optimised modules.
  * @returns {Promise<boolean>} whether wasm/pkg is up to date now
  */
 export async function buildWasm() {
@@ -122,7 +122,7 @@ export function buildAnswers() {
 
 /** Builds the optimised module with all bindings. */
 export function buildTools() {
-  return build(MODULES.tools, 'tools');
+  return build(MODULES.tools, 'small');
 }
 
 /** Builds the optimised module of `Server`, `Clerk` and `Durable`. */
@@ -131,32 +131,34 @@ export function buildServer() {
 }
 
 /**
- * The last build of each profile. Cargo writes all modules of a profile to one file, so the next build waits for it.
- * @type {Map<Profile, Promise<boolean>>}
+ * The last compilation. Cargo writes all modules of a profile to one file, so the next compilation waits for it.
+ * @type {Promise<unknown>}
  */
-const lastBuilds = new Map();
+let lastCompilation = Promise.resolve();
 
 /**
  * @param {Module} module
  * @param {Profile} profile
  */
-function build(module, profile) {
-  const start = () => buildNow(module, profile);
-  const built = lastBuilds.get(profile)?.then(start, start) ?? start();
-  lastBuilds.set(profile, built);
-  return built;
+async function build(module, profile) {
+  // The stamp is written last, so it marks a complete folder.
+  const [stamp, wanted] = [join(module.folder, '.built-from'), fingerprint(module, profile)];
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return true;
+  remove(stamp);
+  const compiled = lastCompilation.then(() => compile(module, profile));
+  lastCompilation = compiled.catch(() => undefined);
+  if (!(await compiled) || (profile === 'small' && !(await optimise(module)))) return false;
+  writeFileSync(stamp, wanted);
+  return true;
 }
 
 /**
+ * Writes the module with its JavaScript into its folder; returns whether that succeeded.
  * @param {Module} module
  * @param {Profile} profile
  */
-async function buildNow(module, profile) {
+async function compile(module, profile) {
   const { name, folder, features, options = [] } = module;
-  // The stamp is written last, so it marks a complete folder.
-  const [stamp, wanted] = [join(folder, '.built-from'), fingerprint(module, profile)];
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return true;
-
   // Cargo leaves out link-time optimisation if it also has to write the crate's `rlib`.
   const library = ['--package', 'kvraft-wasm', '--lib', '--crate-type', 'cdylib'];
   const settings = ['--profile', profile, '--target', TARGET, '--no-default-features', '--features', features.join()];
@@ -166,7 +168,6 @@ async function buildNow(module, profile) {
   ]);
   if (bind === undefined || !compiled.ok) return false;
 
-  remove(stamp);
   const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
   if (module !== MODULES.page) {
@@ -176,19 +177,17 @@ async function buildNow(module, profile) {
   // Its package.json tells Node that the files here and in the folders below are ES modules.
   const manifest = join(pkg, 'package.json');
   if (!existsSync(manifest)) copy(join(root, 'wasm', 'package', 'package.json'), manifest);
-  if (profile !== 'serve' && !(await optimise(fileOf(module), profile))) return false;
-  writeFileSync(stamp, wanted);
   return true;
 }
 
 /**
- * Runs wasm-opt on a file in place; returns whether it succeeded.
- * @param {string} file
- * @param {Profile} profile
+ * Runs wasm-opt on a module's file; returns whether it succeeded.
+ * @param {Module} module
  */
-async function optimise(file, profile) {
+async function optimise(module) {
+  const file = fileOf(module);
   const smaller = `${file}.smaller`;
-  const passes = profile === 'small' ? SHRINK : OPTIMISE;
+  const passes = module === MODULES.tools ? OPTIMISE : SHRINK;
   const { ok } = await runNode('binaryen/bin/wasm-opt', [file, '-o', smaller, ...passes]);
   if (ok) renameSync(smaller, file);
   return ok;
