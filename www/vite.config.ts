@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 
 import { defineConfig } from 'vitest/config';
@@ -6,6 +7,7 @@ import description from './package.json' with { type: 'json' };
 import { BROWSERS } from './scripts/build/browsers.mjs';
 import { CHECKS } from './scripts/build/checks.mjs';
 import { chunkFileNames } from './scripts/build/jekyll.mjs';
+import { toolsFile } from './scripts/build/wasm.mjs';
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
@@ -31,6 +33,7 @@ export default defineConfig({
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),
+    KVRAFT_TOOLS_BYTES: statSync(toolsFile, { throwIfNoEntry: false })?.size ?? 0,
     KVRAFT_VERSION: JSON.stringify(description.version),
   },
   server: {
@@ -61,6 +64,13 @@ export default defineConfig({
     include: ['test/**/*.test.ts'],
     // Vitest leaves one core free, which is half of a small machine.
     maxWorkers: Math.max(2, availableParallelism() - 1),
+    // A file names one in its first line: `// @module-tag tools`. Files without a tag run at the first level.
+    tags: [
+      { name: 'bindings', description: 'needs the module kvraft-wasm/server; group page' },
+      { name: 'tools', description: "needs the tools' module or git, or tests the debugger's screens or our scripts" },
+      { name: 'runs', description: 'plays long runs, or many' },
+      { name: 'lint', description: 'tests the checks themselves' },
+    ],
     setupFiles: ['src/i18n/english.ts'],
     environment: 'node', // a test that needs a DOM says `// @vitest-environment jsdom`
     // These only end a test that hangs. Vitest's own five seconds would judge the speed of the machine.

@@ -29,6 +29,8 @@ class Host {
   /** What it sends with every file. */
   headers: Readonly<Record<string, string>> = {};
 
+  #halved: { files: RegExp; onAsked: () => void; released: Promise<void> } | undefined;
+
   constructor() {
     cpSync(fileURLToPath(new URL('../../www/dist/', import.meta.url)), this.folder, { recursive: true });
     this.#server = createServer((request, response) => {
@@ -39,7 +41,12 @@ class Host {
         const body = readFileSync(join(this.folder, path));
         const type = TYPES[extname(path)] ?? 'application/octet-stream';
         // Hosts let browsers cache files for a while; the service worker must not serve such stale files.
-        response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600', ...this.headers }).end(body);
+        response.writeHead(200, { 'content-type': type, 'cache-control': 'max-age=600', ...this.headers });
+        if (this.#halved?.files.test(path) !== true) return void response.end(body);
+        const half = body.length >> 1;
+        response.write(body.subarray(0, half));
+        this.#halved.onAsked();
+        void this.#halved.released.then(() => response.end(body.subarray(half)));
       } catch {
         response.writeHead(404).end();
       }
@@ -49,6 +56,14 @@ class Host {
   async listen(): Promise<string> {
     await new Promise<void>((resolve) => this.#server.listen(0, '127.0.0.1', resolve));
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/notes/`;
+  }
+
+  /** Sends the first half of these files, and the rest after `release`. */
+  sendHalf(files: RegExp): { asked: Promise<void>; release: () => void } {
+    let release = (): void => {};
+    const released = new Promise<void>((resolve) => (release = resolve));
+    const asked = new Promise<void>((onAsked) => (this.#halved = { files, onAsked, released }));
+    return { asked, release };
   }
 
   /** Changes a file, as a new version would. */

@@ -3,6 +3,7 @@ import type { KvraftApp } from './page/app.ts';
 import './page/app.ts';
 import { removeFirstPicture } from './page/first-picture.ts';
 import { keepOffline } from './page/offline.ts';
+import { showToolsDownload } from './page/tools-download.ts';
 import { loadTypeface } from './page/typeface.ts';
 
 document.addEventListener('kvraft-language', (event) => {
@@ -16,6 +17,8 @@ if (app !== null) {
   // Vite reports every part that could not be loaded.
   addEventListener('vite:preloadError', () => (app.note = 'note.part-missing'));
   keepOffline(app.ready);
+  showToolsDownload();
   void loadTypeface(app.ready);
+  void app.updateComplete.then(() => document.getElementById('loading')?.remove());
   removeFirstPicture(document, () => app.loadState === 'loading');
 }

@@ -7,35 +7,22 @@ import { cachedAtOnce } from '../plugins/offline.mjs';
 import { grouped, say, www } from '../run.mjs';
 import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 
-// Gzipped bytes that a reader waits for. Each limit leaves about a tenth of room.
+// Gzipped bytes that a reader waits for. Each limit leaves about a tenth of room. tests/e2e/ways-in.spec.ts says which
+// modules each way in needs, and has the limits of its other files.
 const LIMITS = {
-  // All that a first visit fetches before it takes an action, in the language that needs more.
-  firstLoad: 600_000,
-  // The same with all that the service worker then fetches.
+  // All that a first visit and then the service worker fetch.
   firstVisit: 1_400_000,
   // The page's core.
   core: 425_000,
   // The module with the answers about typed logs and histories.
   answers: 240_000,
+  // The module with the tools.
+  tools: 1_830_000,
   // The element in one file, with its core, the answers and all scenarios.
   element: 1_070_000,
   // All that a program loads for `kvraft-wasm/server`.
   server: 150_000,
 };
-
-/** The gzipped bytes of a first visit with the texts in the file of this name. first-picture.spec.ts shows that these suffice. */
-function firstLoad(texts) {
-  const folder = join(www, 'dist', 'assets');
-  const starts = new RegExp(`^(index-.*js$|kvraft_wasm|open-panels|painter|${texts})`);
-  const names = new Set(['../index.html', '../icon.svg', '../manifest.webmanifest', ...readdirSync(folder).filter((name) => starts.test(name))]);
-  let bytes = 0;
-  for (const name of names) {
-    const file = readFileSync(join(folder, name));
-    bytes += gzipSync(file, { level: 9 }).length;
-    for (const [, imported] of String(file).matchAll(/(?:from|import)"\.\/([^"]+)"/g)) names.add(imported);
-  }
-  return bytes;
-}
 
 /** The element's script and its static imports. */
 function embedEntry() {
@@ -58,8 +45,7 @@ export function checkSize() {
   const files = readdirSync(join(www, 'dist'), { recursive: true, encoding: 'utf8' })
     .map((name) => ({ name, path: join(www, 'dist', name) }))
     .filter(({ path }) => statSync(path).isFile());
-  const total = { firstLoad: 0, firstVisit: 0, core: 0, element: 0, tools: 0, answers: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
-  total.firstLoad = Math.max(firstLoad('english'), firstLoad('zh-cn-first'));
+  const total = { firstVisit: 0, core: 0, element: 0, tools: 0, answers: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
   for (const name of ['sw.js', ...cachedAtOnce(join(www, 'dist'))]) total.firstVisit += gzipSync(readFileSync(join(www, 'dist', name)), { level: 9 }).length;
   total.server = [serverFile, serverScript].reduce((sum, file) => sum + gzipSync(readFileSync(file)).length, 0);
   const entry = embedEntry();

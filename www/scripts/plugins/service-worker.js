@@ -13,6 +13,7 @@ const OWN = { cache: CACHE, files: FILES, tabs: [] };
 /** The cache with the list of versions, newest first. It is written at each activation, because browsers stop idle workers. */
 const VERSIONS = `${PREFIX}versions`;
 const PAGE = 'index.html';
+const TOOLS = 'assets/kvraft_tools_bg';
 /** The folders in which an earlier version may have files that this one lacks. */
 const FOLDERS = /^(assets|challenges|lessons|scenarios)\//;
 
@@ -43,7 +44,7 @@ self.addEventListener('fetch', (event) => {
   // Release folders and guides come from the network as usual.
   if (path === undefined || !(Object.hasOwn(FILES, path) || FOLDERS.test(path))) return;
   // A page that is opened or reloaded starts with the newest version.
-  event.respondWith(answer(path, request, request.mode === 'navigate' ? undefined : event.clientId));
+  event.respondWith(answer(path, event, request.mode === 'navigate' ? undefined : event.clientId));
 });
 
 /** The path below this folder, or undefined. The query after `?` concerns only the page. */
@@ -58,12 +59,19 @@ function pathOf(url) {
   }
 }
 
-async function answer(path, request, tab) {
+async function answer(path, event, tab) {
+  const { request } = event;
   const versions = [OWN, ...(await earlierVersions())];
   const ofTab = versions.find(({ tabs }) => tabs.includes(tab)) ?? OWN;
   // A tab's new Worker is in no list. It asks only for files with a hash in their names, so any version with that name is right.
   const version = [ofTab, ...versions].find(({ files }) => Object.hasOwn(files, path));
   if (version === undefined) return fetch(request);
+  // The page shows the progress of the tools, so it gets their bytes as they arrive.
+  if (path.startsWith(TOOLS) && !(await caches.match(keyOf(path), { cacheName: version.cache }))) {
+    const response = await fetch(request);
+    event.waitUntil(takeAll(version, withScripts(version, path), { [path]: response.clone() }).catch(() => undefined));
+    return response;
+  }
   // A file that is not of this version, or that finds no space, is used without being cached.
   if (ON_DEMAND.test(path)) await takeAll(version, withScripts(version, path)).catch(() => undefined);
   // The browser may have deleted the cache to free space.
@@ -72,7 +80,7 @@ async function answer(path, request, tab) {
 
 /** The module of the tools has one script for the page and one for workers. Both are cached with it. */
 function withScripts({ files }, path) {
-  if (!path.startsWith('assets/kvraft_tools_bg')) return [path];
+  if (!path.startsWith(TOOLS)) return [path];
   return [path, ...Object.keys(files).filter((each) => each.startsWith('assets/kvraft_tools-'))];
 }
 
@@ -108,27 +116,32 @@ async function fill() {
   }
 }
 
-async function takeAll(version, paths) {
+/** `started` has the responses that are on their way already, by their paths. */
+async function takeAll(version, paths, started = {}) {
   const cache = await caches.open(version.cache);
   // A few at a time, because the page may still be loading.
   const workers = Array.from({ length: 6 }, async () => {
-    for (let path = paths.pop(); path !== undefined; path = paths.pop()) await take(cache, path, version.files[path]);
+    for (let path = paths.pop(); path !== undefined; path = paths.pop()) await take(cache, path, version.files[path], started[path]);
   });
   await Promise.all(workers);
 }
 
-async function take(cache, path, hash) {
+async function take(cache, path, hash, started) {
   if (await cache.match(keyOf(path))) return;
   // The browser's own cache has what the page has just loaded, but it may also have an older version.
-  const response = (await checked(path, hash, 'force-cache')) ?? (await checked(path, hash, 'reload'));
+  const first = started ?? (await fetchFile(path, 'force-cache'));
+  const response = (await checked(first, hash)) ?? (await checked(await fetchFile(path, 'reload'), hash));
   if (response === undefined) throw new Error(`${path} differs from the file of this build. The host may be updating it, or may change it.`);
   await cache.put(keyOf(path), response);
 }
 
-/** Fetches a file; undefined if its hash is not the expected one. */
-async function checked(path, hash, cache) {
+function fetchFile(path, cache) {
   // Fetch the folder itself, because some hosts redirect `index.html` to it.
-  const response = await fetch(path === PAGE ? self.registration.scope : keyOf(path), { cache });
+  return fetch(path === PAGE ? self.registration.scope : keyOf(path), { cache });
+}
+
+/** A response for the cache; undefined if its hash is not the expected one. */
+async function checked(response, hash) {
   const body = await response.arrayBuffer();
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', body));
   const hex = Array.from(digest, (byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -1,5 +1,5 @@
 // Lets the development server serve the page while wasm/pkg/tools is missing or outdated. The server sends the state of
-// the build to src/page/tools-notice.ts, and the page waits. No request is held open, because a browser ends such a
+// the build to src/page/tools-build-wait.ts, and the page waits. No request is held open, because a browser ends such a
 // request after some minutes and has only six connections for all its tabs.
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,7 +29,7 @@ export function toolsBuild() {
       transformIndexHtml(_, { path }) {
         if (path !== '/index.html') return [];
         // Before the page's own script, which may need the tools at once.
-        const attrs = { type: 'module', src: '/src/page/tools-notice.ts' };
+        const attrs = { type: 'module', src: '/src/page/tools-build-wait.ts' };
         return [{ tag: 'script', attrs, injectTo: 'head-prepend' }];
       },
     },

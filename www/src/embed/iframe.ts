@@ -27,6 +27,7 @@ const lang = parseLanguage(query.get('lang') ?? '');
 if (lang !== undefined) document.documentElement.lang = lang;
 // Without a chosen language, use the reader's own instead of this file's.
 else document.documentElement.removeAttribute('lang');
+document.getElementById('loading')?.remove();
 document.body.append(figure);
 
 new ResizeObserver(() => {

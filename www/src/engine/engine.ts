@@ -173,8 +173,11 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
 /** Loads the tools, once; from `module`, if somebody has compiled it. Rejects as `loadCore` does. */
 export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module): Promise<Tools> => {
   if (import.meta.hot) await toolsGate.wait();
-  const wasm = await import('../../../wasm/pkg/tools/kvraft_tools.js');
-  await (module === undefined ? wasm.default() : wasm.default({ module_or_path: module }));
+  const [wasm, compiled] = await Promise.all([
+    import('../../../wasm/pkg/tools/kvraft_tools.js'),
+    module ?? toolsGate.compile?.(),
+  ]);
+  await (compiled === undefined ? wasm.default() : wasm.default({ module_or_path: compiled }));
   return {
     explore: (...slice) => guard(() => wasm.explore(...slice)),
     linkOfSeed: (seed) => guard(() => wasm.link_of_seed(seed)),

@@ -53,6 +53,7 @@ export class KvraftOwnRaft extends Translated {
   #recalled = recalledShown();
   /** Whether that is being fetched. The door would flash up. */
   #isRestoring = this.#recalled !== undefined;
+  #isFetchingEditor = false;
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -141,8 +142,10 @@ export class KvraftOwnRaft extends Translated {
   }
 
   async #edit(dropped?: Program): Promise<void> {
+    this.#isFetchingEditor = true;
+    this.requestUpdate();
     try {
-      await import('./editor/editor.ts');
+      await import('./editor/editor.ts').finally(() => (this.#isFetchingEditor = false));
       if (this.#editor === undefined && dropped === undefined) this.#live.hide();
       this.#editor ??= { dropped, showsRun: dropped !== undefined };
       const editor = await this.#editorElement();
@@ -350,6 +353,7 @@ export class KvraftOwnRaft extends Translated {
       const card = offered && readingCard(offered.evidence, this.#card, speech);
       const wish = this.#live.wish?.saying(speech);
       if (program !== undefined || this.#isRestoring) return card;
+      if (this.#isFetchingEditor) return html`<p class="muted" role="status">${speech.t('load.part')}</p>`;
       return this.#editor ? card : door(card, keptList(keeper.files, this.#kept, speech), this.#door, speech, wish);
     }
     const origin = program !== undefined ? 'program' : isWatched ? 'watched' : 'file';

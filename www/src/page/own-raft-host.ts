@@ -173,8 +173,8 @@ export class OwnRaftHost {
 
   /** The room keeps its file while it is hidden. */
   render(): TemplateResult | typeof nothing {
-    if (!this.#isFetched) return nothing;
     const { own, theme } = this.#page;
+    if (!this.#isFetched) return own ? html`<p class="muted" role="status">${this.#run.t('load.part')}</p>` : nothing;
     return html`<kvraft-own-raft ?hidden=${!own} .theme=${theme} .play=${this.#play} .pass=${this.#pass} .moved=${this.#moved}></kvraft-own-raft>`;
   }
 }

@@ -1,21 +1,18 @@
-/**
- * Makes the page wait for the build of the tools, and shows a bar while it waits. Only the page of `npm start` has this
- * script: see scripts/plugins/tools-build.mjs.
- */
-import { LitElement, html, type TemplateResult } from 'lit';
-import { toolsGate } from '../engine/tools-gate.ts';
+/** The bar that says why the page waits for the tools. It is outside the page's element. */
+import { LitElement, html, nothing, type TemplateResult } from 'lit';
 import { toolsBuild as en } from '../i18n/en/tools-build.ts';
 import { toolsBuild as zhCN } from '../i18n/zh-cn/tools-build.ts';
 import { KvraftUpdate } from './update-notice.ts';
 
-const EVENT = 'kvraft:tools';
-type Unready = 'building' | 'failed';
+type Unready = 'loading' | 'building' | 'failed';
 
 class KvraftToolsNotice extends LitElement {
   static override styles = KvraftUpdate.styles;
-  static override properties = { state: { state: true } };
+  static override properties = { state: { state: true }, share: { state: true } };
 
   declare state: Unready | undefined;
+  /** How much of the download has arrived, from 0 to 1. */
+  declare share: number | undefined;
 
   /** As a popover, the bar is above the sheet that needs the tools. */
   show(state: Unready): void {
@@ -32,34 +29,12 @@ class KvraftToolsNotice extends LitElement {
     const t = lang === 'zh-CN' ? zhCN : en;
     this.setAttribute('theme', dataset['theme'] ?? 'auto');
     return html`<span role="status">${this.state && t[this.state]}</span>
+      ${this.state === 'loading' ? html`<progress aria-label=${t.loading} value=${this.share ?? 0}></progress>` : nothing}
       <button @click=${() => this.remove()}>${t.close}</button>`;
   }
 }
 
 customElements.define('kvraft-tools-notice', KvraftToolsNotice);
 
-const bar = new KvraftToolsNotice();
-new MutationObserver(() => bar.requestUpdate()).observe(document.documentElement, { attributes: true });
-
-/** The latest state that the server has sent. */
-let latest: Unready | 'ready' | undefined;
-const waiting: (() => void)[] = [];
-
-function update(): void {
-  if (latest === undefined || waiting.length === 0) return;
-  if (latest !== 'ready') return bar.show(latest);
-  bar.remove();
-  for (const resume of waiting.splice(0)) resume();
-}
-
-toolsGate.wait = () =>
-  new Promise((resolve) => {
-    waiting.push(resolve);
-    update();
-  });
-
-import.meta.hot?.on(EVENT, (state: typeof latest) => {
-  latest = state;
-  update();
-});
-import.meta.hot?.send(EVENT);
+export const toolsNotice = new KvraftToolsNotice();
+new MutationObserver(() => toolsNotice.requestUpdate()).observe(document.documentElement, { attributes: true });

@@ -26,6 +26,7 @@ export const page = {
   'tab.label': 'Panels',
 
   'load.waiting': 'Loading the core…',
+  'load.part': 'Loading…',
   'load.failed': 'The simulation could not be loaded.',
   'load.stopped': 'The simulation stopped unexpectedly.',
   'load.advice':

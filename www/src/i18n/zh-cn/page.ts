@@ -27,6 +27,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'tab.label': '面板',
 
   'load.waiting': '正在加载模拟器……',
+  'load.part': '正在加载……',
   'load.failed': '模拟器未能加载。',
   'load.stopped': '模拟器意外停止了。',
   'load.advice':

@@ -4,6 +4,7 @@
  */
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 
+import { prefetchTools } from '../../engine/tools-module.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { hasSolutions } from '../address.ts';
 import { commonStyles } from '../common.styles.ts';
@@ -71,6 +72,7 @@ export class KvraftEditor extends LitElement {
     super.connectedCallback();
     addEventListener('storage', this.#follow);
     this.addEventListener('keydown', keepKey);
+    prefetchTools();
   }
 
   override disconnectedCallback(): void {
