@@ -17,30 +17,30 @@ if (findWebKitDriver() === undefined && process.env['TEST_WORKER_INDEX'] === und
   console.log('No WebKit that can be driven here (Linux, with webkit2gtk-driver and xvfb): its tests are skipped.');
 }
 
-/** Every state of the page in each theme, language and size, looked at by axe and by measures. */
-const LOOKS = /(accessibility|axe|looks|low|sizes|small|states|subject)\.spec\.ts$/;
-/** Each key, text and view by itself; what people do most is tested without these. */
-const DETAILS =
-  /(answers|back|bad-input|beside|build-values|calm|calm-challenge|chinese|double-click|explore|first-minute|first-picture|folds|frame|frame-rate|futures|gestures|hosting|hunt|inspector|kept-work|keys|large|learn|lessons|log-view|long-run|making|mechanisms|menus|motion|museum|names|offline|own-account|own-node|own-raft|package|palette|pictures|player|print|questions|return|search|server|settings|shards|signs|slides|spacetime|statistics|switches|tabs|teachers|time|until|wasm-controls)\.spec\.ts$/;
-/** The tests that need Go or the command. */
-const TAP = /(was[im]-hosts|watch)\.spec\.ts$/;
-/** The README's lines. They compile, and build the page again. */
-const INSTALL = /install\.spec\.ts$/;
-/** The manual's pictures. They need Go and the command. */
-const MANUAL = /manual\.spec\.ts$/;
-/** The tag, at the end of a title, of the main ways through the page. They need neither Go nor the command. */
+// A test names its group by a tag at the end of its title. A test without a tag runs at every landing, in the group `e2e`.
+/** The main ways through the page. They need neither Go nor the command. */
 const JOURNEY = /@journey\b/;
-/** The tag, before that one, of the journeys that fetch the `.wasm` file with the tools. */
+/** Before that tag: the journeys that fetch the `.wasm` file with the tools. */
 const TOOLS = /@tools\b/;
-/** The tag of tests that measure speed or size, and so need the optimised modules. */
+/** The tests that need Go or the command. */
+const TAP = /@tap\b/;
+/** Each key, text and view by itself. What people do most, and what we promise, is tested without these. */
+const DETAILS = /@details\b/;
+/** Every state of the page in each theme, language and size, looked at by axe and by measures. */
+const LOOKS = /@looks\b/;
+/** The README's lines. They compile. */
+const INSTALL = /@install\b/;
+/** The manual's pictures. They need Go and the command. */
+const NOTES = /@notes\b/;
+/** The tests that measure speed, and so need the optimised modules. */
 const PUBLISHED = /@published\b/;
-/** The tag of tests that repeat a run of a Go module in the command, in Node and in browsers. */
+/** The tests that repeat a run of a Go module in the command, in Node and in browsers. */
 const PLATFORMS = /@platforms\b/;
+const TAGS = [JOURNEY, TOOLS, TAP, DETAILS, LOOKS, INSTALL, NOTES, PUBLISHED, PLATFORMS];
 /** Without a graphics card, Chromium would emulate one, which takes more processor time than plain drawing. */
 const args = [...CHROMIUM_ARGS, '--disable-gpu'];
 const launchOptions = executablePath === undefined ? {} : { executablePath, args };
-/** A tag moves a test from the project of its file to the project of the tag. */
-const untagged = { grepInvert: [JOURNEY, PUBLISHED, PLATFORMS], use: { launchOptions } };
+const use = { launchOptions };
 
 export default defineConfig({
   // The set-up links tests/e2e/node_modules to ours, so that imports work there, and in the other browser tests.
@@ -54,7 +54,7 @@ export default defineConfig({
   timeout: 60_000,
   // On a busy machine a frame may take long, so wait long enough for each state.
   expect: { timeout: 15_000 },
-  globalTimeout: 35 * 60_000,
+  globalTimeout: 60 * 60_000,
   forbidOnly: Boolean(process.env['CI']),
   use: {
     baseURL,
@@ -63,17 +63,17 @@ export default defineConfig({
     serviceWorkers: 'block', // each test would load everything once more; offline.spec.ts allows them
   },
   projects: [
-    { name: 'journeys', grep: JOURNEY, grepInvert: TOOLS, use: { launchOptions } },
-    { name: 'tools', grep: TOOLS, use: { launchOptions } },
-    { name: 'published', grep: PUBLISHED, use: { launchOptions } },
-    { name: 'chromium', testIgnore: [LOOKS, DETAILS, TAP, INSTALL, MANUAL, /(firefox|webkit)\.spec\.ts$/], ...untagged },
-    { name: 'details', testMatch: DETAILS, ...untagged },
+    { name: 'journeys', grep: JOURNEY, grepInvert: TOOLS, use },
+    { name: 'tools', grep: TOOLS, use },
+    { name: 'published', grep: PUBLISHED, use },
+    { name: 'chromium', grepInvert: TAGS, testIgnore: /(firefox|webkit)\.spec\.ts$/, use },
+    { name: 'details', grep: DETAILS, use },
     // They compile first.
-    { name: 'tap', testMatch: TAP, timeout: 600_000, fullyParallel: false, ...untagged },
-    { name: 'platforms', grep: PLATFORMS, timeout: 600_000, use: { launchOptions } },
-    { name: 'install', testMatch: INSTALL, timeout: 1_200_000, ...untagged, use: { launchOptions, actionTimeout: 60_000 } },
-    { name: 'manual', testMatch: MANUAL, timeout: 600_000, ...untagged },
-    { name: 'looks', testMatch: LOOKS, ...untagged },
+    { name: 'tap', grep: TAP, timeout: 600_000, fullyParallel: false, use },
+    { name: 'platforms', grep: PLATFORMS, timeout: 600_000, use },
+    { name: 'install', grep: INSTALL, timeout: 1_200_000, use: { ...use, actionTimeout: 60_000 } },
+    { name: 'manual', grep: NOTES, timeout: 600_000, use },
+    { name: 'looks', grep: LOOKS, use },
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.
       name: 'firefox',

@@ -12,6 +12,7 @@ const chromium = base.projects?.find(({ name }) => name === 'chromium');
 export default defineConfig({
   ...base,
   testMatch: ['e2e/pictures/*.ts', 'e2e/*.spec.ts', 'embed/**/*.spec.ts'],
-  testIgnore: /(firefox|webkit|install|manual|was[im]-hosts)\.spec\.ts$/,
+  testIgnore: /(firefox|webkit)\.spec\.ts$/,
+  grepInvert: /@(install|notes|tap|platforms)\b/,
   projects: [{ name: 'pictures', use: chromium?.use ?? {} }],
 });

@@ -8,7 +8,7 @@ for (const [name, query, size, scheme] of [
   ['phone', '?seed=42&lang=en', { width: 390, height: 844 }, 'light'],
   ['dark Chinese phone', '?seed=42&lang=zh-CN&theme=dark', { width: 390, height: 844 }, 'light'],
 ] as const) {
-  test(`axe finds nothing: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing: ${name} @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await page.emulateMedia({ colorScheme: scheme });
     await elected(lab, query);
@@ -37,7 +37,7 @@ for (const [name, query, size, scheme] of [
 for (const [name, query, size] of [
   ['dark phone', '&lang=en&theme=dark', { width: 390, height: 844 }],
 ] as const) {
-  test(`axe finds nothing in the space-time diagram and the history: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing in the space-time diagram and the history: ${name} @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await lab.open(`?scenario=stale-read&view=page${query}`);
     await lab.ask((app) => {
@@ -65,7 +65,7 @@ for (const [name, query, size] of [
 for (const [name, query, width] of [
   ['dark Chinese phone', '?seed=42&lang=zh-CN&theme=dark', 390],
 ] as const) {
-  test(`axe finds nothing in the museum and the settings: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing in the museum and the settings: ${name} @looks`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height: 664 });
     await lab.open(query);
     await lab.dialog('learn');
@@ -84,7 +84,7 @@ for (const [name, query, width] of [
   });
 }
 
-test('a server is a button whose name says what it shows', async ({ lab }) => {
+test('a server is a button whose name says what it shows @looks', async ({ lab }) => {
   await lab.open();
   await lab.leader();
   // Pause: the text and the name are read one after the other.
@@ -102,7 +102,7 @@ test('a server is a button whose name says what it shows', async ({ lab }) => {
 
 const byTouch = test.extend({ hasTouch: true });
 
-byTouch('on a phone all controls are large enough', async ({ lab, page }) => {
+byTouch('on a phone all controls are large enough @looks', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open();
   await lab.leader();
@@ -124,7 +124,7 @@ byTouch('on a phone all controls are large enough', async ({ lab, page }) => {
 test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-  test('nothing moves until asked, and then it jumps', async ({ lab, page }) => {
+  test('nothing moves until asked, and then it jumps @looks', async ({ lab, page }) => {
     await lab.open('?seed=42&lang=en');
     expect(await lab.ask((app) => app.playing)).toBe(false);
     await expect(page.getByTestId('next-step')).toHaveText('Let time run');
@@ -154,7 +154,7 @@ test.describe('with reduced motion', () => {
   });
 });
 
-test('the language and the theme are remembered', async ({ lab, page }) => {
+test('the language and the theme are remembered @looks', async ({ lab, page }) => {
   await lab.open('?seed=42');
   await page.getByTestId('more').click();
   await page.getByTestId('language').click();
@@ -169,7 +169,7 @@ test('the language and the theme are remembered', async ({ lab, page }) => {
 for (const [name, query, size] of [
   ['dark Chinese phone', '&lang=zh-CN&theme=dark', { width: 390, height: 844 }],
 ] as const) {
-  test(`axe finds nothing in the past, the branches and the scenarios: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing in the past, the branches and the scenarios: ${name} @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await lab.open(`?scenario=leader-crash${query}`);
     await lab.ask((app) => {
@@ -205,7 +205,7 @@ for (const [sheet, heading] of [
   ['learn', '学习'],
   ['settings', '设置'],
 ] as const) {
-  test(`a sheet is in Chinese when it first opens: ${sheet}`, async ({ lab, page }) => {
+  test(`a sheet is in Chinese when it first opens: ${sheet} @looks`, async ({ lab, page }) => {
     await lab.open('?seed=42&lang=zh-CN');
     await lab.dialog(sheet);
     await expect(page.locator(`kvraft-${sheet} h2`).first()).toHaveText(heading);
@@ -213,7 +213,7 @@ for (const [sheet, heading] of [
 }
 
 for (const lang of ['en', 'zh-CN'] as const) {
-  test(`at any width the header fits the window and the actions fit into one row: ${lang}`, async ({ lab, page }) => {
+  test(`at any width the header fits the window and the actions fit into one row: ${lang} @looks`, async ({ lab, page }) => {
     await elected(lab, `?seed=42&lang=${lang}`);
     for (const width of [320, 360, 390, 430, 768, 1000, 1024, 1280, 1320, 1366, 1440, 1920]) {
       await page.setViewportSize({ width, height: 900 });

@@ -1,7 +1,7 @@
 import { problems } from './axe.ts';
 import { eventful, expect, still, test, seek } from './lab.ts';
 
-test('the name of a failing test gets an answer, and Enter opens its lesson', async ({ lab, page }) => {
+test('the name of a failing test gets an answer, and Enter opens its lesson @details', async ({ lab, page }) => {
   await still(lab);
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('TestFigure8Unreliable3C');
@@ -11,7 +11,7 @@ test('the name of a failing test gets an answer, and Enter opens its lesson', as
   await expect(page).toHaveURL(/lesson=lab-backup/);
 });
 
-test('Learn answers a question, and the bug shows 11 beside 1', async ({ lab, page }) => {
+test('Learn answers a question, and the bug shows 11 beside 1 @details', async ({ lab, page }) => {
   await still(lab);
   await lab.dialog('learn');
   await page.getByTestId('learn-search').fill('applied twice');
@@ -24,7 +24,7 @@ test('Learn answers a question, and the bug shows 11 beside 1', async ({ lab, pa
   expect(await problems(page)).toEqual([]);
 });
 
-test('a shared link opens at its moment with the whole run, and an action there starts a branch', async ({ lab, page }) => {
+test('a shared link opens at its moment with the whole run, and an action there starts a branch @details', async ({ lab, page }) => {
   await eventful(lab);
   await lab.ask((app) => app.seek(700));
   const moment = () => lab.ask((app) => [app.time, app.hash, app.playing]);
@@ -53,7 +53,7 @@ test('a shared link opens at its moment with the whole run, and an action there 
   await expect.poll(moment).toEqual(shared);
 });
 
-test('a link names a moment after the first hour', async ({ lab, page }) => {
+test('a link names a moment after the first hour @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=1&at=4000000');
   const hash = await lab.ask((app) => app.hash);
   await lab.dialog('share');
@@ -64,13 +64,13 @@ test('a link names a moment after the first hour', async ({ lab, page }) => {
   expect(await lab.ask((app) => [app.time, app.hash])).toEqual([4_000_000, hash]);
 });
 
-test('the parts of Figure 8 are marked on the time line', async ({ lab, page }) => {
+test('the parts of Figure 8 are marked on the time line @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&lang=en&at=0');
   await expect(page.getByTestId('story-part')).toHaveText(['(a)', '(b)', '(c)', '(d)']);
 });
 
 for (const lang of ['en', 'zh-CN']) {
-  test(`every guide that the help names is part of the built page: ${lang}`, async ({ lab, page }) => {
+  test(`every guide that the help names is part of the built page: ${lang} @details`, async ({ lab, page }) => {
     for (const name of ['teachers', 'own-raft', 'engineers', 'embed']) {
       await lab.open(`?seed=42&lang=${lang}&at=0`);
       await page.keyboard.press('?');

@@ -40,8 +40,8 @@ const sheet =
     await then(page);
   };
 
+/** The views that `looks.spec.ts` does not show. It runs axe on its own. */
 const VIEWS: readonly View[] = [
-  { name: 'a cluster that runs', query: 'speed=1/2', show: async (lab) => void (await lab.leader()) },
   { name: 'all panels', show: async (lab, page) => {
     await busy(lab);
     for (const panel of SWITCHES) await lab.show(panel);
@@ -192,7 +192,7 @@ for (const view of VIEWS) {
 for (const [theme, lang] of [['light', 'en'], ['dark', 'zh-CN']] as const) {
   for (const views of VISITS) {
     const [{ query }] = views;
-    test(`axe finds nothing, ${theme}: ${views.map(({ name }) => name).join('; ')}`, async ({ lab, page }) => {
+    test(`axe finds nothing, ${theme}: ${views.map(({ name }) => name).join('; ')} @looks`, async ({ lab, page }) => {
       test.slow(1 < views.length);
       await lab.open(`?${query ?? ''}${query?.startsWith('scenario') === true ? '' : '&seed=42'}&theme=${theme}&lang=${lang}`);
       for (const { name, show } of views) {

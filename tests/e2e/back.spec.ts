@@ -35,7 +35,7 @@ test('Back and × return to the reader’s run with its branches, and Forward to
   await expect(page).toHaveURL(/\?lang=en#r=.*&at=700&/);
 });
 
-test('the reader’s run outlasts a reload in a scenario', async ({ lab, page }) => {
+test('the reader’s run outlasts a reload in a scenario @details', async ({ lab, page }) => {
   await still(lab);
   const own = await moment(lab);
   await openScenario(lab, 'figure-8');
@@ -45,7 +45,7 @@ test('the reader’s run outlasts a reload in a scenario', async ({ lab, page })
   await expect.poll(() => moment(lab)).toEqual(own);
 });
 
-test('Back and Forward pass the page, Build and a lesson in their order', async ({ lab, page }) => {
+test('Back and Forward pass the page, Build and a lesson in their order @details', async ({ lab, page }) => {
   const screens = [page.getByTestId('act-crash'), page.locator('.cm-editor'), page.locator('kvraft-lesson')] as const;
   await still(lab);
   const own = await moment(lab);
@@ -67,12 +67,15 @@ test('Back and Forward pass the page, Build and a lesson in their order', async 
   expect(await moment(lab)).toEqual(own);
 });
 
-test('a language or a theme in the URL does not skip the introduction', async ({ lab, page }) => {
+test('a language or a theme in the URL does not skip the introduction @details', async ({ lab, page }) => {
   await lab.open('?lang=zh-CN&theme=dark');
   await expect(page.getByTestId('headline')).toContainText('轮到你');
 });
 
-test('× returns to the latest state of the reader’s run, whatever was done in the scenario', async ({ lab, page }) => {
+test('× returns to the latest state of the reader’s run, whatever was done in the scenario @details', async ({
+  lab,
+  page,
+}) => {
   await still(lab);
   await openScenario(lab, 'figure-8');
   await page.goBack();
@@ -88,7 +91,7 @@ test('× returns to the latest state of the reader’s run, whatever was done in
   await expect.poll(() => moment(lab)).toEqual(own);
 });
 
-test('Back returns to the attempt at a challenge', async ({ lab, page }) => {
+test('Back returns to the attempt at a challenge @details', async ({ lab, page }) => {
   await lab.open('?challenge=elect-s5&lang=en');
   await lab.type('partition 1 2 | 3 4 5\ngoto 50');
   const attempt = await momentAt(lab, 50);
@@ -98,7 +101,7 @@ test('Back returns to the attempt at a challenge', async ({ lab, page }) => {
   await expect(page.locator('kvraft-challenge')).toBeVisible();
 });
 
-test('the run outlasts a reload in the room, and one after Forward', async ({ lab, page }) => {
+test('the run outlasts a reload in the room, and one after Forward @details', async ({ lab, page }) => {
   const reloadAndReturn = async (own: unknown): Promise<void> => {
     await page.reload();
     await lab.ask((app) => app.ready);
@@ -120,7 +123,7 @@ test('the run outlasts a reload in the room, and one after Forward', async ({ la
   await reloadAndReturn(own);
 });
 
-test('Undo leaves a scenario its entry', async ({ lab, page }) => {
+test('Undo leaves a scenario its entry @details', async ({ lab, page }) => {
   await still(lab);
   await openScenario(lab, 'figure-8');
   await lab.ask((app) => app.undo());
@@ -130,7 +133,7 @@ test('Undo leaves a scenario its entry', async ({ lab, page }) => {
 });
 
 for (const query of ['?seed=42&lang=en', '?challenge=elect-s5&lang=en'])
-  test(`a reload keeps all branches of ${query}, also those behind Back`, async ({ lab, page }) => {
+  test(`a reload keeps all branches of ${query}, also those behind Back @details`, async ({ lab, page }) => {
     await lab.open(query);
     await lab.type('partition 1 2 | 3 4 5\ngoto 90\ngoto 50\nheal\ngoto 70');
     const own = await momentAt(lab, 70);

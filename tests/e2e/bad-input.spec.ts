@@ -8,24 +8,13 @@ async function goesOn(lab: LabPage): Promise<void> {
 
 test.afterEach(({ lab }) => goesOn(lab));
 
+/** One error of the core, and one of the page. `www/test/errors.test.ts` has all codes. */
 const BAD_LINES = [
-  ['putt x 1', 'unknown-command'],
-  ['put', 'missing-argument'],
   ['put x hello world', 'extra-argument'],
-  ['put x "hello', 'unclosed-quote'],
-  ['put "" 1', 'key-empty'],
-  ['crash 9', 'no-such-server'],
-  ['crash -1', 'not-a-number'],
-  ['c7 get x', 'no-such-client'],
-  ['cut 1 1', 'same-server'],
-  ['partition 1 2 | 2 3', 'repeated-server'],
-  ['loss 200', 'out-of-range'],
-  ['seed -1', 'bad-seed'],
-  ['seed 99999999999999999999999', 'bad-seed'],
   ['speed fast', 'bad-speed'],
 ] as const;
 
-test('each bad line is an error with its code, and a caret marks the wrong word', async ({ lab, page }) => {
+test('each bad line is an error with its code, and a caret marks the wrong word @details', async ({ lab, page }) => {
   await lab.open();
   for (const [i, [line, code]] of BAD_LINES.entries()) {
     await test.step(`${line} is an error: ${code}`, async () => {
@@ -42,7 +31,7 @@ test('each bad line is an error with its code, and a caret marks the wrong word'
   await expect(caret.locator('div').last()).toHaveText('put x hello ^');
 });
 
-test('for a value with spaces the error suggests quotes, which work', async ({ lab, page }) => {
+test('for a value with spaces the error suggests quotes, which work @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await lab.type('put x hello world');
@@ -52,7 +41,7 @@ test('for a value with spaces the error suggests quotes, which work', async ({ l
   await expect(lab.replies.last()).toHaveText(/^✓ OK/, { timeout: 15_000 });
 });
 
-test('pasted text is executed line by line, however it is written', async ({ lab, page }) => {
+test('pasted text is executed line by line, however it is written @details', async ({ lab, page }) => {
   await lab.open();
   await lab.show('console');
   const input = page.getByTestId('console-input');
@@ -71,14 +60,14 @@ test('pasted text is executed line by line, however it is written', async ({ lab
   await lab.ask((app) => app.play());
 });
 
-test('a mistyped command suggests the nearest', async ({ lab, page }) => {
+test('a mistyped command suggests the nearest @details', async ({ lab, page }) => {
   await lab.open();
   await lab.type('putt x 1');
   await page.getByRole('button', { name: 'put x 1' }).click();
   await expect(page.getByTestId('console-input')).toHaveValue('put x 1');
 });
 
-test('keys and values may be emoji, or anything in quotes', async ({ lab, page }) => {
+test('keys and values may be emoji, or anything in quotes @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await lab.show('inspect');
@@ -90,7 +79,7 @@ test('keys and values may be emoji, or anything in quotes', async ({ lab, page }
   await expect(page.getByTestId('fields-store')).toContainText('😀');
 });
 
-test('markup is shown as text', async ({ lab, page }) => {
+test('markup is shown as text @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await lab.show('inspect');
@@ -100,7 +89,7 @@ test('markup is shown as text', async ({ lab, page }) => {
   await expect(page.locator('img')).toHaveCount(0);
 });
 
-test('more than a megabyte is refused in one sentence, and shown in part', async ({ lab, page }) => {
+test('more than a megabyte is refused in one sentence, and shown in part @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await lab.type(`put x ${'y'.repeat(1_500_000)}`);
@@ -110,7 +99,7 @@ test('more than a megabyte is refused in one sentence, and shown in part', async
   expect(echo).toContain('characters in all');
 });
 
-test('a crashed server cannot crash again', async ({ lab }) => {
+test('a crashed server cannot crash again @details', async ({ lab }) => {
   await lab.open();
   await lab.type('crash 2');
   await lab.type('crash 2');
@@ -120,7 +109,7 @@ test('a crashed server cannot crash again', async ({ lab }) => {
   await expect(lab.errors.last()).toHaveAttribute('data-code', 'not-crashed');
 });
 
-test('an invalid address is explained, and the page starts', async ({ lab, page }) => {
+test('an invalid address is explained, and the page starts @details', async ({ lab, page }) => {
   await lab.open('?seed=-3&servers=99&lang=en&thme=dark');
   const notice = page.getByTestId('notice');
   await expect(notice).toContainText('seed=-3: a seed is a whole number from 0 to');
@@ -133,13 +122,10 @@ test('an invalid address is explained, and the page starts', async ({ lab, page 
 
 for (const [query, en, zh] of [
   ['?preset=labb', 'preset is paper, production or lab', 'preset 应为 paper、production 或 lab'],
-  ['?sead=1', 'only seed, servers, clients, lang', '可用的只有 seed、servers、clients、lang'],
-  ['?at=-5', 'at is a moment from 0 to 86400000', 'at 应为 0 到 86400000 之间的时刻'],
   ['?network.delay=30-5', 'network.delay Expected [least, greatest]', 'network.delay 应为 [最小值, 最大值]'],
-  ['#r=', 'The link is corrupt', '链接已损坏'],
   ['#r=AbC!', 'The character `!` at 4', '第 4 个字符“!”不能出现在链接中'],
 ] as const) {
-  test(`${query} is explained in both languages, and the page starts`, async ({ lab, page }) => {
+  test(`${query} is explained in both languages, and the page starts @details`, async ({ lab, page }) => {
     for (const [lang, told] of [['en', en], ['zh-CN', zh]] as const) {
       await page.goto('about:blank');
       await lab.open(query.startsWith('#') ? `?lang=${lang}${query}` : `${query}&lang=${lang}`);
@@ -152,7 +138,7 @@ for (const [query, en, zh] of [
 const scenario = (more: object): string =>
   JSON.stringify({ format: 1, id: 'x', title: { en: 'X' }, until: 100, steps: [], ...more });
 
-test('pasted text that cannot be opened is explained with its place in both languages; nothing is lost', async ({
+test('pasted text that cannot be opened is explained with its place in both languages; nothing is lost @details', async ({
   lab,
   page,
 }) => {
@@ -190,7 +176,7 @@ test('pasted text that cannot be opened is explained with its place in both lang
 });
 
 for (const [lang, text] of [['en', /There are entries 1 to \d+\./], ['zh-CN', /现有条目 1 到 \d+。/]] as const) {
-  test(`an invalid index is explained beside its field: ${lang}`, async ({ lab, page }) => {
+  test(`an invalid index is explained beside its field: ${lang} @details`, async ({ lab, page }) => {
     await elected(lab, `?seed=42&lang=${lang}`);
     const field = page.getByTestId('log-jump');
     const message = (): Promise<string> => field.evaluate((it) => (it as HTMLInputElement).validationMessage);
@@ -217,7 +203,7 @@ for (const [lang, text] of [['en', /There are entries 1 to \d+\./], ['zh-CN', /�
   });
 }
 
-test('a bookmark may have any name: it is text, and part of the link', async ({ lab, page }) => {
+test('a bookmark may have any name: it is text, and part of the link @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   const names = ['<b>bold</b>', '"a', "a'b,c:d&e=f #", 'a' + '😀'.repeat(70)];
@@ -239,7 +225,7 @@ test('a bookmark may have any name: it is text, and part of the link', async ({ 
   await lab.ask((app) => app.play());
 });
 
-test('an invalid seed is explained where it was typed, and the run goes on', async ({
+test('an invalid seed is explained where it was typed, and the run goes on @details', async ({
   lab,
   page,
 }) => {

@@ -20,7 +20,7 @@ async function stop(page: Page): Promise<void> {
   await expect(button).toHaveAttribute('aria-label', 'Play');
 }
 
-test('a bug runs in step with the correct cluster, and the page says where the two runs part', async ({ lab, page }) => {
+test('a bug runs in step with the correct cluster, and the page says where the two runs part @details', async ({ lab, page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await lab.open('?seed=42&lang=en&speed=1/4');
@@ -51,7 +51,7 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   await expect(page).not.toHaveURL(/beside/);
 });
 
-test('Figure 8 has both logs with the lost entry marked, and an address that Back leaves', async ({ lab, page }) => {
+test('Figure 8 has both logs with the lost entry marked, and an address that Back leaves @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&beside=commit-old-terms&at=360');
   const [broken, correct] = [page.locator('[data-side=broken]'), page.locator('[data-side=correct]')];
   await expect(page.getByTestId('beside-says')).toHaveText('The new leader lacks a committed entry.');
@@ -73,14 +73,14 @@ test('Figure 8 has both logs with the lost entry marked, and an address that Bac
   await expect(page.getByTestId('beside').getByTestId('clock')).toHaveText('390 ms');
 });
 
-test('an address with an unknown bug is explained, and the page runs', async ({ lab, page }) => {
+test('an address with an unknown bug is explained, and the page runs @details', async ({ lab, page }) => {
   await page.route('**/bugs/vote-twise.json', (route) => route.fulfill({ contentType: 'text/html', body: '<p>Home' }));
   await lab.open('?seed=42&lang=en&beside=vote-twise');
   await expect(page.getByTestId('trouble')).toContainText('vote-twise');
   await expect(page).not.toHaveURL(/beside/);
 });
 
-test('its clock runs, pauses, steps and goes to any moment', async ({ lab, page }) => {
+test('its clock runs, pauses, steps and goes to any moment @details', async ({ lab, page }) => {
   await open(lab, page, 'vote-twice');
   await stop(page);
   await page.getByTestId('beside').getByTestId('reset').click();
@@ -107,7 +107,7 @@ test('its clock runs, pauses, steps and goes to any moment', async ({ lab, page 
   expect(await lab.ask((app) => app.playing)).toBe(false);
 });
 
-test('with reduced motion it waits for the reader to start it', async ({ lab, page }) => {
+test('with reduced motion it waits for the reader to start it @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(lab, page, 'vote-twice');
   await expect(page.getByTestId('beside').getByTestId('play')).toHaveAttribute('aria-label', 'Play');
@@ -120,7 +120,7 @@ for (const [name, theme, lang, width, height, bug] of [
   ['phone', 'light', 'zh-CN', 390, 844, 'forget-duplicates'],
   ['phone', 'dark', 'en', 390, 844, 'vote-twice'],
 ] as const) {
-  test(`${name} ${theme} ${lang}: axe finds nothing`, async ({ lab, page }) => {
+  test(`${name} ${theme} ${lang}: axe finds nothing @details`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.setViewportSize({ width, height });
     await open(lab, page, bug, `?seed=42&lang=${lang}&theme=${theme}`);

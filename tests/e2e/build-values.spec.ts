@@ -8,7 +8,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 const LONG = { timeout: 45_000 };
 const WRONG = solution('store', ["(this.data.get(key) ?? '') + value", 'this.data.get(key) + value']);
 
-test('Play shows the data and the wrong reply of the own store', async ({ page }) => {
+test('Play shows the data and the wrong reply of the own store @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=store');
   await write(page, WRONG);
   await page.getByTestId('editor-live').click();
@@ -23,14 +23,14 @@ test('Play shows the data and the wrong reply of the own store', async ({ page }
   await expect(live.locator('[data-store]', { hasText: 'hello' })).toHaveCount(0);
 });
 
-test('the lines of the store show their arguments', async ({ page }) => {
+test('the lines of the store show their arguments @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=store');
   await write(page, WRONG);
   await codeOf(page).press('ControlOrMeta+Enter');
   await expect(editorOf(page).locator('.ran-line', { hasText: 'onApply(' })).toContainText("op: '", LONG);
 });
 
-test('the lines before a thrown error have their values', async ({ page }) => {
+test('the lines before a thrown error have their values @details', async ({ page }) => {
   await page.goto('./?lang=en#build&stage=vote');
   const start = 'onRequestVote(from, request) {';
   await write(page, solution('vote', [start, `${start}\nconst entry = this.log.get(9);\nentry.term;`]));

@@ -11,7 +11,7 @@ for (const [width, height, lang] of [
   [390, 844, 'en'],
   [844, 390, 'zh-CN'],
 ] as const) {
-  test(`the menu of the leader solves a challenge, and the result is the headline: ${width}×${height}`, async ({ lab, page }) => {
+  test(`the menu of the leader solves a challenge, and the result is the headline: ${width}×${height} @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open(`?challenge=two-leaders&lang=${lang}&speed=1`);
     await expect(page.getByTestId('act-work')).toBeHidden();
@@ -31,14 +31,14 @@ for (const [width, height, lang] of [
   });
 }
 
-test('a write that had to wait for the leader is the one action that its challenge allows', async ({ lab, page }) => {
+test('a write that had to wait for the leader is the one action that its challenge allows @details', async ({ lab, page }) => {
   await lab.open('?challenge=first-write&lang=en&speed=1&at=0');
   await page.locator('[name=value]').fill('1');
   await page.getByTestId('store-put').click();
   await expect(page.getByTestId('solved')).toContainText('Actions: 1.', { timeout: 30_000 });
 });
 
-test('a challenge keeps its progress when the reader changes the view', async ({ lab, page }) => {
+test('a challenge keeps its progress when the reader changes the view @details', async ({ lab, page }) => {
   await lab.open('?challenge=two-leaders&lang=en&speed=1');
   const reached = page.getByTestId('goals').locator('[data-reached=true]');
   await expect(reached).toHaveCount(1);
@@ -48,7 +48,7 @@ test('a challenge keeps its progress when the reader changes the view', async ({
   await expect(page.getByTestId('solved')).toBeVisible({ timeout: 30_000 });
 });
 
-test('no challenge is solved by one press of a button', async ({ lab, page }) => {
+test('no challenge is solved by one press of a button @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?challenge=two-leaders&lang=en');
   const solved = await page.locator('kvraft-app').evaluate(async (app: KvraftApp) => {

@@ -11,7 +11,7 @@ test('a bare address plays the introduction, and it can be skipped @journey', as
   await expect(page.getByTestId('cut-hint')).toHaveCSS('stroke-dasharray', '0px, 9px');
 });
 
-test('with reduced motion it opens at the end, paused; the keyboard reaches the actions and the next step', async ({ lab, page }) => {
+test('with reduced motion it opens at the end, paused; the keyboard reaches the actions and the next step @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
   await expect(page.getByTestId('headline')).toContainText('Your turn');
@@ -28,7 +28,7 @@ test('with reduced motion it opens at the end, paused; the keyboard reaches the 
   await expect(page.getByTestId('headline')).toHaveText('C1 reads “hello”.');
 });
 
-test('the first click waits for a leader, a double click is one action, and the buttons stay', async ({ lab, page }) => {
+test('the first click waits for a leader, a double click is one action, and the buttons stay @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2&at=0');
   const crash = page.getByRole('button', { name: 'Crash the leader' });
   const box = await crash.boundingBox();
@@ -42,7 +42,7 @@ test('the first click waits for a leader, a double click is one action, and the 
   await expect(page.locator('.down-mark')).toHaveCount(0);
 });
 
-test('a violation stays in the headline, opens the judges, and leads to the correct run', async ({ lab, page }) => {
+test('a violation stays in the headline, opens the judges, and leads to the correct run @details', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/vote-twice&lang=en&theme=dark&at=5000');
   await expect(page.getByTestId('headline')).toHaveText('Two leaders in one term!');
   await expect(page.getByTestId('promises')).toContainText('properties violated');
@@ -52,7 +52,7 @@ test('a violation stays in the headline, opens the judges, and leads to the corr
   await expect(page.locator('kvraft-ring')).toHaveCount(3);
 });
 
-test('a request that ran twice shows its value, and a long title fits a phone', async ({ lab, page }) => {
+test('a request that ran twice shows its value, and a long title fits a phone @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=900');
   await expect(page.getByTestId('headline')).toHaveText("C1's append ran twice: x is 11, not 1.");
@@ -70,7 +70,7 @@ for (const [width, height, lang, theme] of [
   [844, 390, 'en', 'light'],
   [320, 700, 'zh-CN', 'light'],
 ] as const) {
-  test(`the picture keeps its place, and everything fits: ${width}×${height}, ${lang}, ${theme}`, async ({ lab, page }) => {
+  test(`the picture keeps its place, and everything fits: ${width}×${height}, ${lang}, ${theme} @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open(`?seed=12&lang=${lang}&theme=${theme}&at=300`);
     const box = await page.locator('kvraft-ring').boundingBox();
@@ -95,7 +95,7 @@ for (const [width, height, lang, theme] of [
   });
 }
 
-test('Figure 8 starts with a committed entry, and its end leads to other scenarios', async ({ lab, page }) => {
+test('Figure 8 starts with a committed entry, and its end leads to other scenarios @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&lang=en&at=0');
   await expect(page.locator('kvraft-logs .cell.committed')).toHaveCount(5);
   await lab.ask((app) => app.seek(23_000));
@@ -103,7 +103,7 @@ test('Figure 8 starts with a committed entry, and its end leads to other scenari
   await expect(page.getByTestId('learn-search')).toBeVisible();
 });
 
-test('the marks of the time line have words', async ({ lab, page }) => {
+test('the marks of the time line have words @details', async ({ lab, page }) => {
   await still(lab);
   await lab.ask((app) => {
     for (const id of [1, 2, 3]) app.run(`crash ${id}`);
@@ -114,7 +114,7 @@ test('the marks of the time line have words', async ({ lab, page }) => {
   await expect(page.getByTestId('scrubber')).toContainText('S4 elected');
 });
 
-test('View has the lanes and the folding, which stays for the next visit', async ({ lab, page }) => {
+test('View has the lanes and the folding, which stays for the next visit @details', async ({ lab, page }) => {
   await still(lab);
   await page.getByTestId('view').click();
   await page.getByRole('button', { name: 'Lanes of Space-time' }).click();
@@ -129,7 +129,7 @@ test('View has the lanes and the folding, which stays for the next visit', async
   await expect(fold).not.toBeChecked();
 });
 
-test('no menu covers its server, and the search shows no keys on a phone', async ({ lab, page }) => {
+test('no menu covers its server, and the search shows no keys on a phone @details', async ({ lab, page }) => {
   await still(lab);
   for (const [width, height] of [[1366, 650], [960, 600], [844, 390], [390, 844]] as const) {
     await page.setViewportSize({ width, height });
@@ -149,7 +149,7 @@ test('no menu covers its server, and the search shows no keys on a phone', async
   }
 });
 
-test('the story so far does not jump when the logs above it appear', async ({ page }) => {
+test('the story so far does not jump when the logs above it appear @details', async ({ page }) => {
   let release = (): void => {};
   const released = new Promise<void>((resolve) => (release = resolve));
   await page.route(/\/open-panels-/, (route) => released.then(() => route.continue()));
@@ -162,7 +162,7 @@ test('the story so far does not jump when the logs above it appear', async ({ pa
   expect(await page.locator('#so-far').boundingBox()).toEqual(box);
 });
 
-test('the headline names the winner of an election in the frame in which the picture does', async ({ lab }) => {
+test('the headline names the winner of an election in the frame in which the picture does @details', async ({ lab }) => {
   await lab.open('?seed=12&lang=en&at=185');
   const said = await lab.ask(async (app) => {
     const frame = (): Promise<unknown> => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
@@ -175,7 +175,7 @@ test('the headline names the winner of an election in the frame in which the pic
 });
 
 for (const [width, height] of [[1366, 650], [1000, 600]] as const) {
-  test(`a violation, the events and the inspector leave the console in sight: ${width}×${height}`, async ({ lab, page }) => {
+  test(`a violation, the events and the inspector leave the console in sight: ${width}×${height} @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
     await lab.show('console');
@@ -191,14 +191,14 @@ for (const [width, height] of [[1366, 650], [1000, 600]] as const) {
   });
 }
 
-test('the thumb of the time line covers no word', async ({ lab, page }) => {
+test('the thumb of the time line covers no word @details', async ({ lab, page }) => {
   await lab.open('?seed=12&lang=en&at=220');
   const word = page.locator('kvraft-scrubber .term').first();
   const [text, thumb] = [(await word.boundingBox())!, (await page.locator('.thumb circle').boundingBox())!];
   expect(text.y + text.height).toBeLessThanOrEqual(thumb.y + 1);
 });
 
-test('at top speed the logs and the story so far change in different frames', async ({ lab, page }) => {
+test('at top speed the logs and the story so far change in different frames @details', async ({ lab, page }) => {
   await lab.open('?seed=12&lang=en&speed=100');
   await lab.type('all work 20 50');
   await expect(page.locator('kvraft-so-far li')).toHaveCount(12);
@@ -216,7 +216,7 @@ test('at top speed the logs and the story so far change in different frames', as
   expect(together.filter(Boolean).length).toBeLessThan(together.length / 2);
 });
 
-test('no canvas is stretched, although the panels have fractions of pixels', async ({ lab, page }) => {
+test('no canvas is stretched, although the panels have fractions of pixels @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.show('space-time');
   const stretch = (canvases: HTMLCanvasElement[]): number[] =>

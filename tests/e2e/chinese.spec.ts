@@ -54,7 +54,7 @@ test('no view contains English @journey', async ({ lab, page }) => {
   }
 });
 
-test('messages in the event list are in Chinese, too', async ({ lab, page }) => {
+test('messages in the event list are in Chinese, too @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=zh-CN');
   await lab.type('put x 1');
   await lab.show('events');
@@ -68,7 +68,7 @@ test('messages in the event list are in Chinese, too', async ({ lab, page }) => 
 });
 
 for (const sheet of ['help', 'palette', 'settings', 'learn', 'explorer', 'share'] as const) {
-  test(`no sheet contains English: ${sheet}`, async ({ lab, page }) => {
+  test(`no sheet contains English: ${sheet} @details`, async ({ lab, page }) => {
     await begin(lab);
     // Texts that load late must arrive in Chinese.
     await page.route('**/assets/*.js', async (route) => {
@@ -96,7 +96,7 @@ for (const sheet of ['help', 'palette', 'settings', 'learn', 'explorer', 'share'
 }
 
 for (const [device, width, height] of [['desktop', 1440, 900], ['phone', 390, 844]] as const) {
-  test(`the error of a refused file is in Chinese only: ${device}`, async ({ lab, page }) => {
+  test(`the error of a refused file is in Chinese only: ${device} @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open('?seed=42&lang=zh-CN');
     await lab.ask((app) => void app.openScenario('{"format":1,"steps":[{"at":5,"doo":"heal"}],"servers":99}', 'mine.json'));

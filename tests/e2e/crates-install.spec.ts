@@ -20,10 +20,7 @@ fn main() -> std::process::ExitCode {
 
 test.skip(process.platform === 'win32', 'The lines are those of a POSIX shell.');
 
-test.describe('every package compiles and the command runs', () => {
-  // In one worker, so that other people's crates are compiled once.
-  test.describe.configure({ mode: 'default' });
-
+test.describe('in a program of a user', () => {
   let project = '';
   test.beforeAll(() => {
     project = mkdtempSync(join(tmpdir(), 'kvraft-crates-'));
@@ -32,8 +29,8 @@ test.describe('every package compiles and the command runs', () => {
   });
   test.afterAll(() => rmSync(project, { recursive: true }));
 
-  /** Plays a scenario in a program with these dependencies. */
-  function play(dependencies: string[]): Promise<string> {
+  /** Runs cargo in a program with these dependencies. */
+  function cargo(dependencies: string[], args: string[]): Promise<string> {
     const head = [
       '[package]',
       'name = "user"',
@@ -44,10 +41,10 @@ test.describe('every package compiles and the command runs', () => {
     ];
     writeFileSync(join(project, 'Cargo.toml'), [...head, '[dependencies]', ...dependencies].join('\n'));
     copyFileSync(join(root, 'Cargo.lock'), join(project, 'Cargo.lock'));
-    return must('cargo', ['run', '--quiet', '--target-dir=target', '--', 'run', 'figure-8'], { cwd: project });
+    return must('cargo', args, { cwd: project });
   }
 
-  test('from the .crate files', async () => {
+  test('every package compiles and the command runs, from the .crate files @install', async () => {
     await must('cargo', ['package', '--no-verify', '--allow-dirty', ...PACKAGES.map((name) => `--package=${name}`)]);
     const [, version] = /^version = "(.*)"$/m.exec(readFileSync(join(root, 'Cargo.toml'), 'utf8')) ?? [];
     for (const name of PACKAGES) {
@@ -57,15 +54,19 @@ test.describe('every package compiles and the command runs', () => {
     const manifest = readFileSync(join(project, `kvraft-core-${version}`, 'Cargo.toml'), 'utf8');
     expect(manifest, 'the example `tcp` imports it').toContain('dev-dependencies.kvraft-store]');
     const unpacked = PACKAGES.map((name) => `${name}.path = "${name}-${version}"`);
-    expect(await play([...unpacked, '[patch.crates-io]', ...unpacked])).toContain('passed');
+    const play = ['run', '--quiet', '--target-dir=target', '--', 'run', 'figure-8'];
+    expect(await cargo([...unpacked, '[patch.crates-io]', ...unpacked], play)).toContain('passed');
   });
 
-  test('from the last commit, by a git URL', async () => {
-    expect(await play(PACKAGES.map((name) => `${name}.git = "${pathToFileURL(root).href}"`))).toContain('passed');
+  // The test above compiles the same files.
+  test('each package is found in the last commit, by a git URL @install', async () => {
+    const byGit = PACKAGES.map((name) => `${name}.git = "${pathToFileURL(root).href}"`);
+    const tree = await cargo(byGit, ['tree', '--prefix=none']);
+    for (const name of PACKAGES) expect(tree).toMatch(new RegExp(`^${name} v\\S+ \\(file:`, 'm'));
   });
 });
 
-test('the line of the README runs the tests of the bindings with wasm-pack', async () => {
+test('the line of the README runs the tests of the bindings with wasm-pack @install', async () => {
   const [line = ''] = /^ *wasm-pack test .*$/m.exec(readFileSync(join(root, 'README.md'), 'utf8')) ?? [];
   // With these on the PATH, wasm-pack downloads nothing.
   const programs = {

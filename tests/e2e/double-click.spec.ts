@@ -6,7 +6,7 @@ for (const [width, height] of [
   [683, 384],
   [360, 640],
 ] as const) {
-  test(`two clicks on each server, client and message change nothing at ${width} × ${height}`, async ({
+  test(`two clicks on each server, client and message change nothing at ${width} × ${height} @details`, async ({
     lab,
     page,
   }) => {
@@ -46,7 +46,9 @@ for (const [width, height] of [
   });
 }
 
-test('a recorded cluster has only Inspect in its menu, which closes when its panel scrolls', async ({ page }) => {
+test('a recorded cluster has only Inspect in its menu, which closes when its panel scrolls @details', async ({
+  page,
+}) => {
   await page.goto('./?lang=en#own-raft');
   await page.getByTestId('own-sample').click();
   const server = page.locator('kvraft-own-result [data-server="1"]');

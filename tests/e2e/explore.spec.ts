@@ -8,7 +8,7 @@ const seeds = async (page: Page): Promise<number> =>
 /** The workers that explore; one more paints the cluster. */
 const explorers = (page: Page): number => page.workers().filter((each) => /explore/.test(each.url())).length;
 
-test('seeds are explored while the page stays usable, until somebody stops it', async ({ lab, page }) => {
+test('seeds are explored while the page stays usable, until somebody stops it @details', async ({ lab, page }) => {
   await lab.open();
   await lab.dialog('explorer');
   await page.getByTestId('explore-first').fill('7');
@@ -26,7 +26,7 @@ test('seeds are explored while the page stays usable, until somebody stops it', 
   expect(await seeds(page)).toBe(stopped);
 });
 
-test('any seed opens as a recorded session', async ({ lab, page }) => {
+test('any seed opens as a recorded session @details', async ({ lab, page }) => {
   await lab.open();
   await lab.dialog('explorer');
   await page.getByTestId('explore-any').fill('-1');
@@ -39,7 +39,7 @@ test('any seed opens as a recorded session', async ({ lab, page }) => {
   await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(0);
 });
 
-test('a session with a violation can be shrunk', async ({ lab, page }) => {
+test('a session with a violation can be shrunk @details', async ({ lab, page }) => {
   await lab.open('?scenario=stale-read&view=page&lang=en&speed=10');
   await expect.poll(() => lab.ask((app) => app.view.violations), { timeout: 20_000 }).toBeGreaterThan(0);
   await lab.dialog('explorer');
@@ -49,7 +49,7 @@ test('a session with a violation can be shrunk', async ({ lab, page }) => {
   await expect(page.locator('kvraft-slide h1')).toContainText('The shortest way');
 });
 
-test('without workers the page itself explores', async ({ lab, page }) => {
+test('without workers the page itself explores @details', async ({ lab, page }) => {
   await page.addInitScript('delete globalThis.Worker');
   await lab.open();
   await lab.dialog('explorer');
@@ -58,7 +58,7 @@ test('without workers the page itself explores', async ({ lab, page }) => {
   await page.getByTestId('explore-toggle').click();
 });
 
-test('a finding opens shortly before it happens', async ({ lab, page }) => {
+test('a finding opens shortly before it happens @details', async ({ lab, page }) => {
   // A worker that finds a violation at once.
   await page.addInitScript(`globalThis.Worker = class {
     postMessage() {

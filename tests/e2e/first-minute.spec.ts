@@ -21,7 +21,7 @@ test('a stored value survives the crash of the leader @journey', async ({ lab, p
   await expect(page.getByTestId('judges').locator('[data-broken="false"]')).toHaveCount(24);
 });
 
-test('the actions crash, put, read, partition, lose messages and heal', async ({ lab, page }) => {
+test('the actions crash, put, read, partition, lose messages and heal @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   const first = await lab.leader();
   await lab.show('console');
@@ -49,7 +49,7 @@ test('the actions crash, put, read, partition, lose messages and heal', async ({
   expect(first).toBeGreaterThan(0);
 });
 
-test('without a leader, the console says that the client waits', async ({ lab, page }) => {
+test('without a leader, the console says that the client waits @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=3&speed=1/2');
   await lab.leader();
   await lab.show('console');
@@ -68,7 +68,7 @@ test('without a leader, the console says that the client waits', async ({ lab, p
   );
 });
 
-test('the console says when a client gives up, according to its timeout', async ({ lab, page }) => {
+test('the console says when a client gives up, according to its timeout @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&servers=3');
   await lab.show('console');
   const now = await lab.ask((app) => {
@@ -96,7 +96,7 @@ test('the address reproduces the run @journey', async ({ lab, page }) => {
   expect(await hashAt500()).toBe(first);
 });
 
-test('reset goes back to the start, a new seed starts another run', async ({ lab, page }) => {
+test('reset goes back to the start, a new seed starts another run @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await lab.option('All time controls');
@@ -123,7 +123,7 @@ test('frames stay within their budget at top speed @published', async ({ lab }) 
   expect(times[Math.floor(times.length / 2)]).toBeLessThan(10);
 });
 
-test('a paused page requests no frames', async ({ lab, page }) => {
+test('a paused page requests no frames @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await page.getByTestId('play').click();

@@ -25,7 +25,7 @@ for (const [locale, width, height, title, action] of [
   test.describe(locale, () => {
     test.use({ locale, viewport: { width, height } });
 
-    test('the cluster appears where the first picture has shown it', async ({ page }) => {
+    test('the cluster appears where the first picture has shown it @details', async ({ page }) => {
       const release = await openWithout(page);
       await expect(page.locator('#first-picture p:visible b')).toHaveText(title);
       await expect(page.locator('#first-picture div b:visible')).toHaveCount(5);
@@ -37,7 +37,7 @@ for (const [locale, width, height, title, action] of [
       await expect.poll(async () => Math.max(...(await centres(servers)).map((at, i) => Math.abs(at - (before[i] ?? 0))))).toBeLessThan(4);
     });
 
-    test('a leader is elected and crashed without the closed panels and the other language', async ({ page }) => {
+    test('a leader is elected and crashed without the closed panels and the other language @details', async ({ page }) => {
       const withheld = [/\/panels-/, /\/zh-cn-(?!first)/, locale === 'en' ? /\/zh-cn-/ : /\/english-/];
       for (const file of withheld) await page.route(file, () => {});
       await page.goto('./');
@@ -49,7 +49,7 @@ for (const [locale, width, height, title, action] of [
   });
 }
 
-test('the first picture stays until the core has come, which is fetched once', async ({ lab, page }) => {
+test('the first picture stays until the core has come, which is fetched once @details', async ({ lab, page }) => {
   const asked: string[] = [];
   page.on('request', (request) => void (request.url().endsWith('.wasm') && asked.push(request.url())));
   const release = await openWithout(page, CORE);
@@ -62,7 +62,7 @@ test('the first picture stays until the core has come, which is fetched once', a
 });
 
 test.describe('before the core has come', () => {
-  test('a command that is typed into the palette waits for it', async ({ page }) => {
+  test('a command that is typed into the palette waits for it @details', async ({ page }) => {
     const release = await openWithout(page, CORE);
     await expect(page.getByTestId('act-crash')).toBeDisabled();
     const fetched = page.waitForResponse(/command-palette/);
@@ -74,7 +74,7 @@ test.describe('before the core has come', () => {
     await expect(page.locator('[data-server="2"]')).toHaveAttribute('data-status', 'crashed');
   });
 
-  test('the key that pauses waits for it', async ({ lab, page }) => {
+  test('the key that pauses waits for it @details', async ({ lab, page }) => {
     const release = await openWithout(page, CORE);
     await expect(page.getByTestId('act-crash')).toBeDisabled();
     await page.keyboard.press('Space');
@@ -83,7 +83,7 @@ test.describe('before the core has come', () => {
     expect(await lab.ask((app) => app.playing)).toBe(false);
   });
 
-  test('a scenario that is opened waits for it', async ({ lab, page }) => {
+  test('a scenario that is opened waits for it @details', async ({ lab, page }) => {
     const release = await openWithout(page, CORE, '?seed=42');
     await expect(page.getByTestId('act-crash')).toBeDisabled();
     await lab.ask((app) => void app.openScenario('{"format": 1, "servers": 3}'));
@@ -91,7 +91,7 @@ test.describe('before the core has come', () => {
     await expect(page.locator('kvraft-ring [data-server]')).toHaveCount(3);
   });
 
-  test('a typed seed waits for it', async ({ lab, page }) => {
+  test('a typed seed waits for it @details', async ({ lab, page }) => {
     const release = await openWithout(page, CORE, '?seed=42');
     await page.getByTestId('more').click();
     await page.getByTestId('seed').fill('7');
@@ -101,14 +101,14 @@ test.describe('before the core has come', () => {
   });
 });
 
-test('the first picture does not hide a core that cannot be loaded', async ({ page }) => {
+test('the first picture does not hide a core that cannot be loaded @details', async ({ page }) => {
   await page.route(CORE, (route) => route.abort());
   await page.goto('./');
   await expect(page.getByTestId('load-failed')).toBeVisible();
   await expect(page.locator('#first-picture')).toHaveCount(0);
 });
 
-test('the timers of the first picture run as those of the run do', async ({ lab, page }) => {
+test('the timers of the first picture run as those of the run do @details', async ({ lab, page }) => {
   const release = await openWithout(page);
   const [arcs, line] = [page.locator('#first-picture [pathLength]'), page.locator('#first-picture i:visible')];
   await expect(arcs).toHaveCount(5);
@@ -135,7 +135,7 @@ test('the timers of the first picture run as those of the run do', async ({ lab,
   expect(used).toEqual(timeouts.map((each) => expect.closeTo(Math.min(...timeouts) / 2 / each, 3)));
 });
 
-test('the run continues where the first picture is, instead of starting again', async ({ page }) => {
+test('the run continues where the first picture is, instead of starting again @details', async ({ page }) => {
   const release = await openWithout(page);
   await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
   const first = page.evaluate(async () => {
@@ -148,7 +148,7 @@ test('the run continues where the first picture is, instead of starting again', 
   expect(await first).toBeGreaterThan(30);
 });
 
-test('the first picture plays unless the URL names something else to open', async ({ page }) => {
+test('the first picture plays unless the URL names something else to open @details', async ({ page }) => {
   await page.route('**/assets/*', () => {});
   const plays = ['?utm_source=course', '?lang=zh-CN&theme=dark&fbclid=1', '#top', '#building'];
   for (const query of [...plays, '?utm_source=course&seed=1', '?network.loss=10', '#r=A', '#h=A', '#build', '#own-raft&editor']) {
@@ -159,7 +159,7 @@ test('the first picture plays unless the URL names something else to open', asyn
   }
 });
 
-test('with reduced motion the first picture does not move', async ({ page }) => {
+test('with reduced motion the first picture does not move @details', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openWithout(page);
   await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');

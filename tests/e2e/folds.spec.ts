@@ -57,7 +57,7 @@ async function exported(page: Page): Promise<string> {
   return readFileSync(await (await download).path(), 'utf8');
 }
 
-test('quiet stretches are folded; a click unfolds one, and its handle folds it again', async ({ lab, page }) => {
+test('quiet stretches are folded; a click unfolds one, and its handle folds it again @details', async ({ lab, page }) => {
   await calm(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
@@ -99,7 +99,7 @@ test('quiet stretches are folded; a click unfolds one, and its handle folds it a
   await expect.poll(async () => (await breaks(page)).length).toBe(0);
 });
 
-test('a click on an event after a break goes to its moment', async ({ lab, page }) => {
+test('a click on an event after a break goes to its moment @details', async ({ lab, page }) => {
   await calm(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('fold').click();
@@ -119,7 +119,7 @@ test('a click on an event after a break goes to its moment', async ({ lab, page 
   await expect.poll(() => ask(page, (plot) => plot.xAt(11_000) - plot.xAt(10_900))).toBeGreaterThan(1);
 });
 
-test('with the keyboard: arrows stop at a break, Enter unfolds it, Shift Q folds it again', async ({ lab, page }) => {
+test('with the keyboard: arrows stop at a break, Enter unfolds it, Shift Q folds it again @details', async ({ lab, page }) => {
   await calm(lab);
   await openPlot(lab, 'space-time');
   const plot = page.getByTestId('plot');
@@ -149,7 +149,7 @@ test('with the keyboard: arrows stop at a break, Enter unfolds it, Shift Q folds
   await expect.poll(async () => (await breaks(page)).length).toBe(0);
 });
 
-test('while time runs, the picture moves only when a page turns', async ({ lab, page }) => {
+test('while time runs, the picture moves only when a page turns @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   await lab.ask((app) => {
     app.pause();
@@ -185,7 +185,7 @@ test('while time runs, the picture moves only when a page turns', async ({ lab, 
   }
 });
 
-test('the history folds the times without a pending call', async ({ lab, page }) => {
+test('the history folds the times without a pending call @details', async ({ lab, page }) => {
   await calm(lab);
   await openPlot(lab, 'history');
   await page.getByTestId('zoom-all').click();
@@ -205,7 +205,7 @@ test('the history folds the times without a pending call', async ({ lab, page })
   await expect.poll(async () => (await breaks(page)).length).toBe(count - 1);
 });
 
-test('a break around a search hit is unfolded', async ({ lab, page }) => {
+test('a break around a search hit is unfolded @details', async ({ lab, page }) => {
   await calm(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('fold').click();
@@ -226,7 +226,7 @@ for (const [name, theme, lang, width, height] of [
   ['phone', 'light', 'zh-CN', 390, 844],
 ] as const) {
   for (const stage of ['space-time', 'history'] as const) {
-    test(`folded ${stage}, ${name} ${theme} ${lang}: axe finds nothing`, async ({ lab, page }) => {
+    test(`folded ${stage}, ${name} ${theme} ${lang}: axe finds nothing @details`, async ({ lab, page }) => {
       await page.setViewportSize({ width, height });
       await calm(lab, `?seed=42&lang=${lang}&theme=${theme}`);
       await lab.show(stage);

@@ -4,7 +4,7 @@ import { expect, test } from './lab.ts';
 const STORY = '?scenario=leader-crash&lang=en&speed=10';
 
 for (const fps of [5, 15, 144]) {
-  test(`the trace at ${fps} frames a second is the same as at the browser's own rate`, async ({ lab, page }) => {
+  test(`the trace at ${fps} frames a second is the same as at the browser's own rate @details`, async ({ lab, page }) => {
     const end = async (): Promise<string> => {
       await expect.poll(() => lab.ask((app) => app.playing), { timeout: 25_000 }).toBe(false);
       return lab.ask((app) => `${app.time} ${app.hash}`);

@@ -6,7 +6,7 @@ import { LivePage, NODE } from './live.ts';
 test.use({ viewport: { width: 1280, height: 720 } });
 const WHOLE = { ratio: 0.99 };
 
-test('Space-time has room, and pushes nothing out of the window', async ({ lab, page }) => {
+test('Space-time has room, and pushes nothing out of the window @details', async ({ lab, page }) => {
   await still(lab);
   await lab.show('space-time');
   for (const part of ['header.bar', 'kvraft-ring', '[data-store="5"]', '[data-log="5"]', '[data-testid=plot]', '.time'])
@@ -14,13 +14,16 @@ test('Space-time has room, and pushes nothing out of the window', async ({ lab, 
   expect((await page.getByTestId('plot').boundingBox())?.height).toBeGreaterThan(190);
 });
 
-test('the lost entry of Figure 8 is in view beside the correct run', async ({ lab, page }) => {
+test('the lost entry of Figure 8 is in view beside the correct run @details', async ({ lab, page }) => {
   await lab.open('?beside=commit-old-terms&at=360&lang=en');
   await expect(page.locator('dialog .outline.lacks')).toBeInViewport(WHOLE);
   await expect(page.locator('dialog .has-lacks .note')).toBeInViewport(WHOLE);
 });
 
-test('a caption that has moved aside on the time line keeps the colour of its violation', async ({ lab, page }) => {
+test('a caption that has moved aside on the time line keeps the colour of its violation @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=figure-8-broken&at=30000&lang=en');
   const broken = page.locator('kvraft-scrubber .number.broken').first();
   await expect(broken).toHaveAttribute('data-caption', '9');
@@ -29,7 +32,7 @@ test('a caption that has moved aside on the time line keeps the colour of its vi
   await expect(broken).toHaveAttribute('data-caption', '9');
 });
 
-test('a history that is opened from the header is shown in place of the own Raft', async ({ lab, page }) => {
+test('a history that is opened from the header is shown in place of the own Raft @details', async ({ lab, page }) => {
   await lab.open('?lang=en#own-raft');
   await lab.topic('own');
   await page
@@ -39,7 +42,7 @@ test('a history that is opened from the header is shown in place of the own Raft
   await expect(page.getByTestId('history-file')).toBeVisible();
 });
 
-test('logs are bars while entries rush by, and cells again in a pause', async ({ lab, page }) => {
+test('logs are bars while entries rush by, and cells again in a pause @details', async ({ lab, page }) => {
   await lab.open('?seed=42&speed=1&lang=en');
   await page.getByTestId('act-work').click();
   await expect(page.locator('kvraft-logs .bars')).toBeVisible();
@@ -47,7 +50,7 @@ test('logs are bars while entries rush by, and cells again in a pause', async ({
   await expect(page.locator('kvraft-logs .command').first()).toHaveText(/^(car|hat|sky)/);
 });
 
-test('a live run has stores, scenarios, help and search, and survives a visit to a scenario', async ({
+test('a live run has stores, scenarios, help and search, and survives a visit to a scenario @details', async ({
   page,
   troubles,
 }) => {
@@ -79,7 +82,7 @@ test('a live run has stores, scenarios, help and search, and survives a visit to
   expect(troubles).toEqual([]);
 });
 
-test('the address names the editor again after a visit to the laboratory', async ({ lab, page }) => {
+test('the address names the editor again after a visit to the laboratory @details', async ({ lab, page }) => {
   await lab.open('?lang=en#own-raft&editor');
   for (let visit = 0; visit < 3; visit++) {
     await expect(page.locator('.cm-content')).toBeVisible();
@@ -90,7 +93,7 @@ test('the address names the editor again after a visit to the laboratory', async
   }
 });
 
-test('on a phone, buttons keep apart, and a short write on a disk can be read', async ({ lab, page }) => {
+test('on a phone, buttons keep apart, and a short write on a disk can be read @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
   await lab.ask((app) => {
@@ -106,7 +109,7 @@ test('on a phone, buttons keep apart, and a short write on a disk can be read', 
   expect(repair.y).toBeGreaterThan(headline.y + headline.height + 4);
 });
 
-test('the number of a term keeps clear of the name of a part on the time line', async ({ lab, page }) => {
+test('the number of a term keeps clear of the name of a part on the time line @details', async ({ lab, page }) => {
   await lab.open('?lang=en&scenario=figure-8&caption=5&view=page');
   const boxes = (name: string) =>
     page.locator(`kvraft-scrubber ${name}`).evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
@@ -120,7 +123,10 @@ test('the number of a term keeps clear of the name of a part on the time line', 
   }
 });
 
-test('the editor takes no address of the laboratory if it arrives after the reader has left', async ({ lab, page }) => {
+test('the editor takes no address of the laboratory if it arrives after the reader has left @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lang=en');
   const asked = new Promise<Route>((resolve) => void page.route(/\/editor-[^/]*\.js$/, resolve));
   await page.getByRole('button', { name: 'Build a Raft', exact: true }).click();

@@ -21,7 +21,7 @@ async function three(lab: LabPage): Promise<void> {
   await expect(lab.errors).toHaveCount(0);
 }
 
-test('a tree shows where branches part; a click or a key goes to one', async ({ lab, page }) => {
+test('a tree shows where branches part; a click or a key goes to one @details', async ({ lab, page }) => {
   await three(lab);
   await page.getByTestId('futures-button').click();
   const graph = page.locator('.graph');
@@ -46,7 +46,7 @@ test('a tree shows where branches part; a click or a key goes to one', async ({ 
   await expect(page.locator('[data-branch="1"]')).toHaveAttribute('aria-current', 'true');
 });
 
-test('any two branches can be compared', async ({ lab, page }) => {
+test('any two branches can be compared @details', async ({ lab, page }) => {
   await three(lab);
   await page.getByTestId('futures-button').click();
   const difference = page.getByTestId('difference');
@@ -65,7 +65,7 @@ test('any two branches can be compared', async ({ lab, page }) => {
   await expect(difference).toContainText('S1 crashes');
 });
 
-test('bookmarks are part of a link, and survive a damaged end of it', async ({ lab, page }) => {
+test('bookmarks are part of a link, and survive a damaged end of it @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1');
   await lab.leader();
   await lab.ask((app) => app.pause());

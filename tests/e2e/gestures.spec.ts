@@ -22,7 +22,7 @@ test('a wall drawn across the cluster partitions it, and going back removes it @
   await expect(page.locator('[data-wall]')).toHaveCount(0);
 });
 
-test('the menu of a link: cut one way, heal, slow down, lose messages', async ({ lab, page }) => {
+test('the menu of a link: cut one way, heal, slow down, lose messages @details', async ({ lab, page }) => {
   await elected(lab, RUN);
   await lab.type('stop');
   const place = async (id: number): Promise<{ x: number; y: number }> => {
@@ -44,7 +44,7 @@ test('the menu of a link: cut one way, heal, slow down, lose messages', async ({
   await expect(lab.replies.last()).toHaveText(/✓ loss 50 on 1 2/);
 });
 
-test('the menu of a client, with the keyboard and by touch', async ({ lab, page }) => {
+test('the menu of a client, with the keyboard and by touch @details', async ({ lab, page }) => {
   await elected(lab, RUN);
   await lab.show('console');
   await page.locator('[data-server][tabindex="0"]').focus();
@@ -61,7 +61,7 @@ test('the menu of a client, with the keyboard and by touch', async ({ lab, page 
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('the other mouse button opens menus, too', async ({ lab, page }) => {
+test('the other mouse button opens menus, too @details', async ({ lab, page }) => {
   await lab.open();
   const leader = await lab.leader();
   await lab.type('stop');
@@ -75,7 +75,7 @@ test('the other mouse button opens menus, too', async ({ lab, page }) => {
   await expect(page.getByTestId('client-menu')).toBeVisible();
 });
 
-test('Escape cancels a stroke', async ({ lab, page }) => {
+test('Escape cancels a stroke @details', async ({ lab, page }) => {
   await elected(lab, RUN);
   await lab.show('console');
   const ring = (await page.locator('kvraft-ring').boundingBox())!;
@@ -90,7 +90,7 @@ test('Escape cancels a stroke', async ({ lab, page }) => {
   await expect(page.getByTestId('console-echo')).toHaveCount(0);
 });
 
-test('links can be reached, named and cut with the keyboard', async ({ lab, page }) => {
+test('links can be reached, named and cut with the keyboard @details', async ({ lab, page }) => {
   await elected(lab, RUN);
   await lab.type('stop');
   await page.locator('[data-server][tabindex="0"]').focus();
@@ -119,7 +119,7 @@ test('links can be reached, named and cut with the keyboard', async ({ lab, page
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('a choice and a key show the names of messages', async ({ lab, page }) => {
+test('a choice and a key show the names of messages @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -145,7 +145,7 @@ test('a choice and a key show the names of messages', async ({ lab, page }) => {
   await expect((await lab.menu('view')).getByLabel('Names')).not.toBeChecked();
 });
 
-test('where servers are small, so are messages', async ({ lab, page }) => {
+test('where servers are small, so are messages @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?seed=42&lang=en');
   await lab.ask(async (app) => {

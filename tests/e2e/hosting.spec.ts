@@ -137,7 +137,7 @@ for (const [name, size] of [
   ['desktop', { width: 1440, height: 900 }],
 ] as const) {
   for (const lang of ['en', 'zh-CN'] as const) {
-    test(`no layout shift between the first paint and the first leader: ${name} ${lang}`, async ({ page }) => {
+    test(`no layout shift between the first paint and the first leader: ${name} ${lang} @details`, async ({ page }) => {
       await page.setViewportSize(size);
       await page.addInitScript(() => {
         const seen = { sum: 0, said: [] as string[] };

@@ -35,7 +35,7 @@ async function open(page: Page, language: string, name: string, text: string): P
   return page.locator('kvraft-hunt');
 }
 
-test('a trace shows its damage, its class and its steps, each of which goes to its moment', async ({
+test('a trace shows its damage, its class and its steps, each of which goes to its moment @details', async ({
   page,
   troubles,
 }) => {
@@ -60,7 +60,7 @@ test('a trace shows its damage, its class and its steps, each of which goes to i
   expect(troubles).toEqual([]);
 });
 
-test('the door’s sample leads from its cause to its line, in few steps', async ({ page }) => {
+test('the door’s sample leads from its cause to its line, in few steps @details', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
   await page.getByTestId('own-hunt-sample').click();
   await expect(page.getByTestId('own-headline')).toContainText('S2 removed the entry at index 2');
@@ -78,7 +78,7 @@ test('the door’s sample leads from its cause to its line, in few steps', async
   await expect(page.getByTestId('own-findings')).toContainText('The same cause probably also shows as');
 });
 
-test('the story is told in Chinese', async ({ page }) => {
+test('the story is told in Chinese @details', async ({ page }) => {
   await open(page, 'zh-CN', '1-left-behind.jsonl', BEHIND);
   await expect(page.getByTestId('own-headline')).toHaveText('有服务器始终追不上');
   await expect(page.getByTestId('own-story')).toContainText('S1 崩溃，宕机到 0.650 s。');
@@ -88,7 +88,7 @@ test('the story is told in Chinese', async ({ page }) => {
   await expect(page.getByTestId('own-story')).not.toContainText(/\b(the|is|to)\b/);
 });
 
-test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) => {
+test('a node is hunted, and its finding is shrunk @details', async ({ page, troubles }) => {
   const source = STARTER.replace('const out = {};', "if (this.term === 3) throw new Error('oh'); const out = {};");
   const hunt = await open(page, 'en', 'raft.mjs', source);
   await examine(page, 'hunt');
@@ -102,7 +102,7 @@ test('a node is hunted, and its finding is shrunk', async ({ page, troubles }) =
   expect(troubles).toEqual([]);
 });
 
-test('after a reload, a hunt says whether a finding is still there', async ({ page }) => {
+test('after a reload, a hunt says whether a finding is still there @details', async ({ page }) => {
   const parts = { e: 'say', reached: [], unwritten: ['snapshots'] };
   const gap = { t: 5, e: 'say', finding: 'gap', damage: true, text: 'A gap.' };
   const found = traceOf(gap, parts, { e: 'test', ok: false });
@@ -124,7 +124,7 @@ test('after a reload, a hunt says whether a finding is still there', async ({ pa
   }
 });
 
-test('a hunt says why a program cannot be hunted', async ({ page }) => {
+test('a hunt says why a program cannot be hunted @details', async ({ page }) => {
   const hunt = await open(page, 'en', 'raft.mjs', 'class Raft {}');
   await examine(page, 'hunt');
   await expect(hunt.getByRole('alert')).toContainText('export default class Raft');
@@ -133,7 +133,7 @@ test('a hunt says why a program cannot be hunted', async ({ page }) => {
   await expect(hunt.getByRole('alert')).toContainText('This .wasm build has no hunt.');
 });
 
-test('a finding in a module has a link', async ({ page, context }) => {
+test('a finding in a module has a link @details', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const module = hunting(
     traceOf({ t: 5, e: 'say', finding: 'gap', damage: true, text: 'A gap.' }, { e: 'test', ok: false }),
@@ -152,7 +152,7 @@ test('a finding in a module has a link', async ({ page, context }) => {
   await expect(page.getByTestId('own-headline')).toHaveText('A gap.');
 });
 
-test('a hunt without a finding ends by itself, and says what its runs have reached', async ({ page }) => {
+test('a hunt without a finding ends by itself, and says what its runs have reached @details', async ({ page }) => {
   await page.clock.install();
   await page.goto('./?lang=zh-CN#own-raft');
   await give(page, hunting(traceOf({ e: 'say', reached: ['a server restarted'] }, { e: 'test', ok: true })));

@@ -12,7 +12,7 @@ async function committed(lab: LabPage, query = '?seed=42&lang=en'): Promise<void
   });
 }
 
-test('the inspector shows the life of an entry and leads to each of its moments', async ({ lab, page }) => {
+test('the inspector shows the life of an entry and leads to each of its moments @details', async ({ lab, page }) => {
   await committed(lab);
   const inspector = page.locator('kvraft-inspector');
   await page.locator('kvraft-logs [data-log="4"] [data-index="2"]').click();
@@ -39,7 +39,7 @@ test('the inspector shows the life of an entry and leads to each of its moments'
   await expect(page.getByTestId('entry-fate')).toContainText('waiting for a majority to respond');
 });
 
-test('from an entry to its client, its neighbours, and the servers that have it', async ({
+test('from an entry to its client, its neighbours, and the servers that have it @details', async ({
   lab,
   page,
 }) => {
@@ -61,7 +61,7 @@ test('from an entry to its client, its neighbours, and the servers that have it'
   await expect(inspector).toContainText('Entry 2');
 });
 
-test('the inspector shows the fields, the causes and the effects of a message', async ({ lab, page }) => {
+test('the inspector shows the fields, the causes and the effects of a message @details', async ({ lab, page }) => {
   await committed(lab);
   await lab.show('inspect');
   // Back to when the entry was in flight.
@@ -92,7 +92,7 @@ test('the inspector shows the fields, the causes and the effects of a message', 
   await expect(page.getByTestId('cause')).toContainText(/C1 (has a request|receives m\d+ from S\d)/);
 });
 
-test('writes wait in the queue of a slow disk', async ({ lab, page }) => {
+test('writes wait in the queue of a slow disk @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -110,7 +110,7 @@ test('writes wait in the queue of a slow disk', async ({ lab, page }) => {
   await expect(page.getByTestId('fields-waiting')).toContainText(/C\d, request 1/);
 });
 
-test('the inspector still explains a selected entry after it was overwritten', async ({ lab, page }) => {
+test('the inspector still explains a selected entry after it was overwritten @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();

@@ -76,7 +76,7 @@ test.afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const inLab = (name: string): string => join(home, 'lab', 'raft', name);
 
-test('kvraft-lab hunts and tests a lab, and the page opens the trace', async ({ lab, page }) => {
+test('kvraft-lab hunts and tests a lab, and the page opens the trace @install', async ({ lab, page }) => {
   follow('README.md', 'Check your own Raft');
   shell('lab/raft', 'kvraft-lab test --test 3B');
   await lab.open('?seed=42&lang=en#own-raft');
@@ -84,9 +84,9 @@ test('kvraft-lab hunts and tests a lab, and the page opens the trace', async ({ 
   await expect(page.getByTestId('own-headline')).toContainText('No property violated');
 });
 
-test('the lines for the other parts succeed', () => follow('www/docs/en/install.md', 'Install another part'));
+test('the lines for the other parts succeed @install', () => follow('www/docs/en/install.md', 'Install another part'));
 
-test('the bindings start a server, and both archives have the version of the command', () => {
+test('the bindings start a server, and both archives have the version of the command @install', () => {
   const program =
     "import init, { Server } from 'kvraft-wasm/server'; await init(); console.log(new Server({ id: 1, servers: [1] }).role())";
   expect(shell('project', `node --input-type=module --eval "${program}"`)).toBe('follower\n');
@@ -96,7 +96,7 @@ test('the bindings start a server, and both archives have the version of the com
   }
 });
 
-test('kvraft-lab plays a scenario and judges the trace, and both forms of the tap run', () => {
+test('kvraft-lab plays a scenario and judges the trace, and both forms of the tap run @install', () => {
   expect(shell('project', 'command -v kvraft-lab')).toBe(`${home}/.cargo/bin/kvraft-lab\n`);
   expect(shell('project', 'kvraft-lab run figure-8')).toContain('passed');
   expect(shell('lab/raft', 'kvraft-lab check raft.jsonl')).toContain('TestRejoin3B');
@@ -104,11 +104,11 @@ test('kvraft-lab plays a scenario and judges the trace, and both forms of the ta
   expect(shell('lab/raft', '~/go/bin/kvraft-tap -h')).toContain(`${home}/go/bin/kvraft-tap [flags]`);
 });
 
-test('the page offers the same tap as the command', async ({ request }) => {
+test('the page offers the same tap as the command @install', async ({ request }) => {
   expect(await (await request.get('./kvraft-tap.go')).text()).toBe(readFileSync(inLab('kvraft-tap.go'), 'utf8'));
 });
 
-test('the crate runs the program of its README, without a third-party crate', () => {
+test('the crate runs the program of its README, without a third-party crate @install', () => {
   const [, program = ''] = /^```rust\n(.*?)^```$/ms.exec(readFileSync(join(root, 'core', 'README.md'), 'utf8')) ?? [];
   writeFileSync(join(home, 'project', 'src', 'main.rs'), program);
   shell('project', 'cargo run');
@@ -127,7 +127,7 @@ async function serve(page: Page, html: string): Promise<void> {
   );
 }
 
-test('the element commits a Put', async ({ notes, page }) => {
+test('the element commits a Put @install', async ({ notes, page }) => {
   const html = '<script type="module" src="node_modules/kvraft-lab/kvraft-lab.js"></script><kvraft-lab id="figure">';
   await serve(page, `${html}</kvraft-lab>`);
   await notes.open('project/index.html');
@@ -135,7 +135,10 @@ test('the element commits a Put', async ({ notes, page }) => {
   expect(await notes.ask((figure) => figure.submit('put x 1'))).toMatchObject({ result: 'OK' });
 });
 
-test('the two lines of HTML show a figure in a file on disk, beside a copy of its folder', async ({ notes, page }) => {
+test('the two lines of HTML show a figure in a file on disk, beside a copy of its folder @install', async ({
+  notes,
+  page,
+}) => {
   const [, html = ''] = /```html\n(.*?)```/s.exec(readFileSync(join(root, 'README.md'), 'utf8')) ?? [];
   cpSync(join(root, 'www', 'dist', 'embed'), join(home, 'project', 'kvraft'), { recursive: true });
   const file = join(home, 'project', 'notes.html');

@@ -215,7 +215,7 @@ async function opened(context: BrowserContext, url: string) {
 }
 
 for (const [name, work] of Object.entries(WORK)) {
-  test(`${name}: each of two tabs keeps its own through reloads and an update`, async ({ context, host, address }) => {
+  test(`${name}: each of two tabs keeps its own through reloads @details`, async ({ context, address }) => {
     const tabs = [await opened(context, address + work.url), await opened(context, address + work.url)] as const;
     const versions = async () => [await work.read(tabs[0], 1), await work.read(tabs[1], 2)];
     // A tab that starts later continues what the other one has kept.
@@ -225,20 +225,6 @@ for (const [name, work] of Object.entries(WORK)) {
       await tab.reload();
       await ask(tab, '');
     }
-    await expect.poll(versions).toEqual([1, 2]);
-
-    // Only the page offers an update.
-    const offering = work.url.startsWith('embed') ? await opened(context, address) : tabs[1];
-    await expect.poll(() => kept(offering), { timeout: 30_000 }).toBe(true);
-    await tabs[0].evaluate('window.stays = true');
-    host.change('index.html', (text) => text.replace('<title>', '<title>New '));
-    host.publish();
-    await update(offering);
-    await offering.getByTestId('update').click({ timeout: 30_000 });
-    await expect(offering).toHaveTitle(/^New /);
-    expect(await tabs[0].evaluate('window.stays')).toBe(true);
-    await expect.poll(versions).toEqual([1, 2]);
-    await tabs[0].reload();
     await expect.poll(versions).toEqual([1, 2]);
   });
 
@@ -259,7 +245,7 @@ for (const [name, work] of Object.entries(WORK)) {
   });
 
   for (const [state, script] of Object.entries({ full: FULL, blocked: BLOCKED })) {
-    test(`${name}: with ${state} storage it stays in the tab, which says so`, async ({ context, address }) => {
+    test(`${name}: with ${state} storage it stays in the tab, which says so @details`, async ({ context, address }) => {
       await context.addInitScript(script);
       const page = await opened(context, address + work.url);
       await work.make(page, 1);
@@ -271,7 +257,26 @@ for (const [name, work] of Object.entries(WORK)) {
   }
 }
 
-test('a session that a later tab has reset stays reset there', async ({ context, address }) => {
+// An update is a reload of one tab, so one kind of work suffices here.
+test('two tabs keep their runs through an update', async ({ context, host, address }) => {
+  const work = WORK['a run']!;
+  const tabs = [await opened(context, address + work.url), await opened(context, address + work.url)] as const;
+  const versions = async () => [await work.read(tabs[0], 1), await work.read(tabs[1], 2)];
+  for (const [i, tab] of tabs.entries()) await work.make(tab, i + 1);
+  await expect.poll(() => kept(tabs[1]), { timeout: 30_000 }).toBe(true);
+  await tabs[0].evaluate('window.stays = true');
+  host.change('index.html', (text) => text.replace('<title>', '<title>New '));
+  host.publish();
+  await update(tabs[1]);
+  await tabs[1].getByTestId('update').click({ timeout: 30_000 });
+  await expect(tabs[1]).toHaveTitle(/^New /);
+  expect(await tabs[0].evaluate('window.stays')).toBe(true);
+  await expect.poll(versions).toEqual([1, 2]);
+  await tabs[0].reload();
+  await expect.poll(versions).toEqual([1, 2]);
+});
+
+test('a session that a later tab has reset stays reset there @details', async ({ context, address }) => {
   const work = WORK['the session of an embedded figure']!;
   const first = await opened(context, address + work.url);
   await work.make(first, 1);
@@ -328,7 +333,7 @@ test('figures of closed tabs are listed, and two tabs on one figure keep both ve
   await expect(list).toHaveCount(2);
 });
 
-test('in a frame of another site, Build says that the text may not last', async ({ page, address }) => {
+test('in a frame of another site, Build says that the text may not last @details', async ({ page, address }) => {
   await page.goto(`${address.replace('127.0.0.1', 'localhost')}404.html`);
   await page.setContent(
     `<iframe src="${address}?lang=en#build&stage=repair&embed" width="100%" height="760"></iframe>`,
@@ -338,7 +343,7 @@ test('in a frame of another site, Build says that the text may not last', async 
   await expect(status.getByRole('link')).toHaveAttribute('href', /lang=en#build&stage=repair$/);
 });
 
-test('a long run is offered after each reload, until it is replayed', async ({ page, address }) => {
+test('a long run is offered after each reload, until it is replayed @details', async ({ page, address }) => {
   await page.goto(`${address}?seed=42&lang=en`);
   const hash = await ask(page, `it.seek(600); it.run('all work 20 50'); it.seek(2_800_000); return it.hash`);
   for (let i = 0; i < 2; i++) {
@@ -362,7 +367,7 @@ test('a shared URL opens at its caption and with its seed, in a figure and as a 
   expect(await ask(page, 'return it.time')).toBe(time);
 });
 
-test('a second long run is offered beside the first', async ({ page, address }) => {
+test('a second long run is offered beside the first @details', async ({ page, address }) => {
   await page.goto(`${address}?seed=42&lang=en`);
   const offers = page.getByTestId('kept-run');
   for (const [i, end] of [2_800_000, 2_900_000].entries()) {
@@ -375,7 +380,7 @@ test('a second long run is offered beside the first', async ({ page, address }) 
   await expect(offers).toHaveText([first], { useInnerText: true });
 });
 
-test('a run whose restoring the reader has ended can be replayed', async ({ page, address }) => {
+test('a run whose restoring the reader has ended can be replayed @details', async ({ page, address }) => {
   await page.goto(`${address}?seed=42&lang=en`);
   const hash = await ask(page, `it.seek(600); it.run('all work 20 50'); it.seek(1_800_000); return it.hash`);
   await page.reload();

@@ -327,7 +327,7 @@ const typing: Rows = {
 /** The rows of a group share a page, in their order. A row that needs an unchanged run or a closed panel comes early. */
 const GROUPS = { steps, jumps, cluster, lists, drawing, dragging, typing };
 
-test('the help lists exactly the keys that are tested here', async ({ lab, page }) => {
+test('the help lists exactly the keys that are tested here @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-7&view=page&lang=en');
   await page.keyboard.press('?');
   await expect(page.getByTestId('help')).toBeVisible();
@@ -336,7 +336,7 @@ test('the help lists exactly the keys that are tested here', async ({ lab, page 
 });
 
 for (const [group, rows] of Object.entries(GROUPS)) {
-  test(`the help's rows of keys: ${group}`, async ({ lab, page }) => {
+  test(`the help's rows of keys: ${group} @details`, async ({ lab, page }) => {
     test.slow();
     await eventful(lab);
     for (const [row, works] of Object.entries(rows)) {

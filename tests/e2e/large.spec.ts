@@ -4,7 +4,7 @@ test.use({ viewport: { width: 3840, height: 2160 } });
 
 // On a wall display, read from the back row: everything is larger, and clicks still hit their targets.
 
-test('on 4K the cluster fills its panel, and a wall is drawn exactly where the pointer goes', async ({ lab, page }) => {
+test('on 4K the cluster fills its panel, and a wall is drawn exactly where the pointer goes @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   const body = (await lab.server(1).locator('.body').boundingBox())!;
@@ -33,7 +33,7 @@ test('on 4K the cluster fills its panel, and a wall is drawn exactly where the p
   expect(Math.abs(thumb.y + thumb.height / 2 - line.y - line.height / 2)).toBeLessThan(3);
 });
 
-test('on 4K the diagram is larger, too, and a click goes to the moment under the pointer', async ({ lab, page }) => {
+test('on 4K the diagram is larger, too, and a click goes to the moment under the pointer @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();

@@ -41,7 +41,7 @@ test('a challenge refuses forbidden actions, and can be solved @journey', async 
   await expect(page.getByTestId('moves')).toContainText('solved this before');
 });
 
-test('the number of actions is limited, and a forbidden condition is reported', async ({ lab, page }) => {
+test('the number of actions is limited, and a forbidden condition is reported @details', async ({ lab, page }) => {
   await lab.open('?challenge=split-vote&lang=en');
   await expect(page.getByTestId('act-cut')).toBeHidden();
   await lab.type('timeout 1');
@@ -63,7 +63,7 @@ test('the number of actions is limited, and a forbidden condition is reported', 
   await expect(page.getByTestId('solved')).toBeHidden();
 });
 
-test('an address with an unknown lesson is explained', async ({ lab, page }) => {
+test('an address with an unknown lesson is explained @details', async ({ lab, page }) => {
   // Servers of single-page apps reply like this.
   await page.route('**/no-such-thing.txt', (route) =>
     route.fulfill({ contentType: 'text/html', body: '<p>The page.</p>' }),
@@ -75,7 +75,7 @@ test('an address with an unknown lesson is explained', async ({ lab, page }) => 
   await expect(page.getByTestId('notice')).toContainText('challenge');
 });
 
-test('Learn shows where to begin, and a topic offers its lesson first', async ({ lab, page }) => {
+test('Learn shows where to begin, and a topic offers its lesson first @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.dialog('learn');
   await expect(page.locator('#learn').getByRole('button')).toHaveText(['Follow one write', 'Start here: One server and a log']);
@@ -88,7 +88,7 @@ test('Learn shows where to begin, and a topic offers its lesson first', async ({
   await expect(page.locator('#learn [open]')).toHaveAttribute('data-topic', 'clients');
 });
 
-test('scenarios are found by their narration, and have addresses', async ({ lab, page, context }) => {
+test('scenarios are found by their narration, and have addresses @details', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?lang=en');
   await lab.dialog('learn');
@@ -112,7 +112,7 @@ for (const [name, query, size] of [
   ['phone', '&lang=en&theme=light', { width: 390, height: 844 }],
   ['phone-dark', '&lang=zh-CN&theme=dark', { width: 390, height: 844 }],
 ] as const) {
-  test(`axe finds nothing: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing: ${name} @details`, async ({ lab, page }) => {
     test.setTimeout(60_000);
     await page.setViewportSize(size);
     const shot = (what: string): Promise<void> => screenshot(page, `${what}-${name}`);

@@ -58,7 +58,7 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await expect(page).not.toHaveURL(/lesson=/);
 });
 
-test('a click says what it does, and a stray one is undone when the goal is reached', async ({ lab, page }) => {
+test('a click says what it does, and a stray one is undone when the goal is reached @details', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=elections&lang=en');
   await lab.server(1).press('Enter');
@@ -79,7 +79,7 @@ test('a click says what it does, and a stray one is undone when the goal is reac
   await expect(page.locator('[data-role=candidate]')).toHaveCount(2);
 });
 
-test('an experiment is sound and elects, and both ways back lead to the same step', async ({ lab, page }) => {
+test('an experiment is sound and elects, and both ways back lead to the same step @details', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=replication&lang=en&speed=1');
   await walk(page, 3);
@@ -102,7 +102,7 @@ test('an experiment is sound and elects, and both ways back lead to the same ste
   await expect(page.getByTestId('back-to-lesson')).toBeVisible();
 });
 
-test('a lab lesson ends at Debug your lab, and Learn opens at its topic', async ({ lab, page }) => {
+test('a lab lesson ends at Debug your lab, and Learn opens at its topic @details', async ({ lab, page }) => {
   await lab.open('?lesson=lab-versions&lang=en');
   await walk(page);
   await page.getByRole('link', { name: 'Debug your lab' }).click();
@@ -113,14 +113,14 @@ test('a lab lesson ends at Debug your lab, and Learn opens at its topic', async 
   await expect(page.locator('#learn [aria-current]')).toBeInViewport();
 });
 
-test('the entries of a crashed server stay committed', async ({ lab, page }) => {
+test('the entries of a crashed server stay committed @details', async ({ lab, page }) => {
   await lab.open('?lesson=one-server&lang=en');
   await walk(page);
   await expect(lab.server(1)).toHaveAttribute('data-status', 'crashed');
   await expect(page.getByTestId('lesson-logs').locator('.cell')).toHaveClass([/committed/, /committed/, /committed/]);
 });
 
-test('entries are picked, and moments are put in order', async ({ lab, page }) => {
+test('entries are picked, and moments are put in order @details', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=figure-8&lang=en');
   await walk(page, 3);
@@ -136,7 +136,7 @@ test('entries are picked, and moments are put in order', async ({ lab, page }) =
   await expect(words).toContainText('the life of every Put');
 });
 
-test('with motion, an event plays to its end, and the lesson goes on', async ({ lab, page }) => {
+test('with motion, an event plays to its end, and the lesson goes on @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.open('?lesson=replication&lang=en');
   await page.getByTestId('lesson-go').click();
@@ -164,7 +164,7 @@ for (const [language, theme, width, height] of [
   ['en', 'dark', 390, 844],
   ['zh-CN', 'light', 390, 844],
 ] as const) {
-  test(`each lesson leads to the next, and axe finds nothing: ${language}, ${width} px`, async ({ lab, page }) => {
+  test(`each lesson leads to the next, and axe finds nothing: ${language}, ${width} px @details`, async ({ lab, page }) => {
     test.setTimeout(180_000);
     await page.setViewportSize({ width, height });
     await lab.open(`?lesson=one-server&lang=${language}&theme=${theme}`);
@@ -184,7 +184,7 @@ for (const [language, theme, width, height] of [
   });
 }
 
-test('a question and its whole picture are in sight in low and narrow windows', async ({ lab, page }) => {
+test('a question and its whole picture are in sight in low and narrow windows @details', async ({ lab, page }) => {
   await lab.open('?lesson=elections&lang=en');
   for (const [width, height] of [[1366, 650], [960, 600], [844, 390], [390, 844]] as const) {
     await page.setViewportSize({ width, height });

@@ -17,7 +17,7 @@ function commit(cluster: Cluster, text: string): void {
   cluster.run(500);
 }
 
-test('servers crash, restart, pause and compact', async () => {
+test('servers crash, restart, pause and compact @tap', async () => {
   const cluster = await three();
   expect(cluster.last).toEqual({ now: 1000, servers: 3, service: false, snapshots: true });
   expect(cluster.lines[0]).toMatchObject({ e: 'run', live: true, test: 'Live', seed: 7 });
@@ -43,7 +43,7 @@ test('servers crash, restart, pause and compact', async () => {
   expect(kinds(cluster.lines)).toEqual(expect.arrayContaining(['source', 'path']));
 });
 
-test('a message arrives when it is due, unless it is held, delivered, dropped or cut', async () => {
+test('a message arrives when it is due, unless it is held, delivered, dropped or cut @tap', async () => {
   const cluster = await three();
   const fate = (m: unknown): Line =>
     cluster.until((line) => line.m === m && ['receive', 'back', 'lost'].includes(line.e));
@@ -71,7 +71,7 @@ test('a message arrives when it is due, unless it is held, delivered, dropped or
   expect(fate(doomed.m)).toMatchObject({ e: 'lost', t: doomed.t + 40_000 });
 });
 
-test('a wrong order is refused with its reason', async () => {
+test('a wrong order is refused with its reason @tap', async () => {
   const cluster = new Cluster(await moduleOf('raft'), { servers: 8 });
   const first: [Members, string][] = [
     [{ do: 'crash', s: 0 }, 'bad-order'],
@@ -99,7 +99,7 @@ test('a wrong order is refused with its reason', async () => {
   expect(hasLiveCluster(new Uint8Array(PASSING))).toBe(false);
 });
 
-test('the trace depends neither on the cuts of the time nor on refused orders', async () => {
+test('the trace depends neither on the cuts of the time nor on refused orders @tap', async () => {
   const module = await moduleOf('kvraft1');
   const person = new Cluster(module, { servers: 3 });
   let dice = 1;
@@ -133,7 +133,7 @@ test('the trace depends neither on the cuts of the time nor on refused orders', 
   expect(replay.trace === person.trace).toBe(true);
 });
 
-test('the calls go through the Clerk, unless the service is left out', async () => {
+test('the calls go through the Clerk, unless the service is left out @tap', async () => {
   const cluster = await three('kvraft1');
   expect(cluster.last).toMatchObject({ service: true, snapshots: false });
   for (const op of ['put', 'append', 'get']) {
@@ -178,14 +178,14 @@ function takeOver(module: Compiled, name: string, seed: number): Cluster {
 }
 
 for (const name of ['Hunt', 'TestSnapshotUnreliable3D']) {
-  test(`a run of ${name} is played as it was found, and then by hand`, async () => {
+  test(`a run of ${name} is played as it was found, and then by hand @tap`, async () => {
     const cluster = takeOver(await moduleOf('raft'), name, 204);
     commit(cluster, 'put x=1');
     expect([cluster.appliers('put x=1').length, cluster.findings()]).toEqual([cluster.lines[0]?.['servers'], []]);
   });
 }
 
-test('the Clerks of a test finish their calls after a take-over', async () => {
+test('the Clerks of a test finish their calls after a take-over @tap', async () => {
   const cluster = takeOver(await moduleOf('kvraft1'), 'TestUnreliableVersions4C', 1);
   const open = cluster.lines.filter(({ e }) => e === 'calling');
   expect(open.length).toBeGreaterThan(0);
@@ -193,7 +193,7 @@ test('the Clerks of a test finish their calls after a take-over', async () => {
     expect(cluster.lines).toContainEqual(expect.objectContaining({ e: 'call', client, call }));
 });
 
-test('damage, an exit, a panic and a limit end the run', async () => {
+test('damage, an exit, a panic and a limit end the run @tap', async () => {
   const bugs = 'no-persistence,exits,index-out-of-range';
   const forgetful = await three('raft', bugs);
   commit(forgetful, 'put x=1');
@@ -233,7 +233,7 @@ test('damage, an exit, a panic and a limit end the run', async () => {
   expect([limited.last['ended'], limited.module.stop?.why]).toEqual([true, 'output']);
 });
 
-test('a deadlock is told only after 30 s without faults', async () => {
+test('a deadlock is told only after 30 s without faults @tap', async () => {
   const cluster = await three('kvraft1', 'apply-under-lock');
   for (let round = 0; round < 12; round++) {
     for (let client = 0; client < 8; client++)

@@ -23,7 +23,7 @@ async function toLastSlide(page: Page) {
   for (let slide = 1; slide < count; slide++) await page.getByTestId('next-caption').click();
 }
 
-test('the editor answers at once, and Watch how leads back to the draft', async ({ lab, page }) => {
+test('the editor answers at once, and Watch how leads back to the draft @details', async ({ lab, page }) => {
   await lab.open('?lang=en');
   await type(page, 'S1: 1 1 1\nS2: 1 1 2 2 2\nS3: 1 1 3');
   await expect(page.getByTestId('verdict')).toContainText('No, not in a cluster of 3 servers. Nobody can win term 3.');
@@ -43,7 +43,10 @@ test('the editor answers at once, and Watch how leads back to the draft', async 
   await expect(page.getByLabel('Logs at the start')).toHaveValue(FIGURE_8);
 });
 
-test('the picture states only the terms that are given, and what follows from the logs', async ({ lab, page }) => {
+test('the picture states only the terms that are given, and what follows from the logs @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lang=en');
   await type(page, 'S1: 5 6 7 term 50\nS2: 5 8\nS3: 5 8');
   await expect(page.locator('kvraft-ring text.term')).toHaveText([/50/]);
@@ -51,14 +54,14 @@ test('the picture states only the terms that are given, and what follows from th
   await expect(page.locator('[data-log="1"] [data-index="2"]')).toHaveAttribute('aria-label', /will be overwritten/);
 });
 
-test('an object without a leader shows only the terms that it gives', async ({ lab, page }) => {
+test('an object without a leader shows only the terms that it gives @details', async ({ lab, page }) => {
   await lab.open('?lang=en');
   const logs = { S1: [1, 2], S2: { entries: [1], term: 50 }, S3: [1] };
   await drop(page, 'logs.json', JSON.stringify({ format: 1, servers: 3, logs, until: 0 }));
   await expect(page.locator('kvraft-ring text.term')).toHaveText([/50/]);
 });
 
-test('an entry of a run is open until a majority has it', async ({ lab, page }) => {
+test('an entry of a run is open until a majority has it @details', async ({ lab, page }) => {
   await lab.open('?seed=42&at=900&lang=en');
   await lab.ask((app) => {
     const leader = app.view.servers.find(({ role }) => role === 'leader')!.id;
@@ -84,7 +87,7 @@ test('an entry of a run is open until a majority has it', async ({ lab, page }) 
   await expect(page.getByTestId('no-fates')).toBeVisible();
 });
 
-test('the first screen fetches no answers, and a reload of typed logs does', async ({ lab, page }) => {
+test('the first screen fetches no answers, and a reload of typed logs does @details', async ({ lab, page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await lab.open('?seed=42&lang=en');
@@ -100,7 +103,7 @@ test('the first screen fetches no answers, and a reload of typed logs does', asy
   await expect.poll(() => lab.ask((app) => app.hash)).toBe(hash);
 });
 
-test('Share saves the plain figure on white in a dark theme', async ({ lab, page }) => {
+test('Share saves the plain figure on white in a dark theme @details', async ({ lab, page }) => {
   await lab.open('?lang=en&theme=dark');
   await type(page, FIGURE_8);
   await press(page, 'Share');

@@ -57,7 +57,10 @@ async function jump(page: Page, index: number): Promise<void> {
   await expect(cell(page, 1, index)).toBeInViewport();
 }
 
-test('Figure 7 is whole in every box, with terms as labels and no sign of the legend cut', async ({ lab, page }) => {
+test('Figure 7 is whole in every box, with terms as labels and no sign of the legend cut @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=figure-7&at=2900&lang=en');
   await lab.ask((app) => app.pause());
   const logs = page.locator('kvraft-logs');
@@ -116,7 +119,7 @@ test('Figure 7 is whole in every box, with terms as labels and no sign of the le
   }
 });
 
-test('the leader’s nextIndex walks back along a log that conflicts', async ({ lab, page }) => {
+test('the leader’s nextIndex walks back along a log that conflicts @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-7&at=3420&lang=en');
   await lab.ask((app) => app.pause());
   const row = page.locator('kvraft-logs [data-log="7"]');
@@ -133,7 +136,7 @@ test('the leader’s nextIndex walks back along a log that conflicts', async ({ 
   await expect.poll(next).toBeLessThan((await cell(page, 7, 10).boundingBox())!.x);
 });
 
-test('cells tell commands apart, and say whole what they cut', async ({ lab, page }) => {
+test('cells tell commands apart, and say whole what they cut @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 2000, height: 900 });
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
@@ -181,7 +184,10 @@ test('cells tell commands apart, and say whole what they cut', async ({ lab, pag
   await expect(page.locator('kvraft-logs [data-log="5"] [role=rowheader]')).toHaveAccessibleName(/^S5, isolated/);
 });
 
-test('a hundred thousand entries need as few elements as a hundred, and any is reached', async ({ lab, page }) => {
+test('a hundred thousand entries need as few elements as a hundred, and any is reached @details', async ({
+  lab,
+  page,
+}) => {
   test.setTimeout(200_000);
   const nodes = (): Promise<number> =>
     page.locator('kvraft-logs').evaluate((el) => el.shadowRoot!.querySelectorAll('*').length);
@@ -199,7 +205,7 @@ test('a hundred thousand entries need as few elements as a hundred, and any is r
   expect(await nodes()).toBeLessThan(few * 1.1);
 });
 
-test('buttons, dragging, the wheel and bars lead to other indexes, which stay while time runs', async ({
+test('buttons, dragging, the wheel and bars lead to other indexes, which stay while time runs @details', async ({
   lab,
   page,
 }) => {
@@ -242,7 +248,7 @@ test('buttons, dragging, the wheel and bars lead to other indexes, which stay wh
   expect(Math.abs((await end())! - newest / 2)).toBeLessThan(newest / 10);
 });
 
-test('arrow keys move through the logs, which announce the current cell', async ({ lab, page }) => {
+test('arrow keys move through the logs, which announce the current cell @details', async ({ lab, page }) => {
   await diverged(lab);
   const grid = page.getByRole('grid', { name: 'Servers' });
   const card = page.getByTestId('entry-card');
@@ -262,7 +268,7 @@ test('arrow keys move through the logs, which announce the current cell', async 
   await expect(card).toBeHidden();
 });
 
-test('entries that the leader lacks are outlined, and the card explains their fate', async ({ lab, page }) => {
+test('entries that the leader lacks are outlined, and the card explains their fate @details', async ({ lab, page }) => {
   await diverged(lab);
   const outlined = page.locator('kvraft-logs [data-log]:has(.outline.conflict)');
   await expect(outlined).toHaveAttribute('data-log', '4');
@@ -279,7 +285,10 @@ test('entries that the leader lacks are outlined, and the card explains their fa
   await expect(outlined).toHaveCount(0);
 });
 
-test('the visible entries stay in place while older ones are compacted into a snapshot', async ({ lab, page }) => {
+test('the visible entries stay in place while older ones are compacted into a snapshot @details', async ({
+  lab,
+  page,
+}) => {
   await longLog(lab, 300);
   await lab.ask((app) => {
     app.run('all rest');
@@ -304,7 +313,7 @@ test('the visible entries stay in place while older ones are compacted into a sn
   await expect(page.locator('kvraft-logs .cell.snapshot')).toHaveCount(5);
 });
 
-test('the logs of many servers scroll, and stay high enough to be read', async ({ lab, page }) => {
+test('the logs of many servers scroll, and stay high enough to be read @details', async ({ lab, page }) => {
   await lab.open();
   await lab.ask(async (app) => {
     const title = { en: 'Many', 'zh-CN': '许多' };
@@ -325,7 +334,7 @@ test('the logs of many servers scroll, and stay high enough to be read', async (
   expect((await cell(page, 31, 1).boundingBox())?.height).toBeGreaterThanOrEqual(12);
 });
 
-test('a slide marks two different committed entries at one index', async ({ page }) => {
+test('a slide marks two different committed entries at one index @details', async ({ page }) => {
   await page.goto('?scenario=figure-8-broken&caption=10');
   await expect(page.getByTestId('slide').locator('kvraft-logs[plain]')).toBeVisible();
   await expect(page.locator('kvraft-logs .outline.broken')).toHaveCount(2);

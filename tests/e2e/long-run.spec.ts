@@ -1,7 +1,7 @@
 import type { KvraftLogs } from '../../www/src/panels/logs.ts';
 import { expect, test } from './lab.ts';
 
-test('a long run takes snapshots and says so; its history keeps the chosen key and follows into the past', async ({ lab, page }) => {
+test('a long run takes snapshots and says so; its history keeps the chosen key and follows into the past @details', async ({ lab, page }) => {
   test.setTimeout(200_000);
   await lab.open('?seed=42&lang=en');
   await lab.show('console');
@@ -28,7 +28,7 @@ test('a long run takes snapshots and says so; its history keeps the chosen key a
   await expect(page.locator('kvraft-logs [data-index="5"] .cell')).toHaveCount(5);
 });
 
-test('at top speed the logs rest behind a wide diagram, and catch up when they are shown', async ({ lab, page }) => {
+test('at top speed the logs rest behind a wide diagram, and catch up when they are shown @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=100');
   await lab.ask((app) => app.run('all work 20 50'));
   const rows = (): Promise<number> => page.locator('kvraft-logs').evaluate((logs: KvraftLogs) => logs.view.servers[0]?.lastIndex ?? 0);

@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { ORDINARY_LINES, WINDOWS } from '../../www/test/ordinary-data.ts';
+import { problems } from './axe.ts';
 import { LEADER, expect, test, type LabPage } from './lab.ts';
 import { pixelsOf } from './png.ts';
 
@@ -194,7 +195,7 @@ async function show(lab: LabPage, page: Page, view: View): Promise<void> {
 const nameOf = ({ name, size, theme, lang }: View): string => `${name}-${size}-${theme}-${lang}`;
 
 for (const view of VIEWS) {
-  test(`the look is unchanged: ${nameOf(view)}`, async ({ lab, page }) => {
+  test(`the look is unchanged, and axe finds nothing: ${nameOf(view)} @looks`, async ({ lab, page }) => {
     await show(lab, page, view);
     const look = await lookOf(page);
     if (process.env['UPDATE_LOOKS'] === '1' || !existsSync(fileOf(nameOf(view)))) {
@@ -204,6 +205,7 @@ for (const view of VIEWS) {
     expect(differences(look, readGolden(nameOf(view)))).toEqual([]);
     // With fewer parts the test would notice little.
     expect(Object.keys(look).length).toBeGreaterThan(view.size === 'phone' ? 10 : 35);
+    expect(await problems(page)).toEqual([]);
   });
 }
 
@@ -230,7 +232,7 @@ for (const [what, host, css, culprit] of [
   ['clients gone', 'kvraft-ring', '.client { display: none }', '.client-body 1 is gone'],
   ['messages hollow', 'kvraft-ring', '.message .solid { fill: none; stroke: none }', '.message'],
 ] as const) {
-  test(`this change would be noticed: ${what}`, async ({ lab, page }) => {
+  test(`this change would be noticed: ${what} @looks`, async ({ lab, page }) => {
     await show(lab, page, FIRST);
     await rule(page, host, css);
     const found = differences(await lookOf(page), readGolden(nameOf(FIRST)));
@@ -247,7 +249,7 @@ function withoutLineWidth(all: Look): Look {
 }
 
 for (const view of [FIRST, VIEWS.find(({ size, lang }) => size === 'phone' && lang === 'en')!]) {
-  test(`other fonts change nothing: ${nameOf(view)}`, async ({ lab, page }) => {
+  test(`other fonts change nothing: ${nameOf(view)} @looks`, async ({ lab, page }) => {
     await show(lab, page, view);
     for (const font of ['serif', "'DejaVu Serif'", 'Arial, Liberation Sans']) {
       await rule(page, 'kvraft-app', `:host { --font: ${font} !important }`);

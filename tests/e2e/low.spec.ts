@@ -36,7 +36,7 @@ for (const [width, height, lang] of [
   [667, 375, 'zh-CN'],
   [360, 640, 'en'],
 ] as const) {
-  test(`at ${width} × ${height} every tab and sheet is within reach: ${lang}`, async ({ lab, page }) => {
+  test(`at ${width} × ${height} every tab and sheet is within reach: ${lang} @looks`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab);
     if (lang !== 'en') {
@@ -71,7 +71,7 @@ for (const [width, height, lang] of [
   });
 }
 
-test('a phone in landscape shows the headline, the cluster, the rows, the form and time at once', async ({ lab, page }) => {
+test('a phone in landscape shows the headline, the cluster, the rows, the form and time at once @looks', async ({ lab, page }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await eventful(lab);
   for (const part of ['kvraft-ring', 'kvraft-logs', 'kvraft-store-form', '.time', '[data-testid=headline]']) {

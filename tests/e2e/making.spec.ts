@@ -16,7 +16,10 @@ async function begin(page: Page, logs: string) {
   await page.getByLabel('Logs at the start').pressSequentially(logs);
 }
 
-test('the teacher’s guide: logs, a label, an election, a slide, a reload and the file', async ({ lab, page }) => {
+test('the teacher’s guide: logs, a label, an election, a slide, a reload and the file @details', async ({
+  lab,
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.open('?lang=en');
   await begin(page, LOGS);
@@ -54,7 +57,7 @@ test('the teacher’s guide: logs, a label, an election, a slide, a reload and t
   await expect(page.getByTestId('headline')).toHaveText('Who can <b>win</b>?');
 });
 
-test('a mistake is named at its line, and a quiz can hide its violation', async ({ lab, page }) => {
+test('a mistake is named at its line, and a quiz can hide its violation @details', async ({ lab, page }) => {
   await lab.open('?lang=en');
   await begin(page, 'S1: 1 3 3\nS2: 1 2 3 x');
   await expect(page.getByTestId('draft-error')).toContainText('in line 2');
@@ -66,7 +69,11 @@ test('a mistake is named at its line, and a quiz can hide its violation', async 
   await expect(page.locator('.outline.broken')).toHaveCount(2);
 });
 
-test('the tag and the frame show the slides with their panels, and print unseen', async ({ lab, page, baseURL }) => {
+test('the tag and the frame show the slides with their panels, and print unseen @details', async ({
+  lab,
+  page,
+  baseURL,
+}) => {
   await lab.open('?lang=en');
   await begin(page, LOGS);
   await page.getByLabel('Cluster', { exact: true }).last().uncheck();

@@ -76,7 +76,7 @@ async function huntedTrace(folder: string): Promise<string> {
   return join(cwd, 'kvraft-hunt', '1-conflict.jsonl');
 }
 
-test('the animation of the README: a Put at each station', async ({ lab, page }) => {
+test('the animation of the README: a Put at each station @notes', async ({ lab, page }) => {
   await lab.open('?seed=42&at=400&lang=en');
   await page.getByTestId('store-follow').click();
   await expect(page.getByTestId('station-next')).toBeFocused();
@@ -92,7 +92,7 @@ test('the animation of the README: a Put at each station', async ({ lab, page })
 });
 
 for (const language of ['en', 'zh-CN']) {
-  test(`the tour of the page, ${language}`, async ({ lab, page }) => {
+  test(`the tour of the page, ${language} @notes`, async ({ lab, page }) => {
     await withData(lab, ORDINARY_LINES.slice(3, 7), `lang=${language}`);
     await frames(page, 50);
     await mark(page, [
@@ -106,13 +106,13 @@ for (const language of ['en', 'zh-CN']) {
     await expectPicture(page, language, 'page');
   });
 
-  test(`a step of a scenario, ${language}`, async ({ lab, page }) => {
+  test(`a step of a scenario, ${language} @notes`, async ({ lab, page }) => {
     await lab.open(`?scenario=figure-8&caption=7&lang=${language}`);
     await expect(page.getByTestId('label')).toHaveCount(2);
     await expectPicture(page, language, 'step');
   });
 
-  test(`a history with a stale read, ${language}`, async ({ lab, page }) => {
+  test(`a history with a stale read, ${language} @notes`, async ({ lab, page }) => {
     const guide = transcriptOf(readFileSync(join(DOCS, language, 'histories.md'), 'utf8'));
     await lab.open(`?seed=42&at=400&lang=${language}`);
     await page.evaluate(
@@ -127,7 +127,7 @@ for (const language of ['en', 'zh-CN']) {
     await expectPicture(page, language, 'history', page.locator('.pane#history'));
   });
 
-  test(`a failed check of a stage, ${language}`, async ({ page }) => {
+  test(`a failed check of a stage, ${language} @notes`, async ({ page }) => {
     await page.goto(`./?lang=${language}#build&stage=vote`);
     await write(page, solution('vote', ['    this.votedFor = null;\n', '']));
     await codeOf(page).press('ControlOrMeta+Enter');
@@ -135,7 +135,7 @@ for (const language of ['en', 'zh-CN']) {
     await expectPicture(page, language, 'build');
   });
 
-  test(`a node as five servers, ${language}`, async ({ page }) => {
+  test(`a node as five servers, ${language} @notes`, async ({ page }) => {
     const live = new LivePage(page);
     await live.open('', language);
     await live.drop(NODE);
@@ -146,7 +146,7 @@ for (const language of ['en', 'zh-CN']) {
     await expectPicture(page, language, 'live');
   });
 
-  test(`a finding of the hunt, ${language}`, async ({ page }, { outputDir }) => {
+  test(`a finding of the hunt, ${language} @notes`, async ({ page }, { outputDir }) => {
     const trace = await huntedTrace(outputDir);
     await page.goto(`./?lang=${language}#own-raft`);
     await page.getByTestId('own-file').setInputFiles(trace);

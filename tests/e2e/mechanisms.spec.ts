@@ -1,6 +1,6 @@
 import { expect, test } from './lab.ts';
 
-test('the menu of a server transfers leadership and takes a snapshot', async ({
+test('the menu of a server transfers leadership and takes a snapshot @details', async ({
   lab,
   page,
 }) => {
@@ -23,7 +23,7 @@ test('the menu of a server transfers leadership and takes a snapshot', async ({
   await expect(page.getByTestId('events')).toContainText(`S${next} takes a snapshot`);
 });
 
-test('the entries of a snapshot share one cell of the logs', async ({ lab, page }) => {
+test('the entries of a snapshot share one cell of the logs @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   await lab.leader();
   for (const key of ['a', 'b', 'c']) await lab.type(`put ${key} 1`);
@@ -37,7 +37,7 @@ test('the entries of a snapshot share one cell of the logs', async ({ lab, page 
   await expect(page.locator('[data-log="1"] .slot.snapshot')).toHaveAccessibleName(/\b4\b.*snapshot/);
 });
 
-test('members join and leave; the logs show it', async ({ lab, page }) => {
+test('members join and leave; the logs show it @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/2');
   await lab.show('events');
   const leader = await lab.leader();
@@ -51,7 +51,7 @@ test('members join and leave; the logs show it', async ({ lab, page }) => {
   });
 });
 
-test('the description of a judge can be read with the keyboard', async ({ lab, page }) => {
+test('the description of a judge can be read with the keyboard @details', async ({ lab, page }) => {
   await lab.open();
   await lab.show('judges');
   const judge = page.getByRole('button', { name: 'Log Matching' });
@@ -63,7 +63,7 @@ test('the description of a judge can be read with the keyboard', async ({ lab, p
   await expect(page.getByTestId('meaning')).toBeHidden();
 });
 
-test('an error about the state of a server names the right server in Chinese', async ({ lab }) => {
+test('an error about the state of a server names the right server in Chinese @details', async ({ lab }) => {
   await lab.open('?seed=42&lang=zh-CN&speed=1/4');
   const leader = await lab.leader();
   const other = (leader % 5) + 1;
@@ -78,7 +78,7 @@ test('an error about the state of a server names the right server in Chinese', a
   await expect(lab.errors.last()).toContainText('这里缺少键：put ');
 });
 
-test('many clients have names and stay inside the picture', async ({ lab, page }) => {
+test('many clients have names and stay inside the picture @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&clients=20');
   await expect(page.locator('[data-client="20"]')).toContainText('C20');
 });

@@ -29,7 +29,7 @@ async function choose(lab: LabPage, open: () => Promise<void>, menu: Locator, li
 
 const at = (id: number) => (v: ClusterView) => v.servers[id - 1]!;
 
-test('every item in the menu of a server does what it says', async ({ lab, page }) => {
+test('every item in the menu of a server does what it says @details', async ({ lab, page }) => {
   test.setTimeout(120_000);
   await ready(lab);
   const menu = page.getByTestId('server-menu');
@@ -77,7 +77,7 @@ test('every item in the menu of a server does what it says', async ({ lab, page 
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('the arrows, Home and End move within a menu; Escape and Tab close it', async ({ lab, page }) => {
+test('the arrows, Home and End move within a menu; Escape and Tab close it @details', async ({ lab, page }) => {
   await ready(lab);
   const items = page.getByTestId('server-menu').getByRole('menuitem');
   for (const leave of ['Escape', 'Tab']) {
@@ -100,7 +100,7 @@ test('the arrows, Home and End move within a menu; Escape and Tab close it', asy
   await expect(page.getByTestId('console-echo')).toHaveCount(1);
 });
 
-test('every item in the menu of a link does what it says', async ({ lab, page }) => {
+test('every item in the menu of a link does what it says @details', async ({ lab, page }) => {
   test.setTimeout(120_000);
   await ready(lab);
   const menu = page.getByTestId('link-menu');
@@ -134,7 +134,7 @@ test('every item in the menu of a link does what it says', async ({ lab, page })
   for (const line of lines(linkItems(await view(lab), 1, 2))) expect(done).toContain(line);
 });
 
-test('every item in the menu of a client does what it says', async ({ lab, page }) => {
+test('every item in the menu of a client does what it says @details', async ({ lab, page }) => {
   await ready(lab);
   const menu = page.getByTestId('client-menu');
   const open = (): Promise<void> => page.locator('[data-client="2"]').click();
@@ -156,7 +156,7 @@ test('every item in the menu of a client does what it says', async ({ lab, page 
   for (const line of lines(clientItems(client))) expect(done).toContain(line);
 });
 
-test('every item in the menu of a message does what it says', async ({ lab, page }) => {
+test('every item in the menu of a message does what it says @details', async ({ lab, page }) => {
   await ready(lab);
   const menu = page.getByTestId('message-menu');
   const done = new Set<string>();
@@ -206,7 +206,7 @@ for (const [name, size] of [
 ] as const) {
   const near = name !== 'phone';
   const covers = near ? 'is beside it without covering it' : 'covers no server';
-  test(`on a ${name} the menu of a server ${covers}, leaves the header free, and stays in the window`, async ({ lab, page }) => {
+  test(`on a ${name} the menu of a server ${covers}, leaves the header free, and stays in the window @details`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await ready(lab, false);
     const header = (await page.locator('header').boundingBox())!;

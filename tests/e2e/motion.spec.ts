@@ -29,7 +29,7 @@ interface Look {
 }
 
 for (const theme of ['light', 'dark'] as const) {
-  test(`the canvas uses the colours of the drawing, ${theme}`, async ({ lab }) => {
+  test(`the canvas uses the colours of the drawing, ${theme} @details`, async ({ lab }) => {
     await lab.open(`?seed=42&lang=en&theme=${theme}`);
     await busy(lab);
     const looks = (): Promise<readonly Look[]> =>
@@ -94,7 +94,7 @@ const WITHOUT: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
 };
 
 for (const [name, without] of Object.entries(WITHOUT)) {
-  test(`where ${name}, the page paints the canvas itself`, async ({ lab, page }) => {
+  test(`where ${name}, the page paints the canvas itself @details`, async ({ lab, page }) => {
     await without(page);
     await elected(lab, '?seed=42&lang=en');
     await expect(page.locator('kvraft-ring canvas')).toHaveClass(/moving/);
@@ -104,13 +104,13 @@ for (const [name, without] of Object.entries(WITHOUT)) {
   });
 }
 
-test('a worker paints the canvas', async ({ lab, page }) => {
+test('a worker paints the canvas @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
   await expect(page.locator('kvraft-ring canvas')).toHaveClass(/moving/);
   expect(page.workers().map((each) => each.url())).toContainEqual(expect.stringMatching(/painter/));
 });
 
-test('timers run on the canvas, in the theme of the page', async ({ lab, page }) => {
+test('timers run on the canvas, in the theme of the page @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en&theme=light');
   await lab.ask((app) => app.run('speed 1/20'));
   const id = await lab.ask((app) => app.view.servers.find((each) => each.role === 'follower')!.id);
@@ -139,7 +139,7 @@ test('timers run on the canvas, in the theme of the page', async ({ lab, page })
   await expect.poll(colour).toBe(await wanted('arc'));
 });
 
-test('while time runs, most frames leave the document unchanged', async ({ lab, page }) => {
+test('while time runs, most frames leave the document unchanged @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.leader();
   const counted = await page.evaluate(async () => {
@@ -169,7 +169,7 @@ test('while time runs, most frames leave the document unchanged', async ({ lab, 
   expect(counted.frames).toBeGreaterThan(0);
 });
 
-test('an action shows its effect at once, however fast time runs', async ({ lab }) => {
+test('an action shows its effect at once, however fast time runs @details', async ({ lab }) => {
   await lab.open('?seed=42&lang=en&speed=10');
   await lab.leader();
   const status = (): Promise<string[]> =>
@@ -187,7 +187,7 @@ test('an action shows its effect at once, however fast time runs', async ({ lab 
   expect(await status()).toEqual(['crashed', 'up', 'crashed', 'up', 'crashed']);
 });
 
-test('things painted on the canvas react to the pointer, too', async ({ lab, page }) => {
+test('things painted on the canvas react to the pointer, too @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await busy(lab);
   // A held message stays where it is, however slow the machine is, and is painted on the canvas like the others.

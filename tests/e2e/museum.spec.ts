@@ -2,7 +2,7 @@ import { frames } from './frames.ts';
 import { expect, test } from './lab.ts';
 import { screenshot } from './screenshot.ts';
 
-test('switching on a bug starts a new run with it, and the page says so until the bug is removed', async ({
+test('switching on a bug starts a new run with it, and the page says so until the bug is removed @details', async ({
   lab,
   page,
 }) => {
@@ -59,14 +59,14 @@ test('a bug shows its effect, and its judge reports a violation @tools @journey'
   await expect(page.getByTestId('shrunk-open')).toBeVisible({ timeout: 20_000 });
 });
 
-test('a violation is explained in Chinese', async ({ lab, page }) => {
+test('a violation is explained in Chinese @details', async ({ lab, page }) => {
   await lab.open('?scenario=bugs/half-is-enough&lang=zh-CN&speed=10');
   await expect(page.getByTestId('violation')).toContainText('不是多数', { timeout: 15_000 });
   await expect(page.locator('kvraft-headline')).toContainText(/性质被违反：[^]*不是多数/);
   await screenshot(page, 'desktop-finding');
 });
 
-test("a bug's scenario without the bug has no violation, and a link restores the bug", async ({ lab, page }) => {
+test("a bug's scenario without the bug has no violation, and a link restores the bug @details", async ({ lab, page }) => {
   await lab.open('?scenario=bugs/half-is-enough&lang=en&speed=10');
   await expect.poll(() => lab.ask((app) => app.view.violations)).toBeGreaterThan(0);
   await page.getByTestId('mend').click();
@@ -82,14 +82,14 @@ test("a bug's scenario without the bug has no violation, and a link restores the
   expect(await lab.ask((app) => app.seed)).toBe(seed);
 });
 
-test('an address with an unknown bug is explained, with the nearest name', async ({ lab, page }) => {
+test('an address with an unknown bug is explained, with the nearest name @details', async ({ lab, page }) => {
   await lab.open('?bugs=vote-twise&lang=en&seed=7');
   await expect(page.getByTestId('trouble')).toContainText('vote-twice');
   await expect(page.getByTestId('broken')).toBeHidden();
   await lab.leader();
 });
 
-test('the museum is in Chinese, and can be searched in either language', async ({ lab, page }) => {
+test('the museum is in Chinese, and can be searched in either language @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=zh-CN');
   await lab.dialog('learn');
   await page.getByTestId('learn-search').fill('第二张 vote');
@@ -99,7 +99,7 @@ test('the museum is in Chinese, and can be searched in either language', async (
   await expect(page.getByTestId('learn-found')).toContainText('没有');
 });
 
-test('if the names of the bugs cannot be fetched, the run goes on without repeated requests', async ({
+test('if the names of the bugs cannot be fetched, the run goes on without repeated requests @details', async ({
   lab,
   page,
 }) => {
@@ -118,7 +118,7 @@ test('if the names of the bugs cannot be fetched, the run goes on without repeat
   expect(asked).toBe(1);
 });
 
-test('on a phone Learn closes when the chosen run begins', async ({ lab, page }) => {
+test('on a phone Learn closes when the chosen run begins @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?seed=42&lang=en');
   await lab.topic('elections');

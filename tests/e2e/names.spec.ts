@@ -5,7 +5,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, hasTouch: true, viewport
 
 const LIT = '[data-server]:has(.halo.lit)';
 
-test('a lesson has its answers at its question, a large picture, and names in the colours of their things', async ({
+test('a lesson has its answers at its question, a large picture, and names in the colours of their things @details', async ({
   lab,
   page,
 }) => {
@@ -22,7 +22,7 @@ test('a lesson has its answers at its question, a large picture, and names in th
   await expect(page.locator(`${LIT}, .row.lit`)).toHaveCount(0);
 });
 
-test("the names in a teacher's caption point by mouse and keys, and an old entry comes into view", async ({
+test("the names in a teacher's caption point by mouse and keys, and an old entry comes into view @details", async ({
   lab,
   page,
 }) => {

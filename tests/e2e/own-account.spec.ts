@@ -31,7 +31,7 @@ const placeOf = (page: Page) =>
     .first();
 const cursorOf = (page: Page) => page.getByTestId('own-whole').getByRole('slider');
 
-test('a failed test has its account, whose charts move the cursor, and which goes to a TA', async ({
+test('a failed test has its account, whose charts move the cursor, and which goes to a TA @details', async ({
   lab,
   page,
   context,
@@ -110,7 +110,7 @@ test('source joins the run, no file throws it away, and a reload keeps both unti
   await expect(page.getByTestId('own-door')).not.toContainText('run.jsonl');
 });
 
-test('the room needs no storage, and the way to the laboratory and back stays open', async ({ lab, page }) => {
+test('the room needs no storage, and the way to the laboratory and back stays open @details', async ({ lab, page }) => {
   await page.addInitScript("IDBFactory.prototype.open = () => { throw new DOMException('', 'SecurityError'); }");
   await lab.open('?seed=42&lang=en#own-raft');
   await page.getByTestId('own-sample').click();
@@ -129,7 +129,7 @@ test('the room needs no storage, and the way to the laboratory and back stays op
   await expect(page.getByTestId('own-headline')).toBeVisible();
 });
 
-test('the files of single servers are one run when they are dropped together', async ({ lab, page }) => {
+test('the files of single servers are one run when they are dropped together @details', async ({ lab, page }) => {
   const trace = (server: number): string => `{"e":"run"}\n{"t":9,"e":"leader","s":${server},"term":2}\n`;
   const log = (id: string, term: number): string =>
     `${JSON.stringify({ level: 'info', msg: `${id} became leader at term ${term}` })}\n`;

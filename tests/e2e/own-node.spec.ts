@@ -19,7 +19,7 @@ async function run(page: Page, source: string | Buffer, name = 'raft.mjs'): Prom
   return page.locator('kvraft-node-controls');
 }
 
-test('the starter passes Hello, elects nobody, and is outvoted among our servers', async ({ page, troubles }) => {
+test('the starter passes Hello, elects nobody, and is outvoted among our servers @details', async ({ page, troubles }) => {
   await page.goto('./?lang=en#own-raft');
   const controls = await run(page, STARTER);
   await expect(controls.getByRole('status')).toContainText('1 passed, none failed');
@@ -39,14 +39,14 @@ test('the starter passes Hello, elects nobody, and is outvoted among our servers
   expect(troubles).toEqual([]);
 });
 
-test('a node that throws is named in Chinese, with its console and its place, as text', async ({ page }) => {
+test('a node that throws is named in Chinese, with its console and its place, as text @details', async ({ page }) => {
   await page.goto('./?lang=zh-CN#own-raft');
   const controls = await run(page, starterWith("console.log({ me: this.me }); if (this.me === 1) throw new Error('<b>oh</b>')"));
   await expect(controls.getByRole('alert')).toHaveText('S1 已终止：Error: <b>oh</b>');
   await expect(controls.locator('pre')).toContainText(/S1:\s\{"me":1\}\sS1:\s+at Raft.step \(raft.mjs:12:/);
 });
 
-test('a node that never returns is named with its input', async ({ page }) => {
+test('a node that never returns is named with its input @details', async ({ page }) => {
   test.slow();
   await page.goto('./?lang=en#own-raft');
   const controls = await run(page, starterWith('while (line.start);'));
@@ -54,7 +54,7 @@ test('a node that never returns is named with its input', async ({ page }) => {
   await expect(controls.locator('pre')).toContainText('"start":"c1"');
 });
 
-test('a long search can be stopped', async ({ page }) => {
+test('a long search can be stopped @details', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
   const controls = await run(page, STARTER);
   await expect(controls.getByRole('status')).toContainText('1 passed');
@@ -64,7 +64,7 @@ test('a long search can be stopped', async ({ page }) => {
   await expect(controls.getByRole('status')).toContainText('You stopped');
 });
 
-test('programs that are no nodes are explained', async ({ page }) => {
+test('programs that are no nodes are explained @details', async ({ page }) => {
   // It exports a memory and an empty `step`.
   const module = Buffer.from('0061736d0100000001040160000003020100050301000107110204737465700000066d656d6f727902000a040102000b', 'hex');
   await page.goto('./?lang=en#own-raft');

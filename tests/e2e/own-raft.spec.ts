@@ -53,7 +53,7 @@ async function drop(page: Page, text: string, name: string): Promise<void> {
   }, { text, name });
 }
 
-test('the door is on the first screen, has an address, and leaves the laboratory as it was', async ({ lab, page }) => {
+test('the door is on the first screen, has an address, and leaves the laboratory as it was @details', async ({ lab, page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await lab.open();
@@ -75,7 +75,7 @@ test('the door is on the first screen, has an address, and leaves the laboratory
   await expect(page.getByTestId('own-headline')).toBeVisible();
 });
 
-test('the header has room for the door in the narrowest window of each desktop layout', async ({ lab, page }) => {
+test('the header has room for the door in the narrowest window of each desktop layout @details', async ({ lab, page }) => {
   await lab.open();
   for (const width of [800, 1000, 1100, 1400]) {
     await page.setViewportSize({ width, height: 800 });
@@ -122,7 +122,7 @@ test('the answer is a sentence, a variable and a place, with its story and its r
   await expect(room.getByTestId('own-headline')).toContainText('S1 成为任期 4 的领导者');
 });
 
-test('a correct Raft runs beside it on one clock, and opens in the laboratory', async ({ lab, page }) => {
+test('a correct Raft runs beside it on one clock, and opens in the laboratory @details', async ({ lab, page }) => {
   const room = await sample(lab);
   await room.getByTestId('own-story').getByRole('button').last().click();
   await show(room, 'beside');
@@ -139,7 +139,7 @@ test('a correct Raft runs beside it on one clock, and opens in the laboratory', 
   await expect.poll(() => lab.ask((app) => [app.view.servers.length, app.time, app.playing])).toEqual([5, found - 100, false]);
 });
 
-test('clean runs, a standstill and calls of clients, dropped anywhere', async ({ lab, page }) => {
+test('clean runs, a standstill and calls of clients, dropped anywhere @details', async ({ lab, page }) => {
   await lab.open();
   const room = page.locator('kvraft-own-raft');
   await drop(page, trace('clean').repeat(2), 'any-name.txt');
@@ -157,7 +157,7 @@ test('clean runs, a standstill and calls of clients, dropped anywhere', async ({
   await expect(room.getByTestId('verdict')).toHaveClass(/broken/);
 });
 
-test('the failed test is in sight among many, and the logs open at the entry of the finding', async ({ lab }) => {
+test('the failed test is in sight among many, and the logs open at the entry of the finding @details', async ({ lab }) => {
   const room = await enter(lab);
   const passed = Array.from({ length: 30 }, (_, i) => lines({ e: 'run', test: `Test${i}` }, { e: 'test', ok: true }));
   await choose(room, passed.join('') + trace('lost-entry'));
@@ -173,7 +173,7 @@ test('the failed test is in sight among many, and the logs open at the entry of 
   await expect(room.getByTestId('own-headline')).toContainText(new RegExp(`(index|entry) ${index}\\b`));
 });
 
-test('what a trace does not say is shown as unknown', async ({ lab }) => {
+test('what a trace does not say is shown as unknown @details', async ({ lab }) => {
   const room = await enter(lab);
   const args = { Term: 2, PrevLogIndex: 2, PrevLogTerm: 1, Entries: ['2:<b>x</b>'] };
   await choose(room, lines({ e: 'run', servers: 3, first: 0 }, { e: 'send', m: 1, s: 0, to: 1, rpc: 'append', args }));
@@ -183,7 +183,7 @@ test('what a trace does not say is shown as unknown', async ({ lab }) => {
   await expect(room.locator('[data-log="1"] [data-index="3"] .cell')).toHaveText('<b>x</b>');
 });
 
-test('a log says how it was read, and keeps its lines', async ({ lab, page }) => {
+test('a log says how it was read, and keeps its lines @details', async ({ lab, page }) => {
   const room = await enter(lab);
   await page.evaluate((text) => {
     const clipboardData = new DataTransfer();
@@ -205,7 +205,7 @@ test('a log says how it was read, and keeps its lines', async ({ lab, page }) =>
   await expect(room.getByRole('alert')).toHaveText('raft.jsonl Line 2: The field index is missing.');
 });
 
-test('the headline of a log claims no more than its lines show', async ({ lab }) => {
+test('the headline of a log claims no more than its lines show @details', async ({ lab }) => {
   const room = await enter(lab);
   const read = (buffer: Buffer): Promise<void> =>
     room.getByTestId('own-file').setInputFiles({ name: 'raft.log', mimeType: 'text/plain', buffer });
@@ -227,7 +227,7 @@ test('the headline of a log claims no more than its lines show', async ({ lab })
   await expect(room.getByRole('alert')).toContainText('packed with zip');
 });
 
-test('a comparison without a difference has one row, and says so', async ({ lab }) => {
+test('a comparison without a difference has one row, and says so @details', async ({ lab }) => {
   const room = await enter(lab);
   await choose(room, trace('double-vote'));
   await secondVote(room);
@@ -241,7 +241,7 @@ test('a comparison without a difference has one row, and says so', async ({ lab 
   await expect(room.getByTestId('own-same')).toContainText(/S2 won term 4\s+No difference shows here/);
 });
 
-test('on a phone, a run opens at its headline', async ({ lab, page }) => {
+test('on a phone, a run opens at its headline @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 500 });
   const room = await enter(lab);
   await choose(room, LOG, 'raft.log');
@@ -249,7 +249,7 @@ test('on a phone, a run opens at its headline', async ({ lab, page }) => {
   await expect(room.getByTestId('own-headline')).toBeInViewport({ ratio: 1 });
 });
 
-test('a Chinese finding has no English', async ({ page }) => {
+test('a Chinese finding has no English @details', async ({ page }) => {
   // An address without a run loads only the texts of the first screen.
   await page.goto('./?lang=zh-CN#own-raft');
   const room = page.locator('kvraft-own-raft');
@@ -262,7 +262,7 @@ test('a Chinese finding has no English', async ({ page }) => {
   await expect(room.getByTestId('own-tests')).toContainText('S0 waits at raft.go:136 with the lock');
 });
 
-test('a chosen file is read again after it has changed', async ({ lab, page }) => {
+test('a chosen file is read again after it has changed @details', async ({ lab, page }) => {
   const room = await enter(lab);
   // The system's dialog cannot be driven, so the test plays its part.
   const write = (text: string): Promise<void> =>
@@ -281,7 +281,7 @@ test('a chosen file is read again after it has changed', async ({ lab, page }) =
 });
 
 for (const [width, height, query] of [[1440, 900, 'lang=en&theme=light'], [390, 844, 'lang=zh-CN&theme=dark']] as const) {
-  test(`every view is accessible and fits at ${width} px`, async ({ lab, page }) => {
+  test(`every view is accessible and fits at ${width} px @details`, async ({ lab, page }) => {
     test.slow();
     await page.setViewportSize({ width, height });
     const check = async (): Promise<void> => {

@@ -1,7 +1,7 @@
 import { problems } from './axe.ts';
 import { elected, eventful, expect, still, test } from './lab.ts';
 
-test('the palette understands rough typing, with the keyboard only', async ({ lab, page }) => {
+test('the palette understands rough typing, with the keyboard only @details', async ({ lab, page }) => {
   await lab.open();
   const leader = await lab.leader();
   await lab.show('console');
@@ -35,7 +35,7 @@ test('the palette understands rough typing, with the keyboard only', async ({ la
   await expect(page.getByTestId('palette')).toBeHidden();
 });
 
-test('the palette opens everything: scenarios, bugs, settings, views, times, languages', async ({
+test('the palette opens everything: scenarios, bugs, settings, views, times, languages @details', async ({
   lab,
   page,
 }) => {
@@ -73,7 +73,7 @@ test('the palette opens everything: scenarios, bugs, settings, views, times, lan
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
 });
 
-test('each kind of entry does what it says', async ({ lab, page }) => {
+test('each kind of entry does what it says @details', async ({ lab, page }) => {
   test.setTimeout(120_000);
   await eventful(lab);
   await lab.show('console');
@@ -134,7 +134,7 @@ test('each kind of entry does what it says', async ({ lab, page }) => {
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('a command started in the palette is completed in the console, which reports errors', async ({
+test('a command started in the palette is completed in the console, which reports errors @details', async ({
   lab,
   page,
 }) => {
@@ -162,7 +162,7 @@ for (const [name, query, size] of [
   ['light', '&lang=en&theme=light', { width: 1440, height: 900 }],
   ['dark Chinese phone', '&lang=zh-CN&theme=dark', { width: 390, height: 844 }],
 ] as const) {
-  test(`axe finds nothing in the palette: ${name}`, async ({ lab, page }) => {
+  test(`axe finds nothing in the palette: ${name} @details`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await elected(lab, `?seed=42${query}`);
     await lab.ask((app) => {
@@ -193,7 +193,7 @@ for (const [name, query, size] of [
   });
 }
 
-test('text typed before the palette has loaded arrives in order, and Enter runs it', async ({ lab, page }) => {
+test('text typed before the palette has loaded arrives in order, and Enter runs it @details', async ({ lab, page }) => {
   const chunk = /\/assets\/command-palette-[^/]*\.js$/;
   const asked: (() => void)[] = [];
   await page.route(chunk, async (route) => {
@@ -233,7 +233,7 @@ test('text typed before the palette has loaded arrives in order, and Enter runs 
   await expect(page.getByTestId('palette')).toBeHidden();
 });
 
-test('a palette cancelled while it loads does not open; a search receives the text typed for it', async ({ lab, page }) => {
+test('a palette cancelled while it loads does not open; a search receives the text typed for it @details', async ({ lab, page }) => {
   const asked = new Map<string, () => void>();
   await page.route(/\/assets\/(?:command-palette|event-search)-[^/]*\.js$/, async (route) => {
     const name = /(palette|search)-[^/]*\.js$/.exec(route.request().url())![1]!;
@@ -268,7 +268,7 @@ function closeAndPress(dialog: HTMLDialogElement, key: KeyboardEventInit): Promi
   return new Promise((resolve) => dialog.addEventListener('close', () => resolve(undefined)));
 }
 
-test('a key right after the palette has closed goes to the page', async ({ lab, page }) => {
+test('a key right after the palette has closed goes to the page @details', async ({ lab, page }) => {
   await lab.open();
   const palette = page.getByTestId('palette');
   await page.keyboard.press('Control+k');

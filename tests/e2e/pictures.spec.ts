@@ -6,7 +6,7 @@ import { expect, test } from './lab.ts';
 const PUBLIC = '../../www/public/';
 const read = (name: string): Buffer => readFileSync(new URL(PUBLIC + name, import.meta.url));
 
-test('the pictures have the sizes that the page declares', () => {
+test('the pictures have the sizes that the page declares @details', () => {
   const size = (name: string): readonly number[] => {
     const png = read(name);
     return [png.readUInt32BE(16), png.readUInt32BE(20)];

@@ -10,7 +10,7 @@ async function figure(page: Page, query: string): Promise<Locator> {
   return page.locator('kvraft-lab');
 }
 
-test('submit returns a long value whole', async ({ page }) => {
+test('submit returns a long value whole @details', async ({ page }) => {
   const value = `${'值'.repeat(300)} "end"`;
   const element = await figure(page, 'seed=42');
   const read = await element.evaluate(async (lab: KvraftLab, text) => {
@@ -20,7 +20,7 @@ test('submit returns a long value whole', async ({ page }) => {
   expect(read).toBe(value);
 });
 
-test('a figure reports its violations again after a reset', async ({ page }) => {
+test('a figure reports its violations again after a reset @details', async ({ page }) => {
   const element = await figure(page, 'scenario=bugs/vote-twice');
   const heard = await element.evaluateHandle((lab) => {
     const events: Event[] = [];
@@ -34,7 +34,7 @@ test('a figure reports its violations again after a reset', async ({ page }) => 
   }
 });
 
-test('Lose messages shows the state of the network', async ({ lab, page }) => {
+test('Lose messages shows the state of the network @details', async ({ lab, page }) => {
   const button = page.getByTestId('act-lose');
   await still(lab);
   await button.click();
@@ -45,7 +45,7 @@ test('Lose messages shows the state of the network', async ({ lab, page }) => {
   await expect(button).toHaveAttribute('aria-pressed', 'true');
 });
 
-test('with a long key, the headline names the value and the server that lacks it', async ({ lab, page }) => {
+test('with a long key, the headline names the value and the server that lacks it @details', async ({ lab, page }) => {
   for (const length of [64, 300]) {
     await still(lab);
     await lab.type(`isolate 1\nput ${'k'.repeat(length)} blue @4`);
@@ -54,7 +54,7 @@ test('with a long key, the headline names the value and the server that lacks it
   }
 });
 
-test('a live run has the keys that its help lists', async ({ page }) => {
+test('a live run has the keys that its help lists @details', async ({ page }) => {
   const live = new LivePage(page);
   const clock = live.screen.getByTestId('clock');
   await live.open();
@@ -80,7 +80,7 @@ test('a live run has the keys that its help lists', async ({ page }) => {
   await expect(page.locator('kvraft-help kbd').getByText(/^b$/i)).toHaveCount(0);
 });
 
-test('while time is paused, a screen reader gets every headline', async ({ lab, page }) => {
+test('while time is paused, a screen reader gets every headline @details', async ({ lab, page }) => {
   await still(lab);
   await lab.type('speed 2\ncrash leader');
   await expect(page.getByTestId('announcer')).toContainText(/crashed|is down/);

@@ -6,7 +6,7 @@ for (const [name, width, height] of [
   ['a slide', 1280, 720],
   ['A4', 720, 1040],
 ] as const) {
-  test(`${name} shows the figure and its caption, and no controls`, async ({ lab, page }) => {
+  test(`${name} shows the figure and its caption, and no controls @details`, async ({ lab, page }) => {
     await elected(lab, '?seed=42&lang=en&theme=dark');
     await lab.show('console');
     await lab.ask((app) => {
@@ -41,7 +41,7 @@ for (const [name, width, height] of [
     await expect(page.getByTestId('figure-caption')).toContainText(/S\d/);
   });
 
-  test(`${name} shows the diagram and the history without controls, too`, async ({ lab, page }) => {
+  test(`${name} shows the diagram and the history without controls, too @details`, async ({ lab, page }) => {
     for (const stage of ['space-time', 'history'] as const) {
       await lab.open('?seed=42&lang=en');
       await lab.show(stage);
@@ -58,7 +58,7 @@ for (const [name, width, height] of [
   });
 }
 
-test('printing while time runs gives a drawing with dark ink, timers and messages', async ({ lab, page }) => {
+test('printing while time runs gives a drawing with dark ink, timers and messages @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en&theme=dark');
   const picture = page.locator('kvraft-ring .picture');
   await expect(picture).toHaveClass(/moving/);
@@ -75,7 +75,7 @@ test('printing while time runs gives a drawing with dark ink, timers and message
   expect(drawn.timer).toBeGreaterThan(0);
 });
 
-test('the PDF of a scenario has each step with its caption, labels and servers', async ({ lab, page }) => {
+test('the PDF of a scenario has each step with its caption, labels and servers @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&caption=7&lang=en');
   await page.waitForLoadState('networkidle');
   const moment = () => lab.ask((app) => [app.time, app.hash, location.search]);
@@ -93,7 +93,7 @@ test('the PDF of a scenario has each step with its caption, labels and servers',
   }
 });
 
-test('Share prints all steps', async ({ lab, page }) => {
+test('Share prints all steps @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&caption=7&lang=en');
   await page.evaluate(() => void (window.print = () => void dispatchEvent(new Event('beforeprint'))));
   await page.getByRole('button', { name: 'Share' }).click();

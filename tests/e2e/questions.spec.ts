@@ -4,7 +4,7 @@ for (const [question, sentence, url] of [
   ['Does Raft need an odd number of nodes?', 'An even number works', /scenario=five-minus-three.*caption=4/],
   ['心跳为什么也要检查 prevLogIndex？', 'It checks heartbeats, too', /lesson=log-repair.*step=2/],
 ] as const) {
-  test(`“${question}” shows its answer, and opens that step`, async ({ lab, page }) => {
+  test(`“${question}” shows its answer, and opens that step @details`, async ({ lab, page }) => {
     await lab.open('?seed=42&at=400&lang=en');
     await page.keyboard.press('Control+k');
     await page.getByTestId('palette-input').fill(question);
@@ -13,7 +13,7 @@ for (const [question, sentence, url] of [
     await expect(page).toHaveURL(url);
   });
 
-  test(`“${question}” opens the same step from Learn`, async ({ lab, page }) => {
+  test(`“${question}” opens the same step from Learn @details`, async ({ lab, page }) => {
     await lab.open('?seed=42&at=400&lang=en');
     await lab.dialog('learn');
     await page.getByTestId('learn-search').fill(question);
@@ -31,7 +31,7 @@ test.describe('without the texts of the search', () => {
     await lab.open('?seed=42&at=400&lang=en');
   });
 
-  test('Learn says that it searches only titles, until the texts arrive', async ({ lab, page }) => {
+  test('Learn says that it searches only titles, until the texts arrive @details', async ({ lab, page }) => {
     const [field, notice] = [page.getByTestId('learn-search'), page.getByText('Only titles are searched')];
     await lab.dialog('learn');
     await field.fill(QUESTION);
@@ -43,14 +43,14 @@ test.describe('without the texts of the search', () => {
     await expect(notice).toBeHidden();
   });
 
-  test('Learn does not say that nothing matches while the texts load', async ({ lab, page }) => {
+  test('Learn does not say that nothing matches while the texts load @details', async ({ lab, page }) => {
     await page.route('**/search.json', () => undefined);
     await lab.dialog('learn');
     await page.getByTestId('learn-search').fill('Paxos');
     await expect(page.getByTestId('learn-found')).toHaveText('Searching…');
   });
 
-  test('the palette drops its notice while it tries again', async ({ page }) => {
+  test('the palette drops its notice while it tries again @details', async ({ page }) => {
     const palette = page.getByTestId('palette');
     await page.keyboard.press('Control+k');
     await expect(palette).toContainText('could not be loaded');

@@ -6,11 +6,12 @@ import type { BrowserContext } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { ORDINARY, WINDOWS } from '../../www/test/ordinary-data.ts';
+import { SEED_FACTOR } from '../../www/test/seeds.ts';
 import { DRAWN, frames } from './frames.ts';
 import { expect, test, type Page } from './lab.ts';
 import { survey, type Control, type Survey } from './screen-survey.ts';
 
-const [FIRST = 0, END = 0] = (process.env['KVRAFT_WALKS'] ?? '0..3').split('..').map(Number);
+const [FIRST = 0, END = 0] = (process.env['KVRAFT_WALKS'] ?? `0..${Math.max(3, SEED_FACTOR)}`).split('..').map(Number);
 const ACTIONS = 50;
 
 const STARTS = [

@@ -22,7 +22,7 @@ test('a reload continues the run where it was left, including the actions @journ
   await expect(page.locator('[data-server][data-status=crashed]')).toHaveCount(0);
 });
 
-test('a reload continues a scenario with its narration', async ({ lab, page }) => {
+test('a reload continues a scenario with its narration @details', async ({ lab, page }) => {
   await lab.open('?scenario=leader-crash&view=page&lang=en&speed=1');
   await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(300);
   await lab.type('stop');
@@ -34,7 +34,7 @@ test('a reload continues a scenario with its narration', async ({ lab, page }) =
   await expect(page.getByTestId('expectations')).toBeVisible();
 });
 
-test('a newly opened page starts a new run, and so does one whose stored data were deleted', async ({ lab, page }) => {
+test('a newly opened page starts a new run, and so does one whose stored data were deleted @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.type('crash 1');
   await page.goto('about:blank');
@@ -80,7 +80,7 @@ for (const [name, strip, spoil] of [
   });
 }
 
-test('the expert level uses notation, and is remembered', async ({ lab, page }) => {
+test('the expert level uses notation, and is remembered @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/20');
   const level = page.getByLabel('Expert notation');
   await expect(level).not.toBeChecked();
@@ -100,7 +100,7 @@ for (const [how, replace] of [
   ['another number of servers', async (lab) => (await lab.menu('more')).getByTestId('servers').selectOption('3')],
   ['the beginning', (lab) => lab.option('All time controls').then(() => lab.page.getByTestId('reset').click())],
 ] as readonly (readonly [string, (lab: LabPage) => Promise<unknown>])[]) {
-  test(`the previous run can be restored: ${how}`, async ({ lab, page }) => {
+  test(`the previous run can be restored: ${how} @details`, async ({ lab, page }) => {
     await lab.open('?seed=42&lang=en');
     await lab.show('console');
     await lab.ask((app) => {
@@ -131,7 +131,7 @@ for (const [how, replace] of [
   });
 }
 
-test('a run without actions is not kept', async ({ lab, page }) => {
+test('a run without actions is not kept @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
   await lab.show('console');
   await (await lab.menu('more')).getByTestId('new-seed').click();
@@ -141,7 +141,7 @@ test('a run without actions is not kept', async ({ lab, page }) => {
   await expect(page.getByTestId('console-output')).toContainText('There is nothing to undo before this moment.');
 });
 
-test('after a reload the embed code still contains the actions', async ({ lab, page }) => {
+test('after a reload the embed code still contains the actions @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.ask((app) => {
     app.pause();

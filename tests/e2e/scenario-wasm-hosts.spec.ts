@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { buildModule, builtCommand } from '../../www/scripts/test/go.mjs';
 import { expect, test } from './lab.ts';
 
-test('a Go lab reaches the scenarios, and its bug is found where it matters', async () => {
+test('a Go lab reaches the scenarios, and its bug is found where it matters @tap', async () => {
   const program = process.env['KVRAFT_LAB'] ?? (await builtCommand());
   const options = ['--scenario', 'figure-8,lost-reply', '--json'];
   const ended = spawnSync(program, ['wasm', await buildModule('always-truncates'), ...options], { encoding: 'utf8' });

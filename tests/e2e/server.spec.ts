@@ -41,7 +41,7 @@ test('a Put reaches every store in ten presses, and no row moves @journey', asyn
   await expect(lab.server(1)).toBeVisible();
 });
 
-test('a station survives a reload, Back and Forward, and opens from its link', async ({
+test('a station survives a reload, Back and Forward, and opens from its link @details', async ({
   lab,
   page,
   browser,
@@ -74,7 +74,7 @@ test('a station survives a reload, Back and Forward, and opens from its link', a
   await other.context().close();
 });
 
-test('the history returns to the station after Stop following', async ({ lab, page }) => {
+test('the history returns to the station after Stop following @details', async ({ lab, page }) => {
   const headline = page.getByTestId('headline');
   const stop = async (): Promise<void> => {
     await expect(headline).toHaveText('Start() returns index 2.');
@@ -103,7 +103,10 @@ for (const [kind, id] of [
   ['lesson', 'elections'],
   ['challenge', 'two-leaders'],
 ]) {
-  test(`one Back leads from a followed write to the ${kind}, and Stop following does not`, async ({ lab, page }) => {
+  test(`one Back leads from a followed write to the ${kind}, and Stop following does not @details`, async ({
+    lab,
+    page,
+  }) => {
     await lab.open(`?${kind}=${id}&lang=en`);
     const guide = page.locator(`kvraft-${kind}`);
     await expect(guide).toBeVisible();
@@ -120,7 +123,7 @@ for (const [kind, id] of [
   });
 }
 
-test('a blocked request says what it waits for, and a new value is a new request', async ({ lab, page }) => {
+test('a blocked request says what it waits for, and a new value is a new request @details', async ({ lab, page }) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
   await whatIf(page, 'no-majority');
@@ -135,7 +138,10 @@ test('a blocked request says what it waits for, and a new value is a new request
   await expect(page.getByTestId('server-clerk')).toContainText('x=other');
 });
 
-test('a row opens in place, keeps the other rows, and has all fields one click away', async ({ lab, page }) => {
+test('a row opens in place, keeps the other rows, and has all fields one click away @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open(PAUSED);
   await lab.ask((app) => [app.run('put sky rain'), app.seek(1500)]);
   await page.getByTestId('open-S2').click();
@@ -147,7 +153,7 @@ test('a row opens in place, keeps the other rows, and has all fields one click a
   await expect(page.getByTestId('server-disk')).toHaveCount(0);
 });
 
-test('a crash empties the upper layers, and a restart fills them from the snapshot', async ({ lab, page }) => {
+test('a crash empties the upper layers, and a restart fills them from the snapshot @details', async ({ lab, page }) => {
   await lab.open('?scenario=whole-cluster-restart&caption=2&lang=en');
   const [store, disk] = [page.locator('.is-opened [data-store]'), page.getByTestId('server-disk')];
   await expect(disk).toContainText('1 key, 1 session');
@@ -159,13 +165,13 @@ test('a crash empties the upper layers, and a restart fills them from the snapsh
   await expect(store).toContainText('12');
 });
 
-test('a label is in the row of its server', async ({ lab, page }) => {
+test('a label is in the row of its server @details', async ({ lab, page }) => {
   await lab.open('?scenario=index-reused&caption=6&lang=en');
   await expect(page.locator('[data-row="2"]').getByTestId('label')).toContainText("Committed: C3's command.");
   await expect(page.locator('[data-row="1"]').getByTestId('label')).toContainText('C2 still waits');
 });
 
-test('a lesson strikes out a skipped duplicate, and hides its timer of minutes', async ({ lab, page }) => {
+test('a lesson strikes out a skipped duplicate, and hides its timer of minutes @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?lesson=lab-duplicates&lang=en');
   await page.getByTestId('all-fields').click();
@@ -180,7 +186,7 @@ test('a lesson strikes out a skipped duplicate, and hides its timer of minutes',
   await expect(page.locator('.skipped')).toHaveCount(0);
 });
 
-test('a figure follows a request from its form, or from its attribute', async ({ page }) => {
+test('a figure follows a request from its form, or from its attribute @details', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 800 });
   await page.goto(`embed.html${PAUSED}&view=server+form`);
   await page.getByTestId('store-follow').click();
@@ -196,7 +202,10 @@ for (const [width, height, look] of [
   [1366, 768, 'lang=en&theme=light'],
   [390, 844, 'lang=zh-CN&theme=dark'],
 ] as const) {
-  test(`9 servers, 50 clients and a long value fit into ${width} px, and axe finds nothing`, async ({ lab, page }) => {
+  test(`9 servers, 50 clients and a long value fit into ${width} px, and axe finds nothing @details`, async ({
+    lab,
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
     await lab.open(`?seed=42&at=900&servers=9&clients=50&${look}`);
     await lab.ask((app) => {
@@ -214,7 +223,7 @@ for (const [width, height, look] of [
   });
 }
 
-test('the headline of a fault does not stay in another branch with as many events', async ({ lab, page }) => {
+test('the headline of a fault does not stay in another branch with as many events @details', async ({ lab, page }) => {
   await lab.open(PAUSED);
   const leader = await lab.leader();
   await page.getByTestId('store-follow').click();
@@ -231,7 +240,10 @@ test('the headline of a fault does not stay in another branch with as many event
   await expect(page.getByTestId('headline')).not.toContainText(`S${leader}, is down`);
 });
 
-test('a learner’s copy is marked as not counting, and the arrow keys choose an outcome', async ({ lab, page }) => {
+test('a learner’s copy is marked as not counting, and the arrow keys choose an outcome @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open(PAUSED);
   await lab.ask((app) => [app.run('members 1 2 4 learners 5'), app.seek(1500)]);
   await page.getByTestId('store-follow').click();
@@ -244,7 +256,7 @@ test('a learner’s copy is marked as not counting, and the arrow keys choose an
   await expect(page.locator('[data-row="5"]').getByTestId('entry-state')).toHaveText('on disk, does not count');
 });
 
-test('“What if?” has the keys of every menu, and stays inside a phone’s window', async ({ lab, page }) => {
+test('“What if?” has the keys of every menu, and stays inside a phone’s window @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await lab.open(`${PAUSED}&follow=write`);
   const [button, items] = [page.getByTestId('what-if'), page.locator('kvraft-stations .choices button')];
@@ -264,14 +276,17 @@ test('“What if?” has the keys of every menu, and stays inside a phone’s wi
   }
 });
 
-test('Learn fits into the window on a slide, and leads to a followed write', async ({ lab, page }) => {
+test('Learn fits into the window on a slide, and leads to a followed write @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&caption=7&lang=en');
   await page.getByTestId('slide-list').click();
   await page.getByTestId('learn-follow').click();
   await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
 });
 
-test('the Clerk has no reply when it gives up, and a cross where its request is lost', async ({ lab, page }) => {
+test('the Clerk has no reply when it gives up, and a cross where its request is lost @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open(PAUSED);
   await lab.ask((app) => ['crash 1', 'crash 2', 'crash 3', 'c1 put x 1 @4'].map((line) => app.run(line)));
   await page.getByTestId('store-follow').click();
@@ -286,7 +301,7 @@ test('the Clerk has no reply when it gives up, and a cross where its request is 
   await expect(page.locator('[data-row="1"] .calls .wire')).toHaveClass(['wire forth doomed']);
 });
 
-test('each Clerk with a label is drawn, however many there are', async ({ lab, page }) => {
+test('each Clerk with a label is drawn, however many there are @details', async ({ lab, page }) => {
   const labels = [2, 3, 4, 5, 6].map((client) => ({ on: `C${client}`, say: { en: `Label ${client}.` } }));
   const steps = [
     { at: 0, do: 'timeout 1' },
@@ -299,7 +314,10 @@ test('each Clerk with a label is drawn, however many there are', async ({ lab, p
   for (const label of await page.getByTestId('label').all()) await expect(label).toBeInViewport({ ratio: 0.99 });
 });
 
-test('on a phone, a server that is chosen in Space-time is inspected below the diagram', async ({ lab, page }) => {
+test('on a phone, a server that is chosen in Space-time is inspected below the diagram @details', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 800 });
   await lab.open(PAUSED);
   await lab.show('space-time');
@@ -309,7 +327,7 @@ test('on a phone, a server that is chosen in Space-time is inspected below the d
   await expect(page.locator('kvraft-spacetime')).toBeVisible();
 });
 
-test('Share’s tag shows the station of the page, also in a long log', async ({ lab, page }) => {
+test('Share’s tag shows the station of the page, also in a long log @details', async ({ lab, page }) => {
   await lab.open(PAUSED);
   await lab.ask((app) => {
     for (let i = 0; i < 300; i++) app.run(`c2 put y ${i}`);
@@ -338,7 +356,7 @@ test('Share’s tag shows the station of the page, also in a long log', async ({
   await expect(headline).toHaveText(title);
 });
 
-test('an entry of an earlier term has no count, and an empty session table is drawn as the subject', async ({
+test('an entry of an earlier term has no count, and an empty session table is drawn as the subject @details', async ({
   page,
 }) => {
   await page.goto('./?lesson=lab-duplicates&step=2');
@@ -346,7 +364,7 @@ test('an entry of an earlier term has no count, and an empty session table is dr
   await expect(page.getByTestId('server-sessions')).toContainText('empty');
 });
 
-test('a command that is refused while following says why, until the next station', async ({ lab, page }) => {
+test('a command that is refused while following says why, until the next station @details', async ({ lab, page }) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
   await next(page, 1);

@@ -1,6 +1,6 @@
 import { elected, expect, test } from './lab.ts';
 
-test('a preset is chosen, changed and applied; the address reproduces the run', async ({ lab, page }) => {
+test('a preset is chosen, changed and applied; the address reproduces the run @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.dialog('settings');
   await expect(page.locator('[data-preset=paper]')).toHaveAttribute('aria-pressed', 'true');
@@ -40,7 +40,7 @@ test('a preset is chosen, changed and applied; the address reproduces the run', 
   expect(await seen()).toBe(hash);
 });
 
-test('an invalid value is refused beside its field, with the message of the core', async ({ lab, page }) => {
+test('an invalid value is refused beside its field, with the message of the core @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.leader();
   const run = await lab.ask((app) => app.hash !== '');
@@ -70,7 +70,7 @@ test('an invalid value is refused beside its field, with the message of the core
   );
 });
 
-test('an invalid value is refused in Chinese, with the values allowed', async ({ lab, page }) => {
+test('an invalid value is refused in Chinese, with the values allowed @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=zh-CN');
   await lab.dialog('settings');
   for (const [key, value, told] of [
@@ -88,14 +88,14 @@ test('an invalid value is refused in Chinese, with the values allowed', async ({
   }
 });
 
-test('the core checks settings in an address, too', async ({ lab, page }) => {
+test('the core checks settings in an address, too @details', async ({ lab, page }) => {
   await lab.open('?seed=7&lang=en&network.loss=200');
   await expect(page.getByTestId('trouble-place')).toHaveText('network.loss');
   await expect(page.getByTestId('trouble')).toContainText('a percentage from 0 to 100');
   await lab.leader();
 });
 
-test('a scenario plays under other settings', async ({ lab, page }) => {
+test('a scenario plays under other settings @details', async ({ lab, page }) => {
   await lab.open('?scenario=leader-crash&view=page&lang=en');
   await lab.dialog('settings');
   await expect(page.locator('[data-setting=servers]')).toHaveCount(0);

@@ -32,7 +32,7 @@ const fileOf = (lines: object[]) => ({
   buffer: Buffer.from(lines.map((line) => `${JSON.stringify(line)}\n`).join('')),
 });
 
-test('a finding is shown over the groups of its shard, and a group opens in the ring', async ({ page }) => {
+test('a finding is shown over the groups of its shard, and a group opens in the ring @details', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
   await page.getByTestId('own-file').setInputFiles(fileOf(lostWrite));
   const strip = page.getByTestId('own-shards');
@@ -51,7 +51,7 @@ test('a finding is shown over the groups of its shard, and a group opens in the 
   await expect(page.getByText('Only the Raft of G1')).toBeVisible();
 });
 
-test('the lines call a server by its group', async ({ page }) => {
+test('the lines call a server by its group @details', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
   const executes = { t: 15, e: 'apply', s: 4, index: 1, text: 'x' };
   await page.getByTestId('own-file').setInputFiles(fileOf([...lostWrite.slice(0, 4), executes, ...lostWrite.slice(4)]));
@@ -59,7 +59,7 @@ test('the lines call a server by its group', async ({ page }) => {
   await expect(page.getByTestId('own-lines')).toContainText('G2.S1');
 });
 
-test('the shard of a finding stays in view among many', async ({ page }) => {
+test('the shard of a finding stays in view among many @details', async ({ page }) => {
   await page.goto('./?lang=en#own-raft');
   const others = Array.from({ length: 30 }, () => 1);
   const moved = lostWrite.map((line) => {
@@ -70,7 +70,9 @@ test('the shard of a finding stays in view among many', async ({ page }) => {
   await expect(page.getByRole('rowheader', { name: 'Shard 31' })).toBeInViewport();
 });
 
-test('the current configuration is in view among many, with the names of shards and groups', async ({ page }) => {
+test('the current configuration is in view among many, with the names of shards and groups @details', async ({
+  page,
+}) => {
   await page.goto('./?lang=en#own-raft');
   const later = Array.from({ length: 40 }, (_, at) => ({ t: 501 + at, e: 'config', number: 4 + at, shards: [2, 2] }));
   await page.getByTestId('own-file').setInputFiles(fileOf([...lostWrite.slice(0, 7), ...later, ...lostWrite.slice(7)]));
@@ -81,7 +83,9 @@ test('the current configuration is in view among many, with the names of shards 
   await expect(strip.locator('.chosen').getByText('G2')).toBeInViewport();
 });
 
-test('configurations are in the order of their numbers, though a group asks for an old one later', async ({ page }) => {
+test('configurations are in the order of their numbers, though a group asks for an old one later @details', async ({
+  page,
+}) => {
   await page.goto('./?lang=en#own-raft');
   const swapped = lostWrite.map((line) =>
     'number' in line ? { ...line, number: [1, 3, 2][Number(line.number) - 1] } : line,

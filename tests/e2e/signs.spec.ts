@@ -77,7 +77,7 @@ async function signsOf(ring: Locator): Promise<Readonly<Record<string, unknown>>
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('the page, the element and a recorded run have the same signs', async ({ lab, page }) => {
+test('the page, the element and a recorded run have the same signs @details', async ({ lab, page }) => {
   const ring = page.locator('kvraft-ring');
   await lab.open();
   await page.locator('kvraft-app').evaluate(disturb);
@@ -104,7 +104,7 @@ test('the page, the element and a recorded run have the same signs', async ({ la
   expect(await signsOf(await recorded(lab, trace(5)))).toEqual(signs);
 });
 
-test('a committed entry in flight is solid, and seven small servers stay apart', async ({ lab }) => {
+test('a committed entry in flight is solid, and seven small servers stay apart @details', async ({ lab }) => {
   const ring = await recorded(lab, trace(7, 1));
   expect(await signsOf(ring)).toMatchObject({ entry: { dashes: 'none' } });
   const overlaps = await ring.evaluate(({ shadowRoot: root }) => {
@@ -120,7 +120,7 @@ test('a committed entry in flight is solid, and seven small servers stay apart',
   expect(overlaps).toBe(0);
 });
 
-test('on a phone a client says what it asks and got, within the picture', async ({ lab, page }) => {
+test('on a phone a client says what it asks and got, within the picture @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await lab.open('?seed=42&lang=zh-CN');
   await lab.ask((app) => {

@@ -28,7 +28,7 @@ async function snapshotInFlight(app: KvraftApp): Promise<void> {
 }
 
 for (const [name, size] of SIZES) {
-  test(`${name} with a snapshot in flight`, async ({ lab, page }) => {
+  test(`${name} with a snapshot in flight @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await lab.open(`?seed=42&theme=light&lang=${name === 'phone' ? 'zh-CN' : 'en'}`);
     await lab.ask(snapshotInFlight);
@@ -44,7 +44,7 @@ for (const [name, size] of SIZES) {
 }
 
 for (const [name, size] of SIZES) {
-  test(`${name} at top speed`, async ({ lab, page }) => {
+  test(`${name} at top speed @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await lab.open(`?seed=42&lang=en&theme=${name === 'phone' ? 'dark' : 'light'}&speed=10`);
     await lab.leader();
@@ -56,7 +56,7 @@ for (const [name, size] of SIZES) {
 }
 
 for (const [name, size] of SIZES) {
-  test(`${name} with 31 servers`, async ({ lab, page }) => {
+  test(`${name} with 31 servers @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await lab.open('?seed=42&lang=en&theme=light&speed=1/20');
     await lab.ask(async (app) => {
@@ -83,7 +83,7 @@ for (const [name, size, query] of [
   ['desktop-dark', { width: 1440, height: 900 }, '?seed=42&lang=zh-CN&theme=dark&bugs=vote-twice,no-noop'],
   ['phone', { width: 390, height: 844 }, '?seed=42&lang=en&theme=light&bugs=vote-twice'],
 ] as const) {
-  test(`the museum and the settings: ${name}`, async ({ lab, page }) => {
+  test(`the museum and the settings: ${name} @looks`, async ({ lab, page }) => {
     await page.setViewportSize(size);
     await lab.open(query);
     await lab.leader();

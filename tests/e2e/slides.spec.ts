@@ -50,7 +50,7 @@ test('a step shows its panel and labels, has a URL, and can be taken over @journ
   await expectFreeLabels(page, 2);
 });
 
-test('labels follow their things to any size, and long words fit a phone', async ({ lab, page }) => {
+test('labels follow their things to any size, and long words fit a phone @details', async ({ lab, page }) => {
   await lab.open(`${STEP_7}&lang=zh-CN`);
   for (const [width, height] of [
     [1920, 1080],
@@ -71,7 +71,7 @@ test('labels follow their things to any size, and long words fit a phone', async
   expect(await problems(page)).toEqual([]);
 });
 
-test("a teacher's step gets its picture from its words, keeps its labels in a link, and stays text", async ({
+test("a teacher's step gets its picture from its words, keeps its labels in a link, and stays text @details", async ({
   lab,
   page,
 }) => {
@@ -101,7 +101,7 @@ test("a teacher's step gets its picture from its words, keeps its labels in a li
   await expect(page.locator('kvraft-ring')).toHaveCount(0);
 });
 
-test('a step waits until its messages have left their sender', async ({ lab, page }) => {
+test('a step waits until its messages have left their sender @details', async ({ lab, page }) => {
   await lab.open('?scenario=first-election&caption=1&lang=en');
   await lab.ask(async (app) => {
     await app.openScenario(
@@ -117,7 +117,10 @@ test('a step waits until its messages have left their sender', async ({ lab, pag
   }
 });
 
-test('the first step has its labels and names, and a step keeps its point after a violation', async ({ lab, page }) => {
+test('the first step has its labels and names, and a step keeps its point after a violation @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=figure-8&caption=3&lang=en');
   await expect(page.getByTestId('label')).toHaveCount(2);
   await expect(page.locator('.what:visible', { hasText: 'RequestVote' })).not.toHaveCount(0);
@@ -127,7 +130,7 @@ test('the first step has its labels and names, and a step keeps its point after 
   await expect(page.getByTestId('headline')).toContainText(/exactly.once/i);
 });
 
-test('the export saves the step with its labels', async ({ lab, page }) => {
+test('the export saves the step with its labels @details', async ({ lab, page }) => {
   await lab.open(`${STEP_7}&lang=en`);
   await expectFreeLabels(page, 2);
   await page.getByRole('button', { name: 'Share' }).click();
@@ -139,7 +142,10 @@ test('the export saves the step with its labels', async ({ lab, page }) => {
   expect((await saved('png')).readUInt32BE(16)).toBe(2 * page.viewportSize()!.width);
 });
 
-test('Space pauses after a click on a button, and presses a button that Tab has reached', async ({ lab, page }) => {
+test('Space pauses after a click on a button, and presses a button that Tab has reached @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?seed=42&at=1500&lang=en');
   await page.getByTestId('act-crash').click();
   await page.keyboard.press('Space');
@@ -153,7 +159,7 @@ test('Space pauses after a click on a button, and presses a button that Tab has 
   await expect(page.locator('[data-status=crashed]')).toHaveCount(2);
 });
 
-test('a step by event names the event', async ({ lab, page }) => {
+test('a step by event names the event @details', async ({ lab, page }) => {
   await lab.open('?seed=42&at=1500&lang=en');
   await lab.ask((app) => app.run('crash leader'));
   const lines = new Set<string | null>();
@@ -165,7 +171,7 @@ test('a step by event names the event', async ({ lab, page }) => {
   expect(lines.size).toBeGreaterThan(3);
 });
 
-test('a lesson takes the page keys, has a URL for each step, and ignores the second click on Next', async ({
+test('a lesson takes the page keys, has a URL for each step, and ignores the second click on Next @details', async ({
   lab,
   page,
 }) => {
@@ -186,14 +192,14 @@ test('a lesson takes the page keys, has a URL for each step, and ignores the sec
   await expect(page.getByText(/step=99/)).toBeVisible();
 });
 
-test('a bug that is switched on offers its trigger', async ({ lab, page }) => {
+test('a bug that is switched on offers its trigger @details', async ({ lab, page }) => {
   await lab.open('?bugs=forget-duplicates&seed=1&lang=en');
   await page.getByTestId('trigger').click();
   await expect(page).toHaveURL(/scenario=bugs\/forget-duplicates/);
   await expect(page.getByTestId('trigger')).toHaveCount(0);
 });
 
-test('the dare ends with an account of the value, and opens no checker', async ({ lab, page }) => {
+test('the dare ends with an account of the value, and opens no checker @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
   await lab.ask((app) => {
@@ -211,7 +217,7 @@ for (const [width, height] of [
   [1366, 768],
   [390, 844],
 ] as const) {
-  test(`the panels and the room for labels hold still at ${width} px`, async ({ lab, page }) => {
+  test(`the panels and the room for labels hold still at ${width} px @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open('?scenario=put-through-the-log&caption=1&lang=en');
     const layouts = new Set<string>();
@@ -225,7 +231,7 @@ for (const [width, height] of [
   });
 }
 
-test("on a phone, a slide and its labels are in the browser's window", async ({ lab, page }) => {
+test("on a phone, a slide and its labels are in the browser's window @details", async ({ lab, page }) => {
   await page.setViewportSize(WINDOWS.phone);
   for (const step of ['index-reused&caption=6', 'figure-8&caption=7']) {
     await lab.open(`?scenario=${step}&lang=en`);
@@ -238,7 +244,7 @@ test("on a phone, a slide and its labels are in the browser's window", async ({ 
   }
 });
 
-test('a removed entry stays for one step, struck out beside its successor', async ({ lab, page }) => {
+test('a removed entry stays for one step, struck out beside its successor @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&caption=10&lang=en');
   const slot = page.locator('[data-log="2"] [data-index="2"]');
   await expect(slot.locator('.cell')).toHaveText(['2', '3']);
@@ -249,7 +255,7 @@ test('a removed entry stays for one step, struck out beside its successor', asyn
   await expect(page.locator('[data-log="6"] .removed')).toHaveText(['4', '4']);
 });
 
-test('the lines of a large legend do not collide', async ({ lab, page }) => {
+test('the lines of a large legend do not collide @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await lab.open(`${STEP_7}&lang=zh-CN`);
   const sign = page.locator('.large + footer .legend span').first();
@@ -257,7 +263,7 @@ test('the lines of a large legend do not collide', async ({ lab, page }) => {
   expect(spacing).toBeGreaterThan(1.2);
 });
 
-test('labels on a large and full stage do not freeze the slide', async ({ lab, page }) => {
+test('labels on a large and full stage do not freeze the slide @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?seed=42&lang=en');

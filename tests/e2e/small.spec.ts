@@ -4,7 +4,7 @@ import { eventful, expect, still, test, type Locator } from './lab.ts';
 const boxOf = async (part: Locator): Promise<{ x: number; y: number; width: number; height: number }> =>
   (await part.boundingBox())!;
 
-test('a phone shows the key to the signs on request, below the whole ring', async ({ lab, page }) => {
+test('a phone shows the key to the signs on request, below the whole ring @looks', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
   await page.getByTestId('view').click();
@@ -21,7 +21,7 @@ for (const [width, height] of [
   [375, 667],
   [320, 640],
 ] as const) {
-  test(`at ${width} × ${height} no two servers overlap`, async ({ lab, page }) => {
+  test(`at ${width} × ${height} no two servers overlap @looks`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await still(lab);
     await expect(page.locator('.server .body')).toHaveCount(5);
@@ -35,7 +35,7 @@ for (const [width, height] of [
   });
 }
 
-test('on a phone the tools of the diagram and of the history fit into one line', async ({ lab, page }) => {
+test('on a phone the tools of the diagram and of the history fit into one line @looks', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
   for (const view of ['space-time', 'history'] as const) {
@@ -51,7 +51,7 @@ for (const [width, height] of [
   [1280, 720],
   [390, 844],
 ] as const) {
-  test(`at ${width} × ${height} the judges fit into their columns, and a shadow says that there is more below`, async ({ lab, page }) => {
+  test(`at ${width} × ${height} the judges fit into their columns, and a shadow says that there is more below @looks`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab);
     for (const panel of ['inspect', 'console', 'judges'] as const) await lab.show(panel);
@@ -71,7 +71,7 @@ for (const [width, height] of [
   });
 }
 
-test('under load the names of the judges stay whole', async ({ lab, page }) => {
+test('under load the names of the judges stay whole @looks', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   await still(lab);
   await lab.ask((app) => {
@@ -91,7 +91,7 @@ for (const [width, height] of [
   [1440, 900],
   [390, 844],
 ] as const) {
-  test(`at ${width} × ${height} the newest events are visible, and a scrolled list stays where it is`, async ({ lab, page }) => {
+  test(`at ${width} × ${height} the newest events are visible, and a scrolled list stays where it is @looks`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab);
     await lab.show('events');
@@ -117,7 +117,7 @@ for (const [width, height] of [
   });
 }
 
-test('the copy buttons in the list of lessons are at its edge', async ({ lab, page }) => {
+test('the copy buttons in the list of lessons are at its edge @looks', async ({ lab, page }) => {
   await still(lab);
   await lab.topic('elections');
   const sheet = page.locator('kvraft-learn');
@@ -127,7 +127,7 @@ test('the copy buttons in the list of lessons are at its edge', async ({ lab, pa
   expect(around.x + around.width - box.x - box.width).toBeLessThan(24);
 });
 
-test('on the scrubber the sign of a partition does not look like a pause button', async ({ lab, page }) => {
+test('on the scrubber the sign of a partition does not look like a pause button @looks', async ({ lab, page }) => {
   await still(lab);
   await lab.ask((app) => {
     app.run('partition 1 2 | 3 4 5');
@@ -149,7 +149,7 @@ test('on the scrubber the sign of a partition does not look like a pause button'
   expect([await shape('crashed'), await shape('cut'), await shape('healed')]).toEqual(['square', 'broken line', 'line']);
 });
 
-test('hovering over a sign on the scrubber says what it means', async ({ lab, page }) => {
+test('hovering over a sign on the scrubber says what it means @looks', async ({ lab, page }) => {
   await eventful(lab);
   const sign = page.locator('[data-sign=crashed] path');
   await expect(sign).toHaveCount(1);
@@ -158,7 +158,7 @@ test('hovering over a sign on the scrubber says what it means', async ({ lab, pa
   await expect(page.locator('kvraft-scrubber .tip')).toHaveText(/^crash S\d · 800 ms$/);
 });
 
-test('signs of one moment are side by side: each has its description and can be clicked', async ({ lab, page }) => {
+test('signs of one moment are side by side: each has its description and can be clicked @looks', async ({ lab, page }) => {
   await still(lab);
   await lab.ask((app) => {
     app.run('crash 1');
@@ -190,7 +190,7 @@ test('signs of one moment are side by side: each has its description and can be 
   expect(now).toBeGreaterThan(restart);
 });
 
-test('the console helps with a single command, too', async ({ lab, page }) => {
+test('the console helps with a single command, too @looks', async ({ lab, page }) => {
   await still(lab);
   await lab.type('help crash');
   const rows = page.getByTestId('console-help').last().locator('dt');

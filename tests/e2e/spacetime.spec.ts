@@ -66,7 +66,7 @@ async function openPlot(lab: LabPage, stage: 'space-time' | 'history'): Promise<
   await expect(page.locator('.dock .empty')).toHaveCount(0);
 }
 
-test('the code of the diagram is fetched only when it is opened', async ({ lab, page }) => {
+test('the code of the diagram is fetched only when it is opened @details', async ({ lab, page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await eventful(lab);
@@ -98,7 +98,7 @@ test('a click on an event goes to its moment in every view @journey', async ({ l
   await expect(page.locator('.cursor span')).toHaveText('0 ms');
 });
 
-test('a click between events goes to that tick, a drag does not', async ({ lab, page }) => {
+test('a click between events goes to that tick, a drag does not @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
@@ -133,7 +133,7 @@ test('a click between events goes to that tick, a drag does not', async ({ lab, 
   expect(await lab.ask((app) => app.time)).toBeGreaterThan(middle - 60);
 });
 
-test('with the keyboard: from event to event, and to its moment', async ({ lab, page }) => {
+test('with the keyboard: from event to event, and to its moment @details', async ({ lab, page }) => {
   await eventful(lab);
   await page.getByTestId('view').press('Enter');
   await page.locator('[data-panel=space-time]').press('Enter');
@@ -169,7 +169,7 @@ test('with the keyboard: from event to event, and to its moment', async ({ lab, 
   await expect(says).toHaveText(/^S2, /);
 });
 
-test('hovering over an event shows its causes and its effects', async ({ lab, page }) => {
+test('hovering over an event shows its causes and its effects @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
@@ -192,7 +192,7 @@ test('hovering over an event shows its causes and its effects', async ({ lab, pa
   expect(await ink()).toBeGreaterThan(without + 2000);
 });
 
-test('an export contains what is visible, with title and legend', async ({ lab, page }) => {
+test('an export contains what is visible, with title and legend @details', async ({ lab, page }) => {
   await eventful(lab, '?seed=42&lang=zh-CN&theme=light');
   await openPlot(lab, 'space-time');
   const file = async (kind: 'svg' | 'png'): Promise<Buffer> => {
@@ -218,7 +218,7 @@ test('an export contains what is visible, with title and legend', async ({ lab, 
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([2560, 1440]);
 });
 
-test('the diagram grows with the run, and draws nothing while it is hidden', async ({ lab, page }) => {
+test('the diagram grows with the run, and draws nothing while it is hidden @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&speed=1');
   await lab.leader();
   await openPlot(lab, 'space-time');
@@ -240,7 +240,7 @@ test('the diagram grows with the run, and draws nothing while it is hidden', asy
   expect(await lab.ask((app) => app.branch)).toBe(1);
 });
 
-test('with reduced motion only requested changes move', async ({ lab, page }) => {
+test('with reduced motion only requested changes move @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('?seed=42&lang=en');
   await lab.show('space-time');
@@ -253,7 +253,7 @@ test('with reduced motion only requested changes move', async ({ lab, page }) =>
   expect(await lab.ask((app) => app.time)).toBe(time);
 });
 
-test('the history: a click on a bar goes to its moment and says when the call took effect', async ({ lab, page }) => {
+test('the history: a click on a bar goes to its moment and says when the call took effect @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'history');
   await expect(page.getByTestId('verdict')).toContainText('Linearizable');
@@ -284,7 +284,7 @@ test('the history: a click on a bar goes to its moment and says when the call to
   await expect(page.locator('kvraft-inspector .title')).toContainText('C1');
 });
 
-test('heartbeats can be hidden, so that messages with content stand out', async ({ lab, page }) => {
+test('heartbeats can be hidden, so that messages with content stand out @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
@@ -306,7 +306,7 @@ test('heartbeats can be hidden, so that messages with content stand out', async 
   expect(await lines()).toBe(all);
 });
 
-test('the history shows faults of the cluster while calls waited', async ({ lab, page }) => {
+test('the history shows faults of the cluster while calls waited @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'history');
   await page.getByTestId('zoom-all').click();
@@ -322,7 +322,7 @@ test('the history shows faults of the cluster while calls waited', async ({ lab,
   await expect(page.getByTestId('legend')).toContainText('a server crashes, restarts; a cut');
 });
 
-test('the history names the calls that contradict each other', async ({ lab, page }) => {
+test('the history names the calls that contradict each other @details', async ({ lab, page }) => {
   await lab.open('?scenario=stale-read&view=page&lang=en');
   await lab.ask((app) => {
     app.pause();
@@ -351,7 +351,7 @@ const picture = (page: Page): Promise<string> =>
 const named = (svg: string): readonly string[] =>
   [...svg.matchAll(/>([SC]\d+)<\/text>/g)].flatMap(([, name]) => name ?? []);
 
-test('lanes can be hidden and shown with their messages, in the exported picture too', async ({ lab, page }) => {
+test('lanes can be hidden and shown with their messages, in the exported picture too @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
@@ -373,7 +373,7 @@ test('lanes can be hidden and shown with their messages, in the exported picture
   expect(await picture(page)).toBe(all);
 });
 
-test("a click on a lane's name opens the list of lanes; H hides the current lane", async ({ lab, page }) => {
+test("a click on a lane's name opens the list of lanes; H hides the current lane @details", async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   const box = (await page.getByTestId('plot').boundingBox())!;
@@ -393,7 +393,7 @@ test("a click on a lane's name opens the list of lanes; H hides the current lane
   await expect(page.getByTestId('lanes-button')).toHaveText('Lanes');
 });
 
-test('search hits are marked in the diagram', async ({ lab, page }) => {
+test('search hits are marked in the diagram @details', async ({ lab, page }) => {
   await eventful(lab);
   await openPlot(lab, 'space-time');
   await page.getByTestId('zoom-all').click();
@@ -413,7 +413,7 @@ for (const [name, theme, lang, width, height] of [
   ['desktop', 'light', 'en', 1440, 900],
   ['phone', 'dark', 'zh-CN', 390, 844],
 ] as const) {
-  test(`lanes and hits, ${name} ${theme} ${lang}: axe finds nothing`, async ({ lab, page }) => {
+  test(`lanes and hits, ${name} ${theme} ${lang}: axe finds nothing @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await eventful(lab, `?seed=42&lang=${lang}&theme=${theme}`);
     await lab.show('space-time');
@@ -430,7 +430,7 @@ for (const [name, theme, lang, width, height] of [
   });
 }
 
-test('the diagram follows a jump into the far past of a long run', async ({ lab, page }) => {
+test('the diagram follows a jump into the far past of a long run @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&at=400');
   await lab.ask((app) => {
     app.run('all work 20 50');

@@ -43,20 +43,20 @@ async function outlines(page: Page, most: number): Promise<readonly string[]> {
   return unseen;
 }
 
-test('the focused element has a visible outline: the page', async ({ lab, page }) => {
+test('the focused element has a visible outline: the page @looks', async ({ lab, page }) => {
   await eventful(lab);
   for (const panel of SWITCHES) await lab.show(panel);
   expect(await outlines(page, 100)).toEqual([]);
 });
 
-test('the focused element has a visible outline: a sheet', async ({ lab, page }) => {
+test('the focused element has a visible outline: a sheet @looks', async ({ lab, page }) => {
   await still(lab);
   await page.getByRole('button', { name: 'Learn', exact: true }).press('Enter');
   await expect(page.getByTestId('begin')).toBeVisible();
   expect(await outlines(page, 8)).toEqual([]);
 });
 
-test('the element under the pointer is highlighted on every background', async ({ lab, page }) => {
+test('the element under the pointer is highlighted on every background @looks', async ({ lab, page }) => {
   await eventful(lab);
   await lab.show('judges');
   const shown = async (what: string): Promise<string> => {
@@ -78,7 +78,7 @@ test('the element under the pointer is highlighted on every background', async (
   }
 });
 
-test('disabled controls look disabled', async ({ lab, page }) => {
+test('disabled controls look disabled @looks', async ({ lab, page }) => {
   await still(lab);
   await lab.dialog('settings');
   const apply = page.locator('kvraft-settings .foot button.primary');
@@ -89,7 +89,7 @@ test('disabled controls look disabled', async ({ lab, page }) => {
 test.describe('in forced colours', () => {
   test.use({ contextOptions: { forcedColors: 'active' } });
 
-  test('switches, pressed buttons, entries and lanes can still be told apart', async ({ lab, page }) => {
+  test('switches, pressed buttons, entries and lanes can still be told apart @looks', async ({ lab, page }) => {
     await eventful(lab);
     const ground = (what: string): Promise<string> =>
       page.locator(what).first().evaluate((each) => getComputedStyle(each).backgroundColor);

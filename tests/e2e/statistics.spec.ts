@@ -12,7 +12,7 @@ async function open(lab: LabPage): Promise<void> {
   await expect(lab.page.getByTestId('statistics-about')).toContainText('Counted from');
 }
 
-test('the code of the statistics is fetched on demand, and its numbers agree with the run', async ({ lab, page }) => {
+test('the code of the statistics is fetched on demand, and its numbers agree with the run @details', async ({ lab, page }) => {
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(request.url()));
   await eventful(lab);
@@ -32,7 +32,7 @@ test('the code of the statistics is fetched on demand, and its numbers agree wit
   await expect(row(page, 'histogram', '50 to 100 ms').locator('td').last()).toHaveText('1');
 });
 
-test('it counts up to the current moment, or everything simulated', async ({ lab, page }) => {
+test('it counts up to the current moment, or everything simulated @details', async ({ lab, page }) => {
   await eventful(lab);
   await lab.ask((app) => app.seek(500));
   await open(lab);
@@ -48,7 +48,7 @@ test('it counts up to the current moment, or everything simulated', async ({ lab
   await expect(row(page, 'elections', 'Crashes').locator('td')).toHaveText('1');
 });
 
-test('the statistics can be copied as text and as CSV', async ({ lab, page, context }) => {
+test('the statistics can be copied as text and as CSV @details', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await eventful(lab);
   await open(lab);
@@ -61,7 +61,7 @@ test('the statistics can be copied as text and as CSV', async ({ lab, page, cont
   expect(await copied()).toContain('Who led,"S4, term 1","led, ms",568\r\n');
 });
 
-test('without permission to copy, the text is shown so that it can be copied by hand', async ({ lab, page }) => {
+test('without permission to copy, the text is shown so that it can be copied by hand @details', async ({ lab, page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'clipboard', { value: { writeText: () => Promise.reject(new Error('no')) } });
   });
@@ -71,7 +71,7 @@ test('without permission to copy, the text is shown so that it can be copied by 
   await expect(page.getByTestId('statistics-by-hand')).toHaveValue(/^section,of,what,value/);
 });
 
-test('the palette opens it', async ({ lab, page }) => {
+test('the palette opens it @details', async ({ lab, page }) => {
   await eventful(lab);
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('percentiles');
@@ -99,7 +99,7 @@ for (const [name, theme, lang, width, height] of [
   ['phone', 'light', 'zh-CN', 390, 844],
   ['phone', 'dark', 'en', 390, 844],
 ] as const) {
-  test(`${name} ${theme} ${lang}: axe finds nothing`, async ({ lab, page }) => {
+  test(`${name} ${theme} ${lang}: axe finds nothing @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await lab.open(`?seed=42&lang=${lang}&theme=${theme}`);
     await busy(lab);

@@ -99,7 +99,7 @@ for (const viewport of [
     test.use({ viewport });
     test.slow();
 
-    test('every caption of every scenario, and the broken promise of every bug', async ({ lab, page }) => {
+    test('every caption of every scenario, and the broken promise of every bug @looks', async ({ lab, page }) => {
       await lab.open('?seed=42&lang=en');
       const checker = await page.evaluateHandle(makeChecker);
       const { faults, count } = await checker.evaluate(async ({ frame, check, result }, scenarios) => {
@@ -122,7 +122,7 @@ for (const viewport of [
       expect(count).toBeGreaterThan(400);
     });
 
-    test('every step of every lesson: asked, answered wrongly, and without its rule', async ({ lab, page }) => {
+    test('every step of every lesson: asked, answered wrongly, and without its rule @looks', async ({ lab, page }) => {
       await lab.open('?lesson=one-server&lang=en');
       const checker = await page.evaluateHandle(makeChecker);
       const { faults, count } = await page
@@ -151,7 +151,7 @@ for (const viewport of [
 }
 
 for (const lang of ['en', 'zh-CN']) {
-  test(`on a phone, no slide cuts its text, a server or its row, or covers the text of a client: ${lang}`, async ({
+  test(`on a phone, no slide cuts its text, a server or its row, or covers the text of a client: ${lang} @looks`, async ({
     lab,
     page,
   }) => {

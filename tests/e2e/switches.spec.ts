@@ -7,7 +7,7 @@ const shownPanels = async (page: Page) =>
 const ALWAYS = ['logs', 'so-far'];
 const withPanels = (panels: readonly string[]) => new Set([...ALWAYS, ...panels]);
 
-test('each switch adds its panel, replaces none, and is remembered', async ({ lab, page }) => {
+test('each switch adds its panel, replaces none, and is remembered @details', async ({ lab, page }) => {
   await still(lab);
   for (const [i, panel] of SWITCHES.entries()) {
     await lab.toggle(panel);
@@ -36,7 +36,10 @@ for (const [stored, panels] of [
   });
 }
 
-test('a selection, a violation and an error show their panels, which are not remembered', async ({ lab, page }) => {
+test('a selection, a violation and an error show their panels, which are not remembered @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=bugs/forget-duplicates&lang=en&at=1900');
   await expect(page.locator('#judges')).toBeVisible();
   await page.locator('[data-client="1"]').click();
@@ -54,7 +57,7 @@ for (const [width, height] of [
   [1440, 900],
   [390, 844],
 ] as const) {
-  test(`one key leads to a command at ${width} × ${height}`, async ({ lab, page }) => {
+  test(`one key leads to a command at ${width} × ${height} @details`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height });
     await still(lab);
     await page.keyboard.type('/crash 2\n');
@@ -63,7 +66,7 @@ for (const [width, height] of [
   });
 }
 
-test('on a phone, a diagram that is chosen comes into view', async ({ lab, page }) => {
+test('on a phone, a diagram that is chosen comes into view @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await still(lab);
   await lab.show('space-time');
@@ -71,7 +74,7 @@ test('on a phone, a diagram that is chosen comes into view', async ({ lab, page 
   await expect(page.getByRole('tab', { name: 'Space-time' })).toBeInViewport();
 });
 
-test('an event that is chosen in Space-time opens the row of its server', async ({ lab, page }) => {
+test('an event that is chosen in Space-time opens the row of its server @details', async ({ lab, page }) => {
   await still(lab);
   await lab.show('space-time');
   await page.getByTestId('plot').focus();
@@ -90,7 +93,7 @@ test.describe('with all panels', () => {
     [1024, 768],
     [1920, 1080],
   ] as const) {
-    test(`at ${width} × ${height} none covers another`, async ({ lab, page }) => {
+    test(`at ${width} × ${height} none covers another @details`, async ({ lab, page }) => {
       await page.setViewportSize({ width, height });
       await still(lab);
       await lab.ask((app) => app.seek(700));
@@ -112,7 +115,7 @@ test.describe('with all panels', () => {
     });
   }
 
-  test('a client crosses a wall on a bridge', async ({ lab, page }) => {
+  test('a client crosses a wall on a bridge @details', async ({ lab, page }) => {
     await still(lab);
     for (const line of ['isolate 1', 'put z 9 @1']) await lab.type(line);
     await expect(page.locator('kvraft-ring .bridge')).toBeVisible();
@@ -120,7 +123,7 @@ test.describe('with all panels', () => {
     await expect(page.locator('kvraft-ring .bridge')).toHaveCount(0);
   });
 
-  test('a stuck request is explained, and Play beckons after an action', async ({ lab, page }) => {
+  test('a stuck request is explained, and Play beckons after an action @details', async ({ lab, page }) => {
     await still(lab);
     await expect(page.getByTestId('play')).toHaveCSS('animation-name', 'none');
     for (const line of ['crash 1', 'crash 2', 'crash 3', 'put z 9']) await lab.type(line);

@@ -27,7 +27,9 @@ async function append(tab: Page, value: string): Promise<void> {
   await expect(tab.locator('#result')).toHaveText('OK', SLOWLY);
 }
 
-test("each write takes effect once although the leader's tab is closed, and survives all tabs", async ({ context }) => {
+test("each write takes effect once although the leader's tab is closed, and survives all tabs @details", async ({
+  context,
+}) => {
   test.slow();
   let tabs: Page[] = [];
   for (const id of [1, 2, 3]) tabs.push(await openTab(context, new RegExp(`^S${id} `)));
@@ -52,7 +54,7 @@ test("each write takes effect once although the leader's tab is closed, and surv
   await expect(first.locator('#result')).toHaveText(values.join(''), SLOWLY);
 });
 
-test('the log shows that the first Append is refused until its session is open', async ({ context }) => {
+test('the log shows that the first Append is refused until its session is open @details', async ({ context }) => {
   const leader = await leaderOf([await openTab(context, /^S1 /), await openTab(context, /^S2 /)]);
   await append(leader, 'a');
   await expect(leader.locator('#store')).toHaveText('x = a');
@@ -64,7 +66,7 @@ test('the log shows that the first Append is refused until its session is open',
   ]);
 });
 
-test('a key that is too long is refused, and the next call works', async ({ context }) => {
+test('a key that is too long is refused, and the next call works @details', async ({ context }) => {
   const [tab] = [await openTab(context, /^S1 /), await openTab(context, /^S2 /)];
   await tab.getByLabel('Key').fill('k'.repeat(2000));
   await tab.getByRole('button', { name: 'Put' }).click();
@@ -74,7 +76,7 @@ test('a key that is too long is refused, and the next call works', async ({ cont
   await expect(tab.locator('#store')).toHaveText('<b> = 1');
 });
 
-test("the page's help links to the example", async ({ page }) => {
+test("the page's help links to the example @details", async ({ page }) => {
   await page.goto('./?seed=42&lang=zh-CN');
   await page.getByRole('button', { name: '帮助', exact: true }).click();
   await page.getByTestId('example-tabs').click();

@@ -32,7 +32,7 @@ test('going back and forth again gives the same moments @journey', async ({ lab,
   expect(await lab.ask((app) => app.branch)).toBe(0);
 });
 
-test('a line of the event list goes to its moment, with the mouse and the keyboard', async ({ lab, page }) => {
+test('a line of the event list goes to its moment, with the mouse and the keyboard @details', async ({ lab, page }) => {
   await eventful(lab);
   await lab.show('events');
   const now = await state(lab);
@@ -91,7 +91,7 @@ test('a line of the event list goes to its moment, with the mouse and the keyboa
   expect(await state(lab)).not.toBe(before);
 });
 
-test('the scrubber can be dragged, and time runs on afterwards', async ({ lab, page }) => {
+test('the scrubber can be dragged, and time runs on afterwards @details', async ({ lab, page }) => {
   await eventful(lab);
   await page.getByTestId('play').click();
   const line = page.getByTestId('scrubber');
@@ -109,7 +109,7 @@ test('the scrubber can be dragged, and time runs on afterwards', async ({ lab, p
   await expect(page.getByTestId('past')).toBeVisible();
 });
 
-test('with the keyboard: steps, seconds, both ends, turns, and undo', async ({ lab, page }) => {
+test('with the keyboard: steps, seconds, both ends, turns, and undo @details', async ({ lab, page }) => {
   await eventful(lab);
   await lab.show('console');
   const end = await state(lab);
@@ -189,7 +189,7 @@ async function withGallery(page: Page): Promise<void> {
   await page.route('**/scenarios/sample.json', (route) => route.fulfill({ json: FILE }));
 }
 
-test('a scenario named in the address is narrated, judged, and left again', async ({ lab, page }) => {
+test('a scenario named in the address is narrated, judged, and left again @details', async ({ lab, page }) => {
   await withGallery(page);
   await lab.open('?scenario=sample&view=page&lang=en&speed=10');
   await lab.show('judges');
@@ -214,7 +214,7 @@ test('a scenario named in the address is narrated, judged, and left again', asyn
   await expect(page.getByTestId('story')).toHaveCount(0);
 });
 
-test('a scenario stops at its end also if the scripts of the page arrive slowly', async ({ lab, page }) => {
+test('a scenario stops at its end also if the scripts of the page arrive slowly @details', async ({ lab, page }) => {
   await withGallery(page);
   await page.route('**/assets/scenario-slide-*.js', async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 2000));
@@ -224,7 +224,7 @@ test('a scenario stops at its end also if the scripts of the page arrive slowly'
   await expect.poll(() => lab.ask((app) => [app.time, app.playing])).toEqual([2000, false]);
 });
 
-test('the list of scenarios, a scenario file, and errors in one', async ({ lab, page }) => {
+test('the list of scenarios, a scenario file, and errors in one @details', async ({ lab, page }) => {
   await withGallery(page);
   await eventful(lab);
   const before = await state(lab);
@@ -294,7 +294,7 @@ test('a link restores the session, and a broken one is explained @journey', asyn
   expect(await lab.ask((app) => app.hash)).toBe(hash);
 });
 
-test('a message can be held, released and dropped by hand', async ({ lab, page }) => {
+test('a message can be held, released and dropped by hand @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
   await lab.show('inspect');
   await page.locator('h1').click();
@@ -327,7 +327,7 @@ test('a message can be held, released and dropped by hand', async ({ lab, page }
   await expect(page.getByTestId('console-echo').last()).toContainText(/drop m\d+/);
 });
 
-test('time runs backwards, and to the next turn of a kind; moments can be named', async ({ lab, page }) => {
+test('time runs backwards, and to the next turn of a kind; moments can be named @details', async ({ lab, page }) => {
   await lab.open();
   await lab.leader();
   await lab.type('stop');

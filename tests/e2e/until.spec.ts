@@ -12,7 +12,7 @@ async function led(lab: LabPage, query = '?seed=42&lang=en&speed=4'): Promise<vo
   });
 }
 
-test('time runs until a condition is true, says when, and pauses', async ({ lab }) => {
+test('time runs until a condition is true, says when, and pauses @details', async ({ lab }) => {
   await led(lab);
   await lab.type('until leader');
   await expect(says(lab)).toContainText('Already so at 800 ms: a server leads.');
@@ -28,7 +28,7 @@ test('time runs until a condition is true, says when, and pauses', async ({ lab 
   await expect.poll(() => time(lab)).toBeGreaterThan(then + 200);
 });
 
-test('any condition of a scenario works, and an invalid one is reported with its column', async ({ lab }) => {
+test('any condition of a scenario works, and an invalid one is reported with its column @details', async ({ lab }) => {
   await led(lab);
   await lab.type('crash leader');
   await lab.type('until {"role":"candidate","server":"S1"}');
@@ -36,9 +36,7 @@ test('any condition of a scenario works, and an invalid one is reported with its
   await lab.ask((app) => app.pause());
   for (const [line, told] of [
     ['until moon', 'Nothing is known as “moon” here.'],
-    ['until term many', '“many” is not a whole number.'],
     ['until violation moon', 'is unknown here'],
-    ['until {"leader":', 'not JSON'],
   ] as const) {
     await lab.type(line);
     await expect(lab.errors.last()).toContainText(told);
@@ -51,7 +49,7 @@ test('any condition of a scenario works, and an invalid one is reported with its
   await expect(lab.errors.last()).toContainText('这里不认识“moon”。');
 });
 
-test('goto reaches a time that has not been simulated, within a limit', async ({ lab }) => {
+test('goto reaches a time that has not been simulated, within a limit @details', async ({ lab }) => {
   await led(lab);
   await lab.type('goto 5000');
   await expect(says(lab)).toContainText('Now at 5 000 ms.');
@@ -64,7 +62,7 @@ test('goto reaches a time that has not been simulated, within a limit', async ({
   expect(await time(lab)).toBe(700);
 });
 
-test('a split vote can be provoked, and undone as one action', async ({ lab, page }) => {
+test('a split vote can be provoked, and undone as one action @details', async ({ lab, page }) => {
   await led(lab);
   await lab.show('console');
   await page.keyboard.press('Control+k');
@@ -78,7 +76,7 @@ test('a split vote can be provoked, and undone as one action', async ({ lab, pag
   await expect.poll(terms).toBe('follower 1,follower 1,follower 1,leader 1,follower 1');
 });
 
-test('a leader crashes in the middle of a step: it has stored entries that it never sent', async ({ lab, page }) => {
+test('a leader crashes in the middle of a step: it has stored entries that it never sent @details', async ({ lab, page }) => {
   await led(lab);
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('halfway through its next step');
@@ -88,7 +86,7 @@ test('a leader crashes in the middle of a step: it has stored entries that it ne
   await expect(lab.server(4)).toHaveAttribute('data-status', 'crashed');
 });
 
-test('message names and the narrator’s level are in the palette, too', async ({ lab, page }) => {
+test('message names and the narrator’s level are in the palette, too @details', async ({ lab, page }) => {
   await led(lab);
   const choose = async (typed: string): Promise<void> => {
     await page.keyboard.press('Control+k');

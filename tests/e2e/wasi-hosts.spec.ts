@@ -82,7 +82,7 @@ test.beforeAll(async () => {
 });
 
 for (const [name, data, calls, at, code] of CASES) {
-  test(`in the page and in the command, ${name}`, async () => {
+  test(`in the page and in the command, ${name} @tap`, async () => {
     const module = moduleOf(data, calls, at);
     const setup = { arguments: [], environment: [], seed: 0, outputMax: 100, write: (): void => {} };
     const instance = new Process(await compile(module, 1 << 20), setup);

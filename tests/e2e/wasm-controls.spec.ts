@@ -5,7 +5,7 @@ import { BAD, ENDLESS, give, PASSING, savedTrace } from './wasm-modules.ts';
 
 const ROOM = './?lang=en#own-raft';
 
-test('a link carries the test, the seed and the module', async ({ page, context }) => {
+test('a link carries the test, the seed and the module @details', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(ROOM);
   const controls = await give(page, PASSING);
@@ -28,12 +28,12 @@ test('a link carries the test, the seed and the module', async ({ page, context 
   await expect(controls.getByRole('alert')).toContainText('another build');
 });
 
-test('a link that was cut off says so', async ({ page }) => {
+test('a link that was cut off says so @details', async ({ page }) => {
   await page.goto('./?lang=zh-CN#own-raft&wasm=TestTwo.42.0c');
   await expect(page.getByTestId('own-door')).toContainText('请检查链接是否复制完整');
 });
 
-test('a module that never returns is stopped by hand, or at the time limit', async ({ page }) => {
+test('a module that never returns is stopped by hand, or at the time limit @details', async ({ page }) => {
   await page.clock.install();
   await page.goto(ROOM);
   const controls = await give(page, ENDLESS);
@@ -47,7 +47,7 @@ test('a module that never returns is stopped by hand, or at the time limit', asy
   await expect(controls.getByRole('alert')).toContainText('stopped after 120 seconds');
 });
 
-test('each bad module gets its sentence, and the page goes on', async ({ page }) => {
+test('each bad module gets its sentence, and the page goes on @details', async ({ page }) => {
   await page.goto(ROOM);
   for (const [module, words] of BAD) await expect((await give(page, module)).getByRole('alert')).toContainText(words);
   expect(await savedTrace(await give(page, PASSING), 0)).toContain('"ok":true');

@@ -118,7 +118,7 @@ test('a failure is shrunk, and its link and its trace repeat it @platforms', asy
   expect(secondLine(await live.trace())).toBe(secondLine(trace));
 });
 
-test('a hunt shrinks its finding, which the page repeats and tells in the same steps', async ({ page }) => {
+test('a hunt shrinks its finding, which the page repeats and tells in the same steps @tap', async ({ page }) => {
   const module = readFileSync(await buildModule('exits'));
   const hunted = command(module, '--hunt', '--seeds', '0..8', '--tries', '8', '--json');
   expect(hunted.code, hunted.text).toBe(1);
@@ -133,7 +133,7 @@ test('a hunt shrinks its finding, which the page repeats and tells in the same s
   await expect(page.getByTestId('own-story').getByRole('button')).toContainText(steps);
 });
 
-test('a hunt without a finding says what it has reached, and an older module how to get one', () => {
+test('a hunt without a finding says what it has reached, and an older module how to get one @tap', () => {
   const run = (last: string) => hunting(`{"e":"run","servers":3,"test":"Hunt"}\n{"e":"say","reached":["a restart"]}\n${last}\n`);
   const clean = command(run('{"e":"test","ok":true}'), '--hunt', '--seeds', '0..5');
   expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/5 runs in .* no finding.*\n +5 runs  a restart\n/)]);
@@ -143,14 +143,14 @@ test('a hunt without a finding says what it has reached, and an older module how
   expect([older.code, older.text]).toEqual([65, expect.stringContaining('The `.wasm` build has no hunt.')]);
 });
 
-test('a panic ends the trace with its place', async () => {
+test('a panic ends the trace with its place @tap', async () => {
   const { code, trace } = command(PANICKING);
   expect(code).toBe(1);
   expect(trace()).toContain('"text":"\\"boom\\"","at":"raft.go:12"');
   expect(await inNode(PANICKING, 'TestOne', 0)).toBe(trace());
 });
 
-test('the command explains bad modules and wrong arguments', () => {
+test('the command explains bad modules and wrong arguments @tap', () => {
   const says = (code: number, words: RegExp) => ({ code, text: expect.stringMatching(words) });
   for (const [module, words, code] of BAD) expect(command(module, '--test', 'One')).toMatchObject(says(code, words));
   expect(command(ENDLESS, '--fuel', '1')).toMatchObject(says(2, /stopped after 1 million instructions/));

@@ -62,7 +62,7 @@ const server = (page: Page, id: number): Locator => page.locator(`kvraft-live [d
 const values = (page: Page, id: number): Locator => page.locator(`kvraft-live [data-store="${id}"]`);
 const headline = (page: Page): Locator => page.locator('kvraft-live kvraft-headline');
 
-test('the page shows real servers, writes to their store, and sees a kill, a restart and a stop', async ({
+test('the page shows real servers, writes to their store, and sees a kill, a restart and a stop @tap', async ({
   page,
   cluster,
 }) => {
@@ -115,7 +115,7 @@ test('the page shows real servers, writes to their store, and sees a kill, a res
   await expect(headline(page)).toContainText('last known state');
 });
 
-test('a wrong secret and another origin are refused, and a link names no host', async ({ page, cluster }) => {
+test('a wrong secret and another origin are refused, and a link names no host @tap', async ({ page, cluster }) => {
   const open = async (link: string, words: string): Promise<void> => {
     await page.goto('about:blank');
     await page.goto(link);

@@ -14,7 +14,7 @@ for (const [name, width, theme, lang] of [
   ['phone', 390, 'light', 'en'],
   ['320 px, dark', 320, 'dark', 'en'],
 ] as const) {
-  test(`axe has nothing to say of a figure: ${name}`, async ({ notes, page }) => {
+  test(`axe has nothing to say of a figure: ${name} @looks`, async ({ notes, page }) => {
     await page.setViewportSize({ width, height: 900 });
     await notes.open('plain/course/week-3/index.html');
     await page.evaluate(
@@ -39,7 +39,7 @@ for (const [name, width, theme, lang] of [
   });
 }
 
-test('axe has nothing to say of what goes wrong', async ({ notes, page }) => {
+test('axe has nothing to say of what goes wrong @looks', async ({ notes, page }) => {
   await notes.open('bad/index.html');
   await page.evaluate(() => {
     document

@@ -7,7 +7,7 @@ async function expectAllReady(page: Page, count: number): Promise<void> {
   await frames(page, DRAWN);
 }
 
-test('the PDF has ten figures that nobody has scrolled to', async ({ notes, page }) => {
+test('the PDF has ten figures that nobody has scrolled to @details', async ({ notes, page }) => {
   await notes.open('many/index.html');
   await expectAllReady(page, 10);
   const figures = (await printed(page)).split(/Seed\d+·/).slice(0, -1);
@@ -15,7 +15,7 @@ test('the PDF has ten figures that nobody has scrolled to', async ({ notes, page
   for (const figure of figures) expect(figure).toMatch(/S1.*S2.*S3.*S4.*S5/);
 });
 
-test('the PDF has all logs and labels of a low figure, and a diagram, under a strict policy', async ({
+test('the PDF has all logs and labels of a low figure, and a diagram, under a strict policy @details', async ({
   notes,
   page,
 }) => {
@@ -37,7 +37,7 @@ test('the PDF has all logs and labels of a low figure, and a diagram, under a st
 });
 
 for (const lang of ['en', 'zh-CN']) {
-  test(`printing starts the figures that still wait for an idle moment: ${lang}`, async ({ notes, page }) => {
+  test(`printing starts the figures that still wait for an idle moment: ${lang} @details`, async ({ notes, page }) => {
     await keepBusy(page);
     await notes.open('many/index.html');
     await page.locator('html').evaluate((html, tag) => html.setAttribute('lang', tag), lang);
@@ -55,7 +55,10 @@ for (const lang of ['en', 'zh-CN']) {
 }
 
 for (const width of [420, 720, 1200]) {
-  test(`the PDF has all nine rows and the layers of the open one, ${width} px wide`, async ({ notes, page }) => {
+  test(`the PDF has all nine rows and the layers of the open one, ${width} px wide @details`, async ({
+    notes,
+    page,
+  }) => {
     const keys = 'abcdefgh'.split('');
     const steps = keys.map((key, i) => ({ at: 1000 + 200 * i, do: `put ${key} value-${key}` }));
     const file = { format: 1, servers: 9, clients: 1, steps };

@@ -24,7 +24,7 @@ for (const [language, why, expert] of [
   ['en', 'Why?', 'Expert'],
   ['zh-CN', '为什么？', '专家'],
 ] as const) {
-  test(`in the lecture, ${language}`, async ({ lab, page }) => {
+  test(`in the lecture, ${language} @details`, async ({ lab, page }) => {
     expect(guide(language)).toContain(why);
     expect(guide(language)).toContain(expert);
     const moment = () => lab.ask((app) => app.hash);
@@ -70,7 +70,7 @@ for (const [language, why, expert] of [
     await expect(page.getByRole('dialog').first()).toContainText('Ctrl');
   });
 
-  test(`pieces of HTML to be copied, ${language}`, async ({ lab, notes, page }) => {
+  test(`pieces of HTML to be copied, ${language} @details`, async ({ lab, notes, page }) => {
     await lab.open(`?seed=42&lang=${language}`);
     const blocks = codes(language, page);
     const [tag = '', frame = ''] = [blocks[0], blocks.find((code) => code.includes('<iframe'))];

@@ -48,6 +48,7 @@ const (
 )
 
 func TestTheTapBuildsWhatGoTestBuilds(t *testing.T) {
+	long(t)
 	t.Parallel()
 	type files = map[string]string
 	const gopath = "GO111MODULE=off GOPATH=TOP"
@@ -88,6 +89,7 @@ func TestTheTapBuildsWhatGoTestBuilds(t *testing.T) {
 
 // go test needs GO111MODULE and GOPATH to be right; the tap does not.
 func TestLabsThatDoNotFitTheSettings(t *testing.T) {
+	long(t)
 	t.Parallel()
 	without := map[string]string{"go.mod": "", "raft/more.go": usesMin}
 	for name, l := range map[string]layout{
@@ -103,6 +105,7 @@ func TestLabsThatDoNotFitTheSettings(t *testing.T) {
 }
 
 func TestTheFolderIsALinkOrAnImportPath(t *testing.T) {
+	long(t)
 	t.Parallel()
 	alwaysBuild(t)
 	folder := variant(t)
@@ -119,6 +122,7 @@ func TestTheFolderIsALinkOrAnImportPath(t *testing.T) {
 }
 
 func TestTheFileOfTheTapRunsInTheOldestModule(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t, "go 1.15", "go 1.11")
 	write(folder, "kvraft-tap.go", string(must(os.ReadFile(given("KVRAFT_TAP_SOURCE")))))
@@ -126,6 +130,7 @@ func TestTheFileOfTheTapRunsInTheOldestModule(t *testing.T) {
 }
 
 func TestAToolchainInTheCacheOfModulesRepeatsItsRuns(t *testing.T) {
+	long(t)
 	t.Parallel()
 	cache := t.TempDir()
 	goroot := filepath.Join(cache, "toolchain")

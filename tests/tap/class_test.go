@@ -43,6 +43,7 @@ func (o outcome) hasRows(rows ...string) {
 }
 
 func TestAClassIsHuntedInShares(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder, chosen := course(t), `os.Getenv("KVRAFT_BUG")`
 	submit(folder, "Ada Lovelace", chosen, `os.Getenv("KVRAFT_NO_BUG")`)
@@ -81,6 +82,7 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 }
 
 func TestAClassIsRefusedWithoutAShareOrStudents(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := course(t)
 	for _, share := range []string{"0/8", "9/8", "8", "1/0", "-seeds"} {

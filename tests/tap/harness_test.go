@@ -143,3 +143,10 @@ func placeOf(file, text string) string {
 	source := string(must(os.ReadFile(filepath.Join("lab", "raft", file))))
 	return file + ":" + strconv.Itoa(1+strings.Count(source[:strings.Index(source, text)], "\n"))
 }
+
+// long, as the first line of a test, puts it into the group "long", which runs before a release.
+func long(t *testing.T) {
+	if testing.Short() {
+		t.Skip("long: it builds or hunts many labs")
+	}
+}

@@ -21,6 +21,7 @@ const (
 )
 
 func TestSuccessForEntriesThatWereNotStoredIsTheCause(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "raft", "raft/follower.go", belowSnapshot, "if args.PrevLogIndex < rf.lastIncludedIndex {\n\t\treply.Success = true")
 	tap(t, folder, "-hunt -seeds 0..200 -tries 0").exits(1).
@@ -28,6 +29,7 @@ func TestSuccessForEntriesThatWereNotStoredIsTheCause(t *testing.T) {
 }
 
 func TestAWriteThatFollowsItsResponseIsTheCause(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "raft", "raft/raft.go", "rf.persister.Save(labrpc.Encode(durable{rf.currentTerm, rf.votedFor, rf.log}), rf.snapshot)",
 		"state, snapshot := labrpc.Encode(durable{rf.currentTerm, rf.votedFor, rf.log}), rf.snapshot\n\tgo func() { rf.persister.Save(state, snapshot) }()")
@@ -36,6 +38,7 @@ func TestAWriteThatFollowsItsResponseIsTheCause(t *testing.T) {
 }
 
 func TestAFreezeAtAGroupWithoutTheShardBlamesTheController(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "shardkv1", controller, `"lab/bug"`, `"lab/bug"; "lab/labrpc"; "time"`, "\tif !bug.Is(\"no-recovery\") {\n\t\tsck.reach(sck.read(\"next\"))", `present := sck.Query()
 	sck.reach(sck.read("next"))
@@ -54,6 +57,7 @@ func TestAFreezeAtAGroupWithoutTheShardBlamesTheController(t *testing.T) {
 }
 
 func TestAnOldResultOfQueryPointsToItsReturn(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "shardkv1", controller, "kv   *kvsrv.Clerk", "kv   *kvsrv.Clerk; last *shardcfg.ShardConfig", "tester.ServerName(0, 0))}", "tester.ServerName(0, 0)), nil}",
 		`{ return sck.read("current") }`, `{
@@ -68,6 +72,7 @@ func TestAnOldResultOfQueryPointsToItsReturn(t *testing.T) {
 }
 
 func TestAServiceWithoutALeaderBlamesRaft(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "kvraft", "raft/election.go", `(majority || bug.Is("minority-elects"))`, "majority && e.unsettled == len(rf.peers)-2")
 	tap(t, folder, "-hunt -seeds 0..12 -tries 0").exits(1).
@@ -75,6 +80,7 @@ func TestAServiceWithoutALeaderBlamesRaft(t *testing.T) {
 }
 
 func TestAFailureWithoutACauseShowsTheRequestThatWroteItsEntry(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "raft", "raft/follower.go", belowSnapshot,
 		"if args.PrevLogIndex == 0 && len(args.Entries) > 0 && rf.lastIncludedIndex > 0 {\n\t\trf.log = append(rf.log[:1], args.Entries...); rf.persist(); reply.Success = true")
@@ -85,6 +91,7 @@ func TestAFailureWithoutACauseShowsTheRequestThatWroteItsEntry(t *testing.T) {
 }
 
 func TestAFollowerIsNotAccusedWhenItsLeaderRepeatsAnEntry(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := labWith(t, "raft", "raft/replication.go", "prevTerm, entries, rf.commitIndex}", "prevTerm, append([]Entry{rf.at(prev)}, entries...), rf.commitIndex}")
 	edit(t, folder, "follower.go", "args.PrevLogIndex + len(args.Entries)", "args.Entries[len(args.Entries)-1].Index")

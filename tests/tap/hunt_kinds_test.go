@@ -26,6 +26,7 @@ func withMoreBugs(t *testing.T) string {
 }
 
 func TestEachKindHasARun(t *testing.T) {
+	long(t)
 	t.Parallel()
 	const raft, service = "lab/raft", "lab/kvraft"
 	more := withMoreBugs(t)

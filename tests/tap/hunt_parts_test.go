@@ -10,12 +10,14 @@ import (
 )
 
 func TestAPartIsHuntedIfALaterOneIsWritten(t *testing.T) {
+	long(t)
 	t.Parallel()
 	huntIn(t, "lab/raft", "no-persistence", "-seeds 3..4 -tries 0 -json").exits(1).finding("conflict")
 	huntIn(t, "lab/raft", "elections-only", "-seeds 2 -tries 0 -json").exits(1).lacks("two-leaders").finding("no-commit")
 }
 
 func TestTheSummaryNamesWhatWasLeftOut(t *testing.T) {
+	long(t)
 	t.Parallel()
 	const flags = "-faults snapshot,pause "
 	huntIn(t, "lab/raft", "no-snapshots", flags+"-seeds 201..203 -require all -json").exits(1).
@@ -26,6 +28,7 @@ func TestTheSummaryNamesWhatWasLeftOut(t *testing.T) {
 }
 
 func TestDamageDoesNotHideWhatWasLeftOut(t *testing.T) {
+	long(t)
 	t.Parallel()
 	const leftOut = `Left out: persistence, snapshots \(not written yet\); the faults crash, snapshot, `
 	huntIn(t, "lab/raft", "no-persistence,no-snapshots,always-truncates", "-seeds 0..60 -tries 0").exits(1).says("Visible failure", leftOut)
@@ -35,6 +38,7 @@ func TestDamageDoesNotHideWhatWasLeftOut(t *testing.T) {
 }
 
 func TestTheOnlyFlagOfAResponseMayHaveAnyName(t *testing.T) {
+	long(t)
 	t.Parallel()
 	report := func(bug string, pairs ...string) string {
 		setenv(t, "KVRAFT_BUG", bug)
@@ -49,6 +53,7 @@ func TestTheOnlyFlagOfAResponseMayHaveAnyName(t *testing.T) {
 }
 
 func TestAHuntNamesWhatItHasNotUnderstood(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t, "PrevLogTerm", "PervLogTerm", "LeaderCommit", "Horizon", "RequestVote", "Canvass")
 	tap(t, folder, "-hunt -seeds 11").exits(0).
@@ -56,6 +61,7 @@ func TestAHuntNamesWhatItHasNotUnderstood(t *testing.T) {
 }
 
 func TestASkeletonIsNotWrittenYet(t *testing.T) {
+	long(t)
 	t.Parallel()
 	raft := variant(t)
 	src := filepath.Dir(raft)
@@ -78,6 +84,7 @@ func (ck *Clerk) Append(key, value string) { ck.Put(key, value) }`)
 }
 
 func TestTheHuntCallsWhatTheTestsCanCall(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := variant(t, "CommandValid, ", "", "CommandValid: true, ", "", "CommandValid", "SnapshotValid == false", "CommandIndex", "Index",
 		"Start(command interface{})", "Start(command interface{}, urgent ...bool)")
@@ -93,6 +100,7 @@ func TestMain(m *testing.M) { go func() { for { ticks++ } }(); m.Run() }`)
 }
 
 func TestWhatTheHuntCannotDriveIsNotUnwritten(t *testing.T) {
+	long(t)
 	t.Parallel()
 	for words, pairs := range map[string][]string{
 		"does not understand the messages": {"CommandIndex", "Slot"},
@@ -107,6 +115,7 @@ func TestWhatTheHuntCannotDriveIsNotUnwritten(t *testing.T) {
 
 // Without the limit, the hunt would count these runs as given up after 20 s.
 func TestARunThatOutlastsTheSearchIsDropped(t *testing.T) {
+	long(t)
 	folder := variant(t)
 	edit(t, folder, "raft.go", "var saved durable", "var saved durable; syscall.Read(syscall.Stdin, make([]byte, 1))", `"sync/atomic"`, `"sync/atomic"; "syscall"`)
 	kept := t.TempDir()

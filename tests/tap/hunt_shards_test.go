@@ -59,6 +59,7 @@ var habits = []struct{ folder, switches, unwritten string }{
 const missedSwitch = "delete-forgets-number"
 
 func TestNoCorrectHabitIsAccusedAndWhatIsUnwrittenIsNoticed(t *testing.T) {
+	long(t)
 	t.Parallel()
 	for _, h := range habits {
 		t.Run(h.folder+":"+h.switches, func(t *testing.T) {
@@ -74,6 +75,7 @@ func TestNoCorrectHabitIsAccusedAndWhatIsUnwrittenIsNoticed(t *testing.T) {
 
 // The course suggests that as an extension.
 func TestAControllerMayKeepItsConfigurationsInAServiceWithRaft(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := filepath.Join(variant(t), "..", "shardkv1")
 	edit(t, folder, "shardctrler/shardctrler.go", `kvsrv "lab/kvsrv1"`, `kvsrv "lab/kvraft1"`,
@@ -90,6 +92,7 @@ func TestAControllerMayKeepItsConfigurationsInAServiceWithRaft(t *testing.T) {
 }
 
 func TestOnlyAClerkThatAsksAGroupAfterAMoveIsBlamedForThat(t *testing.T) {
+	long(t)
 	t.Parallel()
 	const flags, blame = "-hunt -jobs 1 -seeds 100 -failfast -shrink=false", "to a group that no longer has its shard"
 	folder := filepath.Join(variant(t), "..", "shardkv1")
@@ -108,6 +111,7 @@ func TestOnlyAClerkThatAsksAGroupAfterAMoveIsBlamedForThat(t *testing.T) {
 }
 
 func TestAFindingFollowsItsShardToALayerAndALine(t *testing.T) {
+	long(t)
 	t.Parallel()
 	for bug, patterns := range map[string][]string{
 		"first-shards-return":     {`Configuration \d gives shard \d+ to G2`, `G1\.S\d handles the DeleteShard`, `server\.go:\d+ in KVServer\.Restore`, "servers of your groups"},
@@ -127,24 +131,28 @@ func TestAFindingFollowsItsShardToALayerAndALine(t *testing.T) {
 }
 
 func TestACommandThatTheServiceChangesIsNoMistakeOfRaft(t *testing.T) {
+	long(t)
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "shares-map-with-entry")
 	tap(t, "lab/shardkv", "-hunt -seeds 12 -tries 0 -json").exits(1).lacks(`"layer":"raft"`).finding("changed-command")
 }
 
 func TestAMistakeOfRaftIsNotBlamedOnAGroup(t *testing.T) {
+	long(t)
 	t.Parallel()
 	huntIn(t, "lab/shardkv1", "log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).says(`"layer":"raft"`).lacks(`"layer":"(service|group)"`)
 }
 
 // The controller never restarts, so only the Rafts of the groups lose their logs.
 func TestTheRaftOfAGroupIsNotBlamedForAConfiguration(t *testing.T) {
+	long(t)
 	t.Parallel()
 	huntIn(t, "lab/shardkv", "no-balance,log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).
 		says(`"kind":"unbalanced"`).lacks(`"kind":"unbalanced".*"layer":"raft"`)
 }
 
 func TestAFindingInTheRaftOfAGroupIsReplayedWithItsService(t *testing.T) {
+	long(t)
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "forgotten-vote,cleared-vote")
 	found := tap(t, "lab/shardkv1", "-hunt -json -seeds 20 -tries 0").exits(1).finding("two-leaders")
@@ -152,6 +160,7 @@ func TestAFindingInTheRaftOfAGroupIsReplayedWithItsService(t *testing.T) {
 }
 
 func TestTheTestsOfTheseLabsPassInVirtualTimeAndEachGroupIsJudged(t *testing.T) {
+	long(t)
 	t.Parallel()
 	tap(t, "lab/shardkv1", "-virtual").exits(0).says(`TestProgressJoin5A \(3 runs\), TestGroupAgain5A \(3 runs\)`)
 	tap(t, "lab/kvsrv1", "-virtual").exits(0).trace().says(`"e":"call"`)
@@ -160,12 +169,14 @@ func TestTheTestsOfTheseLabsPassInVirtualTimeAndEachGroupIsJudged(t *testing.T) 
 }
 
 func TestTheHistoryOfAFailedShardTestIsJudged(t *testing.T) {
+	long(t)
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "table-stays-behind")
 	tap(t, "lab/shardkv", "-virtual -seeds 200 -jobs 1 -failfast").exits(1).says(`\[linearizability\]`)
 }
 
 func TestAPanicKeepsTheRunsOfTheGroups(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := filepath.Join(variant(t), "..", "shardkv1")
 	edit(t, folder, "shardkv_test.go", "\tbegan := time.Now()\n", "\tgo panic(\"now\")\n\tbegan := time.Now()\n")
@@ -173,6 +184,7 @@ func TestAPanicKeepsTheRunsOfTheGroups(t *testing.T) {
 }
 
 func TestAServiceMaySendItselfAMessageOnItsApplyChannel(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := filepath.Join(variant(t), "..", "kvraft")
 	edit(t, folder, "server.go", "\t\t\tkv.apply(message)\n", "\t\t\tif message.CommandIndex >= 0 {\n\t\t\t\tkv.apply(message)\n\t\t\t}\n",
@@ -181,6 +193,7 @@ func TestAServiceMaySendItselfAMessageOnItsApplyChannel(t *testing.T) {
 }
 
 func TestEachPathLeadsFromTheCurrentFolderToItsFile(t *testing.T) {
+	long(t)
 	t.Parallel()
 	folder := filepath.Join(variant(t), "..", "shardkv1")
 	edit(t, folder, "shardgrp/server.go", "s.IsHere, s.IsFrozen, s.Num = true, false, m.Num", `panic("no room")`)

@@ -9,6 +9,7 @@ import (
 
 // Not parallel, so that one test alone compiles the standard library for WebAssembly.
 func TestAModuleRepeatsAndItsFaultsCanBeSwitchedOff(t *testing.T) {
+	long(t)
 	module := tap(t, "lab/raft", "-wasm").exits(0).file
 	play := func(seed, off string) outcome {
 		return run(t, ".", "node", "testdata/host.mjs", module, "TestFigure8Unreliable3C", seed, off).exits(0)
@@ -29,6 +30,7 @@ func TestAModuleRepeatsAndItsFaultsCanBeSwitchedOff(t *testing.T) {
 
 // As WebAssembly, because only there no run can be unlucky.
 func TestTheCorrectLabIsNotAccused(t *testing.T) {
+	long(t)
 	t.Parallel()
 	for _, folder := range []string{"lab/raft", "lab/kvraft", "lab/kvraft1"} {
 		o, traces := tap(t, folder, "-wasm").exits(0), ""

@@ -6,8 +6,8 @@ import { ask, root } from './run.mjs';
 /** The packages with native tests. Their dependencies have the same features as in a plain `cargo test`. */
 export const TESTED = ['--workspace', '--exclude=kvraft-peers', '--exclude=kvraft-bind', '--exclude=kvraft-wasm'];
 
-/** Those of them that compile neither the debugger nor the command. */
-export const MAIN = ['kvraft-engine', 'kvraft-sim', 'kvraft-engine-tests'].map((name) => `--package=${name}`);
+/** Those of them whose test programs run at the first level. They compile neither the debugger nor the command. */
+export const MAIN = ['kvraft-engine', 'kvraft-engine-tests'].map((name) => `--package=${name}`);
 
 /** @returns {{ target_directory?: string, packages?: { name: string, targets: { name: string, kind: string[] }[] }[] }} */
 function metadata() {
@@ -18,10 +18,15 @@ export function targetFolder() {
   return metadata().target_directory ?? join(root, 'target');
 }
 
-/** The names of the test programs of `TESTED`, for cargo's `--test`. */
-export function testPrograms() {
-  const packages = (metadata().packages ?? []).filter(({ name }) => !TESTED.includes(`--exclude=${name}`));
-  return packages.flatMap(({ targets }) => targets.filter(({ kind }) => kind.includes('test')).map(({ name }) => name));
+/**
+ * Cargo's options `--test` for the test programs of `MAIN`, or for the others of `TESTED`.
+ * @param {'main' | 'others'} which
+ */
+export function testPrograms(which) {
+  const tested = (metadata().packages ?? []).filter(({ name }) => !TESTED.includes(`--exclude=${name}`));
+  const packages = tested.filter(({ name }) => MAIN.includes(`--package=${name}`) === (which === 'main'));
+  const targets = packages.flatMap((each) => each.targets).filter(({ kind }) => kind.includes('test'));
+  return targets.map(({ name }) => `--test=${name}`);
 }
 
 /**

@@ -182,8 +182,8 @@ const PIECES = {
     name: 'WebKit, by apt-get',
     takes: 'about a minute',
     present: () => findWebKitDriver() !== undefined,
-    install: () => installPackages(['webkit2gtk-driver', 'xvfb'], 'It cannot be installed by itself here.'),
-    without: 'The tests in WebKit are skipped. They need Linux, with webkit2gtk-driver and xvfb.',
+    install: () => installPackages([webKitPackage(), 'xvfb'], 'It cannot be installed by itself here.'),
+    without: 'The tests in WebKit are skipped. They need Linux, with WebKitWebDriver and xvfb.',
   },
 
   compilers: {
@@ -202,6 +202,11 @@ const PIECES = {
 };
 
 const JSON_LIBRARIES = ['nlohmann-json3-dev', 'libgoogle-gson-java'];
+
+/** Ubuntu 26.04 has another name for it than Debian 12. */
+function webKitPackage() {
+  return ask('apt-cache', ['show', 'webkitgtk-webdriver']) ? 'webkitgtk-webdriver' : 'webkit2gtk-driver';
+}
 
 /** @returns {string[]} their Debian packages */
 function missingCompilers() {
@@ -238,6 +243,5 @@ function browserHelp() {
     '  Arch:            pacman -S chromium',
     '  Ubuntu, macOS:   npx @puppeteer/browsers install chrome@stable, and the same with chromedriver@stable',
     '  Any system:      set CHROMIUM and CHROMEDRIVER to the two programs',
-    '  Without them:    npm --prefix www test -- --only=unit,page',
   ].join('\n');
 }

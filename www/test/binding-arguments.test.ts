@@ -1,3 +1,4 @@
+// @module-tag tools
 // `Session` and the tools check their arguments.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

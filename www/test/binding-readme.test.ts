@@ -1,3 +1,4 @@
+// @module-tag tools
 // The README of the package `kvraft-wasm` names all that a program can call.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

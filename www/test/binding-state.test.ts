@@ -1,3 +1,4 @@
+// @module-tag tools
 // `Server.state()`, and the option `chunk_max`.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag tools
 // The declarations in wasm/src/session/typescript.rs agree with the core's lists, and with the gallery's runs.
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

@@ -1,3 +1,4 @@
+// @module-tag bindings
 // The typed data of `Session`; and `Server`, `Clerk` and `Durable`, with the programs that wasm/tests/web runs in a browser.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

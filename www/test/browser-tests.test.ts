@@ -1,3 +1,4 @@
+// @module-tag tools
 /** No test in a browser escapes the check for uncaught errors of tests/e2e/uncaught.ts. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

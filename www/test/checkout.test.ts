@@ -1,3 +1,4 @@
+// @module-tag tools
 /** The parts of the group `checkout` that compile nothing. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
@@ -41,7 +42,7 @@ test('the commands are those of the README', () => {
 test('the job on GitHub has each Node that the README names', () => {
   const [named, tested] = [
     /Node \d.*?\. /.exec(read('README.md')),
-    /node: \[.*/.exec(read('.github/workflows/ci.yml')),
+    /node: \[.*/.exec(read('.github/workflows/all-tests.yml')),
   ];
   const [first, second] = [named, tested].map((found) => found?.[0].match(/\d+(\.\d+)?/g));
   expect(first).toContain('24');

@@ -1,3 +1,4 @@
+// @module-tag tools
 /** Commitment is a fact about the run, whichever servers crash afterwards. */
 import { readFileSync } from 'node:fs';
 

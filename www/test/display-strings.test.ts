@@ -1,3 +1,4 @@
+// @module-tag runs
 /** The page decides nothing by a text that the bindings have made for display. */
 import { readFileSync } from 'node:fs';
 

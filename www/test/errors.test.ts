@@ -1,3 +1,4 @@
+// @module-tag tools
 import { readFileSync, readdirSync } from 'node:fs';
 
 import { beforeAll, expect, test, vi } from 'vitest';

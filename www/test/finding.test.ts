@@ -1,3 +1,4 @@
+// @module-tag tools
 import { readFileSync } from 'node:fs';
 
 import { beforeAll, describe, expect, test, vi } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag runs
 /** At each stop of calls in random runs, the picture's data agrees with the core. A failure names its seed. */
 import { expect, test } from 'vitest';
 

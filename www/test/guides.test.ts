@@ -1,3 +1,4 @@
+// @module-tag tools
 import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,3 +1,4 @@
+// @module-tag runs
 /** What the page says while each scenario plays. After a deliberate change: `npx vitest run headlines -u`. */
 import { readFileSync } from 'node:fs';
 

@@ -1,3 +1,4 @@
+// @module-tag tools
 /** The first build runs two cargos at once, of which one has its target folder inside that of the other. */
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

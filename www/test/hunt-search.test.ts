@@ -1,3 +1,4 @@
+// @module-tag tools
 /** The page as the host of the core's search, which tests/tests/nodes/search.rs tests by itself. */
 import { readFileSync } from 'node:fs';
 

@@ -1,3 +1,4 @@
+// @module-tag runs
 /** Lessons are safe to touch: no action of the reader makes a later step untrue, and every experiment elects. */
 import { describe, expect, test } from 'vitest';
 

@@ -1,3 +1,4 @@
+// @module-tag tools
 import { expect, test, vi } from 'vitest';
 
 import { newGrowingRun, type HappeningView } from '../src/engine/evidence.ts';

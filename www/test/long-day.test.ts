@@ -1,3 +1,4 @@
+// @module-tag runs
 import { readFileSync } from 'node:fs';
 
 import { beforeAll, expect, test } from 'vitest';

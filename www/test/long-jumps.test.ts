@@ -1,3 +1,4 @@
+// @module-tag runs
 /** A long jump takes several tasks, and ends where one call of the core would. */
 import { beforeAll, expect, test, vi } from 'vitest';
 

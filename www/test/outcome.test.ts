@@ -1,3 +1,4 @@
+// @module-tag tools
 import { describe, expect, it } from 'vitest';
 
 import { ending, libtest, playwright, vitest } from '../scripts/test/outcome.mjs';
@@ -25,6 +26,8 @@ failures:
 test result: FAILED. 1 passed; 1 failed; 0 ignored; 0 measured; 0 filtered out; finished in 0.01s
 
 running 3 tests
+test speed ... ignored, a measurement
+test many ... ignored, long: it takes a minute
 test result: ok. 3 passed; 0 failed; 0 ignored; 0 measured; 0 filtered out; finished in 0.00s
 `;
 
@@ -69,7 +72,7 @@ function spec(line: number, title: string, status: string, results: { errors?: {
 describe('the results of', () => {
   it('cargo test, also in the browser', () => {
     const told = libtest(CARGO);
-    expect(told).toMatchObject({ passed: 4, failed: 1 });
+    expect(told).toMatchObject({ passed: 4, failed: 1, skipped: ['speed: a measurement'] });
     expect(told?.failures).toHaveLength(1);
     expect(told?.failures[0]).toMatch(/^log::truncates\n {4}thread .*core\/src\/log\.rs:12:5:\n {4}assertion.*\n {4}left: 3\n {4}right: 4\n/);
     expect(told?.failures[0]).not.toContain('failures:');
@@ -86,6 +89,7 @@ describe('the results of', () => {
         "test/zy.test.ts\n    Cannot find module './nothing'",
         'sums add up\n    AssertionError: expected 1 to be 2\n    at test/zz.test.ts:2:48',
       ],
+      skipped: ['sums come later'],
     });
   });
 
@@ -96,6 +100,7 @@ describe('the results of', () => {
       failures: [
         '[chromium] › e2e/rest.spec.ts:40 › the run goes on\n    Error: not visible\n    at /lab/tests/e2e/rest.spec.ts:67',
       ],
+      skipped: ['[chromium] › e2e/rest.spec.ts:20 › is not for this browser'],
     });
     const error = { message: 'Timed out waiting for the server' };
     expect(playwright({ suites: [], errors: [error] })).toMatchObject({ passed: 0, failed: 1, failures: [expect.stringContaining('Timed out')] });

@@ -1,3 +1,4 @@
+// @module-tag tools
 import { readFileSync } from 'node:fs';
 
 import type { ReactiveControllerHost } from 'lit';

@@ -1,3 +1,4 @@
+// @module-tag tools
 import { existsSync, readFileSync } from 'node:fs';
 
 import { afterEach, beforeAll, describe, expect, test, vi } from 'vitest';

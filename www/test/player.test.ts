@@ -1,3 +1,4 @@
+// @module-tag tools
 /** One suite for the three kinds of run, without a browser. */
 import { readFileSync } from 'node:fs';
 

@@ -1,3 +1,4 @@
+// @module-tag tools
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 
 import { step } from '../scripts/progress.mjs';

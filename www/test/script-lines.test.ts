@@ -1,3 +1,4 @@
+// @module-tag tools
 import { runInThisContext } from 'node:vm';
 
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag tools
 /** The checks of the stages accept correct nodes, and fail at typical mistakes. `KVRAFT_SEEDS=0..200` tries more seeds. */
 import { readFileSync } from 'node:fs';
 
@@ -7,9 +8,12 @@ import { HINTED, MISTAKES, NOTED, VARIANTS } from '../../tests/stages/mistakes.t
 import { ADAPTER, onlyStore, solution, SOLUTIONS, STAGE_IDS } from '../../tests/stages/solution.ts';
 import { ruleOf } from '../src/own-raft/editor/hints.ts';
 import { cutSolution } from '../src/own-raft/editor/solution-cut.ts';
+import { SEED_FACTOR } from './seeds.ts';
 import { firstFailure, isSearch, nodesOf, scriptsUpTo, stageOf, tools, upTo } from './stage-runs.ts';
 
-const [FIRST = 0, END = 0] = (process.env['KVRAFT_SEEDS'] ?? '0..3').split('..').map(Number);
+const [FIRST = 0, END = 0] = (process.env['KVRAFT_SEEDS'] ?? `0..${Math.ceil(SEED_FACTOR / 4)}`)
+  .split('..')
+  .map(Number);
 const SEEDS = Array.from({ length: END - FIRST }, (_, at) => FIRST + at);
 const STEERED = scriptsUpTo('snapshots');
 /** A learner gets the searches of seed 0. They take long, so only a wider run has others. */

@@ -1,3 +1,4 @@
+// @module-tag tools
 /**
  * Measures the checks of the stages on small changes of correct solutions. Each measure takes many minutes, so it runs only
  * with `KVRAFT_MUTANTS`: `1` lists the mutants that pass all stages, and `tuning` or `held-out` measures one half of all.

@@ -1,3 +1,4 @@
+// @module-tag tools
 /** The table of the stages, the starter, and what the editor makes of a text. */
 import { existsSync, readFileSync } from 'node:fs';
 import { runInThisContext } from 'node:vm';

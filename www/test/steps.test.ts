@@ -1,5 +1,6 @@
+// @module-tag tools
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
@@ -7,6 +8,7 @@ import { expect, onTestFinished, test } from 'vitest';
 
 import { MAIN } from '../scripts/cargo.mjs';
 import { chosenGroups, GROUPS, leftOut, LEVELS } from '../scripts/test/levels.mjs';
+import { ignoredRustTests, longGoTests, vitestFiles } from '../scripts/test/marks.mjs';
 import { sumOfTimes, timed } from '../scripts/test/processor-time.mjs';
 import { runQueue, withNeeded } from '../scripts/test/queue.mjs';
 import { counted } from '../scripts/test/step-process.mjs';
@@ -28,6 +30,26 @@ test('every project of Playwright is in one step', () => {
   const projects = found('www/playwright.config.ts', /\bname: '(\w+)'/g);
   expect(projects).toContain('journeys');
   expect(found('www/scripts/test/steps.mjs', /--project=(\w+)/g).sort()).toEqual(projects.sort());
+});
+
+test('each test that names a group is run by a step of that group', () => {
+  const steps = 'www/scripts/test/steps.mjs';
+  const files = [undefined, ...found(steps, /vitestFiles\('(\w+)'\)/g)].flatMap((tag) => vitestFiles(tag));
+  const all = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.test.ts'));
+  expect(files.sort()).toEqual(all.map((name) => `test/${name}`).sort());
+
+  const run = [steps, 'www/scripts/test/upgrades.mjs'].flatMap((path) => found(path, /ignoredTests\('(\w+)'/g));
+  expect(new Set(ignoredRustTests().map(({ group }) => group))).toEqual(new Set(run));
+  expect(ignoredRustTests()).toContainEqual({
+    group: 'api',
+    name: 'all_that_was_released_is_still_there',
+    program: 'api',
+  });
+  expect(longGoTests()).toContain('TestEachKindHasARun');
+});
+
+test('a landing runs the groups that guard the two promises', () => {
+  expect(chosenGroups({ ci: true })).toEqual(expect.arrayContaining(['api', 'upgrades', 'rust', 'tools', 'e2e']));
 });
 
 test('a group brings the builds that it needs, and CI needs no release build', () => {
@@ -73,7 +95,7 @@ test('a step fails if it crashes, runs no test, or leaves no report', () => {
   expect(counted(false, outcome(3, 0))).toEqual(outcome(3, 1));
   expect(counted(true, outcome(0, 0))).toEqual(outcome(0, 1));
   expect(counted(true)).toEqual(outcome(0, 1));
-  expect(counted(true, { ...outcome(0, 0), skipped: 'no history' }).failed).toBe(0);
+  expect(counted(true, { ...outcome(0, 0), skipped: ['no history'] }).failed).toBe(0);
 });
 
 test.skipIf(process.platform === 'win32')('processor time includes grandchildren, and the exit code stays', () => {
@@ -87,7 +109,7 @@ test.skipIf(process.platform === 'win32')('processor time includes grandchildren
 });
 
 test('the jobs on GitHub run every group once', () => {
-  const lists = found('.github/workflows/ci.yml', /^ +groups: \[(.*)\]$/gm);
+  const lists = found('.github/workflows/all-tests.yml', /^ +groups: \[(.*)\]$/gm);
   expect(lists.flatMap((list) => list.split(/\W+/).filter(Boolean)).sort()).toEqual(known);
 });
 

@@ -1,3 +1,4 @@
+// @module-tag runs
 /** The picture never contradicts the run, in any shipped scenario. */
 import { readFileSync, readdirSync } from 'node:fs';
 

@@ -1,3 +1,4 @@
+// @module-tag tools
 import { afterEach, expect, test, vi } from 'vitest';
 
 import { Connection, type Progress } from '../src/own-raft/watch/connection.ts';

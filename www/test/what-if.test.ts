@@ -1,3 +1,4 @@
+// @module-tag runs
 /** Each outcome of "What if?" occurs, by the core's own state, from several seeds, settings and stops. */
 import { expect, test } from 'vitest';
 

@@ -1,11 +1,12 @@
 // Go for the tests: its set-up, the tests of the tap, and WebAssembly modules of the small lab.
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 import { commandFile, TESTED } from '../cargo.mjs';
 import { keptFile } from './kept-file.mjs';
+import { longGoTests } from './marks.mjs';
 import { ending } from './outcome.mjs';
 import { pythonOf } from '../python.mjs';
 import { must, root, run } from '../run.mjs';
@@ -72,14 +73,8 @@ export async function builtCommand() {
   return commandFile();
 }
 
-/** The files in tests/tap whose tests wait for the third level. They build or hunt many labs each. */
-const LONG_FILES = ['build', 'class', 'hunt_causes', 'hunt_kinds', 'hunt_parts', 'hunt_shards', 'wasm'];
-
-/** A pattern for `go test` with the names of their tests. */
-function longTests() {
-  const texts = LONG_FILES.map((name) => readFileSync(join(tests, `${name}_test.go`), 'utf8'));
-  return `^(${texts.flatMap((text) => text.match(/(?<=^func )Test\w+/gm) ?? []).join('|')})$`;
-}
+/** A pattern for `go test` with the names of the long tests. */
+const longTests = () => `^(${longGoTests().join('|')})$`;
 
 async function testEnv() {
   const { source, program } = await builtTap();
@@ -120,14 +115,15 @@ export async function testTapLong() {
 /** @param {{ ok: boolean, output: string }[]} results */
 function resultOf(results) {
   const output = results.map((result) => result.output).join('');
-  /** @param {'PASS' | 'FAIL'} verdict */
+  /** @param {'PASS' | 'FAIL' | 'SKIP'} verdict */
   const named = (verdict) =>
     [...output.matchAll(new RegExp(`^ {0,4}--- ${verdict}: (\\S+)`, 'gm'))].map(([, name = '']) => name);
   const failures = named('FAIL').map((name) => ending(name, outputOf(name, output)));
+  const skipped = named('SKIP').map((name) => `${name}: ${outputOf(name, output).trim()}`);
   return {
     ok: results.every(({ ok }) => ok),
     output,
-    outcome: { passed: named('PASS').length, failed: failures.length, failures },
+    outcome: { passed: named('PASS').length, failed: failures.length, failures, skipped },
   };
 }
 

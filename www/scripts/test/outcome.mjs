@@ -2,14 +2,16 @@
 // failures, because most people read only the end of a long log.
 
 import { plain } from '../run.mjs';
+import { GROUPS } from './levels.mjs';
 
 /** The most lines shown per failure, and characters per line. */
 const LINES = 10;
 const WIDE = 200;
 
 /**
- * @typedef {{ passed: number, failed: number, failures: string[], skipped?: string }} Outcome
- *   `failures` has a text of a few lines for each failed test that has a name. `skipped` says why no test could run.
+ * @typedef {{ passed: number, failed: number, failures: string[], skipped?: string[] }} Outcome
+ *   `failures` has a text of a few lines for each failed test that has a name. `skipped` has a line for each test that
+ *   could not run, with the reason if it is known. A test that belongs to another group is not among them.
  */
 
 /**
@@ -27,7 +29,11 @@ export function libtest(output) {
     const told = after(output, (line) => line.startsWith(`---- ${name} `) && /(?:stdout|output) ----$/.test(line));
     return brief(name, told, /^(?:---- |failures:)/);
   });
-  return { passed: sum(lines, 1), failed: sum(lines, 2), failures };
+  const ignored = [...output.matchAll(/^test (.+) \.\.\. ignored(?:, (.*))?$/gm)];
+  const skipped = ignored
+    .filter(([, , reason = '']) => !GROUPS.some((group) => reason.startsWith(`${group}: `)))
+    .map(([, name, reason]) => withReason(name, reason));
+  return { passed: sum(lines, 1), failed: sum(lines, 2), failures, skipped };
 }
 
 /**
@@ -47,13 +53,15 @@ export function vitest({ testResults }) {
       ...broken.map(({ name, message = '' }) => brief(name, message.split('\n'))),
       ...failed.map(({ fullName, failureMessages = [] }) => brief(fullName, failureMessages.join('\n').split('\n'))),
     ],
+    skipped: tests.filter(({ status }) => !['passed', 'failed'].includes(status)).map(({ fullName }) => fullName),
   };
 }
 
 /**
  * @typedef {{ specs?: Spec[], suites?: Suite[] }} Suite
  * @typedef {{ file: string, line: number, title: string, tests: Test[] }} Spec
- * @typedef {{ projectName: string, status: string, results: { errors?: Failure[] }[] }} Test
+ * @typedef {{ projectName: string, status: string, results: { errors?: Failure[] }[],
+ *   annotations?: { type: string, description?: string }[] }} Test
  * @typedef {{ message?: string, location?: { file: string, line: number } }} Failure
  */
 
@@ -66,15 +74,27 @@ export function vitest({ testResults }) {
 export function playwright({ suites, errors = [] }) {
   const all = suites.flatMap((suite) => [...testsOf(suite)]);
   const failed = all.filter(({ test }) => test.results.length === 0 || !['expected', 'skipped'].includes(test.status));
+  const nameOf = ({ spec, test }) => `[${test.projectName}] › ${spec.file}:${spec.line} › ${spec.title}`;
   const told = failed.filter(({ test }) => test.results.length > 0).map(({ spec, test }) => {
     const found = test.results.flatMap((result) => result.errors ?? []);
-    return brief(`[${test.projectName}] › ${spec.file}:${spec.line} › ${spec.title}`, found.flatMap(linesOf));
+    return brief(nameOf({ spec, test }), found.flatMap(linesOf));
   });
   return {
     passed: all.filter(({ test }) => test.results.length > 0 && test.status === 'expected').length,
     failed: failed.length + errors.length,
     failures: [...errors.map((error) => brief('outside of the tests', linesOf(error))), ...told],
+    skipped: all
+      .filter(({ test }) => test.results.length > 0 && test.status === 'skipped')
+      .map((each) => withReason(nameOf(each), each.test.annotations?.find(({ type }) => type === 'skip')?.description)),
   };
+}
+
+/**
+ * @param {string} name
+ * @param {string | undefined} reason
+ */
+function withReason(name, reason) {
+  return reason === undefined ? name : `${name}: ${reason}`;
 }
 
 /** @param {Failure} failure */

@@ -32,7 +32,7 @@ export function ifHasHistory(step) {
   return async () => {
     const commits = [RELEASED, ...Object.values(ENGINES)];
     if (commits.every((commit) => ask('git', ['cat-file', '-t', commit]) === 'commit')) return step();
-    const skipped = 'this copy lacks the git history. In a shallow clone: git fetch --unshallow';
+    const skipped = ['all its tests: this copy lacks the git history. In a shallow clone: git fetch --unshallow'];
     return { ok: true, outcome: { passed: 0, failed: 0, failures: [], skipped } };
   };
 }

@@ -8,6 +8,7 @@ import { hostProgram, TARGET } from '../build/wasm.mjs';
 import { TESTED } from '../cargo.mjs';
 import { remove } from '../files.mjs';
 import { plain, root, run, runNode } from '../run.mjs';
+import { ignoredRustTests } from './marks.mjs';
 import { libtest, playwright, vitest } from './outcome.mjs';
 import { freePorts } from './ports.mjs';
 
@@ -23,6 +24,17 @@ import { freePorts } from './ports.mjs';
 export async function rustTests(args, env = {}, packages = TESTED) {
   const { ok, output } = await run('cargo', ['test', ...packages, '--no-fail-fast', ...args], { env });
   return { ok, outcome: libtest(plain(output)) };
+}
+
+/**
+ * The tests in Rust that plain `cargo test` leaves to a group.
+ * @param {string} group
+ * @param {Record<string, string>} [env]
+ */
+export function ignoredTests(group, env) {
+  const tests = ignoredRustTests().filter((test) => test.group === group);
+  const programs = new Set(tests.map(({ program }) => (program === undefined ? '--lib' : `--test=${program}`)));
+  return rustTests([...programs, '--', '--ignored', ...tests.map(({ name }) => name)], env);
 }
 
 /**

@@ -48,7 +48,7 @@ export async function runInProcess({ name, isAlone }, groups, isVerbose) {
  * @returns {Outcome}
  */
 export function counted(ok, outcome = { passed: 0, failed: 0, failures: [] }) {
-  const hasResult = outcome.passed > 0 || outcome.skipped !== undefined;
+  const hasResult = outcome.passed + (outcome.skipped?.length ?? 0) > 0;
   return ok && hasResult ? outcome : { ...outcome, failed: Math.max(outcome.failed, 1) };
 }
 

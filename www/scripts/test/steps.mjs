@@ -21,13 +21,14 @@ import { checkFeatures } from './features.mjs';
 import { builtCommand, goEnv, testTap, testTapLong } from './go.mjs';
 import { isFirstLevel } from './levels.mjs';
 import { checkFormat, checkLints, checkStyles, checkTypes } from './lint.mjs';
+import { vitestFiles } from './marks.mjs';
 import { checkNonsense } from './nonsense.mjs';
 import { tryCluster } from './real-cluster.mjs';
 import { ifHasHistory } from './released.mjs';
-import { browserTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
+import { browserTests, ignoredTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkTranscripts } from './transcripts.mjs';
-import { testUpgrades } from './upgrades.mjs';
+import { testEarlierServers, testUpgrades } from './upgrades.mjs';
 
 /** @typedef {import('./runners.mjs').Result} Result */
 
@@ -38,47 +39,11 @@ import { testUpgrades } from './upgrades.mjs';
  * @property {string[]} [needs] earlier steps whose results it uses
  * @property {'native' | 'wasm'} [locks] its folder of cargo, for whose lock a second step would only wait
  * @property {boolean} [isAlone] whether no other step may run beside it: its tests depend on timing, or it writes www/dist
+ * @property {boolean} [needsBrowser] whether it runs in Chromium
  * @property {boolean} [publishes] whether it makes a part of what is published, in www/dist or wasm/pkg
  * @property {(groups: string[]) => Result} run receives the chosen groups
  */
 
-/**
- * The test programs of the first level. They need only the engine and the simulator, each compiled once. The tests inside
- * the crates would compile each crate again.
- */
-const FIRST_PROGRAMS = ['raft', 'driver', 'service', 'kv_server', 'labs', 'search'];
-/** Their tests that wait for the second level: the course's tests of Raft alone, and the measures of the search. */
-const LATER_TESTS = [
-  '_3a',
-  '_3b',
-  '_3c',
-  '_3d',
-  'every_possible_situation',
-  'every_bug_of_the_museum',
-  'only_noted_seeds',
-];
-/** The tests in Rust that take a minute or more each. They wait for the third level. */
-const LONG_TESTS = [
-  'a_correct_queue_with_a_nan_and_hash_sets_passes_long_runs',
-  'a_follower_that_applies_slowly_does_not_take_the_whole_log',
-  'each_mistake_is_found_and_named',
-  'fates_are_those_of_a_plain_search',
-  'planted_bugs_are_found_and_told_in_few_steps',
-  'our_node_passes_each_check_of_raft_on_many_seeds',
-  'equivalent_orders_are_reduced_without_changing_any_result',
-];
-/** The files in www/test that need the tools' module or git, or that test the debugger's screens or our scripts. */
-const OF_TOOLS = `addresses binding-arguments binding-readme binding-state binding-types browser-tests catalogue
-  checkout commitment drafts errors files finding go-output growing guides host-program
-  hunt-search kept-file live markdown outcome own-account own-intake own-raft own-source own-values player
-  programs progress publish recipes script-lines setup site stage-checks stage-mutants stages steps tap
-  transcript watch`
-  .split(/\s+/)
-  .map((name) => `test/${name}.test.ts`);
-/** The tests of the module `kvraft-wasm/server` in Node. */
-const OF_BINDINGS = ['test/bindings.test.ts'];
-/** The tests of the checks themselves. */
-const OF_CHECKS = ['test/lint.test.ts', 'test/compatibility.test.ts'];
 /** The groups that test the optimised modules. In a run with one of them, all others do, too. */
 const OPTIMISED = ['release', 'install'];
 /** All packages except the benchmarks of other libraries, which need forty more crates, and the tools of the build. */
@@ -93,28 +58,23 @@ export const STEPS = [
   { name: 'wasm build', locks: 'wasm', publishes: true, run: buildModules },
   { name: 'vite build', needs: ['wasm build'], publishes: true, run: buildPage },
   { name: 'command', locks: 'native', run: () => built(builtCommand) },
-  {
-    name: 'longer units',
-    group: 'rust',
-    locks: 'native',
-    run: () => rustTests([...named(FIRST_PROGRAMS), '--', ...LATER_TESTS]),
-  },
-  { name: 'rust tests', group: 'rust', locks: 'native', run: () => otherRustTests(skipping(LONG_TESTS)) },
-  { name: 'long rust tests', group: 'long', locks: 'native', run: () => otherRustTests(LONG_TESTS) },
-  {
-    name: 'server simulation',
-    group: 'rust',
-    locks: 'native',
-    run: () => rustTests(['--lib', '--', '--ignored', 'simulation::']),
-  },
+  { name: 'rust tests', group: 'rust', locks: 'native', run: () => rustTests(['--lib', ...testPrograms('others')]) },
+  { name: 'long rust tests', group: 'long', locks: 'native', run: () => ignoredTests('long') },
   { name: 'real cluster', group: 'rust', needs: ['command'], run: () => built(() => tryCluster(commandFile())) },
-  { name: 'wasm tests', group: 'wasm', locks: 'wasm', run: wasmTests },
+  { name: 'wasm tests', group: 'wasm', locks: 'wasm', needsBrowser: true, run: wasmTests },
   { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
   { name: 'long tap tests', group: 'long', needs: ['command'], run: testTapLong },
-  { name: 'mixed releases', group: 'upgrades', run: ifHasHistory(testUpgrades) },
+  { name: 'mixed releases', group: 'upgrades', locks: 'native', run: ifHasHistory(testUpgrades) },
+  {
+    name: 'earlier servers',
+    group: 'upgrades',
+    needs: ['mixed releases'],
+    locks: 'native',
+    run: ifHasHistory(testEarlierServers),
+  },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
-  { name: 'nodes', group: 'nodes', locks: 'native', run: () => slowNodes('--skip=starters::') },
-  { name: 'crates API', group: 'api', locks: 'native', run: () => rustTests(['--test=api', '--', '--ignored']) },
+  { name: 'nodes', group: 'nodes', locks: 'native', run: () => ignoredTests('nodes') },
+  { name: 'crates API', group: 'api', locks: 'native', run: () => ignoredTests('api') },
   { name: 'cargo clippy', group: 'lint', locks: 'native', run: () => clippy('--workspace', '--exclude=kvraft-peers') },
   { name: 'cargo doc', group: 'library', locks: 'native', run: checkReference },
   { name: 'features', group: 'library', locks: 'native', run: checkFeatures },
@@ -122,7 +82,7 @@ export const STEPS = [
     name: 'release command',
     run: () => run('cargo', ['build', '--release', '--package=kvraft-lab']),
   },
-  { name: 'starters', group: 'starters', locks: 'native', run: async () => slowNodes('starters::', await goEnv()) },
+  { name: 'starters', group: 'starters', locks: 'native', run: async () => ignoredTests('starters', await goEnv()) },
   { name: 'planted bugs', needs: ['command', 'vite build'], run: () => built(() => huntPlanted(commandFile())) },
   {
     name: 'pinned results',
@@ -138,25 +98,27 @@ export const STEPS = [
   },
   { name: 'sample notes', group: 'notes', needs: ['vite build'], run: () => built(buildSamples) },
   { name: 'peers', group: 'peers', locks: 'native', run: () => clippy('--package=kvraft-peers') },
-  { name: 'tools vitest', group: 'tools', needs: ['wasm build'], run: () => moduleTests(OF_TOOLS) },
-  {
-    name: 'vitest',
-    group: 'page',
-    needs: ['wasm build'],
-    run: () => moduleTests([...OF_CHECKS, ...OF_TOOLS, ...OF_BINDINGS].map((file) => `--exclude=${file}`)),
-  },
+  { name: 'tools vitest', group: 'tools', needs: ['wasm build'], run: () => moduleTests(vitestFiles('tools')) },
+  { name: 'vitest', group: 'page', needs: ['wasm build'], run: () => moduleTests(vitestFiles()) },
+  { name: 'long runs', group: 'runs', needs: ['wasm build'], run: () => moduleTests(vitestFiles('runs')) },
   { name: 'bindings build', needs: ['wasm build'], locks: 'wasm', publishes: true, run: buildBindings },
-  { name: 'bindings in Node', group: 'page', needs: ['bindings build'], run: () => moduleTests(OF_BINDINGS) },
+  {
+    name: 'bindings in Node',
+    group: 'page',
+    needs: ['bindings build'],
+    run: () => moduleTests(vitestFiles('bindings')),
+  },
   { name: 'archive, example', needs: ['vite build', 'bindings build'], publishes: true, run: addBindings },
   {
     name: 'bindings',
     group: 'wasm',
     needs: ['bindings build'],
+    needsBrowser: true,
     run: async () => ({ ok: true, outcome: await tryBindings() }),
   },
   { name: 'bindings API', group: 'api', needs: ['bindings build'], run: () => printed(checkBindings) },
   { name: 'element API', group: 'api', run: () => printed(checkElement) },
-  { name: 'tests of checks', group: 'lint', run: () => moduleTests(OF_CHECKS) },
+  { name: 'tests of checks', group: 'lint', run: () => moduleTests(vitestFiles('lint')) },
   { name: 'tsc', group: 'lint', needs: ['wasm build'], run: checkPageTypes },
   { name: 'script types', group: 'lint', needs: ['bindings build'], run: () => printed(checkTypes) },
   { name: 'oxlint', group: 'lint', needs: ['bindings build'], run: () => printed(checkLints) },
@@ -195,38 +157,14 @@ export const STEPS = [
 function inBrowser(name, group, args, ...needs) {
   // Playwright empties its folder, which has the screenshots of failures.
   const output = `--output=test-results/${group}`;
-  return { name, group, needs: ['vite build', ...needs], isAlone: true, run: () => browserTests(output, ...args) };
-}
-
-/** @param {string[]} programs */
-function named(programs) {
-  return programs.map((name) => `--test=${name}`);
+  const start = () => browserTests(output, ...args);
+  return { name, group, needs: ['vite build', ...needs], isAlone: true, needsBrowser: true, run: start };
 }
 
 /** @param {string[]} groups */
 function firstRustTests(groups) {
-  const args = [...named(FIRST_PROGRAMS), '--', ...skipping(LATER_TESTS)];
   // Other packages switch on more features. A run that tests them compiles the engine only with those.
-  return rustTests(args, {}, isFirstLevel(groups) ? MAIN : TESTED);
-}
-
-/** @param {string[]} tests */
-function skipping(tests) {
-  return tests.map((name) => `--skip=${name}`);
-}
-
-/** @param {string[]} filters */
-function otherRustTests(filters) {
-  const programs = testPrograms().filter((name) => !FIRST_PROGRAMS.includes(name));
-  return rustTests(['--lib', ...named(programs), '--', ...filters]);
-}
-
-/**
- * @param {string} filter
- * @param {Record<string, string>} [env]
- */
-function slowNodes(filter, env) {
-  return rustTests(['--test=nodes', '--', '--ignored', filter], env);
+  return rustTests(testPrograms('main'), {}, isFirstLevel(groups) ? MAIN : TESTED);
 }
 
 /** @param {string[]} packages */

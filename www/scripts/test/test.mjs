@@ -32,6 +32,7 @@ const given = options({
   built: { type: 'boolean' }, // test www/dist and wasm/pkg as they are
 });
 if (given.sudo) allowSudo();
+if (given.all) process.env.KVRAFT_SEED_FACTOR ??= '10';
 const groups = given.build ? ['release', 'notes'] : chosenGroups(given);
 const unknown = groups.filter((group) => !GROUPS.includes(group));
 if (unknown.length > 0) {
@@ -40,6 +41,19 @@ if (unknown.length > 0) {
 }
 const wanted = withNeeded(STEPS, ({ group = '' }) => groups.includes(group));
 const steps = wanted.filter(({ publishes }) => (publishes ? !given.built : !given.build));
+
+let lacksBrowser = false;
+
+/** Without Chromium, all other tests still run. */
+async function setUpBrowser() {
+  try {
+    await setUp(['browser']);
+  } catch (error) {
+    if (!(error instanceof SetupError)) throw error;
+    say(error.message);
+    lacksBrowser = true;
+  }
+}
 
 /** Installs what the chosen groups need. Packages of Debian, of npm and of cargo download side by side. */
 async function setUpChosen() {
@@ -59,15 +73,19 @@ async function setUpChosen() {
     'notes',
     'looks',
   ];
-  const forPage = [...inBrowser, 'page', 'lint', 'api', 'long'];
+  const forPage = [...inBrowser, 'page', 'runs', 'lint', 'api', 'long'];
   await setUp(['rust', ...forGroups(['lint', 'api', 'peers'], 'rustChecks'), ...forGroups(forPage, 'wasmTarget')]);
   const ofSystem = async () => {
     if (given.build) return;
-    await setUp([
-      ...forGroups([...inBrowser, 'checkout'], 'browser', 'headless', 'chineseFont'),
+    if ([...inBrowser, 'checkout'].some((name) => groups.includes(name))) await setUpBrowser();
+    const withBrowser = [
+      ...forGroups([...inBrowser, 'checkout'], 'headless', 'chineseFont'),
       ...forGroups(['wasm', 'install'], 'chromedriver'),
       ...forGroups(['e2e', 'platforms'], 'firefox'),
       ...forGroups(['e2e'], 'webkit'),
+    ];
+    await setUp([
+      ...(lacksBrowser ? [] : withBrowser),
       ...forGroups(['tap', 'long', 'starters'], 'compilers'),
       ...forGroups(['starters'], 'jsonLibraries'),
     ]);
@@ -99,7 +117,8 @@ async function stepRows() {
     const { name, needs = [] } = step;
     const missing = needs.find((needed) => (done.get(needed)?.failed ?? 0) > 0);
     const start = () => runInProcess(step, groups, given.verbose ?? false);
-    const row = missing === undefined ? await whileRunning(name, start) : notRun(name, missing);
+    const lacking = step.needsBrowser && lacksBrowser ? withoutBrowser(name) : undefined;
+    const row = lacking ?? (missing === undefined ? await whileRunning(name, start) : notRun(name, `"${missing}"`));
     done.set(name, row);
     sayRow(row);
   });
@@ -108,12 +127,23 @@ async function stepRows() {
 
 /**
  * @param {string} name
- * @param {string} missing the step that has failed
+ * @param {string} missing what it lacks
  * @returns {Row}
  */
 function notRun(name, missing) {
-  const failures = [`${name}: not run, because it needs "${missing}"`];
+  const failures = [`${name}: not run, because it needs ${missing}`];
   return { name, passed: 0, failed: 1, failures, took: 0, processor: 0 };
+}
+
+/**
+ * Only the README's plain command may succeed without Chromium.
+ * @param {string} name
+ * @returns {Row}
+ */
+function withoutBrowser(name) {
+  if (given.ci || given.all || given.extra || given.only !== undefined) return notRun(name, 'Chromium');
+  const skipped = ['all its tests: they need Chromium or Chrome. The lines at the top say how to install it'];
+  return { name, passed: 0, failed: 0, failures: [], skipped, took: 0, processor: 0 };
 }
 
 /**
@@ -122,28 +152,29 @@ function notRun(name, missing) {
  * @param {(string | number)[]} cells
  */
 function sayCells(mark, name, ...cells) {
-  sayLine(mark, name, cells.map((cell, at) => String(cell).padStart(at < 2 ? 7 : 14)).join(''));
+  sayLine(mark, name, cells.map((cell, at) => String(cell).padStart(at < 3 ? 8 : 14)).join(''));
 }
 
 /** @param {Row} row */
-function sayRow({ name, passed, failed, took, processor, skipped }) {
-  const mark = failed > 0 ? 'FAILED' : skipped === undefined ? 'ok' : 'skip';
-  sayCells(mark, name, passed, failed, spoken(took), processor === undefined ? '?' : spoken(processor));
+function sayRow({ name, passed, failed, took, processor, skipped = [] }) {
+  const mark = failed > 0 ? 'FAILED' : passed === 0 && skipped.length > 0 ? 'skip' : 'ok';
+  sayCells(mark, name, passed, failed, skipped.length, spoken(took), processor === undefined ? '?' : spoken(processor));
 }
 
 const began = Date.now();
 const prepared = await setUpRow();
-sayCells('', 'step', 'passed', 'failed', 'time', 'CPU time');
+sayCells('', 'step', 'passed', 'failed', 'skipped', 'time', 'CPU time');
 sayRow(prepared);
 const rows = [prepared, ...(prepared.failed === 0 ? await stepRows() : [])];
 // The first level builds the page without its tools. That build must not be mistaken for one that can be hosted.
 if (isFirstLevel(groups) && rows.some(({ name }) => name === 'vite build')) remove(join(www, 'dist'));
 const sum = (/** @type {'passed' | 'failed' | 'processor'} */ key) =>
   rows.reduce((total, row) => total + (row[key] ?? 0), 0);
+const skips = rows.flatMap(({ name, skipped = [] }) => skipped.map((line) => `Skipped in ${name}: ${line}`));
 
-sayCells('', 'all', sum('passed'), sum('failed'), spoken(Date.now() - began), spoken(sum('processor')));
+sayCells('', 'all', sum('passed'), sum('failed'), skips.length, spoken(Date.now() - began), spoken(sum('processor')));
 say('');
-for (const { name, skipped } of rows) if (skipped !== undefined) say(`Skipped: ${name}, because ${skipped}`);
+for (const line of skips) say(line);
 for (const line of leftOut(given.build ? [] : groups)) say(line);
 const failures = rows.flatMap((row) => row.failures);
 say('');
