@@ -1,5 +1,5 @@
-# Builds the page, runs its journeys, and puts it online. Needs Settings > Pages > Source: GitHub Actions.
-# The branch gh-pages keeps the whole site, with the folders of all releases.
+# Builds the page, runs its journeys, and puts it online. Needs Settings > Pages > Source: GitHub Actions, and
+# on a free account a public repository. The branch gh-pages keeps the whole site, with the folders of all releases.
 name: Pages
 
 on:

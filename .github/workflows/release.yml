@@ -16,7 +16,7 @@ env:
 jobs:
   # What its jobs have built and tested is what is published.
   page:
-    uses: ./.github/workflows/ci.yml
+    uses: ./.github/workflows/all-tests.yml
 
   command:
     strategy:
