@@ -2,25 +2,29 @@
 import wasm from '../../../wasm/pkg/tools/kvraft_tools_bg.wasm?url';
 import { toolsGate, type ToolsDownload } from './tools-gate.ts';
 
-/** The module's size. The header `Content-Length` has the compressed size, if any. */
+/** The module's size. A browser may not know it while the module arrives compressed. */
 declare const KVRAFT_TOOLS_BYTES: number;
 
 let download: ToolsDownload | undefined;
 let compiled: Promise<WebAssembly.Module> | undefined;
 
+/** Not by `fetch`: Chromium sometimes reports a failed request after its body was read as a stream. */
 function startDownload(): ToolsDownload {
-  let arrived = 0;
-  const counter = new TransformStream<Uint8Array, Uint8Array>({
-    transform(chunk, next): void {
-      arrived += chunk.length;
-      next.enqueue(chunk);
-    },
+  let share = 0;
+  const bytes = new Promise<ArrayBuffer>((resolve, reject) => {
+    const request = new XMLHttpRequest();
+    request.open('GET', wasm);
+    request.responseType = 'arraybuffer';
+    request.addEventListener('progress', ({ loaded, total }) => (share = loaded / (total || KVRAFT_TOOLS_BYTES || 1)));
+    request.addEventListener('loadend', () => {
+      const body: unknown = request.response;
+      if (request.status === 200 && body instanceof ArrayBuffer) resolve(body);
+      else reject(new Error(request.statusText || 'Failed to fetch'));
+    });
+    request.send();
   });
-  const bytes = fetch(wasm).then(({ ok, body, statusText }) =>
-    ok ? new Response(body?.pipeThrough(counter)).arrayBuffer() : Promise.reject(new Error(statusText)),
-  );
   bytes.catch(() => (download = undefined));
-  return { bytes, share: () => Math.min(1, arrived / Math.max(1, KVRAFT_TOOLS_BYTES)) };
+  return { bytes, share: () => Math.min(1, share) };
 }
 
 /** Starts the download before anybody waits for it. After a failure, `fetchTools` tries again. */

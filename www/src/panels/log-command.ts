@@ -27,7 +27,7 @@ export function briefOf({ command, members, isOpaque, text: own }: EntryView): B
 /** What a column needs besides its text: the term, the borders and the gap. */
 const around = (term: number): number => 17 + 7 * String(term).length;
 /** The space between a text and its term, where there is room for it. */
-const SPACE = 4;
+export const SPACE = 4;
 
 /** The width of a column that shows all of a text. */
 export function columnFor(text: string, term: number, measure: Measure): number {

@@ -2,6 +2,7 @@
 import { isNoOp } from '../run/entry-fate.ts';
 import type { EntryNeeds } from './column-needs.ts';
 import { COMMAND, READABLE, TERM, countOf, indexesOf, squeezed, sum, type Columns } from './log-columns.ts';
+import { SPACE } from './log-command.ts';
 import type { LogReader, Range } from './log-reader.ts';
 
 /** What a cell says. `command-only` is for readers who do not know terms yet. */
@@ -185,7 +186,7 @@ function widthsOfAll(range: Range, wishes: Wishes, room: number): number[] | und
   const shared = squeezed(range, room, needs.of, kept);
   if (spoken === undefined || !kept.includes(spoken)) return shared;
   // Two commands that are cut to a few letters say less than one that can be read.
-  const isCut = (shared?.[spoken - range.from] ?? 0) < Math.min(needs.of(spoken), COMMAND.usual);
+  const isCut = (shared?.[spoken - range.from] ?? 0) < Math.min(needs.of(spoken) - SPACE, COMMAND.usual);
   return isCut ? squeezed(range, room, needs.of, [spoken]) : shared;
 }
 
