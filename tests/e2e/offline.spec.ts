@@ -103,16 +103,16 @@ test('after one visit the simulation works without a network, and all else once 
   }
   expect(await large(page)).toEqual(['editor', 'tap', 'tools_bg']);
   host.down = true;
-  // The editor, and the sandbox, which no service worker serves.
-  await page.goto(address + EDITOR);
-  await run(page, STARTER);
-  await expectPass(page);
   const downloaded = async (button: Locator): Promise<string> => {
     const [file] = await Promise.all([page.waitForEvent('download', { timeout: 15_000 }), button.click()]);
     return readFileSync(await file.path(), 'utf8');
   };
   await open(page, address, '?lang=en#own-raft');
   expect(await downloaded(page.getByRole('link', { name: 'Download the tap' }))).toContain('package main');
+  // The editor, and the sandbox, which no service worker serves.
+  await page.goto(address + EDITOR);
+  await run(page, STARTER);
+  await expectPass(page);
   await open(page, address);
   await page.locator('header [popovertarget=share]:visible').click();
   expect(await downloaded(page.getByTestId('download-html'))).toContain('<kvraft-lab');

@@ -123,6 +123,8 @@ async function takeAll(version, paths, started = {}) {
   const workers = Array.from({ length: 6 }, async () => {
     for (let path = paths.pop(); path !== undefined; path = paths.pop()) await take(cache, path, version.files[path], started[path]);
   });
+  // A failure is reported only when all have ended, so that the next attempt does not write the same files beside them.
+  await Promise.allSettled(workers);
   await Promise.all(workers);
 }
 
