@@ -109,8 +109,8 @@ fn simulation(mistake: Option<Mistake>) -> Simulation<'static, Jobs> {
 
 #[test]
 fn a_correct_queue_with_a_nan_and_hash_sets_passes_long_runs() {
-    let summary = simulation(None).seeds(crate::seeds::first(1)).commands(1_000).run();
-    let summary = summary.expect("it is correct");
+    let seeds = 0..crate::seeds::scaled(1).into();
+    let summary = simulation(None).seeds(seeds).commands(1_000).run().expect("it is correct");
     assert!(summary.calls > 1_000 * (summary.seeds.end - summary.seeds.start), "{summary}");
 }
 

@@ -114,7 +114,8 @@ fn assert_found(mistake: Mistake, kind: FailureKind, words: &str, calls_max: usi
 
 #[test]
 fn a_correct_machine_passes_and_a_seed_repeats_its_run() {
-    let summary = simulation(None).seeds(crate::seeds::first(9)).run().expect("it is correct");
+    let seeds = 0..crate::seeds::scaled(9).into();
+    let summary = simulation(None).seeds(seeds).run().expect("it is correct");
     assert!(summary.calls > 50 * (summary.seeds.end - summary.seeds.start), "{summary}");
     let calls = || simulation(None).seeds(5..7).run().map(|Summary { calls, .. }| calls);
     assert_eq!(calls(), calls());

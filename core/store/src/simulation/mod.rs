@@ -61,7 +61,7 @@ fn a_seed_repeats_its_run() {
 
 #[test]
 fn no_fault_loses_a_write_or_stops_the_cluster() {
-    for_seeds(seeds::first(40), |seed| drop(run(seed)));
+    for_seeds(0..seeds::scaled(40).into(), |seed| drop(run(seed)));
 }
 
 #[test]
