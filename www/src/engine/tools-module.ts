@@ -8,7 +8,7 @@ declare const KVRAFT_TOOLS_BYTES: number;
 let download: ToolsDownload | undefined;
 let compiled: Promise<WebAssembly.Module> | undefined;
 
-/** Not by `fetch`: Chromium sometimes reports a failed request after its body was read as a stream. */
+/** Not by `fetch`: with its body read as a stream, a test saw Chromium report a finished request as failed. */
 function startDownload(): ToolsDownload {
   let share = 0;
   const bytes = new Promise<ArrayBuffer>((resolve, reject) => {
