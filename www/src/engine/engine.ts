@@ -131,7 +131,7 @@ export interface Core {
   challenge(json: string): Pick<Challenge, 'view' | 'allows' | 'judge' | 'free'>;
 }
 
-/** A separate core, built for speed and fetched when it is first needed. */
+/** A separate core, fetched when it is first needed. */
 export interface Tools {
   /** Runs seeds from `first` on, at most `count`, within `milliseconds`; at least one. */
   explore(first: string, count: number, milliseconds: number): ExplorationView;
@@ -170,12 +170,19 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
   };
 });
 
+let compileTools: (() => Promise<WebAssembly.Module>) | undefined;
+
+/** Sets another source than the file beside the script. */
+export function compileToolsWith(source: typeof compileTools): void {
+  compileTools = source;
+}
+
 /** Loads the tools, once; from `module`, if somebody has compiled it. Rejects as `loadCore` does. */
 export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module): Promise<Tools> => {
   if (import.meta.hot) await toolsGate.wait();
   const [wasm, compiled] = await Promise.all([
     import('../../../wasm/pkg/tools/kvraft_tools.js'),
-    module ?? toolsGate.compile?.(),
+    module ?? compileTools?.(),
   ]);
   await (compiled === undefined ? wasm.default() : wasm.default({ module_or_path: compiled }));
   return {

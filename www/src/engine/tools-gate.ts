@@ -14,8 +14,6 @@ interface ToolsGate {
   wait: () => Promise<void>;
   /** Is called when the reader begins to wait for the download. */
   watch?: (download: ToolsDownload) => void;
-  /** Gives `loadTools` the module of that download. */
-  compile?: () => Promise<WebAssembly.Module>;
 }
 
 export const toolsGate: ToolsGate = { wait: () => Promise.resolve() };

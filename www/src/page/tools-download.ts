@@ -1,4 +1,5 @@
 /** Shows the progress of the tools' download, once the reader has waited for it for a second. */
+import { compileToolsWith } from '../engine/engine.ts';
 import { toolsGate, type ToolsDownload } from '../engine/tools-gate.ts';
 import { compileTools } from '../engine/tools-module.ts';
 
@@ -9,7 +10,7 @@ const UPDATE = 200;
 let watched: ToolsDownload | undefined;
 
 export function showToolsDownload(): void {
-  toolsGate.compile = compileTools;
+  compileToolsWith(compileTools);
   toolsGate.watch = (download) => {
     // Without the notice, the download still goes on.
     if (download !== watched) showProgress(download).catch(() => undefined);
