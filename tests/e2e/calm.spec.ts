@@ -1,5 +1,6 @@
 import { problems } from './axe.ts';
 import { DRAWN, frames } from './frames.ts';
+import { hold } from './hold.ts';
 import { expect, overlap, still, test } from './lab.ts';
 
 test('a bare address plays the introduction, and it can be skipped @journey', async ({ lab, page }) => {
@@ -150,9 +151,7 @@ test('no menu covers its server, and the search shows no keys on a phone @detail
 });
 
 test('the story so far does not jump when the logs above it appear @details', async ({ page }) => {
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(/\/open-panels-/, (route) => released.then(() => route.continue()));
+  const release = await hold(page, /\/open-panels-/);
   await page.goto('./?seed=12&lang=en', { waitUntil: 'commit' });
   await expect(page.locator('[data-server]')).toHaveCount(5);
   await expect(page.locator('kvraft-logs')).toHaveCount(0);

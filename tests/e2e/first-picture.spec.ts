@@ -2,6 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 
 import type { KvraftApp } from '../../www/src/page/app.ts';
+import { hold } from './hold.ts';
 import { expect, LEADER, test } from './lab.ts';
 
 const centres = (circles: Locator): Promise<number[]> =>
@@ -11,9 +12,7 @@ const CORE = '**/*.wasm';
 
 /** Opens an address. The files that match arrive when the result is called. */
 async function openWithout(page: Page, files = '**/assets/*', query = ''): Promise<() => void> {
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(files, (route) => released.then(() => route.continue()));
+  const release = await hold(page, files);
   await page.goto(`./${query}`, { waitUntil: 'commit' });
   return release;
 }

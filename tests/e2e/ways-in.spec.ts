@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 
 import { root } from '../../www/scripts/run.mjs';
+import { hold } from './hold.ts';
 import { kept, test } from './host.ts';
 import { expect, type Page } from './lab.ts';
 
@@ -64,14 +65,6 @@ const WAYS: Record<string, Way> = {
     works: figure,
   },
 };
-
-/** Holds back the files that match, until the result is called. */
-async function hold(page: Page, files: RegExp): Promise<() => void> {
-  let release = (): void => {};
-  const released = new Promise<void>((resolve) => (release = resolve));
-  await page.route(files, (route) => released.then(() => route.continue()));
-  return release;
-}
 
 async function open(page: Page, address: string, at: string): Promise<void> {
   const body = `<!doctype html><title>Notes</title>${at}<p>The next paragraph.</p>`;
