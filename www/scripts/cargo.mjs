@@ -9,7 +9,9 @@ export const TESTED = ['--workspace', '--exclude=kvraft-peers', '--exclude=kvraf
 /** Those of them whose test programs run at the first level. They compile neither the debugger nor the command. */
 export const MAIN = ['kvraft-engine', 'kvraft-engine-tests'].map((name) => `--package=${name}`);
 
-/** @returns {{ target_directory?: string, packages?: { name: string, targets: { name: string, kind: string[] }[] }[] }} */
+/** @typedef {{ name: string, kind: string[], src_path: string }} Target */
+
+/** @returns {{ target_directory?: string, packages?: { name: string, targets: Target[] }[] }} */
 function metadata() {
   return JSON.parse(ask('cargo', ['metadata', '--no-deps', '--format-version', '1']) ?? '{}');
 }
@@ -27,6 +29,11 @@ export function testPrograms(which) {
   const packages = tested.filter(({ name }) => MAIN.includes(`--package=${name}`) === (which === 'main'));
   const targets = packages.flatMap((each) => each.targets).filter(({ kind }) => kind.includes('test'));
   return targets.map(({ name }) => `--test=${name}`);
+}
+
+/** The test programs of the workspace, each with the path of its first file. */
+export function testTargets() {
+  return (metadata().packages ?? []).flatMap(({ targets }) => targets).filter(({ kind }) => kind.includes('test'));
 }
 
 /**

@@ -1,8 +1,9 @@
 // Finds the tests that name their group where they are written. Vitest would load every file to filter by tags, and
 // neither cargo nor Go can choose tests by the reason for which they are skipped.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 
+import { testTargets } from '../cargo.mjs';
 import { root, www } from '../run.mjs';
 import { filesOf } from './exempt.mjs';
 
@@ -21,10 +22,12 @@ export function vitestFiles(tag) {
 /** The tests in Rust with `#[ignore = "GROUP: reason"]`, and those with another `#[ignore]`, which have no group. */
 export function ignoredRustTests() {
   const marks = /^\s*#\[ignore(?: = "(?:(\w+): )?.*")?\]\s+(?:#\[.*\]\s+)*(?:async )?fn (\w+)/gm;
+  // The program `cli` begins in `cli.rs` or `cli/main.rs`, and has the files of `cli/`. A test in a library has no program.
+  const programs = testTargets().map(({ name, src_path }) => ({ name, stem: src_path.replace(/(.main)?\.rs$/, '') }));
   return filesOf(root, ['core/*.rs', 'tests/*.rs']).flatMap((file) => {
-    // A test inside a library has no program of its own.
-    const program = file.includes('/src/') ? undefined : /.*\btests\/(\w+)/.exec(file)?.[1];
-    return [...read(join(root, file)).matchAll(marks)].map(([, group, name = '']) => ({ group, name, program }));
+    const path = join(root, file);
+    const program = programs.find(({ stem }) => path === `${stem}.rs` || path.startsWith(stem + sep))?.name;
+    return [...read(path).matchAll(marks)].map(([, group, name = '']) => ({ group, name, program }));
   });
 }
 

@@ -281,5 +281,5 @@ fn fates_are_those_of_a_plain_search() {
         }
         assert_eq!(named.len(), case.iter().map(Vec::len).sum::<usize>(), "{case:?}");
     }
-    assert!(counts.iter().all(|count| *count > 100), "{counts:?}");
+    assert!(counts.iter().all(|count| *count > seeds::scaled(100)), "{counts:?}");
 }
