@@ -4,10 +4,11 @@ import type { LogsView } from '../src/engine/engine.ts';
 import { EMPTY_VIEW, type ServerNode } from '../src/engine/frame.ts';
 import { entryIn } from '../src/own-raft/trace/commands.ts';
 import { ColumnNeeds } from '../src/panels/column-needs.ts';
-import { briefOf, fitted } from '../src/panels/log-command.ts';
+import { briefOf, fitted, verbFits } from '../src/panels/log-command.ts';
 import { differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
 import { NEWEST, planOf as planWith, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
 import { LogReader } from '../src/panels/log-reader.ts';
+import { outlinesOf } from '../src/panels/log-row.ts';
 import { marksOf } from '../src/panels/server-marks.ts';
 import { aClient, aCluster, aServer, partition } from './views.ts';
 
@@ -267,6 +268,21 @@ test.each([
   ['S1 S3 S9 S10 learners S11', 'S1 S3 S9–10 learners S11'],
 ])('a narrow cell writes the members %s with ranges', (members, text) => {
   expect(fitted(entryIn(1, `members ${members}`), 80, measure)).toBe(text);
+});
+
+test('a column that shows a short command whole may be too narrow for its verb', () => {
+  const append = entryIn(1, 'append x 1');
+  expect(fitted(append, 60, measure)).toBe('x+=1');
+  expect([60, 80].map((column) => verbFits(append, column, measure))).toEqual([false, true]);
+});
+
+test('neighbouring entries with the same mark share one outline', () => {
+  const lit = [4, 5, 6, 8].map((index) => ({ kind: 'lit', server: 1, index }) as const);
+  expect(outlinesOf([...lit, { kind: 'conflict', server: 1, index: 9, to: 11 }])).toEqual([
+    { kind: 'lit', from: 4, to: 6 },
+    { kind: 'lit', from: 8, to: 8 },
+    { kind: 'conflict', from: 9, to: 11 },
+  ]);
 });
 
 test('a server is marked as leader, as down, or as cut off from a majority', () => {

@@ -1,11 +1,12 @@
 /** The links between servers: a thin visible line each, and a wider one that reacts to the pointer and the keyboard. */
 import { svg, type SVGTemplateResult } from 'lit';
-import type { ClusterView } from '../engine/frame.ts';
+import { standingOf, type ClusterView } from '../engine/frame.ts';
 import { WORDY, labelLine, pathOf, scaleOf, type Place } from './geometry.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
+import { fitted } from '../run/letters.ts';
 import { laneOf, type Scene } from './ring-layout.ts';
-import { hasLabel } from './server-node.ts';
+import { hasLabel, roleOf } from './server-node.ts';
 
 /** The visible lines, below everything that moves: from leaders and candidates. */
 export function linkLines({ servers }: ClusterView, scene: Scene): readonly SVGTemplateResult[] {
@@ -30,13 +31,18 @@ export function askingLines(
   return lanes.map((lane) => svg`<path class="asking" d=${pathOf(lane)}></path>`);
 }
 
+/** The width of a label at full scale, for each unit of `fitted`. */
+const LETTER = 7.5;
+
 /** Hides all lines behind the servers and their labels, which are translucent while they are dimmed or paused. */
-export function grounds(view: ClusterView, { servers }: Scene): SVGTemplateResult {
+export function grounds(view: ClusterView, { servers }: Scene, t: Translate): SVGTemplateResult {
   const shapes = servers.map(({ x, y, radius: r }, i) => {
     const disc = `M${x - r} ${y}a${r} ${r} 0 0 0 ${2 * r} 0a${r} ${r} 0 0 0 ${-2 * r} 0z`;
+    const server = view.servers[i];
+    if (server === undefined || r < WORDY || !hasLabel(view, i)) return disc;
     const k = scaleOf(r);
-    const label = `M${x - 22 * k} ${y + labelLine(r) + 2}h${44 * k}v${-13 * k}h${-44 * k}z`;
-    return WORDY <= r && hasLabel(view, i) ? disc + label : disc;
+    const width = LETTER * k * fitted(roleOf(server, standingOf(server, view), t), Infinity).width;
+    return `${disc}M${x - width / 2} ${y + labelLine(r) + 2}h${width}v${-13 * k}h${-width}z`;
   });
   return svg`<path class="ground" d=${shapes.join('')}></path>`;
 }

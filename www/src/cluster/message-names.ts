@@ -29,7 +29,7 @@ export function placeNames(
   if (dial !== undefined) taken.push(boxAt(dial, dial.r, dial.r));
   for (const { name, at, half } of messages) {
     const wide = (LETTER * fitted(name.textContent ?? '', Infinity).width) / 2;
-    const beside = wide + half + 2;
+    const beside = wide + half + 5;
     const shifts = [0, 19, -19].flatMap((y) =>
       [beside, -beside, ...(y === 0 ? [] : [0, wide, -wide])].map((x) => ({ x, y })),
     );

@@ -451,7 +451,7 @@ export class KvraftRing extends Translated {
         ${this.#bridges?.bridgeLine(this.#bridges.bridgesOf(view, scene, bridged), scene)}
         ${askingLines(view, scene, bridged)}
         ${cutLines(scene, view.first)}
-        ${grounds(view, scene)}
+        ${grounds(view, scene, t)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
       </svg>

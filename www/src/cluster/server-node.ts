@@ -139,21 +139,22 @@ export function serverNode(
   </g>`;
 }
 
-function wordsOf(server: ServerNode, name: string, standing: Standing, hasTerm: boolean, t: Translate) {
-  const term = t('ring.term', server.labels ?? { term: server.term });
-  const log = t('ring.log', server.labels ?? { last: server.lastIndex, commit: server.commitIndex });
+/** The label below a server. */
+export function roleOf(server: ServerNode, standing: Standing, t: Translate): string {
+  if (server.status === 'crashed') return t('status.crashed');
   const part: TextKey =
     standing === 'voter' || server.role !== 'follower'
       ? server.asksFirst
         ? 'role.asks-first'
         : `role.${server.role}`
       : `role.${standing}`;
-  const role =
-    server.status === 'crashed'
-      ? t('status.crashed')
-      : server.status === 'paused'
-        ? `${t(part)} · ${t('status.paused')}`
-        : (server.labels?.role ?? t(part));
+  return server.status === 'paused' ? `${t(part)} · ${t('status.paused')}` : (server.labels?.role ?? t(part));
+}
+
+function wordsOf(server: ServerNode, name: string, standing: Standing, hasTerm: boolean, t: Translate) {
+  const term = t('ring.term', server.labels ?? { term: server.term });
+  const log = t('ring.log', server.labels ?? { last: server.lastIndex, commit: server.commitIndex });
+  const role = roleOf(server, standing, t);
   const more = [
     ...(server.role === 'candidate' ? majoritiesOf(server, server.votes) : []).map(({ have, needed }) =>
       t('ring.votes', { have, majority: needed }),

@@ -2,6 +2,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
+import { cutMiddle } from '../panels/cut-text.ts';
 import { shortSignsOf } from '../run/command.ts';
 import { isCommitted, latestWrite, storedOn, valueIn, type Entry, type Stored, type Values } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';
@@ -37,17 +38,16 @@ export function valueChips(
   </g>`;
 }
 
-function cutTo(text: string, room: number): ReturnType<typeof fitted> {
-  return fitted(text, (room / SMALLEST - 0.4) / 0.55);
+/** The room for a text in the smallest letters, in the units of `fitted`. */
+function unitsIn(room: number): number {
+  return (room / SMALLEST - 0.4) / 0.55;
 }
 
-function fits(text: string, room: number): boolean {
-  return cutTo(text, room).text === text;
-}
-
-/** The value alone, if it does not fit together with its key. */
+/** The value alone, if it does not fit together with its key. A long one loses its middle, because Append changes its end. */
 function briefly(stored: Stored, room: number): Stored {
-  return fits(stored.text, room) ? stored : { ...stored, text: stored.value };
+  const most = unitsIn(room);
+  const measure = (text: string): number => fitted(text, 2 * most).width;
+  return measure(stored.text) <= most ? stored : { ...stored, text: cutMiddle(stored.value, most, measure) };
 }
 
 function written({ command, term }: Entry): { readonly text: string; readonly term: number } {
@@ -62,7 +62,7 @@ function chip(
   largest: number,
   room: number,
 ): SVGTemplateResult {
-  const { text, width } = cutTo(value.text, room);
+  const { text, width } = fitted(value.text, unitsIn(room));
   const size = Math.max(SMALLEST, Math.min(largest, room / (0.6 * width + 0.8)));
   const half = (width * 0.3 + 0.4) * size;
   return svg`<g class="chip ${look}" data-hue=${hueOf(value.term)} font-size=${size}>

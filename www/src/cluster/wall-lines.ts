@@ -1,5 +1,5 @@
 /** Draws where the network is broken: a wall with two handles for a partition, a cross on a single cut link. */
-import { svg, type SVGTemplateResult } from 'lit';
+import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { pathOf, type Curve } from './geometry.ts';
@@ -12,12 +12,15 @@ export function wallLine(wall: Curve, width: number): SVGTemplateResult {
     ${[wall.from, wall.to].map(({ x, y }) => svg`<circle class="handle" cx=${x} cy=${y} r=${1.55 * width}></circle>`)}`;
 }
 
+/** The cross stays upright: turned with a diagonal link, it would be the plus of a granted vote. */
 export function cutLine(link: Omit<BrokenLink, 'from' | 'to'>): SVGTemplateResult {
   const { start, end, middle, bend = middle, both } = link;
   const turn = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
   return svg`<path class="broken" d=${pathOf({ from: start, bend, to: end })}></path>
-    <path class="broken-mark" transform="translate(${middle.x} ${middle.y}) rotate(${turn})"
-      d="M-6 -6L6 6M6 -6L-6 6${both ? '' : 'M12 -5l6 5l-6 5'}"></path>`;
+    <g class="broken-mark" transform="translate(${middle.x} ${middle.y})">
+      <path d="M-6 -6L6 6M6 -6L-6 6"></path>
+      ${both ? nothing : svg`<path transform="rotate(${turn})" d="M12 -5l6 5l-6 5"></path>`}
+    </g>`;
 }
 
 /** `first` is the number in the name of the first server. */

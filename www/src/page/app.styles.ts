@@ -76,6 +76,9 @@ export const appStyles = css`
         no-repeat,
       var(--tint);
   }
+  .broken .note {
+    margin-inline-start: var(--gap-2);
+  }
   .broken .plain {
     flex: none;
     color: var(--ink);

@@ -48,6 +48,18 @@ export interface RowDrawing extends Drawing {
 
 const OUTLINED = new Set<LogMark['kind']>(['lit', 'conflict', 'broken', 'lacks']);
 
+/** Neighbouring entries with the same mark share one outline. */
+export function outlinesOf(marks: readonly LogMark[]): (Range & Pick<LogMark, 'kind'>)[] {
+  const outlines: ReturnType<typeof outlinesOf> = [];
+  for (const { kind, index, to } of marks) {
+    if (index === undefined || !OUTLINED.has(kind)) continue;
+    const last = outlines.at(-1);
+    const joined = last?.kind === kind && last.to + 1 === index ? outlines.pop() : undefined;
+    outlines.push({ kind, from: joined?.from ?? index, to: to ?? index });
+  }
+  return outlines;
+}
+
 /** `end` follows the entries. A row that `hasLabel` there has no room to say where its log ends. */
 export function logRow(row: LogRow, drawing: RowDrawing, end: unknown, hasLabel: boolean): TemplateResult {
   const { log, node, marks, note, peer } = row;
@@ -87,9 +99,7 @@ export function logRow(row: LogRow, drawing: RowDrawing, end: unknown, hasLabel:
     <span class="note" aria-hidden="true">${0 < plan.notes ? note : ''}</span>
     ${end}
     <span class="signs" aria-hidden="true" ?hidden=${!drawing.hasLog}>
-      ${marks.map(({ kind, index, to }) =>
-        index !== undefined && OUTLINED.has(kind) ? sign(`outline ${kind}`, index, to) : nothing,
-      )}
+      ${outlinesOf(marks).map(({ kind, from, to }) => sign(`outline ${kind}`, from, to))}
       ${sign('commit', log.commit_index)}
       ${
         row.showsPeer && peer !== undefined ? [sign('next', peer.next_index), sign('match', peer.match_index)] : nothing

@@ -208,7 +208,7 @@ export const logsStyles = css`
     color: var(--hue);
   }
   .cell.members {
-    border-radius: var(--round-pill);
+    border-radius: min(1.1em, var(--row) / 2);
     padding-inline: 0.55em;
   }
   .cell.unknown,

@@ -97,7 +97,7 @@ export class KvraftLabels extends Translated {
       const entries =
         first === last ? this.t('logs.entry', { index: last }) : this.t('logs.entries', { first: first ?? 0, last });
       const name = [partyName(servers[0] ?? 0), ...(first === undefined ? [] : [entries])].join(this.t('list.comma'));
-      const [point, more] = firstSentence(text);
+      const [point, more] = firstSentence(text.replaceAll(' = ', '\u00a0=\u00a0'));
       return html`<span class="name">${name} · </span><b>${point}</b> <small>${more}</small>`;
     };
     return html`<svg aria-hidden="true">${this.labels.map(() => svg`<polyline></polyline>`)}</svg>

@@ -186,7 +186,7 @@ export const layerStyles = css`
     align-items: center;
     gap: 1em;
     height: calc(var(--below) - var(--arrows) + 4px);
-    padding-left: 6px;
+    padding-left: calc(4px + var(--indent));
     border-radius: 0 0 var(--round-3) var(--round-3);
     background: var(--hair);
   }
