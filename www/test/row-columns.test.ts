@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { ColumnNeeds, type Content } from '../src/panels/column-needs.ts';
-import { cutEnd, cutMiddle } from '../src/panels/cut-text.ts';
+import { cutEnd, cutMiddle } from '../src/run/cut-text.ts';
 import { widthOf } from '../src/panels/log-columns.ts';
 import { LogReader } from '../src/panels/log-reader.ts';
 import { layoutOf } from '../src/panels/row-layout.ts';

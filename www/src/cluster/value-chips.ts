@@ -2,7 +2,7 @@
 import { nothing, svg, type SVGTemplateResult } from 'lit';
 import type { ServerNode } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import { cutMiddle } from '../panels/cut-text.ts';
+import { cutMiddle } from '../run/cut-text.ts';
 import { shortSignsOf } from '../run/command.ts';
 import { isCommitted, latestWrite, storedOn, valueIn, type Entry, type Stored, type Values } from '../run/values.ts';
 import { hueOf } from '../ui/tokens.ts';

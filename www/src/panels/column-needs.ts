@@ -4,7 +4,7 @@
  */
 import { isWrite, signsOf, type Command } from '../run/command.ts';
 import { keysIn, valueIn, valueText } from '../run/values.ts';
-import type { Measure } from './cut-text.ts';
+import type { Measure } from '../run/cut-text.ts';
 import { COMMAND, indexesOf } from './log-columns.ts';
 import { briefOf, columnFor } from './log-command.ts';
 import type { LogReader } from './log-reader.ts';

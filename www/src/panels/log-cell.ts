@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../i18n/translate.ts';
 import { changesMembers, type LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
-import type { Measure } from './cut-text.ts';
+import type { Measure } from '../run/cut-text.ts';
 import { READABLE, widthOf } from './log-columns.ts';
 import { briefOf, fitted, verbFits } from './log-command.ts';
 import type { Piece } from './log-pieces.ts';

@@ -1,7 +1,7 @@
 /** The text of a command in a cell of the logs, and its width. Pure. */
 import { isWrite, signsOf } from '../run/command.ts';
 import type { EntryView } from '../run/entry-fate.ts';
-import { cutEnd, type Measure } from './cut-text.ts';
+import { cutEnd, type Measure } from '../run/cut-text.ts';
 import { READABLE } from './log-columns.ts';
 
 /** A command in a cell: its verb, and below it what it does. */

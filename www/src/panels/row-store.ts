@@ -5,7 +5,7 @@ import type { ServerView } from '../engine/engine.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { LogView } from '../run/entry-fate.ts';
 import { valueIn, valueText } from '../run/values.ts';
-import { cutMiddle, type Measure } from './cut-text.ts';
+import { cutMiddle, type Measure } from '../run/cut-text.ts';
 import { lagOf, mostAdvanced, OTHERS, PADDING } from './store-columns.ts';
 import type { KeyColumn, StoreColumns, Stores } from './store-columns.ts';
 import { keySelect } from './store-key.ts';

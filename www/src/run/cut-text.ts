@@ -1,5 +1,5 @@
 /** Shortens a text to a width, never inside an emoji or an accented letter. Pure. */
-import { lettersOf } from '../run/letters.ts';
+import { lettersOf } from './letters.ts';
 
 /** Returns the width of a text. */
 export type Measure = (text: string) => number;
