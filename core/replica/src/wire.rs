@@ -4,7 +4,7 @@
 //! to the end, and only to peers that know it: those that have named their incarnation know the frames
 //! of format 4, and those whose opening is marked know `Digest`. Later frames need a [`LEVEL`].
 
-use crate::call::{Outcome, Request, Trouble};
+use crate::call::{Caller, Outcome, Request, Trouble};
 use crate::digest::Digest;
 use crate::identity::{Card, Identity};
 use crate::loss::Loss;
@@ -159,6 +159,10 @@ impl<S: Service> Ask<S> {
     /// Whether doing it twice is the same as doing it once.
     pub fn may_be_repeated(&self) -> bool {
         !matches!(self, Self::Call(call) if !call.is_read() && call.caller().is_none())
+    }
+
+    pub fn caller(&self) -> Option<Caller> {
+        if let Self::Call(call) = self { call.caller() } else { None }
     }
 
     /// Approximate size in memory, in bytes.

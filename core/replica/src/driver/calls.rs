@@ -2,6 +2,7 @@
 //! only repeated if that cannot take effect twice.
 
 use super::Driver;
+use super::callers::Callers;
 use super::changes::CHANGE_TICKS;
 use crate::call::{Caller, Outcome, Request, Trouble};
 use crate::clock::ticks;
@@ -71,6 +72,7 @@ pub struct Calls<S: Service> {
     /// By ticket. The other lists may still have tickets that are no longer here.
     pub waiting: BTreeMap<u64, Waiting<S>>,
     waiting_bytes: usize,
+    waiting_callers: Callers,
     last_ticket: u64,
     /// The tickets to try at the end of this turn.
     pub ready: Vec<u64>,
@@ -78,6 +80,7 @@ pub struct Calls<S: Service> {
     pub proposed: VecDeque<Proposed>,
     pub proposed_bytes: usize,
     pub proposed_growth: u64,
+    proposed_callers: Callers,
     /// The last leader that this server knew.
     leader: Option<(NodeId, Term)>,
     /// The tick since which this server has had an entry of that leader in its state.
@@ -105,19 +108,19 @@ impl<S: Service> Calls<S> {
 
     /// Whether a write of this caller is in the log, and not applied yet.
     pub fn has_proposed(&self, caller: Caller) -> bool {
-        self.proposed.iter().any(|one| one.caller == Some(caller))
+        self.proposed_callers.contains(caller)
     }
 
     /// Whether an attempt of this caller's write is still under way here.
     fn has_attempt(&self, caller: Caller) -> bool {
-        let is_same =
-            |one: &Waiting<S>| matches!(&one.ask, Ask::Call(it) if it.caller() == Some(caller));
-        self.has_proposed(caller) || self.waiting.values().any(is_same)
+        self.has_proposed(caller) || self.waiting_callers.contains(caller)
     }
 
     pub fn assert_sums(&self) {
-        let (waiting, proposed) = (self.waiting.values(), || self.proposed.iter());
-        assert_eq!(self.waiting_bytes, waiting.map(|one| one.ask.size()).sum::<usize>());
+        let (waiting, proposed) = (|| self.waiting.values(), || self.proposed.iter());
+        assert_eq!(self.waiting_bytes, waiting().map(|one| one.ask.size()).sum::<usize>());
+        assert_eq!(self.waiting_callers, Callers::of(waiting().map(|one| one.ask.caller())));
+        assert_eq!(self.proposed_callers, Callers::of(proposed().map(|one| one.caller)));
         assert_eq!(self.proposed_bytes, proposed().map(|one| one.bytes).sum::<usize>());
         assert_eq!(self.proposed_growth, proposed().map(|one| one.growth).sum::<u64>());
     }
@@ -125,6 +128,7 @@ impl<S: Service> Calls<S> {
     pub fn push_proposed(&mut self, proposed: Proposed) {
         self.proposed_bytes += proposed.bytes;
         self.proposed_growth += proposed.growth;
+        self.proposed_callers.add(proposed.caller);
         self.proposed.push_back(proposed);
     }
 
@@ -132,6 +136,7 @@ impl<S: Service> Calls<S> {
         let proposed = self.proposed.pop_front_if(|it| is_due(it.id))?;
         self.proposed_bytes -= proposed.bytes;
         self.proposed_growth -= proposed.growth;
+        self.proposed_callers.remove(proposed.caller);
         Some(proposed)
     }
 }
@@ -162,6 +167,7 @@ impl<S: Service> Driver<S> {
             .or(self.peers.is_joining.then_some(Trouble::NoLeader));
         let deadline = self.now.saturating_add(patience);
         calls.waiting_bytes += ask.size();
+        calls.waiting_callers.add(ask.caller());
         let waiting = Waiting {
             ask,
             asker,
@@ -194,6 +200,7 @@ impl<S: Service> Driver<S> {
             return;
         };
         self.calls.waiting_bytes -= ask.size();
+        self.calls.waiting_callers.remove(ask.caller());
         let tell = match tell {
             None if is_in_doubt => Some(Tell::Trouble(Trouble::Unknown)),
             Some(Tell::Trouble(

@@ -29,6 +29,8 @@ mod followers;
 
 mod calls;
 
+mod callers;
+
 mod attempts;
 
 mod applying;

@@ -52,8 +52,11 @@ async fn a_follower_that_applies_slowly_does_not_take_the_whole_log() {
     let [handle, _] = [1, 2].map(start);
     for (number, handle) in (0..6_000).zip(std::iter::repeat(handle)) {
         calls.spawn(async move { handle.execute(Op::Sleep(u64::from(number < 500))).await });
+        // With all at once, a busy machine would refuse some, and the log would be shorter.
+        if number % 200 == 199 {
+            assert!(std::mem::take(&mut calls).join_all().await.iter().all(Result::is_ok));
+        }
     }
-    calls.join_all().await;
     let status = status_with(&start(3), |it| (it.applied.0 > 300).then_some(it)).await;
     assert!(status.last.index.0 < status.applied.0 + 3_000, "{status:?}");
 }
