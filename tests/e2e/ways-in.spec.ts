@@ -144,3 +144,16 @@ test('Build fetches the tools before Check, and shows how much has arrived', asy
     (await (await caches.open((await caches.keys())[0]!)).keys()).some(({ url }) => /tools_bg/.test(url));
   await expect.poll(() => page.evaluate(isCached)).toBe(true);
 });
+
+test.describe(() => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('tools that cannot be fetched are named, and the next attempt fetches them again', async ({ page, baseURL }) => {
+    await page.route(/kvraft_tools_bg/, (route) => route.fulfill({ status: 404 }), { times: 1 });
+    await page.goto(`${baseURL}?lang=en#own-raft`);
+    await page.getByTestId('own-sample').click();
+    await expect(page.getByText('The tools for this could not be loaded')).toBeVisible();
+    await page.getByTestId('own-sample').click();
+    await expect(page.locator('kvraft-own-result')).toBeVisible({ timeout: 40_000 });
+  });
+});

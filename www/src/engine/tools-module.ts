@@ -1,9 +1,12 @@
 /** The core with its tools, fetched and compiled once. */
 import wasm from '../../../wasm/pkg/tools/kvraft_tools_bg.wasm?url';
+import { LabError } from './errors.ts';
 import { toolsGate, type ToolsDownload } from './tools-gate.ts';
 
 /** The module's size. A browser may not know it while the module arrives compressed. */
 declare const KVRAFT_TOOLS_BYTES: number;
+
+const NOT_LOADED = 'The tools for this could not be loaded. Check the connection, and try again.';
 
 let download: ToolsDownload | undefined;
 let compiled: Promise<WebAssembly.Module> | undefined;
@@ -19,7 +22,7 @@ function startDownload(): ToolsDownload {
     request.addEventListener('loadend', () => {
       const body: unknown = request.response;
       if (request.status === 200 && body instanceof ArrayBuffer) resolve(body);
-      else reject(new Error(request.statusText || 'Failed to fetch'));
+      else reject(new LabError({ code: 'load' }, NOT_LOADED));
     });
     request.send();
   });

@@ -152,7 +152,8 @@ export class KvraftOwnRaft extends Translated {
       editor?.followAddress();
       editor?.focus();
     } catch (error) {
-      this.#intake.problem = { name: '', saying: sayingOf(error) };
+      // If the editor has not arrived, the page has said so already.
+      if (this.#editor !== undefined) this.#intake.problem = { name: '', saying: sayingOf(error) };
     }
     this.requestUpdate();
   }

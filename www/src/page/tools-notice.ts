@@ -1,5 +1,5 @@
 /** The bar that says why the page waits for the tools. It is outside the page's element. */
-import { LitElement, html, nothing, type TemplateResult } from 'lit';
+import { LitElement, css, html, nothing, type TemplateResult } from 'lit';
 import { toolsBuild as en } from '../i18n/en/tools-build.ts';
 import { toolsBuild as zhCN } from '../i18n/zh-cn/tools-build.ts';
 import { KvraftUpdate } from './update-notice.ts';
@@ -7,7 +7,17 @@ import { KvraftUpdate } from './update-notice.ts';
 type Unready = 'loading' | 'building' | 'failed';
 
 class KvraftToolsNotice extends LitElement {
-  static override styles = KvraftUpdate.styles;
+  static override styles = [
+    KvraftUpdate.styles,
+    css`
+      /* On a phone, the buttons of Build are at the lower edge. */
+      @media (max-width: 599px) {
+        :host {
+          inset: 3rem 0 auto;
+        }
+      }
+    `,
+  ];
   static override properties = { state: { state: true }, share: { state: true } };
 
   declare state: Unready | undefined;

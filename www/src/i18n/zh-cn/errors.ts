@@ -102,7 +102,7 @@ export const errors: ErrorTexts = {
     'no-violation': '这次模拟中没有性质被违反，所以没有可以缩减的内容。',
     'no-such-branch': '分支为 0 到 {max}。',
     'no-randomness': '浏览器没有给出随机数。',
-    'load': '模拟器未能加载。',
+    'load': '模拟器未能加载。请检查网络连接，然后重试。',
     'internal': '内部出错：{reason}',
   },
   words: {
