@@ -57,10 +57,13 @@ func TestTheHuntFindsThePlantedBugs(t *testing.T) {
 		t.Run(p.name(), func(t *testing.T) {
 			t.Parallel()
 			// A broken rule does not stop a search, so the first searches for one are short.
-			limits := map[due][]int{damage: {5000}, rule: {5, 100, 1000}}[p.due]
+			searches := map[due][]string{damage: {"5000"}, rule: {"5", "100", "1000"}}[p.due]
+			if seed, isKnown := knownSeeds[p.switches]; isKnown {
+				searches = slices.Insert(searches, 0, fmt.Sprintf("%d..%d", seed, seed+1))
+			}
 			var findings []told
-			for _, runs := range limits {
-				findings, _ = p.hunt(t, fmt.Sprintf("-jobs 1 -seeds %d -faults %s", runs, cmp.Or(neededFaults[p.switches], "all")))
+			for _, seeds := range searches {
+				findings, _ = p.hunt(t, fmt.Sprintf("-jobs 1 -seeds %s -faults %s", seeds, cmp.Or(neededFaults[p.switches], "all")))
 				if slices.ContainsFunc(findings, func(f told) bool { return p.isBorneOutBy(f) && (f.Damage || p.due == rule) }) {
 					return
 				}

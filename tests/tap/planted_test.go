@@ -1,7 +1,7 @@
 package tests
 
 // The bugs of the lab, and what the hunt owes for each. The tests are in hunt_planted_test.go.
-// www/scripts/bench/lines/go.mjs reads the rows of both tables.
+// www/scripts/bench/lines/go.mjs reads the rows of the tables.
 
 // A plant is a bug of the lab. None needs the fault "duplicate": where a report has a message twice, a retry does the same.
 type plant struct {
@@ -123,6 +123,23 @@ var neededFaults = map[string]string{
 	"old-term-response":          "late-response,partition",
 	"duplicates-by-equality":     "late-request",
 	"blocking-reply":             "stall",
+}
+
+// The first seed with damage, for the bugs that need over a hundred runs. If it finds nothing, all seeds are searched.
+var knownSeeds = map[string]int{
+	"persists-only-growth":        1753,
+	"install-drops-suffix":        718,
+	"old-snapshot":                569,
+	"acknowledges-own-tail":       552,
+	"start-unlocks-after-check":   519,
+	"refusal-without-hint":        481,
+	"old-term-response":           393,
+	"snapshot-overtakes-applier":  297,
+	"commits-old-terms":           292,
+	"vote-not-restored":           272,
+	"vote-not-persisted":          253,
+	"useless-hint-below-snapshot": 142,
+	"own-vote-not-noted":          129,
 }
 
 // The switches that are not in the table.

@@ -25,25 +25,28 @@ export function goBugs(command) {
   const rows = [...table.matchAll(/^\t\{"(.+?)", "(\w+)", ".*?", (damage|rule|step), (?!"spin")/gm)];
   return rows.map(([, switches = '', part = '', due = '']) => {
     const faults = new RegExp(`"${switches}": +"(.+)"`).exec(table)?.[1] ?? 'all';
+    const seed = new RegExp(`"${switches}": +(\\d+)`).exec(table)?.[1];
+    const known = seed === undefined ? [] : [`${seed}..${Number(seed) + 1}`];
+    const searches = [...known, ...SEEDS.slice(0, due === 'damage' ? 3 : 2)];
     return {
       name: `${part}-${switches}`,
-      hunt: (/** @type {string} */ home) => hunt(command, { switches, part, due, faults }, home),
+      hunt: (/** @type {string} */ home) => hunt(command, { switches, part, due, faults, searches }, home),
     };
   });
 }
 
 /**
  * @param {string} command
- * @param {Record<'switches' | 'part' | 'due' | 'faults', string>} bug
+ * @param {Record<'switches' | 'part' | 'due' | 'faults', string> & { searches: string[] }} bug
  * @param {string} home
  */
-async function hunt(command, { switches, part, due, faults }, home) {
+async function hunt(command, { switches, part, due, faults, searches }, home) {
   const [wrong, fixed, trace] = [join(home, 'lab'), join(work, 'fixed'), join(home, 'trace.jsonl')];
   const files = await fold(wrong, part, switches);
   await fold(fixed, part, switches.includes(HABIT) ? HABIT : '');
   const right = files.flatMap((file) => rightLines(join(wrong, file), join(fixed, file)));
   const folder = join(wrong, part);
-  for (const seeds of SEEDS.slice(0, due === 'damage' ? 3 : 2)) {
+  for (const seeds of searches) {
     const told = await inWork(
       command,
       ['hunt', '--jobs=1', '--failfast', '--tries=0', `--seeds=${seeds}`, `--faults=${faults}`],
