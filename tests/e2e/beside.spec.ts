@@ -51,7 +51,7 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   await expect(page).not.toHaveURL(/beside/);
 });
 
-test('Figure 8 has both logs with the lost entry marked, and an address that Back leaves @details', async ({ lab, page }) => {
+test('Figure 8 has both logs with the lost entry marked, and an address that Back leaves', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en&beside=commit-old-terms&at=360');
   const [broken, correct] = [page.locator('[data-side=broken]'), page.locator('[data-side=correct]')];
   await expect(page.getByTestId('beside-says')).toHaveText('The new leader lacks a committed entry.');

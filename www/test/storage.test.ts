@@ -5,7 +5,7 @@ import { isSolved, keepLesson, keepSolved, recalledLesson } from '../src/lessons
 import { keptFigures } from '../src/making/kept-figures.ts';
 import { draftOf, drafts } from '../src/own-raft/editor/drafts.ts';
 import { KeptFindings } from '../src/own-raft/hunt/kept.ts';
-import { forgetAll } from '../src/page/preferences.ts';
+import { forgetAll, recalledLanguage, recalledLevel, recalledTheme } from '../src/page/preferences.ts';
 import { keepRun, runAtStart, runOf } from '../src/page/tab-runs.ts';
 import { Bookmarks } from '../src/simulation/bookmarks.ts';
 import { forgetKind, KEPT_MAX, OpenPiece } from '../src/storage/keeper.ts';
@@ -197,6 +197,11 @@ test('a tab that does not know of a finished lesson leaves it finished', () => {
   keepLesson('elections', { ...PROGRESS, done: 9, finished: true });
   keepLesson('elections', PROGRESS);
   expect(recalledLesson('elections')).toEqual({ ...PROGRESS, finished: true });
+});
+
+test('the preferences that release 0.1.0 stored are read', () => {
+  Object.assign(localStorage, { 'kvraft-lab.lang': 'zh-CN', 'kvraft-lab.theme': 'dark', 'kvraft-lab.level': 'expert' });
+  expect([recalledLanguage(), recalledTheme(), recalledLevel()]).toEqual(['zh-CN', 'dark', 'expert']);
 });
 
 // This test is the last, because no run is stored after it.
