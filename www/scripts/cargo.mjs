@@ -6,6 +6,9 @@ import { ask, root } from './run.mjs';
 /** The packages with native tests. Their dependencies have the same features as in a plain `cargo test`. */
 export const TESTED = ['--workspace', '--exclude=kvraft-peers', '--exclude=kvraft-bind', '--exclude=kvraft-wasm'];
 
+/** Cargo's arguments that build `kvraft-lab` from the libraries that those tests use. */
+export const BUILD_COMMAND = ['test', ...TESTED, '--test', 'guides', '--no-run'];
+
 /** Those of them whose test programs run at the first level. They compile neither the debugger nor the command. */
 export const MAIN = ['kvraft-engine', 'kvraft-engine-tests'].map((name) => `--package=${name}`);
 

@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { commandFile, TESTED } from '../cargo.mjs';
+import { BUILD_COMMAND, commandFile } from '../cargo.mjs';
 import { keptFile } from './kept-file.mjs';
 import { longGoTests } from './marks.mjs';
 import { ending } from './outcome.mjs';
@@ -69,7 +69,7 @@ export async function buildModule(bug = '', lab = 'raft') {
 
 /** The path of the command, built as for its other tests. */
 export async function builtCommand() {
-  await must('cargo', ['test', ...TESTED, '--test', 'guides', '--no-run']);
+  await must('cargo', BUILD_COMMAND);
   return commandFile();
 }
 

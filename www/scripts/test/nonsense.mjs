@@ -1,10 +1,11 @@
 // Builds kvraft-lab with nonsense for every English sentence of the debugger. All codes, source lines and verdicts must stay.
 import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 
 import { objectsOf } from '../bench/lines/score.mjs';
-import { programIn, targetFolder } from '../cargo.mjs';
+import { BUILD_COMMAND, programIn, targetFolder } from '../cargo.mjs';
+import { remove } from '../files.mjs';
 import { must, root, say } from '../run.mjs';
 
 /** @import { Label } from '../bench/lines/labels.mjs' */
@@ -34,9 +35,22 @@ const garbled = (sentence) =>
     part.length > 1 ? part : String.fromCodePoint((part.codePointAt(0) ?? 0) + (/[a-m]/i.test(part) ? 13 : -13)),
   );
 
+/**
+ * Copies the compiled libraries, so that cargo compiles only the crates that have changed.
+ * @param {string} target
+ */
+function copyLibraries(target) {
+  const [from, to] = [join(targetFolder(), 'debug'), join(target, 'debug')];
+  remove(target);
+  for (const folder of ['.fingerprint', 'build', 'deps']) {
+    const filter = (/** @type {string} */ file) => !/kvraft.(?!engine)/.test(basename(file));
+    cpSync(join(from, folder), join(to, folder), { recursive: true, preserveTimestamps: true, filter });
+  }
+}
+
 async function buildNonsense() {
   const home = join(targetFolder(), 'nonsense');
-  const files = (await must('git', ['ls-files', '-z', '--', ':!www/src', ':!www/docs'])).split('\0').slice(0, -1);
+  const files = (await must('git', ['ls-files', '-z'])).split('\0').slice(0, -1);
   let count = 0;
   for (const file of files) {
     cpSync(join(root, file), join(home, file), { preserveTimestamps: true });
@@ -53,7 +67,8 @@ async function buildNonsense() {
   }
   if (count < SENTENCES_MIN) throw new Error(`Only ${count} sentences were replaced.`);
   const env = { CARGO_TARGET_DIR: join(home, 'target') };
-  await must('cargo', ['build', '--package=kvraft-lab'], { cwd: home, env });
+  copyLibraries(env.CARGO_TARGET_DIR);
+  await must('cargo', BUILD_COMMAND, { cwd: home, env });
   return { count, command: programIn(join(env.CARGO_TARGET_DIR, 'debug'), 'kvraft-lab') };
 }
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { remove } from '../files.mjs';
-import { ask, must } from '../run.mjs';
+import { ask, must, SetupError } from '../run.mjs';
 
 /** The newest commit that counts as released. It kept all that the earlier ones had. */
 export const RELEASED = '4fbf2b20';
@@ -24,26 +24,15 @@ export async function releasedTree() {
 }
 
 /**
- * A step that needs the released commits. It is skipped in a shallow clone, or in a copy without the history.
- * @param {() => import('./runners.mjs').Result} step
- * @returns {() => import('./runners.mjs').Result}
- */
-export function ifHasHistory(step) {
-  return async () => {
-    const commits = [RELEASED, ...Object.values(ENGINES)];
-    if (commits.every((commit) => ask('git', ['cat-file', '-t', commit]) === 'commit')) return step();
-    const skipped = ['all its tests: this copy lacks the git history. In a shallow clone: git fetch --unshallow'];
-    return { ok: true, outcome: { passed: 0, failed: 0, failures: [], skipped } };
-  };
-}
-
-/**
  * Writes these files and folders of a commit into `folder`.
  * @param {string} commit
  * @param {string[]} paths
  * @param {string} folder
  */
 export async function unpack(commit, paths, folder) {
+  if (ask('git', ['cat-file', '-t', commit]) !== 'commit') {
+    throw new SetupError(`This copy lacks the released commit ${commit}. In a shallow clone: git fetch --unshallow`);
+  }
   const archive = join(folder, 'files.tar');
   await must('git', ['archive', '--output', archive, commit, ...paths]);
   await must('tar', ['-xf', archive, '-C', folder]);

@@ -38,13 +38,14 @@ export function ignoredTests(group, env) {
 }
 
 /**
- * The tests of the bindings, in Chromium. They share the build of the quick modules.
+ * The tests of the bindings, in Chromium.
+ * @param {'test' | 'serve'} profile
  * @returns {Result}
  */
-export async function wasmTests() {
+export async function wasmTests(profile) {
   const runner = await hostProgram('wasm-bindgen-test-runner');
   if (runner === undefined) return { ok: false };
-  const args = ['test', '--profile', 'serve', '--target', TARGET];
+  const args = ['test', '--profile', profile, '--target', TARGET];
   const cwd = join(root, 'wasm');
   // `speed` has only measurements.
   if (!(await run('cargo', [...args, '--test=*', '--no-run'], { cwd })).ok) return { ok: false };

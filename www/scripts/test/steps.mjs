@@ -24,7 +24,6 @@ import { checkFormat, checkLints, checkStyles, checkTypes } from './lint.mjs';
 import { vitestFiles } from './marks.mjs';
 import { checkNonsense } from './nonsense.mjs';
 import { tryCluster } from './real-cluster.mjs';
-import { ifHasHistory } from './released.mjs';
 import { browserTests, ignoredTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkTranscripts } from './transcripts.mjs';
@@ -61,17 +60,11 @@ export const STEPS = [
   { name: 'rust tests', group: 'rust', locks: 'native', run: () => rustTests(['--lib', ...testPrograms('others')]) },
   { name: 'long rust tests', group: 'long', locks: 'native', run: () => ignoredTests('long') },
   { name: 'real cluster', group: 'rust', needs: ['command'], run: () => built(() => tryCluster(commandFile())) },
-  { name: 'wasm tests', group: 'wasm', locks: 'wasm', needsBrowser: true, run: wasmTests },
+  { name: 'wasm tests', group: 'wasm', locks: 'wasm', needsBrowser: true, run: testBindings },
   { name: 'tap', group: 'tap', needs: ['command'], run: testTap },
   { name: 'long tap tests', group: 'long', needs: ['command'], run: testTapLong },
-  { name: 'mixed releases', group: 'upgrades', locks: 'native', run: ifHasHistory(testUpgrades) },
-  {
-    name: 'earlier servers',
-    group: 'upgrades',
-    needs: ['mixed releases'],
-    locks: 'native',
-    run: ifHasHistory(testEarlierServers),
-  },
+  { name: 'mixed releases', group: 'upgrades', locks: 'native', run: testUpgrades },
+  { name: 'earlier servers', group: 'upgrades', needs: ['mixed releases'], locks: 'native', run: testEarlierServers },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => ignoredTests('nodes') },
   { name: 'crates API', group: 'api', locks: 'native', run: () => ignoredTests('api') },
@@ -94,6 +87,7 @@ export const STEPS = [
     name: 'nonsense',
     group: 'diagnosis',
     needs: ['planted bugs'],
+    locks: 'native',
     run: () => checkNonsense(commandFile(), plantedLabels()),
   },
   { name: 'sample notes', group: 'notes', needs: ['vite build'], run: () => built(buildSamples) },
@@ -165,6 +159,12 @@ function inBrowser(name, group, args, ...needs) {
 function firstRustTests(groups) {
   // Other packages switch on more features. A run that tests them compiles the engine only with those.
   return rustTests(testPrograms('main'), {}, isFirstLevel(groups) ? MAIN : TESTED);
+}
+
+/** @param {string[]} groups */
+function testBindings(groups) {
+  // They share the build of the README's line for wasm-pack, or else that of the quick modules.
+  return wasmTests(groups.includes('install') ? 'test' : 'serve');
 }
 
 /** @param {string[]} packages */
