@@ -11,7 +11,7 @@ import { pkg } from '../build/wasm.mjs';
 import { options, root, say, www } from '../run.mjs';
 import { percentile } from './bench-page.mjs';
 
-/** @typedef {typeof import('kvraft-wasm')} Tools */
+/** @typedef {typeof import('../../../wasm/pkg/tools/kvraft_tools.js')} Tools */
 
 /** The rounds after the first, in which the engine has optimised the module. */
 const WARM_ROUNDS = 5;
