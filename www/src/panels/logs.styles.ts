@@ -208,7 +208,7 @@ export const logsStyles = css`
     color: var(--hue);
   }
   .cell.members {
-    border-radius: min(1.1em, var(--row) / 2);
+    border-radius: min(var(--round-3), var(--row) / 2);
     padding-inline: 0.55em;
   }
   .cell.unknown,
