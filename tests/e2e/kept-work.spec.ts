@@ -343,6 +343,24 @@ test('in a frame of another site, Build says that the text may not last @details
   await expect(status.getByRole('link')).toHaveAttribute('href', /lang=en#build&stage=repair$/);
 });
 
+test.describe(() => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('a run is offered if an action changes the URL while the page is being reloaded', async ({ page, address }) => {
+    await page.goto(`${address}?seed=42&lang=en`);
+    await ask(page, 'it.pause(); it.seek(600)');
+    await expect(page).toHaveURL(/at=600/);
+    // As on a slow connection. Playwright cannot reach the page until the response comes, so the page acts by a timer.
+    await page.route(/at=600/, (route) => void setTimeout(() => void route.continue(), 2000), { times: 1 });
+    const loaded = page.waitForEvent('load');
+    await ask(page, `setTimeout(() => { location.reload(); setTimeout(() => it.run('crash 2'), 200) }, 100)`);
+    await loaded;
+    await expect(page.getByTestId('kept-run')).toBeVisible();
+    await page.getByTestId('replay').click();
+    expect(await crashed(page)).toBe(2);
+  });
+});
+
 test('a long run is offered after each reload, until it is replayed @details', async ({ page, address }) => {
   await page.goto(`${address}?seed=42&lang=en`);
   const hash = await ask(page, `it.seek(600); it.run('all work 20 50'); it.seek(2_800_000); return it.hash`);

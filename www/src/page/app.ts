@@ -169,6 +169,7 @@ export class KvraftApp extends LitElement implements PageState {
       hasPanels: hasChosenViews(),
       prefersReducedMotion: reducedMotion.matches,
     });
+    this.#address.onreplace = (url) => this.#opener.history.replacedUrl(url);
     const { options, problems } = opening;
     this.language = options.lang ?? recalledLanguage() ?? preferredLanguage(navigator.languages);
     this.theme = options.theme ?? recalledTheme() ?? 'auto';

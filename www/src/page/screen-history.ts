@@ -67,6 +67,11 @@ export class ScreenHistory implements ReactiveController {
   #screen = historyEntry().screen ?? (typeof history.state === 'string' ? lastScreen() : undefined) ?? Math.random();
   /** The screen of this visit that a later one would offer. */
   #noted: number | undefined;
+  /**
+   * The URL that this entry had before its query last changed. A reload that began at that URL loses `history.state`, so
+   * the next page sees a new visit of it.
+   */
+  #replaced: string | undefined;
   #home = historyEntry().home;
   #asides = historyEntry().asides ?? this.#earlierVisit();
   /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
@@ -87,10 +92,12 @@ export class ScreenHistory implements ReactiveController {
   hostConnected(): void {
     this.#moves = this.#page.ready.then(() => (this.#isRecording = true));
     addEventListener('popstate', this.#onMove);
+    addEventListener('pagehide', this.#noteReplaced);
   }
 
   hostDisconnected(): void {
     removeEventListener('popstate', this.#onMove);
+    removeEventListener('pagehide', this.#noteReplaced);
   }
 
   hostUpdated(): void {
@@ -117,6 +124,23 @@ export class ScreenHistory implements ReactiveController {
     return screens.map((screen) => ({ screen, hasFailed: false }));
   }
 
+  /** The address bar has had this URL until now. */
+  replacedUrl({ pathname, search, hash }: URL): void {
+    if (search !== location.search) this.#replaced = pathname + search + hash;
+  }
+
+  readonly #noteReplaced = (): void => {
+    if (this.#replaced === undefined) return;
+    const screens = [...this.#asides.map(({ screen }) => screen), ...(this.#isOffered ? [this.#screen] : [])];
+    for (const screen of screens) noteVisit(this.#replaced, screen, undefined);
+  };
+
+  /** Whether a later visit offers the present run. Lessons, challenges and figures keep their own progress. */
+  get #isOffered(): boolean {
+    const { isReaders, guide, draft } = this.#run;
+    return isReaders && guide === undefined && draft === undefined;
+  }
+
   /** The run that is stored for this entry. Nothing overwrites it before `restore` or `setAside`. */
   keptAtStart(): KeptRun | 'damaged' | undefined {
     const kept = runAtStart(this.#screen, location.search + location.hash);
@@ -129,11 +153,10 @@ export class ScreenHistory implements ReactiveController {
 
   /** Keeps the present run as that of this entry. */
   keep(playing = this.#run.playback.playing): OpenPiece<KeptRun> | undefined {
-    const { isIntroduction, isReaders, guide, draft } = this.#run;
+    const { isIntroduction } = this.#run;
     const present = this.#awaited === this.#screen ? undefined : this.#run.earlier.present();
     if (present === undefined) return undefined;
-    // Lessons, challenges and figures keep their own progress.
-    if (isReaders && guide === undefined && draft === undefined) {
+    if (this.#isOffered) {
       noteVisit(this.#visited, this.#screen, this.#noted);
       this.#noted = this.#screen;
     }
