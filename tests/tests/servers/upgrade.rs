@@ -39,6 +39,8 @@ fn servers_are_upgraded_one_at_a_time() {
             wait_until("it catches up", || servers.status(behind)["applied"].as_u64() > last);
             for id in 1..=3 {
                 assert_eq!(ask(servers.port(id), "GET /kv/x", &[], "").body, expected);
+                // A follower passes this write to the leader.
+                assert_eq!(ask(servers.port(id), "PUT /kv/y", &[], "1").status, 204, "at S{id}");
             }
         }
     }

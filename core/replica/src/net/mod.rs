@@ -18,6 +18,9 @@ mod remote;
 #[cfg(test)]
 mod tests;
 
+#[cfg(test)]
+mod released_frames;
+
 pub use link::TcpLink;
 pub use listener::{CONNECTIONS_MAX, listen};
 pub use local::Local;
