@@ -1,8 +1,8 @@
 #![doc = include_str!("../README.md")]
 //!
 //! In this reference: [`raft`] is one server's consensus, and its page an essay on how it works;
-//! [`kv`] is the service on top. Begin with [`raft::Server::start`], [`kv::KvServer::step`] and
-//! [`raft::Config`]. To replicate a state machine of your own, use [`raft::Server`] alone.
+//! [`kv`] is the service on top. Begin with [`kv::KvServer::open`], [`kv::KvServer::step`] and
+//! [`kv::Clerk::open`]. To replicate a state machine of your own, use [`raft::Server`] alone.
 //! The examples of a module import from the crate that defines it, such as `kvraft_engine::raft`;
 //! the same items are in `kvraft_core::raft`.
 #![cfg_attr(

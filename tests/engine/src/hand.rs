@@ -40,7 +40,7 @@ impl Hand {
         let rng = Rng::new(u64::from(id));
         // As at a first start, so that tests know the ids of its requests.
         let server =
-            Server::new(NodeId(id), membership, config, bugs, durable, rng).with_start_id(0);
+            Server::new(NodeId(id), membership, config, bugs, durable, rng).with_exact_start_id(0);
         Self { server, effects: Effects::new() }
     }
 

@@ -164,7 +164,7 @@ impl Watched {
         let (members, config) = (self.members.clone(), self.config.clone());
         let raft = Server::new(self.id, members, config, self.bugs, durable, Rng::new(7));
         // With a start id, every change of `voted_for` is a vote.
-        self.server = KvServer::new(raft.with_start_id(0), self.kv.clone());
+        self.server = KvServer::new(raft.with_exact_start_id(0), self.kv.clone());
     }
 
     /// Makes the server leader with the votes of all others.

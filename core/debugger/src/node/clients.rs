@@ -28,7 +28,7 @@ impl NodeWorld<'_> {
             let config = ClerkConfig { retry_after: 300, pause: 100, give_up_after: None };
             // People keep the seeds and the names of these runs.
             let servers = self.all().map(NodeId).collect();
-            let clerk = Clerk::new(client, servers, config).with_revision(Revision::R1);
+            let clerk = Clerk::new(client, servers, config).simulated(Revision::R1);
             self.callers.push(Caller { clerk, clock: 0, side: None, call: None, read: None });
         }
     }

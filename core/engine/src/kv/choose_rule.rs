@@ -6,12 +6,14 @@ use super::session_rule::{SessionRule, SessionRuleRefused};
 use crate::raft::{Input, NotLeader, Role};
 
 impl KvServer {
-    /// Before the first step: chooses the session rule of a new cluster. Give the same rule to all
-    /// servers, at every start. The first leader writes it into the log, after its no-op.
+    /// Before the first step: chooses the session rule of a new cluster, like
+    /// [`KvOptions::session_rule`](super::KvOptions::session_rule). Give the same rule to all servers,
+    /// at every start. The first leader writes it into the log, after its no-op.
     ///
-    /// This does nothing in a cluster that has a rule or any other data. Such a cluster gets its rule
-    /// from [`KvServer::propose_session_rule`]. A running cluster without any data counts as new, so
-    /// its servers of earlier releases then stop following until they are upgraded.
+    /// This does nothing in a cluster that has a rule or any other data, and
+    /// [`KvServer::take_warnings`] says so. Such a cluster gets its rule from
+    /// [`KvServer::propose_session_rule`]. A running cluster without any data counts as new, so its
+    /// servers of earlier releases then stop following until they are upgraded.
     ///
     /// A limit cannot end. So a leader with `sessions_max` writes that limit in place of
     /// [`SessionRule::KEEP_ALL`].
@@ -66,9 +68,7 @@ impl KvServer {
     /// A new leader finds the last rule in its log. In a new cluster, it writes the first rule.
     #[cold]
     pub(super) fn begin_term(&mut self, effects: &mut impl KvSink) {
-        let unapplied = requests_after(self.raft.log(), self.raft.last_applied());
-        let last = unapplied.filter_map(|(_, request)| request.session_rule()).last();
-        self.last_rule_in_log = last.or(self.session_rule());
+        self.last_rule_in_log = self.last_known_rule();
         if self.last_rule_in_log.is_some() {
             return;
         }
@@ -82,13 +82,19 @@ impl KvServer {
         }
     }
 
+    /// The last rule in its log or its state, applied or not.
+    pub(super) fn last_known_rule(&self) -> Option<SessionRule> {
+        let unapplied = requests_after(self.raft.log(), self.raft.last_applied());
+        unapplied.filter_map(|(_, request)| request.session_rule()).last().or(self.session_rule())
+    }
+
     /// The rule with the limit of its `sessions_max`.
-    fn rule_of_options(&self) -> SessionRule {
+    pub(super) fn rule_of_options(&self) -> SessionRule {
         let limit = self.service.config.sessions_max.unwrap_or(0);
         SessionRule::from_number(u32::try_from(limit).unwrap_or(u32::MAX))
     }
 
-    fn is_new_cluster(&self) -> bool {
+    pub(super) fn is_new_cluster(&self) -> bool {
         let log = self.raft.log();
         self.service.is_empty() && requests_after(log, log.base().index).next().is_none()
     }

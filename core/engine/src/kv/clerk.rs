@@ -2,6 +2,7 @@
 //! follows hints. Without a hint it tries the next server, and also if the hint names a server that has
 //! timed out in this call. It retries with the same request number until it has an answer or gives up.
 
+use super::clerk_call::{Call, Mode, Query, Session};
 use super::command::{Answer, Command, ReadMode, Reply, Request};
 use super::effects::Op;
 use super::session_id::SessionId;
@@ -69,13 +70,13 @@ pub enum ClerkEffect {
     Return {
         /// The number of the call.
         number: RequestNumber,
-        /// The answer. None if the Clerk gave up (`ErrTimeout`): then the command may or may not
-        /// have been executed.
+        /// The answer. None if the Clerk gave up (`ErrTimeout`), if the cluster has removed its
+        /// session, or if another Clerk has its id. Then the command may or may not have been executed.
         answer: Option<Answer>,
     },
 }
 
-/// The client's side of the service.
+/// The client's side of the service. Start it with [`Clerk::open`].
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Clerk {
     id: ClientId,
@@ -86,62 +87,37 @@ pub struct Clerk {
     /// Position in `servers` at which the next round begins if hints do not lead to a leader.
     round: usize,
     last_number: RequestNumber,
-    session: Session,
+    pub(super) session: Session,
+    pub(super) mode: Mode,
+    /// Whether a reply has shown that another Clerk has had its id.
+    pub(super) is_id_reused: bool,
     /// The positions of the servers that were asked since a call last got a definite reply.
     asked: Vec<usize>,
     /// The servers that have timed out in this call's current round, and have not replied since.
     silent: Vec<NodeId>,
     revision: Revision,
-    call: Option<Call>,
-}
-
-/// What a Clerk knows about its session.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Session {
-    /// It has none, and its requests name none. With a limit on sessions, those are refused.
-    Closed {
-        /// The session that it had last, which the next opening replaces.
-        last: SessionId,
-    },
-    /// Its requests name this session.
-    Open(SessionId),
-}
-
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Call {
-    request: Op,
-    /// What is sent instead of `request`: the opening of a session, the request with the id of its
-    /// session, or a Get without one. A write that was sent in one session is never sent in another.
-    instead: Option<Op>,
-    /// The length of the Clerk's list `asked` when the call began.
-    asked_before: usize,
-    /// Ticks since the call began.
-    age: u64,
-    /// Ticks until the next retry.
-    retry_in: u64,
-    /// Whether the Clerk waits before the next round. No server is being asked then.
-    pausing: bool,
-    /// How often a server was asked.
-    attempts: u32,
-    /// How many servers in a row said that they are not leader. Below the number of servers.
-    refusals: usize,
-}
-
-impl Call {
-    /// The request to send.
-    fn sent(&self) -> &Op {
-        self.instead.as_ref().unwrap_or(&self.request)
-    }
-
-    /// The call's request in the session `id`.
-    fn in_session(&self, id: SessionId) -> Op {
-        let number = id.number_of(self.request.number);
-        Arc::new(Request { number, ..Request::clone(&self.request) })
-    }
+    pub(super) call: Option<Call>,
 }
 
 impl Clerk {
-    /// A Clerk that knows these servers. There must be at least one.
+    /// A Clerk that knows these servers. There must be at least one. It learns of other servers from
+    /// their hints.
+    ///
+    /// Its first call opens a new session, which costs two more round trips. So a program may use the
+    /// same `id` each time that it runs. **Two Clerks must not use one id at the same time.**
+    ///
+    /// A used id needs servers of release 0.1.7 or later. With earlier ones, calls return without an
+    /// answer, and the first one may get the answer to the earlier Clerk's first write.
+    pub fn open(id: ClientId, servers: &[NodeId], config: ClerkConfig) -> Self {
+        Self { mode: Mode::OpensFirst, ..Self::new(id, servers.to_vec(), config) }
+    }
+
+    /// A Clerk that opens a session only if the cluster demands one. **Prefer [`Clerk::open`].**
+    ///
+    /// **No other Clerk may ever have had `id` in this cluster,** also not in an earlier run of your
+    /// program. Otherwise the servers can take a new call for a retry: it then returns the earlier
+    /// call's answer, and is not executed. If a reply shows that the id was used, the call may return
+    /// without an answer, and the Clerk then works like one of `open`.
     pub fn new(id: ClientId, servers: Vec<NodeId>, config: ClerkConfig) -> Self {
         assert!(!servers.is_empty(), "a Clerk needs a server");
         Self {
@@ -151,7 +127,9 @@ impl Clerk {
             target: 0,
             round: 0,
             last_number: RequestNumber(0),
-            session: Session::Closed { last: SessionId::NONE },
+            session: Session::NEVER_OPENED,
+            mode: Mode::TrustsId,
+            is_id_reused: false,
             asked: Vec::new(),
             silent: Vec::new(),
             revision: Revision::default(),
@@ -159,11 +137,17 @@ impl Clerk {
         }
     }
 
-    /// The Clerk with the behaviour of a stored run.
+    /// The Clerk of a simulation, which gives it a new id and all servers.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_revision(self, revision: Revision) -> Self {
-        Self { revision, ..self }
+    pub fn simulated(self, revision: Revision) -> Self {
+        Self { revision, mode: Mode::Simulated, ..self }
+    }
+
+    /// Whether a reply has shown that another Clerk has had its id. [`Clerk::open`] expects earlier
+    /// Clerks, so for such a Clerk this is only true if it cannot get a session of its own.
+    pub fn is_id_reused(&self) -> bool {
+        self.is_id_reused
     }
 
     /// Whether it follows no hint to this server now.
@@ -209,7 +193,8 @@ impl Clerk {
         }
     }
 
-    /// Adds a server to those that it asks, after a change of members. Does nothing if it knows it.
+    /// Adds a server to those that it asks, in case all that it knows are switched off after a change
+    /// of members. Does nothing if it knows the server.
     pub fn add_server(&mut self, server: NodeId) {
         if !self.servers.contains(&server) {
             self.servers.push(server);
@@ -275,22 +260,20 @@ impl Clerk {
         let call = self.call.insert(Call {
             request,
             instead: None,
+            query: Query::NotAnswered,
             asked_before: self.asked.len(),
             age: 0,
             retry_in: 0,
             pausing: false,
             attempts: 0,
+            attempts_before_request: 0,
             refusals: 0,
         });
-        if let Session::Open(id) = self.session
-            && call.request.command.uses_session()
-        {
-            call.instead = Some(call.in_session(id));
-        }
+        call.instead = call.first_instead(self.session, self.mode);
         self.ask(effects);
     }
 
-    fn ask(&mut self, effects: &mut Vec<ClerkEffect>) {
+    pub(super) fn ask(&mut self, effects: &mut Vec<ClerkEffect>) {
         let to = self.target();
         let Some(call) = &mut self.call else { return };
         call.attempts = call.attempts.saturating_add(1);
@@ -310,6 +293,11 @@ impl Clerk {
         reply: Reply,
         effects: &mut Vec<ClerkEffect>,
     ) -> Reason {
+        if let Reply::WrongLeader { hint: Some(leader) } = reply
+            && self.mode != Mode::Simulated
+        {
+            self.add_server(leader);
+        }
         // Replies to earlier calls may still arrive, and so may replies from servers that this call
         // no longer waits for.
         let Some(call) = &mut self.call else { return Reason::LateReply };
@@ -317,29 +305,18 @@ impl Clerk {
             return Reason::LateReply;
         }
         self.silent.retain(|&server| server != from);
-        let is_opening = call.instead.as_ref().is_some_and(|it| it.is_opening());
         match reply {
-            Reply::Executed(answer) if is_opening => {
-                // A server of 0.1.3 gives no id. It executes the numbers after that of the opening.
-                let id =
-                    SessionId::in_answer(&answer).or(number.session()).unwrap_or(SessionId::NONE);
-                (self.session, call.instead) = (Session::Open(id), Some(call.in_session(id)));
-                self.prefer(from);
-                self.ask(effects);
-                Reason::SessionOpened
+            Reply::Executed(answer) if call.is_opening() => {
+                self.handle_opening_answer(from, &answer, effects)
+            }
+            Reply::Executed(answer) if call.sent().is_session_query() => {
+                self.handle_query_answer(from, &answer, effects)
             }
             // A Get that reads again has the number of its first attempt, which this refuses.
             Reply::NoSession if call.sent().command.bypasses_log() => Reason::LateReply,
             Reply::NoSession => match self.session {
                 // The request named no session, so no copy of it is ever executed.
-                Session::Closed { last } => {
-                    let (client, command) = (self.id, Command::OpenSession);
-                    let opening = Request { client, number: last.opening(), command };
-                    call.instead = Some(Arc::new(opening));
-                    self.prefer(from);
-                    self.ask(effects);
-                    Reason::OpensSession
-                }
+                Session::Closed { last } => self.open_session(last, from, effects),
                 // The session was removed, and with it the knowledge whether this request was
                 // executed.
                 Session::Open(last) => {
@@ -351,7 +328,9 @@ impl Clerk {
             Reply::Executed(Answer::Maybe) => {
                 self.read_again_or_finish(Some(Answer::Maybe), effects)
             }
-            Reply::Executed(Answer::WrongVersion { .. }) if call.attempts > 1 => {
+            Reply::Executed(Answer::WrongVersion { .. })
+                if call.attempts - call.attempts_before_request > 1 =>
+            {
                 // An earlier attempt may have been executed and have made this version. (This
                 // assumes that the network itself does not duplicate messages, as TCP does not.)
                 self.prefer(from);
@@ -380,8 +359,9 @@ impl Clerk {
                 self.ask(effects);
                 reason
             }
+            Reply::Outdated if self.mode != Mode::Simulated => self.handle_outdated(effects),
             // The reply comes from a server asked earlier, or says that the answer was forgotten.
-            // With one call at a time, only a former leader says that, to an opening.
+            // With a new id, only a former leader says that, to an opening.
             Reply::WrongLeader { .. } | Reply::Outdated => Reason::LateReply,
         }
     }
@@ -407,7 +387,7 @@ impl Clerk {
 
     /// The outcome of the call is lost. A Get reads again by ReadIndex, which needs no session.
     #[cold]
-    fn read_again_or_finish(
+    pub(super) fn read_again_or_finish(
         &mut self,
         answer: Option<Answer>,
         effects: &mut Vec<ClerkEffect>,
@@ -417,13 +397,18 @@ impl Clerk {
             return self.finish(answer, effects);
         };
         let command = Command::Get { key: key.clone(), via: ReadMode::Index };
-        call.instead = Some(Arc::new(Request { command, ..*call.request }));
+        let named = if self.mode == Mode::OpensFirst { call.sent() } else { &call.request };
+        call.instead = Some(Arc::new(Request { command, ..**named }));
         self.ask(effects);
         Reason::ReadsAgain
     }
 
     /// Returns from a call that a server has replied to.
-    fn finish(&mut self, answer: Option<Answer>, effects: &mut Vec<ClerkEffect>) -> Reason {
+    pub(super) fn finish(
+        &mut self,
+        answer: Option<Answer>,
+        effects: &mut Vec<ClerkEffect>,
+    ) -> Reason {
         self.call = None;
         self.asked.clear();
         let reason = if answer.is_some() { Reason::Returned } else { Reason::SessionLost };
@@ -462,7 +447,7 @@ impl Clerk {
             if !call.pausing {
                 let silent = self.target();
                 reason = Reason::NoReply { silent, ticks: Count(self.config.retry_after) };
-                if self.revision >= Revision::R2 && !self.has_timed_out(silent) {
+                if self.revision.skips_silent_servers() && !self.has_timed_out(silent) {
                     self.silent.push(silent);
                 }
                 self.rotate();
@@ -554,6 +539,9 @@ mod tests {
     #[test]
     fn follows_a_hint_to_a_server_that_was_added() {
         let mut clerk = clerk(None);
+        call(&mut clerk);
+        assert_eq!(wrong_leader(&mut clerk, 1, Some(4)), ["C1#1 get x to S4"]);
+        let mut clerk = self::clerk(None).simulated(Revision::LATEST);
         call(&mut clerk);
         assert_eq!(wrong_leader(&mut clerk, 1, Some(4)), ["C1#1 get x to S2"]);
         clerk.add_server(NodeId(4));

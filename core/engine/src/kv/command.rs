@@ -102,8 +102,8 @@ pub enum Command {
         /// How often the key must have been written before.
         version: u64,
     },
-    /// Opens a session for its client; does nothing if it has one. Only a Clerk sends this, when it
-    /// is told that it has no session.
+    /// Opens a session for its client. A Clerk sends this by itself when it needs a session, so a
+    /// program has no need to call it.
     ///
     /// With request number 0 it opens a session without an id, and only on a server of
     /// [`KvServer::new`](super::KvServer::new) without a session rule. If such a session is removed

@@ -33,14 +33,16 @@ pub enum KvInput {
     Compact,
 }
 
-/// The options of the service.
+/// The options of the service, for [`KvServer::start`](super::KvServer::start). New programs use
+/// [`KvOptions`](super::KvOptions).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct KvConfig {
     /// The server takes a snapshot when the entries applied since the last one exceed this many
     /// bytes (`maxraftstate` of the lab). None: never.
     pub max_raft_state: Option<u64>,
     /// The maximum number of sessions, until the cluster has a [`SessionRule`](super::SessionRule).
-    /// Prefer that rule, which is the same on all servers and can change safely.
+    /// A new cluster should have that rule instead. A cluster with data keeps this option, and gets its
+    /// rule from [`KvServer::propose_session_rule`](super::KvServer::propose_session_rule).
     ///
     /// With a limit, the sessions unused for longest are removed, and a client must open a session
     /// before it writes. None: every client that ever wrote has a session (the lab's way). The number

@@ -1,7 +1,7 @@
 //! Why a KV server cannot start, or has stopped.
 
 use crate::raft::ConfigError;
-use crate::types::{EntryId, LogIndex};
+use crate::types::{EntryId, LogIndex, NodeId};
 use std::error::Error;
 use std::fmt;
 
@@ -35,6 +35,14 @@ pub enum KvError {
         /// Whether this server has `sessions_max`.
         is_set: bool,
     },
+    /// The list of founders is not empty, and lacks this server.
+    #[non_exhaustive]
+    NotAFounder {
+        /// This server.
+        id: NodeId,
+    },
+    /// The start id is 0, but the stored state shows an earlier start.
+    StartIdReused,
 }
 
 impl fmt::Display for KvError {
@@ -52,6 +60,14 @@ impl fmt::Display for KvError {
                 "the log up to entry {index} means different things to different releases. Run the \
                  program that wrote it, with the same options, stop the clients, and take a snapshot \
                  on every server. Then upgrade again; see \"Upgrading\" in the changelog"
+            ),
+            Self::NotAFounder { id } => write!(
+                f,
+                "{id} is not one of the founders. To add it to a running cluster, start it with an \
+                 empty list of founders"
+            ),
+            Self::StartIdReused => f.write_str(
+                "`start_id` is 0 at a restart; give the number of earlier starts, or leave it out",
             ),
             Self::SessionsMaxChanged { index, is_set } => {
                 let (now, then) = if *is_set { ("set", "without") } else { ("not set", "with") };

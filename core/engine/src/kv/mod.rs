@@ -1,6 +1,6 @@
 //! The key/value service on top of Raft: commands and their answers, the store, the sessions that
 //! make retries harmless, the server that connects them to the log, and the Clerk, which is the
-//! client's side.
+//! client's side. A program starts them with [`KvServer::open`] and [`Clerk::open`].
 //!
 //! A Clerk sends a [`Request`] to the server it believes to be leader. A leader proposes the
 //! request to Raft and notes that the client waits at this index and term. When Raft commits the
@@ -41,6 +41,8 @@ mod session_id;
 
 mod session_rule;
 
+mod session_query;
+
 #[cfg(feature = "serde")]
 mod wire;
 
@@ -56,13 +58,23 @@ mod error;
 
 mod server;
 
+mod options;
+
+mod start;
+
+mod warning;
+
 mod choose_rule;
 
 mod legacy;
 
 mod before_rule;
 
+mod clerk_call;
+
 mod clerk;
+
+mod clerk_session;
 
 #[cfg(feature = "lab")]
 mod canonical;
@@ -77,7 +89,9 @@ pub use command::{
 };
 pub use effects::{Applied, Execution, KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
 pub use error::KvError;
+pub use options::{Compaction, KvOptions};
 pub use server::KvServer;
 pub use session_rule::{SessionRule, SessionRuleRefused};
 pub use sessions::{Seen, Sessions};
 pub use store::Store;
+pub use warning::KvWarning;

@@ -1,16 +1,16 @@
 //! The KV server: a Raft server together with the service it replicates.
 
 use super::command::{ReadMode, Reply, Request};
-use super::effects::{KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
+use super::effects::{KvEffect, KvInput, KvSink, Op, Waiting};
 use super::error::KvError;
-use super::legacy::{Decides, Unapplied};
+use super::legacy::Unapplied;
 use super::rules;
 use super::service::{Read, Relay, Service};
 use super::session_rule::SessionRule;
 use super::sessions::Sessions;
 use super::snapshot;
 use super::store::Store;
-use crate::raft::{self, Input, Limits, Payload, ReadId, ReadKind, Revision};
+use crate::raft::{self, Input, Payload, ReadId, ReadKind};
 use crate::reason::Reason;
 use crate::types::{ClientId, LogIndex, RequestNumber, Term};
 
@@ -18,7 +18,7 @@ use crate::types::{ClientId, LogIndex, RequestNumber, Term};
 /// clients retry.
 const READS_MAX: usize = 10_000;
 
-/// One server of the KV service.
+/// One server of the KV service. Start it with [`KvServer::open`].
 #[derive(Clone, Debug)]
 pub struct KvServer {
     pub(super) raft: raft::Server<Op>,
@@ -32,61 +32,11 @@ pub struct KvServer {
     pub(super) last_rule_in_log: Option<SessionRule>,
     /// While it leads without a rule.
     pub(super) unapplied: Unapplied,
+    /// Whether it has compared its options with the state of its cluster, see `warning.rs`.
+    pub(super) has_checked_options: bool,
 }
 
 impl KvServer {
-    /// Starts or restarts a server around `raft`. Its store is volatile: it starts from the latest
-    /// snapshot, and Raft then applies the rest of the log again. Fails if the snapshot cannot be
-    /// decoded, or if `config` is not valid or does not fit the log.
-    ///
-    /// Call [`KvServer::with_session_rule`] next.
-    pub fn start(raft: raft::Server<Op>, config: KvConfig) -> Result<Self, KvError> {
-        config.validate().map_err(KvError::Config)?;
-        let server = Self::around(raft, config, Decides::Leader);
-        server.error().map_or(Ok(server), Err)
-    }
-
-    /// [`KvServer::start`] for a simulation, which also shows servers that cannot work.
-    #[doc(hidden)]
-    pub fn start_unchecked(raft: raft::Server<Op>, config: KvConfig, limits: Limits) -> Self {
-        let is_stored = limits.revision == Revision::R1;
-        let decides = if is_stored { Decides::LeaderInLog } else { Decides::Leader };
-        Self::around(raft, config, decides).with_limits(limits)
-    }
-
-    /// Like [`KvServer::start`], which is the better choice. This function has two limits.
-    ///
-    /// - It returns no error. If the snapshot cannot be decoded, the server is stopped from the
-    ///   beginning, see [`KvServer::error`].
-    /// - Until the cluster has a [`SessionRule`], the server's own `sessions_max` decides whether an
-    ///   entry without a session is executed. So that option must be set on all servers and at every
-    ///   start, or never. If the log was written in this way, take a snapshot on every server before
-    ///   you change to `start`.
-    pub fn new(raft: raft::Server<Op>, config: KvConfig) -> Self {
-        Self::around(raft, config, Decides::EachServer)
-    }
-
-    fn around(raft: raft::Server<Op>, config: KvConfig, decides: Decides) -> Self {
-        let (service, limits) = (Service::new(config, decides, &raft), raft.limits());
-        let server = Self {
-            raft,
-            service,
-            led: None,
-            last_read: ReadId(0),
-            first_rule: None,
-            last_rule_in_log: None,
-            unapplied: Unapplied::default(),
-        };
-        server.with_limits(limits)
-    }
-
-    /// Before the first step: sets the limits of Raft. A command counts for [`Request::size`].
-    #[must_use]
-    pub fn with_limits(self, limits: Limits) -> Self {
-        let size_of = |request: &Op| usize::try_from(request.size()).unwrap_or(usize::MAX);
-        Self { raft: self.raft.with_limits(limits, size_of), ..self }
-    }
-
     /// Why the server has stopped; none while it works. It stops at a snapshot that it cannot
     /// decode, its own or the leader's, and at an entry before the session rule whose meaning is not
     /// certain. From then on it refuses every request and ignores all other inputs, so it neither
@@ -312,6 +262,7 @@ impl KvServer {
             let sessions = if holds_sessions { &self.service.sessions } else { &none };
             let data = snapshot::encode(&self.service.store, sessions);
             let (keys, sessions) = (self.store().len().into(), sessions.len().into());
+            self.service.note_snapshot(data.len());
             self.step_raft(Input::Compact { up_to, data }, effects);
             if self.raft.log().base().index == up_to {
                 effects.reason(None, || Reason::SnapshotTaken { index: up_to, keys, sessions });

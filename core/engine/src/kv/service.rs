@@ -4,6 +4,7 @@ use super::command::{Answer, Reply, Request};
 use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
 use super::error::KvError;
 use super::legacy::{Admission, Decides};
+use super::options::Compaction;
 use super::rules;
 use super::sessions::{Seen, Sessions};
 use super::snapshot;
@@ -37,9 +38,11 @@ pub(super) struct Service {
     displaced: Vec<Waiting>,
     /// Reads outside the log. Each waits for Raft to confirm it, then for an entry to be applied.
     pub(super) reads: SortedMap<ReadId, Read>,
-    /// Bytes of the entries applied since the last snapshot. Only counted if `max_raft_state` is
-    /// set.
+    compaction: Compaction,
+    /// Bytes of the entries applied since the last snapshot. Only counted if they have a limit.
     pub(super) applied_bytes: u64,
+    /// That limit, which `compaction` gives for the last snapshot.
+    applied_bytes_max: Option<u64>,
     /// Whether a snapshot is due at the end of this step.
     pub(super) needs_snapshot: bool,
     /// The state of the leader's snapshot, from its check until it is restored in the same step.
@@ -108,11 +111,24 @@ impl Service {
             under_way: UnderWay::default(),
             displaced: Vec::new(),
             reads: SortedMap::new(),
+            compaction: Compaction::Manual,
             applied_bytes: 0,
+            applied_bytes_max: None,
             needs_snapshot: false,
             decoded: None,
             error,
         }
+    }
+
+    /// Before the first step: `snapshot` is the one that it has started from.
+    pub(super) fn set_compaction(&mut self, compaction: Compaction, snapshot: Option<&Snapshot>) {
+        self.compaction = compaction;
+        self.note_snapshot(snapshot.map_or(0, |it| it.data.len()));
+    }
+
+    /// Its latest snapshot has this many bytes.
+    pub(super) fn note_snapshot(&mut self, bytes: usize) {
+        self.applied_bytes_max = self.compaction.bytes_after(bytes);
     }
 
     /// Whether it has no key and no session.
@@ -200,7 +216,7 @@ impl Service {
         let (request, outcome) = match payload {
             Payload::Noop | Payload::Membership(_) => (None, Execution::Nothing),
             Payload::Command(request) => {
-                if let Some(most) = self.config.max_raft_state {
+                if let Some(most) = self.applied_bytes_max {
                     self.applied_bytes += request.size();
                     self.needs_snapshot |= self.applied_bytes > most;
                 }
@@ -263,6 +279,7 @@ impl Service {
         (self.store, self.sessions) = *self.decoded.take().expect("Raft asks `can_restore` first");
         self.applied_bytes = 0;
         self.needs_snapshot = false;
+        self.note_snapshot(snapshot.data.len());
         self.legacy.restore(&self.sessions);
         let (last, digest) = (snapshot.last, self.store.digest());
         effects.push(KvEffect::Restored { last, digest });
@@ -278,7 +295,9 @@ impl Service {
             let is_ready =
                 !has_stopped && read.index.is_some_and(|index| index <= raft.last_applied());
             let retry = Reply::WrongLeader { hint: raft.leader() };
-            let reply = if is_ready && command.bypasses_log() {
+            let reply = if is_ready && read.request.is_session_query() {
+                Reply::Executed(self.sessions.found(client, raft.last_applied()).answer())
+            } else if is_ready && command.bypasses_log() {
                 Reply::Executed(self.store.execute(command))
             } else if is_ready {
                 let at = raft.log().last_index().next();

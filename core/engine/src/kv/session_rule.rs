@@ -74,7 +74,7 @@ const REMOVES_SESSIONS: RequestNumber = RequestNumber(1);
 /// Which sessions a cluster keeps. All servers learn it from the log, so it can change while clients
 /// call, and [`KvConfig::sessions_max`](super::KvConfig::sessions_max) no longer matters.
 ///
-/// A new cluster gets its rule from [`KvServer::with_session_rule`](super::KvServer::with_session_rule),
+/// A new cluster gets its rule from [`KvOptions::session_rule`](super::KvOptions::session_rule),
 /// and an existing one from [`KvServer::propose_session_rule`](super::KvServer::propose_session_rule).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SessionRule {

@@ -6,7 +6,6 @@ use super::effects::{Change, ChangeRefused, Effect, Event, Sink};
 use super::log::Payload;
 use super::membership::Membership;
 use super::progress::Progress;
-use super::revision::Revision;
 use super::role::{Leader, PendingChange, Role};
 use super::rules;
 use super::server::Server;
@@ -98,7 +97,7 @@ impl<C: Clone> Server<C> {
             return;
         };
         let is_new = !is_voter && change.target.is_voter(follower);
-        if !is_new || self.limits.revision < Revision::R2 || change.rounds >= ROUNDS_MAX {
+        if !is_new || !self.limits.revision.waits_for_new_servers() || change.rounds >= ROUNDS_MAX {
             return;
         }
         if to == 0 {
@@ -147,7 +146,7 @@ impl<C: Clone> Server<C> {
                 && one.match_index < pending_change.round_target
         };
         if let Some(slowest) = progress.iter().filter(is_behind).map(|one| one.match_index).min() {
-            if pending_change.reached < slowest && self.limits.revision >= Revision::R2 {
+            if pending_change.reached < slowest && self.limits.revision.waits_for_new_servers() {
                 pending_change.reached = slowest;
                 pending_change.idle = 0;
             }

@@ -31,16 +31,26 @@ const COUNTED_MAX: u32 = (1 << 20) - 1;
 
 impl<C: Clone> Server<C> {
     /// Before the first step: tells the server which start this is. `id` must be different at every
-    /// start of this server: the number of its earlier starts, or 64 random bits. 0 is only for the
-    /// first start. Once a server has had an id, give one at every later start.
+    /// start of this server: the number of its earlier starts, or 64 random bits. Once a server has
+    /// had an id other than 0, give one at every later start. 0 is only for the first start, so with
+    /// a term on the disk, 0 counts as no id.
     ///
     /// Without an id, the server counts its restarts itself, in the field `voted_for` of a
     /// [`Write::HardState`](super::Write::HardState). That costs one write, and is correct as long
     /// as the disk loses nothing.
     #[must_use]
-    pub fn with_start_id(mut self, id: u64) -> Self {
-        self.start = Start::Given(id);
-        self
+    pub fn with_start_id(self, id: u64) -> Self {
+        if id == 0 && self.current_term > Term(0) {
+            return Self { start: Start::Uncounted(self.current_term), ..self };
+        }
+        self.with_exact_start_id(id)
+    }
+
+    /// [`Server::with_start_id`] for a simulation, where a first start can have a given log.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_exact_start_id(self, id: u64) -> Self {
+        Self { start: Start::Given(id), ..self }
     }
 
     /// The round of a new attempt at a pre-vote.

@@ -14,8 +14,7 @@
 //! use kvraft_engine::types::NodeId;
 //!
 //! let members = Membership::new([NodeId(1)]);
-//! let mut server = Server::start(NodeId(1), members, Config::production(), Durable::default(), 7)?
-//!     .with_start_id(0); // another one at each restart
+//! let mut server = Server::start(NodeId(1), members, Config::production(), Durable::default(), 7)?;
 //! let (mut effects, mut sum) = (Effects::new(), 0);
 //! for input in [Input::ElectionTimeout, Input::Propose(40), Input::Propose(2)] {
 //!     let mut inputs = vec![input];
@@ -224,7 +223,6 @@ pub use log::{Conflict, Entries, Entry, Log, Payload, Snapshot};
 pub use membership::Membership;
 pub use message::{Campaign, Envelope, Message, Mismatch, ReadId};
 pub use progress::{Pace, Progress};
-#[doc(hidden)]
 pub use revision::Revision;
 pub use role::{Leader, Role};
 pub use server::{Durable, Server};

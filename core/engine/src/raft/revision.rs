@@ -1,20 +1,64 @@
-//! Which behaviour a server has where a release has improved it.
+//! Which behaviour a server or a Clerk has where a release has improved it. Only this file compares
+//! revisions.
 
-/// A stored run of the simulator must repeat exactly. So an improvement that would change such a run
-/// belongs to a new revision, and the simulator keeps the first one unless a run asks for another.
-/// All other programs get the latest revision. Servers of different revisions work together.
+/// The behaviour of the servers and Clerks in a simulated run.
+///
+/// A stored run must repeat exactly. So an improvement that would change such a run belongs to a new
+/// revision, and each run records its own. Outside the simulator, all servers and Clerks have the
+/// latest revision. Servers of different revisions work together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Revision {
     /// The behaviour of release 0.1.5.
     R1,
-    /// The behaviour from release 0.1.6 on:
-    ///
-    /// - A follower whose disk hangs in a snapshot stops responding, and such a leader no longer
-    ///   counts itself in CheckQuorum (`slow_write.rs`).
-    /// - A server keeps back the messages that wait for a snapshot (`slow_write.rs`).
-    /// - A change of members waits for a new server whose snapshot or log advances (`change.rs`).
-    /// - A Clerk follows no hint to a server that has just timed out (`kv/clerk.rs`).
+    /// The behaviour from release 0.1.6 on.
     #[default]
     R2,
+}
+
+impl Revision {
+    /// The behaviour of this release.
+    pub const LATEST: Self = Self::R2;
+
+    /// Its number in files, links and options, from 1.
+    pub const fn number(self) -> u32 {
+        self as u32 + 1
+    }
+
+    /// The revision with this number; none if this release does not have it.
+    pub fn from_number(number: u64) -> Option<Self> {
+        [Self::R1, Self::R2].into_iter().find(|it| u64::from(it.number()) == number)
+    }
+
+    /// A follower whose disk hangs in a snapshot stops responding, and such a leader no longer counts
+    /// itself in CheckQuorum (`slow_write.rs`).
+    pub(crate) fn notices_hung_disks(self) -> bool {
+        self >= Self::R2
+    }
+
+    /// A server keeps back the messages that wait for a snapshot (`slow_write.rs`).
+    pub(crate) fn holds_messages(self) -> bool {
+        self >= Self::R2
+    }
+
+    /// A change of members waits for a new server whose snapshot or log advances (`change.rs`).
+    pub(crate) fn waits_for_new_servers(self) -> bool {
+        self >= Self::R2
+    }
+
+    /// A Clerk follows no hint to a server that has just timed out (`kv/clerk.rs`).
+    pub(crate) fn skips_silent_servers(self) -> bool {
+        self >= Self::R2
+    }
+
+    /// A leader without a session rule writes the requests that it refuses into the log (`kv/legacy/`).
+    pub(crate) fn logs_refused_requests(self) -> bool {
+        self < Self::R2
+    }
+
+    /// The checkers allow a large cluster more split votes than a small one.
+    #[doc(hidden)]
+    pub fn allows_more_split_votes(self) -> bool {
+        self >= Self::R2
+    }
 }

@@ -39,6 +39,12 @@ impl<C> Default for Durable<C> {
 }
 
 impl<C: Clone> Durable<C> {
+    /// Whether nothing has been written, as for a new server.
+    pub fn is_empty(&self) -> bool {
+        let has_entries = self.snapshot.is_some() || !self.log.is_empty();
+        self.current_term == Term(0) && self.voted_for.is_none() && !has_entries
+    }
+
     /// The index of the last entry, in the log or in the snapshot.
     pub fn last_index(&self) -> LogIndex {
         self.base().plus(self.log.len())
@@ -252,9 +258,22 @@ impl<C: Clone> Server<C> {
         server
     }
 
+    /// [`Server::new`] without teaching bugs. It mixes `id` into `seed`, so all servers may have one seed.
+    pub(crate) fn with_shared_seed(
+        id: NodeId,
+        membership: Membership,
+        config: Config,
+        durable: Durable<C>,
+        seed: u64,
+    ) -> Self {
+        Self::new(id, membership, config, BugSet::NONE, durable, Rng::new(seed).fork(id.0.into()))
+    }
+
     /// Starts or restarts a server like [`Server::new`], without teaching bugs, and only with a
     /// valid configuration. Election timeouts are drawn from `seed`, which must be different for
     /// every server: servers that time out at the same moment split their votes.
+    ///
+    /// This is for a state machine of your own. The key/value service starts with `KvServer::open`.
     pub fn start(
         id: NodeId,
         membership: Membership,

@@ -12,7 +12,6 @@
 
 use super::effects::{Effect, Sink, WriteId};
 use super::message::{Envelope, Message};
-use super::revision::Revision;
 use super::server::{Server, SnapshotWrite};
 use crate::types::{LogIndex, NodeId};
 
@@ -68,7 +67,7 @@ impl<C: Clone> Server<C> {
         envelope: Envelope<C>,
         effects: &mut impl Sink<C>,
     ) {
-        let holds = self.limits.revision >= Revision::R2 && !self.limits.driver_reorders;
+        let holds = self.limits.revision.holds_messages() && !self.limits.driver_reorders;
         let waits = |write: SnapshotWrite| write.first <= after && write.reported < after;
         if !(holds && self.snapshot_write.is_some_and(waits)) {
             return effects.push(Effect::Send { after, envelope });
@@ -114,6 +113,6 @@ impl<C: Clone> Server<C> {
 
     fn is_hung(&self, write: SnapshotWrite) -> bool {
         let patience = self.config.election_timeout_max.saturating_mul(HUNG_TIMEOUTS);
-        self.limits.revision >= Revision::R2 && self.uptime - write.progressed > patience
+        self.limits.revision.notices_hung_disks() && self.uptime - write.progressed > patience
     }
 }

@@ -4,7 +4,7 @@
 //! ends. The judges of liveness check from time to time, and report only then.
 
 use crate::sim::{Address, Link, Node, Order, Status, World};
-use kvraft_engine::raft::{Config, Revision, Server};
+use kvraft_engine::raft::{Config, Server};
 use kvraft_engine::types::{NodeId, Tick};
 
 /// The number of heartbeats between two checks.
@@ -70,7 +70,7 @@ impl Calm {
 /// five voters, 2 for seven, and 4 for nine. Runs of revision 1 keep their stored verdicts.
 fn split_factor(world: &World) -> u32 {
     let servers = world.nodes().iter().map(Node::raft);
-    let revised = servers.filter(|raft| raft.limits().revision >= Revision::R2);
+    let revised = servers.filter(|raft| raft.limits().revision.allows_more_split_votes());
     let voters = revised.map(|raft| raft.membership().voters().len()).max().unwrap_or_default();
     let majority = voters / 2 + 1;
     1 << majority.saturating_sub(3).min(16)

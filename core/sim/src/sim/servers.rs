@@ -37,7 +37,7 @@ impl World {
             disk.durable().clone(),
             Rng::new(self.setup.seed).fork(stream),
         );
-        let raft = if options.has_start_id { raft.with_start_id(incarnation) } else { raft };
+        let raft = if options.has_start_id { raft.with_exact_start_id(incarnation) } else { raft };
         let server = KvServer::start_unchecked(raft, options.kv.clone(), options.limits);
         match options.first_rule {
             Some(rule) => server.with_session_rule(rule),

@@ -3,6 +3,9 @@
 
 mod arbitrary;
 mod before_rule;
+mod entrance;
+mod program;
+mod reruns;
 mod rule;
 mod trio;
 
