@@ -19,11 +19,16 @@ const OPTIONS: &str = "Clerk's options";
 pub struct ClerkOptions {
     /// The servers to ask, at least one. The Clerk learns of others from their hints.
     pub servers: Vec<u32>,
-    /// The client's id; a random one by default. No other Clerk may ever have had it in this
-    /// cluster: the servers would take a new call for a retry, and not execute it. Random ids have
-    /// 32 bits, so limit the sessions by a `session_rule` if they will see thousands of Clerks.
+    /// The client's id; a random one by default. Without `opens_session`, no other Clerk may ever have
+    /// had it in this cluster: the servers would take a new call for a retry, and not execute it. Random
+    /// ids have 32 bits, so limit the sessions by a `session_rule` if they will see thousands of Clerks.
     #[tsify(optional)]
     pub id: Option<u32>,
+    /// Whether its first call opens a new session; off by default. Then a program may use the same `id`
+    /// each time that it runs, with servers of release 0.1.7 or later.
+    #[serde(default)]
+    #[tsify(optional)]
+    pub opens_session: bool,
     /// How long it waits for a reply before it asks another server; 150 by default.
     #[tsify(optional)]
     pub retry_after: Option<u32>,
@@ -45,7 +50,8 @@ pub enum ClerkEffect {
     Return(CallResult),
 }
 
-/// A client. It finds the leader and retries, and each of its writes takes effect at most once.
+/// A client. It finds the leader and retries, and each of its writes takes effect at most once. Only a
+/// `putat` can take effect again, if its key is deleted before a retry.
 ///
 /// Make one `call` at a time. Call `take_effects()` after each input, until the call returns.
 #[wasm_bindgen]
@@ -54,10 +60,6 @@ pub struct Clerk {
     core: kv::Clerk,
     clock: Clock,
     effects: Vec<ClerkEffect>,
-    /// The number of the request that it has sent last.
-    last_sent: RequestNumber,
-    /// Whether any of its requests has named a session.
-    has_used_session: bool,
 }
 
 #[wasm_bindgen]
@@ -79,9 +81,13 @@ impl Clerk {
             pause: options.pause.map_or(default.pause, u64::from),
             give_up_after: options.give_up_after.map(u64::from),
         };
-        let core = kv::Clerk::new(id, distinct(OPTIONS, &options.servers)?, config);
-        let (clock, last_sent) = (Clock::default(), RequestNumber(0));
-        Ok(Self { core, clock, effects: Vec::new(), last_sent, has_used_session: false })
+        let servers = distinct(OPTIONS, &options.servers)?;
+        let core = if options.opens_session {
+            kv::Clerk::open(id, &servers, config)
+        } else {
+            kv::Clerk::new(id, servers, config)
+        };
+        Ok(Self { core, clock: Clock::default(), effects: Vec::new() })
     }
 
     /// Starts a call. Throws `call-under-way` if the last one has not returned.
@@ -89,9 +95,6 @@ impl Clerk {
     pub fn call(&mut self, command: &Ts<Command>) -> Result<(), JsValue> {
         let command: kv::Command = read::<Command>("command", &command.js_value())?.into();
         check_lengths(&command)?;
-        if command == kv::Command::OpenSession {
-            return Err(LabError::invalid("command", &"a Clerk opens its session itself").into());
-        }
         if self.is_busy() {
             let why =
                 "A Clerk makes one call at a time. Wait for its return, or use another Clerk.";
@@ -113,6 +116,7 @@ impl Clerk {
 
     /// Delivers a server's effect of the kind `reply`. A reply to another client or to an earlier
     /// call is ignored. Throws `client-id-reused` if the reply shows that another Clerk had its id.
+    /// The call still returns, and later calls are in a new session.
     pub fn receive(&mut self, reply: &Ts<ServerReply>) -> Result<(), JsValue> {
         let given: ServerReply = read_effect("reply", &reply.js_value())?;
         let contradicts = || LabError::invalid("reply", &"its fields do not fit its `outcome`");
@@ -121,16 +125,12 @@ impl Clerk {
             return Ok(());
         }
         let (from, number) = (NodeId(given.from), RequestNumber(given.number));
-        // The servers know a later request than this Clerk's last one. Once it has had a session, a
-        // former leader may say that about an opening.
-        if reply == Reply::Outdated && number == self.last_sent && !self.has_used_session {
+        let was_known = self.core.is_id_reused();
+        self.step(ClerkInput::Reply { from, number, reply });
+        if self.core.is_id_reused() && !was_known {
             let why = format!("Another Clerk had the id {}. Leave out the option `id`.", self.id());
             return Err(LabError::said("client-id-reused", &why).into());
         }
-        if let Reply::WrongLeader { hint: Some(leader) } = reply {
-            self.core.add_server(leader);
-        }
-        self.step(ClerkInput::Reply { from, number, reply });
         Ok(())
     }
 
@@ -166,19 +166,18 @@ impl Clerk {
 
 impl Clerk {
     fn step(&mut self, input: ClerkInput) {
-        // A call ends without an answer when its time is over, or when its session was removed.
+        // A call ends without an answer when its time is over, or at one of these two replies.
         let is_reply = matches!(input, ClerkInput::Reply { .. });
+        let is_outdated = matches!(input, ClerkInput::Reply { reply: Reply::Outdated, .. });
         let mut effects = Vec::new();
         self.core.step(input, &mut effects);
         self.effects.extend(effects.into_iter().map(|effect| match effect {
             kv::ClerkEffect::Send { to, request } => {
-                self.last_sent = request.number;
-                self.has_used_session |=
-                    request.number != request.call() && request.command != kv::Command::OpenSession;
                 ClerkEffect::Send { to: to.0, request: (&request).into() }
             }
             kv::ClerkEffect::Return { answer, .. } => ClerkEffect::Return(match answer {
                 Some(answer) => CallResult::of(&Reply::Executed(answer)),
+                None if is_outdated => CallResult::of(&Reply::Outdated),
                 None if is_reply => CallResult::of(&Reply::NoSession),
                 None => CallResult::timeout(),
             }),

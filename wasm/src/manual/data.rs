@@ -25,14 +25,6 @@ pub struct DurableState {
     pub log: Vec<LogEntry>,
 }
 
-impl DurableState {
-    /// Whether this is the state of a new server.
-    pub fn is_blank(&self) -> bool {
-        let has_entries = self.snapshot.is_some() || !self.log.is_empty();
-        self.current_term == 0 && self.voted_for.is_none() && !has_entries
-    }
-}
-
 /// A snapshot: the store and its sessions as bytes.
 #[derive(Debug, Clone, Deserialize, Serialize, Tsify)]
 pub struct SnapshotState {

@@ -5,7 +5,7 @@ use super::data::{Id, LogEntry, SnapshotState};
 use super::message::{MessageEnvelope, RaftMessage};
 use super::read::counter;
 use super::reply::ServerReply;
-use kvraft_engine::kv::{Execution, KvEffect, Op};
+use kvraft_engine::kv::{Execution, KvEffect, KvWarning, Op};
 use kvraft_engine::raft::{Write, WriteId};
 use kvraft_engine::types::{NodeId, Term};
 use serde::{Deserialize, Serialize};
@@ -42,6 +42,10 @@ pub enum ServerEffect {
     /// An event, in the words of the trace.
     Event {
         text: String,
+        /// True if the operator should read the text, such as for an option that has no effect.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[tsify(optional)]
+        warning: Option<bool>,
     },
 }
 
@@ -95,8 +99,14 @@ impl ServerEffect {
                 entry: applied.id.into(),
                 executed: applied.outcome == Execution::Executed,
             },
-            KvEffect::RaftEvent(event) => Self::Event { text: format!("{server} {event}") },
+            KvEffect::RaftEvent(event) => {
+                Self::Event { text: format!("{server} {event}"), warning: None }
+            }
         }
+    }
+
+    pub fn warning(server: NodeId, warning: KvWarning) -> Self {
+        Self::Event { text: format!("{server}: {warning}"), warning: Some(true) }
     }
 
     /// The same effect with its bytes, if it has any, in this form.

@@ -6,9 +6,8 @@ use super::read::{SAFE_MAX, Wrong};
 use super::session_rule::SessionRule;
 use crate::convert;
 use crate::error::{LabError, code};
-use kvraft_engine::kv::{KvConfig, KvError, KvServer};
-use kvraft_engine::raft::{self, BugSet, Config, Limits, Membership};
-use kvraft_engine::rng::Rng;
+use kvraft_engine::kv::{Compaction, KvError, KvOptions, KvServer, Op};
+use kvraft_engine::raft::{Config, Durable, Limits};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::NodeId;
 use serde::Deserialize;
@@ -54,15 +53,16 @@ pub struct ServerOptions {
     #[tsify(optional)]
     pub lag_entries: Option<u32>,
     /// The server compacts its log whenever it has applied this many bytes of entries. By default
-    /// only `compact()` does that.
+    /// only `compact()` does that. Each snapshot has the whole store, so twice the data costs four times the writes.
     #[tsify(optional)]
     pub max_raft_state: Option<u32>,
     /// The session rule of a new cluster: `{ sessions_max: 1000 }`, or `{}` to keep all sessions. Give it
-    /// to all servers. A cluster that has data ignores it, see `propose_session_rule`.
+    /// to all servers. In a cluster that has data or another rule, it has no effect, and the server says so
+    /// in an event with `warning`. Such a cluster gets its rule from `propose_session_rule`.
     #[tsify(optional)]
     pub session_rule: Option<SessionRule>,
-    /// The maximum number of sessions, until the cluster has a session rule. Prefer that rule. Set this
-    /// option on all servers or on none, and do not switch it on or off.
+    /// The maximum number of sessions, until the cluster has a session rule. A new cluster should have
+    /// `session_rule` instead. Set this option on all servers or on none, and do not switch it on or off.
     #[tsify(optional)]
     pub sessions_max: Option<u32>,
     /// PreVote, CheckQuorum, leader stickiness and leases; off by default. For leases to be safe, all
@@ -75,73 +75,63 @@ pub struct ServerOptions {
 }
 
 impl ServerOptions {
+    /// Each default is the one that the bindings have released.
     pub fn start(self) -> Result<KvServer, LabError> {
-        let (membership, config) = (self.founders()?, self.config()?);
-        let seed = self.seed.as_deref().map_or(Ok(1), convert::seed)?;
-        let durable = self.durable.unwrap_or_default();
-        check_state(&durable).map_err(|wrong| wrong.in_field("durable").in_argument(WHAT))?;
-        let start_id = start_id(self.start_id, &durable)?;
-        let (id, rng) = (NodeId(self.id), Rng::new(seed).fork(self.id.into()));
-        let raft = raft::Server::new(id, membership, config, BugSet::NONE, durable.into(), rng)
-            .with_start_id(start_id);
+        let founders = distinct(WHAT, &self.servers)?;
         let size = |given: Option<u32>| given.map(|size| size as usize);
-        let kv = KvConfig {
-            max_raft_state: self.max_raft_state.map(u64::from),
-            sessions_max: size(self.sessions_max),
-        };
-        let mut limits = Limits::default();
-        limits.message_bytes = size(self.message_bytes);
-        limits.lag_entries = size(self.lag_entries).unwrap_or(limits.lag_entries);
+        let mut options = KvOptions::default();
+        options.raft = self.config();
+        options.limits = Limits::default();
+        options.limits.message_bytes = size(self.message_bytes);
+        options.limits.lag_entries = size(self.lag_entries).unwrap_or(0);
+        options.compaction = Compaction::of_max_raft_state(self.max_raft_state.map(u64::from));
+        options.sessions_max = size(self.sessions_max);
         let rule = self.session_rule.map(SessionRule::checked).transpose();
-        let rule = rule.map_err(|wrong| wrong.in_field("session_rule").in_argument(WHAT))?;
-        let server = KvServer::start(raft, kv).map_err(stopped)?.with_limits(limits);
-        Ok(rule.into_iter().fold(server, KvServer::with_session_rule))
+        options.session_rule =
+            rule.map_err(|wrong| wrong.in_field("session_rule").in_argument(WHAT))?;
+        options.seed = self.seed.as_deref().map_or(Ok(1), convert::seed)?;
+        let stored = self.durable.unwrap_or_default();
+        check_state(&stored).map_err(|wrong| wrong.in_field("durable").in_argument(WHAT))?;
+        let stored: Durable<Op> = stored.into();
+        options.start_id = Some(self.start_id.map_or_else(|| new_start_id(&stored), u64::from));
+        KvServer::open(NodeId(self.id), &founders, stored, options).map_err(stopped)
     }
 
-    fn founders(&self) -> Result<Membership, LabError> {
-        if !self.servers.is_empty() && !self.servers.contains(&self.id) {
-            let template = "Server {server} is not one of the servers given. To add it to a \
-                            running cluster, start it with `servers: []`.";
-            let facts = vec![("server", Fact::Number(self.id.into()))];
-            return Err(LabError::new(code::BAD_OPTIONS, Sentence::new(template, facts)));
-        }
-        Ok(Membership::new(distinct(WHAT, &self.servers)?))
-    }
-
-    fn config(&self) -> Result<Config, LabError> {
+    fn config(&self) -> Config {
         let default = if self.production { Config::production() } else { Config::default() };
         let or = |given: Option<u32>, default: u64| given.map_or(default, u64::from);
-        let config = Config {
+        Config {
             election_timeout_min: or(self.election_timeout_min, default.election_timeout_min),
             election_timeout_max: or(self.election_timeout_max, default.election_timeout_max),
             heartbeat_interval: or(self.heartbeat_interval, default.heartbeat_interval),
             chunk_max: self.chunk_max.map_or(default.chunk_max, |bytes| bytes as usize),
             ..default
-        };
-        config.validate().map_err(|error| LabError::said(code::BAD_OPTIONS, &error))?;
-        Ok(config)
+        }
     }
 }
 
-/// The id of this start. A server that has stored nothing has sent nothing that needs an id.
-fn start_id(given: Option<u32>, durable: &DurableState) -> Result<u64, LabError> {
-    match given {
-        Some(0) if !durable.is_blank() => {
-            let problem = "is 0 at a restart; give the number of earlier starts, or leave it out";
-            Err(Wrong::because(problem.to_owned()).in_field("start_id").in_argument(WHAT))
-        }
-        Some(id) => Ok(id.into()),
-        None if durable.is_blank() => Ok(0),
-        None => {
-            // The id is no secret, so a server also restarts in a host without `crypto`.
-            let weak = |_| convert::from_number(js_sys::Math::random() * convert::number(SAFE_MAX));
-            Ok(getrandom::u64().unwrap_or_else(weak).max(1))
-        }
+/// A server that has stored nothing has sent nothing that needs an id.
+fn new_start_id(stored: &Durable<Op>) -> u64 {
+    if stored.is_empty() {
+        return 0;
     }
+    // The id is no secret, so a server also restarts in a host without `crypto`.
+    let weak = |_| convert::from_number(js_sys::Math::random() * convert::number(SAFE_MAX));
+    getrandom::u64().unwrap_or_else(weak).max(1)
 }
 
 /// The error of a server that cannot start, or has stopped.
 pub fn stopped(error: KvError) -> LabError {
+    if let KvError::NotAFounder { id, .. } = error {
+        let template = "Server {server} is not one of the servers given. To add it to a \
+                        running cluster, start it with `servers: []`.";
+        let facts = vec![("server", Fact::Number(id.0.into()))];
+        return LabError::new(code::BAD_OPTIONS, Sentence::new(template, facts));
+    }
+    if error == KvError::StartIdReused {
+        let problem = "is 0 at a restart; give the number of earlier starts, or leave it out";
+        return Wrong::because(problem.to_owned()).in_field("start_id").in_argument(WHAT);
+    }
     let code = if matches!(error, KvError::Config(_)) {
         code::BAD_OPTIONS
     } else if matches!(error, KvError::BadSnapshot { .. }) {

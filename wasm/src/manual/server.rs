@@ -284,12 +284,15 @@ impl Server {
 
     fn take(&mut self, form: Form) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
         let (id, mut term) = (self.core.raft().id(), self.taken_term);
-        let taken = list(self.effects.iter().map(|effect| {
+        let warnings =
+            self.core.take_warnings().into_iter().map(|it| ServerEffect::warning(id, it));
+        let effects = self.effects.iter().map(|effect| {
             if let KvEffect::Persist { write: Write::HardState { current_term, .. }, .. } = effect {
                 term = *current_term;
             }
             ServerEffect::of(id, term, effect).in_form(form)
-        }))?;
+        });
+        let taken = list(effects.chain(warnings))?;
         (self.taken_write, self.taken_term) = (self.last_write(), term);
         self.effects.clear();
         Ok(taken)

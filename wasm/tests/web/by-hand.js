@@ -405,6 +405,28 @@ test('a Clerk has a new id, makes one call at a time, and takes only its own rep
   throws(callOnce, 'had the id 5', 'client-id-reused');
 });
 
+test('a Clerk with `opens_session` may have the id of an earlier one', () => {
+  const cluster = new Cluster([1], { session_rule: {} });
+  for (const value of ['1', '2', '3']) {
+    const { outcome } = cluster.call(new Clerk({ id: 5, servers: [1], opens_session: true }), put('x', value));
+    equal([outcome, cluster.at(1).read_local('x')], ['ok', value]);
+    cluster.at(1).compact();
+  }
+});
+
+test('a `session_rule` without effect gives one warning, which names the call', () => {
+  const [cluster, warnings] = [new Cluster([1]), []];
+  cluster.take = (server) => server.take_effects().filter((effect) => !effect.warning || !warnings.push(effect.text));
+  cluster.call(new Clerk({ servers: [1] }), put('x', '1'));
+  cluster.options = { session_rule: { sessions_max: 5 } };
+  cluster.start(1);
+  cluster.wait(1000);
+  equal(
+    warnings.map((text) => /^S1: the option `session_rule` has no effect.*`propose_session_rule`/.test(text)),
+    [true],
+  );
+});
+
 test('a read after a restart keeps the vote', () => {
   const cluster = new Cluster([1, 2, 3]);
   cluster.start(3);
