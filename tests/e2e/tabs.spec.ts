@@ -2,6 +2,8 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect, test, type Page } from './lab.ts';
 
+type Bindings = typeof import('../../wasm/pkg/server/kvraft_server.js');
+
 const SLOWLY = { timeout: 30_000 };
 
 async function openTab(context: BrowserContext, role: RegExp): Promise<Page> {
@@ -64,6 +66,52 @@ test('the log shows that the first Append is refused until its session is open @
     'opensession',
     'append x a · request 1',
   ]);
+});
+
+/** The disk of a cluster of one server, as the example stored it before release 0.1.6: with data, and without a rule. */
+function diskWithoutRule({ Clerk, Durable, Server }: Bindings) {
+  const [server, disk] = [new Server({ id: 1, servers: [1], sessions_max: 100 }), new Durable()];
+  const clerk = new Clerk({ servers: [1] });
+  clerk.call({ put: { key: 'x', value: 'a' } });
+  for (let tick = 0; tick < 1000; tick++) {
+    for (const machine of [server, clerk]) machine.tick(1);
+    for (const effect of clerk.take_effects()) if (effect.kind === 'send') server.propose(effect.request);
+    if (tick === 900) server.compact();
+    for (const effect of server.take_effects()) {
+      if (effect.kind.startsWith('persist-')) server.persisted(disk.apply(effect));
+      if (effect.kind === 'reply') clerk.receive(effect);
+    }
+  }
+  return disk.state();
+}
+
+/** Reads the disk of S1, or replaces it. */
+const useDisk = (state?: unknown) =>
+  new Promise<string>((resolve) => {
+    const opening = indexedDB.open('kvraft-tabs-1');
+    opening.addEventListener('upgradeneeded', () => opening.result.createObjectStore('disk'));
+    opening.addEventListener('success', () => {
+      const store = opening.result.transaction('disk', 'readwrite').objectStore('disk');
+      const request = state === undefined ? store.get('state') : store.put(state, 'state');
+      const asArray = (_: string, value: unknown) => (value instanceof Uint8Array ? [...value] : value);
+      store.transaction.addEventListener('complete', () => resolve(JSON.stringify(request.result, asArray)));
+    });
+  });
+
+test('a cluster that was stored without a session rule gets one, and keeps its data', async ({ context, page }) => {
+  // The first level of the tests reads this file too, and does not build that module.
+  const bindings = await import('../../wasm/pkg/server-node.js');
+  await bindings.default();
+  await page.goto('./scenarios/index.json');
+  await page.evaluate(useDisk, diskWithoutRule(bindings));
+  const tab = await openTab(context, /^S1 /);
+  const storedRule = async () => {
+    const durable = JSON.parse(await page.evaluate(useDisk, undefined));
+    return new bindings.Server({ id: 1, servers: [1], sessions_max: 100, durable }).session_rule();
+  };
+  await expect.poll(storedRule, SLOWLY).toEqual({ sessions_max: 100 });
+  await append(tab, 'b');
+  await expect(tab.locator('#store')).toHaveText('x = ab');
 });
 
 test('a key that is too long is refused, and the next call works @details', async ({ context }) => {

@@ -65,7 +65,7 @@ async function runServer(/** @type {number | undefined} */ id) {
   const disk = await openDisk(`${NAME}-${id}`);
   const durable = new Durable(disk.stored);
   const timing = { election_timeout_min: 500, election_timeout_max: 1000, heartbeat_interval: 100 };
-  // `sessions_max` is for a cluster that an earlier version of this example has stored, without a rule.
+  // An earlier version of this example has stored clusters without a rule. They need `sessions_max` until they have one.
   const sessions = { session_rule: { sessions_max: 100 }, sessions_max: 100 };
   const options = { ...timing, ...sessions, production: true, max_raft_state: 300 };
   const server = new Server({ id, servers: SERVERS, durable: durable.binary_state(), ...options });
@@ -82,6 +82,7 @@ async function runServer(/** @type {number | undefined} */ id) {
     for (const effect of server.take_binary_effects()) {
       if (effect.kind.startsWith('persist-')) written = durable.apply(effect);
       if (effect.kind === 'send') held.push(effect);
+      if (effect.kind === 'event' && effect.warning) console.warn(effect.text);
       if (effect.kind === 'reply') channel.postMessage({ reply: effect });
     }
     for (const { after, envelope } of held) if (after <= saved) channel.postMessage({ to: envelope.to, envelope });
@@ -100,7 +101,10 @@ async function runServer(/** @type {number | undefined} */ id) {
     if (to === id) step(() => (envelope ? server.receive(envelope) : server.propose(request)));
   };
   setInterval(() => {
-    step();
+    // Only a leader accepts the rule, and only a cluster of that earlier version lacks it.
+    step(() => {
+      if (server.session_rule() === undefined) server.propose_session_rule(sessions.session_rule);
+    });
     const [role, term, leader, committed] = [server.role(), server.term(), server.leader(), server.commit_index()];
     const store = server.keys().map((key) => [key, server.read_local(key)]);
     postMessage({ view: { id, role, term, leader, committed, store, log: server.log() } });
