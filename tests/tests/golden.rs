@@ -183,7 +183,7 @@ fn range(text: &str) -> Result<(u64, u64), Box<dyn Error>> {
 impl Runner {
     fn new() -> Self {
         let traced = vec![Kind::Raft, Kind::Clients, Kind::Faults];
-        let session = Session::new(Setup::default());
+        let session = script::latest(Setup::default());
         let acknowledged = BTreeMap::new();
         Self { session, printed: 0, violations_printed: 0, traced, acknowledged }
     }
@@ -225,7 +225,7 @@ impl Runner {
                 _ => return Err(format!("{key}?").into()),
             }
         }
-        *self = Self { session: Session::new(setup), ..Self::new() };
+        *self = Self { session: script::latest(setup), ..Self::new() };
         Ok(String::new())
     }
 

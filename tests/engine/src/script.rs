@@ -11,12 +11,18 @@
 //! try LINE                    a line of the action language that may be impossible
 //! ```
 
+use kvraft_engine::raft::Revision;
 use kvraft_engine::types::{LogIndex, NodeId};
 use kvraft_sim::session::Session;
-use kvraft_sim::sim::{Node, World};
+use kvraft_sim::sim::{Node, Setup, World};
 
 /// How long `until` waits, in ticks.
 const PATIENCE: u64 = 10_000;
+
+/// A session whose servers and Clerks are those that programs get.
+pub fn latest(setup: Setup) -> Session {
+    Session::new(setup.with_revision(Revision::LATEST))
+}
 
 /// Runs all lines of a script. Empty lines and comments are ignored.
 pub fn run(session: &mut Session, script: &str) -> Result<(), String> {

@@ -3,9 +3,9 @@
 use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::ClientId;
+use kvraft_engine_tests::script::latest;
 use kvraft_engine_tests::script::must as run;
 use kvraft_sim::check::linearizability::{self, Verdict};
-use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Action, Setup, World};
 
 fn answers(world: &World) -> Vec<String> {
@@ -16,7 +16,7 @@ fn answers(world: &World) -> Vec<String> {
 
 #[test]
 fn a_put_at_a_version_answers_as_documented() {
-    let mut session = Session::new(Setup::default());
+    let mut session = latest(Setup::default());
     session.advance(1000, u64::MAX);
     let lines = [
         "put x 1 at 3",
@@ -43,7 +43,7 @@ fn a_put_at_a_version_answers_as_documented() {
 fn versions_replace_sessions_under_faults() {
     let mut maybes = 0;
     for seed in 0..40 {
-        let mut session = Session::new(Setup { seed, clients: 4, ..Setup::default() });
+        let mut session = latest(Setup { seed, clients: 4, ..Setup::default() });
         let mut rng = Rng::new(seed);
         run(&mut session, "loss 10");
         session.advance(500, u64::MAX);
@@ -96,7 +96,7 @@ fn versions_replace_sessions_under_faults() {
 #[test]
 fn sessions_are_bounded_and_every_replica_forgets_the_same() {
     let kv = KvConfig { sessions_max: Some(3), max_raft_state: Some(500) };
-    let mut session = Session::new(Setup { clients: 10, kv, ..Setup::default() });
+    let mut session = latest(Setup { clients: 10, kv, ..Setup::default() });
     session.advance(1000, u64::MAX);
     for client in 1..=10 {
         run(&mut session, &format!("c{client} work 0 40"));
@@ -123,7 +123,7 @@ fn sessions_are_bounded_and_every_replica_forgets_the_same() {
 fn a_new_leader_denies_no_session_that_it_has_not_applied_yet() {
     for delay in 0..60 {
         let kv = KvConfig { sessions_max: Some(3), ..KvConfig::default() };
-        let mut session = Session::new(Setup { servers: 3, kv, ..Setup::default() });
+        let mut session = latest(Setup { servers: 3, kv, ..Setup::default() });
         session.advance(1000, u64::MAX);
         run(&mut session, "put x 1");
         session.advance(1000, u64::MAX);
@@ -143,7 +143,7 @@ fn a_new_leader_denies_no_session_that_it_has_not_applied_yet() {
 fn who_has_a_session_is_answered_from_it_as_ever() {
     for seed in 0..30 {
         let kv = KvConfig { sessions_max: Some(2), ..KvConfig::default() };
-        let mut session = Session::new(Setup { seed, kv, ..Setup::default() });
+        let mut session = latest(Setup { seed, kv, ..Setup::default() });
         for line in ["loss 15", "duplicate 15", "c1 work 0 20", "c2 work 0 20"] {
             run(&mut session, line);
         }

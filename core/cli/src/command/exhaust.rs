@@ -5,7 +5,7 @@ use super::run::{open, save};
 use super::skip::{self, Skip};
 use super::{FOUND, UNREADABLE, USAGE, complain, say, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
-use kvraft_engine::raft::{BugId, Change};
+use kvraft_engine::raft::{BugId, Change, Revision};
 use kvraft_sim::check::Property;
 use kvraft_sim::console;
 use kvraft_sim::model::{Batch, Call, Finding, Path, Reach, Scope, Search, reach_of};
@@ -98,6 +98,10 @@ pub struct Arguments {
     /// Change the membership one voter at a time, without joint consensus.
     #[arg(long)]
     single_changes: bool,
+    /// The behaviour of the servers: 2 is today's, and 1 that of release 0.1.5. By default the latest,
+    /// or that of `--setup`.
+    #[arg(long, value_name = "NUMBER", value_parser = revision)]
+    revision: Option<Revision>,
     /// Count states that differ only by the servers' names as different.
     #[arg(long)]
     no_symmetry: bool,
@@ -139,6 +143,12 @@ fn change(line: &str) -> Result<Change, String> {
     Ok(Change { voters, learners })
 }
 
+fn revision(text: &str) -> Result<Revision, String> {
+    let latest = Revision::LATEST.number();
+    let known = text.parse().ok().and_then(Revision::from_number);
+    known.ok_or_else(|| format!("expected a number from 1 to {latest}"))
+}
+
 /// The scope that the arguments describe.
 fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
     let mut scope = match arguments.bug.map(|bug| (bug, reach_of(bug))) {
@@ -153,6 +163,11 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
     };
     if let Some(file) = &arguments.setup {
         scope.setup = open(file).map_err(|error| (UNREADABLE, error))?.setup;
+    }
+    if let Some(revision) =
+        arguments.revision.or(arguments.setup.is_none().then_some(Revision::LATEST))
+    {
+        scope.setup = scope.setup.with_revision(revision);
     }
     let setup = &mut scope.setup;
     setup.servers = arguments.servers.unwrap_or(setup.servers);

@@ -3,6 +3,7 @@
 use super::story::{LedTerm, Story};
 use super::{Entries, Logs, Moment};
 use crate::sim::CLIENTS_MAX;
+use kvraft_engine::raft::Revision;
 use serde_json::{Value, json};
 
 /// A server needs one timeout for each term that it skips.
@@ -253,6 +254,7 @@ impl Writer {
         let until = 3 * PAUSE * self.steps.len() as u64 + PAUSE * self.rounds;
         let mut file = json!({
             "format": 1,
+            "revision": Revision::LATEST.number(),
             "title": title.json(),
             "servers": self.logs.len(),
             "clients": self.clients,

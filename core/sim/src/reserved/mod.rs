@@ -8,7 +8,7 @@
 //! | type | view | the encoding for later features |
 //! | --- | --- | --- |
 //! | `Action`, `Work` | `Action::decoded`, `Work::key_choice` | `action.rs` |
-//! | `Setup` | `Setup::start_of`, `Setup::clerk_revision` | `setup.rs` |
+//! | `Setup` | `Setup::start_of`, `Setup::revision` | `setup.rs` |
 //! | `Breach` | `Breach::decoded` | `breach.rs` |
 //! | `Step` | `Step::caption`, `Step::show` | `step.rs` |
 //!

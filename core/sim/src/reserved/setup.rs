@@ -19,7 +19,8 @@ use std::sync::Arc;
 const WHOLE_RUN: NodeId = NodeId(0);
 
 /// The positions of the later parts.
-const CLERK_REVISION: usize = 0;
+const REVISION_OF_CLERKS: usize = 0;
+const REVISION_OF_SERVERS: usize = 1;
 
 fn extra_id(server: NodeId) -> NodeId {
     NodeId(u32::MAX - server.0)
@@ -66,15 +67,46 @@ impl Setup {
         }
     }
 
-    /// The behaviour of the Clerks; by default that of stored runs.
-    #[doc(hidden)]
-    pub fn clerk_revision(&self) -> Revision {
-        if self.later_part(WHOLE_RUN, CLERK_REVISION) == 0 { Revision::R1 } else { Revision::R2 }
+    /// The same start, with servers and Clerks of this revision. [`Setup::default`] has the first
+    /// revision, so that a seed keeps its run. A new run should have [`Revision::LATEST`].
+    ///
+    /// The revision is stored in [`Setup::disks`], so call this after you have replaced that field.
+    #[must_use]
+    pub fn with_revision(mut self, revision: Revision) -> Self {
+        self.set_revision_at(REVISION_OF_SERVERS, revision);
+        self.set_revision_of_clerks(revision);
+        self
+    }
+
+    /// The revision of its servers and Clerks. None if the two differ: a new run of release 0.1.6 had
+    /// servers of the first revision, and Clerks of the second.
+    pub fn revision(&self) -> Option<Revision> {
+        Some(self.revision_of_servers()).filter(|&it| it == self.revision_of_clerks())
+    }
+
+    pub(crate) fn revision_of_servers(&self) -> Revision {
+        self.revision_at(REVISION_OF_SERVERS)
     }
 
     #[doc(hidden)]
-    pub fn set_clerk_revision(&mut self, revision: Revision) {
-        self.set_later_part(WHOLE_RUN, CLERK_REVISION, revision as u64);
+    pub fn revision_of_clerks(&self) -> Revision {
+        self.revision_at(REVISION_OF_CLERKS)
+    }
+
+    /// Only for the runs of release 0.1.6.
+    #[doc(hidden)]
+    pub fn set_revision_of_clerks(&mut self, revision: Revision) {
+        self.set_revision_at(REVISION_OF_CLERKS, revision);
+    }
+
+    /// A part has the revision's number minus 1.
+    fn revision_at(&self, position: usize) -> Revision {
+        let number = self.later_part(WHOLE_RUN, position).saturating_add(1);
+        Revision::from_number(number).unwrap_or(Revision::LATEST)
+    }
+
+    fn set_revision_at(&mut self, position: usize, revision: Revision) {
+        self.set_later_part(WHOLE_RUN, position, u64::from(revision.number() - 1));
     }
 
     fn later_part(&self, owner: NodeId, position: usize) -> u64 {

@@ -21,7 +21,7 @@ impl Options {
     pub(super) fn of(server: NodeId, setup: &Setup) -> Self {
         let raft = setup.deviations.get(&server).unwrap_or(&setup.raft).clone();
         let mut limits = Limits::default();
-        limits.revision = Revision::R1;
+        limits.revision = setup.revision_of_servers();
         Self { raft, kv: setup.kv.clone(), limits, has_start_id: true, first_rule: None }
     }
 }
@@ -98,8 +98,8 @@ pub(crate) const OPTIONS: [ServerOption; 21] = [
     option("lag_entries", SIZE_OR_ZERO, |to, value| to.limits.lag_entries = size(value)),
     option("kept_bytes", SIZE_OR_ZERO, |to, value| to.limits.kept_bytes = size(value)),
     option("start_id", Values::Switch, |to, value| to.has_start_id = value != OFF),
-    option("revision", Values::Number(1, 2), |to, value| {
-        to.limits.revision = if value == 1 { Revision::R1 } else { Revision::R2 };
+    option("revision", Values::Number(1, Revision::LATEST.number() as u64), |to, value| {
+        to.limits.revision = Revision::from_number(value).unwrap_or(Revision::LATEST);
     }),
     option("session_rule", Values::NumberOrOff(0, SIZE_MAX), |to, value| {
         to.first_rule = u32::try_from(value).ok().map(SessionRule::from_number);

@@ -124,7 +124,7 @@ impl World {
         );
         let clients = (1..=setup.clients).map(|id| Client {
             clerk: Clerk::new(ClientId(id), servers.clone(), setup.clerk.clone())
-                .simulated(setup.clerk_revision()),
+                .simulated(setup.revision_of_clerks()),
             queue: VecDeque::new(),
             workload: None,
             values: Values::Unique,

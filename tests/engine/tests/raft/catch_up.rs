@@ -5,6 +5,7 @@ use kvraft_engine::raft::{
 };
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use kvraft_engine_tests::hand::{Hand, append, durable, id, sent};
+use kvraft_engine_tests::script::latest;
 use kvraft_engine_tests::script::must;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Address, Event, Link, Node, Setup, Summary};
@@ -13,7 +14,7 @@ use kvraft_sim::sim::{Address, Event, Link, Node, Setup, Summary};
 fn cluster(clients: u32, options: &[&str]) -> Session {
     let link = Link { delay_min: 10, delay_max: 10, ..Link::default() };
     let setup = Setup { servers: 3, clients, link, raft: Config::production(), ..Setup::default() };
-    let mut session = Session::new(setup);
+    let mut session = latest(setup);
     session.keep_events(usize::MAX);
     for server in 1..=3 {
         must(&mut session, &format!("crash {server}"));
@@ -176,7 +177,7 @@ fn a_leader_is_not_called_stuck_while_it_sends_a_long_log_of_an_earlier_term() {
     let log = vec![entry; 300].into();
     let disks = [(NodeId(1), Durable { current_term: Term(1), log, ..Durable::default() })].into();
     let raft = Config { batch_max: 1, in_flight_max: 1, ..Config::default() };
-    let mut session = Session::new(Setup { servers: 2, disks, raft, ..Setup::default() });
+    let mut session = latest(Setup { servers: 2, disks, raft, ..Setup::default() });
     play(&mut session, &["timeout 1"], 15_000);
     assert_eq!(node(&session, 2).raft().last_applied(), LogIndex(301));
 }
@@ -184,8 +185,7 @@ fn a_leader_is_not_called_stuck_while_it_sends_a_long_log_of_an_earlier_term() {
 #[test]
 fn a_new_server_takes_no_snapshot_before_it_knows_the_members() {
     let raft = Config { batch_max: 1, in_flight_max: 1, ..Config::default() };
-    let mut session =
-        Session::new(Setup { servers: 2, members: Some(1), raft, ..Setup::default() });
+    let mut session = latest(Setup { servers: 2, members: Some(1), raft, ..Setup::default() });
     play(&mut session, &["timeout 1", "put a 1", "put a 2", "put a 3"], 1000);
     must(&mut session, "members 1 2");
     while node(&session, 2).raft().last_applied() < LogIndex(2) {
@@ -298,7 +298,7 @@ fn only_the_first_revision_abandons_a_new_server_whose_snapshot_advances() {
         let link = Link { delay_min: 10, delay_max: 10, ..Link::default() };
         let raft = Config { chunk_max: 10, ..Config::default() };
         let setup = Setup { servers: 2, members: Some(1), link, raft, ..Setup::default() };
-        let mut session = Session::new(setup);
+        let mut session = latest(setup);
         play(&mut session, &["crash 1", &format!("option 1 revision {revision}"), "restart 1"], 0);
         play(&mut session, &["timeout 1", &format!("put x {}", "v".repeat(2500))], 500);
         play(&mut session, &["compact 1", "members 1 2"], 8000);

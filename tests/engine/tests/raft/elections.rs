@@ -3,6 +3,7 @@
 
 use kvraft_engine::raft::{Config, Role};
 use kvraft_engine::types::{NodeId, Term, Tick};
+use kvraft_engine_tests::script::latest;
 use kvraft_engine_tests::script::must as run;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::Setup;
@@ -13,7 +14,7 @@ fn config(pre_vote: bool, check_quorum: bool, leader_stickiness: bool) -> Config
 }
 
 fn session(servers: u32, seed: u64, raft: Config) -> Session {
-    Session::new(Setup { servers, seed, raft, ..Setup::default() })
+    latest(Setup { servers, seed, raft, ..Setup::default() })
 }
 
 /// Lets time pass until `done` returns true, for at most `ticks`.
@@ -124,7 +125,7 @@ fn every_mixture_of_options_elects_and_works() {
         let of = |bits: u32| config(bits & 1 != 0, bits & 2 != 0, bits & 4 != 0);
         setup.raft = of(bits);
         setup.deviations = (4..=5).map(|id| (NodeId(id), of(bits >> 3))).collect();
-        let mut session = Session::new(setup);
+        let mut session = latest(setup);
         let leader = elect(&mut session);
         let lonely = another(leader);
         run(&mut session, &format!("isolate {}", lonely.0));

@@ -4,12 +4,13 @@
 use kvraft_engine::raft::{Config, Membership};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::NodeId;
+use kvraft_engine_tests::script::latest;
 use kvraft_engine_tests::script::must as run;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Node, Setup, Status};
 
 fn session(servers: u32, members: u32, seed: u64, raft: Config) -> Session {
-    Session::new(Setup { servers, members: Some(members), seed, raft, ..Setup::default() })
+    latest(Setup { servers, members: Some(members), seed, raft, ..Setup::default() })
 }
 
 fn refused(session: &mut Session, line: &str) -> String {

@@ -5,7 +5,7 @@
 use kvraft_engine::kv::KvConfig;
 use kvraft_engine::raft::Config;
 use kvraft_engine::types::{NodeId, Tick};
-use kvraft_sim::session::Session;
+use kvraft_engine_tests::script::latest;
 use kvraft_sim::sim::{Action, Setup, Status};
 
 /// The actions of the run: an election, writes, a membership change, snapshots, a partition,
@@ -54,7 +54,7 @@ fn setup(disk: u64) -> Setup {
 /// Plays the script. `server` crashes after this number of effects. Returns whether it had that
 /// many.
 fn play(disk: u64, server: NodeId, effects: u64) -> bool {
-    let mut session = Session::new(setup(disk));
+    let mut session = latest(setup(disk));
     session.keep_events(0);
     session.act(Action::CrashAfter { server, effects }).expect("it runs");
     let (mut down_since, mut crashed) = (None::<Tick>, false);

@@ -5,6 +5,7 @@ use kvraft_engine::raft::{
 };
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 use kvraft_engine_tests::hand::{Hand, append, sent};
+use kvraft_engine_tests::script::latest;
 use kvraft_engine_tests::script::must;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Event, Setup, Summary};
@@ -37,7 +38,7 @@ fn a_leader_without_a_majority_refuses_a_read() {
 
 #[test]
 fn a_learner_refuses_a_confirmed_read_whose_entry_never_arrives() {
-    let mut session = Session::new(Setup { servers: 2, members: Some(1), ..Setup::default() });
+    let mut session = latest(Setup { servers: 2, members: Some(1), ..Setup::default() });
     let mut play = |lines: &[&str], ticks| {
         for line in lines {
             must(&mut session, line);

@@ -5,6 +5,7 @@ use kvraft_engine::kv::{Command, KvConfig, VALUE_MAX};
 use kvraft_engine::raft::Config;
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, LogIndex, NodeId};
+use kvraft_engine_tests::script::latest;
 use kvraft_engine_tests::script::must as run;
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Action, ActionError, Event, Node, Setup, Status};
@@ -44,7 +45,7 @@ fn finish(session: &mut Session) {
 
 #[test]
 fn the_log_stays_short_and_the_store_whole() {
-    let mut session = Session::new(setup(1, 1000, 256));
+    let mut session = latest(setup(1, 1000, 256));
     session.advance(1000, u64::MAX);
     run(&mut session, "c1 work 0 0");
     run(&mut session, "c2 work 0 0");
@@ -58,7 +59,7 @@ fn the_log_stays_short_and_the_store_whole() {
 
 #[test]
 fn without_a_threshold_nothing_is_compacted() {
-    let mut session = Session::new(Setup::default());
+    let mut session = latest(Setup::default());
     session.advance(1000, u64::MAX);
     run(&mut session, "c1 work 0 0");
     session.advance(10_000, u64::MAX);
@@ -67,7 +68,7 @@ fn without_a_threshold_nothing_is_compacted() {
 
 #[test]
 fn a_follower_that_was_away_too_long_gets_the_snapshot_in_chunks() {
-    let mut session = Session::new(setup(2, 500, 64));
+    let mut session = latest(setup(2, 500, 64));
     session.advance(1000, u64::MAX);
     let away = follower(&session);
     run(&mut session, &format!("isolate {}", away.0));
@@ -90,7 +91,7 @@ fn a_value_of_the_greatest_size_travels_in_chunks_and_a_greater_one_is_refused()
     // PreVote prevents that the server that was isolated causes the election of another leader,
     // which would have the whole log.
     let raft = Config { chunk_max: CHUNK, ..Config::production() };
-    let mut session = Session::new(Setup { raft, ..setup(5, u64::MAX, CHUNK) });
+    let mut session = latest(Setup { raft, ..setup(5, u64::MAX, CHUNK) });
     session.advance(1000, u64::MAX);
     let put = |bytes: usize| {
         let command = Command::Put { key: "x".into(), value: "v".repeat(bytes).into() };
@@ -118,7 +119,7 @@ fn a_value_of_the_greatest_size_travels_in_chunks_and_a_greater_one_is_refused()
 #[test]
 fn chunks_may_be_lost_doubled_and_disordered() {
     for seed in 0..30 {
-        let mut session = Session::new(setup(seed, 400, 48));
+        let mut session = latest(setup(seed, 400, 48));
         session.advance(1000, u64::MAX);
         for line in ["loss 20", "duplicate 20", "delay 1 60", "c1 work 0 0"] {
             run(&mut session, line);
@@ -144,7 +145,7 @@ fn chunks_may_be_lost_doubled_and_disordered() {
 #[test]
 fn crashes_at_any_time_leave_a_state_that_goes_on() {
     for seed in 0..40 {
-        let mut session = Session::new(setup(seed, 300, 40));
+        let mut session = latest(setup(seed, 300, 40));
         session.keep_events(0);
         let mut rng = Rng::new(seed);
         run(&mut session, "c1 work 0 10");
@@ -175,7 +176,7 @@ fn crashes_at_any_time_leave_a_state_that_goes_on() {
 
 #[test]
 fn a_restart_begins_with_the_snapshot_and_its_sessions() {
-    let mut session = Session::new(setup(3, 100_000, 64));
+    let mut session = latest(setup(3, 100_000, 64));
     session.advance(1000, u64::MAX);
     run(&mut session, "put x 1");
     run(&mut session, "append x 2");
@@ -194,7 +195,7 @@ fn a_restart_begins_with_the_snapshot_and_its_sessions() {
 
 #[test]
 fn whoever_lost_everything_is_brought_up_from_the_snapshot_alone() {
-    let mut session = Session::new(setup(4, 200, 1 << 20));
+    let mut session = latest(setup(4, 200, 1 << 20));
     session.advance(1000, u64::MAX);
     let away = follower(&session);
     run(&mut session, &format!("crash {}", away.0));

@@ -159,7 +159,7 @@ fn values(
         limits.lag_entries as u64,
         limits.kept_bytes as u64,
         switch(*has_start_id),
-        limits.revision as u64 + 1,
+        limits.revision.number().into(),
         first_rule.map_or(OFF, |rule| rule.number().into()),
     ]
 }

@@ -6,7 +6,7 @@ use crate::console;
 use crate::scenario::{MESSAGES, RoleName};
 use crate::sim::{CLIENTS_MAX, DELAY_MAX, SERVERS_MAX};
 use kvraft_engine::kv::{KEY_MAX, VALUE_MAX};
-use kvraft_engine::raft::BugSet;
+use kvraft_engine::raft::{BugSet, Revision};
 
 /// The version of the format that is read and written.
 pub const VERSION: u64 = 1;
@@ -47,6 +47,11 @@ pub(super) static SCENARIO: Shape = Shape::Record(&[
     ),
     field("clients", &CLIENTS, "Number of clients; 2 if absent."),
     field("seed", &Shape::Seed, "Where all randomness comes from; 1 if absent."),
+    field(
+        "revision",
+        &REVISION,
+        "The behaviour of servers and Clerks: 2 is today's, and 1 that of release 0.1.5; 1 if absent.",
+    ),
     field(
         "preset",
         &Shape::Word(presets),
@@ -164,9 +169,9 @@ static CLERK: Shape = Shape::Record(&[
         &Shape::OrNull(&PATIENCE),
         "Ticks (ms) after which a call returns ErrTimeout; null: never.",
     ),
-    field("revision", &REVISION, "With 2, a Clerk skips a hint to a server that has timed out."),
+    field("revision", &REVISION, "The revision of the Clerks alone, as release 0.1.6 wrote it."),
 ]);
-static REVISION: Shape = Shape::Integer { min: 1, max: 2 };
+static REVISION: Shape = Shape::Integer { min: 1, max: Revision::LATEST.number() as u64 };
 static PATIENCE: Shape = Shape::Integer { min: 1, max: UNTIL_MAX };
 
 static NETWORK: Shape = Shape::Record(&[

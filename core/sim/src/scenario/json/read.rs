@@ -136,7 +136,8 @@ fn scenario(file: &Value) -> Result<Scenario, FormatError> {
 }
 
 fn setup(file: &Value) -> Result<Setup, FormatError> {
-    let mut setup = Setup::default();
+    let revision = |part: &Value| number(part, "revision").and_then(Revision::from_number);
+    let mut setup = revision(file).into_iter().fold(Setup::default(), Setup::with_revision);
     setup.servers = number(file, "servers").map_or(setup.servers, small);
     setup.clients = number(file, "clients").map_or(setup.clients, small);
     setup.members = number(file, "members").map(small);
@@ -167,8 +168,8 @@ fn setup(file: &Value) -> Result<Setup, FormatError> {
         config.retry_after = number(clerk, "retry_after").unwrap_or(config.retry_after);
         config.pause = number(clerk, "pause").unwrap_or(config.pause);
         config.give_up_after = optional(clerk, "give_up_after", config.give_up_after);
-        if number(clerk, "revision") == Some(2) {
-            setup.set_clerk_revision(Revision::R2);
+        if let Some(revision) = revision(clerk) {
+            setup.set_revision_of_clerks(revision);
         }
     }
     if let Some(network) = file.get("network") {

@@ -4,7 +4,7 @@ use super::shape::{Kind, Place, SETTINGS};
 use crate::scenario::{Condition, Deadline, Expectation, Rule, Scenario, Step, Texts, Trigger};
 use crate::sim::{self, Address, Setup};
 use kvraft_engine::kv::{Command, Op};
-use kvraft_engine::raft::{Config, Durable, Payload, Revision};
+use kvraft_engine::raft::{Config, Durable, Payload};
 use kvraft_engine::types::{ClientId, LogIndex, RequestNumber};
 use serde_json::{Map, Value, json};
 use std::fmt;
@@ -35,6 +35,10 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
     }
     put_if(file, "clients", setup.clients != default.clients, || json!(setup.clients));
     put_if(file, "seed", setup.seed != default.seed, || seed(setup.seed));
+    let revision = setup.revision_of_servers();
+    put_if(file, "revision", revision != default.revision_of_servers(), || {
+        json!(revision.number())
+    });
     let production = Config::production();
     let from = |base: &Config| config(&setup.raft, base);
     let (plain, other) = (from(&default.raft), from(&production));
@@ -81,7 +85,8 @@ fn write_surroundings(setup: &Setup, default: &Setup, file: &mut Map<String, Val
     put_if(&mut clerk, "pause", patience.pause != base.pause, || json!(patience.pause));
     let differs = patience.give_up_after != base.give_up_after;
     put_if(&mut clerk, "give_up_after", differs, || json!(patience.give_up_after));
-    put_if(&mut clerk, "revision", setup.clerk_revision() == Revision::R2, || json!(2));
+    let revision = setup.revision_of_clerks();
+    put_if(&mut clerk, "revision", setup.revision().is_none(), || json!(revision.number()));
     put_if(file, "clerk", !clerk.is_empty(), || Value::Object(clerk));
     let mut network = Map::new();
     let (link, base) = (&setup.link, &default.link);
