@@ -31,6 +31,7 @@ class KvraftLab(anywidget.AnyWidget):
     plain = traitlets.Union([traitlets.Bool(), traitlets.Enum(["transparent"])], default_value=False).tag(sync=True)
     ask = traitlets.Unicode("").tag(sync=True)
     seed = traitlets.CUnicode("").tag(sync=True)
+    revision = traitlets.CUnicode("").tag(sync=True)
     servers = traitlets.Int(5).tag(sync=True)
     view = traitlets.Unicode("").tag(sync=True)
     follow = traitlets.Unicode("").tag(sync=True)

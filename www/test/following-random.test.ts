@@ -37,6 +37,7 @@ async function randomRun(seed: number): Promise<SimulatedRun> {
     clients: pick(2, 3, 5),
     preset: pick('paper', 'paper', 'production'),
     config: { batch_max: pick(1, 64), coalesce: pick(false, true) },
+    revision: 1 + (seed % 2),
     service: { max_raft_state: pick(null, null, 1, 200), sessions_max: pick(null, null, null, 2) },
     network: { delay: pick([1, 3], [8, 20], [5, 60]), loss: pick(0, 0, 5, 20), duplicate: pick(0, 10) },
     disks: { sync: pick([0, 0], [1, 4], [10, 40]) },

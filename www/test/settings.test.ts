@@ -39,7 +39,8 @@ function refusal(json: string): LabError | undefined {
   }
 }
 
-const refused = (settings: Settings): LabError | undefined => refusal(fileOf({ ...start, settings }));
+const BARE = JSON.stringify({ format: 1, ...start });
+const refused = (settings: Settings): LabError | undefined => refusal(fileOf(BARE, settings));
 
 /** The limits of a setting, and values beyond them. */
 function ends({ kind, limits, words = [] }: Setting): { good: Value[]; bad: Value[] } {
@@ -77,7 +78,7 @@ test.each(SETTINGS.map((setting) => [setting.key, setting] as const))(
 
 test('the defaults here equal those of the core', () => {
   const usual = Object.fromEntries(SETTINGS.map(({ key, usual }) => [key, usual]));
-  const scripts = [fileOf({ ...start, settings: usual }), fileOf({ ...start, settings: {} })];
+  const scripts = [fileOf(BARE, usual), fileOf(BARE, {})];
   const [one, other] = scripts.map((json) => {
     const session = Session.play(json);
     const script = session.script();
@@ -89,7 +90,7 @@ test('the defaults here equal those of the core', () => {
 
 test('a run with all settings at their defaults is the plain run', () => {
   const plain = new Session({ ...start, servers: 5, request_timeout: 8000 });
-  const played = Session.play(fileOf({ ...start, servers: 5, settings: {} }));
+  const played = Session.play(fileOf(plain.export(), {}));
   for (const session of [plain, played]) {
     session.run('put x 1');
     session.advance(3000, Infinity);
@@ -98,7 +99,7 @@ test('a run with all settings at their defaults is the plain run', () => {
 });
 
 test("the preset for production equals the core's", () => {
-  const session = Session.play(fileOf({ ...start, settings: PRESETS.production }));
+  const session = Session.play(fileOf(BARE, PRESETS.production));
   const script = JSON.parse(session.script() ?? '{}') as Readonly<Record<string, unknown>>;
   session.free();
   expect(script['preset']).toBe('production');
@@ -108,7 +109,7 @@ test("the preset for production equals the core's", () => {
 
 test('choosing the lab puts the first command at index 1, and old addresses keep their no-op', () => {
   const firstEntry = (settings: Settings): unknown => {
-    const session = Session.play(fileOf({ ...start, settings }));
+    const session = Session.play(fileOf(BARE, settings));
     session.run('put x 1');
     session.advance(3000, Infinity);
     return session.logs(1, 1).servers[0]?.entries[0]?.text;

@@ -26,6 +26,7 @@ use crate::session::view::{
     ActionView, ClientView, CommandView, JudgeView, LogsView, OperationView, Outcome, ServerView,
     SessionOptions, ViolationView,
 };
+use kvraft_engine::raft::Revision;
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, Term};
 use kvraft_sim::check::Property;
 use kvraft_sim::session::Session as Core;
@@ -371,6 +372,12 @@ impl Session {
     /// The seed, in decimal.
     pub fn seed(&self) -> String {
         self.core.world().setup().seed.to_string()
+    }
+
+    /// The revision of its servers and Clerks. Give it to `new Session` with the seed, to repeat the run.
+    /// It is `undefined` for a seed that plays as in release 0.1.6.
+    pub fn revision(&self) -> Option<u32> {
+        self.core.world().setup().revision().map(Revision::number)
     }
 
     /// The words that can be inserted at the cursor, for completion.

@@ -17,8 +17,16 @@ const TIMEOUT: std::ops::RangeInclusive<u32> = 1..=3_600_000;
 
 /// The fields of [`SessionOptions`]. Any other name is an error, because a misspelt one would be
 /// ignored without notice.
-const NAMES: [&str; 7] =
-    ["servers", "clients", "seed", "request_timeout", "members", "production", "max_raft_state"];
+const NAMES: [&str; 8] = [
+    "servers",
+    "clients",
+    "seed",
+    "request_timeout",
+    "members",
+    "production",
+    "max_raft_state",
+    "revision",
+];
 
 listed!(
     pub(crate) const WORDS: &[&Word];
@@ -33,6 +41,7 @@ listed!(
     const SERVER_COUNT: &Word = &Word::new("server-count", "number of servers");
     const CLIENT_COUNT: &Word = &Word::new("client-count", "number of clients");
     const MEMBER_COUNT: &Word = &Word::new("member-count", "number of members");
+    const REVISION: &Word = &Word::new("revision", "revision");
     const TIMEOUT_IN_MS: &Word = &Word::new("timeout", "request timeout in ms");
 );
 
@@ -66,6 +75,7 @@ pub fn read(options: &JsValue) -> Result<SessionOptions, LabError> {
         members: whole("members")?,
         production: field(options, "production", SWITCH, JsValue::as_bool)?,
         max_raft_state: whole("max_raft_state")?,
+        revision: whole("revision")?,
     })
 }
 
@@ -120,8 +130,14 @@ pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
     let clerk = ClerkConfig { give_up_after: Some(timeout.into()), ..default.clerk };
     let members = Some(members);
     let mut setup = Setup { servers, members, clients, seed, raft, kv, clerk, ..default };
-    setup.set_clerk_revision(Revision::R2);
-    Ok(setup)
+    if options.seed.is_some() && options.revision.is_none() {
+        // The run that this seed had in release 0.1.6.
+        setup.set_revision_of_clerks(Revision::R2);
+        return Ok(setup);
+    }
+    let number = options.revision.unwrap_or(Revision::LATEST.number());
+    check(code::BAD_OPTIONS, REVISION, number, 1..=Revision::LATEST.number())?;
+    Ok(setup.with_revision(Revision::from_number(number.into()).unwrap_or(Revision::LATEST)))
 }
 
 fn check(

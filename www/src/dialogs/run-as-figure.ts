@@ -5,6 +5,7 @@ import type { KvraftView } from '../embed/api.ts';
 import { heightOf, OPEN_ROW } from '../embed/reserved-height.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { textIn } from '../simulation/scenario.ts';
+import { choicesFor } from '../simulation/url-options.ts';
 import { stageOf } from '../slides/step-picture.ts';
 import { FIGURE_PANELS, factsOf, type PagePanel } from '../screen/panels.ts';
 
@@ -66,14 +67,16 @@ const FRAME = 2;
 function runAttributes(run: SimulatedRun): readonly (readonly [string, string])[] {
   const { origin, start, settings, touched } = run;
   const isScenario = origin.kind === 'file' && (origin.place ?? 'scenario') === 'scenario';
-  if (!touched && isScenario && origin.id !== undefined) {
-    const seed = origin.reseeded === true ? [['seed', start.seed] as const] : [];
-    return [['scenario', origin.id], ...seed];
-  }
+  const { seed, revision } = choicesFor(origin, start);
+  const seeded = [
+    ...(seed === undefined ? [] : [['seed', seed] as const]),
+    ...(revision === undefined ? [] : [['revision', String(revision)] as const]),
+  ];
+  if (!touched && isScenario && origin.id !== undefined) return [['scenario', origin.id], ...seeded];
   const usual = start.clients === CLIENTS && Object.keys(settings).length === 0;
   if (!touched && origin.kind === 'options' && usual) {
     const servers = start.servers === SERVERS ? [] : [['servers', String(start.servers)] as const];
-    return [['seed', start.seed], ...servers];
+    return [...seeded, ...servers];
   }
   return [['scenario', scenarioAddress(run, false)]];
 }

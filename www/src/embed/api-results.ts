@@ -18,6 +18,7 @@ export function stateOf({ engine, view, start, story, playback }: SimulatedRun):
     end: engine.end(),
     playing: playback.playing,
     seed: start.seed,
+    revision: start.revision,
     scenario: story?.id ?? '',
     leader: leaderOf(view)?.id,
     term: Math.max(0, ...view.servers.map(({ term }) => term)),

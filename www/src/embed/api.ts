@@ -41,6 +41,8 @@ export interface KvraftState {
   readonly playing: boolean;
   /** The seed of the run: an unsigned 64-bit integer, decimal. */
   readonly seed: string;
+  /** Give it with the seed to repeat the run. It is missing for a seed that plays as in release 0.1.6. */
+  readonly revision?: number | undefined;
   /** The name of the scenario; empty for a run without one. */
   readonly scenario: string;
   /** The running server that leads the highest term; undefined if there is no leader. */
@@ -189,6 +191,8 @@ export interface KvraftApi {
   ask?: string;
   /** An unsigned 64-bit integer, decimal. Empty: the scenario's own seed, or a random one. */
   seed: string;
+  /** The behaviour of servers and Clerks; `2` is today's. Empty: a seed or a scenario plays as it always has. */
+  revision?: string;
   /** From 1 to 9, for a run without a scenario. */
   servers: number;
   /** Names of views, separated by spaces. */

@@ -3,7 +3,7 @@ import { FIGURE_PANELS, panelNamed } from '../screen/panels.ts';
 import { parseFollow, type FollowWish } from '../simulation/follow-place.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import type { Language } from '../i18n/language.ts';
-import { parseName, parseServers, parseTheme, parseTick, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
+import { parseName, parseRevision, parseServers, parseTheme, parseTick, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftQuestion, KvraftTheme, KvraftView } from './api.ts';
 import { say } from './failure-texts.ts';
 
@@ -30,6 +30,7 @@ export interface FigureOptions {
   readonly plain: 'white' | 'transparent' | undefined;
   readonly ask: readonly KvraftQuestion[];
   readonly seed: string | undefined;
+  readonly revision: number | undefined;
   readonly servers: number;
   /** At least one view, without repetitions. */
   readonly view: readonly KvraftView[];
@@ -59,6 +60,7 @@ export const ATTRIBUTES = [
   'plain',
   'ask',
   'seed',
+  'revision',
   'servers',
   'view',
   'watch',
@@ -78,7 +80,7 @@ export const ATTRIBUTES = [
 export type AttributeName = (typeof ATTRIBUTES)[number];
 
 /** Changing one of these attributes starts another run. */
-export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'plain', 'ask', 'seed', 'servers', 'session'];
+export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'plain', 'ask', 'seed', 'revision', 'servers', 'session'];
 
 /** An invalid attribute; `expected` is the key of a text in the element's catalog. */
 export interface InvalidAttribute {
@@ -126,6 +128,7 @@ export function readAttributes(
     plain: isPlain ? (ground === 'transparent' ? ground : 'white') : undefined,
     ask: read('ask', [], listOf(history === undefined ? ABOUT_LOGS : ABOUT_HISTORY)),
     seed: read('seed', shared.seed, parseSeed),
+    revision: read('revision', shared.revision, parseRevision),
     servers: read('servers', 5, parseServers),
     view: views,
     hasView: views !== DEFAULT_VIEW.views,
@@ -148,8 +151,8 @@ export function readAttributes(
 
 /** What the query of a link from Share says. A run in the fragment has its own seed and moment. */
 function sharedOptions({ kind }: Source, scenario: string): Partial<PageOptions> {
-  const { seed, at, caption, follow } = readSharedUrl(scenario).options;
-  if (kind === 'name') return { seed, at, caption, follow };
+  const { seed, revision, at, caption, follow } = readSharedUrl(scenario).options;
+  if (kind === 'name') return { seed, revision, at, caption, follow };
   return kind === 'link' ? { caption, follow } : {};
 }
 

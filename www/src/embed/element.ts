@@ -173,6 +173,12 @@ export class KvraftLab extends Base implements KvraftApi {
   set seed(value: string) {
     this.#write('seed', value);
   }
+  get revision(): string {
+    return this.#text('revision');
+  }
+  set revision(value: string) {
+    this.#write('revision', value);
+  }
   get servers(): number {
     return this.#currentOptions().servers;
   }

@@ -126,7 +126,7 @@ export class Figure {
     this.#running = false;
     run.playback.pause();
     this.#view.scheme = scheme;
-    const { source, servers, seed } = options;
+    const { source, servers, seed, revision } = options;
     let failure: Failure | undefined;
     const begin = async (): Promise<boolean> => {
       try {
@@ -136,7 +136,7 @@ export class Figure {
         this.setSpeed(options.speed);
         const read = await readSource(source);
         await prepareFor(read.file instanceof Uint8Array ? run.open.recognize(read.file).text : (read.file ?? ''));
-        run.open.wanted({ ...read, seed, servers, clients: CLIENTS });
+        run.open.wanted({ ...read, seed, revision, servers, clients: CLIENTS });
       } catch (error) {
         failure = { ...(await failureOf(error, source)), isTyped: options.isTyped };
       }
@@ -150,7 +150,7 @@ export class Figure {
       const { code, message } = toLabError(error);
       return { code, message, name: '' };
     }
-    await run.open.first({ servers, clients: CLIENTS }, seed, begin);
+    await run.open.first({ servers, clients: CLIENTS, revision }, seed, begin);
     if (run.load.kind === 'failed') return { code: 'load', message: run.load.detail, name: '' };
     if (failure !== undefined) return failure;
     run.travel.pausesAt = options.until;

@@ -24,11 +24,11 @@ export class KeptSession {
   /** The identity of a restored run that another tab has kept. */
   #borrowed: unknown;
 
-  constructor(run: SimulatedRun, { session, source, seed, servers }: FigureOptions) {
+  constructor(run: SimulatedRun, { session, source, seed, revision, servers }: FigureOptions) {
     const name = `${location.pathname}#${session}`;
     this.#run = run;
     this.#acted = run.acted;
-    this.#address = JSON.stringify([source, seed ?? '', servers]);
+    this.#address = JSON.stringify([source, seed ?? '', servers, ...(revision === undefined ? [] : [revision])]);
     // With the quotes, the name of one session is never the start of another.
     this.#keeper = new Keeper(`figure-run.${JSON.stringify(name)}`, parse);
     // Up to release 0.1.5, all tabs shared one key.

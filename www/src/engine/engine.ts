@@ -119,6 +119,8 @@ export interface Core {
   openLink(link: string): Engine;
   /** The run of a link as a scenario file. */
   scriptOf(link: string): string;
+  /** The revision of a link's run, as in `StartOptions`. */
+  revisionOf(link: string): number | undefined;
   /** The link of a scenario file. */
   linkOf(json: string): string;
   /** Content that was pasted or dropped: a scenario, a link or a client history. Throws a `LabError` for anything else. */
@@ -151,18 +153,20 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
   const wasm = await import('../../../wasm/pkg/page/kvraft_wasm.js');
   await (compile === undefined ? wasm.default() : wasm.default({ module_or_path: await compile() }));
   return {
-    start: ({ settings = {}, ...options }) =>
+    start: ({ settings = {}, revision, ...start }) =>
       guard(() => {
+        const options = revision === undefined ? start : { ...start, revision };
         // It refuses sizes that the page cannot show, whatever the settings.
         const plain = new wasm.Session({ ...options, request_timeout: REQUEST_TIMEOUT });
         if (Object.keys(settings).length === 0) return new Engine(lasting(plain));
-        plain.free();
-        return new Engine(lasting(wasm.Session.play(fileOf({ ...options, settings }))));
+        const exported = readOnce(plain, (session) => session.export());
+        return new Engine(lasting(wasm.Session.play(fileOf(exported, settings))));
       }),
     play: (json) => guard(() => new Engine(lasting(wasm.Session.play(playable(json))))),
     openLink: (link) => guard(() => new Engine(lasting(wasm.Session.open_link(link)))),
-    scriptOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.script())),
-    linkOf: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script_link())),
+    scriptOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.script() ?? '')),
+    revisionOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.revision())),
+    linkOf: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script_link() ?? '')),
     recognize: (bytes) => guard(() => wasm.recognize(bytes)),
     randomSeed: () => wasm.random_seed(),
     typedLines: (text) => guard(() => wasm.typed_lines(text)),
@@ -199,10 +203,10 @@ function lasting(session: Session): Session {
   return session;
 }
 
-function readOnce(session: Session, read: (session: Session) => string | undefined): string {
-  const text = read(session) ?? '';
+function readOnce<T>(session: Session, read: (session: Session) => T): T {
+  const value = read(session);
   session.free();
-  return text;
+  return value;
 }
 
 /** From about this many events on, the keyframes of a run are far apart. Views read up to `LOOK_BACK` events after a jump. */
@@ -411,6 +415,9 @@ export class Engine {
   }
   seed(): string {
     return this.#session.seed();
+  }
+  revision(): number | undefined {
+    return this.#session.revision();
   }
   /** The actions as a file, `TICK ACTION` in each line. */
   recording(): string {

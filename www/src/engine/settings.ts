@@ -12,6 +12,8 @@ export interface StartOptions {
   readonly servers: number;
   readonly clients: number;
   readonly seed: string;
+  /** The behaviour of servers and Clerks. Without one, the seed plays as in release 0.1.6. */
+  readonly revision?: number | undefined;
   /** The settings that differ from the paper's plain algorithm; without them, it runs unchanged. */
   readonly settings?: Settings;
 }
@@ -37,8 +39,11 @@ export interface Setting {
 /** How long a typed request keeps trying before `ErrTimeout`, in virtual ms. In a scenario, the file decides. */
 export const REQUEST_TIMEOUT = 8000;
 const PATIENCE = 'clerk.give_up_after';
-/** Not a setting of the reader. A new run has the latest Clerks, and a stored run keeps its own. */
-const CLERK_REVISION = 'clerk.revision';
+
+/** The revision of a run whose seed the page chooses. A test compares it with the core's. */
+export const LATEST_REVISION = 2;
+/** The revision of a scenario file that names none. */
+export const FIRST_REVISION = 1;
 
 const HOUR = 3_600_000;
 const DAY = 86_400_000;
@@ -323,16 +328,9 @@ export function settingParameters(settings: Settings): readonly (readonly [strin
 
 type File = Readonly<Record<string, unknown>>;
 
-/** A run without a scenario, as a scenario file. */
-export function fileOf({ servers, clients, seed, settings }: StartOptions): string {
-  const file = { format: 1, servers, clients, seed };
-  return JSON.stringify(nested(file, { [PATIENCE]: REQUEST_TIMEOUT, [CLERK_REVISION]: 2, ...settings }));
-}
-
-/** The Clerks of a scenario file, for the settings of a run that should have the same ones. */
-export function clerksOf(json: string): Settings {
-  const { clerk } = JSON.parse(json) as File;
-  return { [CLERK_REVISION]: Number((isRecord(clerk) ? clerk['revision'] : undefined) ?? 1) };
+/** A run without a scenario, as a scenario file: the export of a plain run at its start, with settings and no end. */
+export function fileOf(exported: string, settings: Settings): string {
+  return withSettings(JSON.stringify({ ...(JSON.parse(exported) as File), until: undefined }), settings);
 }
 
 /** A scenario file with other settings; those not given get their defaults. */

@@ -4,6 +4,7 @@
  */
 import type { Engine, ActionView } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
+import { LATEST_REVISION } from '../engine/settings.ts';
 import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
 import { readValues } from '../run/values.ts';
 import { namedBy } from '../slides/step-picture.ts';
@@ -56,7 +57,8 @@ export interface Take extends Observed {
 export function scenarioOf({ lesson, seed, without }: Pick<Script, 'lesson' | 'seed' | 'without'>): string {
   const setup = JSON.parse(lesson.setup) as { readonly bugs?: readonly string[] };
   const broken = without === undefined || without.includes('=>') ? {} : { bugs: [...(setup.bugs ?? []), without] };
-  return JSON.stringify({ seed, ...setup, ...broken });
+  const chosen = lesson.seeded ? {} : { seed, revision: LATEST_REVISION };
+  return JSON.stringify({ ...chosen, ...setup, ...broken });
 }
 
 /** Records a step. Throws a `LabError` if the core refuses the lesson's setup. */

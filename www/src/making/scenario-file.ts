@@ -1,4 +1,5 @@
 /** Changes to a scenario file. Each keeps all that it does not name. Pure. */
+import { LATEST_REVISION } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Show, Words } from '../slides/step-picture.ts';
@@ -47,7 +48,16 @@ export function reworded(words: Words | undefined, text: string, language: Langu
 /** The election timeouts are long, so that the author chooses the candidates. */
 export function fileOfLogs(logs: string, title: string, caption: string): ScenarioFile {
   const steps = [{ at: 0, say: caption, show: { panel: ['ring', 'terms'], wait: 0 } }];
-  return { format: 1, title, clients: 0, config: { election_timeout: [4000, 5000] }, logs, steps, until: 0 };
+  return {
+    format: 1,
+    revision: LATEST_REVISION,
+    title,
+    clients: 0,
+    config: { election_timeout: [4000, 5000] },
+    logs,
+    steps,
+    until: 0,
+  };
 }
 
 /** The logs of a file that the core has written, as typed rows; undefined if rows cannot say what they hold. */

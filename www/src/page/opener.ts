@@ -2,6 +2,7 @@
 import { prepareFor } from '../engine/answers.ts';
 import { loadTools } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
+import type { StartOptions } from '../engine/settings.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { FollowWish } from '../simulation/follow-place.ts';
@@ -110,10 +111,9 @@ export class Opener {
   async #openNamed(id: string, at: number | undefined, brought: string | Uint8Array): Promise<void> {
     const text = typeof brought === 'string' ? brought : new TextDecoder().decode(brought);
     const { options, fragment = '' } = readSharedUrl(text);
-    const { seed, caption = 0 } = options;
+    const { seed, revision, caption = 0 } = options;
     const { bookmarks, hash } = readFragment(fragment);
-    this.#run.open.file(await fetchScenario(id), id);
-    if (seed !== undefined) this.#run.restart(seed);
+    this.#run.open.wanted({ ...this.#run.start, file: await fetchScenario(id), id, seed, revision });
     this.closeHistory();
     this.#run.bookmarks.adopt(bookmarks);
     void this.compare(hash);
@@ -165,7 +165,7 @@ export class Opener {
   };
 
   /** Restarts the run, possibly with another seed or number of servers. */
-  restart(change: { readonly seed?: string; readonly servers?: number }): void {
+  restart(change: Partial<Pick<StartOptions, 'seed' | 'revision' | 'servers'>>): void {
     this.withCore(() => this.#run.open.restart(change));
     this.#page.selection = undefined;
   }

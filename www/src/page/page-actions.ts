@@ -42,7 +42,7 @@ export class PageActions {
     screen.ownActions = {
       ...screen.ownActions,
       reset: () => opener.restart({}),
-      'new-seed': () => opener.withCore(() => opener.restart({ seed: run.open.randomSeed() })),
+      'new-seed': () => opener.withCore(() => opener.restart(run.open.newSeed())),
       palette: () => void dialogs.showPalette(run.t('palette.label')),
       names: () => (page.names = !page.names),
       search: () => void this.search(),

@@ -3,7 +3,7 @@ import { loadCore } from '../engine/engine.ts';
 import { LabError, toLabError } from '../engine/errors.ts';
 import { nextTask } from '../engine/next-task.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
-import { INTRODUCTION_SEED } from '../simulation/introduction.ts';
+import { INTRODUCTION_START } from '../simulation/introduction.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import { openAt } from '../simulation/shared-run.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
@@ -36,8 +36,8 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
   await page.updateComplete;
   await nextTask();
   const { servers, clients } = options;
-  const seed = source.kind === 'introduction' ? INTRODUCTION_SEED : options.seed;
-  await run.open.first({ servers, clients }, seed, async () => openSource(opening, await file, parts));
+  const { seed, revision } = source.kind === 'introduction' ? INTRODUCTION_START : options;
+  await run.open.first({ servers, clients, revision }, seed, async () => openSource(opening, await file, parts));
   // The run waits for the rest of the start. Otherwise it could reach its end meanwhile, and then be started again.
   run.playback.pause();
   if (layout.isSlide) await layout.fetchSlide();

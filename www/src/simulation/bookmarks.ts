@@ -12,8 +12,8 @@ export interface Bookmark {
 /** The most bookmarks; more would not fit on the scrubber. */
 export const BOOKMARKS_MOST = 40;
 export const NAME_MOST = 60;
-/** The fields of a scenario file that do not change its run. */
-const WORDS = ['title', 'caption', 'say', 'show'];
+/** The fields of a scenario file that a release may change, because the run stays the same. */
+const WORDS = ['title', 'caption', 'say', 'show', 'revision'];
 
 export class Bookmarks {
   /** Sorted by time. */

@@ -1,12 +1,13 @@
 /** The introduction: a real run in which a leader is elected, a value is written, and the leader crashes. No DOM. */
 import { leaderOf } from '../engine/frame.ts';
+import { LATEST_REVISION } from '../engine/settings.ts';
 import type { TextKey } from '../i18n/en.ts';
 import { runLine } from '../player/console.ts';
 import type { Simulation } from './simulation.ts';
 import type { Situation, SituationName } from './situation.ts';
 
 /** With this seed each election has one candidate. A test checks the ticks below against the core. */
-export const INTRODUCTION_SEED = '12';
+export const INTRODUCTION_START = { seed: '12', revision: LATEST_REVISION };
 
 interface Beat {
   readonly tick: number;

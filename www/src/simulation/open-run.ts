@@ -1,7 +1,14 @@
 /** Loads the core, and begins runs from options, files and links. If a run is invalid, a method throws a `LabError`, and the present run goes on. */
 import { loadCore, type Core, type DocumentView, type Engine } from '../engine/engine.ts';
 import { mistake, toLabError } from '../engine/errors.ts';
-import { trimmed, withSettings, type Settings, type StartOptions } from '../engine/settings.ts';
+import {
+  FIRST_REVISION,
+  LATEST_REVISION,
+  trimmed,
+  withSettings,
+  type Settings,
+  type StartOptions,
+} from '../engine/settings.ts';
 import { OpenedRun, type RunSlot } from './opened-run.ts';
 import type { Beginning, Collection, FileOrigin, Origin } from './origin.ts';
 import { readLink } from './run-link.ts';
@@ -17,6 +24,7 @@ export interface Wanted {
   readonly id?: string | undefined;
   readonly settings?: Settings;
   readonly seed?: string | undefined;
+  readonly revision?: number | undefined;
   readonly servers: number;
   readonly clients: number;
 }
@@ -27,6 +35,8 @@ export const SEED_UNTIL_LOADED = '1';
 export class RunOpener {
   readonly #run: Simulation;
   readonly #slot: RunSlot;
+  /** The revisions that seeds have had here, so that the reader can type such a seed again. */
+  readonly #revisions = new Map<string, number | undefined>();
   #core: Core | undefined;
   #state: LoadState = { kind: 'loading' };
 
@@ -52,7 +62,7 @@ export class RunOpener {
 
   /** Loads the core and begins a run: `first`, or a plain one if that returns false. Never rejects: a failure is a `state`. */
   async first(
-    size: Pick<StartOptions, 'servers' | 'clients'>,
+    size: Pick<StartOptions, 'servers' | 'clients' | 'revision'>,
     seed: string | undefined,
     first?: () => Promise<boolean>,
   ): Promise<void> {
@@ -64,7 +74,7 @@ export class RunOpener {
       const hasBegun = (await first?.()) ?? false;
       this.#state = { kind: 'ready' };
       if (hasBegun) playback.changed();
-      else this.restart({ ...size, seed: seed ?? this.randomSeed() });
+      else this.restart({ ...size, ...this.seeded(seed, size.revision) });
     } catch (error) {
       this.fail('load', error);
     }
@@ -76,7 +86,21 @@ export class RunOpener {
     this.#run.playback.changed();
   }
 
-  randomSeed(): string {
+  /** The given seed and revision. Without a seed, the run gets a random one, and by default the latest revision. */
+  seeded(seed?: string, revision?: number): Pick<StartOptions, 'seed' | 'revision'> {
+    const chosen =
+      seed === undefined ? { seed: this.#randomSeed(), revision: revision ?? LATEST_REVISION } : { seed, revision };
+    this.#revisions.set(chosen.seed, chosen.revision);
+    return chosen;
+  }
+
+  /** A random seed for the present run. The reader's own file keeps its revision. */
+  newSeed(): Pick<StartOptions, 'seed' | 'revision'> {
+    const { origin } = this.#run;
+    return origin.kind === 'file' && origin.id === undefined ? { seed: this.#randomSeed() } : this.seeded();
+  }
+
+  #randomSeed(): string {
     return this.#core?.randomSeed() ?? SEED_UNTIL_LOADED;
   }
 
@@ -86,10 +110,10 @@ export class RunOpener {
   }
 
   /** Begins the requested run: a link, a file, or a run with settings. Returns whether all of a link could be read. */
-  wanted({ link, file, id, settings = {}, seed, servers, clients }: Wanted): boolean {
+  wanted({ link, file, id, settings = {}, seed, revision, servers, clients }: Wanted): boolean {
     if (link !== undefined) return this.link(link);
     if (file === undefined) {
-      this.#options({ servers, clients, seed: seed ?? this.randomSeed(), settings: trimmed(settings) });
+      this.#options({ servers, clients, ...this.seeded(seed, revision), settings: trimmed(settings) });
       return true;
     }
     const found = typeof file === 'string' ? { kind: 'scenario', text: file } : this.recognize(file);
@@ -98,8 +122,11 @@ export class RunOpener {
       throw mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.');
     }
     this.file(found.text, id);
-    if (seed !== undefined) this.restart({ seed });
-    if (0 < Object.keys(settings).length) this.configure({ ...this.#run.settings, ...settings });
+    const hasSettings = 0 < Object.keys(settings).length;
+    if (seed !== undefined || revision !== undefined || (hasSettings && id !== undefined)) {
+      this.restart(this.seeded(seed ?? this.#run.start.seed, revision));
+    }
+    if (hasSettings) this.configure({ ...this.#run.settings, ...settings });
     return true;
   }
 
@@ -143,22 +170,28 @@ export class RunOpener {
     if (opened?.origin.kind === 'file') opened.origin = { ...opened.origin, ...change };
   }
 
-  /** Begins again without actions, with the same seed unless another is given. */
+  /** Begins again without actions, with the same seed unless another is given. A given seed brings its own revision. */
   restart(change: Partial<StartOptions> = {}): void {
     if (this.#core === undefined) return;
     const { origin, start, settings } = this.#run;
     const { servers, seed } = change;
+    const ofSeed = change.revision ?? this.#revisions.get(seed ?? '');
     if (origin.kind === 'file' && servers === undefined) {
       if (seed === undefined) return this.#beginAgain(this.#core.play(origin.json), origin);
-      const json = withSeed(origin.json, seed);
+      // Before the page's files had a revision, a URL could name one of them with any seed or settings.
+      const revision = origin.id === undefined ? change.revision : (ofSeed ?? FIRST_REVISION);
+      const json = withSeed(origin.json, seed, revision);
       const engine = this.#core.play(json);
       const link = origin.id === undefined ? engine.scriptLink() : undefined;
-      return this.#beginAgain(engine, { ...origin, json, link, reseeded: true });
+      const reseeded = origin.reseeded === true || engine.seed() !== start.seed;
+      const revised = origin.revised === true || engine.revision() !== start.revision;
+      return this.#beginAgain(engine, { ...origin, json, link, reseeded, revised });
     }
     // A scenario's settings end with it. The number of members is dropped, because it must fit the number of servers.
     const { members, ...others } = origin.kind === 'file' ? {} : settings;
     const kept = members === undefined || servers !== undefined ? others : settings;
-    this.#options({ ...start, settings: kept, ...change });
+    const own = origin.kind === 'file' ? LATEST_REVISION : start.revision;
+    this.#options({ ...start, settings: kept, ...change, revision: seed === undefined ? own : ofSeed });
   }
 
   /** Leaves the scenario, and begins a run without one. */

@@ -30,7 +30,12 @@ export class OpenedRun implements Beginning {
   constructor(engine: Engine, origin: Origin, settings: Settings = {}) {
     this.engine = engine;
     this.origin = origin;
-    this.start = { servers: engine.servers(), clients: engine.clients(), seed: engine.seed() };
+    this.start = {
+      servers: engine.servers(),
+      clients: engine.clients(),
+      seed: engine.seed(),
+      revision: engine.revision(),
+    };
     this.settings = origin.kind === 'file' ? settingsOf(origin.json) : settings;
     this.story = origin.kind === 'file' ? storyOf(engine) : undefined;
     // A challenge counts every action.

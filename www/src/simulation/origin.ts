@@ -15,6 +15,8 @@ export interface FileOrigin {
   readonly link?: string | undefined;
   /** Whether the run uses another seed than the file. */
   readonly reseeded?: boolean;
+  /** Whether the run uses another revision than the file. */
+  readonly revised?: boolean;
   /** Whether the reader is editing the file. */
   readonly isDraft?: boolean;
   /** The id under which the browser keeps that draft, and the version that this run has last stored or opened there. */
@@ -35,6 +37,11 @@ export interface Beginning {
 export interface GuideName {
   readonly place: 'lesson' | 'challenge';
   readonly id: string;
+}
+
+/** Whether the name of a file is not enough to repeat its run. */
+export function isVaried({ reseeded, revised }: FileOrigin): boolean {
+  return reseeded === true || revised === true;
 }
 
 /** The lesson or challenge that a run belongs to, if any. */

@@ -2,10 +2,10 @@
 import type { Core, Engine } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
 import type { Portions } from '../engine/portions.ts';
-import { clerksOf } from '../engine/settings.ts';
 import type { KeptMoment, RunHash } from './kept-run.ts';
 import { OpenedRun } from './opened-run.ts';
 import { guideOf, type Beginning } from './origin.ts';
+import { withSeed } from './scenario.ts';
 
 /** Goes to the place of a hash, and returns whether the run has that hash. A link has only the first digits. */
 export function* reaches(engine: Engine, { tick, events, hash }: RunHash): Portions<boolean> {
@@ -42,10 +42,14 @@ export function* replay(
   const { link, record } = moment;
   const script = unlessInvalid(() => core.scriptOf(link));
   const whole = (): OpenedRun => {
-    if (origin.kind === 'file') return new OpenedRun(core.play(origin.json), origin);
-    // Options do not say which Clerks a run had, but its link does.
-    const engine = core.start({ ...start, settings: { ...settings, ...(script && clerksOf(script)) } });
-    return new OpenedRun(engine, origin, settings);
+    // The beginning may come from today's URL or element. The link has the revision with which the run was kept.
+    const revision = script === undefined ? start.revision : core.revisionOf(link);
+    if (origin.kind === 'options') return new OpenedRun(core.start({ ...start, revision, settings }), origin, settings);
+    const engine = core.play(origin.json);
+    if (revision === undefined || revision === engine.revision()) return new OpenedRun(engine, origin);
+    const json = withSeed(origin.json, engine.seed(), revision);
+    engine.free();
+    return new OpenedRun(core.play(json), { ...origin, json, revised: true });
   };
   const first = yield* attempt(unlessInvalid(whole), moment, onbegin);
   if (first !== undefined) first.touched = record !== undefined;

@@ -1,7 +1,7 @@
 /** Creates URLs that open a run again. */
 import type { Language } from '../i18n/language.ts';
 import { hashAt, UNASKED_EVENTS_MAX, type RunHash } from './kept-run.ts';
-import { scenarioIdOf } from './origin.ts';
+import { isVaried, scenarioIdOf } from './origin.ts';
 import { writeFragment, writeLink } from './run-link.ts';
 import { withoutTexts } from './scenario.ts';
 import type { SimulatedRun } from './simulated-run.ts';
@@ -37,7 +37,7 @@ export function sharedAddress(run: SimulatedRun, atMoment: boolean, caption?: nu
   const { origin, touched } = run;
   const isAtTick = atMoment && caption === undefined;
   // `kvraft-lab` also reads such a URL from a text, but without its seed.
-  const hasName = !touched && origin.kind === 'file' && scenarioIdOf(origin) !== undefined && !origin.reseeded;
+  const hasName = !touched && origin.kind === 'file' && scenarioIdOf(origin) !== undefined && !isVaried(origin);
   if (hasName) return namedAddress(run, '', isAtTick, caption);
   // A link from the gallery has no captions.
   if (scenarioIdOf(origin) !== undefined || caption === undefined) return scenarioAddress(run, atMoment);

@@ -57,10 +57,11 @@ export function textIn(texts: Texts, language: Language): string {
   return told(language) ?? told('en') ?? [...texts.values()][0] ?? '';
 }
 
-/** A scenario file with another seed. */
-export function withSeed(json: string, seed: string): string {
-  const file = JSON.parse(json) as Record<string, unknown>;
-  return JSON.stringify({ ...file, seed });
+/** A scenario file with another seed, and with this revision for servers and Clerks if one is given. */
+export function withSeed(json: string, seed: string, revision?: number): string {
+  const file = JSON.parse(json) as { readonly clerk?: object };
+  if (revision === undefined) return JSON.stringify({ ...file, seed });
+  return JSON.stringify({ ...file, seed, revision, clerk: file.clerk && { ...file.clerk, revision: undefined } });
 }
 
 /** A scenario file whose steps say nothing, with `caption` as its description. */

@@ -424,7 +424,10 @@ export class SimulatedRun implements Simulation, Branching {
       hasCaptions ? { core, json: origin.json, until, delay, isTrusted: origin.id !== undefined } : undefined,
     );
     this.playback.usualSpeed = story?.pace ?? SPEED_DEFAULT;
-    this.bookmarks.open(JSON.stringify([start, origin.kind === 'file' ? origin.json : settings]));
+    // Earlier releases have stored bookmarks without a revision.
+    this.bookmarks.open(
+      JSON.stringify([{ ...start, revision: undefined }, origin.kind === 'file' ? origin.json : settings]),
+    );
     this.bookmarks.adopt(opened.bookmarks);
     this.transcript.abandon();
     if (isStashed && !opened.touched) this.transcript.add({ kind: 'info', text: this.t('console.kept') });

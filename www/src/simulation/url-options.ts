@@ -5,9 +5,9 @@
  */
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { SPEED_DEFAULT } from '../run/playback.ts';
-import { PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings, type StartOptions } from '../engine/settings.ts';
+import { FIRST_REVISION, LATEST_REVISION, PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings, type StartOptions } from '../engine/settings.ts';
 import { type Language, parseLanguage } from '../i18n/language.ts';
-import type { Origin } from './origin.ts';
+import { isVaried, type Origin } from './origin.ts';
 import { parseFollow, type FollowWish } from './follow-place.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
@@ -23,6 +23,7 @@ export const NO_LINK = '#only-in-this-tab';
 export interface PageOptions {
   /** Undefined: a random seed. */
   readonly seed: string | undefined;
+  readonly revision: number | undefined;
   readonly servers: number;
   readonly clients: number;
   readonly speed: number;
@@ -55,6 +56,7 @@ export interface OptionProblem {
   readonly value: string;
   readonly expected:
     | 'expected.seed'
+    | 'expected.revision'
     | 'expected.servers'
     | 'expected.clients'
     | 'expected.speed'
@@ -76,7 +78,7 @@ export interface OptionProblem {
 }
 
 /** The page's own parameters; the others are settings of the run. */
-export const OWN = ['seed', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'view', 'step', 'beside', 'follow'];
+export const OWN = ['seed', 'revision', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'view', 'step', 'beside', 'follow'];
 const KNOWN = [...OWN, ...SETTING_NAMES];
 
 /** Whether a query says anything about the run or its view. */
@@ -131,6 +133,7 @@ export function readOptions(search: string): {
   };
   const options: PageOptions = {
     seed: read('seed', undefined as string | undefined, parseSeed, 'expected.seed'),
+    revision: read('revision', undefined as number | undefined, parseRevision, 'expected.revision'),
     servers: read('servers', 5, parseServers, 'expected.servers'),
     clients: read('clients', 2, integer(0, CLIENTS_MAX), 'expected.clients'),
     speed: read('speed', SPEED_DEFAULT, parseSpeed, 'expected.speed'),
@@ -172,6 +175,7 @@ function integer(low: number, high: number): (text: string) => number | undefine
 }
 
 export const parseServers = integer(1, SERVERS_MAX);
+export const parseRevision = integer(1, LATEST_REVISION);
 /** Parses a moment in virtual ms. */
 export const parseTick = integer(0, TICK_MAX);
 
@@ -199,6 +203,7 @@ export function parseTheme(text: string): Theme | undefined {
 export interface RunChoices {
   /** Undefined if the address need not contain it, because a file has its own. */
   readonly seed: string | undefined;
+  readonly revision?: number | undefined;
   readonly scenario?: string | undefined;
   readonly lesson?: string | undefined;
   readonly challenge?: string | undefined;
@@ -218,10 +223,11 @@ export interface RunChoices {
 /** The parameters that the URL of a run with this origin needs. */
 export function choicesFor(origin: Origin, start: StartOptions, settings: Settings = {}): RunChoices {
   if (origin.kind === 'options') return { ...start, settings };
-  const { id, place = 'scenario', reseeded } = origin;
+  const { id, place = 'scenario' } = origin;
   // Lessons store their seed, and challenges have a fixed one.
-  const seed = id !== undefined && place === 'scenario' && reseeded === true ? start.seed : undefined;
-  return { seed, [place]: id, servers: 5, clients: 2 };
+  const { seed, revision }: Partial<StartOptions> = id !== undefined && place === 'scenario' && isVaried(origin) ? start : {};
+  // A scenario's name with a seed means the first revision.
+  return { seed, revision: revision === FIRST_REVISION ? undefined : revision, [place]: id, servers: 5, clients: 2 };
 }
 
 /** The URL of the page, without parameters. */
@@ -242,6 +248,7 @@ export function writeOptions(search: string, run: RunChoices): string {
   if (run.lesson !== undefined) query.set('lesson', run.lesson);
   if (run.challenge !== undefined) query.set('challenge', run.challenge);
   if (run.seed !== undefined) query.set('seed', run.seed);
+  if (run.revision !== undefined) query.set('revision', String(run.revision));
   if (run.servers !== 5) query.set('servers', String(run.servers));
   if (run.clients !== 2) query.set('clients', String(run.clients));
   for (const [name, value] of settingParameters(run.settings ?? {})) query.set(name, value);

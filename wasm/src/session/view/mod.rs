@@ -57,4 +57,8 @@ pub struct SessionOptions {
     /// Bytes of applied entries after which a server takes a snapshot; never by default.
     #[tsify(optional)]
     pub max_raft_state: Option<u32>,
+    /// The behaviour of servers and Clerks: 2 is today's, and 1 that of release 0.1.5. Without a `seed`,
+    /// it is the latest by default. A `seed` without a revision plays as in release 0.1.6.
+    #[tsify(optional)]
+    pub revision: Option<u32>,
 }

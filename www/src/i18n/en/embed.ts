@@ -48,6 +48,7 @@ export const embed = {
   'attribute': '{name}="{value}": {expected}.',
   'attribute.default': 'The default is used.',
   'expected.scenario': 'the name of a scenario, or the URL of one',
+  'expected.revision': 'this release has the revisions 1 and 2',
   'expected.seed': 'a seed is a whole number from 0 to 18446744073709551615',
   'expected.servers': 'a whole number from 1 to 9',
   'expected.view': 'a list of ring, log, stores, server, form, spacetime, history, inspector, console',

@@ -47,6 +47,7 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'attribute': '{name}="{value}"：{expected}。',
   'attribute.default': '已使用默认值。',
   'expected.scenario': '应为场景的名称或 URL',
+  'expected.revision': '本版本只有修订版 1 和 2',
   'expected.seed': '种子应为 0 到 18446744073709551615 的整数',
   'expected.servers': '应为 1 到 9 的整数',
   'expected.view': '应为 ring、log、stores、server、form、spacetime、history、inspector、console 的列表',

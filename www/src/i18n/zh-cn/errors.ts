@@ -169,6 +169,7 @@ export const errors: ErrorTexts = {
 
     // Quantities that can be too large or too small.
     'bandwidth': '带宽',
+    'revision': '修订版',
     'client-count': '客户端数量',
     'clock-speed': '时钟的速度（百分比）',
     'delay': '延迟',
