@@ -3,7 +3,7 @@
 
 use crate::cluster::{Cluster, Faults, STEP};
 use crate::release::Release::{self, Today, V013, V014, V015, V016};
-use crate::release::{Input, Options, OwnNumbers};
+use crate::release::{Input, Options, OwnNumbers, opening_clerk};
 use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode, SessionRule};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, NodeId};
@@ -80,6 +80,9 @@ impl Run {
         let has_own_numbers = release == V013 && !self.path.contains(&V014) && self.rng.chance(300);
         let (first, stride) = (self.rng.between(9 << 49, 15 << 49), 1 << self.rng.below(30));
         let id = self.cluster.add_client(|id, servers| {
+            if release == Today && id.0 % 2 == 0 {
+                return opening_clerk(id, servers);
+            }
             let clerk = release.clerk(id, servers);
             if has_own_numbers { Box::new(OwnNumbers { clerk, first, stride }) } else { clerk }
         });

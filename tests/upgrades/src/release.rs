@@ -81,6 +81,13 @@ impl Release {
     }
 }
 
+/// A Clerk of `Clerk::open`, which only today's release has.
+pub fn opening_clerk(id: ClientId, servers: u32) -> Box<dyn Clerk> {
+    use kvraft_engine::kv;
+    let config = kv::ClerkConfig { give_up_after: Some(2000), ..Default::default() };
+    Box::new(kv::Clerk::open(id, &(1..=servers).map(NodeId).collect::<Vec<_>>(), config))
+}
+
 /// The same data in the type of another release.
 fn cross<T: DeserializeOwned>(data: &impl Serialize) -> T {
     postcard::from_bytes(&postcard::to_stdvec(data).unwrap()).expect("every release reads it")

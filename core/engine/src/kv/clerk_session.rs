@@ -52,7 +52,11 @@ impl Clerk {
         {
             return self.query_at_next_retry();
         }
-        // A server of 0.1.3 gives no id. It executes the numbers after that of the opening.
+        // A server of 0.1.3 gives no id. It executes the numbers after that of the opening. Later
+        // releases agree with that only under a limit on sessions, which no refusal has shown here.
+        if given.is_none() && self.mode == Mode::OpensFirst {
+            return self.finish(None, effects);
+        }
         let id = given.or(call.sent().number.session()).unwrap_or(SessionId::NONE);
         (self.session, call.instead) = (Session::Open(id), Some(call.in_session(id)));
         call.attempts_before_request = call.attempts;
