@@ -113,7 +113,7 @@ export const STEPS = [
   { name: 'bindings API', group: 'api', needs: ['bindings build'], run: () => printed(checkBindings) },
   { name: 'element API', group: 'api', run: () => printed(checkElement) },
   { name: 'tests of checks', group: 'lint', run: () => moduleTests(vitestFiles('lint')) },
-  { name: 'tsc', group: 'lint', needs: ['wasm build'], run: checkPageTypes },
+  { name: 'tsc', group: 'lint', needs: ['bindings build'], run: checkPageTypes },
   { name: 'script types', group: 'lint', needs: ['bindings build'], run: () => printed(checkTypes) },
   { name: 'oxlint', group: 'lint', needs: ['bindings build'], run: () => printed(checkLints) },
   { name: 'styles', group: 'lint', run: () => printed(checkStyles) },
