@@ -2,7 +2,7 @@
 import type { BrowserContext } from '@playwright/test';
 import { expect, test, type Page } from './lab.ts';
 
-type Bindings = typeof import('../../wasm/pkg/server/kvraft_server.js');
+type Bindings = typeof import('../../wasm/pkg/server-node.js');
 
 const SLOWLY = { timeout: 30_000 };
 
