@@ -1,8 +1,8 @@
 //! Single upgrades without faults: those that must work, and those at which a server must stop.
 
 use crate::cluster::Cluster;
-use crate::release::Release::{self, Today, V013, V014};
-use crate::release::{Input, Options, OwnNumbers};
+use crate::release::Release::{self, Today, V013, V014, V015, V016};
+use crate::release::{Input, Options, OwnNumbers, opening_clerk};
 use kvraft_engine::kv::{Answer, Command, KvConfig, ReadMode, Request, Text};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
@@ -244,5 +244,34 @@ fn a_get_whose_value_left_the_snapshot_is_unknown_only_if_server_and_clerk_are_o
         let reads_again = servers == Today || clerk == Today;
         let expected = if reads_again { Answer::Value(value.clone()) } else { Answer::Maybe };
         assert_eq!(cluster.call(client, get.clone()), Some(expected), "{servers:?}, {clerk:?}");
+    }
+}
+
+#[test]
+fn a_clerk_of_open_writes_nothing_through_a_leader_of_013() {
+    let mut cluster = cluster(V013, None, false);
+    let (old, opening) = (cluster.clerk(V013), cluster.add_client(opening_clerk));
+    assert_eq!([cluster.write(old, "a"), cluster.write(opening, "bc")], ["a", ""]);
+    cluster.upgrade(&[1, 2, 3], Today);
+    cluster.assert_value("a");
+}
+
+/// A limit that the changelog states. Seed 3981 of the random test meets it.
+#[test]
+fn only_013_executes_a_write_of_a_session_that_was_removed_and_opened_again() {
+    for release in [V014, V015, V016, Today] {
+        let mut cluster = cluster(V013, Some(1), false);
+        cluster.upgrade(&[3], release);
+        let [first, second] = [(); 2].map(|()| cluster.clerk(Today));
+        let opening = ((1 << 52) + 1, Command::OpenSession);
+        let in_first_session = ((1 << 52) + (3 << 26) + 1, append('a'));
+        let requests = [opening.clone(), opening.clone(), opening, in_first_session];
+        for (client, (number, command)) in [first, second, first, first].into_iter().zip(requests) {
+            let request = Request { client, number: RequestNumber(number), command };
+            cluster.give(NodeId(1), Input::Request(request.into()));
+            cluster.run(200);
+        }
+        let values: Vec<_> = cluster.nodes.values().map(|node| node.server.value("x")).collect();
+        assert_eq!(values, ["a", "a", ""], "{release:?}");
     }
 }

@@ -107,8 +107,11 @@ impl Clerk {
     /// same `id` each time that it runs. **Two Clerks must not use one id at the same time.**
     ///
     /// A used id needs servers of release 0.1.7 or later. With earlier ones, calls return without an
-    /// answer, and the first one may get the answer to the earlier Clerk's first write. While a
-    /// server of 0.1.3 leads, the Clerk gets no session, and its calls return without an answer.
+    /// answer, and the first one may get the answer to the earlier Clerk's first write.
+    ///
+    /// **Use it only after the last server of 0.1.3 has been upgraded.** Such a server stores a
+    /// session without its id, so it can later refuse a write that the other servers execute. While
+    /// it leads, calls return without an answer.
     pub fn open(id: ClientId, servers: &[NodeId], config: ClerkConfig) -> Self {
         Self { mode: Mode::OpensFirst, ..Self::new(id, servers.to_vec(), config) }
     }
