@@ -192,7 +192,7 @@ export class KvraftPalette extends Translated {
     return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, verbs: this.#words, language, say: this.#say }).filter(this.#fits);
   }
 
-  readonly #fits = (entry: PaletteEntry): boolean => this.#circumstances?.isOwn !== true || isGeneral(entry);
+  readonly #fits = (entry: PaletteEntry): boolean => this.#circumstances?.isCovered !== true || isGeneral(entry);
 
   override render(): TemplateResult {
     const { t, typed } = this;
@@ -215,7 +215,7 @@ export class KvraftPalette extends Translated {
           aria-autocomplete="list"
           aria-label=${t('palette.label')}
           aria-activedescendant=${0 <= at ? `deed-${at}` : nothing}
-          placeholder=${this.#say(this.#circumstances?.isOwn === true ? 'find.topic' : 'find')}
+          placeholder=${this.#say(this.#circumstances?.isCovered === true ? 'find.topic' : 'find')}
           autocomplete="off"
           autocapitalize="off"
           autocorrect="off"

@@ -66,8 +66,8 @@ export interface Circumstances {
   readonly bookmarks: readonly Bookmark[];
   readonly bugs: readonly string[];
   readonly language: Language;
-  /** Whether the reader's own Raft is shown in place of the simulation. */
-  readonly isOwn?: boolean;
+  /** Whether a lesson or the reader's own Raft is shown in place of the simulation. */
+  readonly isCovered?: boolean;
 }
 
 /** Whether an entry is of use while the simulation is out of sight. */

@@ -20,6 +20,8 @@ const sayIn = texts(sharing, chinese);
 export interface ShareActions {
   readonly seen: () => SeenRun;
   readonly isSlide: () => boolean;
+  /** The number of the open lesson's step; undefined without a lesson. */
+  readonly lessonStep: () => number | undefined;
   readonly file: () => string;
   readonly trace: (format: TraceFormat) => Iterable<string>;
   /** The actions for course notes and lectures. */
@@ -100,7 +102,8 @@ export class KvraftShare extends Sheet {
 
   #link(atMoment: boolean): string {
     const { run, follow } = this.act.seen();
-    return location.origin + location.pathname + linkToShare(run, { follow, isSlide: this.act.isSlide() }, atMoment);
+    const view = { follow, isSlide: this.act.isSlide(), step: this.act.lessonStep() };
+    return location.origin + location.pathname + linkToShare(run, view, atMoment);
   }
 
   get #say(): Say<typeof sharing> {
@@ -109,9 +112,10 @@ export class KvraftShare extends Sheet {
 
   override render(): TemplateResult {
     const { t } = this;
+    const isLesson = this.act.lessonStep() !== undefined;
     return html`
       <h2>${t('share.label')}</h2>
-      <p class="muted">${this.#say('share.note')}</p>
+      <p class="muted">${this.#say(isLesson ? 'share.note.lesson' : 'share.note')}</p>
       <div class="row">
         <input
           readonly
@@ -128,6 +132,12 @@ export class KvraftShare extends Sheet {
         ${this.#moment()}
         <span class="said" role="status" data-testid="link-said">${this.copied}</span>
       </div>
+      ${isLesson ? nothing : this.#ofRun()}
+    `;
+  }
+
+  #ofRun(): TemplateResult {
+    return html`
       <kvraft-share-more .act=${this.act.more} .embedding=${this.shared?.embedding}></kvraft-share-more>
       <section aria-label=${this.#say('share.tools')}>
         <h3>${this.#say('share.tools')}</h3>

@@ -185,7 +185,7 @@ export const embedStyles = css`
   kvraft-inspector {
     overflow: auto;
   }
-  .rows > kvraft-stations {
+  .rows > kvraft-stepper {
     flex: none;
     margin: 0 10px 4px;
   }
@@ -343,7 +343,6 @@ export const embedStyles = css`
     .panel {
       height: 300px;
     }
-    kvraft-stations,
     .open,
     .try,
     .form,

@@ -1,5 +1,4 @@
 /** A lesson's film as a run for the player. Its times are real ms of the film. No DOM. */
-import { timeText } from '../i18n/translate.ts';
 import { Playback } from '../run/playback.ts';
 import type { Run } from '../run/run.ts';
 import type { Film } from './film.ts';
@@ -32,9 +31,6 @@ export class FilmRun implements Run {
   get isOver(): boolean {
     return this.now === this.end;
   }
-
-  /** The reader sees the time of the cluster. */
-  readonly timeText = (time: number): string => timeText(Math.floor(this.#film?.at(time).time ?? 0));
 
   /** Shows a film. It plays only the first time, and only if that is `wanted`. */
   load(film: Film, wanted: boolean): void {

@@ -3,12 +3,11 @@ import { css } from 'lit';
 /** The page of a lesson. Words and answers keep their room, so that the picture does not jump. */
 export const lessonStyles = css`
   :host {
-    display: block;
+    display: grid;
+    grid-template: auto 1fr auto / minmax(0, 1fr);
+    min-width: 0;
   }
-  kvraft-slide {
-    grid-template: auto auto 1fr auto auto / minmax(0, 1fr);
-  }
-  kvraft-slide > div {
+  .words, .stage, .reply, kvraft-stepper {
     padding-inline: var(--edge);
   }
   .words {
@@ -49,7 +48,7 @@ export const lessonStyles = css`
     min-height: 5.25rem;
     padding-block: var(--gap-2);
   }
-  .answers, .ways, form {
+  .answers, .offers, form {
     display: flex;
     align-items: center;
     gap: var(--gap-2);
@@ -59,17 +58,9 @@ export const lessonStyles = css`
     flex-wrap: wrap;
     justify-content: center;
   }
-  .ways {
-    justify-content: end;
-  }
   .reply :is(button, input) {
     min-height: 2.75rem;
     padding-inline: var(--gap-3);
-  }
-  .reply .primary {
-    min-width: 6.5rem;
-    font-weight: 650;
-    white-space: normal;
   }
   .answer {
     position: relative;
@@ -95,69 +86,29 @@ export const lessonStyles = css`
   .answer.wrong {
     text-decoration: line-through;
   }
-  .time {
-    display: flex;
-    align-items: center;
-    gap: 0 var(--gap-3);
-    min-height: 4rem;
+  kvraft-stepper {
     border-top: 1px solid var(--line);
-  }
-  kvraft-transport {
-    flex: 1 1 13rem;
-  }
-  /* A film has its own pace, and Continue is the main button. */
-  kvraft-transport::part(speed) {
-    display: none;
-  }
-  kvraft-transport::part(play) {
-    border-color: var(--line);
-    background: none;
-    color: var(--ink);
-  }
-  .marks {
-    display: flex;
-    flex: 4;
-    list-style: none;
-    font-size: var(--size-2);
-  }
-  .marks:empty {
-    display: none;
-  }
-  .marks li {
-    flex: 1;
-    min-height: 2.5rem;
-    background: linear-gradient(var(--dot), var(--dot)) 0 5px / 100% 3px no-repeat;
-    --dot: var(--hatch);
-    color: var(--muted);
-    line-height: 1.1;
-    text-align: center;
-  }
-  .marks li::before {
-    content: '';
-    display: block;
-    width: 13px;
-    height: 13px;
-    margin: 0 auto 2px;
-    border-radius: 50%;
-    background: var(--dot);
-  }
-  .marks .known {
-    --dot: var(--ink);
-    color: var(--ink);
   }
   /* The answers follow their question, and the buttons that lead on keep their place. */
   @media (min-width: 800px) and (min-height: 501px) {
-    kvraft-slide {
-      grid-template: 'top top' auto 'words stage' auto 'reply stage' 1fr 'time time' auto / calc(var(--edge) + clamp(19rem, 31vw, 32rem)) minmax(0, 1fr);
+    :host {
+      grid-template: 'words stage' auto 'reply stage' 1fr 'steps steps' auto / calc(var(--edge) + clamp(19rem, 31vw, 32rem)) minmax(0, 1fr);
     }
-    .time {
-      grid-column: 1 / -1;
+    .foot {
+      display: contents;
     }
-    kvraft-slide > :is(.words, .reply) {
+    kvraft-stepper {
+      position: sticky;
+      bottom: 0;
+      z-index: 3;
+      grid-area: steps;
+      background: var(--paper);
+    }
+    .words, .reply {
       margin-inline-start: var(--edge);
       padding: var(--gap-3) 0;
     }
-    kvraft-slide > .stage {
+    .stage {
       grid-area: stage;
       padding-inline-start: 2.6vw;
     }
@@ -173,7 +124,7 @@ export const lessonStyles = css`
     .answer, form, form input {
       flex: 100%;
     }
-    .ways, form {
+    .offers, form {
       flex-wrap: wrap;
     }
   }
@@ -185,12 +136,26 @@ export const lessonStyles = css`
       font-size: var(--size-3);
       line-height: 1.35;
     }
-    .reply {
+    .foot {
       position: sticky;
       bottom: 0;
-      justify-content: end;
+      z-index: 3;
       background: var(--paper);
+    }
+    .reply {
+      justify-content: end;
+      gap: var(--gap-1);
+      min-height: 0;
+      padding-block: var(--gap-1);
       font-size: var(--size-2);
+    }
+    .offers {
+      justify-content: center;
+      order: -1;
+      min-height: var(--target);
+    }
+    kvraft-stepper {
+      border: 0;
     }
     .reply :is(button, input) {
       min-height: var(--target);
@@ -201,7 +166,7 @@ export const lessonStyles = css`
       gap: var(--gap-1);
       min-height: 3.25rem;
     }
-    .answer, form, form input, .ways > :last-child {
+    .answer, form, form input {
       flex: 1;
     }
     .answer {
@@ -211,22 +176,14 @@ export const lessonStyles = css`
       width: 4rem;
       font-size: 1rem;
     }
-    .time {
-      flex-wrap: wrap;
-      min-height: 3rem;
-      font-size: var(--size-2);
-    }
-    .marks {
-      flex: 100%;
-      order: -1;
-      padding-block: var(--gap-1);
-      font-size: var(--size-1);
-    }
   }
   /* A phone in landscape: words and answers on the left, the picture on the right. */
   @media (min-width: 600px) and (max-height: 500px) {
-    kvraft-slide {
-      grid-template: auto 1fr auto auto / minmax(0, 4fr) minmax(0, 5fr);
+    :host {
+      grid-template: 1fr auto auto / minmax(0, 4fr) minmax(0, 5fr);
+    }
+    .foot {
+      display: contents;
     }
     .words {
       min-height: 0;
@@ -234,14 +191,18 @@ export const lessonStyles = css`
     .text {
       font-size: var(--size-2);
     }
-    kvraft-slide > .stage {
-      grid-area: 2 / 2 / 4;
+    .stage {
+      grid-area: 1 / 2 / 3;
     }
     .reply {
-      grid-area: 3 / 1 / 5;
+      grid-area: 2 / 1;
     }
-    .time {
-      grid-area: 4 / 2;
+    kvraft-stepper {
+      position: sticky;
+      bottom: 0;
+      z-index: 3;
+      grid-area: 3 / 1 / 4 / 3;
+      background: var(--paper);
     }
   }
 `;

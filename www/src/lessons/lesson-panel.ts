@@ -1,28 +1,27 @@
 /** A lesson on the whole page: the question with its answers, and the picture beside them. Fetched on demand. */
-import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { KvraftRing } from '../cluster/ring.ts';
 import type { Language } from '../i18n/translate.ts';
 import { NamePointer, nameStyles } from '../panels/name-pointer.ts';
 import { namesIn } from '../panels/names.ts';
+import type { ActionRuns } from '../player/actions.ts';
 import { Player } from '../player/player.ts';
 import { Controls, reducedMotion } from '../screen/controls.ts';
 import '../slides/labels.ts';
-import '../slides/slide.ts';
-import type { KvraftSlide } from '../slides/slide.ts';
+import '../slides/stepper.ts';
+import type { StepActions, Steps } from '../slides/stepper.ts';
 import { isCommand } from '../ui/command-key.ts';
 import { shared } from '../ui/shared.styles.ts';
-import { spaceAfterClick } from '../ui/space-key.ts';
 import { Translated } from '../ui/translated.ts';
 import { onSignal, type Named } from '../ui/view-events.ts';
 import { FilmRun } from './film-run.ts';
 import { sayIn } from './learn-texts.ts';
 import { answerRow } from './lesson-answers.ts';
-import { marksOf } from './lesson-file.ts';
 import { fetchLessons, type LessonEntry } from './lesson-list.ts';
 import { lessonStyles } from './lesson-panel.styles.ts';
 import type { LessonSession } from './lesson-session.ts';
-import { cards, picturedIn, wordsOf } from './lesson-words.ts';
+import { cards, picturedIn, stepLabels, wordsOf } from './lesson-words.ts';
 import { inline } from './markdown.ts';
 import { ballot } from './scene-ballot.ts';
 import { goroutines } from './scene-goroutines.ts';
@@ -38,7 +37,6 @@ export interface GuideActions {
 }
 
 export interface LessonActions extends GuideActions {
-  readonly language: () => void;
   /** Called when the step may have changed. */
   readonly moved: () => void;
   /** Opens the moment that is shown in the page. */
@@ -87,13 +85,17 @@ export class KvraftLesson extends Translated {
     super.connectedCallback();
     const { signal } = (this.#connected = new AbortController());
     this.ownerDocument.addEventListener('keydown', this.#onKey, { signal });
-    spaceAfterClick(this, () => () => this.#controls.actions.play?.(1), signal);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#connected.abort();
     this.#run.playback.stop();
+  }
+
+  /** The effects of the keys that a lesson shares with slides. */
+  get actions(): ActionRuns {
+    return { play: this.#play, ...this.#controls.find('kvraft-stepper')?.actions };
   }
 
   get #phase(): Scene['phase'] {
@@ -143,12 +145,8 @@ export class KvraftLesson extends Translated {
     const pictured = picturedIn(scene);
     const plain = (text: string): unknown => this.#names.mark(text, namesIn(text, pictured));
     const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
-    const { t, act } = this;
-    const { parts, title } = session.lesson;
     const { labels, steps } = labelsIn(scene, session.block?.ballot === undefined ? undefined : false).beside;
-    const top = { list: t('learn.label'), title, close: sayIn(this)('close'), step: session.step, steps: parts.length };
-    return html`<kvraft-slide .top=${top} .act=${{ ...act, go: (step: number) => session.go(step) }}>
-      <div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
+    return html`<div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
         <div id="premise" class="text">${premise}</div>
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline, plain)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
@@ -157,73 +155,90 @@ export class KvraftLesson extends Translated {
         ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
         <kvraft-labels .labels=${labels} .steps=${steps} ?hidden=${steps.length === 0}></kvraft-labels>
       </div>
-      <div class="reply" @click=${ONLY_FIRST_CLICKS}>
-        <div class="answers">${answerRow(scene)}</div>
-        <div class="ways">${this.#ways()}</div>
-      </div>
-      ${this.#time(scene)}
-    </kvraft-slide>`;
+      <div class="foot">
+        <div class="reply" @click=${ONLY_FIRST_CLICKS}>
+          <div class="answers">${answerRow(scene)}</div>
+          <div class="offers">${this.#offers()}</div>
+        </div>
+        ${this.#stepper(scene)}
+      </div>`;
   }
 
-  /** The buttons that lead on from here. */
-  #ways(): readonly (TemplateResult | typeof nothing)[] {
-    const { session, act, others } = this;
+  /** The lesson after this one in the list. */
+  get #following(): LessonEntry | undefined {
+    return this.others[this.others.findIndex(({ id }) => id === this.session.id) + 1];
+  }
+
+  /** What this step offers beside Back and Next. */
+  #offers(): readonly TemplateResult[] {
+    const { session } = this;
     const { block } = session;
     const say = sayIn(this);
     const button = (id: string, look: string, text: string, run: () => void): TemplateResult =>
       html`<button class=${look} data-testid="lesson-${id}" @click=${run}>${text}</button>`;
-    const back = session.step === 0 ? nothing : button('back', 'plain', say('back'), () => session.back());
     const again = button('again', 'plain', say('again'), () => session.again());
     if (block === undefined) {
-      const next = others[others.findIndex(({ id }) => id === session.id) + 1];
-      const build = button('build', 'plain', say('build'), () => location.assign('#build'));
-      if (next === undefined) return [back, again, build, button('others', 'primary', say('others'), act.list)];
-      const title = next.title[this.language] ?? next.title['en'] ?? next.id;
-      return [back, again, next.id.startsWith('lab-') ? build : nothing, button('next', 'primary', say('next', { title }), () => act.open('lesson', next.id))];
+      const offersBuild = this.#following?.id.startsWith('lab-') ?? true;
+      return offersBuild ? [again, button('build', 'plain', say('build'), () => location.assign('#build'))] : [again];
     }
-    const go = button('go', 'primary', say('continue'), () => this.#forward());
-    if (this.#phase === 'playing') return [back, nothing, button('skip', '', say('skip'), () => this.#forward())];
-    const undo = session.acts.length === 0 ? nothing : button('undo', 'plain', say('undo'), () => session.undoActs());
-    if (this.#phase === 'open') return [back, undo, block.kind === 'run' ? go : button('show', 'plain', say('show'), () => session.choose())];
-    if (session.strayed) return [back, again, go];
+    if (this.#phase === 'playing') return [];
+    if (this.#phase === 'open') return session.acts.length === 0 ? [] : [button('undo', 'plain', say('undo'), () => session.undoActs())];
+    if (session.strayed) return [again];
     const rule = say(session.broken === undefined ? 'without' : 'without.back');
-    return [back, block.without === undefined ? nothing : button('rule', '', rule, () => session.switchRule()), go];
+    return block.without === undefined ? [] : [button('rule', '', rule, () => session.switchRule())];
   }
 
-  /** The film's controls, and the marked moments so far. */
-  #time({ session, shot, phase }: Scene): TemplateResult {
-    const say = sayIn(this);
-    const known = session.block?.kind === 'order' && phase === 'open' ? session.placed : shot.marks.length;
-    return html`<div class="time">
-      ${this.#controls.transport(['play'])}
-      <ol class="marks">${marksOf(session.lesson.parts).map((mark, at) => html`<li class=${at < known ? 'known' : ''}>${at < known ? mark : at + 1}</li>`)}</ol>
-      <button class="plain" data-testid="lesson-experiment" title=${say('experiment.note')} @click=${() => this.act.experiment(session)}>
-        ${say('experiment')}
-      </button>
-    </div>`;
+  #stepper(scene: Scene): TemplateResult {
+    const { session, act } = this;
+    const { step, block } = session;
+    const { playback, isReady } = this.#run;
+    const following = this.#following;
+    const steps: Steps = {
+      count: session.lesson.parts.length,
+      at: step,
+      labels: stepLabels(scene),
+      ways: { back: 0 < step, next: block !== undefined },
+      nextText: this.#nextText(),
+      playback: playback.playing ? 'playing' : isReady ? 'paused' : 'empty',
+    };
+    const onward = following === undefined ? act.list : (): void => act.open('lesson', following.id);
+    const actions: StepActions = {
+      go: (to) => session.go(to),
+      move: (way) => (way < 0 ? session.back() : this.#forward()),
+      onward,
+      play: this.#play,
+      experiment: () => act.experiment(session),
+    };
+    return html`<kvraft-stepper .steps=${steps} .act=${actions}></kvraft-stepper>`;
   }
+
+  #nextText(): string | undefined {
+    const { block } = this.session;
+    const say = sayIn(this);
+    if (block !== undefined) {
+      if (this.#phase === 'playing') return say('skip');
+      return this.#phase === 'open' && block.kind !== 'run' ? say('show') : undefined;
+    }
+    const next = this.#following;
+    return next ? say('next', { title: next.title[this.language] ?? next.title['en'] ?? next.id }) : say('others');
+  }
+
+  readonly #play = (): void => void this.#controls.actions.play?.(1);
 
   #forward(): void {
     if (this.#phase === 'told') this.session.next();
     else if (this.#phase === 'playing') this.#run.seek(Infinity);
-    else if (this.session.block?.kind === 'run') this.session.choose();
+    else this.session.choose();
   }
 
-  /** Digits answer, Space pauses, and arrows and page keys turn the steps; not in a field or a dialog. */
+  /** Digits answer; not in a field or a dialog. */
   readonly #onKey = (event: KeyboardEvent): void => {
-    if (!isCommand(event)) return;
-    const isIn = (selector: string): boolean => event.composedPath().some((each) => each instanceof Element && each.matches(selector));
-    const isElsewhere = isIn(event.key.startsWith('Page') ? '[popover]' : 'input, [popover]');
-    if (isElsewhere || event.defaultPrevented || !this.checkVisibility()) return;
     const { session } = this;
     const answer = Number(event.key) - 1;
-    // A presenter's remote has only the page keys, so PageDown also shows the answer to a question.
-    if (event.key === 'PageDown' && this.#phase === 'open') session.choose();
-    else if (event.key === 'ArrowRight' || event.key === 'PageDown') this.#forward();
-    else if (event.key === 'ArrowLeft' || event.key === 'PageUp') session.back();
-    else if (event.key === ' ' && !isIn('button, [role=button], a')) this.#controls.actions.play?.(1);
-    else if (session.block?.answers[answer] !== undefined && session.block.pick === undefined) session.choose(answer);
-    else return;
+    if (session.block?.answers[answer] === undefined || session.block.pick !== undefined) return;
+    const isElsewhere = event.composedPath().some((each) => each instanceof Element && each.matches('input, dialog, [popover]'));
+    if (!isCommand(event) || isElsewhere || event.defaultPrevented || !this.checkVisibility()) return;
+    session.choose(answer);
     event.preventDefault();
   };
 
@@ -232,8 +247,6 @@ export class KvraftLesson extends Translated {
     const picture = this.renderRoot.querySelector<KvraftRing>('kvraft-ring');
     if (picture !== null) picture.still = scene.time === this.session.film.last.view.now;
     picture?.paint(viewOf(scene), scene.time);
-    this.#controls.showMarks();
-    this.#controls.showTime();
     this.#placeFocus();
   }
 
@@ -243,11 +256,8 @@ export class KvraftLesson extends Translated {
     const place = `${id} ${step} ${placed} ${this.#phase}`;
     if (place === this.#focused) return;
     this.#focused = place;
-    const slide = this.renderRoot.querySelector<KvraftSlide>('kvraft-slide');
-    // The slider of the steps keeps the focus, so that its keys go on working.
-    if (this.#phase === 'playing' || slide?.shadowRoot?.activeElement?.localName === 'input') return;
-    // The headline is not displayed before the frame has rendered its slot.
-    void slide?.updateComplete.then(() => this.renderRoot.querySelector('h2')?.focus());
+    if (this.#phase === 'playing' || this.#controls.find('kvraft-stepper')?.isOnTrack) return;
+    this.renderRoot.querySelector('h2')?.focus();
   }
 }
 

@@ -71,6 +71,19 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   return [block.question, below, [recalled === undefined ? nothing : html`<p>${say('recall', { title: recalled })}</p>`, markdown(text, plain)]];
 }
 
+/** The marks that the run has passed, each below its step. Undefined in a lesson without marks. */
+export function stepLabels({ session, shot, phase }: Scene): readonly string[] | undefined {
+  const { parts } = session.lesson;
+  if (marksOf(parts).length === 0) return undefined;
+  const isOrdering = session.block?.kind === 'order' && phase === 'open';
+  const known = isOrdering ? session.placed : shot.marks.length;
+  return parts.map((part, step) => {
+    const before = marksOf(parts.slice(0, step)).length;
+    const shown = marksOf([part]).map((mark, at) => (before + at < known ? mark : isOrdering && step < session.step ? '?' : ''));
+    return shown.filter((each) => each !== '').join(', ');
+  });
+}
+
 function hintOf(session: LessonSession, language: Language): string | undefined {
   const { refusal, misplaced, block, lesson } = session;
   if (refusal !== undefined) return errorText(refusal, language);

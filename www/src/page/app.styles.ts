@@ -27,11 +27,19 @@ export const appStyles = css`
       padding-top: 1.2vh;
     }
   }
-  /* A lesson takes the whole page. */
+  /* A lesson may be longer than the window. */
   :host([guided='lesson']:not([own])) {
-    display: block;
     height: auto;
-    padding: 0;
+  }
+  /* A lesson and a slide have their own margins. */
+  .lesson,
+  .slide {
+    --edge: max(var(--margin), 50vw - 50rem);
+    display: grid;
+    flex: 1;
+    min-width: 0;
+    margin-inline: calc(-1 * var(--margin));
+    font-size: var(--size-3);
   }
   :host([own]) > main {
     display: none;

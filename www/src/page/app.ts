@@ -9,6 +9,7 @@ import { announcer, serverRows } from '../screen/templates.ts';
 import { faultsOf } from '../engine/settings.ts';
 import { loadAnswers } from '../engine/answers.ts';
 import { LabError } from '../engine/errors.ts';
+import type { KvraftLesson } from '../lessons/lesson-panel.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
 import { loadFirstTexts, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
@@ -50,6 +51,7 @@ import type { ReplayOffer } from './replay-offer.ts';
 import { historyEntry } from './screen-history.ts';
 import { AddressBar } from './address-bar.ts';
 import type { ShownPlace } from './shown-address.ts';
+import { wayBack } from './way-back.ts';
 import { startPage } from './startup.ts';
 import { followedCall, wholePage, type Contents } from './layout/whole-page.ts';
 import { layoutStyles } from '../ui/layout.styles.ts';
@@ -58,7 +60,7 @@ import { paneStyles } from '../ui/panes.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
 import { PageLayout } from './layout/page-layout.ts';
 import { hasChosenViews } from './layout/view-choices.ts';
-import { topBar } from './layout/top-bar.ts';
+import { stepsBar, topBar } from './layout/top-bar.ts';
 import { topBarStyles } from './layout/top-bar.styles.ts';
 import { withKey, type ActionRuns } from '../player/actions.ts';
 import { nextTask } from '../engine/next-task.ts';
@@ -132,13 +134,7 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #beside = new BesideHost(this);
   readonly #ownRaft = new OwnRaftHost(this, this.#run, this.#opener);
   readonly #drop = new FileDrop(this, (files, items) => void this.#ownRaft.drop(files, items));
-  readonly #lessons = new LessonHost(
-    this,
-    this.#run,
-    this.#opener,
-    () => void this.#dialogs.open('learn'),
-    (): void => void this.#actions.switchLanguage(),
-  );
+  readonly #lessons = new LessonHost(this, this.#run, this.#opener, () => void this.#dialogs.open('learn'));
   readonly #actions = new PageActions(this, this.#screen, this.#opener, this.#dialogs, this.#lessons);
   readonly #dialogActions = dialogActions({
     page: this,
@@ -190,7 +186,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.#layout = new PageLayout(this, this.#screen, {
       beside: (bug) => void this.#beside.openOrTell(bug),
       lesson: (id) => void this.#lessons.open('lesson', id, true),
-      returned: () => this.#opener.history.returned(),
+      history: this.#opener.history,
     });
     this.#texts = loadFirstTexts(this.language);
     if (recalledLevel() === 'expert') this.#actions.speakTo('expert');
@@ -324,16 +320,17 @@ export class KvraftApp extends LitElement implements PageState {
     const run = this.#run;
     const { t } = run;
     const isLesson = !this.#layout.isShown;
+    const title = this.#layout.titleOfSteps;
     return html`
-      ${(isLesson && !this.own) || this.#layout.isSlide ? nothing : this.#header(t)}
+      ${title === undefined ? this.#header(t) : stepsBar(title, this.#leaveSteps, this.#actions.header, t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.own ? nothing : [this.#lessons.wayBack(t), this.#offer?.render(), this.#keeper.render()]}
+        ${this.own ? nothing : [title === undefined ? wayBack(run) : nothing, this.#offer?.render(), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${isLesson || this.own ? nothing : brokenBar(faultsOf(run.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
       ${announcer}
-      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#slide(t) : this.#layout.follower.isFollowing ? followedCall(this.#layout) : wholePage(this, this.#layout, this.#contents(t))}</main>
+      <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#layout.slide?.render() : this.#layout.follower.isFollowing ? followedCall(this.#layout) : wholePage(this, this.#layout, this.#contents(t))}</main>
       ${this.#parts < PARTS ? nothing : this.#above(t)}
     `;
   }
@@ -357,10 +354,10 @@ export class KvraftApp extends LitElement implements PageState {
     return () => void this.#opener.openScenario(storyId(bug), true);
   }
 
-  #slide(t: Translate): TemplateResult | undefined {
-    const headline = html`<kvraft-headline bare role="region" aria-label=${t('narrator.label')}></kvraft-headline>`;
-    return this.#layout.slide?.render(headline, { language: () => void this.#actions.switchLanguage(), close: () => this.#opener.closeSlides() }, t);
-  }
+  readonly #leaveSteps = (): void => {
+    if (this.#layout.follower.isFollowing) this.#layout.follower.close();
+    else this.#opener.closeSlides();
+  };
 
   #header(t: Translate): TemplateResult | undefined {
     const { place } = this.#ownRaft;
@@ -533,20 +530,24 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** What Space does; undefined where it is not the page's key. */
   #spaceRun(): (() => void) | undefined {
-    return this.own || this.guided === 'lesson' ? undefined : () => this.#actions.run('play');
+    if (this.own) return undefined;
+    return this.guided === 'lesson' ? () => this.shownActions().play?.(1) : () => this.#actions.run('play');
   }
 
   readonly #alwaysActions: ActionRuns = { palette: () => this.#actions.run('palette'), help: () => this.#actions.run('help') };
 
   shownActions(): ActionRuns {
-    if (!this.own) return this.#screen.actions;
-    return { ...this.#alwaysActions, ...this.renderRoot.querySelector<KvraftOwnRaft>('kvraft-own-raft')?.actions };
+    if (!this.own && this.guided !== 'lesson') return this.#screen.actions;
+    const shown = this.renderRoot.querySelector<KvraftOwnRaft | KvraftLesson>(this.own ? 'kvraft-own-raft' : 'kvraft-lesson');
+    return { ...this.#alwaysActions, ...shown?.actions };
   }
 
   readonly #onKey = (event: KeyboardEvent): void => {
-    // A lesson and the reader's own Raft have their own keys.
-    if (this.#dialogs.isModalOpen || (this.guided === 'lesson' && !this.own)) return;
-    onPageKey(event, this, this.own ? this.#alwaysActions : this.#screen.actions, this.#actions.run);
+    if (this.#dialogs.isModalOpen) return;
+    if (!this.own && this.guided !== 'lesson') return onPageKey(event, this, this.#screen.actions, this.#actions.run);
+    // The reader's own Raft has its own keys. A lesson has none while a dialog covers it.
+    const isInLesson = !this.own && this.renderRoot.querySelector(':popover-open') === null;
+    onPageKey(event, this, isInLesson ? this.shownActions() : this.#alwaysActions);
   };
 }
 

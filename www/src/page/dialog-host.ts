@@ -40,7 +40,7 @@ export class DialogHost {
     if ((event as ToggleEvent).newState !== 'open') return;
     void (SHEETS[sheet.id] ?? (() => import('../dialogs/share.ts')))();
     const button = this.#page.renderRoot.querySelector(`[popovertarget=${sheet.id}]`);
-    // A slide has no such button. Its dialog, too, must stay inside the window.
+    // The search also opens dialogs whose button is not shown. They, too, must stay inside the window.
     placeBeside(sheet, button?.getBoundingClientRect() ?? new DOMRect(), WIDE.includes(sheet.id) ? 42.5 : 26.25);
   };
 

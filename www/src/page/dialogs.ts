@@ -56,6 +56,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
     share: {
       seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: run.key, follow: layout().follower.place }),
       isSlide: () => layout().isSlide,
+      lessonStep: () => lessons.step,
       file: () => run.file(),
       trace: (format) => run.engine?.trace(format) ?? [],
       more: {

@@ -80,6 +80,18 @@ export class FollowHost implements ReactiveController {
     if (this.isFollowing) this.rows?.stop();
   };
 
+  /** Ends following in a new entry of the history, so that Back returns to this station. */
+  readonly experiment = (): void => {
+    const station = this.rows?.place;
+    if (station === undefined) return;
+    const entry = historyEntry();
+    amendEntry({ station });
+    amendEntry({ ...entry, isFollowing: false, station: undefined, left: station }, 'pushState');
+    this.#followed = undefined;
+    this.close();
+    void this.#page.updateComplete.then(() => this.#focusForm());
+  };
+
   hostConnected(): void {
     addEventListener('popstate', this.#onMove);
   }
@@ -102,7 +114,11 @@ export class FollowHost implements ReactiveController {
       // The entry before is a lesson or another site, so this one keeps the station for Back.
       amendEntry(entry, 'pushState');
     }
-    // The pressed button has gone, and the focus must not.
+    this.#focusForm();
+  }
+
+  /** The pressed button has gone, and the focus must not. */
+  #focusForm(): void {
     this.#page.renderRoot.querySelector<HTMLElement>('kvraft-store-form')?.focus({ preventScroll: true });
   }
 

@@ -24,19 +24,16 @@ export interface HeaderActions {
   readonly run: (id: ActionId) => void;
 }
 
+export function languageButton(act: HeaderActions, t: Translate): TemplateResult {
+  return html`<button class="plain" data-testid="language" aria-label=${t('header.language.label')}
+    lang=${t.language === 'en' ? 'zh-CN' : 'en'} @click=${act.language}>${t('header.language')}</button>`;
+}
+
 /** The buttons for language and theme. */
 export function preferences(state: Pick<HeaderState, 'language' | 'theme'>, act: HeaderActions, t: Translate): TemplateResult {
   const theme = t(`header.theme.${state.theme}`);
   return html`
-    <button
-      class="plain"
-      data-testid="language"
-      aria-label=${t('header.language.label')}
-      lang=${state.language === 'en' ? 'zh-CN' : 'en'}
-      @click=${act.language}
-    >
-      ${t('header.language')}
-    </button>
+    ${languageButton(act, t)}
     <button
       class="plain"
       data-testid="theme"

@@ -11,7 +11,7 @@ import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { showMoment } from '../simulation/shared-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
-import { amendEntry, historyEntry } from './screen-history.ts';
+import { amendEntry } from './screen-history.ts';
 
 export class LessonHost {
   readonly #page: PageState;
@@ -24,7 +24,7 @@ export class LessonHost {
   /** The lesson that was left for an experiment. */
   #left: LessonSession | undefined;
 
-  constructor(page: PageState, run: SimulatedRun, opener: Opener, showList: () => void, switchLanguage: () => void) {
+  constructor(page: PageState, run: SimulatedRun, opener: Opener, showList: () => void) {
     this.#page = page;
     this.#run = run;
     this.#opener = opener;
@@ -32,7 +32,6 @@ export class LessonHost {
     this.#actions = {
       close: () => opener.leaveScenario(),
       open: (kind, id) => void this.open(kind, id, true),
-      language: switchLanguage,
       moved: () => page.requestUpdate(),
       experiment: (session) => {
         const experiment = session.experiment();
@@ -71,19 +70,6 @@ export class LessonHost {
     if (kind === 'scenario') this.#run.captions.go(step - 1);
     else if (this.#page.guide?.kind === 'lesson') this.#page.guide.go(step - 1);
     return undefined;
-  }
-
-  /** The strip above an experiment; nothing once a scenario or a plain run has taken its place. */
-  wayBack(t: Translate): TemplateResult | typeof nothing {
-    const { experiment } = historyEntry();
-    const { origin } = this.#run;
-    if (experiment === undefined || origin.kind !== 'file' || origin.id !== undefined) return nothing;
-    // Other bugs, settings or files make another run, of which the lesson knows nothing.
-    const kind = origin.link === experiment.link ? experiment.kind : 'changed';
-    return html`<div class="notice" data-testid="experiment">
-      <p role="status">${t(`experiment.${kind}`)}</p>
-      <button data-testid="back-to-lesson" @click=${() => history.back()}>${t('experiment.back')}</button>
-    </div>`;
   }
 
   /** Keeps the guide in step with its run: restarting the run restarts a challenge, and another run closes any guide. */

@@ -184,7 +184,7 @@ export class PageActions {
       bookmarks: this.#run.bookmarks.list,
       bugs: this.#run.bugs,
       language: this.#page.language,
-      isOwn: this.#page.own,
+      isCovered: this.#page.own || this.#page.guide?.kind === 'lesson',
     }),
     complete: (line, cursor) => this.#screen.run.complete(line, cursor),
     run: this.run,

@@ -17,7 +17,8 @@ export const printStyles = css`
       print-color-adjust: exact;
       -webkit-print-color-adjust: exact;
     }
-    header,
+    header:not(.of-steps),
+    header > button,
     kvraft-headline,
     kvraft-store-form,
     .notice,
@@ -30,7 +31,6 @@ export const printStyles = css`
     .side,
     .dock:not(:has(#space-time, #history)),
     .time,
-    kvraft-stations,
     .pane:not(#logs, #space-time, #history) {
       display: none !important;
     }

@@ -3,10 +3,7 @@ import { css } from 'lit';
 /** A step of a scenario. The words have a fixed height, so that the picture stays in its place from step to step. */
 export const scenarioSlideStyles = css`
   .slide {
-    grid-template: auto 1fr auto / minmax(0, 1fr);
-    flex: 1;
-    min-height: 0;
-    margin-inline: calc(-1 * var(--margin));
+    grid-template: 1fr auto / minmax(0, 1fr);
   }
   .slide .sheet {
     display: flex;
@@ -67,34 +64,12 @@ export const scenarioSlideStyles = css`
   .slide .inside kvraft-logs {
     max-height: calc(var(--rows) * 6.5em + 18em);
   }
-  .slide .ways {
+  .slide kvraft-stepper {
     position: sticky;
     bottom: 0;
     z-index: 3;
-    display: flex;
-    align-items: center;
-    gap: var(--gap-2);
-    min-height: 4rem;
     padding-inline: var(--edge);
     background: var(--paper);
-  }
-  .slide .ways button {
-    min-height: 2.75rem;
-    border-radius: var(--round-3);
-  }
-  .slide .ways .play {
-    width: 2.75rem;
-    margin-inline-end: auto;
-    padding: 0;
-    border-radius: 50%;
-  }
-  .slide :is(.previous-caption, .next-caption) {
-    padding-inline: var(--gap-4);
-    font-weight: 650;
-  }
-  .slide [aria-disabled='true'] {
-    opacity: 0.45;
-    cursor: default;
   }
   @media (max-width: 999px) and (orientation: portrait) {
     .slide kvraft-headline {
@@ -122,15 +97,6 @@ export const scenarioSlideStyles = css`
       flex-basis: calc(var(--rows) * 3.25rem + 20rem);
       max-height: none;
     }
-    .slide .ways {
-      gap: var(--gap-1);
-      font-size: var(--size-2);
-    }
-    .slide .ways button {
-      padding-inline: var(--gap-2);
-      white-space: normal;
-      line-height: 1.1;
-    }
   }
   /* What a phone's browser leaves of its screen: the ring is flat, and the rows are low. */
   @media (max-width: 799px) and (orientation: portrait) and (max-height: 760px) {
@@ -150,14 +116,6 @@ export const scenarioSlideStyles = css`
     .slide .inside kvraft-logs {
       flex-basis: calc(var(--rows) * 2.25rem + 20.5rem);
     }
-    .slide .ways {
-      min-height: 3.25rem;
-    }
-  }
-  @media (max-height: 500px) {
-    .slide .ways {
-      min-height: 3rem;
-    }
   }
   /* Only until the code of the handout has arrived. */
   @media print {
@@ -166,9 +124,6 @@ export const scenarioSlideStyles = css`
     }
     .slide kvraft-headline {
       display: block !important;
-    }
-    .slide .ways {
-      display: none;
     }
     .slide .stage {
       min-height: 24rem;

@@ -1,19 +1,17 @@
 /** A scenario on the whole page, one step at a time. Fetched when a scenario opens. */
 import { html, nothing, type TemplateResult } from 'lit';
 
-import type { Translate } from '../i18n/translate.ts';
-import { captionWays } from '../panels/headline.ts';
 import '../panels/logs.ts';
-import { PAUSE, PLAY } from '../panels/transport.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
+import { reducedMotion } from '../screen/controls.ts';
 import type { OpenServer } from '../screen/open-server.ts';
 import { serverRows } from '../screen/templates.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { givenLogs, withoutTerms } from '../slides/given-logs.ts';
-import '../slides/slide.ts';
+import '../slides/stepper.ts';
+import type { StepActions, Steps } from '../slides/stepper.ts';
 import { warnings } from '../slides/warnings.ts';
 import { currentStage, historyStep, partiesOfStep, rowPartsOf, showStep, shows } from '../slides/step-views.ts';
-import { withKey } from '../player/actions.ts';
 import type { Selection } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
 import { scenarioSlideStyles } from './scenario-slide.styles.ts';
@@ -23,8 +21,7 @@ import { fill } from '../ui/fill.ts';
 /** What a slide needs of the layout that shows it. */
 interface SlideLayout {
   readonly screen: ClusterScreen<SimulatedRun>;
-  readonly act: (step: 'scenarios') => void;
-  readonly takeOver: () => void;
+  readonly experiment: () => void;
   readonly follower: FollowHost;
 }
 
@@ -55,33 +52,28 @@ export class ScenarioSlide {
     showStep(this.#page.renderRoot, this.#run, this.#layout.screen.run.values);
   }
 
-  render(headline: unknown, ofPage: Record<'language' | 'close', () => void>, t: Translate): TemplateResult {
-    const { captions, playback } = this.#run;
-    const top = {
-      list: t('learn.label'),
-      title: this.#run.title || t('story.unnamed'),
-      close: t('scenario.leave'),
-      step: captions.index,
-      steps: captions.list.length,
+  render(): TemplateResult {
+    const { captions, playback, t } = this.#run;
+    const steps: Steps = {
+      count: captions.list.length,
+      at: captions.index,
+      ways: captions.ways,
+      playback: playback.playing ? 'playing' : 'paused',
     };
-    const act = {
-      list: () => this.#layout.act('scenarios'),
-      go: (step: number) => captions.go(step),
-      ...ofPage,
-    };
-    const play = t(playback.playing ? 'transport.pause' : 'transport.play');
-    return html`<kvraft-slide class="slide" .top=${top} .act=${act}>
-      <button slot="tools" class="plain" popovertarget="share">${t('share.label')}</button>
-      <div class="sheet" data-testid="slide">${warnings(this.#run)} ${headline} ${this.#stage()}</div>
-      <div class="ways">
-        <button class="play" data-testid="play" aria-label=${play} title=${withKey(play, 'play')} @click=${() => playback.toggle()}>
-          <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${playback.playing ? PAUSE : PLAY}></path></svg>
-        </button>
-        <button class="plain" data-testid="take-over" title=${t('scenario.take-over.note')} @click=${this.#layout.takeOver}>${t('scenario.take-over')}</button>
-        ${captionWays(captions.ways, t)}
+    return html`<div class="slide">
+      <div class="sheet" data-testid="slide">
+        ${warnings(this.#run)} <kvraft-headline bare role="region" aria-label=${t('narrator.label')}></kvraft-headline> ${this.#stage()}
       </div>
-    </kvraft-slide>`;
+      <kvraft-stepper .steps=${steps} .act=${this.#act}></kvraft-stepper>
+    </div>`;
   }
+
+  readonly #act: StepActions = {
+    go: (step) => this.#run.captions.go(step),
+    move: (way) => this.#run.captions.step(way, !reducedMotion.matches),
+    play: () => this.#run.playback.toggle(),
+    experiment: () => this.#layout.experiment(),
+  };
 
   async #fetchServer(): Promise<OpenServer | undefined> {
     const { screen, follower } = this.#layout;

@@ -7,7 +7,7 @@ import { prepareFor } from '../engine/answers.ts';
 import { nextTask } from '../engine/next-task.ts';
 import type { Experiment } from '../lessons/experiment.ts';
 import { isRoom } from '../own-raft/address.ts';
-import type { FollowWish } from '../simulation/follow-place.ts';
+import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
 import { isLong, type KeptRun } from '../simulation/kept-run.ts';
 import { guideOf } from '../simulation/origin.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
@@ -31,6 +31,8 @@ interface Entry {
   readonly asides?: readonly Aside[];
   /** The experiment of the lesson in the entry before. */
   readonly experiment?: Experiment;
+  /** The slides, or the station of a call, that the entry before shows. Experiment has added this entry. */
+  readonly left?: 'slides' | FollowPlace | undefined;
   /** Whether this entry was added to follow a call. */
   readonly isFollowing?: boolean;
   /** The station at which following was stopped. The URL loses it, and Forward returns to it. */
@@ -190,6 +192,12 @@ export class ScreenHistory implements ReactiveController {
     forgetVisits(screen);
     this.#asides = this.#asides.filter((aside) => aside.screen !== screen);
     this.#amend();
+  }
+
+  /** Lets the run of the slides go on in a new entry. Back returns to the slide, whatever the reader does there. */
+  leaveSlides(): void {
+    this.#add();
+    amendEntry({ left: 'slides' });
   }
 
   /** Closes a scenario, a lesson or a challenge: back to the reader's run, or to a new one. */

@@ -19,7 +19,7 @@ export interface NamedHeadline extends Headline {
 }
 
 /** Back and Next. At the end of its way each keeps its place and the focus. */
-export function captionWays({ back, next }: { readonly back: boolean; readonly next: boolean }, t: Translate): TemplateResult[] {
+function captionWays({ back, next }: { readonly back: boolean; readonly next: boolean }, t: Translate): TemplateResult[] {
   return ([['previous-caption', -1, back], ['next-caption', 1, next]] as const).map(([name, way, isOpen]) => {
     const text = t(`scenario.${name}`);
     return html`<button class="${name} ${isOpen && way === 1 ? 'primary' : ''}" data-testid=${name} aria-disabled=${!isOpen} title=${withKey(text, name)}

@@ -29,7 +29,8 @@ export class Controls<P extends Player = Player> implements ReactiveController {
 
   /** The actions that work at this moment. */
   get actions(): ActionRuns {
-    const all = { ...actionsOn(this.player.run, reducedMotion.matches), ...this.ownActions };
+    const ofRun = actionsOn(this.player.run, reducedMotion.matches);
+    const all = { ...ofRun, ...this.find('kvraft-stepper')?.actions, ...this.ownActions };
     if (this.host.renderRoot.querySelector(':popover-open') === null) return all;
     // In a dialog, the keys of captions scroll as usual.
     const { 'previous-caption': _back, 'next-caption': _next, ...others } = all;

@@ -1,5 +1,5 @@
 /** Opens a row of the page, a slide or a figure, and follows a call through the rows. Fetched on demand. */
-import { html, type LitElement, type TemplateResult } from 'lit';
+import { html, nothing, type LitElement, type TemplateResult } from 'lit';
 
 import type { EngineReader } from '../engine/engine.ts';
 import type { ClientNode } from '../engine/frame.ts';
@@ -11,10 +11,10 @@ import { exchangeAfter, exchangeNow } from '../panels/server/exchange.ts';
 import type { Clerk, Inside } from '../panels/server/inside.ts';
 import { pathOf, type RequestPath } from '../panels/server/request-path.ts';
 import { readServer } from '../panels/server/server-state.ts';
-import '../panels/server/stations.ts';
-import type { Choice } from '../panels/server/stations.ts';
 import { callAmong, serverAmong, withPath, type StepSubject } from '../panels/server/subject.ts';
 import { sayIn } from '../panels/server/texts.ts';
+import '../panels/server/what-if-menu.ts';
+import type { Choice } from '../panels/server/what-if-menu.ts';
 import { awaitLeader, outcomesFor, WhatIf, type Outcome } from '../panels/server/what-if.ts';
 import { runLine } from '../player/console.ts';
 import { repair, requestLine } from '../player/steps.ts';
@@ -22,6 +22,8 @@ import { changesOf, type Changes } from '../run/changes.ts';
 import type { CallId } from '../run/command.ts';
 import type { FollowPlace } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import '../slides/stepper.ts';
+import type { StepActions, Steps } from '../slides/stepper.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
 /** The most Clerks beside the rows of a slide, unless more of them have a label. */
@@ -93,8 +95,6 @@ export class OpenServer {
     if (!following.exists) return false;
     run.playback.pause();
     this.#whatIf = new WhatIf(run, following);
-    const move = (way: 1 | -1) => (): void => this.#go(this.following?.next(way));
-    this.#screen.ownActions = { ...this.#screen.ownActions, 'previous-caption': move(-1), 'next-caption': move(1) };
     if (station === 0) following.update(false);
     else following.go(Math.max(0, Math.min(station, following.stops.length) - 1));
     this.#moved();
@@ -114,32 +114,35 @@ export class OpenServer {
   }
 
   focus(): void {
-    void this.#host.updateComplete.then(() =>
-      this.#host.renderRoot.querySelector<HTMLElement>('kvraft-stations')?.focus(),
-    );
+    void this.#host.updateComplete.then(() => this.#screen.find('kvraft-stepper')?.focus());
   }
 
   stop(): void {
-    const { 'previous-caption': _back, 'next-caption': _next, ...others } = this.#screen.ownActions;
-    this.#screen.ownActions = others;
     this.#whatIf = this.#chosen = undefined;
     this.#screen.refill();
   }
 
-  /** The stations of the followed call, with "What if?" if the reader `acts`. `leave` ends following. */
-  bar(acts: boolean, leave: () => void): TemplateResult | undefined {
+  /** The title of the screen while a call is followed. */
+  get title(): string | undefined {
+    return this.following && sayIn(this.#run.t)('followed', this.following.call);
+  }
+
+  /** The stations of the followed call, with "What if?" if the reader `acts`. `experiment` ends following. */
+  stepper(acts: boolean, experiment: () => void): TemplateResult | undefined {
     const { following } = this;
     if (following === undefined) return undefined;
-    const track = {
-      kinds: following.stops.map(({ kind }) => kind),
+    const say = sayIn(this.#run.t);
+    const steps: Steps = {
+      count: following.stops.length,
       at: following.at,
-      back: following.next(-1),
-      next: following.next(1),
+      labels: following.stops.map(({ kind }) => say(`station.${kind}`)),
+      ways: { back: following.next(-1) !== undefined, next: following.next(1) !== undefined },
     };
+    const act: StepActions = { go: this.#go, move: (way) => this.#go(this.following?.next(way)), experiment };
     const choices = acts && this.#run.rules === undefined ? this.#choices(following) : [];
-    return html`<kvraft-stations .track=${track} .choices=${choices} .go=${this.#go}>
-      <button class="plain" data-testid="stop-following" @click=${leave}>${sayIn(this.#run.t)('close')}</button>
-    </kvraft-stations>`;
+    return html`<kvraft-stepper .steps=${steps} .act=${act}>
+      ${choices.length === 0 ? nothing : html`<kvraft-what-if .choices=${choices}></kvraft-what-if>`}
+    </kvraft-stepper>`;
   }
 
   #choices({ call, server, isWithinStep, engine }: Following): readonly (readonly Choice[])[] {
@@ -177,11 +180,13 @@ export class OpenServer {
     this.#moved();
     if (!hasOccurred) this.#remark = 'what-if.failed';
     else if (whatIf.hasSwitchedLeasesOn) this.#remark = 'what-if.leases';
+    this.focus();
   }
 
   #act(act: (whatIf: WhatIf) => void): void {
     if (this.#whatIf !== undefined) act(this.#whatIf);
     this.#moved();
+    this.focus();
   }
 
   readonly #go = (at: number | undefined): void => {

@@ -13,6 +13,7 @@ import type { KvraftSoFar } from '../panels/so-far.ts';
 import type { KvraftStoreForm } from '../panels/store-form.ts';
 import type { KvraftKeyChoice } from '../panels/store-key.ts';
 import type { KvraftTransport } from '../panels/transport.ts';
+import type { KvraftStepper } from '../slides/stepper.ts';
 
 export interface Views {
   readonly 'kvraft-console': KvraftConsole;
@@ -27,6 +28,7 @@ export interface Views {
   readonly 'kvraft-scrubber': KvraftScrubber;
   readonly 'kvraft-so-far': KvraftSoFar;
   readonly 'kvraft-spacetime': KvraftSpacetime;
+  readonly 'kvraft-stepper': KvraftStepper;
   readonly 'kvraft-store-form': KvraftStoreForm;
   readonly 'kvraft-transport': KvraftTransport;
 }

@@ -22,10 +22,13 @@ export function addressOf(run: SimulatedRun, page: string, language: Language, a
 export interface SharedView {
   readonly follow?: string | undefined;
   readonly isSlide: boolean;
+  /** The number of the step, if the run is that of a lesson. */
+  readonly step?: number | undefined;
 }
 
 /** The query and the fragment that Share gives. */
-export function linkToShare(run: SimulatedRun, { follow, isSlide }: SharedView, atMoment: boolean): string {
+export function linkToShare(run: SimulatedRun, { follow, isSlide, step }: SharedView, atMoment: boolean): string {
+  if (step !== undefined) return writeOptions('', { ...choicesFor(run.origin, run.start), step });
   if (follow !== undefined && atMoment) return `?follow=${follow}${scenarioAddress(run, true)}`;
   // A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader.
   const { index } = run.captions;

@@ -206,7 +206,6 @@ export const layoutStyles = css`
   /* While a call is followed, the rows have the whole width. */
   .following {
     gap: var(--gap-1);
-    padding-bottom: var(--gap-2);
   }
   .following > * {
     flex: none;

@@ -119,10 +119,9 @@ export const calm = {
   'word.violation': 'violated',
 
   'scenario.place': '{number} of {all}',
-  'scenario.steps': 'Step',
-  'scenario.leave': 'Leave the scenario',
-  'scenario.take-over': 'Take over',
-  'scenario.take-over.note': 'Opens this moment with all tools',
+  'scenario.steps': 'Steps',
+  'scenario.experiment': 'Experiment',
+  'scenario.experiment.note': 'Opens this moment with all tools',
   'scenario.changed': 'changed by you',
   'scenario.previous-caption': 'Back',
   'scenario.next-caption': 'Next →',

@@ -1,5 +1,6 @@
 /** The sheet for sharing. */
 export const sharing = {
+  'share.note.lesson': 'The link opens this step of the lesson. It does not contain your answers.',
   'share.note':
     'The link holds this branch: how it started, and every action in it. Anyone who opens it sees the same run, event by event.',
   'share.link': 'Link to this session',

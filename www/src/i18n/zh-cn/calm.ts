@@ -121,9 +121,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
 
   'scenario.place': '第 {number} 步，共 {all} 步',
   'scenario.steps': '步骤',
-  'scenario.leave': '离开场景',
-  'scenario.take-over': '接手操作',
-  'scenario.take-over.note': '在这一时刻打开全部工具',
+  'scenario.experiment': '动手实验',
+  'scenario.experiment.note': '在这一时刻打开全部工具',
   'scenario.changed': '你已改动',
   'scenario.previous-caption': '上一步',
   'scenario.next-caption': '下一步 →',

@@ -1,6 +1,7 @@
 import type { sharing as english } from '../en/sharing.ts';
 
 export const sharing: Readonly<Record<keyof typeof english, string>> = {
+  'share.note.lesson': '链接会打开教程的这一步，其中不包含你的回答。',
   'share.note': '链接包含这条分支：它如何开始，以及其中的每次操作。打开的人会看到每个事件都完全相同的模拟。',
   'share.link': '这次模拟的链接',
   'share.at': '从 {time} 打开',

@@ -7,6 +7,7 @@ import type { ClusterScreen } from '../../screen/cluster-screen.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import type { PageState } from '../page-state.ts';
 import type { ScenarioSlide } from '../scenario-slide.ts';
+import { historyEntry, type ScreenHistory } from '../screen-history.ts';
 import { FollowHost } from '../follow-host.ts';
 import { DiagramChoices } from './diagram-choices.ts';
 import { SimulatedPanels } from './shown-panels.ts';
@@ -19,7 +20,7 @@ const FIRST_BUG = 'vote-twice';
 interface Openers {
   readonly beside: (bug: string) => void;
   readonly lesson: (id: string) => void;
-  readonly returned: () => Promise<unknown>;
+  readonly history: ScreenHistory;
 }
 
 export class PageLayout implements ReactiveController {
@@ -43,7 +44,7 @@ export class PageLayout implements ReactiveController {
     [this.#page, this.screen, this.#run, this.#open] = [page, screen, screen.run, open];
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices);
-    this.follower = new FollowHost(page, screen, open.returned);
+    this.follower = new FollowHost(page, screen, () => open.history.returned());
     this.shown.onserver = (id) => void this.follower.open(id);
     this.shown.onreveal = () => {
       this.follower.close();
@@ -91,14 +92,28 @@ export class PageLayout implements ReactiveController {
     this.#page.requestUpdate();
   };
 
+  /** Leaves the slides. A figure that is being edited stays in its entry of the history, which has no copy of the draft. */
+  readonly experiment = (): void => {
+    if (this.#run.draft === undefined) this.#open.history.leaveSlides();
+    this.takeOver();
+  };
+
+  /** The title of the lesson, the slides or the followed call; undefined while the whole page is shown. */
+  get titleOfSteps(): string | undefined {
+    const { guide, own } = this.#page;
+    if (own) return undefined;
+    if (guide?.kind === 'lesson') return guide.lesson.title;
+    return this.isSlide ? this.#run.title || this.#run.t('story.unnamed') : this.follower.rows?.title;
+  }
+
   #adapt(said: Headline): Headline {
     const { guide } = this.#page;
     if (guide?.kind === 'challenge' && guide.attempt?.verdict === 'solved') {
       return { title: this.#run.t('calm.solved'), more: said.title, why: said.why, explained: said.title };
     }
     if (this.isSlide) return { ...said, scenario: undefined, next: undefined };
-    if (said.scenario?.ways !== undefined && said.next !== 'beside' && said.next !== 'scenarios')
-      return { ...said, next: 'present' };
+    const hasSlides = said.scenario?.ways !== undefined && historyEntry().left !== 'slides';
+    if (hasSlides && said.next !== 'beside' && said.next !== 'scenarios') return { ...said, next: 'present' };
     return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;
   }
 

@@ -47,6 +47,28 @@ export const topBarStyles = css`
     color: var(--muted);
     font-size: var(--size-2);
   }
+  .bar > .plain.home {
+    margin-inline-end: var(--gap-4);
+    padding: 0;
+    border: 0;
+    color: var(--ink);
+    font-size: var(--size-4);
+    font-weight: 700;
+    letter-spacing: -0.01em;
+  }
+  .home svg {
+    display: none;
+  }
+  .of-steps h1 {
+    margin-inline: var(--gap-2);
+    font-size: var(--size-3);
+    line-height: 1.15;
+    white-space: normal;
+    overflow-wrap: anywhere;
+  }
+  .of-steps > button {
+    flex: none;
+  }
   .choices .switches {
     grid-template-columns: 1fr 1fr;
     gap: var(--gap-1);
@@ -99,8 +121,19 @@ export const topBarStyles = css`
       padding-inline: 0.375rem;
       font-size: var(--size-2);
     }
-    .bar > .roomy {
+    .bar > .roomy,
+    .home span {
       display: none;
+    }
+    .bar > .plain.home {
+      margin: 0;
+    }
+    .home svg {
+      display: block;
+    }
+    .of-steps h1 {
+      margin-inline: var(--gap-1);
+      font-size: var(--size-2);
     }
   }
   @media (max-height: 660px) {

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
 import { switchBar } from '../../ui/panes.ts';
-import { FIND, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
+import { FIND, languageButton, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
 import type { PageLayout } from './page-layout.ts';
 import { titleOfPagePanel, type PagePanel } from '../../screen/panels.ts';
 
@@ -14,13 +14,34 @@ export interface BarState extends HeaderState {
   readonly leave: (() => void) | undefined;
 }
 
+const HOUSE = 'M8 1.5l7 6.5h-2v6H9.5v-4h-3v4H3V8H1z';
+
+const opens = (sheet: string, text: string, look = ''): TemplateResult =>
+  html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
+
+function searchButton(text: string, act: HeaderActions): TemplateResult {
+  return html`<button class="seek" data-testid="palette-button" aria-label=${text} aria-haspopup="dialog"
+    aria-keyshortcuts="Control+K Meta+K" @click=${() => act.run('palette')}>
+    <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg><span>${text}</span>
+  </button>`;
+}
+
+/** The top of a lesson, a slide and a followed call. The product's name leads `home`, to the reader's own run. */
+export function stepsBar(title: string, home: () => void, act: HeaderActions, t: Translate): TemplateResult {
+  return html`<header class="bar of-steps">
+    <button class="plain home" data-testid="home" aria-label=${t('title')} title=${t('calm.leave')} @click=${home}>
+      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${HOUSE}></path></svg><span>${t('title')}</span>
+    </button>
+    ${opens('learn', t('learn.label'))}
+    <h1>${title}</h1>
+    ${searchButton(t('calm.find'), act)} ${opens('share', t('share.label'))} ${languageButton(act, t)}
+  </header>`;
+}
+
 export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, t: Translate): TemplateResult {
   const { choices, diagrams, shown } = layout;
   const { playback } = layout.screen.run;
   const { leave } = state;
-  const search = t(leave ? 'calm.find' : 'calm.search');
-  const opens = (sheet: string, text: string, look = ''): TemplateResult =>
-    html`<button class="plain ${look}" popovertarget=${sheet}>${text}</button>`;
   const runs = (id: 'own-raft' | 'build' | 'figure' | 'help') => (event: Event) => {
     (event.target as Element).closest<HTMLElement>('[popover]')?.hidePopover();
     act.run(id);
@@ -36,10 +57,7 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
   return html`<header class="bar">
     <h1>${leave ? html`<button class="plain" data-testid="own-leave" title=${t('calm.leave')} @click=${leave}>${t('title')}</button>` : t('title')}</h1>
     ${opens('learn', t('learn.label'))} ${places('roomy')}
-    <button class="seek" data-testid="palette-button" aria-label=${search} aria-haspopup="dialog"
-      aria-keyshortcuts="Control+K Meta+K" @click=${() => act.run('palette')}>
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FIND}></path></svg><span>${search}</span>
-    </button>
+    ${searchButton(t(leave ? 'calm.find' : 'calm.search'), act)}
     ${leave ? nothing : opens('share', t('share.label'), 'roomy')}
     <button class="plain roomy" @click=${runs('help')}>${t('header.help')}</button>
     <button class="plain" data-testid="view" ?hidden=${leave !== undefined} popovertarget="view-menu">${t('view.label')}</button>

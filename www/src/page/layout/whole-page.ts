@@ -64,6 +64,6 @@ export function followedCall({ screen, follower }: PageLayout): TemplateResult {
   const { run, player } = screen;
   return html`<div class="frame following" data-testid="following">
     <kvraft-headline bare role="region" aria-label=${run.t('narrator.label')}></kvraft-headline>
-    ${serverRows(player, { parts: ['server'], opens: true, plain: true })} ${follower.rows?.bar(true, follower.close)}
+    ${serverRows(player, { parts: ['server'], opens: true, plain: true })} ${follower.rows?.stepper(true, follower.experiment)}
   </div>`;
 }
