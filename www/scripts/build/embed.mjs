@@ -48,7 +48,7 @@ async function modules(rolldown) {
   const [core, answers] = [addModule('kvraft', wasmFile), addModule('kvraft-answers', answersFile)];
   const bundle = await rolldown({
     input: { 'kvraft-lab': source('index.ts') },
-    plugins: [glue('kvraft_wasm.js', core), glue('kvraft_answers.js', answers), inside(), ownUnit(), texts(), slim()],
+    plugins: [glue('kvraft_wasm.js', core), glue('kvraft_answers.js', answers), inside(), ownUnit(), texts(), rawFiles(), slim()],
     ...target,
     onLog(level, log, print) {
       // The narrator imports the reasons late for the page's sake. The figure has them at once, with its inspector.
@@ -84,7 +84,7 @@ async function inOneFile(entry, output) {
   const bundle = await rolldown({
     input: source(entry),
     // The page passes the core to the glue code, which fetches nothing.
-    plugins: [glue('kvraft_wasm.js', 'undefined'), glue('kvraft_answers.js', 'undefined'), inside(), ownUnit(), texts(), slim()],
+    plugins: [glue('kvraft_wasm.js', 'undefined'), glue('kvraft_answers.js', 'undefined'), inside(), ownUnit(), texts(), rawFiles(), slim()],
     ...target,
   });
   const made = await bundle.generate({
@@ -101,6 +101,14 @@ async function inOneFile(entry, output) {
 async function texts() {
   const { catalogs } = await import('../plugins/catalogs.mjs');
   return catalogs();
+}
+
+/** Imports a file with the ending `?raw` as its text, as Vite does for the page. */
+function rawFiles() {
+  return {
+    name: 'kvraft-raw',
+    load: (id) => (id.endsWith('?raw') ? { code: readFileSync(id.slice(0, -'?raw'.length), 'utf8'), moduleType: 'text' } : null),
+  };
 }
 
 /** Replaces the address of a module in its glue code. */

@@ -2,6 +2,7 @@
 // the answers in www/search/.
 import { readdirSync, readFileSync } from 'node:fs';
 
+import { glossaryRows } from '../../src/glossary/rows.ts';
 import { galleryFiles } from './exhibits.mjs';
 
 /** @import { Answer, SearchTexts, Topic } from '../../src/dialogs/library-search.ts' */
@@ -86,9 +87,7 @@ function galleryTopic(kind, { id, title, caption, source, steps = [], expect = [
 function glossary() {
   const moments = json('search/glossary-moments.json');
   const [english = [], chinese = []] = ['en', 'zh-CN'].map((language) =>
-    [...text(`docs/${language}/glossary.md`).matchAll(/^\| (?!-)(.+) \| .+ \| (.+) \|$(?!\n\| -)/gm)].map((row) =>
-      row.slice(1).map(plain),
-    ),
+    glossaryRows(text(`docs/${language}/glossary.md`)).map(({ term, meaning }) => [term, meaning].map(plain)),
   );
   return english.map(([term = '', meaning = ''], i) => ({
     id: `glossary ${term}`,

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import { marked, type Token, type Tokens } from 'marked';
 
 /** Renders a piece of plain text. */
-export type Plain = (text: string) => unknown;
+export type Plain = (text: string, isBold?: boolean) => unknown;
 
 /** Supports the Markdown that lessons use; everything else is shown as its source text. */
 export function markdown(tokens: readonly Token[], plain: Plain = String): readonly unknown[] {
@@ -25,7 +25,7 @@ function one(token: Token, plain: Plain): unknown {
     case 'heading':
       return html`<h3>${inner()}</h3>`;
     case 'strong':
-      return html`<strong>${inner()}</strong>`;
+      return html`<strong>${markdown((token as Tokens.Strong).tokens, (text) => plain(text, true))}</strong>`;
     case 'em':
       return html`<em>${inner()}</em>`;
     case 'br':

@@ -21,7 +21,7 @@ export function recalledLevel(): Level {
   return recall('level') === 'expert' ? 'expert' : 'newcomer';
 }
 
-const KEYS = ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'challenges', 'hunts'];
+const KEYS = ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'lab-words', 'challenges', 'hunts'];
 
 /**
  * Deletes what Settings list. Texts and figures stay, because their editors delete them one by one. So do the texts that

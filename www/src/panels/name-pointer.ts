@@ -37,16 +37,16 @@ export class NamePointer implements ReactiveController {
     host.addController(this);
   }
 
-  /** Renders a text with its names. */
-  mark(text: string, names: readonly Name[] = []): unknown {
+  /** Renders a text with its names. `rest` renders the pieces between them. */
+  mark(text: string, names: readonly Name[] = [], rest: (piece: string) => unknown = String): unknown {
     let end = 0;
     const parts = names.map(({ text: name, at, hue, named }) => {
-      const before = text.slice(end, at);
+      const before = rest(text.slice(end, at));
       end = at + name.length;
       this.#names.set(name, named);
       return html`${before}<span data-name=${name} data-hue=${hue < 0 ? nothing : hue} ?data-pointed=${name === this.#pointed}>${name}</span>`;
     });
-    return end === 0 ? text : [parts, text.slice(end)];
+    return end === 0 ? rest(text) : [parts, rest(text.slice(end))];
   }
 
   hostUpdate(): void {
