@@ -6,6 +6,7 @@ import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { Engine } from '../src/engine/engine.ts';
 import { leaderOf } from '../src/engine/frame.ts';
 import { bugsOf, settingsOf } from '../src/engine/settings.ts';
+import { firstOfRun } from '../src/lessons/lesson-file.ts';
 import { LessonSession } from '../src/lessons/lesson-session.ts';
 import { index, lessonOf, play } from './lessons.ts';
 
@@ -19,7 +20,7 @@ function blunder(session: LessonSession): void {
   session.toggle(1);
   if (block?.kind === 'order') session.place(2);
   session.choose(block?.answers.findIndex((_, at) => !take.right.includes(at)));
-  if (block?.without !== undefined) session.switchRule();
+  if ((block?.without ?? block?.bug) !== undefined) session.switchRule();
 }
 
 /** The run that the page gets. */
@@ -58,7 +59,7 @@ test('an experiment keeps a crash that the cluster survives, and repairs one tha
 test('an experiment has the values of its moment', () => {
   const engine = experimentOf(walk(start('snapshots'), 2));
   expect([engine.inspect(1).store, engine.inspect(1).snapshot === undefined]).toEqual([
-    [{ key: 'x', value: '4' }],
+    [{ key: 'sky', value: 'snow' }],
     false,
   ]);
 });
@@ -101,6 +102,9 @@ describe.each(index.map(({ id }) => id))('%s', (id) => {
     const check = (): void => {
       const place = `step ${session.step + 1}, ${session.chosen === undefined ? 'open' : 'answered'}`;
       const engine = experimentOf(session);
+      const bug = session.lesson.parts[firstOfRun(session.lesson, session.step)]?.block?.bug;
+      if (bug !== undefined)
+        return expect([bugsIn(engine), session.experiment().kind], place).toEqual([[bug], 'broken']);
       const { id: leader = 0, term = 0 } = leaderAbove(engine, 0) ?? {};
       engine.run(`crash ${leader}`);
       // A single server has no successor but itself.

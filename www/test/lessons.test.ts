@@ -17,7 +17,7 @@ function sentencesOf({ text, block }: Part): readonly string[] {
   const prose = text.filter(({ type }) => type !== 'code').map(({ raw }) => raw);
   const reasons = block?.answers.map(({ because }) => because) ?? [];
   const labels = block?.labels.map((label) => label.text) ?? [];
-  return [...prose, block?.question, block?.headline, block?.reason, block?.broken, ...reasons, ...labels].map((each) => each ?? '');
+  return [...prose, block?.question, block?.headline, block?.reason, block?.lab, block?.broken, ...reasons, ...labels].map((each) => each ?? '');
 }
 
 test('the list has every lesson in both languages, with its title', () => {
@@ -44,8 +44,8 @@ describe.each(IDS)('%s', (id) => {
     // A text can rely only on a run that is the same for every reader.
     expect(lesson.seeded).toBe(true);
     let mayBreak = false;
-    const seconds = blocks.map(({ line, answers, checks, kind }, step) => {
-      const { reached, error, untrue, right, intro, event, after } = record(script, step);
+    const seconds = blocks.map(({ line, answers, checks, kind, bug }, step) => {
+      const { reached, error, untrue, right, intro, event, after } = record({ ...script, without: bug }, step);
       const place = `${id}.md:${line}`;
       const expected = answers.length === 0 ? [] : [answers.findIndex(({ sign }) => sign === '+')];
       expect.soft({ reached, error, untrue, right }, place).toEqual({ reached: true, untrue: [], right: expected });
@@ -58,24 +58,25 @@ describe.each(IDS)('%s', (id) => {
     if (process.env['KVRAFT_SECONDS'] !== undefined) console.log(`| ${id} | ${seconds.join(' · ')} |`);
   });
 
-  test('without its rule, another answer is right', () => {
-    expect(blocks.some(({ without }) => without !== undefined)).toBe(true);
-    for (const [step, { without, answers, broken }] of blocks.entries()) {
-      if (without === undefined) continue;
-      const { right, reached, error } = record({ ...script, without }, step);
-      expect.soft({ right, reached, error }, without).toEqual({ right: [answers.findIndex(({ sign }) => sign === '!')], reached: true });
-      expect(broken, without).toBeDefined();
+  test('without its rule, or without its bug, another answer is right', () => {
+    expect(blocks.some(({ without, bug }) => (without ?? bug) !== undefined)).toBe(true);
+    for (const [step, { without, bug, answers, broken }] of blocks.entries()) {
+      if ((without ?? bug) === undefined) continue;
+      const { right, reached, error, after } = record({ ...script, without }, step);
+      if (bug !== undefined) expect.soft(after.violation?.text, bug).toBeUndefined();
+      expect.soft({ right, reached, error }, without ?? bug).toEqual({ right: [answers.findIndex(({ sign }) => sign === '!')], reached: true });
+      expect(broken, without ?? bug).toBeDefined();
     }
   });
 
   test('every wrong answer has its reason, and a quiz recalls an earlier lesson', () => {
     const wrong = blocks.flatMap(({ answers }) => answers).filter(({ sign }) => sign !== '+');
     expect(wrong.filter(({ because }) => because === undefined)).toEqual([]);
-    for (const { kind, from } of blocks) if (kind === 'quiz') expect(IDS.slice(0, IDS.indexOf(id))).toContain(from);
+    for (const { from } of blocks) if (from !== undefined) expect(IDS.slice(0, IDS.indexOf(id))).toContain(from);
   });
 
   test('both languages differ only in their words', () => {
-    const words = ['title', 'text', 'line', 'question', 'headline', 'reason', 'broken', 'because', 'marks'];
+    const words = ['title', 'text', 'line', 'question', 'headline', 'reason', 'lab', 'broken', 'because', 'marks'];
     const bare = (each: Lesson): string =>
       JSON.stringify(each, (key, value: unknown) => (!words.includes(key) ? value : Array.isArray(value) ? value.length : ''), 1);
     expect(bare(chinese)).toBe(bare(lesson));

@@ -7,7 +7,11 @@ import { FACTS, isFact } from './lesson-facts.ts';
 export const KINDS = ['run', 'ask', 'try', 'quiz', 'order'] as const;
 const SHOWN = [...STEP_PANELS, 'terms', 'timers', 'calls', 'next', 'match', 'members'] as const;
 /** `sessions` comes with `server`, and draws its session table even if that is empty. */
-export type Panel = (typeof SHOWN)[number] | 'sessions';
+export type Panel = (typeof SHOWN)[number] | Detail;
+/** What a picture has unless a lesson hides it. The last five are parts of an open row. */
+export const DETAILS = ['ring', 'legend', 'names', 'violation', 'start', 'waiting', 'persister', 'applyCh', 'sessions'] as const;
+export type Detail = (typeof DETAILS)[number];
+const NAMES = [...new Set([...SHOWN, ...DETAILS])];
 
 /** One stretch of a run. */
 export interface Course {
@@ -46,6 +50,8 @@ export interface Block {
   /** The headline and the explanation after the event. */
   headline?: string;
   reason?: string;
+  /** The lab's names and the paper's rule, for the fold. */
+  lab?: string;
   /** Conditions and facts that the text relies on, true at the end of the step. */
   checks: string[];
   /** The parties and entries (`S1:2`) that light up. */
@@ -57,6 +63,8 @@ export interface Block {
   /** The panels that arrive with this step, and those that arrive when the reader has answered it. */
   show: Panel[];
   reveal: Panel[];
+  /** What is hidden from this step on, until a `show` or a `reveal` names it. */
+  hide: Detail[];
   /** The index of the entry whose copies the leader counts. */
   dial?: number;
   /** The server in whose place the reader votes. */
@@ -67,28 +75,30 @@ export interface Block {
   /** How to switch the rule off: a bug, or `COMMAND => COMMAND`. And what happens then. */
   without?: string;
   broken?: string;
+  /** The bug with which this step begins a run of its own. `broken` then explains the run without that bug. */
+  bug?: string;
   /** The earlier lesson that a quiz recalls. */
   from?: string;
 }
 
 const WITHIN = 30_000;
-const ALWAYS = ['=', ':', 'look', 'label', 'show', 'reveal', 'dial'];
+const ALWAYS = ['=', ':', 'lab', 'look', 'label', 'show', 'reveal', 'hide', 'dial'];
 const TIME = ['do', 'wait', 'within', 'mark', 'check'];
 const RUN = [...TIME, 'until', 'then', 'ready'];
 const QUESTION = ['?', '-', '+', 'because'];
 const WORDS: Readonly<Record<Block['kind'], readonly string[]>> = {
   run: [...RUN, ...ALWAYS],
-  ask: [...QUESTION, '!', 'if', 'entries', ...RUN, ...ALWAYS, 'cover', 'ballot', 'pick', 'go', 'without', '~'],
+  ask: [...QUESTION, '!', 'if', 'entries', ...RUN, ...ALWAYS, 'cover', 'ballot', 'pick', 'go', 'without', 'bug', '~'],
   try: ['goal', ...TIME, ...ALWAYS],
   quiz: [...QUESTION, 'from', ...ALWAYS],
   order: ['?', ...ALWAYS],
 };
 /** The keywords whose text is kept as it is. */
-const TEXTS = { '?': 'question', '=': 'headline', ':': 'reason', '~': 'broken', from: 'from', without: 'without' } as const;
+const TEXTS = { '?': 'question', '=': 'headline', ':': 'reason', '~': 'broken', lab: 'lab', from: 'from', without: 'without', bug: 'bug' } as const;
 
 /** Throws a `LessonError`. */
 export function readBlock(kind: Block['kind'], line: number, body: Lines): Readonly<Block> {
-  const block: Block = { kind, line, intro: [], event: [], answers: [], checks: [], look: [], labels: [], cover: [], show: [], reveal: [], goroutines: [] };
+  const block: Block = { kind, line, intro: [], event: [], answers: [], checks: [], look: [], labels: [], cover: [], show: [], reveal: [], hide: [], goroutines: [] };
   let open: Course | undefined;
   const course = (): Course => {
     if (open === undefined) block.event.push((open = { lines: [], wait: 0, within: WITHIN, marks: [] }));
@@ -170,9 +180,12 @@ export function readBlock(kind: Block['kind'], line: number, body: Lines): Reado
       case 'show':
       case 'reveal':
         for (const name of rest.split(/\s+/).map(panelNamed)) {
-          block[word].push(like(new RegExp(`^(${SHOWN.join('|')})$`), `one of ${SHOWN.join(', ')}`, name) as Panel);
+          block[word].push(like(new RegExp(`^(${NAMES.join('|')})$`), `one of ${NAMES.join(', ')}`, name) as Panel);
         }
         if (/\bsessions\b/.test(rest)) block[word].push('sessions');
+        break;
+      case 'hide':
+        block.hide.push(...(each(new RegExp(`^(${DETAILS.join('|')})$`), `one of ${DETAILS.join(', ')}`) as Detail[]));
         break;
       case 'dial':
         block.dial = Number(like(/^\d+$/, 'an index'));
@@ -201,7 +214,8 @@ export function readBlock(kind: Block['kind'], line: number, body: Lines): Reado
   return block;
 }
 
-function lackOf({ kind, intro, event, question, answers, goroutines, pick }: Block): string | undefined {
+function lackOf({ kind, intro, event, question, answers, goroutines, pick, bug, without }: Block): string | undefined {
+  if (bug !== undefined && without !== undefined) return 'It can have `bug` or `without`, but not both.';
   if (kind === 'try') {
     if (event[0]?.until === undefined) return 'It needs a `goal`.';
     return event[0].lines.length === 0 ? 'It needs a `do` that shows how.' : undefined;

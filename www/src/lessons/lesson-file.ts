@@ -83,6 +83,11 @@ export function readLesson(source: string, file: string): Lesson {
   };
 }
 
+/** The step with which the run of this step begins: the latest one with a `bug`, or else the first. */
+export function firstOfRun({ parts }: Lesson, step: number): number {
+  return Math.max(0, ...parts.slice(0, step + 1).map(({ block }, at) => (block?.bug === undefined ? 0 : at)));
+}
+
 /** The names of the marked moments, in their order. */
 export function marksOf(parts: readonly Part[]): readonly string[] {
   const courses = parts.flatMap(({ block }) => (block === undefined ? [] : [...block.intro, ...block.event]));

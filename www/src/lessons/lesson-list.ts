@@ -8,10 +8,35 @@ export interface LessonEntry {
   readonly title: Readonly<Record<string, string>>;
   /** Chooses its topic in the table of contents. */
   readonly group: string;
-  /** `lab` for a lesson on the course's labs. */
+  /** `raft` and `store` are the two halves of the course, and `final` is its end. `lab` is for a lesson on MIT's labs. */
   readonly track?: string;
   /** A description of one line. */
   readonly about: Readonly<Record<string, string>>;
+  /** The question on its card in the course. */
+  readonly asks?: Readonly<Record<string, string>>;
+  /** The scenario that repeats it. Learn lists that scenario only with this lesson. */
+  readonly slides?: string;
+  readonly offers?: readonly Offer[];
+}
+
+/** Something that belongs to a lesson. */
+export interface Offer {
+  readonly use: 'watch' | 'break' | 'try' | 'deeper' | 'build' | 'debug' | 'slides';
+  readonly kind: 'lesson' | 'scenario' | 'challenge' | 'stage' | 'hunt';
+  readonly id: string;
+  readonly text: Readonly<Record<string, string>>;
+}
+
+export const HALVES = ['raft', 'store'] as const;
+
+/** The numbered lessons. */
+export function courseOf<T extends LessonEntry>(lessons: readonly T[]): readonly T[] {
+  return lessons.filter(({ track }) => HALVES.some((half) => half === track));
+}
+
+/** A teacher's list may have a text in one language only. */
+export function inLanguage(texts: Readonly<Record<string, string>> | undefined, language: Language): string {
+  return texts?.[language] ?? texts?.['en'] ?? '';
 }
 
 export interface ChallengeEntry {

@@ -4,10 +4,10 @@ import { css } from 'lit';
 export const lessonStyles = css`
   :host {
     display: grid;
-    grid-template: auto 1fr auto / minmax(0, 1fr);
+    grid-template: auto auto 1fr auto / minmax(0, 1fr);
     min-width: 0;
   }
-  .words, .stage, .reply, kvraft-stepper {
+  .words, .extras, .stage, .answers, kvraft-stepper {
     padding-inline: var(--edge);
   }
   .words {
@@ -29,7 +29,7 @@ export const lessonStyles = css`
   .text :is(ul, ol) {
     padding-inline-start: 1.3em;
   }
-  .text strong, a {
+  .text :is(strong, b), a {
     color: var(--ink);
   }
   code {
@@ -38,27 +38,35 @@ export const lessonStyles = css`
     overflow-wrap: anywhere;
   }
   pre {
-    margin: 0;
+    margin: var(--gap-2) 0 0;
+    padding: var(--gap-2) var(--gap-3);
+    border: 1px solid var(--line);
+    border-radius: var(--round-2);
+    background: var(--surface);
+    color: var(--ink);
+    font-size: var(--size-2);
     white-space: pre-wrap;
   }
-  .reply {
-    display: flex;
-    flex-direction: column;
-    gap: var(--gap-2);
-    min-height: 5.25rem;
-    padding-block: var(--gap-2);
-  }
-  .answers, .offers, form {
+  .extras, .answers, form {
     display: flex;
     align-items: center;
     gap: var(--gap-2);
   }
+  .extras {
+    flex-wrap: wrap;
+    justify-content: space-between;
+    align-items: start;
+    align-content: start;
+  }
+  .offer-list {
+    flex: 100%;
+  }
   .answers {
-    flex: 1;
     flex-wrap: wrap;
     justify-content: center;
+    padding-block: var(--gap-2);
   }
-  .reply :is(button, input) {
+  .answers :is(button, input) {
     min-height: 2.75rem;
     padding-inline: var(--gap-3);
   }
@@ -92,7 +100,7 @@ export const lessonStyles = css`
   /* The answers follow their question, and the buttons that lead on keep their place. */
   @media (min-width: 800px) and (min-height: 501px) {
     :host {
-      grid-template: 'words stage' auto 'reply stage' 1fr 'steps steps' auto / calc(var(--edge) + clamp(19rem, 31vw, 32rem)) minmax(0, 1fr);
+      grid-template: 'words stage' auto 'answers stage' auto 'extras stage' 1fr 'steps steps' auto / calc(var(--edge) + clamp(19rem, 31vw, 32rem)) minmax(0, 1fr);
     }
     .foot {
       display: contents;
@@ -104,9 +112,13 @@ export const lessonStyles = css`
       grid-area: steps;
       background: var(--paper);
     }
-    .words, .reply {
+    .words, .answers, .extras {
       margin-inline-start: var(--edge);
-      padding: var(--gap-3) 0;
+      padding: var(--gap-3) 0 0;
+    }
+    .extras {
+      grid-area: extras;
+      padding-block: var(--gap-2);
     }
     .stage {
       grid-area: stage;
@@ -119,18 +131,21 @@ export const lessonStyles = css`
       font-size: clamp(var(--size-3), min(1.4vw, 2.4vh), var(--size-4));
     }
     .answers {
-      align-content: start;
+      grid-area: answers;
+    }
+    .answer {
+      font-size: var(--size-3);
     }
     .answer, form, form input {
       flex: 100%;
     }
-    .offers, form {
+    form {
       flex-wrap: wrap;
     }
   }
   @media (max-width: 799px), (max-height: 500px) {
     .words {
-      min-height: 10.25rem;
+      min-height: 6.5rem;
     }
     .text {
       font-size: var(--size-3);
@@ -142,22 +157,20 @@ export const lessonStyles = css`
       z-index: 3;
       background: var(--paper);
     }
-    .reply {
-      justify-content: end;
-      gap: var(--gap-1);
-      min-height: 0;
-      padding-block: var(--gap-1);
+    .extras {
+      row-gap: var(--gap-1);
+      min-height: 2rem;
       font-size: var(--size-2);
     }
-    .offers {
-      justify-content: center;
-      order: -1;
-      min-height: var(--target);
+    pre {
+      margin-block: var(--gap-1);
+      padding: var(--gap-1) var(--gap-2);
+      font-size: var(--size-1);
     }
     kvraft-stepper {
       border: 0;
     }
-    .reply :is(button, input) {
+    .answers :is(button, input) {
       min-height: var(--target);
       padding-inline: var(--gap-2);
     }
@@ -165,6 +178,14 @@ export const lessonStyles = css`
       align-items: stretch;
       gap: var(--gap-1);
       min-height: 3.25rem;
+      padding-block: var(--gap-1);
+      font-size: var(--size-2);
+    }
+    .answers:not(:has(*)) {
+      display: none;
+    }
+    .offer-list {
+      margin-top: var(--gap-2);
     }
     .answer, form, form input {
       flex: 1;
@@ -180,7 +201,7 @@ export const lessonStyles = css`
   /* A phone in landscape: words and answers on the left, the picture on the right. */
   @media (min-width: 600px) and (max-height: 500px) {
     :host {
-      grid-template: 1fr auto auto / minmax(0, 4fr) minmax(0, 5fr);
+      grid-template: auto 1fr auto auto / minmax(0, 4fr) minmax(0, 5fr);
     }
     .foot {
       display: contents;
@@ -192,16 +213,16 @@ export const lessonStyles = css`
       font-size: var(--size-2);
     }
     .stage {
-      grid-area: 1 / 2 / 3;
+      grid-area: 1 / 2 / 4;
     }
-    .reply {
-      grid-area: 2 / 1;
+    .answers {
+      grid-area: 3 / 1;
     }
     kvraft-stepper {
       position: sticky;
       bottom: 0;
       z-index: 3;
-      grid-area: 3 / 1 / 4 / 3;
+      grid-area: 4 / 1 / 5 / 3;
       background: var(--paper);
     }
   }

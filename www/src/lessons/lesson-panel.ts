@@ -1,13 +1,16 @@
 /** A lesson on the whole page: the question with its answers, and the picture beside them. Fetched on demand. */
-import { html, type PropertyValues, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { KvraftRing } from '../cluster/ring.ts';
+import { termMarker } from '../glossary/term.ts';
 import type { Language } from '../i18n/translate.ts';
+import { BUILD } from '../own-raft/address.ts';
 import { NamePointer, nameStyles } from '../panels/name-pointer.ts';
 import { namesIn } from '../panels/names.ts';
 import type { ActionRuns } from '../player/actions.ts';
 import { Player } from '../player/player.ts';
 import { Controls, reducedMotion } from '../screen/controls.ts';
+import '../slides/lab-words.ts';
 import '../slides/labels.ts';
 import '../slides/stepper.ts';
 import type { StepActions, Steps } from '../slides/stepper.ts';
@@ -18,21 +21,22 @@ import { onSignal, type Named } from '../ui/view-events.ts';
 import { FilmRun } from './film-run.ts';
 import { sayIn } from './learn-texts.ts';
 import { answerRow } from './lesson-answers.ts';
-import { fetchLessons, type LessonEntry } from './lesson-list.ts';
+import { inLanguage, type LessonEntry } from './lesson-list.ts';
+import { offerList, offerStyles } from './lesson-offers.ts';
 import { lessonStyles } from './lesson-panel.styles.ts';
 import type { LessonSession } from './lesson-session.ts';
 import { cards, picturedIn, stepLabels, wordsOf } from './lesson-words.ts';
-import { inline } from './markdown.ts';
+import { inline, type Plain } from './markdown.ts';
 import { ballot } from './scene-ballot.ts';
 import { goroutines } from './scene-goroutines.ts';
-import { labelsIn, sidePanels } from './scene-panels.ts';
+import { hasRing, labelsIn, sidePanels } from './scene-panels.ts';
 import { ring, viewOf } from './scene-ring.ts';
 import { sceneStyles } from './scene.styles.ts';
 import type { Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;
-  readonly open: (kind: 'lesson' | 'challenge', id: string) => void;
+  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string) => void;
   readonly list: () => void;
 }
 
@@ -50,18 +54,16 @@ const ONLY_FIRST_CLICKS = {
 };
 
 export class KvraftLesson extends Translated {
-  static override styles = [shared, nameStyles, lessonStyles, sceneStyles];
+  static override styles = [shared, nameStyles, lessonStyles, sceneStyles, offerStyles];
   static override properties = {
     session: { attribute: false },
     act: { attribute: false },
     lit: { state: true },
-    others: { state: true },
   };
 
   declare session: LessonSession;
   declare act: LessonActions;
   declare lit: Named | undefined;
-  declare others: readonly LessonEntry[];
 
   readonly #run = new FilmRun();
   readonly #controls = new Controls(this, new Player(this.#run));
@@ -76,9 +78,7 @@ export class KvraftLesson extends Translated {
 
   constructor() {
     super();
-    this.others = [];
     onSignal(this, 'lab-point', ({ named }) => (this.lit = named));
-    void fetchLessons().then((others) => (this.others = others));
   }
 
   override connectedCallback(): void {
@@ -141,9 +141,10 @@ export class KvraftLesson extends Translated {
   override render(): TemplateResult {
     const { session } = this;
     const scene = this.#scene;
-    const recalled = this.others.find(({ id }) => id === session.block?.from);
+    const recalled = session.list.find(({ id }) => id === session.block?.from);
     const pictured = picturedIn(scene);
-    const plain = (text: string): unknown => this.#names.mark(text, namesIn(text, pictured));
+    const markTerms = termMarker();
+    const plain: Plain = (text, isBold) => this.#names.mark(text, namesIn(text, pictured), (piece) => markTerms(piece, isBold));
     const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
     const { labels, steps } = labelsIn(scene, session.block?.ballot === undefined ? undefined : false).beside;
     return html`<div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
@@ -151,26 +152,25 @@ export class KvraftLesson extends Translated {
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline, plain)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
+      <div class="extras" @click=${ONLY_FIRST_CLICKS}>${this.#labWords(scene)} ${this.#offers()}</div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
-        ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [ring(scene), sidePanels(scene)])}
+        ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [hasRing(scene) ? ring(scene) : nothing, sidePanels(scene)])}
         <kvraft-labels .labels=${labels} .steps=${steps} ?hidden=${steps.length === 0}></kvraft-labels>
       </div>
       <div class="foot">
-        <div class="reply" @click=${ONLY_FIRST_CLICKS}>
-          <div class="answers">${answerRow(scene)}</div>
-          <div class="offers">${this.#offers()}</div>
-        </div>
+        <div class="answers" @click=${ONLY_FIRST_CLICKS}>${answerRow(scene)}</div>
         ${this.#stepper(scene)}
       </div>`;
   }
 
-  /** The lesson after this one in the list. */
-  get #following(): LessonEntry | undefined {
-    return this.others[this.others.findIndex(({ id }) => id === this.session.id) + 1];
+  /** The fold waits for the explanation, because it would give the answer away. */
+  #labWords({ session: { block, broken, strayed }, phase }: Scene): unknown {
+    const isDue = block?.question === undefined || (phase === 'told' && broken === undefined && !strayed);
+    return block?.lab !== undefined && isDue ? html`<kvraft-lab-words stored>${inline(block.lab)}</kvraft-lab-words>` : nothing;
   }
 
   /** What this step offers beside Back and Next. */
-  #offers(): readonly TemplateResult[] {
+  #offers(): unknown {
     const { session } = this;
     const { block } = session;
     const say = sayIn(this);
@@ -178,21 +178,32 @@ export class KvraftLesson extends Translated {
       html`<button class=${look} data-testid="lesson-${id}" @click=${run}>${text}</button>`;
     const again = button('again', 'plain', say('again'), () => session.again());
     if (block === undefined) {
-      const offersBuild = this.#following?.id.startsWith('lab-') ?? true;
-      return offersBuild ? [again, button('build', 'plain', say('build'), () => location.assign('#build'))] : [again];
+      const entry = session.list.find(({ id }) => id === session.id);
+      return [entry && offerList(entry, this.language, this.act), again];
     }
-    if (this.#phase === 'playing') return [];
-    if (this.#phase === 'open') return session.acts.length === 0 ? [] : [button('undo', 'plain', say('undo'), () => session.undoActs())];
-    if (session.strayed) return [again];
-    const rule = say(session.broken === undefined ? 'without' : 'without.back');
-    return block.without === undefined ? [] : [button('rule', '', rule, () => session.switchRule())];
+    if (this.#phase === 'playing') return nothing;
+    if (this.#phase === 'open') return session.acts.length === 0 ? nothing : button('undo', 'plain', say('undo'), () => session.undoActs());
+    if (session.strayed) return again;
+    const change = block.bug === undefined ? 'without' : 'fix';
+    const rule = say(session.broken === undefined ? change : `${change}.back`);
+    return (block.without ?? block.bug) === undefined ? nothing : button('rule', '', rule, () => session.switchRule());
+  }
+
+  /** Where the main button leads at the end: from the course to Build, otherwise to the next lesson of the list. */
+  #onward(): { readonly text: string; readonly go: () => void } {
+    const { list, id } = this.session;
+    const say = sayIn(this);
+    const at = list.findIndex((each) => each.id === id);
+    if (list[at]?.track === 'final') return { text: say('build'), go: () => location.assign(BUILD) };
+    const next: LessonEntry | undefined = at < 0 ? undefined : list[at + 1];
+    if (next === undefined) return { text: say('others'), go: this.act.list };
+    return { text: say('next', { title: inLanguage(next.title, this.language) || next.id }), go: () => this.act.open('lesson', next.id) };
   }
 
   #stepper(scene: Scene): TemplateResult {
     const { session, act } = this;
     const { step, block } = session;
     const { playback, isReady } = this.#run;
-    const following = this.#following;
     const steps: Steps = {
       count: session.lesson.parts.length,
       at: step,
@@ -201,11 +212,10 @@ export class KvraftLesson extends Translated {
       nextText: this.#nextText(),
       playback: playback.playing ? 'playing' : isReady ? 'paused' : 'empty',
     };
-    const onward = following === undefined ? act.list : (): void => act.open('lesson', following.id);
     const actions: StepActions = {
       go: (to) => session.go(to),
       move: (way) => (way < 0 ? session.back() : this.#forward()),
-      onward,
+      onward: this.#onward().go,
       play: this.#play,
       experiment: () => act.experiment(session),
     };
@@ -219,8 +229,7 @@ export class KvraftLesson extends Translated {
       if (this.#phase === 'playing') return say('skip');
       return this.#phase === 'open' && block.kind !== 'run' ? say('show') : undefined;
     }
-    const next = this.#following;
-    return next ? say('next', { title: next.title[this.language] ?? next.title['en'] ?? next.id }) : say('others');
+    return this.#onward().text;
   }
 
   readonly #play = (): void => void this.#controls.actions.play?.(1);

@@ -5,14 +5,18 @@
 import type { Engine, ActionView } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
 import { LATEST_REVISION } from '../engine/settings.ts';
+import { clerkOf } from '../panels/server/clerks.ts';
+import type { Inside } from '../panels/server/inside.ts';
 import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
-import { readValues } from '../run/values.ts';
+import type { ClusterView } from '../engine/frame.ts';
+import { readValues, type Values } from '../run/values.ts';
 import { namedBy } from '../slides/step-picture.ts';
 import { Film, type Shot, type Shots } from './film.ts';
 import { worstSchedule } from './goroutines.ts';
 import type { Block, Course } from './lesson-block.ts';
 import { factHolds, isFact, type Observed } from './lesson-facts.ts';
-import type { Lesson } from './lesson-file.ts';
+import { firstOfRun, type Lesson } from './lesson-file.ts';
+import { hiddenAt, panelsAt } from './lesson-panels.ts';
 
 /** Among the reader's actions: let a second pass. */
 export const WAIT = 'wait';
@@ -77,7 +81,7 @@ class Recorder {
   #marks: readonly number[] = [];
   /** The shots of the current recording; undefined while earlier steps are played. */
   #shots: [Shot, ...Shot[]] | undefined;
-  /** The servers and clients that the step is about, if it shows an open server. */
+  /** The servers and clients that the step is about, if it shows an open server or has no ring. */
   #parties: readonly number[] | undefined;
   #reached = true;
   #error: LabError | undefined;
@@ -90,11 +94,12 @@ class Recorder {
   take(step: number): Take {
     const { lesson, acts } = this.#script;
     const block = lesson.parts[step]?.block;
-    const shown = lesson.parts.slice(0, step + 1).flatMap((part) => [part.block?.show, part.block?.reveal].flat());
-    if (shown.includes('server')) this.#parties = block?.look.flatMap((name) => namedBy(name).servers) ?? [];
+    const hasInside = panelsAt(lesson, step, true).has('server') || hiddenAt(lesson, step, false).has('ring');
+    if (hasInside) this.#parties = block?.look.flatMap((name) => namedBy(name).servers) ?? [];
+    const first = firstOfRun(lesson, step);
     // The answer to an `order` is the whole run once more.
     let whole: Shots | undefined;
-    for (const [at, { block: earlier }] of lesson.parts.slice(0, step).entries()) {
+    for (const [at, { block: earlier }] of lesson.parts.slice(first, step).entries()) {
       this.#play(earlier?.intro);
       if (at === 0 && block?.kind === 'order') whole = this.#start();
       this.#play(earlier?.event);
@@ -102,9 +107,9 @@ class Recorder {
     [this.#reached, this.#error] = [true, undefined];
 
     // The first step's intro only prepares the cluster, and of the reader's actions only the last is new.
-    if (step === 0) this.#play(block?.intro);
+    if (step === first) this.#play(block?.intro);
     let intro = this.#start();
-    if (0 < step) this.#play(block?.intro);
+    if (first < step) this.#play(block?.intro);
     for (const line of acts ?? []) {
       intro = this.#start();
       this.#act(line);
@@ -197,15 +202,23 @@ class Recorder {
     const engine = this.#engine;
     const view = engine.view();
     const values = readValues(engine, view);
-    const parties = this.#parties;
     return {
       view,
       values,
       servers: values.servers,
       clients: view.clients.map(({ id }) => engine.client(id)),
-      inside: parties && withPath(engine, view, serverAmong(parties, view) ?? 1, callAmong(parties, engine, view)),
+      inside: this.#parties && this.#inside(this.#parties, view, values),
       violation: view.violations === 0 ? undefined : engine.violations()[0],
       marks: this.#marks,
     };
+  }
+
+  /** The Clerks are those of the step's clients, or else the one of its call. */
+  #inside(parties: readonly number[], view: ClusterView, values: Values): Inside {
+    const engine = this.#engine;
+    const inside = withPath(engine, view, serverAmong(parties, view) ?? 1, callAmong(parties, engine, view));
+    const named = view.clients.filter(({ id }) => parties.includes(-id));
+    const clients = 0 < named.length ? named : view.clients.filter(({ id }) => id === (inside.call?.client ?? 1));
+    return { ...inside, clerks: clients.map((client) => clerkOf(client, inside.path, { engine, view, values })) };
   }
 }

@@ -6,16 +6,16 @@ import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { differs } from '../ui/view-events.ts';
 import { experimentAt, type Experiment } from './experiment.ts';
 import type { Film } from './film.ts';
-import type { Block, Panel } from './lesson-block.ts';
-import { readLesson, type Lesson } from './lesson-file.ts';
-import { fetchLesson, lessonFile } from './lesson-list.ts';
+import { sayIn } from './learn-texts.ts';
+import type { Block, Detail, Panel } from './lesson-block.ts';
+import { firstOfRun, readLesson, type Lesson } from './lesson-file.ts';
+import { courseOf, fetchLesson, fetchLessons, lessonFile, type LessonEntry } from './lesson-list.ts';
+import { hiddenAt, panelsAt } from './lesson-panels.ts';
 import { record, scenarioOf, type Script, type Take } from './lesson-run.ts';
 import { keepLesson, recalledLesson, type Progress } from './saved-progress.ts';
 
 /** In place of an answer: the reader gave none of the lesson's. */
 export const NO_ANSWER = -1;
-/** The panels of a lesson that names none. */
-const USUAL: readonly Panel[] = ['log', 'terms', 'stores', 'timers', 'calls'];
 
 export interface Surroundings {
   readonly play: Script['play'];
@@ -27,10 +27,12 @@ export class LessonSession {
   readonly kind = 'lesson';
   readonly id: string;
   lesson: Lesson;
+  /** All lessons of the page; empty if their list cannot be fetched. */
+  list: readonly LessonEntry[] = [];
   /** The position of the current part. */
   step = 0;
   take: Take;
-  /** The same step without the lesson's rule, while that is shown. */
+  /** The same step without the lesson's rule, or without its `bug`, while that is shown. */
   broken: Take | undefined;
   /** The entries that the reader has picked in this step, in ascending order. */
   picked: readonly number[] = [];
@@ -80,8 +82,18 @@ export class LessonSession {
 
   /** The panels that have arrived so far. */
   get panels(): ReadonlySet<Panel> {
-    const named = this.lesson.parts.flatMap(({ block }) => [block?.show ?? [], block?.reveal ?? []]);
-    return new Set(named.flat().length === 0 ? USUAL : named.slice(0, 2 * this.step + (this.chosen === undefined ? 1 : 2)).flat());
+    return panelsAt(this.lesson, this.step, this.chosen !== undefined);
+  }
+
+  get hidden(): ReadonlySet<Detail> {
+    return hiddenAt(this.lesson, this.step, this.chosen !== undefined);
+  }
+
+  /** Such as "lesson 5 of 8"; undefined outside the course. */
+  placeText(language: Language): string | undefined {
+    const course = courseOf(this.list);
+    const number = course.findIndex(({ id }) => id === this.id) + 1;
+    return number === 0 ? undefined : sayIn({ language })('place', { number, all: course.length });
   }
 
   /** Whether the run is not the one that the step's text explains. */
@@ -116,8 +128,8 @@ export class LessonSession {
 
   /** The moment that is shown, as a run for the page. */
   experiment(): Experiment {
-    const without = this.broken === undefined ? undefined : this.block?.without;
-    return experimentAt(this.#script({ without }), (this.broken ?? this.take).moments[this.chosen === undefined ? 0 : 1]);
+    const script = this.#script({ without: this.#without(this.broken !== undefined) });
+    return experimentAt(script, (this.broken ?? this.take).moments[this.chosen === undefined ? 0 : 1]);
   }
 
   /** Picks an entry, or no longer. */
@@ -142,7 +154,7 @@ export class LessonSession {
 
   /** Shows the step without the lesson's rule, or with it again. */
   switchRule(): void {
-    this.broken = this.broken === undefined ? this.#record({ without: this.block?.without }) : undefined;
+    this.broken = this.broken === undefined ? this.#record({ without: this.#without(true) }) : undefined;
     this.onchange();
   }
 
@@ -194,7 +206,12 @@ export class LessonSession {
   }
 
   #script(change: Partial<Script>): Script {
-    return { play: this.#around.play, lesson: this.lesson, seed: this.#seed, ...change };
+    return { play: this.#around.play, lesson: this.lesson, seed: this.#seed, without: this.#without(false), ...change };
+  }
+
+  /** The rule that is off. A run with a `bug` has that bug until the reader switches it. */
+  #without(isSwitched: boolean): string | undefined {
+    return isSwitched ? this.block?.without : this.lesson.parts[firstOfRun(this.lesson, this.step)]?.block?.bug;
   }
 
   #changed(): void {
@@ -210,10 +227,10 @@ async function loadLesson(id: string, language: Language): Promise<Lesson> {
 
 /** Fetches a lesson, and starts it or continues it: as it was `left`, or as stored. The page's own run only gives it its address. */
 export async function openLesson(run: SimulatedRun, id: string, language: Language, left?: LessonSession): Promise<LessonSession> {
-  const [lesson, { play, randomSeed }] = await Promise.all([loadLesson(id, language), loadCore()]);
+  const [lesson, { play, randomSeed }, list] = await Promise.all([loadLesson(id, language), loadCore(), fetchLessons()]);
   const keep = (progress: Progress): void => keepLesson(id, progress);
   const session = left ?? new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
-  session.lesson = lesson;
+  [session.lesson, session.list] = [lesson, list];
   run.open.file(scenarioOf({ lesson, seed: randomSeed() }), id, 'lesson');
   run.playback.pause();
   return session;

@@ -22,6 +22,11 @@ function sectionsOf({ lesson, step, block }: LessonSession): readonly (readonly 
   return sections;
 }
 
+/** The code of a step with a `bug`. It stays while the harm is explained. */
+function codeOf({ lesson, step, block }: LessonSession): readonly Token[] {
+  return block?.bug === undefined ? [] : (lesson.parts[step]?.text.filter(({ type }) => type === 'code') ?? []);
+}
+
 /** The things that the words can point at. A question about an earlier lesson is not about the picture. */
 export function picturedIn({ session, shot: { view, values } }: Scene): Pictured {
   const { block, panels } = session;
@@ -48,7 +53,7 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   const { block, take, lesson } = session;
   const say = sayIn({ language });
   if (session.broken !== undefined) {
-    return [say('without.title'), phase === 'told' ? html`<p>${inline(block?.broken ?? '', plain)}</p>` : nothing];
+    return [say(block?.bug === undefined ? 'without.title' : 'fix.title'), phase === 'told' ? html`<p>${inline(block?.broken ?? '', plain)}</p>` : nothing];
   }
   if (phase === 'told' && block !== undefined) {
     const found = block.answers[take.right[0] ?? -1]?.text;
@@ -59,7 +64,7 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
     const { text: answer = '', because } = block.answers[session.chosen ?? -1] ?? {};
     const headline = block.headline ?? found;
     if (headline !== undefined) {
-      return [headline, html`<p>${because === undefined ? nothing : html`<strong>${inline(say('because', { answer, because }), plain)}</strong>`} ${inline(block.reason ?? '', plain)}</p>`];
+      return [headline, html`<p>${because === undefined ? nothing : html`<b>${inline(say('because', { answer, because }), plain)}</b>`} ${inline(block.reason ?? '', plain)}</p>${markdown(codeOf(session))}`];
     }
   }
   const [text = []] = sectionsOf(session);

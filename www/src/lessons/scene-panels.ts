@@ -15,7 +15,7 @@ import { sayIn } from './learn-texts.ts';
 import { coveredIn, explained, labelsOf, type Scene } from './scene.ts';
 
 /** The least and the greatest number of indexes in the logs. */
-const COLUMNS = { least: 4, most: 12 };
+const COLUMNS = { least: 4, commands: 2, most: 12 };
 /** With more columns than this, entries show only their terms. */
 const COMMAND_COLUMNS = 7;
 const CALLS = 3;
@@ -27,9 +27,18 @@ export function rowPartsIn({ session: { panels }, shot }: Scene): readonly RowPa
   return parts.join() === 'stores' && shot.servers.length === 1 ? [] : parts;
 }
 
+/** Without rows, a picture that hides its ring would be empty. */
+export function hasRing(scene: Scene): boolean {
+  return !scene.session.hidden.has('ring') || rowPartsIn(scene).length === 0;
+}
+
 export function labelsIn(scene: Scene, hasRows = 0 < rowPartsIn(scene).length): PlacedLabels {
   const steps = scene.session.lesson.parts.map(({ block }) => labelsOf(block));
-  return placedLabels(explained(scene).labels, steps, hasRows ? { hasRing: true } : undefined);
+  return placedLabels(
+    explained(scene).labels,
+    steps,
+    hasRows ? { hasRing: hasRing(scene), parts: ['server'] } : undefined,
+  );
 }
 
 export function sidePanels(scene: Scene): TemplateResult {
@@ -42,7 +51,7 @@ export function sidePanels(scene: Scene): TemplateResult {
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
     ${
-      violation === undefined
+      violation === undefined || session.hidden.has('violation')
         ? nothing
         : html`<p class="violation" data-testid="lesson-violation"><strong>${sayIn(t)('violation')}</strong> ${breachText(violation, t)}</p>`
     }
@@ -51,14 +60,16 @@ export function sidePanels(scene: Scene): TemplateResult {
 
 function rows(scene: Scene, leader: ServerView | undefined): TemplateResult {
   const { session, shot } = scene;
-  const { panels } = session;
+  const { panels, hidden } = session;
+  const isBesideRing = hasRing(scene);
   const hasMatch = panels.has('match');
   const peers = (hasMatch || panels.has('next') ? leader?.peers : undefined) ?? [];
   const ends = [...shot.servers.map((each) => each.last_index), ...peers.map((peer) => peer.next_index)];
-  const to = Math.max(COLUMNS.least, ...ends);
   // Logs that a lesson starts with are there for their terms.
   const isPrepared = 'logs' in (JSON.parse(session.lesson.setup) as object);
-  const hasCommands = 0 < shot.clients.length && !isPrepared && to <= COMMAND_COLUMNS;
+  const hasCommands = 0 < shot.clients.length && !isPrepared && Math.max(...ends) <= COMMAND_COLUMNS;
+  // On a phone, commands need the width of the empty columns.
+  const to = Math.max(hasCommands ? COLUMNS.commands : COLUMNS.least, ...ends);
   const notes = peers.map(
     (peer) => [peer.server, hasMatch ? `matchIndex ${peer.match_index}` : `nextIndex ${peer.next_index}`] as const,
   );
@@ -70,13 +81,17 @@ function rows(scene: Scene, leader: ServerView | undefined): TemplateResult {
     view: shot.view,
     read: () => shot.values.window,
     stores: { servers: shot.servers, covered },
-    inside: isOpen
-      ? drawnInside({
-          ...inside,
-          isAboutSessions: panels.has('sessions'),
-          isCovered: covered.includes(inside.server?.id ?? 0),
-        })
-      : undefined,
+    inside:
+      inside !== undefined && (isOpen || !isBesideRing)
+        ? drawnInside({
+            ...inside,
+            server: isOpen ? inside.server : undefined,
+            clerks: isBesideRing ? undefined : inside.clerks,
+            isAboutSessions: panels.has('sessions'),
+            isCovered: covered.includes(inside.server?.id ?? 0),
+            hidden,
+          })
+        : undefined,
     range: { from: Math.max(1, to + 1 - COLUMNS.most), to },
     label: !hasCommands ? 'term' : panels.has('terms') ? 'command' : 'command-only',
     leader: leader && { id: leader.id, peers: peers.map((peer) => (hasMatch ? peer : { ...peer, match_index: 0 })) },
@@ -87,7 +102,8 @@ function rows(scene: Scene, leader: ServerView | undefined): TemplateResult {
     lit: scene.lit,
     pick: (_, index) => session.toggle(index),
   };
-  return html`<div class="logs ${isOpen ? 'opened' : ''}" data-testid="lesson-logs"><kvraft-logs plain ${filled(facts)}></kvraft-logs></div>`;
+  const looks = [isOpen ? 'opened' : '', isBesideRing ? '' : 'alone', hidden.has('legend') ? 'no-legend' : ''];
+  return html`<div class="logs ${looks.join(' ')}" .style=${`--clerks:${inside?.clerks?.length ?? 0};--labels:${facts.labels?.length ?? 0}`} data-testid="lesson-logs"><kvraft-logs plain ${filled(facts)}></kvraft-logs></div>`;
 }
 
 /** The rows and entries that the step is about, and the entries to pick from. */

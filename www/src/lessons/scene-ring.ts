@@ -25,7 +25,7 @@ export function ring(scene: Scene): TemplateResult {
     values: panels.has('stores') && rowPartsIn(scene).length === 0,
     dial: tally !== undefined,
     // The first lessons do not know the paper's words yet.
-    names: panels.has('terms'),
+    names: panels.has('terms') && !session.hidden.has('names'),
   };
   const onSelect = (event: CustomEvent<{ readonly selection: Selection | undefined }>): void => {
     // The selection is not one of the page's run.

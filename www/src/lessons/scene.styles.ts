@@ -41,6 +41,23 @@ export const sceneStyles = css`
   .logs.opened {
     --open: 12.5rem;
   }
+  .no-legend {
+    --legend: 0rem;
+  }
+  .no-legend ::part(legend) {
+    display: none;
+  }
+  /* Without the ring, the rows have all the room, and the Clerks are above them. */
+  .logs.alone {
+    --around: calc(12rem + var(--clerks) * 2rem);
+    --head: calc(2.75rem + var(--clerks) * 2rem);
+    grid-row: 1;
+  }
+  .alone + .side {
+    grid-area: 2 / 1 / 3 / 3;
+    width: auto;
+    padding: 0 0 var(--gap-2);
+  }
   kvraft-ring:has(~ .opened) {
     min-height: 10rem;
   }
@@ -77,8 +94,8 @@ export const sceneStyles = css`
     font-weight: 650;
   }
   kvraft-logs {
-    --usual: clamp(1.75rem, (100dvh - 32rem - var(--open, 0rem)) / var(--rows), 4.5rem);
-    height: calc(var(--rows) * var(--row, var(--usual)) + 4.75rem + var(--open, 0rem));
+    --usual: clamp(1.75rem, (100dvh - var(--around, 30rem) - var(--legend, 2rem) - var(--open, 0rem)) / var(--rows), 4.5rem);
+    height: calc(var(--rows) * var(--row, var(--usual)) + var(--head, 2.75rem) + var(--legend, 2rem) + var(--open, 0rem) + var(--label-lines, 0rem));
   }
   .members p {
     max-width: 16rem;
@@ -257,6 +274,20 @@ export const sceneStyles = css`
       gap: var(--gap-1);
       align-items: stretch;
       font-size: var(--size-1);
+    }
+    /* A label has a line of its own, and must not flatten the entries. */
+    .logs {
+      --label-lines: calc(var(--labels) * 1.25rem);
+    }
+    kvraft-ring:has(~ .no-legend) {
+      min-height: 9.5rem;
+    }
+    .logs.alone {
+      --row: 2.25rem;
+    }
+    .logs.alone.opened {
+      --row: 2rem;
+      --open: 10.25rem;
     }
     /* Entries to pick need room for a finger. */
     .picks {

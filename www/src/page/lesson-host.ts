@@ -9,6 +9,7 @@ import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import { isProgressRefused } from '../lessons/saved-progress.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { showMoment } from '../simulation/shared-run.ts';
+import { readOptions } from '../simulation/url-options.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 import { amendEntry } from './screen-history.ts';
@@ -28,10 +29,15 @@ export class LessonHost {
     this.#page = page;
     this.#run = run;
     this.#opener = opener;
-    opener.history.reopen = (kind, id) => this.open(kind, id, true, this.#left?.id === id ? this.#left : undefined);
+    opener.history.reopen = async (kind, id, url) => {
+      await this.open(kind, id, true, this.#left?.id === id ? this.#left : undefined);
+      // A finished lesson would start again.
+      const { step } = readOptions(new URL(url).search).options;
+      if (step && page.guide?.kind === 'lesson') page.guide.go(step - 1);
+    };
     this.#actions = {
       close: () => opener.leaveScenario(),
-      open: (kind, id) => void this.open(kind, id, true),
+      open: (kind, id) => void this.openAt(kind, id, 0, true),
       moved: () => page.requestUpdate(),
       experiment: (session) => {
         const experiment = session.experiment();

@@ -59,8 +59,10 @@ export function amendEntry(more: Entry, how: 'replaceState' | 'pushState' = 'rep
 export class ScreenHistory implements ReactiveController {
   /** Whether the browser has last moved to one of these entries, and not to a URL that was typed. */
   hasReturned = false;
-  /** Opens a lesson or a challenge again. */
-  reopen: (kind: 'lesson' | 'challenge', id: string) => unknown = () => {};
+  /** Called before a run is kept for the way back, because another one takes its place. */
+  onleave: () => void = () => {};
+  /** Opens a lesson or a challenge again. `url` is that of its entry. */
+  reopen: (kind: 'lesson' | 'challenge', id: string, url: string) => unknown = () => {};
 
   readonly #page: PageState;
   readonly #run: SimulatedRun;
@@ -218,6 +220,7 @@ export class ScreenHistory implements ReactiveController {
 
   #add(): void {
     const { screen, experiment } = historyEntry();
+    this.onleave();
     const isReaders = this.#run.title === '' && this.#run.guide === undefined && experiment === undefined;
     this.#leave();
     if (isReaders) this.#home = this.#screen;
@@ -269,7 +272,7 @@ export class ScreenHistory implements ReactiveController {
     this.#page.historyFile = undefined;
     const loading = kept.origin?.kind === 'file' ? prepareFor(kept.origin.json) : undefined;
     if (loading !== undefined) await loading;
-    if (guide !== undefined) await this.reopen(guide.place, guide.id);
+    if (guide !== undefined) await this.reopen(guide.place, guide.id, url);
     this.#awaited = undefined;
     if (guide?.place !== 'lesson') this.#returnTo(kept);
     this.#isRecording = true;

@@ -282,6 +282,7 @@ export class KvraftLogs extends Translated {
       hasRange: (inside?.followed ?? this.range) !== undefined,
       clerks: inside?.clerks,
       labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
+      hasRetry: 1 < (inside?.followed?.indexes.length ?? 0),
       texts: (labels ?? []).map(({ point, more }) => this.#widthOf(point + more, SIZES.label)),
     });
   }
@@ -422,7 +423,7 @@ export class KvraftLogs extends Translated {
         </div>
         ${this.#rows.map((row) => serverRow(row, drawing))}
       </div>
-      <footer ?hidden=${!hasLog}>
+      <footer part="legend" ?hidden=${!hasLog}>
         ${
           logs.last === 0 && !plain
             ? html`<p class="empty muted">${partial?.empty ?? t('logs.empty')}</p>`

@@ -18,6 +18,8 @@ export interface RowNeeds {
   readonly clerks: number | undefined;
   /** `short` labels have two or three words, and always stand beside the entries. */
   readonly labels: 'none' | 'short' | 'long';
+  /** Whether a followed call has two entries. In narrow rows, their commands take the room of the labels. */
+  readonly hasRetry?: boolean;
   /** The width of each label's text. */
   readonly texts: readonly number[];
 }
@@ -56,7 +58,7 @@ const LARGE_TEXT = { row: 62, given: 380, log: 640 };
 /** The line with the words "Log" and "Store", the line of the indexes, and the line of each Clerk. */
 const TITLES = 12;
 const INDEXES = 22;
-const CLERKS = 28;
+const CLERKS = 30;
 /** A line of a label below its server's entries. */
 const LABEL = 20;
 const NAMES = 48;
@@ -97,7 +99,8 @@ export function layoutOf(needs: RowNeeds): RowLayout {
       : Math.max(0, width - NAMES);
   const rest = width - store;
   const long = rest < 420 ? 0 : clamp(150, 0.36 * rest, 360);
-  const labels = { none: 0, short: clamp(66, 0.24 * rest, 200), long }[needs.labels];
+  const short = isNarrow && needs.hasRetry ? 0 : clamp(66, 0.24 * rest, 200);
+  const labels = { none: 0, short, long }[needs.labels];
   const lines = needs.texts.reduce((sum, text) => sum + Math.ceil(text / Math.max(NAMES, width - NAMES)), 0);
   const taken = (isFramed ? servers * (isCompact ? COMPACT : FRAME).height : 0) + (labels === 0 ? lines * LABEL : 0);
   const logs = { width: rest - labels, height: height - taken };

@@ -140,7 +140,7 @@ export const serverRowStyles = css`
   }
   .grid.narrow .box.is-opened .row > .opener {
     top: calc(-1 * var(--above));
-    width: calc(var(--names) + 7.5em);
+    width: calc(var(--names) + 11em);
     height: 44px;
     translate: none;
   }

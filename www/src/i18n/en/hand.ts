@@ -11,7 +11,7 @@ export const hand = {
   'guide.challenge': 'Challenge',
   'experiment.sound': 'The lesson’s actions, on correct Raft with running timers.',
   'experiment.repaired': 'The lesson’s actions, on correct Raft with running timers. All is repaired, so that it can elect.',
-  'experiment.broken': 'The lesson’s actions, without the rule that you switched off.',
+  'experiment.broken': 'The lesson’s actions, with its bug switched on.',
   'experiment.changed': 'This run differs from the lesson’s.',
   'experiment.slides': 'Your actions do not change the slides.',
   'experiment.request': 'You were following a request.',

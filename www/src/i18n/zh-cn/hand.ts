@@ -12,7 +12,7 @@ export const hand: Readonly<Record<keyof typeof english, string>> = {
   'guide.challenge': '挑战',
   'experiment.sound': '在正确的 Raft 上重演教程的操作，定时器照常走。',
   'experiment.repaired': '在正确的 Raft 上重演教程的操作，定时器照常走。已全部修复，以便选举。',
-  'experiment.broken': '重演教程的操作，但没有你去掉的那条规则。',
+  'experiment.broken': '重演教程的操作，其中的缺陷已开启。',
   'experiment.changed': '这次模拟已经和教程里的不同。',
   'experiment.slides': '你的操作不会改变幻灯片。',
   'experiment.request': '你刚才在跟踪一个请求。',

@@ -32,7 +32,10 @@ export function drawnInside(inside: Inside): RowInside {
         gutter: clerks && gutterOf(id, inside, drawing),
         layers: isOpen ? layersOf(server, inside, drawing) : undefined,
         raft: isOpen ? raftFacts(server, inside, drawing) : undefined,
-        state: followed === undefined || progress === 'none' ? '' : sayIn(drawing.t)(`progress.${progress}`),
+        state:
+          followed === undefined || progress === 'none' || drawing.layout.labels === 0
+            ? ''
+            : sayIn(drawing.t)(`progress.${progress}`),
         isCurrent: id === current,
       };
     },

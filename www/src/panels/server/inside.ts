@@ -5,6 +5,8 @@ import type { RequestPath } from './request-path.ts';
 import type { ServerState } from './server-state.ts';
 import type { Whereabouts } from './whereabouts.ts';
 
+export type LayerPart = 'start' | 'waiting' | 'persister' | 'applyCh' | 'sessions';
+
 export interface Inside {
   /** The server whose row is open. */
   readonly server: ServerState | undefined;
@@ -23,6 +25,8 @@ export interface Inside {
   readonly isAboutSessions?: boolean;
   /** Whether a lesson hides the store, because it asks for the value. */
   readonly isCovered?: boolean;
+  /** The parts that a lesson has not explained yet. */
+  readonly hidden?: Pick<ReadonlySet<LayerPart>, 'has'>;
 }
 
 export interface Clerk {

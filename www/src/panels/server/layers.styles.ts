@@ -39,6 +39,17 @@ export const layerStyles = css`
     font-weight: 650;
     white-space: nowrap;
   }
+  .layer-name code {
+    color: var(--muted);
+    font-size: var(--size-1);
+    font-weight: 400;
+  }
+  .grid:not(.narrow) .service .layer-name code {
+    display: block;
+  }
+  .unexplained {
+    visibility: hidden;
+  }
   .raft-name,
   .raft-facts {
     position: absolute;
@@ -141,7 +152,9 @@ export const layerStyles = css`
     gap: 0.55em;
     white-space: nowrap;
   }
-  .arrow.start {
+  /* In a narrow row with a retry, the last entry is next to the facts of Raft. */
+  .arrow.start,
+  .narrow.followed.tags-below .arrow.persist {
     inset: 0 calc(100% - var(--middle) + 0.9em) 0 auto;
     flex-direction: row-reverse;
   }

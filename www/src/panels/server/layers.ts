@@ -20,20 +20,25 @@ export function layersOf(server: ServerState, inside: Inside, drawing: ServerDra
   const fields = { t, isCovered: inside.isCovered, hidesLongTimer: isPlain };
   return html`<div role="row" class="layer service" aria-label="KVServer">
       <div role=${role} class="tables">
-        <b class="layer-name">KVServer</b>
+        ${layerName(say('layer.service'), 'KVServer')}
         ${server.status === 'crashed' ? nothing : [waitingCard(server, inside, say), sessionCard(server, inside, say)]}
       </div>
       <div class="arrows" aria-hidden="true">${upperArrows(inside, drawing)}</div>
     </div>
-    <div role="row" class="layer persister" aria-label="Persister">
+    <div role="row" class="layer persister ${inside.hidden?.has('persister') ? 'unexplained' : ''}" aria-label="Persister">
       <div class="arrows" aria-hidden="true">${persistArrow(server, inside, drawing)}</div>
       <div role=${role} class="disk ${inside.path?.lit.includes('state') ? 'lit' : ''}" data-testid="server-disk">
-        <b class="layer-name">Persister</b>
+        ${layerName(say('layer.disk'), 'Persister')}
         <p>${diskText(server, drawing)}</p>
         <button class="plain" data-testid="all-fields" aria-expanded=${showsFields} @click=${toggleFields}>${say('fields')}</button>
       </div>
       ${showsFields ? html`<div role=${role}>${serverFields(server, fields)}</div>` : nothing}
     </div>`;
+}
+
+/** The plain word, and the lab's name. */
+function layerName(word: string, name: string): TemplateResult {
+  return html`<span class="layer-name">${word} <code>${name}</code></span>`;
 }
 
 /** The store has moved up into KVServer, so its place is free for these. */
@@ -62,9 +67,10 @@ function card(
   part: 'waiting' | 'sessions',
   name: string,
   rows: readonly CardRow[],
-  { path, call, isAboutSessions }: Inside,
+  { path, call, isAboutSessions, hidden }: Inside,
   say: Say,
 ): unknown {
+  if (hidden?.has(part)) return nothing;
   const isLit = path?.lit.includes(part) === true;
   if (rows.length === 0 && !isLit && !(part === 'sessions' && isAboutSessions)) return nothing;
   const isOwn = ({ client }: CardRow): boolean => client === call?.client;
@@ -100,7 +106,10 @@ function arrow(part: Arrow, name: string, { path, entry }: Inside, { plan }: Ser
 function upperArrows(inside: Inside, drawing: ServerDrawing): unknown {
   const start = inside.path?.passed.get('start');
   const name = { check: 'ReadIndex', lease: 'Lease' }[start ? (kindOf(start) as string) : ''] ?? 'Start()';
-  return [arrow('start', name, inside, drawing), arrow('apply', 'applyCh', inside, drawing)];
+  return [
+    inside.hidden?.has('start') ? nothing : arrow('start', name, inside, drawing),
+    inside.hidden?.has('applyCh') ? nothing : arrow('apply', 'applyCh', inside, drawing),
+  ];
 }
 
 function persistArrow({ id }: ServerState, inside: Inside, drawing: ServerDrawing): unknown {

@@ -3,11 +3,9 @@ import type { TemplateResult } from 'lit';
 import { afterEach, expect, test, vi } from 'vitest';
 
 import { withBugs } from '../src/engine/settings.ts';
-import { loadLanguage, translator } from '../src/i18n/translate.ts';
+import { loadLanguage } from '../src/i18n/translate.ts';
 import { LessonSession } from '../src/lessons/lesson-session.ts';
-import { LessonHost } from '../src/page/lesson-host.ts';
-import type { Opener } from '../src/page/opener.ts';
-import type { PageState } from '../src/page/page-state.ts';
+import { wayBack } from '../src/page/way-back.ts';
 import { directed } from './directed.ts';
 import { lessonOf, play } from './lessons.ts';
 
@@ -20,8 +18,7 @@ test('an experiment is not called correct Raft once it has a bug, or another fil
   const around = { play, randomSeed: () => '1', keep: () => {} };
   const experiment = new LessonSession('replication', lessonOf('replication'), around).experiment();
   vi.stubGlobal('history', { state: { experiment } });
-  const host = new LessonHost({} as PageState, run, { history: {} } as Opener, vi.fn(), vi.fn());
-  const said = (): unknown => (host.wayBack(translator('en')) as TemplateResult).values[0];
+  const said = (): unknown => (wayBack(run) as TemplateResult).values[0];
 
   run.open.link(experiment.link);
   expect(said()).toContain('correct Raft');
