@@ -17,6 +17,13 @@ const firstThree = (typed: string) =>
     .slice(0, 3)
     .map((result) => ('see' in result ? result.id : `${result.topic.id}#${result.step}`));
 
+test.each(['What is Raft?', 'raft', 'how does Raft work', 'Raft tutorial', '什么是 Raft？', 'Raft是什么', 'raft 入门'])(
+  '“%s” finds the course',
+  (typed) => {
+    expect([firstThree(typed)[0], found(typed, 'lesson')[0]]).toEqual(['what-is-raft', 'one-server']);
+  },
+);
+
 // Questions asked in other places, and messages of failing lab tests.
 test.each([
   ['learner', 'joint-consensus'],

@@ -19,9 +19,12 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => void vi.unstubAllGlobals());
 
-test('each lesson, scenario, bug and challenge has exactly one topic', async () => {
+test('each lesson, scenario, bug and challenge is listed once, a lesson’s slides with that lesson', async () => {
   const { items, isComplete } = await fetchItems();
-  const listed = TOPICS.flatMap((topic) => itemsOf(topic, items)).map(({ kind, id }) => `${kind} ${id}`);
+  const listed = TOPICS.flatMap((topic) => itemsOf(topic, items)).flatMap((item) => [
+    `${item.kind} ${item.id}`,
+    ...(item.kind === 'lesson' && item.slides !== undefined ? [`scenario ${item.slides}`] : []),
+  ]);
   const existing = [
     ...lessons.map(({ id }) => `lesson ${id}`),
     ...idsIn('scenarios').map((id) => `scenario ${id}`),

@@ -1,10 +1,8 @@
-/** The sheet Learn: one table of contents by topic, and a search in it. Fetched when it first opens. */
+/** The sheet Learn: the course, a fold with everything by topic, and a search in both. Fetched when it first opens. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
-import { contents as english } from '../i18n/en/contents.ts';
-import { texts } from '../i18n/texts.ts';
-import { contents as chinese } from '../i18n/zh-cn/contents.ts';
 import { levelText } from '../lessons/learn-texts.ts';
+import { offerStyles } from '../lessons/lesson-offers.ts';
 import { firstSentence } from '../simulation/captions.ts';
 import { textIn, type Story } from '../simulation/scenario.ts';
 import { addressOfNamed, copyButton, copyText } from '../ui/copy.ts';
@@ -15,11 +13,14 @@ import { storyId } from './bug-catalog.ts';
 import { isFamous } from './bug-groups.ts';
 import { bugRow, bugStyles } from './bug-row.ts';
 import { contentsStyles } from './contents.styles.ts';
+import { sayIn } from './contents-texts.ts';
+import { courseStyles } from './course-map.styles.ts';
+import { courseMap, deeperLessons, nextLesson, type CourseActions } from './course-map.ts';
 import { ownScenario } from './own-scenario.ts';
 import { runStrip, stripStyles } from './run-strip.ts';
 import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { PARTS, TOPICS, fetchItems, itemsOf, nameOf, partOf, progressOf } from './topics.ts';
-import type { BugItem, Item, TopicId } from './topics.ts';
+import type { BugItem, Item, LessonItem, TopicId } from './topics.ts';
 import { signal } from '../ui/view-events.ts';
 
 /** Resolves to the error, or to undefined. */
@@ -36,10 +37,17 @@ export interface ContentsActions {
   readonly leave: () => void;
 }
 
-const sayIn = texts(english, chinese);
-
 export class KvraftLearn extends Sheet {
-  static override styles = [...Sheet.styles, longSheetStyles, contentsStyles, bugStyles, stripStyles, answerStyles];
+  static override styles = [
+    ...Sheet.styles,
+    longSheetStyles,
+    contentsStyles,
+    offerStyles,
+    courseStyles,
+    bugStyles,
+    stripStyles,
+    answerStyles,
+  ];
   static override properties = {
     act: { attribute: false },
     guide: { attribute: false },
@@ -47,6 +55,7 @@ export class KvraftLearn extends Sheet {
     bugs: { attribute: false },
     fetched: { state: true },
     typed: { state: true },
+    chosen: { state: true },
     said: { state: true },
     trouble: { state: true },
   };
@@ -59,6 +68,8 @@ export class KvraftLearn extends Sheet {
   declare bugs: readonly string[];
   declare fetched: Awaited<ReturnType<typeof fetchItems>> | undefined;
   declare typed: string | undefined;
+  /** The lesson whose offers the reader has asked for. */
+  declare chosen: string | undefined;
   declare said: string | undefined;
   declare trouble: Trouble | undefined;
 
@@ -66,19 +77,21 @@ export class KvraftLearn extends Sheet {
   #hasJustOpened = false;
 
   protected override opened(): void {
-    this.said = this.trouble = this.typed = undefined;
+    this.said = this.trouble = this.typed = this.chosen = undefined;
     this.#hasJustOpened = true;
     // The saved progress may have changed.
     this.requestUpdate();
     if (!this.fetched?.isComplete) void fetchItems().then((fetched) => (this.fetched = fetched));
   }
 
-  /** At first only the topic of the open item is unfolded, or else the topics of the bugs that are switched on. */
+  /** At first only the topic of the open item is unfolded, or else the topics of the bugs that are switched on. A lesson has its place above the fold. */
   protected override updated(): void {
     if (!this.#hasJustOpened || this.fetched === undefined) return;
     this.#hasJustOpened = false;
-    const wanted = this.renderRoot.querySelector('[aria-current]') ? '[aria-current]' : '.bug.on';
+    const current = '[aria-current]:not([data-entry^="lesson/"])';
+    const wanted = this.renderRoot.querySelector(`details ${current}`) ? current : '.bug.on';
     for (const fold of this.renderRoot.querySelectorAll('details')) fold.open = fold.querySelector(wanted) !== null;
+    this.scrollTop = 0;
   }
 
   override render(): TemplateResult {
@@ -88,15 +101,20 @@ export class KvraftLearn extends Sheet {
     const none = this.#search.state === 'loading' ? 'searching' : 'found.none';
     const count = found && say(found.items.length === 0 ? none : 'found', { count: found.items.length });
     return html`
-      <h2>${t('learn.label')}</h2>
       ${this.story && !this.guide ? this.#current(this.story) : nothing}
+      <div class="head">
+        <h2>${say('heading')}</h2>
+        <button class="plain close" aria-label=${t('calm.close', { panel: t('learn.label') })} @click=${() => this.close()}>✕</button>
+        <p class="muted">${say('heading.more')}</p>
+        ${this.#begin()}
+      </div>
       <div class="top">
         <div class="row">
           <input type="search" aria-label=${say('search')} placeholder=${say('search.hint')} autocomplete="off" spellcheck="false"
             data-testid="learn-search" .value=${typed} @focus=${() => void this.#search.load()}
             @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)} />
           <span class="muted" role="status" data-testid="learn-found">${fetched ? count : say('loading')}</span>
-          <button data-testid="learn-follow" @click=${this.#follow}>${t('step.follow')}</button>
+          <button data-testid="learn-follow" @click=${() => this.#leaveTo('follow')}>${t('step.follow')}</button>
           <button ?hidden=${this.bugs.length === 0} @click=${() => void this.#break([], '')}>${say('bugs.off')}</button>
         </div>
         <div class="said" role="status" data-testid="learn-said">${this.said}</div>
@@ -107,14 +125,14 @@ export class KvraftLearn extends Sheet {
         </div>
       </div>
       ${answerCard(found?.answer, this.language)}
-      ${found ? html`<div class="found">${this.#list(found.items, true)}</div>` : fetched && this.#topics(fetched.items)}
+      ${found ? html`<div class="found">${this.#list(found.items, true)}</div>` : fetched && this.#contents(fetched.items)}
     `;
   }
 
-  readonly #follow = (): void => {
+  #leaveTo(id: 'follow' | 'build'): void {
     this.close();
-    signal(this, 'lab-action', { id: 'follow' });
-  };
+    signal(this, 'lab-action', { id });
+  }
 
   #current({ title, caption, source }: Story): TemplateResult {
     const { t, language } = this;
@@ -132,17 +150,36 @@ export class KvraftLearn extends Sheet {
     </section>`;
   }
 
-  #topics(items: readonly Item[]): TemplateResult {
+  get #lessons(): readonly LessonItem[] {
+    return this.fetched?.items.filter((item) => item.kind === 'lesson') ?? [];
+  }
+
+  /** The one button that leads on: through the course, and then to Build. */
+  #begin(): TemplateResult | typeof nothing {
+    const lessons = this.#lessons;
+    if (lessons.length === 0) return nothing;
     const say = sayIn(this);
-    const lessons = items.filter(({ kind }) => kind === 'lesson');
-    const next = lessons.find((each) => progressOf(each) !== 'done');
-    const begin =
-      next &&
-      html`<button class="primary begin" data-testid="begin" @click=${() => this.#open(next)}>
-      ${say(lessons.some(progressOf) ? 'continue' : 'begin', { name: nameOf(next, this.language) })}
-    </button>`;
-    return html`${begin} ${TOPICS.map((topic) => this.#topic(topic, itemsOf(topic, items)))}
-      ${ownScenario(this.renderRoot, (brought, name) => this.#leaveFor(this.act.openText(brought, name), name), say)}`;
+    const next = nextLesson(lessons);
+    const text = next && say(lessons.some(progressOf) ? 'continue' : 'begin', { name: nameOf(next, this.language) });
+    const go = (): void => (next === undefined ? this.#leaveTo('build') : this.#open(next));
+    return html`<button class="primary begin" data-testid="begin" @click=${go}>${text ?? this.t('header.build')} →</button>`;
+  }
+
+  #contents(items: readonly Item[]): TemplateResult {
+    const say = sayIn(this);
+    const { language, chosen, guide } = this;
+    const state = { lessons: this.#lessons, language, chosen, open: guide?.kind === 'lesson' ? guide.id : undefined };
+    const act: CourseActions = {
+      open: (kind, id) => void this.#leaveFor(this.act.open(kind, id), id),
+      leave: () => this.close(),
+      choose: (id) => (this.chosen = id),
+    };
+    return html`${courseMap(state, act)} ${deeperLessons(state, act)}
+      <details class="all">
+        <summary data-testid="learn-all"><span class="name">${say('all')}</span></summary>
+        ${TOPICS.map((topic) => this.#topic(topic, itemsOf(topic, items)))}
+        ${ownScenario(this.renderRoot, (brought, name) => this.#leaveFor(this.act.openText(brought, name), name), say)}
+      </details>`;
   }
 
   #topic(topic: TopicId, items: readonly Item[]): TemplateResult {
@@ -151,7 +188,9 @@ export class KvraftLearn extends Sheet {
     const done = tasks.map(progressOf).filter((state) => state === 'done' || state === 'solved').length;
     const folded = items.filter((item) => item.kind === 'bug' && !isFamous(item.id));
     const after = {
-      lesson: items.some((item) => 'track' in item) ? html`<p class="about">${say('labs')}</p>` : nothing,
+      lesson: items.some((item) => item.kind === 'lesson' && item.track === 'lab')
+        ? html`<p class="about">${say('labs')}</p>`
+        : nothing,
       watch: html`<p class="about">${say('legend')}</p>`,
       break: html`<details><summary>${say('bugs.more', { count: folded.length })}</summary>${this.#list(folded)}</details>`,
       challenge: nothing,
@@ -188,8 +227,16 @@ export class KvraftLearn extends Sheet {
         ${progress && html`<span class="about">${say(progress)}</span>`}
         ${kind === 'scenario' && item.strip ? runStrip(item.strip, say('violation')) : nothing}
       </button>
+      ${kind === 'lesson' && item.slides !== undefined ? this.#slides(item.slides, name) : nothing}
       ${copyButton(say('copy', { name }), () => void copy())}
     </li>`;
+  }
+
+  #slides(id: string, name: string): TemplateResult {
+    const say = sayIn(this);
+    const isOpen = this.guide === undefined && this.story?.id === id;
+    return html`<button class="slides" data-slides=${id} aria-label=${say('slides.of', { name })} aria-current=${isOpen ? 'true' : nothing}
+      @click=${() => void this.#leaveFor(this.act.open('scenario', id), name)}>${say('slides')}</button>`;
   }
 
   #about(item: Exclude<Item, BugItem>): string {

@@ -56,7 +56,8 @@ const ANSWER_RANKS = 8;
 const ANSWER_BOOST = 1.4;
 
 const all = (texts: InLanguages = {}): string => Object.values(texts).join('\n');
-const keyOf = (text: string): string => termsOf(text).join(' ');
+/** Empty if a text asks nothing. The word "Raft" counts only where nothing else does, as in "What is Raft?". */
+export const keyOf = (text: string): string => termsOf(text).join(' ') || (/\braft\b/i.test(text) ? 'raft' : '');
 
 function fieldsOf(result: Result): { readonly text: string; readonly words?: string; readonly phrases?: string } {
   if ('see' in result) {

@@ -2,8 +2,7 @@
 import { css, html, nothing, type ReactiveControllerHost, type TemplateResult } from 'lit';
 import type { Language } from '../i18n/language.ts';
 import { fetchLibrary } from './library-files.ts';
-import { Library, type Answer, type Moment, type Topic } from './library-search.ts';
-import { termsOf } from './search-terms.ts';
+import { keyOf, Library, type Answer, type Moment, type Topic } from './library-search.ts';
 
 export class SheetSearch {
   readonly #host: ReactiveControllerHost;
@@ -41,7 +40,7 @@ export class SheetSearch {
     items: readonly T[],
   ): { readonly items: readonly T[]; readonly answer: Answer | undefined } | undefined {
     this.#moments = [];
-    if (termsOf(typed).length === 0) return undefined;
+    if (keyOf(typed) === '') return undefined;
     const titles = items.map((item) => ({ ...item, about: {}, words: '', steps: [] }));
     const library = this.state === 'ready' ? this.#library : new Library({ topics: titles });
     const results = library.find(typed);

@@ -21,9 +21,10 @@ const CHALLENGES: Readonly<Record<Group, readonly string[]>> = {
 };
 
 export type BugItem = GalleryEntry & Readonly<{ kind: 'bug'; id: BugId; exhibit: Exhibit | undefined }>;
+export type LessonItem = LessonEntry & Readonly<{ kind: 'lesson' }>;
 export type Item =
   | BugItem
-  | (LessonEntry & Readonly<{ kind: 'lesson' }>)
+  | LessonItem
   | (GalleryEntry & Readonly<{ kind: 'scenario'; strip: Strip | undefined }>)
   | (ChallengeEntry & Readonly<{ kind: 'challenge'; group: string }>);
 
@@ -53,9 +54,11 @@ export async function fetchItems(): Promise<{ readonly items: readonly Item[]; r
   };
 }
 
-/** A topic has the group of its name. Disks and snapshots share a topic. */
+/** A topic has the group of its name. Disks and snapshots share a topic. A lesson's slides have no row of their own. */
 export function itemsOf(topic: TopicId, items: readonly Item[]): readonly Item[] {
-  return items.filter(({ group }) => (group === 'snapshots' ? 'disks' : group) === topic);
+  const slides = items.map((item) => (item.kind === 'lesson' ? item.slides : undefined));
+  const listed = items.filter(({ kind, id }) => kind !== 'scenario' || !slides.includes(id));
+  return listed.filter(({ group }) => (group === 'snapshots' ? 'disks' : group) === topic);
 }
 
 export const PARTS = ['lesson', 'watch', 'break', 'challenge'] as const;

@@ -41,7 +41,7 @@ export class DialogHost {
     void (SHEETS[sheet.id] ?? (() => import('../dialogs/share.ts')))();
     const button = this.#page.renderRoot.querySelector(`[popovertarget=${sheet.id}]`);
     // The search also opens dialogs whose button is not shown. They, too, must stay inside the window.
-    placeBeside(sheet, button?.getBoundingClientRect() ?? new DOMRect(), WIDE.includes(sheet.id) ? 42.5 : 26.25);
+    placeBeside(sheet, button?.getBoundingClientRect() ?? new DOMRect(), WIDTHS[sheet.id] ?? 26.25);
   };
 
   async showHelp(actions: ActionRuns): Promise<void> {
@@ -79,5 +79,5 @@ const SHEETS: Readonly<Record<string, () => Promise<unknown>>> = {
   statistics: () => import('../dialogs/statistics.ts'),
   learn: () => import('../dialogs/contents.ts'),
 };
-/** Dialogs that need more width. */
-const WIDE: readonly string[] = ['settings', 'statistics', 'learn'];
+/** The dialogs that need more width, in rem. */
+const WIDTHS: Readonly<Record<string, number>> = { settings: 42.5, statistics: 42.5, learn: Infinity };
