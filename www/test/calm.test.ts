@@ -16,15 +16,12 @@ test.each([16, 100])('the introduction tells its story in 25 s, with frames of %
   played.narrator.introduce(false);
   played.watch(25, gap);
   expect(played.titles).toEqual([
-    'This is Raft: five servers keep one store.',
-    'S1 is the leader.',
-    'C1 writes x = 1.',
-    'x = 1 is committed.',
-    'The leader, S1, is down.',
-    'S3 asks for votes.',
-    'S3 takes over. x is still 1.',
-    'S1 is back.',
-    'Your turn: follow one write.',
+    'Five servers keep one key/value store.',
+    'They elect a leader.',
+    'A client writes x=1.',
+    'The leader crashes.',
+    'x is still 1.',
+    'How does that work?',
   ]);
   const skipped = await directed();
   skipped.narrator.introduce(true);
@@ -37,7 +34,7 @@ test('the sentence that says what this is stays for six seconds', async () => {
   const { narrator, titles, watch } = await directed();
   narrator.introduce(false);
   watch(6);
-  expect(titles).toEqual(['This is Raft: five servers keep one store.']);
+  expect(titles).toEqual(['Five servers keep one key/value store.']);
 });
 
 test('an action ends the introduction, and waits for a leader if it needs one', async () => {

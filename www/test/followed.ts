@@ -85,7 +85,10 @@ export function follow(run: SimulatedRun, request: string): Following {
 /** The page's own controller, without a screen. */
 export function controllerOf(run: SimulatedRun): OpenServer {
   const screen = { run, ownActions: {}, refill: () => {} };
-  return new OpenServer({} as LitElement, screen as unknown as ClusterScreen<SimulatedRun>);
+  return new OpenServer(
+    { requestUpdate: () => {}, updateComplete: new Promise(() => {}) } as LitElement,
+    screen as unknown as ClusterScreen<SimulatedRun>,
+  );
 }
 
 export const kindsOf = ({ stops }: Following): string => stops.map(({ kind }) => kind).join(' ');

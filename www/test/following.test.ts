@@ -103,10 +103,13 @@ test('a crash leads to a second entry, which is skipped only at its stop', async
   expect(server()).toMatchObject({ waiting: [], store: [], disk: { last_index: 1 } });
   expect(kinds()).toMatch(/crash .*leader .*start .*commit apply skip reply return followers$/);
   const isSkipped = () => following.logs(2, 2).servers[following.server! - 1]?.entries[0]?.is_skipped;
+  to('start');
+  expect(said(following)).toContain('This is C1’s retry. An earlier attempt became entry');
   to('apply');
   expect(isSkipped()).toBe(false);
   to('skip');
-  expect(said(following)).toMatch(/skips entry 2: it is a duplicate. The session table has C1’s request 1/);
+  expect(said(following)).toMatch(/skips entry 2: it is a duplicate. The session table says that this request is done/);
+  expect(following.labWords()).toMatch(/The session table has C1’s request 1 .*§8/);
   expect(isSkipped()).toBe(true);
   expect(server().store).toMatchObject([{ value: 'A' }]);
 });

@@ -154,7 +154,7 @@ const RESTART_ALL = [1, 2, 3, 4, 5].map((id) => `restart ${id}`);
 test('the dare is won with the last disk, stays won when the judges object, and is taken back by undo', async () => {
   const { run, narrator, titles, watch, at, after } = await introduced();
   watch(0.1);
-  expect(narrator.situation).toMatchObject({ name: 'turn', next: 'follow' });
+  expect(narrator.situation).toMatchObject({ name: 'turn', next: 'begin', aside: 'follow' });
   for (const line of WIPE_ALL) after(line);
   expect(titles.slice(-5)).toEqual([
     ...[1, 2, 3, 4].map((id) => `S${id} has lost its disk. x is still on ${5 - id} of 5.`),
@@ -215,15 +215,16 @@ test('the dare is not won if x was never committed', async () => {
   expect(narrator.situation?.name).toBe('stuck.leaderless');
 });
 
-test('the introduction names Raft, and explains its words', async () => {
+test('the introduction names Raft, can be read at 200 words a minute, and always offers lesson 1', async () => {
   const { run, narrator, watch } = await directed();
   narrator.introduce(false);
   const said = new Set<string>();
   for (let i = 0; i < 26; i++) {
     watch(1);
     said.add(Object.values(wordsOf(narrator.situation!, run.t)).join(' '));
+    expect(narrator.situation?.next).toBe('begin');
   }
-  expect([...said].join('\n')).toMatch(
-    /^This is Raft.*\n.*Each election starts a new term.*\n.*no-op, an empty entry[^]*Checkers verify each such property[^]*follow one write.*forget x/,
-  );
+  const words = [...said].join(' ');
+  expect(words).toMatch(/^Five servers.*This is Raft.*lessons.*forget x/);
+  expect(words.split(' ').length / (24 / 60)).toBeLessThan(200);
 });

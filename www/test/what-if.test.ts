@@ -4,7 +4,9 @@ import { expect, test } from 'vitest';
 
 import { translator } from '../src/i18n/translate.ts';
 import { Following } from '../src/panels/server/following.ts';
-import { OUTCOMES, outcomesFor, WhatIf, type Outcome } from '../src/panels/server/what-if.ts';
+import { OUTCOMES, outcomesFor, type Outcome } from '../src/panels/server/outcomes.ts';
+import { causeText } from '../src/panels/server/station-text.ts';
+import { WhatIf } from '../src/panels/server/what-if.ts';
 import { canAgree } from '../src/run/majority.ts';
 import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { follow, followed, kindsOf, opened, said, SETUPS, UNFILLED, walk } from './followed.ts';
@@ -53,7 +55,7 @@ const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void>
     expect(codesOf(following)).not.toContain('returned');
     expect(said(following)).toMatch(/majority|多数派/);
   },
-  duplicate: ({ current, engine, entries }) => {
+  duplicate: ({ current, engine, entries, call }) => {
     const {
       party,
       facts: { index = 0 },
@@ -62,7 +64,8 @@ const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void>
     expect(entries.length).toBeGreaterThan(1);
     // A snapshot may have taken the entry in the same step.
     expect(engine.logs(index, index).servers[party - 1]?.entries[0]?.is_skipped ?? true).toBe(true);
-    expect(engine.inspect(party).store).toMatchObject([{ key: 'x', value: expect.stringMatching(/^[1A]$/) }]);
+    expect(engine.inspect(party).store).toMatchObject([{ key: 'x', value: expect.stringMatching(/^(11|A)$/) }]);
+    expect(engine.operation(call.client, call.number)?.request?.verb).toBe('append');
   },
   'index-reused': ({ current, passed, whereabouts }) => {
     expect(current?.code).toBe('index-reused');
@@ -88,6 +91,20 @@ const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void>
   },
 };
 
+/** Plays an outcome, checks its first step, and goes on to its result. */
+function playTo(whatIf: WhatIf, outcome: Outcome, run: SimulatedRun): boolean {
+  if (!whatIf.play(outcome)) return false;
+  const { following, summary } = whatIf;
+  const { title, more } = causeText(outcome, { ...following.current!, ...following.call }, run.view, run.t);
+  expect(`${title} ${more}`).not.toMatch(new RegExp(`${UNFILLED.source}|[CS]0`));
+  expect([following.at, summary!.steps[0]]).toEqual([summary!.first, summary!.first]);
+  expect(summary!.steps.length).toBeLessThanOrEqual(6);
+  if (outcome === 'index-reused')
+    expect(run.view.cuts.filter(({ from }) => from === following.current!.party).length).toBeGreaterThan(1);
+  following.go(summary!.result);
+  return true;
+}
+
 const offered = ({ engine, call }: Following, { view }: SimulatedRun): readonly Outcome[] =>
   outcomesFor(engine.operation(call.client, call.number)!.request!, view);
 
@@ -104,7 +121,7 @@ test.each(Object.entries(SETUPS))('the outcomes occur one after the other, from 
     expect(outcomes).toEqual(OUTCOMES.filter((outcome) => outcome !== 'duplicate' || request !== 'get x'));
     for (const outcome of outcomes) {
       whatIf.following.go((seed + tried++) % whatIf.following.stops.length);
-      const hasOccurred = whatIf.play(outcome);
+      const hasOccurred = playTo(whatIf, outcome, run);
       const { following } = whatIf;
       const where = `${outcome}, seed ${seed}, ${servers} servers, ${request}: ${kindsOf(following)}`;
       if (!hasOccurred) missed.push(where);
@@ -123,7 +140,7 @@ test('the outcomes also occur in the opposite order, and again', async () => {
   const whatIf = new WhatIf(run, following);
   const outcomes = OUTCOMES.filter((outcome) => !outcome.startsWith('read-')).reverse();
   for (const outcome of [...outcomes, ...outcomes]) {
-    expect(whatIf.play(outcome), outcome).toBe(true);
+    expect(playTo(whatIf, outcome, run), outcome).toBe(true);
     CHECKS[outcome](whatIf.following, run);
   }
 });
@@ -156,7 +173,7 @@ test('an outcome does not bring back a repair that the reader has undone', async
 test.each(OUTCOMES)('%s keeps the reader’s repair of a blocked cluster', async (outcome) => {
   const { run, whatIf } = await repairedWhileWaiting();
   for (const each of [outcome, 'reply-lost'] as const) {
-    expect(whatIf.play(each), `${each}: ${kindsOf(whatIf.following)}`).toBe(true);
+    expect(playTo(whatIf, each, run), `${each}: ${kindsOf(whatIf.following)}`).toBe(true);
     CHECKS[each](whatIf.following, run);
   }
 });
@@ -193,7 +210,7 @@ test.each(OUTCOMES)('%s occurs in a run that came as a link', async (outcome) =>
   const whatIf = new WhatIf(run, new Following(run, run.engine!, sender.following.call));
   whatIf.following.go(2);
   for (const each of [outcome, 'reply-lost'] as const) {
-    expect(whatIf.play(each), `${each}: ${kindsOf(whatIf.following)}`).toBe(true);
+    expect(playTo(whatIf, each, run), `${each}: ${kindsOf(whatIf.following)}`).toBe(true);
     CHECKS[each](whatIf.following, run);
   }
 });
@@ -214,7 +231,8 @@ test.each([
   const whatIf = new WhatIf(run, following);
   expect([whatIf.play('read-lease'), whatIf.hasSwitchedLeasesOn]).toEqual([true, restarts]);
   expect(run.view.servers[2]?.status).toBe('crashed');
-  expect([whatIf.play('read-lease'), whatIf.hasSwitchedLeasesOn]).toEqual([true, false]);
+  whatIf.leave();
+  expect(run.engine!.recording()).not.toContain('lease');
 });
 
 test.each([
@@ -236,4 +254,61 @@ test('an outcome that cannot occur is reported as such', async () => {
   const whatIf = new WhatIf(run, following);
   const impossible = ['reply-lost', 'crash-after', 'duplicate', 'index-reused', 'read-lease'] as const;
   expect(impossible.filter((outcome) => whatIf.play(outcome))).toEqual([]);
+});
+
+test.each(OUTCOMES)('leaving %s returns to the reader’s own run and stop', async (outcome) => {
+  const { run, following } = await followed('put x 1', { servers: 5 });
+  following.go(3);
+  const own = () => [run.engine!.actions(), run.engine!.hash(), run.branch];
+  const before = own();
+  const whatIf = new WhatIf(run, following);
+  for (const each of ['read-index', outcome] as const) expect(whatIf.play(each)).toBe(true);
+  expect([whatIf.request?.verb, whatIf.isAway]).toEqual(['put', true]);
+  whatIf.leave();
+  expect([...own(), whatIf.following, following.at, whatIf.summary]).toEqual([...before, following, 3, undefined]);
+});
+
+test.each(OUTCOMES)('%s is shown again from its URL, and can be left', async (outcome) => {
+  const { run, following } = await followed('put x 1', { servers: 5 });
+  const before = run.engine!.actions();
+  const played = new WhatIf(run, following);
+  played.play(outcome);
+  const again = new WhatIf(run, new Following(run, run.engine!, played.following.call));
+  again.resume(outcome, played.summary!.first, played.ownNumber);
+  expect(again.summary).toEqual(played.summary);
+  again.leave();
+  expect([run.engine!.actions(), again.following.call]).toEqual([before, following.call]);
+});
+
+test('each station has plain words without the lab’s names, and its fold has the rest', async () => {
+  const { run, following } = await followed('append x A', { servers: 5 });
+  const whatIf = new WhatIf(run, following);
+  const folds = new Set<string | undefined>();
+  for (const outcome of OUTCOMES) {
+    whatIf.play(outcome);
+    for (const _ of walk(whatIf.following)) {
+      expect(said(whatIf.following)).not.toMatch(
+        /§|Figure|[a-z](Index|Term|Ch)\b(?<!ReadIndex)|\(\)|Persister|KVServer|Err[A-Z]|AppendEntries/,
+      );
+      folds.add(whatIf.following.labWords());
+    }
+  }
+  expect(folds).not.toContain(undefined);
+  expect([...folds].join()).toMatch(/Start\(\)[^]*prevLogTerm[^]*applyCh/);
+});
+
+test('a visitor who leaves a second outcome is back in the outcome of the link', async () => {
+  const sender = await followed('append x A', { servers: 5 });
+  const sent = new WhatIf(sender.run, sender.following);
+  sent.play('crash-after');
+  sent.following.go(sent.following.stops.length - 1);
+  const run = await opened({});
+  run.adoptsRecordings = true;
+  run.open.link(sender.run.engine!.link());
+  const whatIf = new WhatIf(run, new Following(run, run.engine!, sent.following.call));
+  whatIf.following.go(sent.summary!.first);
+  whatIf.resume('crash-after', sent.summary!.first, 1);
+  expect([whatIf.isAway, whatIf.play('read-index')]).toEqual([false, true]);
+  whatIf.leave();
+  expect([whatIf.summary, whatIf.following.current?.kind]).toEqual([sent.summary, 'crash']);
 });

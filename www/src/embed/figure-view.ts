@@ -206,7 +206,8 @@ export class FigureView extends LitElement {
       const opens = parts.includes('server') && this.options?.controls !== 'none';
       const hasRing = this.#views.includes('ring');
       return html`<div class="panel rows ${side} ${this.#addsServer ? 'added' : ''}" part=${parts.join(' ')} role="group" aria-label=${t(factsOf(view).title)}>
-        ${serverRows(player, { selection, parts, opens, hasRing })} ${this.#server?.stepper(acts, () => this.#server?.stop())}
+        ${serverRows(player, { selection, parts, opens, hasRing })} ${this.#server?.labWords(false)}
+        ${this.#server?.stepper(acts, { experiment: () => this.#server?.stop() })}
       </div>`;
     }
     const hasValues = parts.every((part) => part === 'log');

@@ -185,7 +185,7 @@ export const embedStyles = css`
   kvraft-inspector {
     overflow: auto;
   }
-  .rows > kvraft-stepper {
+  .rows > :is(kvraft-lab-words, kvraft-stepper) {
     flex: none;
     margin: 0 10px 4px;
   }

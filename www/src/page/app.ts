@@ -269,7 +269,7 @@ export class KvraftApp extends LitElement implements PageState {
     if (this.own) this.#ownRaft.back();
     if (this.#run.title !== '' || this.#run.guide !== undefined) this.#opener.leaveScenario();
     if (this.#run.clients === 0) this.#run.open.restart({ servers: this.#run.start.servers, clients: 2 });
-    await this.#layout.follower.begin('write');
+    await this.#layout.follower.begin('append');
   }
 
   async makeFigure(): Promise<void> {
@@ -355,7 +355,7 @@ export class KvraftApp extends LitElement implements PageState {
   }
 
   readonly #leaveSteps = (): void => {
-    if (this.#layout.follower.isFollowing) this.#layout.follower.close();
+    if (this.#layout.follower.isFollowing) this.#layout.follower.leave();
     else this.#opener.closeSlides();
   };
 
@@ -531,6 +531,8 @@ export class KvraftApp extends LitElement implements PageState {
   /** What Space does; undefined where it is not the page's key. */
   #spaceRun(): (() => void) | undefined {
     if (this.own) return undefined;
+    // Playing would end following.
+    if (this.#layout.follower.isFollowing) return () => this.#actions.run('next-caption');
     return this.guided === 'lesson' ? () => this.shownActions().play?.(1) : () => this.#actions.run('play');
   }
 

@@ -3,12 +3,15 @@ import type { ReactiveController } from 'lit';
 
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import type { OpenServer } from '../screen/open-server.ts';
-import { followText, type FollowWish } from '../simulation/follow-place.ts';
+import { followText, type FollowPlace, type FollowWish } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { readOptions } from '../simulation/url-options.ts';
 import { onSignal } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
 import { amendEntry, historyEntry, isEntryNew } from './screen-history.ts';
+
+/** The page's buttons send an Append, because it would show if that ran twice. */
+type Wish = FollowWish | 'append';
 
 const followInUrl = (): FollowWish | undefined => readOptions(location.search).options.follow;
 
@@ -53,7 +56,7 @@ export class FollowHost implements ReactiveController {
   }
 
   /** Follows a call in a new entry of the history. Leaving a lesson for it has added that entry already. */
-  async begin(wish: FollowWish): Promise<void> {
+  async begin(wish: Wish): Promise<void> {
     this.#screen.run.playback.pause();
     const hasEntry = isEntryNew() || this.isFollowing;
     await this.resume(wish, () => {
@@ -62,10 +65,20 @@ export class FollowHost implements ReactiveController {
   }
 
   /** Follows a call in the current entry. */
-  async resume(wish: FollowWish, onbegun?: () => void): Promise<void> {
+  async resume(wish: Wish, onbegun?: () => void): Promise<void> {
     const rows = await this.fetch();
     if (rows === undefined) return;
-    const hasBegun = wish === 'write' ? rows.followNewWrite() : rows.follow(wish, wish.station);
+    const hasBegun =
+      typeof wish === 'string' ? rows.followNewWrite(wish === 'write' ? 'put' : wish) : rows.follow(wish, wish.station);
+    this.#begun(hasBegun, onbegun);
+  }
+
+  async #returnTo(place: FollowPlace): Promise<void> {
+    const rows = await this.fetch();
+    if (rows !== undefined) this.#begun(rows.returnTo(place));
+  }
+
+  #begun(hasBegun: boolean, onbegun?: () => void): void {
     if (!hasBegun) {
       this.#page.note = 'note.no-call';
       return;
@@ -73,12 +86,18 @@ export class FollowHost implements ReactiveController {
     onbegun?.();
     this.#screen.run.captions.isPresented = false;
     this.#page.requestUpdate();
-    rows.focus();
+    this.rows?.focus();
   }
 
-  readonly close = (): void => {
+  /** Ends following at this moment. */
+  close(): void {
     if (this.isFollowing) this.rows?.stop();
-  };
+  }
+
+  /** Ends following in the reader's own run, without the faults of "What if?". */
+  leave(): void {
+    if (this.isFollowing) this.rows?.leave();
+  }
 
   /** Ends following in a new entry of the history, so that Back returns to this station. */
   readonly experiment = (): void => {
@@ -124,10 +143,13 @@ export class FollowHost implements ReactiveController {
 
   readonly #onMove = (): void => {
     const follow = followInUrl() ?? historyEntry().station;
-    if (follow !== undefined && follow !== 'write') void this.#returned().then(() => this.resume(follow));
+    if (follow !== undefined && follow !== 'write') void this.#returned().then(() => this.#returnTo(follow));
     else if (this.isFollowing) {
-      if (historyEntry().isFollowing) this.#followed = undefined;
-      this.close();
+      const { isFollowing, left } = historyEntry();
+      if (isFollowing || left !== undefined) this.#followed = undefined;
+      // Forward to an experiment keeps its branch.
+      if (left === undefined) this.leave();
+      else this.close();
     }
   };
 }

@@ -21,6 +21,7 @@ import { fill } from '../ui/fill.ts';
 /** What a slide needs of the layout that shows it. */
 interface SlideLayout {
   readonly screen: ClusterScreen<SimulatedRun>;
+  readonly act: (step: 'scenarios') => void;
   readonly experiment: () => void;
   readonly follower: FollowHost;
 }
@@ -58,6 +59,7 @@ export class ScenarioSlide {
       count: captions.list.length,
       at: captions.index,
       ways: captions.ways,
+      nextText: captions.ways.next ? undefined : t('scenario.onward'),
       playback: playback.playing ? 'playing' : 'paused',
     };
     return html`<div class="slide">
@@ -71,6 +73,7 @@ export class ScenarioSlide {
   readonly #act: StepActions = {
     go: (step) => this.#run.captions.go(step),
     move: (way) => this.#run.captions.step(way, !reducedMotion.matches),
+    onward: () => this.#layout.act('scenarios'),
     play: () => this.#run.playback.toggle(),
     experiment: () => this.#layout.experiment(),
   };

@@ -103,6 +103,10 @@ export const headlineStyles = css`
     opacity: 0.45;
     cursor: default;
   }
+  .aside {
+    line-height: 1.15;
+    white-space: normal;
+  }
   .step,
   .previous-caption,
   .next-caption {

@@ -65,16 +65,17 @@ export class KvraftHeadline extends Translated {
 
   override render(): TemplateResult {
     const { t, rule } = this;
-    const { title = '', more = '', isTold = false, isAlarm = false, why, next, scenario, names } = this.said ?? {};
+    const { title = '', more = '', isTold = false, isAlarm = false, why, next, aside, scenario, names } = this.said ?? {};
+    const markTerms = this.said?.termMarker?.();
     const step = this.held ?? next;
     const ways = scenario?.ways;
-    const choose = (event: MouseEvent): void => {
-      if (step === undefined || 1 < event.detail) return;
+    const choose = (chosen: Step) => (event: MouseEvent): void => {
+      if (1 < event.detail) return;
       this.held = undefined;
       this.rule = undefined;
       // The button may disappear, and the focus must not.
       this.renderRoot.querySelector<HTMLElement>('.words')?.focus({ preventScroll: true });
-      this.act(step);
+      this.act(chosen);
     };
     return html`<div class="box">
       ${
@@ -84,25 +85,26 @@ export class KvraftHeadline extends Translated {
         </button>`
       }
       <div class="words ${isAlarm ? 'alarm' : ''}" tabindex="0" role="group" aria-labelledby="title" data-testid=${isTold ? 'told' : nothing}>
-        <p id="title" data-testid="headline">${this.#names.mark(title, names?.title)}</p>
-        <p class="second" data-testid="subline">${this.#names.mark(more, names?.more)}</p>
+        <p id="title" data-testid="headline">${this.#names.mark(title, names?.title, markTerms)}</p>
+        <p class="second" data-testid="subline">${this.#names.mark(more, names?.more, markTerms)}</p>
       </div>
       <div class="steps" @keydown=${(event: KeyboardEvent) => isCommand(event) && event.key === 'Escape' && (this.rule = undefined)}>
         ${
           step === undefined
             ? nothing
             : html`<button
-                class=${step === 'skip' ? 'plain' : ways?.next === true ? 'step' : 'step primary'}
+                class=${ways?.next === true ? 'step' : 'step primary'}
                 data-testid="next-step"
                 @pointermove=${({ pointerType }: PointerEvent) => pointerType === 'mouse' && (this.held = step)}
                 @pointerleave=${() => (this.held = undefined)}
-                @click=${choose}
+                @click=${choose(step)}
               >
                 ${t(`step.${step}`)}
               </button>`
         }
         <slot></slot>
-        <button class="plain why" ?hidden=${this.hasAttribute('bare')} aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
+        ${aside && html`<button class="plain aside" data-testid="other-step" @click=${choose(aside)}>${t(`step.${aside}`)}</button>`}
+        <button class="plain why" ?hidden=${aside !== undefined || this.hasAttribute('bare')} aria-expanded=${rule !== undefined} ?disabled=${why === undefined && rule === undefined} @click=${this.#ask}>
           ${t('narrator.why')}
         </button>
         ${ways && captionWays(ways, t)}

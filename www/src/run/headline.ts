@@ -14,6 +14,8 @@ export interface Headline {
   /** The sentence that "Why?" explains, if it is not the title. */
   readonly explained?: string;
   readonly next?: Step | undefined;
+  /** Another step, which takes the place of "Why?". */
+  readonly aside?: Step | undefined;
   /** The servers and clients of the violation that it reports. */
   readonly accused?: readonly string[];
   /** The client whose request cannot be committed. */
@@ -22,6 +24,8 @@ export interface Headline {
   readonly call?: CallId | undefined;
   /** Whether it asks the reader to act, so that the cluster shows how. */
   readonly invites?: boolean;
+  /** Makes a renderer that offers the meaning of each term. It comes with the code that needs it. */
+  readonly termMarker?: () => (text: string) => unknown;
   readonly scenario?:
     | undefined
     | {

@@ -25,6 +25,7 @@ type ScreenStep =
   | 'scenarios'
   | 'follow'
   | 'diagram'
-  | 'bug'
+  | 'begin'
+  | 'course'
   | 'beside'
   | 'disks';

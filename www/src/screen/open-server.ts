@@ -1,29 +1,31 @@
 /** Opens a row of the page, a slide or a figure, and follows a call through the rows. Fetched on demand. */
-import { html, nothing, type LitElement, type TemplateResult } from 'lit';
+import { html, type LitElement, type TemplateResult } from 'lit';
 
 import type { EngineReader } from '../engine/engine.ts';
 import type { ClientNode } from '../engine/frame.ts';
+import { termMarker } from '../glossary/term.ts';
 import { errorText } from '../i18n/translate.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { Following } from '../panels/server/following.ts';
 import { drawnInside } from '../panels/server/drawn-inside.ts';
-import { exchangeAfter, exchangeNow } from '../panels/server/exchange.ts';
-import type { Clerk, Inside } from '../panels/server/inside.ts';
-import { pathOf, type RequestPath } from '../panels/server/request-path.ts';
+import { clerkOf } from '../panels/server/clerks.ts';
+import type { Inside } from '../panels/server/inside.ts';
+import { pathOf } from '../panels/server/request-path.ts';
 import { readServer } from '../panels/server/server-state.ts';
 import { callAmong, serverAmong, withPath, type StepSubject } from '../panels/server/subject.ts';
 import { sayIn } from '../panels/server/texts.ts';
-import '../panels/server/what-if-menu.ts';
-import type { Choice } from '../panels/server/what-if-menu.ts';
-import { awaitLeader, outcomesFor, WhatIf, type Outcome } from '../panels/server/what-if.ts';
+import { followedStepper, type FollowedActions } from '../panels/server/followed-steps.ts';
+import { OUTCOMES, recordOf, type Outcome } from '../panels/server/outcomes.ts';
+import { causeText } from '../panels/server/station-text.ts';
+import { awaitLeader, WhatIf } from '../panels/server/what-if.ts';
 import { runLine } from '../player/console.ts';
-import { repair, requestLine } from '../player/steps.ts';
+import { requestLine } from '../player/steps.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
-import type { CallId } from '../run/command.ts';
+import type { CallId, Command } from '../run/command.ts';
+import type { Headline } from '../run/headline.ts';
 import type { FollowPlace } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import '../slides/stepper.ts';
-import type { StepActions, Steps } from '../slides/stepper.ts';
+import '../slides/lab-words.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
 /** The most Clerks beside the rows of a slide, unless more of them have a label. */
@@ -42,7 +44,9 @@ export class OpenServer {
   readonly #changes: () => Changes;
   #whatIf: WhatIf | undefined;
   /** What the headline adds after an outcome, until the next move. */
-  #remark: 'what-if.failed' | 'what-if.leases' | undefined;
+  #remark: 'what-if.failed' | 'what-if.leases' | 'what-if.append' | undefined;
+  /** Whether an outcome is shown with all stops. */
+  #showsEvery = false;
   /** The row that the reader has opened, or none if closed. It holds for the scenario's step at that time. */
   #chosen: { readonly id: number | undefined; readonly caption: number } | undefined;
   #shown = 1;
@@ -57,13 +61,16 @@ export class OpenServer {
     const { adapt } = screen;
     screen.adapt = (said) => {
       this.#update();
-      const own = this.following?.headline(said);
+      const own = this.#headline(said);
       const answer = this.#run.transcript.entries.at(-1);
       // The console, which reports a refused command elsewhere, is not on this screen.
       if (own !== undefined && answer?.kind === 'error' && answer !== this.#answered)
         return { ...own, more: errorText(answer.error, this.#run.t.language).replaceAll('`', '') };
       if (own === undefined || this.#remark === undefined) return own ?? adapt(said);
-      return { ...own, more: `${sayIn(this.#run.t)(this.#remark)} ${own.more}` };
+      return {
+        ...own,
+        more: `${sayIn(this.#run.t)(this.#remark, { c: `C${this.following?.call.client}` })} ${own.more}`,
+      };
     };
     screen.amendRows = (rows) => this.#read(rows);
   }
@@ -73,10 +80,10 @@ export class OpenServer {
   }
 
   get place(): FollowPlace | undefined {
-    const { following } = this;
-    return (
-      following && { ...following.call, station: following.current?.tick === this.#run.now ? following.at + 1 : 0 }
-    );
+    if (this.#whatIf === undefined) return undefined;
+    const { following, summary, ownNumber: own } = this.#whatIf;
+    const station = following.current?.tick === this.#run.now ? following.at + 1 : 0;
+    return { ...following.call, station, outcome: summary && { name: summary.outcome, first: summary.first + 1, own } };
   }
 
   /** Opens a row. Without `id` it closes the open one. */
@@ -88,7 +95,7 @@ export class OpenServer {
   };
 
   /** Goes to a station of a call; they count from 1, and 0 stays at the present moment. Returns false if the run has no such call. */
-  follow(call: CallId, station = 1): boolean {
+  follow(call: CallId & Pick<FollowPlace, 'outcome'>, station = 1): boolean {
     const run = this.#run;
     if (run.engine === undefined) return false;
     const following = new Following(run, run.engine, call);
@@ -97,19 +104,37 @@ export class OpenServer {
     this.#whatIf = new WhatIf(run, following);
     if (station === 0) following.update(false);
     else following.go(Math.max(0, Math.min(station, following.stops.length) - 1));
+    const { name, first = 0, own = call.number } = call.outcome ?? {};
+    const outcome = OUTCOMES.find((each) => each === name);
+    if (outcome !== undefined) this.#whatIf.resume(outcome, first - 1, own);
+    this.#showsEvery = this.#whatIf.summary?.steps.includes(following.at) === false;
     this.#moved();
     return true;
   }
 
-  /** Sends a Put straight to the leader, so that its way is the plain one. */
-  followNewWrite(): boolean {
+  /** Goes to a place that was shown before. Leaving has undone its outcome, so that may be played again. */
+  returnTo(place: FollowPlace): boolean {
+    const outcome = OUTCOMES.find((each) => each === place.outcome?.name);
+    const isFound = this.follow(place, place.station);
+    if (outcome === undefined || (isFound && this.#whatIf?.summary !== undefined)) return isFound;
+    if (!this.follow({ client: place.client, number: place.outcome?.own ?? place.number })) return false;
+    this.#play(outcome);
+    this.#showsEvery = this.#whatIf?.summary?.steps.includes(place.station - 1) === false;
+    this.#go(place.station - 1);
+    return true;
+  }
+
+  /** Sends a write straight to the leader, so that its way is the plain one. Links with `follow=write` send the Put. */
+  followNewWrite(verb: 'put' | 'append' = 'put'): boolean {
     const run = this.#run;
     run.playback.pause();
     awaitLeader(run);
     const { view } = run;
     const client = view.clients.find(({ waiting }) => !waiting)?.id ?? 1;
     const leader = serverAmong([], view);
-    void runLine(run, requestLine(view, client, { verb: 'put', key: run.key ?? 'x', value: 'hello' }, leader));
+    const command: Command =
+      verb === 'put' ? { verb, key: run.key ?? 'x', value: 'hello' } : { verb, key: 'sky', value: 'rain' };
+    void runLine(run, requestLine(view, client, command, leader));
     return run.ownCall !== undefined && this.follow(run.ownCall);
   }
 
@@ -122,72 +147,71 @@ export class OpenServer {
     this.#screen.refill();
   }
 
+  /** Stops following, in the reader's own branch. */
+  leave(): void {
+    this.#whatIf?.leave();
+    this.stop();
+  }
+
   /** The title of the screen while a call is followed. */
   get title(): string | undefined {
-    return this.following && sayIn(this.#run.t)('followed', this.following.call);
-  }
-
-  /** The stations of the followed call, with "What if?" if the reader `acts`. `experiment` ends following. */
-  stepper(acts: boolean, experiment: () => void): TemplateResult | undefined {
-    const { following } = this;
-    if (following === undefined) return undefined;
+    const { following, summary } = this.#whatIf ?? {};
     const say = sayIn(this.#run.t);
-    const steps: Steps = {
-      count: following.stops.length,
-      at: following.at,
-      labels: following.stops.map(({ kind }) => say(`station.${kind}`)),
-      ways: { back: following.next(-1) !== undefined, next: following.next(1) !== undefined },
-    };
-    const act: StepActions = { go: this.#go, move: (way) => this.#go(this.following?.next(way)), experiment };
-    const choices = acts && this.#run.rules === undefined ? this.#choices(following) : [];
-    return html`<kvraft-stepper .steps=${steps} .act=${act}>
-      ${choices.length === 0 ? nothing : html`<kvraft-what-if .choices=${choices}></kvraft-what-if>`}
-    </kvraft-stepper>`;
+    if (following === undefined || summary === undefined) return following && say('followed', following.call);
+    return say('what-if.title', { outcome: say(`what-if.${summary.outcome}`, { c: `C${following.call.client}` }) });
   }
 
-  #choices({ call, server, isWithinStep, engine }: Following): readonly (readonly Choice[])[] {
-    const run = this.#run;
-    const say = sayIn(run.t);
-    const request = engine.operation(call.client, call.number)?.request;
-    const outcomes = (request ? outcomesFor(request, run.view) : []).map((outcome): Choice => {
-      return {
-        id: outcome,
-        text: say(`what-if.${outcome}`, { c: `C${call.client}` }),
-        choose: () => this.#play(outcome),
-      };
-    });
-    const action = (id: string, text: string, act: (whatIf: WhatIf) => void): Choice => ({
-      id,
-      text,
-      choose: () => this.#act(act),
-    });
-    const here: Choice[] = [];
-    if (run.view.servers[(server ?? 0) - 1]?.status === 'up')
-      here.push(
-        action('crash', say('what-if.crash', { s: `S${server}` }), (whatIf) => whatIf.actHere([`crash ${server}`])),
-      );
-    if (repair(run.view) !== undefined)
-      here.push(action('repair', say('what-if.repair'), (whatIf) => whatIf.repairHere()));
-    const isRead = ({ id }: Choice): boolean => id.startsWith('read-');
-    const groups = [isWithinStep ? [] : here, outcomes.filter((each) => !isRead(each)), outcomes.filter(isRead)];
-    return groups.filter(({ length }) => 0 < length);
+  /** The fold with the lab's names and the paper's rule for the current station. */
+  labWords(isStored: boolean): TemplateResult | undefined {
+    const words = this.following?.labWords();
+    return (
+      this.following &&
+      html`<kvraft-lab-words ?stored=${isStored} .style=${words === undefined ? 'visibility:hidden' : ''}>${words}</kvraft-lab-words>`
+    );
   }
 
-  #play(outcome: Outcome): void {
+  /** The stations of the followed call, with "What if?" if the reader `acts`. */
+  stepper(acts: boolean, ways: Pick<FollowedActions, 'experiment' | 'learn'>): TemplateResult | undefined {
+    const whatIf = this.#whatIf;
+    const act = { ...ways, go: this.#go, play: this.#play, change: this.#change, toggleEvery: this.#toggleEvery };
+    return whatIf && followedStepper({ run: this.#run, whatIf, acts, showsEvery: this.#showsEvery }, act);
+  }
+
+  #headline(usual: Headline): Headline | undefined {
+    const { following, summary } = this.#whatIf ?? {};
+    if (following === undefined) return undefined;
+    const cause = following.at === summary?.first ? following.current : undefined;
+    const words =
+      cause && summary && causeText(summary.outcome, { ...cause, ...following.call }, this.#run.view, this.#run.t);
+    return { ...(words ?? following.headline(usual)), termMarker };
+  }
+
+  readonly #play = (outcome: Outcome): void => {
     const whatIf = this.#whatIf;
     if (whatIf === undefined) return;
     const hasOccurred = whatIf.play(outcome);
+    this.#showsEvery = false;
     this.#moved();
     if (!hasOccurred) this.#remark = 'what-if.failed';
     else if (whatIf.hasSwitchedLeasesOn) this.#remark = 'what-if.leases';
+    else if (whatIf.ownNumber !== whatIf.following.call.number && recordOf(outcome).group === 'fault')
+      this.#remark = 'what-if.append';
     this.focus();
-  }
+  };
 
-  #act(act: (whatIf: WhatIf) => void): void {
-    if (this.#whatIf !== undefined) act(this.#whatIf);
+  readonly #change = (act: () => void): void => {
+    act();
     this.#moved();
+    if (this.following?.exists === false) this.stop();
     this.focus();
-  }
+  };
+
+  readonly #toggleEvery = (): void => {
+    const steps = this.#whatIf?.summary?.steps ?? [];
+    const at = this.following?.at ?? 0;
+    this.#showsEvery = !this.#showsEvery;
+    this.#go(this.#showsEvery ? at : (steps.filter((step) => step <= at).at(-1) ?? steps[0]));
+  };
 
   readonly #go = (at: number | undefined): void => {
     if (at === undefined) return;
@@ -201,6 +225,7 @@ export class OpenServer {
     // This move is no reason to look for the stations again.
     this.#changes();
     this.#screen.refill();
+    this.#host.requestUpdate();
   }
 
   #update(): void {
@@ -212,6 +237,8 @@ export class OpenServer {
     if (following.engine !== engine || playback.playing) this.stop();
     else if (action || events) {
       following.update(action || jump);
+      // The stops of the outcome may have gone.
+      if ((action || jump) && this.#whatIf) this.#whatIf.summary = undefined;
       // Undo may have removed the call.
       if (!following.exists) this.stop();
       this.#remark = undefined;
@@ -242,7 +269,7 @@ export class OpenServer {
   }
 
   #ofStep({ parts, hasRing }: KvraftLogs, engine: EngineReader): Inside | undefined {
-    const { view, captions, ownCall, playback } = this.#run;
+    const { view, values, captions, ownCall, playback } = this.#run;
     const isAlwaysOpen = parts.includes('server');
     const { all: subject, labelled, isAboutSessions = false } = isAlwaysOpen ? this.subject() : NO_SUBJECT;
     // Without a leader, the row of the last one stays open.
@@ -256,7 +283,7 @@ export class OpenServer {
     inside &&= { ...inside, isAboutSessions };
     if (!isAlwaysOpen || hasRing || view.clients.length === 0) return inside;
     const clerks = this.#clientsOf({ all: subject, labelled }, call?.client).map((each) =>
-      this.#clerk(each, inside?.path, engine),
+      clerkOf(each, inside?.path, { engine, view, values }),
     );
     return { server: undefined, ...inside, clerks };
   }
@@ -269,19 +296,6 @@ export class OpenServer {
     const room = Math.max(0, CLERKS_MAX - labelled.length);
     const others = named.filter((client) => !labelled.includes(client)).slice(0, room);
     return [...labelled, ...others].sort((a, b) => a.id - b.id);
-  }
-
-  /** Only the call of the `path` has stations. Finding them for each Clerk would take too long for a frame. */
-  #clerk({ id: client, target, number }: ClientNode, path: RequestPath | undefined, engine: EngineReader): Clerk {
-    const { view, values } = this.#run;
-    const server = Math.max(1, target);
-    const call = engine.operation(client, number);
-    if (path?.call.client === client && 0 < path.stations.length) {
-      return { client, server, call, exchange: exchangeAfter(path.stations, server, view.messages) };
-    }
-    const { waiting = [], reads = [] } = values.servers[server - 1] ?? {};
-    const holds = [...waiting, ...reads].some((each) => each.client === client && each.number === number);
-    return { client, server, call, exchange: call && exchangeNow(call, server, holds, view.messages) };
   }
 
   #ofCall(following: Following, engine: EngineReader): Inside {

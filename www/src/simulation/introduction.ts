@@ -1,7 +1,5 @@
 /** The introduction: a real run in which a leader is elected, a value is written, and the leader crashes. No DOM. */
-import { leaderOf } from '../engine/frame.ts';
 import { LATEST_REVISION } from '../engine/settings.ts';
-import type { TextKey } from '../i18n/en.ts';
 import { runLine } from '../player/console.ts';
 import type { Simulation } from './simulation.ts';
 import type { Situation, SituationName } from './situation.ts';
@@ -14,24 +12,21 @@ interface Beat {
   /** Real ms until the next beat. */
   readonly lasts: number;
   readonly line?: string;
-  /** A headline in place of the usual one. */
-  readonly says?: SituationName;
-  /** A second line that explains a word in the picture. */
-  readonly explains?: TextKey;
+  readonly says: SituationName;
 }
 
 /** page/first-picture.css plays the first beat, too. */
 const BEATS: readonly Beat[] = [
   { tick: 0, lasts: 3500, says: 'intro' },
-  { tick: 169, lasts: 2800, says: 'intro', explains: 'calm.intro.term' },
-  { tick: 197, lasts: 2000, explains: 'calm.intro.no-op' },
-  { tick: 225, lasts: 3800, line: 'put x 1' },
-  { tick: 265, lasts: 1500 },
-  { tick: 305, lasts: 1600 },
-  { tick: 320, lasts: 2200, line: 'crash leader' },
-  { tick: 474, lasts: 1800 },
+  { tick: 169, lasts: 2800, says: 'intro' },
+  { tick: 197, lasts: 3000, says: 'intro.leader' },
+  { tick: 225, lasts: 3800, says: 'intro.write', line: 'put x 1' },
+  { tick: 265, lasts: 1200, says: 'intro.write' },
+  { tick: 305, lasts: 1000, says: 'intro.write' },
+  { tick: 320, lasts: 2200, says: 'intro.crash', line: 'crash leader' },
+  { tick: 474, lasts: 1800, says: 'intro.crash' },
   { tick: 509, lasts: 2200, says: 'survived' },
-  { tick: 540, lasts: 2200, line: 'restart 1' },
+  { tick: 540, lasts: 2200, says: 'survived', line: 'restart 1' },
   { tick: 620, lasts: 0, says: 'turn' },
 ];
 
@@ -89,13 +84,8 @@ export class Introduction {
   }
 
   retell(usual: Situation): Situation {
-    const { says: name, explains } = BEATS[this.#beat] ?? {};
-    const more = explains && this.#run.t(explains);
-    const told =
-      name === undefined
-        ? { ...usual, more }
-        : { ...usual, name, more, params: { s: `S${leaderOf(this.#run.view)?.id}` } };
-    return this.isPlaying ? { ...told, next: 'skip' } : { ...told, why: 'committed', next: 'follow' };
+    const name = BEATS[this.#beat]?.says ?? 'turn';
+    return { ...usual, name, more: undefined, next: 'begin', aside: this.isPlaying ? 'skip' : 'follow' };
   }
 
   #counts(): number {

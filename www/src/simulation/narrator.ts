@@ -92,7 +92,7 @@ export class Narrator {
     if (0 < pending.length) this.#introduction = undefined;
     this.#read(engine, moment, changes);
     const situation = (this.situation = this.#choose(moment, changes, pending.length));
-    const [{ title, more }, { name, why, next, stuck, call }, isAlarm] = [
+    const [{ title, more }, { name, why, next, aside, stuck, call }, isAlarm] = [
       wordsOf(situation, t),
       situation,
       this.violation !== undefined,
@@ -109,6 +109,7 @@ export class Narrator {
       more: hasBranched ? t('calm.branch') : told.more,
       tellsBranch: hasBranched && !words,
       ...(words && { ...words, isTold: false, explained: title }),
+      aside,
       accused,
       stuck,
       call,

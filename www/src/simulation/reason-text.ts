@@ -36,17 +36,23 @@ const OUTSIDE = new Set(['persisted', 'crashed', 'restarted', 'queued', 'lost', 
 /** The most other decisions that a step's headline lists. */
 const OTHERS = 3;
 
-export function reasonText(decision: Decision, t: Translate): Headline {
-  const { code, facts, party, peer, to, client, number, answer } = decision;
+/** The values that the sentences about a decision may name. */
+export function paramsOf(decision: Decision, t: Translate): Params {
+  const { facts, party, peer, to, client, number, answer } = decision;
   const say = sayIn(t) as (key: string, params?: Params) => string;
   const names = { ...facts, number, s: partyName(party), p: partyName(peer), to: partyName(to), c: `C${client}` };
-  const params = {
+  return {
     ...names,
     entries: say(facts['first'] === facts['index'] ? 'part.entry' : 'part.entries', facts),
     request: say(client === 0 ? 'part.given' : number === 0 ? 'part.opening' : 'part.request', names),
     result: answer ? (number === 0 ? 'OK' : quotedIfNeeded(shortened(answerText(answer)))) : say('part.error'),
   };
-  return { title: say(code, params), more: say(`${code}.why`, params) };
+}
+
+export function reasonText(decision: Decision, t: Translate): Headline {
+  const say = sayIn(t) as (key: string, params?: Params) => string;
+  const params = paramsOf(decision, t);
+  return { title: say(decision.code, params), more: say(`${decision.code}.why`, params) };
 }
 
 /** A step, and how it differs from what servers without bugs would do in the same state. */
@@ -70,10 +76,15 @@ export function explainStep(engine: EngineReader, event: number): ExplainedStep 
   return { all, wrong: without(all, correct), missing: without(correct, all) };
 }
 
+export function isByBug(decision: Decision, { wrong }: ExplainedStep): boolean {
+  return wrong.some((one) => keyOf(one) === keyOf(decision));
+}
+
 /** One decision of a step. If a bug has caused it, the paper's rule would be a false reason. */
-export function decisionText(decision: Decision, { wrong, missing: [correct] }: ExplainedStep, t: Translate): Headline {
+export function decisionText(decision: Decision, step: ExplainedStep, t: Translate): Headline {
   const said = reasonText(decision, t);
-  if (!wrong.some((one) => keyOf(one) === keyOf(decision))) return said;
+  if (!isByBug(decision, step)) return said;
+  const [correct] = step.missing;
   const say = sayIn(t);
   const more = correct
     ? say('bug.instead', { correct: inFull(correct, t) })

@@ -28,6 +28,7 @@ export interface Situation {
   /** The name of the rule behind it; see narration/raft-rules.ts. */
   readonly why: string | undefined;
   readonly next?: Step | undefined;
+  readonly aside?: Step;
   /** The client whose request cannot be committed. */
   readonly stuck?: number;
   /** The call that it speaks of. */
@@ -240,7 +241,7 @@ function latest(all: Facts, t: Translate): Situation {
   if (event.kind === 'gave-up') return say('gave-up', 'read');
   if (event.kind === 'crashed') return say('down', 'write-now');
   if (event.kind === 'restarted') return say('back', mend ?? 'cut-now');
-  if (event.kind === 'healed') return say('healed', mend ?? 'bug');
+  if (event.kind === 'healed') return say('healed', mend ?? 'course');
   if (event.kind === 'tuned' && 0 < loss) return say('lossy', 'write-now');
   return say(mend === undefined ? 'leads' : 'reduced', 'write-now');
 }

@@ -70,6 +70,7 @@ export class KvraftStepper extends Translated {
     return html`<div class="track">
         <ol class=${labels === undefined ? '' : 'labelled'} aria-label=${t('scenario.steps')} @keydown=${this.#onKey}>${shown.map(this.#step)}</ol>
         <span class="place" data-testid="step-place" aria-hidden="true">${at < 0 ? nothing : this.#place(at)}</span>
+        <slot name="track"></slot>
       </div>
       ${this.#play()}
       <div class="ways">

@@ -211,7 +211,7 @@ export const layoutStyles = css`
     flex: none;
   }
   .following > kvraft-headline {
-    --fixed: clamp(5.25rem, 11.5vh, 6.25rem);
+    --fixed: clamp(4.25rem, 10vh, 5.5rem);
   }
   .following > kvraft-logs {
     --size-1: clamp(0.75rem, min(1vw, 1.75vh), 1rem);
@@ -223,7 +223,7 @@ export const layoutStyles = css`
   }
   @media (max-width: 599px) {
     .following > kvraft-headline {
-      --fixed: 7.5rem;
+      --fixed: 6rem;
     }
   }
 

@@ -1,5 +1,6 @@
 /** Decides how the page shows the simulator: as a slide, or with the panels that the reader has opened. */
 import type { ReactiveController } from 'lit';
+import { recalledLesson } from '../../lessons/saved-progress.ts';
 import type { Changes } from '../../run/changes.ts';
 import type { Headline } from '../../run/headline.ts';
 import type { Step } from '../../run/step.ts';
@@ -13,14 +14,19 @@ import { DiagramChoices } from './diagram-choices.ts';
 import { SimulatedPanels } from './shown-panels.ts';
 import { ViewChoices } from './view-choices.ts';
 
-/** The bug that is offered to a reader who could not break the correct cluster. */
-const FIRST_BUG = 'vote-twice';
+const FIRST_LESSON = 'one-server';
 
 /** What a next step may open in place of the panels, or above them. */
 interface Openers {
   readonly beside: (bug: string) => void;
   readonly lesson: (id: string) => void;
   readonly history: ScreenHistory;
+}
+
+export interface StepsTitle {
+  readonly title: string;
+  /** The place of a lesson in the course. */
+  readonly place?: string | undefined;
 }
 
 export class PageLayout implements ReactiveController {
@@ -45,6 +51,7 @@ export class PageLayout implements ReactiveController {
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices);
     this.follower = new FollowHost(page, screen, () => open.history.returned());
+    open.history.onleave = () => this.follower.leave();
     this.shown.onserver = (id) => void this.follower.open(id);
     this.shown.onreveal = () => {
       this.follower.close();
@@ -99,11 +106,12 @@ export class PageLayout implements ReactiveController {
   };
 
   /** The title of the lesson, the slides or the followed call; undefined while the whole page is shown. */
-  get titleOfSteps(): string | undefined {
+  get titleOfSteps(): StepsTitle | undefined {
     const { guide, own } = this.#page;
     if (own) return undefined;
-    if (guide?.kind === 'lesson') return guide.lesson.title;
-    return this.isSlide ? this.#run.title || this.#run.t('story.unnamed') : this.follower.rows?.title;
+    if (guide?.kind === 'lesson') return { title: guide.lesson.title, place: guide.placeText(this.#page.language) };
+    const title = this.isSlide ? this.#run.title || this.#run.t('story.unnamed') : this.follower.rows?.title;
+    return title === undefined ? undefined : { title };
   }
 
   #adapt(said: Headline): Headline {
@@ -114,7 +122,11 @@ export class PageLayout implements ReactiveController {
     if (this.isSlide) return { ...said, scenario: undefined, next: undefined };
     const hasSlides = said.scenario?.ways !== undefined && historyEntry().left !== 'slides';
     if (hasSlides && said.next !== 'beside' && said.next !== 'scenarios') return { ...said, next: 'present' };
-    return said.next === 'diagram' && this.shown.has('space-time') ? { ...said, next: 'bug' } : said;
+    const isDone =
+      said.next === 'diagram'
+        ? this.shown.has('space-time')
+        : said.next === 'begin' && recalledLesson(FIRST_LESSON)?.finished;
+    return isDone ? { ...said, next: 'course' } : said;
   }
 
   /** The number of the caption that the address names: the current one while the scenario is paused before its end. */
@@ -130,10 +142,11 @@ export class PageLayout implements ReactiveController {
     if (step === 'skip') run.narrator.introduction?.finish();
     else if (step === 'moment') run.narrator.toViolation();
     else if (step === 'present') this.#present();
-    else if (step === 'scenarios') this.#find('#learn')?.showPopover();
-    else if (step === 'follow') void this.follower.begin('write');
+    else if (step === 'scenarios' || step === 'course') this.#find('#learn')?.showPopover();
+    else if (step === 'follow') void this.follower.begin('append');
     else if (step === 'diagram') this.#page.choose('space-time');
-    else if (step === 'bug' || step === 'beside') this.#open.beside(this.#run.bugs[0] ?? FIRST_BUG);
+    else if (step === 'beside') this.#open.beside(this.#run.bugs[0] ?? '');
+    else if (step === 'begin') this.#open.lesson(FIRST_LESSON);
     else if (step === 'disks') this.#open.lesson('disks');
     else player.act(step);
   };

@@ -132,7 +132,9 @@ export const topBarStyles = css`
       display: block;
     }
     .of-steps h1 {
+      max-height: 2lh;
       margin-inline: var(--gap-1);
+      overflow: hidden;
       font-size: var(--size-2);
     }
   }

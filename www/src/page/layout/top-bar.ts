@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
 import { switchBar } from '../../ui/panes.ts';
 import { FIND, languageButton, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
-import type { PageLayout } from './page-layout.ts';
+import type { PageLayout, StepsTitle } from './page-layout.ts';
 import { titleOfPagePanel, type PagePanel } from '../../screen/panels.ts';
 
 export interface BarState extends HeaderState {
@@ -27,13 +27,14 @@ function searchButton(text: string, act: HeaderActions): TemplateResult {
 }
 
 /** The top of a lesson, a slide and a followed call. The product's name leads `home`, to the reader's own run. */
-export function stepsBar(title: string, home: () => void, act: HeaderActions, t: Translate): TemplateResult {
+export function stepsBar({ title, place }: StepsTitle, home: () => void, act: HeaderActions, t: Translate): TemplateResult {
   return html`<header class="bar of-steps">
     <button class="plain home" data-testid="home" aria-label=${t('title')} title=${t('calm.leave')} @click=${home}>
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${HOUSE}></path></svg><span>${t('title')}</span>
     </button>
     ${opens('learn', t('learn.label'))}
     <h1>${title}</h1>
+    ${place && html`<span class="roomy muted" data-testid="lesson-place">${place}</span>`}
     ${searchButton(t('calm.find'), act)} ${opens('share', t('share.label'))} ${languageButton(act, t)}
   </header>`;
 }

@@ -60,10 +60,11 @@ export function wholePage(
 }
 
 /** The same rows alone, with the stations of the followed call in place of the time line. */
-export function followedCall({ screen, follower }: PageLayout): TemplateResult {
+export function followedCall({ screen, follower, act }: PageLayout): TemplateResult {
   const { run, player } = screen;
   return html`<div class="frame following" data-testid="following">
     <kvraft-headline bare role="region" aria-label=${run.t('narrator.label')}></kvraft-headline>
-    ${serverRows(player, { parts: ['server'], opens: true, plain: true })} ${follower.rows?.stepper(true, follower.experiment)}
+    ${follower.rows?.labWords(true)} ${serverRows(player, { parts: ['server'], opens: true, plain: true })}
+    ${follower.rows?.stepper(true, { experiment: follower.experiment, learn: () => act('course') })}
   </div>`;
 }

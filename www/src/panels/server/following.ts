@@ -13,7 +13,7 @@ import type { Clerk } from './inside.ts';
 import { entriesOf, entryAfter } from './followed-entry.ts';
 import { routeOf, serverOf, type Stop } from './route.ts';
 import { logsBetween, readBefore, stateBetween, type Before, type ServerState } from './server-state.ts';
-import { stopText } from './station-text.ts';
+import { plainReason, stopText } from './station-text.ts';
 import { sayIn } from './texts.ts';
 import { readWhereabouts, type Whereabouts } from './whereabouts.ts';
 
@@ -164,11 +164,25 @@ export class Following {
     const leader = leaderOf(view);
     const { request, reply } = leader ? exchangeAfter(this.passed, leader.id, view.messages) : {};
     const awaitsLeader = request !== undefined && reply !== 'arrived';
-    const facts = { view, entry: this.whereabouts, isAnswered, awaitsLeader, isLast: current === stops.at(-1) };
-    const { title, more } = stopText(current, decisionText(current, this.#step, t), facts, say);
+    const starts = stops.slice(0, this.at).filter(({ kind, number }) => kind === 'start' && number === current.number);
+    const [earlier, isLast] = [starts.at(-1)?.facts['index'], current === stops.at(-1)];
+    const facts = { view, entry: this.whereabouts, isAnswered, awaitsLeader, earlier, isLast };
+    const { title, more } = stopText(current, plainReason(current, this.#step, t), facts, say);
     const isCut = facts.isLast && !this.#hasReturned;
     const remark = isCut ? say('unfinished') : usual.isAlarm && !this.isWithinStep ? usual.title : '';
     return { title, more: `${more} ${remark}`.trim() };
+  }
+
+  /** The current stop in the lab's names, with the paper's rule. */
+  labWords(): string | undefined {
+    const { current, whereabouts } = this;
+    const { t } = this.#run;
+    if (current === undefined) return undefined;
+    if (current.kind === 'followers') return sayIn(t)('stop.followers.lab');
+    this.#step ??= explainStep(this.engine, current.before);
+    const { title, more } = decisionText(current, this.#step, t);
+    const isDelivered = current.kind === 'apply' && current.code !== 'applied' && whereabouts !== undefined;
+    return [...(isDelivered ? [sayIn(t)('stop.apply', { index: whereabouts.index })] : []), title, more].join(' ');
   }
 
   get #hasReturned(): boolean {

@@ -1,7 +1,13 @@
-/** The headline at a stop of a followed call. It adds what the picture shows to the core's reason. No DOM. */
+/** The headline at a stop of a followed call. It has the core's reason in plain words, and what the picture shows. No DOM. */
 import { hasBit, leaderOf, type ClusterView, type ServerNode } from '../../engine/frame.ts';
+import { stations as english } from '../../i18n/en/stations.ts';
+import { texts } from '../../i18n/texts.ts';
+import type { Params, Translate } from '../../i18n/translate.ts';
+import { stations as chinese } from '../../i18n/zh-cn/stations.ts';
 import type { Headline } from '../../run/headline.ts';
 import { countOf, reachesMajority, reachOf } from '../../run/majority.ts';
+import { decisionText, isByBug, paramsOf, type ExplainedStep } from '../../simulation/reason-text.ts';
+import type { Outcome } from './outcomes.ts';
 import type { Stop } from './route.ts';
 import type { Say } from './texts.ts';
 import type { Whereabouts } from './whereabouts.ts';
@@ -13,11 +19,33 @@ export interface StopFacts {
   readonly isAnswered: boolean;
   /** Whether the Clerk has asked the present leader, and has no reply to that attempt. */
   readonly awaitsLeader: boolean;
+  /** The index that an earlier attempt of the same request has got, if any. */
+  readonly earlier: number | undefined;
   /** Whether no stop follows. */
   readonly isLast: boolean;
 }
 
-/** `reason` is the core's reason for the stop's decision. */
+const plainIn = texts(english, chinese);
+
+/** If a bug has caused the decision, the usual reason would be false, so the sentence about the bug stays. */
+export function plainReason(stop: Stop, step: ExplainedStep, t: Translate): Headline {
+  const exact = decisionText(stop, step, t);
+  const say = plainIn(t) as (key: string, params: Params) => string;
+  const plain = (key: string): string | undefined =>
+    Object.hasOwn(english, key) ? say(key, paramsOf(stop, t)) : undefined;
+  if (isByBug(stop, step)) return exact;
+  return { title: plain(stop.code) ?? exact.title, more: plain(`${stop.code}.more`) ?? exact.more };
+}
+
+/** The headline at the first step of an outcome. The stop must name the call's client, which a crash does not. */
+export function causeText(outcome: Outcome, stop: Stop, { servers }: ClusterView, t: Translate): Headline {
+  const down = servers.flatMap(({ id, status }) => (status === 'crashed' ? `S${id}` : [])).join(t('list.comma'));
+  const params = { ...paramsOf(stop, t), down };
+  const say = plainIn(t) as (key: `cause.${Outcome}${'' | '.more'}` & keyof typeof english, params: Params) => string;
+  return { title: say(`cause.${outcome}`, params), more: say(`cause.${outcome}.more`, params) };
+}
+
+/** `reason` is the plain reason for the stop's decision. */
 export function stopText(stop: Stop, reason: Headline, facts: StopFacts, say: Say): Headline {
   const { entry } = facts;
   const joined = (...sentences: readonly string[]): Headline => ({
@@ -29,16 +57,14 @@ export function stopText(stop: Stop, reason: Headline, facts: StopFacts, say: Sa
     const more = say(facts.isLast ? 'wait.goes-on' : 'wait.attempts', { c, count: stop.attempts });
     return { title: awaited(facts, c, say), more };
   }
-  if (stop.code === 'session-opened') {
-    return { title: say('stop.session', { c, s: `S${stop.to}` }), more: say('stop.session.why') };
-  }
+  if (stop.kind === 'start' && facts.earlier !== undefined)
+    return joined(say('stop.again', { c, index: facts.earlier }));
   if (entry === undefined) return reason;
   const { index, counted } = entry;
   const s = `S${stop.party}`;
   // The write may be that of another entry of the same request.
   const isWritten = ['disk', 'confirmed', 'applied'].includes(entry.progress[stop.party - 1] ?? '');
   if (stop.kind === 'written' && isWritten) return { ...reason, title: say('stop.written', { s, index }) };
-  if (stop.kind === 'apply' && stop.code !== 'applied') return joined(say('stop.apply', { index }), reason.more);
   if (stop.kind === 'crash' && !entry.isCommitted && !entry.isReplaced)
     return joined(afterCrash(facts.view, entry, say), say('stop.crash', { s }));
   if (stop.kind === 'confirmed' && counted?.leader === stop.party && counted.have < counted.needed) {

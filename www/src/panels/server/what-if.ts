@@ -1,53 +1,22 @@
-/** The outcomes of "What if?". Each goes back to the followed call, and acts on a new branch until the outcome occurs. No DOM. */
-import { leaderOf, hasBit, type ClusterView, type ServerNode } from '../../engine/frame.ts';
+/** Plays an outcome of "What if?" on a new branch, and returns from it to the reader's own run. No DOM. */
+import { leaderOf, type ClusterView, type ServerNode } from '../../engine/frame.ts';
 import type { TimeCursor } from '../../engine/engine.ts';
 import { atOnce } from '../../engine/portions.ts';
 import { runLines } from '../../player/console.ts';
 import { linesOf, repair, requestLine } from '../../player/steps.ts';
-import { isWrite, type Command } from '../../run/command.ts';
+import type { Command } from '../../run/command.ts';
 import { isCommittedIn } from '../../run/entry-fate.ts';
-import { countOf, reachesMajority, reachOf } from '../../run/majority.ts';
+import { reachesMajority } from '../../run/majority.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
 import { Following } from './following.ts';
-import type { StationKind, Stop } from './route.ts';
-
-export const OUTCOMES = [
-  'reply-lost',
-  'crash-before',
-  'crash-after',
-  'no-majority',
-  'duplicate',
-  'index-reused',
-  'read-index',
-  'read-lease',
-  'read-follower',
-] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+import { recordOf, summaryOf, type Causes, type Outcome, type Summary } from './outcomes.ts';
+import type { Stop } from './route.ts';
 
 /** The most virtual ms to wait for a leader, and the steps in which that time passes. */
 const ELECTION_MAX = 10_000;
 const PORTION = 10;
 /** A lease needs these options on every server. */
 const LEASE_OPTIONS = ['lease_drift 100', 'check_quorum on', 'leader_stickiness on'];
-
-/** The outcomes that a call and the size of the cluster allow. */
-export function outcomesFor(command: Command, { servers }: ClusterView): readonly Outcome[] {
-  const voters = servers.filter((each) => hasBit(each.voters, each.id)).length;
-  const hasEntry = isWrite(command) || !['index', 'lease'].includes(command.via ?? '');
-  const allowed: Record<Outcome, boolean> = {
-    'reply-lost': true,
-    'crash-before': hasEntry && 3 <= voters,
-    'crash-after': hasEntry && 3 <= voters,
-    // A lease outlasts the majority for a while.
-    'no-majority': command.via !== 'lease' && 2 <= voters,
-    duplicate: isWrite(command) && 3 <= voters,
-    'index-reused': hasEntry && 3 <= voters,
-    'read-index': true,
-    'read-lease': true,
-    'read-follower': 2 <= voters,
-  };
-  return OUTCOMES.filter((outcome) => allowed[outcome]);
-}
 
 /** Lets time pass until a leader has committed an entry of its term and a client is free, if that happens soon. */
 export function awaitLeader(run: SimulatedRun, client?: number): void {
@@ -67,39 +36,102 @@ export function awaitLeader(run: SimulatedRun, client?: number): void {
   });
 }
 
+interface Home {
+  readonly branch: number;
+  readonly following: Following;
+  readonly at: number;
+  /** The run of a link may have an outcome already. */
+  readonly summary?: Summary | undefined;
+}
+
 export class WhatIf {
-  /** The call that is followed. An outcome about a read follows a new call. */
+  /** The call that is followed. An outcome may follow a new call. */
   following: Following;
+  /** The outcome that is shown. */
+  summary: Summary | undefined;
   /** Whether the latest outcome had to restart the servers with leases. */
   hasSwitchedLeasesOn = false;
 
   readonly #run: SimulatedRun;
+  /** The call that the reader has chosen. Every outcome begins with it. */
+  #own: Following;
+  /** Where the reader was before the first outcome or action. */
+  #home: Home | undefined;
   /** The branch in which the call has none of these outcomes. */
   #plain: number | undefined;
   /** The reader's latest repair. Outcomes begin in its branch if the plain branch has a fault. */
   #repaired: { readonly branch: number; readonly lines: readonly string[] } | undefined;
-  /** The number of events before the latest action. No earlier stop can be its outcome. */
-  #acted = 0;
+  /** The number of events before the outcome's fault or request. No earlier stop can be its cause. */
+  #caused = 0;
 
   constructor(run: SimulatedRun, following: Following) {
     this.#run = run;
-    this.following = following;
+    this.following = this.#own = following;
   }
 
-  /** Goes to the stop at which the outcome shows. Returns false if it did not occur. */
+  /** The request that the outcomes are about. */
+  get request(): Command | undefined {
+    const { client, number } = this.#own.call;
+    return this.following.engine.operation(client, number)?.request;
+  }
+
+  /** Whether the run has left the reader's own branch. */
+  get isAway(): boolean {
+    return this.#home !== undefined;
+  }
+
+  /** The number of the call that the reader has chosen. */
+  get ownNumber(): number {
+    return this.#own.call.number;
+  }
+
+  /** Goes to the cause of an outcome. Returns false if the outcome did not occur. */
   play(outcome: Outcome): boolean {
+    this.#noteHome();
     this.hasSwitchedLeasesOn = false;
+    this.following = this.#own;
     this.#toPlainBranch();
-    const goal = this.#cause(outcome);
-    const { following } = this;
-    const at = goal === undefined ? -1 : following.stops.findIndex((stop) => this.#acted < stop.after && goal(stop));
-    following.go(Math.max(0, at < 0 ? following.at : at));
-    return 0 <= at;
+    const record = recordOf(outcome);
+    const causes = this.#causes();
+    const isCaused = causes !== undefined && record.cause(causes);
+    const { stops, at } = this.following;
+    const first = stops.findIndex((stop) => this.#caused < stop.after && record.first(stop));
+    this.summary = isCaused ? summaryOf(outcome, stops, first) : undefined;
+    this.following.go(this.summary?.first ?? Math.max(0, at));
+    return this.summary !== undefined;
+  }
+
+  /** Shows an outcome that the run has already, as after a reload. A link has no branch to return to. */
+  resume(outcome: Outcome, first: number, ownNumber: number): void {
+    const { engine, call, stops } = this.following;
+    const { branches } = this.#run;
+    this.summary = summaryOf(outcome, stops, first);
+    if (this.summary === undefined) return;
+    const own =
+      ownNumber === call.number ? this.following : new Following(this.#run, engine, { ...call, number: ownNumber });
+    if (own.exists) this.#own = own;
+    let branch = branches[branches[this.#run.branch]?.origin ?? -1];
+    while (branch?.origin !== undefined && this.#called < branch.start) branch = branches[branch.origin];
+    this.#home = branch && { branch: branch.id, following: this.#own, at: 0 };
+  }
+
+  /** Returns to the reader's own branch, at the stop from which it was left. The other branches stay in the run. */
+  leave(): void {
+    const home = this.#home;
+    this.summary = this.#home = this.#repaired = undefined;
+    // Undo may have removed the branch.
+    if (home === undefined || this.#run.branches[home.branch] === undefined) return;
+    [this.following, this.summary] = [home.following, home.summary];
+    this.following.engine = this.#own.engine;
+    this.#toBranch(home.branch);
+    this.following.go(Math.max(0, Math.min(home.at, this.following.stops.length - 1)));
   }
 
   /** Acts at the current stop, and keeps the branch without that action. */
   actHere(lines: readonly string[]): void {
     const { at, current } = this.following;
+    this.#noteHome();
+    this.summary = undefined;
     this.#plain ??= this.#run.branch;
     if (current !== undefined) {
       this.following.go(this.following.stops.length - 1);
@@ -115,12 +147,23 @@ export class WhatIf {
     this.#repaired = { branch: this.#run.branch, lines };
   }
 
+  #noteHome(): void {
+    this.#home ??= {
+      branch: this.#run.branch,
+      following: this.following,
+      at: this.following.at,
+      summary: this.summary,
+    };
+  }
+
+  get #called(): number {
+    return this.#own.stops[0]?.tick ?? 0;
+  }
+
   #toPlainBranch(): void {
-    const { following } = this;
     const { branches } = this.#run;
-    const called = following.stops[0]?.tick ?? 0;
     let branch = branches[this.#run.branch];
-    while (branch?.origin !== undefined && called < branch.start) branch = branches[branch.origin];
+    while (branch?.origin !== undefined && this.#called < branch.start) branch = branches[branch.origin];
     this.#plain ??= branch?.id ?? 0;
     if (!this.#isRepairInForce) this.#repaired = undefined;
     this.#toBranch(this.#plain);
@@ -151,83 +194,68 @@ export class WhatIf {
     this.#act(...(linesOf('repair', this.#run) ?? []));
   }
 
-  /** Returns the test for the stop that shows the outcome. */
-  #cause(outcome: Outcome): ((stop: Stop) => boolean) | undefined {
-    if (outcome === 'read-index' || outcome === 'read-lease' || outcome === 'read-follower') return this.#read(outcome);
-    const is = (kind: StationKind) => (stop: Stop) => stop.kind === kind;
-    const { stops, call } = this.following;
-    if (outcome === 'reply-lost') {
-      const reply = stops.find((stop) => stop.reply !== 0 && stop.answer !== undefined && stop.number === call.number);
-      if (reply === undefined) return undefined;
-      this.#goAfter(reply);
-      this.#keepRepair();
-      this.#act(`drop m${reply.reply}`);
-      return ({ kind, party }) => kind === 'lost' && party < 0;
-    }
-    const first = decisiveStart(stops, call.number);
-    const start = stops[first];
-    if (start === undefined) return undefined;
-    const leader = start.party;
-    const moment = { 'crash-after': 'written', duplicate: 'commit' }[outcome as string];
-    const stop = moment === undefined ? start : stops.slice(first).find(({ kind }) => kind === moment);
-    if (stop === undefined) return undefined;
-    if (outcome === 'crash-after') this.#goAfter(stop);
-    else this.#goBefore(stop);
-    this.#keepRepair();
-    if (outcome === 'no-majority') {
-      this.#act(...majorityCrashes(leader, this.#run.view));
-      return ({ attempts }) => attempts !== undefined;
-    }
-    if (outcome === 'index-reused') {
-      this.#act(`isolate ${leader}`);
-      return ({ code }) => code === 'index-reused';
-    }
-    this.#act(outcome === 'crash-before' ? `crash ${leader} after 0` : `crash ${leader}`);
-    if (outcome !== 'duplicate') return is('crash');
-    this.#retryAtNewLeader();
-    return ({ code }) => code === 'duplicate';
+  #causes(): Causes | undefined {
+    const { request } = this;
+    const following = (): Following => this.following;
+    if (request === undefined) return undefined;
+    return {
+      request,
+      get number() {
+        return following().call.number;
+      },
+      get stops() {
+        return following().stops;
+      },
+      at: (side, stop, lines) => {
+        if (stop === undefined) return false;
+        if (side === 'after') this.#goAfter(stop);
+        else this.#goBefore(stop);
+        this.#keepRepair();
+        this.#caused = this.#run.view.eventCount;
+        this.#act(...lines(this.#run.view));
+        return true;
+      },
+      send: (command, to) => this.#send(command, to),
+      retryAtNewLeader: () => this.#retryAtNewLeader(),
+    };
   }
 
   /** The retry must arrive before the new leader has applied the first entry. Later it would get the stored result. */
-  #retryAtNewLeader(): void {
+  #retryAtNewLeader(): boolean {
     const { following } = this;
     const elected = following.stops.slice(following.at).find(({ kind }) => kind === 'leader');
-    if (elected === undefined) return;
+    if (elected === undefined) return false;
     this.#goAfter(elected);
     this.#act(`c${following.call.client} again @${elected.party}`);
     const retries = this.#run.view.messages.filter(
       ({ from, to }) => from === -following.call.client && to === elected.party,
     );
     if (0 < retries.length) this.#act(`deliver m${Math.max(...retries.map(({ id }) => id))}`);
+    return true;
   }
 
-  /** Reads the call's key after the call has returned. */
-  #read(outcome: 'read-index' | 'read-lease' | 'read-follower'): ((stop: Stop) => boolean) | undefined {
+  #send(command: Command, to: (view: ClusterView) => number | undefined): boolean {
     const run = this.#run;
-    const { client, number } = this.following.call;
-    const key = run.engine?.operation(client, number)?.request?.key;
-    if (key === undefined) return undefined;
+    const { client } = this.following.call;
     run.travel.jumpTo(run.end);
-    if (outcome === 'read-lease' && !hasLeases(run)) {
+    awaitLeader(run, client);
+    // Only an action in the past begins a branch.
+    this.#move((engine) => {
+      engine.seek(engine.now() + 1);
+      engine.seek(engine.now() - 1);
+    });
+    if (command.via === 'lease' && !hasLeases(run)) {
       this.#act(...run.view.servers.flatMap(leaseLines));
       this.hasSwitchedLeasesOn = true;
+      awaitLeader(run, client);
     }
-    awaitLeader(run, client);
-    const { view } = run;
-    const leader = leaderOf(view)?.id;
-    const follower = view.servers.find(({ id, status }) => id !== leader && status === 'up')?.id;
-    const via = outcome === 'read-lease' ? 'lease' : 'index';
-    const command: Command = outcome === 'read-follower' ? { verb: 'get', key } : { verb: 'get', key, via };
     const earlier = run.ownCall;
-    this.#act(requestLine(view, client, command, outcome === 'read-follower' ? follower : leader));
-    if (run.engine === undefined || run.ownCall === undefined || run.ownCall === earlier) return undefined;
+    this.#caused = run.view.eventCount;
+    this.#act(requestLine(run.view, client, command, to(run.view)));
+    if (run.engine === undefined || run.ownCall === undefined || run.ownCall === earlier) return false;
     this.following = new Following(run, run.engine, run.ownCall);
-    this.#plain = run.branch;
-    this.#repaired = undefined;
-    // Repeated attempts share one stop. It shows the Clerk's retry, not the refusal.
-    if (outcome === 'read-follower')
-      return ({ kind, code }) => kind === 'refuse' || ['follows-hint', 'tries-next'].includes(code);
-    return ({ kind }) => kind === (outcome === 'read-lease' ? 'lease' : 'check');
+    this.following.go(this.following.stops.length - 1);
+    return true;
   }
 
   #move(go: (engine: TimeCursor) => void): void {
@@ -248,42 +276,21 @@ export class WhatIf {
 
   #act(...lines: readonly string[]): void {
     const run = this.#run;
-    this.#acted = run.view.eventCount;
     void runLines(run, lines);
     // The first action in a shared recording replaces its engine.
     if (run.engine !== undefined && run.engine !== this.following.engine) {
-      this.following.engine = run.engine;
+      this.following.engine = this.#own.engine = run.engine;
       this.#plain = this.#repaired = undefined;
+      this.#home &&= { ...this.#home, branch: run.branches[run.branch]?.origin ?? 0 };
     }
     this.following.update(true);
   }
-}
-
-/** The position of the stop at which a leader takes the request. An attempt before its session was opened is in vain. */
-function decisiveStart(stops: readonly Stop[], number: number): number {
-  const opened = stops.map(({ code }) => code).lastIndexOf('session-opened');
-  return stops.findIndex(
-    (stop, at) => opened < at && ['start', 'check', 'lease'].includes(stop.kind) && stop.number === number,
-  );
 }
 
 /** Options take effect at a restart. A server that is down stays down. */
 function leaseLines({ id, status }: ServerNode): readonly string[] {
   const options = LEASE_OPTIONS.map((option) => `option ${id} ${option}`);
   return status === 'crashed' ? options : [...options, `crash ${id}`, `restart ${id}`];
-}
-
-/** The fewest crashes of followers that leave a leader without a majority. */
-function majorityCrashes(leader: number, view: ClusterView): readonly string[] {
-  const node = view.servers[leader - 1];
-  if (node === undefined) return [];
-  const reach = reachOf(node, view);
-  const { have, needed } = countOf(node, reach);
-  const followers = view.servers.filter(({ id }) => id !== leader && hasBit(reach & node.voters, id));
-  return followers
-    .reverse()
-    .slice(0, Math.max(0, have - needed + 1))
-    .map(({ id }) => `crash ${id}`);
 }
 
 function hasLeases({ settings, engine }: SimulatedRun): boolean {
