@@ -26,7 +26,7 @@ async function copied(page: Page, browser: Browser, uncaught: Uncaught) {
 test('the introduction keeps the bare address, and a reload starts it again', async ({ lab, page, baseURL }) => {
   await lab.open('');
   await page.getByRole('button', { name: /^Skip/ }).click();
-  await expect(page.getByTestId('headline')).toContainText('Your turn');
+  await expect(page.getByTestId('headline')).toContainText('How does that work?');
   await frames(page, 40);
   expect(page.url()).toBe(baseURL);
   await page.reload();
@@ -66,7 +66,7 @@ test('a copied address opens a paused moment, and a followed station', async ({ 
   await lab.ask((app) => app.seek(700));
   await expect(page).toHaveURL(/\?seed=12&at=700$/);
   await page.getByTestId('store-follow').click();
-  await page.getByTestId('station-next').click();
+  await page.getByTestId('next-caption').click();
   await expect(page).toHaveURL(/\?follow=1\.1\.2#r=/);
   const other = await copied(page, browser, uncaught);
   await expect(other.getByTestId('subline')).toHaveText((await page.getByTestId('subline').textContent())!);
@@ -169,7 +169,7 @@ test('between two stations, a reload and a copied address keep the moment', asyn
   uncaught,
 }) => {
   await lab.open('?seed=12&at=600&follow=write');
-  await page.getByTestId('station-next').click();
+  await page.getByTestId('next-caption').click();
   await lab.ask((app) => {
     app.run('crash 3');
     app.seek(app.time + 3);
@@ -180,7 +180,7 @@ test('between two stations, a reload and a copied address keep the moment', asyn
   expect(await shownIn(page)).toEqual(mine);
   const other = await copied(page, browser, uncaught);
   expect(await shownIn(other)).toEqual(mine);
-  await other.getByTestId('station-next').click();
+  await other.getByTestId('next-caption').click();
   await expect(other).toHaveURL(/follow=1\.1\.[3-9]#/);
   await other.context().close();
 });
@@ -188,9 +188,9 @@ test('between two stations, a reload and a copied address keep the moment', asyn
 test('after following, the address has the moment at which the reader has stopped', async ({ lab, page }) => {
   await withData(lab, ORDINARY_LINES.slice(3, 4));
   await page.getByTestId('store-follow').click();
-  await page.locator('kvraft-stations ol button').last().click();
+  await page.locator('kvraft-stepper ol button').last().click();
   const { time } = await shownIn(page);
-  await page.getByTestId('stop-following').click();
+  await page.getByTestId('home').click();
   await expect.poll(() => page.evaluate(() => history.state.isFollowing)).toBeUndefined();
   await expect(page).toHaveURL(new RegExp(`lang=en#r=.*&at=${time}&`));
 });

@@ -17,7 +17,10 @@ async function openScenario({ page }: LabPage, id: string): Promise<void> {
   await expect(page).toHaveURL(new RegExp(`scenario=${id}`));
 }
 
-test('Back and × return to the reader’s run with its branches, and Forward to the step', async ({ lab, page }) => {
+test('Back and the way home return to the reader’s run with its branches, and Forward to the step', async ({
+  lab,
+  page,
+}) => {
   await still(lab);
   await lab.type('goto 600\ncrash 1\ngoto 700');
   const own = await momentAt(lab, 700);
@@ -30,7 +33,7 @@ test('Back and × return to the reader’s run with its branches, and Forward to
   await expect(page.getByTestId('slide')).toBeVisible();
   await expect(page).toHaveURL(/figure-8&caption=2/);
   await openScenario(lab, 'figure-7');
-  await page.getByRole('button', { name: 'Leave the scenario' }).click();
+  await page.getByTestId('home').click();
   await expect.poll(() => moment(lab)).toEqual(own);
   await expect(page).toHaveURL(/\?lang=en#r=.*&at=700&/);
 });
@@ -69,10 +72,10 @@ test('Back and Forward pass the page, Build and a lesson in their order @details
 
 test('a language or a theme in the URL does not skip the introduction @details', async ({ lab, page }) => {
   await lab.open('?lang=zh-CN&theme=dark');
-  await expect(page.getByTestId('headline')).toContainText('轮到你');
+  await expect(page.getByTestId('headline')).toContainText('这是怎么做到的');
 });
 
-test('× returns to the latest state of the reader’s run, whatever was done in the scenario @details', async ({
+test('the way home returns to the latest state of the reader’s run, whatever was done in the scenario @details', async ({
   lab,
   page,
 }) => {
@@ -87,7 +90,7 @@ test('× returns to the latest state of the reader’s run, whatever was done in
   await expect(page.getByTestId('slide')).toBeVisible();
   for (let round = 0; round < 5; round++)
     await lab.ask((app) => ['isolate 1', 'reset'].forEach((line) => app.run(line)));
-  await page.getByRole('button', { name: 'Leave the scenario' }).click();
+  await page.getByTestId('home').click();
   await expect.poll(() => moment(lab)).toEqual(own);
 });
 

@@ -5,9 +5,9 @@ import { expect, overlap, still, test } from './lab.ts';
 
 test('a bare address plays the introduction, and it can be skipped @journey', async ({ lab, page }) => {
   await lab.open('');
-  await expect(page.getByTestId('headline')).toHaveText('S1 is the leader.', { timeout: 45_000 });
+  await expect(page.getByTestId('headline')).toHaveText('They elect a leader.', { timeout: 45_000 });
   await page.getByRole('button', { name: 'Skip intro' }).click();
-  await expect(page.getByTestId('headline')).toContainText('Your turn');
+  await expect(page.getByTestId('headline')).toContainText('How does that work?');
   await expect(page.locator('[data-store]')).toHaveText(Array<string>(5).fill('1'));
   await expect(page.getByTestId('cut-hint')).toHaveCSS('stroke-dasharray', '0px, 9px');
 });
@@ -15,7 +15,7 @@ test('a bare address plays the introduction, and it can be skipped @journey', as
 test('with reduced motion it opens at the end, paused; the keyboard reaches the actions and the next step @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
-  await expect(page.getByTestId('headline')).toContainText('Your turn');
+  await expect(page.getByTestId('headline')).toContainText('How does that work?');
   expect(await lab.ask((app) => app.playing)).toBe(false);
   const write = page.getByTestId('store-put');
   for (let i = 0; i < 26 && !(await write.evaluate((button) => button.matches(':focus'))); i++) await page.keyboard.press('Tab');

@@ -46,7 +46,7 @@ test('a session with a violation can be shrunk @details', async ({ lab, page }) 
   await page.getByTestId('shrink').click();
   await page.getByTestId('shrunk-open').click({ timeout: 20_000 });
   await expect(page.locator('#explorer')).toBeHidden();
-  await expect(page.locator('kvraft-slide h1')).toContainText('The shortest way');
+  await expect(page.locator('header h1')).toContainText('The shortest way');
 });
 
 test('without workers the page itself explores @details', async ({ lab, page }) => {

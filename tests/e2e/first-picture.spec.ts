@@ -18,8 +18,8 @@ async function openWithout(page: Page, files = '**/assets/*', query = ''): Promi
 }
 
 for (const [locale, width, height, title, action] of [
-  ['en', 1440, 900, 'This is Raft: five servers keep one store.', 'Crash the leader'],
-  ['zh-CN', 390, 844, '这就是 Raft：五台服务器，一份数据。', '领导者'],
+  ['en', 1440, 900, 'Five servers keep one key/value store.', 'Crash the leader'],
+  ['zh-CN', 390, 844, '五台服务器，一个键值存储。', '领导者'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale, viewport: { width, height } });
@@ -120,7 +120,7 @@ test('the timers of the first picture run as those of the run do @details', asyn
     }, ms);
   await goTo(1750);
   const used = await arcs.evaluateAll((all) => all.map((each) => Number.parseFloat(getComputedStyle(each).strokeDashoffset)));
-  await expect(line).toHaveText('It must survive crashes. First they need a leader.');
+  await expect(line).toHaveText('This is Raft, running in your browser.');
   await goTo(3501);
   await expect(line).toHaveText('Loading the core…');
   release();

@@ -74,7 +74,7 @@ test('a live run has stores, scenarios, help and search, and survives a visit to
     .getByRole('option', { name: /^Figure 7/ })
     .first()
     .click();
-  await expect(page.locator('kvraft-slide h1')).toContainText('Figure 7');
+  await expect(page.locator('header h1')).toContainText('Figure 7');
   await expect(live.screen).toBeHidden();
   await page.goBack();
   await expect(live.server(leader)).toBeVisible();

@@ -201,11 +201,13 @@ test('the first minute with the keyboard only: put, crash, get, go back, act aga
   await tabTo(page, 'Learn');
   await keyboard.press('Enter');
   await expect(page.getByTestId('begin')).toBeVisible();
+  await tabTo(page, 'learn-all');
+  await keyboard.press('Space');
   await tabTo(page, 'replication');
   await keyboard.press('Space');
   await tabTo(page, 'scenario/leader-crash');
   await keyboard.press('Enter');
-  await expect(page.locator('kvraft-slide h1')).toContainText('The leader crashes');
+  await expect(page.locator('header h1')).toContainText('The leader crashes');
   await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(0);
 
   await tabTo(page, 'Share');

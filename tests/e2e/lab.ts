@@ -102,8 +102,10 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
       },
       async topic(id) {
         if ((await page.locator('#learn:popover-open').count()) === 0) {
-          await page.locator('header [popovertarget=learn]:visible, [data-testid=slide-list]:visible').first().click();
+          await page.locator('header [popovertarget=learn]').click();
         }
+        const all = page.locator('#learn details.all');
+        if ((await all.getAttribute('open')) === null) await page.getByTestId('learn-all').click();
         const topic = page.locator(`[data-topic=${id}]`);
         if ((await topic.getAttribute('open')) === null) await topic.locator('summary').first().click();
         return topic;

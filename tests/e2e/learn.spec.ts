@@ -78,21 +78,22 @@ test('an address with an unknown lesson is explained @details', async ({ lab, pa
 test('Learn shows where to begin, and a topic offers its lesson first @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=en');
   await lab.dialog('learn');
-  await expect(page.locator('#learn').getByRole('button')).toHaveText(['Follow one write', 'Start here: One server and a log']);
+  await expect(page.locator('#learn .primary')).toHaveText('Start here: One server and a log →');
+  await expect(page.locator('[data-lesson] .number')).toHaveText([...'12345678?']);
   const topic = await lab.topic('clients');
   await expect(topic.locator('h3')).toHaveText(['Take a lesson', 'Watch a scenario', 'Break a rule', 'Try a challenge']);
-  await topic.locator('[data-entry="scenario/lost-reply"]').click();
+  await topic.locator('[data-slides=lost-reply]').click();
   await expect(page.getByTestId('slide')).toContainText('If a reply is lost, does the retry append twice?');
   await page.reload();
-  await page.getByTestId('slide-list').click();
-  await expect(page.locator('#learn [open]')).toHaveAttribute('data-topic', 'clients');
+  await lab.dialog('learn');
+  await expect(page.locator('#learn [data-topic][open]')).toHaveAttribute('data-topic', 'clients');
 });
 
 test('scenarios are found by their narration, and have addresses @details', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?lang=en');
   await lab.dialog('learn');
-  await expect(page.locator('kvraft-learn svg.strip')).toHaveCount(42);
+  await expect(page.locator('kvraft-learn svg.strip')).toHaveCount(38);
   await page.getByTestId('learn-search').fill('lease');
   const found = page.locator('[data-entry^=scenario]');
   await expect(found.first()).toBeVisible();
@@ -103,7 +104,7 @@ test('scenarios are found by their narration, and have addresses @details', asyn
   await page.getByTestId('learn-search').fill('zebra');
   await expect(page.getByTestId('learn-found')).toHaveText('Nothing matches.');
   await page.goto(address);
-  await expect(page.locator('kvraft-slide h1')).toContainText('A lease and a slow clock');
+  await expect(page.locator('header h1')).toContainText('A lease and a slow clock');
 });
 
 for (const [name, query, size] of [

@@ -1,6 +1,7 @@
 /** Lessons in the browser. Whether they are true to their runs is tested in www/test/lessons.test.ts. */
 import { readFileSync } from 'node:fs';
 
+import type { KvraftLesson } from '../../www/src/lessons/lesson-panel.ts';
 import { problems } from './axe.ts';
 import { LEADER, expect, test, type Page } from './lab.ts';
 
@@ -11,18 +12,16 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 /** Lets the lesson show its steps, up to this one or its end. Returns what was wrong with them. */
 function walk(page: Page, step = Infinity): Promise<string[]> {
-  return page.locator('kvraft-lesson .top').evaluate(async (top, last) => {
-    const root = (top.getRootNode() as ShadowRoot).host.getRootNode() as ShadowRoot;
+  return page.locator('kvraft-lesson').evaluate(async ({ renderRoot: root, session }: KvraftLesson, last) => {
     const faults: string[] = [];
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve));
-      const at = top.querySelectorAll('.steps .past').length + 1;
+      const at = session.step + 1;
       if (root.querySelector('[data-testid=strayed]') !== null) faults.push(`${at}: strayed`);
       if (innerWidth < document.documentElement.scrollWidth) faults.push(`${at}: too wide`);
       if (/\*|undefined|NaN/.test([root, ...[...root.querySelectorAll('*')].map((each) => each.shadowRoot)].map((each) => each?.textContent).join())) faults.push(`${at}: raw text`);
-      const button = root.querySelector<HTMLElement>('[data-testid=lesson-show], [data-testid=lesson-go]');
-      if (button === null || at === last) return faults;
-      button.click();
+      if (session.block === undefined || at === last) return faults;
+      root.querySelector('kvraft-stepper')!.shadowRoot!.querySelector<HTMLElement>('[data-testid=next-caption]')!.click();
     }
   }, step);
 }
@@ -39,7 +38,7 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await page.keyboard.press('ArrowRight');
   await expect(page.getByTestId('lesson-logs')).toBeVisible();
   await page.keyboard.press('1');
-  await expect(words).toContainText('a value that a crash takes back');
+  await expect(words).toContainText('a value that a power failure takes back');
   await expect(page.locator('[data-answer="1"]')).toHaveClass(/right/);
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('2');
@@ -47,13 +46,13 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await expect(page.locator('[data-client="1"]')).toContainText('ErrNoKey');
   await page.reload();
   await expect(words).toContainText('The log has rebuilt the store');
-  await page.getByTestId('slide-language').click();
+  await page.getByTestId('language').click();
   await expect(words).toContainText('日志重建了键值表');
   await walk(page);
-  await page.getByTestId('slide-list').click();
-  await expect(page.locator('[data-entry="lesson/one-server"]')).toContainText('已完成');
+  await lab.dialog('learn');
+  await expect(page.locator('[data-lesson=one-server]')).toContainText('已完成');
   await page.keyboard.press('Escape');
-  await page.getByTestId('guide-close').click();
+  await page.getByTestId('home').click();
   await expect(page.locator('kvraft-transport')).toBeVisible();
   await expect(page).not.toHaveURL(/lesson=/);
 });
@@ -73,7 +72,7 @@ test('a click says what it does, and a stray one is undone when the goal is reac
   await expect(lab.server(1)).toHaveAccessibleName(/^Restart S1/);
   await page.getByTestId('lesson-line').fill('crash leader');
   await page.getByTestId('lesson-line').press('Enter');
-  await expect(words).toContainText(/An election takes.*Is there a new leader.*other actions are undone/s);
+  await expect(words).toContainText(/an election takes.*Is there a new leader.*other actions are undone/s);
   await expect(page.locator('[data-status=crashed]')).toHaveAttribute('data-server', '4');
   await walk(page, 5);
   await expect(page.locator('[data-role=candidate]')).toHaveCount(2);
@@ -83,34 +82,34 @@ test('an experiment is sound and elects, and both ways back lead to the same ste
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=replication&lang=en&speed=1');
   await walk(page, 3);
-  await page.getByTestId('lesson-experiment').click();
-  await expect(page.getByTestId('experiment')).toContainText('correct Raft');
+  await page.getByTestId('experiment').click();
+  await expect(page.getByTestId('way-back')).toContainText('correct Raft');
   await expect(page.getByTestId('broken')).toBeHidden();
   await page.getByTestId('act-crash').click();
   await expect(page.locator(`${LEADER}[data-term="2"]`)).toBeVisible({ timeout: 15_000 });
   await page.getByRole('button', { name: 'Debug your lab' }).click();
   await page.getByTestId('own-leave').click();
-  await page.getByTestId('back-to-lesson').click();
+  await page.getByTestId('back-to-steps').click();
   await expect(words).toContainText('How many copies');
-  await expect(page.getByTestId('experiment')).toBeHidden();
+  await expect(page.getByTestId('way-back')).toBeHidden();
   await walk(page);
-  await page.getByTestId('lesson-experiment').click();
-  await expect(page.getByTestId('experiment')).toContainText('repaired');
+  await page.getByTestId('experiment').click();
+  await expect(page.getByTestId('way-back')).toContainText('repaired');
   await page.goBack();
-  await expect(words).toContainText('In the log is not committed');
+  await expect(words).toContainText('In the log does not mean committed');
   await page.goForward();
-  await expect(page.getByTestId('back-to-lesson')).toBeVisible();
+  await expect(page.getByTestId('back-to-steps')).toBeVisible();
 });
 
-test('a lab lesson ends at Debug your lab, and Learn opens at its topic @details', async ({ lab, page }) => {
+test('a lab lesson ends at Debug your lab, and Learn lists it @details', async ({ lab, page }) => {
   await lab.open('?lesson=lab-versions&lang=en');
   await walk(page);
   await page.getByRole('link', { name: 'Debug your lab' }).click();
   await expect(page.locator('kvraft-own-raft')).toBeVisible();
   await expect(page.getByTestId('lesson-words')).toBeHidden();
   await page.goBack();
-  await page.getByTestId('slide-list').click();
-  await expect(page.locator('#learn [aria-current]')).toBeInViewport();
+  await lab.dialog('learn');
+  await expect(page.locator('[data-offer="lesson/lab-versions"]')).toContainText('✓');
 });
 
 test('the entries of a crashed server stay committed @details', async ({ lab, page }) => {
@@ -132,31 +131,31 @@ test('entries are picked, and moments are put in order @details', async ({ lab, 
   await walk(page, 7);
   await page.getByRole('button', { name: 'applied' }).click();
   await expect(words).toContainText('it needs “committed” first');
-  for (const name of ['logged', 'on a majority', 'committed', 'applied', 'answered']) await page.getByRole('button', { name }).click();
+  for (const name of ['logged', 'copied', 'committed', 'applied', 'replied']) await page.locator('[data-mark]', { hasText: name }).click();
   await expect(words).toContainText('the life of every Put');
 });
 
 test('with motion, an event plays to its end, and the lesson goes on @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await lab.open('?lesson=replication&lang=en');
-  await page.getByTestId('lesson-go').click();
+  await page.getByTestId('next-caption').click();
   await page.locator('[data-answer="0"]').click();
   await expect(page.getByTestId('lesson-words')).toContainText('Two have it');
-  await page.getByTestId('lesson-back').click();
-  await expect(page.getByTestId('slide-step')).toHaveValue('1');
+  await page.getByTestId('previous-caption').click();
+  await expect(page.getByTestId('step-place')).toHaveText('1 of 9');
 });
 
 test('progress that an earlier version stored is kept @journey', async ({ lab, page }) => {
   const kept = { disks: { seed: '9', done: 5, chosen: { 1: 0 }, finished: true }, reads: { seed: '9', done: 2, chosen: {}, finished: false } };
   await page.addInitScript((json) => localStorage.setItem('kvraft-lab.lessons', json), JSON.stringify(kept));
   await lab.open('?lesson=reads&lang=en');
-  await page.getByTestId('slide-list').click();
+  await lab.dialog('learn');
   await expect(page.locator('[data-entry="lesson/disks"]')).toContainText('done');
-  await expect(page.locator('[data-entry="lesson/reads"]')).toContainText('started');
+  await expect(page.locator('[data-lesson=reads]')).toContainText('started');
 });
 
 /** A step for each kind of picture. */
-const PICTURES: Readonly<Record<string, number>> = { elections: 3, 'who-may-lead': 4, 'log-repair': 2, 'figure-8': 3, 'lab-applier': 2, 'lab-versions': 4 };
+const PICTURES: Readonly<Record<string, number>> = { elections: 3, 'inside-a-server': 5, 'find-the-bugs': 1, 'who-may-lead': 4, 'log-repair': 2, 'figure-8': 3, 'lab-applier': 2, 'lab-versions': 4 };
 
 for (const [language, theme, width, height] of [
   ['en', 'light', 1440, 900],
@@ -169,18 +168,19 @@ for (const [language, theme, width, height] of [
     await page.setViewportSize({ width, height });
     await lab.open(`?lesson=one-server&lang=${language}&theme=${theme}`);
     for (const [at, { id }] of LESSONS.entries()) {
-      if (0 < at) await page.getByTestId('lesson-next').click();
+      // The end of the course leads to Build.
+      if (LESSONS[at - 1]?.id === 'find-the-bugs') await lab.open(`?lesson=${id}&lang=${language}&theme=${theme}`);
+      else if (0 < at) await page.getByTestId('next-caption').click();
       await expect(page).toHaveURL(new RegExp(`lesson=${id}`));
-      await expect(page.locator('.steps .past')).toHaveCount(0);
+      await expect(page.locator('[data-step="1"]')).toHaveAttribute('aria-current', 'step');
       if (id in PICTURES && language === 'en') {
         expect(await walk(page, PICTURES[id]), id).toEqual([]);
         expect(await problems(page), id).toEqual([]);
       }
       expect(await walk(page), id).toEqual([]);
     }
-    await expect(page.getByTestId('lesson-others')).toBeVisible();
-    await page.getByTestId('lesson-build').click();
-    await expect(page.getByTestId('stage-vote')).toHaveAttribute('aria-current', 'step');
+    await page.getByTestId('next-caption').click();
+    await expect(page.getByTestId('course')).toBeVisible();
   });
 }
 

@@ -18,8 +18,8 @@ async function type(page: Page, logs: string) {
 }
 
 async function toLastSlide(page: Page) {
-  await expect(page.getByTestId('slide-place')).toHaveText(/^1 of/);
-  const count = Number((await page.getByTestId('slide-place').innerText()).split(' ').at(-1));
+  await expect(page.getByTestId('step-place')).toHaveText(/^1 of/);
+  const count = Number((await page.getByTestId('step-place').innerText()).split(' ').at(-1));
   for (let slide = 1; slide < count; slide++) await page.getByTestId('next-caption').click();
 }
 

@@ -79,7 +79,7 @@ async function huntedTrace(folder: string): Promise<string> {
 test('the animation of the README: a Put at each station @notes', async ({ lab, page }) => {
   await lab.open('?seed=42&at=400&lang=en');
   await page.getByTestId('store-follow').click();
-  await expect(page.getByTestId('station-next')).toBeFocused();
+  await expect(page.getByTestId('next-caption')).toBeFocused();
   await page.mouse.move(0, 0);
   const stations = [];
   while (stations.length < 10) {

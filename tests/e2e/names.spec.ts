@@ -10,7 +10,7 @@ test('a lesson has its answers at its question, a large picture, and names in th
   page,
 }) => {
   await lab.open('?lesson=one-server&lang=en');
-  await page.getByTestId('lesson-go').click();
+  await page.getByTestId('next-caption').click();
   const [name, body] = [page.locator('[data-name=S1]'), lab.server(1).locator('.body')];
   const answer = (await page.locator('[data-answer="0"]').boundingBox())!;
   expect(answer.y - (await page.locator('.words h2').boundingBox())!.y).toBeLessThan(150);
@@ -36,7 +36,7 @@ test("the names in a teacher's caption point by mouse and keys, and an old entry
     await app.openScenario(JSON.stringify({ format: 1, title: 'Mine', servers: 3, clients: 2, steps, until: 3100 }));
     app.seek(3000);
   });
-  await page.getByTestId('take-over').click();
+  await page.getByTestId('experiment').click();
   await expect(page.locator('[data-log="2"] [data-index="2"]')).toBeVisible();
   await expect(page.locator('[data-name]')).toHaveText(['S2', 'entry 2']);
   await page.locator('[data-name=S2]').hover();

@@ -87,7 +87,7 @@ test('after one visit the simulation works without a network, and all else once 
   // None of these was opened while there was a network: a scenario by its address, a diagram, the museum, Chinese.
   await open(page, address, '?scenario=figure-8&lang=zh-CN');
   await expect(page.getByTestId('told')).toBeVisible();
-  await page.getByTestId('take-over').click();
+  await page.getByTestId('experiment').click();
   await page.getByTestId('view').click();
   await page.locator('[data-panel=space-time]').click();
   await page.getByTestId('view').click();

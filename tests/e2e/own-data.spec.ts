@@ -36,7 +36,7 @@ test('on a laptop, three Puts after the introduction can be read whole on all se
   await page.setViewportSize(WINDOWS.laptop);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
-  await expect(page.getByTestId('headline')).toContainText('Your turn');
+  await expect(page.getByTestId('headline')).toContainText('How does that work?');
   for (const { key, value } of THREE_PUTS) {
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill(key);
     await page.getByRole('textbox', { name: 'Value', exact: true }).fill(value!);
@@ -80,10 +80,10 @@ for (const [name, viewport] of Object.entries(WINDOWS)) {
     test('a followed request keeps its command, and no column moves', async ({ lab, page }) => {
       await withData(lab, [...ORDINARY_LINES.slice(1, 6), 'isolate 4', ORDINARY_LINES[0]!, 'put motto Onward']);
       await page.getByTestId('store-follow').click();
-      const next = page.getByTestId('station-next');
+      const next = page.getByTestId('next-caption');
       await expect(page.locator('.is-opened .chosen .value')).toHaveText(/^The/);
       const first = await columnsIn(lab);
-      while (await next.isEnabled()) {
+      while ((await next.innerText()) === 'Next →') {
         const before = await page.getByTestId('subline').textContent();
         await next.click();
         await expect(page.getByTestId('subline')).not.toHaveText(before!);
@@ -103,7 +103,8 @@ test.describe('on a phone', () => {
     await lab.open('?seed=12&follow=write&lang=en');
     await page.getByTestId('what-if').click();
     await page.getByTestId('what-if-duplicate').click();
-    await expect(page.locator('.is-opened .cell.command')).toHaveText(['x=hello', 'x=hello']);
+    await page.getByRole('button', { name: 'skip' }).click();
+    await expect(page.locator('.is-opened .cell.command')).toHaveText(['x+=hello', 'x+=hello']);
   });
 
   test('of two long entries, the one that the headline speaks of keeps its command', async ({ lab, page }) => {
@@ -111,6 +112,7 @@ test.describe('on a phone', () => {
     await page.getByTestId('store-follow').click();
     await page.getByTestId('what-if').click();
     await page.getByTestId('what-if-duplicate').click();
+    await page.getByRole('button', { name: 'skip' }).click();
     await expect(page.getByTestId('headline')).toContainText('skips entry 19');
     await expect(page.locator('.is-opened [data-index="19"]')).toContainText(/\+=,mal/);
   });
@@ -177,8 +179,9 @@ test('on a phone, each station draws the entry that it names, and no state is cu
   await page.getByTestId('store-follow').click();
   await page.getByTestId('what-if').click();
   await page.getByRole('menuitem', { name: /crashes after the copy/ }).click();
+  await page.getByTestId('every-step').click();
   let named = 0;
-  for (const station of await page.locator('kvraft-stations ol button').all()) {
+  for (const station of await page.locator('kvraft-stepper ol button').all()) {
     await station.dispatchEvent('click');
     await frames(page, DRAWN);
     expect(await unreadable(page.getByTestId('entry-state'))).toEqual([]);

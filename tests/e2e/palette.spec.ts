@@ -63,8 +63,8 @@ test('the palette opens everything: scenarios, bugs, settings, views, times, lan
   await choose('fix vote-twice');
   await expect(page.getByTestId('broken')).toBeHidden();
   await choose('split vote');
-  await expect(page.locator('kvraft-slide h1')).toContainText(/split vote/i);
-  await page.getByTestId('take-over').click();
+  await expect(page.locator('header h1')).toContainText(/split vote/i);
+  await page.getByTestId('experiment').click();
   await choose('中文');
   await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');
   await choose('英文');

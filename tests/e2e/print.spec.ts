@@ -85,7 +85,7 @@ test('the PDF of a scenario has each step with its caption, labels and servers @
   await frames(page, DRAWN);
   expect(await moment()).toEqual(before);
   for (const [i, step] of steps.entries()) {
-    await page.getByTestId('slide-step').fill(String(i + 1));
+    await page.locator(`[data-step="${i + 1}"]`).click();
     await frames(page, DRAWN);
     const words = page.locator('[data-testid=told] p, [data-testid=label] :is(b, small)');
     for (const text of await words.allTextContents()) expect(step).toContain(squeezed(text));

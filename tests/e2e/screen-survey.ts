@@ -69,7 +69,7 @@ export function survey(app: KvraftApp): Survey {
     lesson: app.guide?.kind === 'lesson',
     challenge: app.guide?.kind === 'challenge',
     slide: has('[data-testid=slide]'),
-    following: has('kvraft-stations'),
+    following: has('[data-testid=following]'),
     run: true,
   };
   const mode = (Object.keys(modes) as Survey['mode'][]).find((name) => modes[name])!;

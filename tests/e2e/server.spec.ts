@@ -1,14 +1,16 @@
 /** A server's open row, and following a request: in the page, on slides, in lessons and in figures. */
+import type { KvraftShare } from '../../www/src/dialogs/share.ts';
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { problems } from './axe.ts';
 import { expect, test, type Page } from './lab.ts';
 
+const LOGGED = /^S\d adds the request to its log, as entry 2\.$/;
 const PAUSED = '?seed=42&at=900&lang=en';
 
 test.use({ allPanels: false, viewport: { width: 1366, height: 768 } });
 
 async function next(page: Page, presses: number): Promise<void> {
-  for (let i = 0; i < presses; i++) await page.getByTestId('station-next').click();
+  for (let i = 0; i < presses; i++) await page.getByTestId('next-caption').click();
 }
 
 async function whatIf(page: Page, outcome: string): Promise<void> {
@@ -22,26 +24,26 @@ const placesOfRows = (page: Page) =>
 test('a Put reaches every store in ten presses, and no row moves @journey', async ({ lab, page }) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').press('Enter');
-  await expect(page.getByTestId('station-next')).toBeFocused();
+  await expect(page.getByTestId('next-caption')).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await expect(page.getByTestId('headline')).toHaveText('Start() returns index 2.');
+  await expect(page.getByTestId('headline')).toHaveText(LOGGED);
   await expect(page.getByTestId('server-waiting')).toContainText('C1, request 1');
   await expect(page.getByTestId('carrier')).toHaveText(Array<string>(4).fill('x=hello'));
   const places = await placesOfRows(page);
-  for (let press = 2; press <= 10 && (await page.getByTestId('station-next').isEnabled()); press++) {
+  for (let press = 2; press <= 10 && (await page.getByTestId('next-caption').innerText()) === 'Next →'; press++) {
     await next(page, 1);
     expect(await placesOfRows(page)).toEqual(places);
   }
   await expect(page.getByTestId('headline')).toHaveText('5 of 5 servers have applied entry 2.');
   await expect(page.locator('[data-store]')).toHaveText(Array<string>(5).fill('hello'));
   await whatIf(page, 'reply-lost');
-  await expect(page.locator('kvraft-stations')).toContainText(/lost.*known result.*return/s);
+  await expect(page.locator('kvraft-stepper')).toContainText(/cause.*known result.*return/s);
   await page.goBack();
   await expect(page.getByTestId('following')).toBeHidden();
   await expect(lab.server(1)).toBeVisible();
 });
 
-test('a station survives a reload, Back and Forward, and opens from its link @details', async ({
+test('a step of an outcome survives a reload and an experiment, and opens from its link @details', async ({
   lab,
   page,
   browser,
@@ -52,33 +54,34 @@ test('a station survives a reload, Back and Forward, and opens from its link @de
   await next(page, 1);
   await whatIf(page, 'duplicate');
   const headline = page.getByTestId('headline');
+  await page.getByRole('button', { name: 'skip' }).click();
   await expect(headline).toContainText('duplicate');
   const title = (await headline.textContent()) ?? '';
-  await expect(page).toHaveURL(/follow=1\.1\.\d+/);
+  await expect(page).toHaveURL(/follow=1\.2\.\d+\.duplicate/);
   await page.reload();
   await expect(headline).toHaveText(title);
-  await page.goBack();
+  await page.getByTestId('experiment').click();
   await expect(page.getByTestId('following')).toBeHidden();
-  await page.goForward();
+  await page.getByTestId('back-to-steps').click();
   await expect(headline).toHaveText(title);
   await lab.dialog('share');
-  await expect(page.getByTestId('link')).toHaveValue(/follow=1\.1\.\d+/);
+  await expect(page.getByTestId('link')).toHaveValue(/follow=1\.2\.\d+\.duplicate/);
   const other = await uncaught.watch(await browser.newContext()).newPage();
   const link = await page.getByTestId('link').inputValue();
   await other.goto(link);
   await expect(other.getByTestId('headline')).toHaveText(title);
-  await other.getByTestId('stop-following').click();
+  await other.getByTestId('home').click();
   await other.evaluate(`document.querySelector('kvraft-app').openScenario(${JSON.stringify(link)})`);
   await expect(other.getByTestId('headline')).toHaveText(title);
   await expect(other.getByTestId('following')).toBeVisible();
   await other.context().close();
 });
 
-test('the history returns to the station after Stop following @details', async ({ lab, page }) => {
+test('the history returns to the station after following has ended @details', async ({ lab, page }) => {
   const headline = page.getByTestId('headline');
   const stop = async (): Promise<void> => {
-    await expect(headline).toHaveText('Start() returns index 2.');
-    await page.getByTestId('stop-following').click();
+    await expect(headline).toHaveText(LOGGED);
+    await page.getByTestId('home').click();
     await expect(page).not.toHaveURL(/follow=/);
     await expect.poll(() => page.evaluate('history.state.isFollowing')).toBeFalsy();
   };
@@ -94,7 +97,7 @@ test('the history returns to the station after Stop following @details', async (
   await next(page, 1);
   await stop();
   await page.goBack();
-  await expect(headline).toHaveText('Start() returns index 2.');
+  await expect(headline).toHaveText(LOGGED);
   await page.goForward();
   await expect(page.getByTestId('following')).toBeHidden();
 });
@@ -103,7 +106,7 @@ for (const [kind, id] of [
   ['lesson', 'elections'],
   ['challenge', 'two-leaders'],
 ]) {
-  test(`one Back leads from a followed write to the ${kind}, and Stop following does not @details`, async ({
+  test(`one Back leads from a followed write to the ${kind}, and the way home does not @details`, async ({
     lab,
     page,
   }) => {
@@ -112,14 +115,14 @@ for (const [kind, id] of [
     await expect(guide).toBeVisible();
     await page.locator('#learn').evaluate((list: HTMLElement) => list.showPopover());
     await page.getByTestId('learn-follow').click();
-    await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
+    await expect(page.getByTestId('server-clerk')).toContainText('sky+=rain');
     await page.goBack();
     await expect(guide).toBeVisible();
     await page.goForward();
-    await page.getByTestId('stop-following').click();
+    await page.getByTestId('home').click();
     await expect(page.getByTestId('store-follow')).toBeVisible();
     await page.goBack();
-    await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
+    await expect(page.getByTestId('server-clerk')).toContainText('sky+=rain');
   });
 }
 
@@ -127,12 +130,14 @@ test('a blocked request says what it waits for, and a new value is a new request
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
   await whatIf(page, 'no-majority');
+  await page.getByRole('button', { name: 'wait', exact: true }).click();
   await expect(page.getByTestId('headline')).toContainText(/2 of 5.*majority/);
   await whatIf(page, 'crash-before');
-  await expect(page.getByTestId('subline')).toContainText('No server has entry 2');
+  await expect(page.getByTestId('subline')).toContainText('No other server has heard');
   await expect(page.getByTestId('carrier')).toHaveCount(0);
+  await page.getByTestId('every-step').click();
   await page.getByRole('button', { name: 'followers' }).click();
-  await page.getByTestId('stop-following').click();
+  await page.getByTestId('experiment').click();
   await page.getByRole('textbox', { name: 'Value' }).fill('other');
   await page.getByTestId('store-follow').click();
   await expect(page.getByTestId('server-clerk')).toContainText('x=other');
@@ -178,8 +183,8 @@ test('a lesson strikes out a skipped duplicate, and hides its timer of minutes @
   await expect(page.getByTestId('server-fields')).toContainText('votedFor');
   await expect(page.getByTestId('server-fields')).not.toContainText('timer');
   await page.getByTestId('all-fields').click();
-  await page.getByTestId('slide-step').fill('3');
-  await page.getByTestId('lesson-show').click();
+  await page.locator('[data-step="3"]').click();
+  await page.getByTestId('next-caption').click();
   await expect(page.locator('[data-log="2"] [data-index="2"] b')).toHaveCSS('text-decoration-line', 'line-through');
   await page.getByTestId('lesson-rule').click();
   await expect(page.locator('[data-store="2"]')).toContainText('AA');
@@ -215,7 +220,7 @@ for (const [width, height, look] of [
     await page.getByTestId('store-follow').click();
     await next(page, 5);
     await expect(page.getByTestId('server-waiting')).toContainText('C1');
-    await expect(page.getByTestId('station-next')).toBeInViewport({ ratio: 0.99 });
+    await expect(page.getByTestId('next-caption')).toBeInViewport({ ratio: 0.99 });
     for (const part of ['html', 'kvraft-logs .grid']) {
       expect(await page.locator(part).evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
     }
@@ -252,6 +257,7 @@ test('a learner’s copy is marked as not counting, and the arrow keys choose an
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowDown');
   await expect(page.getByTestId('what-if-no-majority')).toBeFocused();
   await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'wait', exact: true }).click();
   await expect(page.getByTestId('headline')).toContainText('1 of 3');
   await expect(page.locator('[data-row="5"]').getByTestId('entry-state')).toHaveText('on disk, does not count');
 });
@@ -259,11 +265,11 @@ test('a learner’s copy is marked as not counting, and the arrow keys choose an
 test('“What if?” has the keys of every menu, and stays inside a phone’s window @details', async ({ lab, page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await lab.open(`${PAUSED}&follow=write`);
-  const [button, items] = [page.getByTestId('what-if'), page.locator('kvraft-stations .choices button')];
+  const [button, items] = [page.getByTestId('what-if'), page.locator('kvraft-what-if .choices button')];
   for (const closing of ['Escape', 'Tab']) {
     await button.press('Enter');
     await expect(items.first()).toBeFocused();
-    await expect(page.locator('kvraft-stations .choices')).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('kvraft-what-if .choices')).toBeInViewport({ ratio: 1 });
     await page.keyboard.press('End');
     await expect(items.last()).toBeFocused();
     await page.keyboard.press('Home');
@@ -278,9 +284,9 @@ test('“What if?” has the keys of every menu, and stays inside a phone’s wi
 
 test('Learn fits into the window on a slide, and leads to a followed write @details', async ({ lab, page }) => {
   await lab.open('?scenario=figure-8&caption=7&lang=en');
-  await page.getByTestId('slide-list').click();
+  await lab.dialog('learn');
   await page.getByTestId('learn-follow').click();
-  await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
+  await expect(page.getByTestId('server-clerk')).toContainText('sky+=rain');
 });
 
 test('the Clerk has no reply when it gives up, and a cross where its request is lost @details', async ({
@@ -291,11 +297,12 @@ test('the Clerk has no reply when it gives up, and a cross where its request is 
   await lab.ask((app) => ['crash 1', 'crash 2', 'crash 3', 'c1 put x 1 @4'].map((line) => app.run(line)));
   await page.getByTestId('store-follow').click();
   await page.getByRole('button', { name: 'return' }).click();
-  await expect(page.getByTestId('headline')).toHaveText('C1 gives up with ErrTimeout.');
+  await expect(page.getByTestId('headline')).toHaveText('C1 gives up.');
   await expect(page.getByTestId('clerk-reply')).toHaveCount(0);
 
   await lab.open(`${PAUSED}&servers=3&follow=write`);
   await whatIf(page, 'crash-before');
+  await page.getByTestId('every-step').click();
   await page.getByRole('button', { name: 'lost' }).last().click();
   await expect(page.getByTestId('headline')).toHaveText('The message from C1 to S1 is lost.');
   await expect(page.locator('[data-row="1"] .calls .wire')).toHaveClass(['wire forth doomed']);
@@ -336,7 +343,7 @@ test('Share’s tag shows the station of the page, also in a long log @details',
   await page.getByTestId('store-follow').click();
   await next(page, 1);
   const headline = page.getByTestId('headline');
-  await expect(headline).toHaveText('Start() returns index 301.');
+  await expect(headline).toHaveText(/as entry 301\.$/);
   const places = await placesOfRows(page);
   await page.getByRole('button', { name: 'followers' }).click();
   await expect(headline).toHaveText('5 of 5 servers have applied entry 301.');
@@ -374,4 +381,61 @@ test('a command that is refused while following says why, until the next station
   await expect(page.locator('kvraft-headline')).toContainText('77');
   await next(page, 1);
   await expect(page.locator('kvraft-headline')).not.toContainText('77');
+});
+
+test('an outcome begins at its cause, leads on to the next, and leaves the reader’s run as it was', async ({
+  lab,
+  page,
+}) => {
+  const [headline, place] = [page.getByTestId('headline'), page.getByTestId('step-place')];
+  const actions = () =>
+    lab.ask((app) => app.renderRoot.querySelector<KvraftShare>('kvraft-share')!.act.seen().run.engine!.recording());
+  await lab.open(PAUSED);
+  await page.getByTestId('store-follow').click();
+  await next(page, 1);
+  const own = await actions();
+  await whatIf(page, 'index-reused');
+  await expect(headline).toHaveText(/^S\d is cut off/);
+  await expect(place).toHaveText(/^1 of [4-6]$/);
+  await page.getByTestId('every-step').click();
+  await expect(place).toHaveText(/^2 of \d\d$/);
+  await page.getByTestId('every-step').click();
+  await page.getByTestId('previous-caption').click();
+  await expect(headline).toHaveText(LOGGED);
+  expect(await actions()).toBe(own);
+
+  await whatIf(page, 'duplicate');
+  await expect(page.getByTestId('server-clerk')).toContainText('x+=hello');
+  await page.getByRole('button', { name: 'return' }).click();
+  await next(page, 1);
+  await expect(page.locator('header h1')).toHaveText('What if? The index is used again');
+  await page.goBack();
+  await expect(page.getByTestId('following')).toBeHidden();
+  expect(await actions()).toBe(own);
+});
+
+test('an outcome outlasts Space, a reload and Forward, and a lesson opened from it leads home', async ({
+  lab,
+  page,
+}) => {
+  const title = page.locator('header h1');
+  await lab.open(PAUSED);
+  await page.getByTestId('store-follow').click();
+  await whatIf(page, 'no-majority');
+  await next(page, 1);
+  await page.keyboard.press('Space');
+  await page.getByTestId('every-step').click();
+  await page.locator('[data-step="1"]').click();
+  await expect(page).toHaveURL(/follow=1\.1\.1\.no-majority/);
+  await page.reload();
+  await expect(page.getByTestId('every-step')).toHaveAttribute('aria-pressed', 'true');
+  await page.goBack();
+  await expect(lab.server(1)).toBeVisible();
+  await page.goForward();
+  await expect(title).toHaveText('What if? There is no majority');
+  await lab.dialog('learn');
+  await page.getByTestId('begin').click();
+  await expect(page).toHaveURL(/lesson=one-server&step=1&lang=en$/);
+  await page.getByTestId('home').click();
+  await expect(page.locator('[data-server][data-status=up]')).toHaveCount(5);
 });

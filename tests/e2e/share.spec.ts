@@ -9,7 +9,7 @@ import { elected, expect, test, type LabPage, type Page } from './lab.ts';
 import { screenshot } from './screenshot.ts';
 
 async function share(page: Page): Promise<void> {
-  await page.locator('header, kvraft-slide').getByRole('button', { name: /^(Share|分享)$/ }).click();
+  await page.locator('header').getByRole('button', { name: /^(Share|分享)$/ }).click();
   await expect(page.getByTestId('code')).toBeVisible();
 }
 

@@ -22,7 +22,7 @@ async function expectFreeLabels(page: Page, count: number): Promise<void> {
   }).toPass();
 }
 
-test('a step shows its panel and labels, has a URL, and can be taken over @journey', async ({ lab, page }) => {
+test('a step shows its panel and labels, has a URL, and is left for an experiment @journey', async ({ lab, page }) => {
   await lab.open(`${STEP_7}&lang=en`);
   await expect(page.getByTestId('headline')).toContainText('still not committed');
   await expect(page.locator('[data-store]')).toHaveCount(0);
@@ -39,14 +39,16 @@ test('a step shows its panel and labels, has a URL, and can be taken over @journ
   ] as const) {
     await page.keyboard.press(key);
     await expect(page).toHaveURL(new RegExp(`caption=${step}&lang=en$`));
-    await expect(page.getByTestId('slide-place')).toHaveText(`${step} of 11`);
+    await expect(page.getByTestId('step-place')).toHaveText(`${step} of 11`);
   }
   const time = await lab.ask((app) => app.time);
-  await page.getByTestId('take-over').click();
+  await page.getByTestId('experiment').click();
   await expect(page.getByTestId('act-crash')).toBeVisible();
   await expect(page).toHaveURL(/caption=7&view=page/);
   expect(await lab.ask((app) => app.time)).toBe(time);
-  await page.getByRole('button', { name: 'Show as slides' }).click();
+  await page.getByTestId('act-crash').click();
+  await page.getByTestId('back-to-steps').click();
+  await expect(page.getByTestId('step-place')).toHaveText('7 of 11');
   await expectFreeLabels(page, 2);
 });
 
@@ -65,7 +67,7 @@ test('labels follow their things to any size, and long words fit a phone @detail
   }
   await lab.open('?scenario=unlucky-forever&lang=en&caption=1');
   for (let step = 1; step <= 6; step++) {
-    await page.getByTestId('slide-step').fill(String(step));
+    await page.locator(`[data-step="${step}"]`).click();
     await expect.poll(() => page.getByTestId('told').evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
   }
   expect(await problems(page)).toEqual([]);
@@ -126,7 +128,7 @@ test('the first step has its labels and names, and a step keeps its point after 
   await expect(page.locator('.what:visible', { hasText: 'RequestVote' })).not.toHaveCount(0);
   await lab.open('?scenario=index-reused-broken&caption=9&lang=en');
   await expect(page.getByTestId('headline')).toHaveText('C2 believes that b is 2.');
-  await page.getByTestId('take-over').click();
+  await page.getByTestId('experiment').click();
   await expect(page.getByTestId('headline')).toContainText(/exactly.once/i);
 });
 
@@ -181,12 +183,12 @@ test('a lesson takes the page keys, has a URL for each step, and ignores the sec
   await expect(words).toHaveAttribute('data-phase', 'open');
   await page.keyboard.press('PageDown');
   await expect(words).toHaveAttribute('data-phase', 'told');
-  await page.getByTestId('lesson-go').dblclick();
+  await page.getByTestId('next-caption').dblclick();
   await expect(page).toHaveURL(/lesson=log-repair&step=3/);
   await expect(words).toHaveAttribute('data-phase', 'open');
   await page.keyboard.press('PageUp');
   await expect(page).toHaveURL(/step=2/);
-  await page.getByTestId('slide-step').click({ position: { x: 4, y: 8 } });
+  await page.locator('[data-step="1"]').click();
   await expect(page).toHaveURL(/step=1/);
   await lab.open('?lesson=log-repair&step=99&lang=en');
   await expect(page.getByText(/step=99/)).toBeVisible();
@@ -222,8 +224,8 @@ for (const [width, height] of [
     await lab.open('?scenario=put-through-the-log&caption=1&lang=en');
     const layouts = new Set<string>();
     for (let step = 1; step <= 9; step++) {
-      await page.getByTestId('slide-step').fill(String(step));
-      await expect(page.getByTestId('slide-place')).toHaveText(`${step} of 9`);
+      await page.locator(`[data-step="${step}"]`).click();
+      await expect(page.getByTestId('step-place')).toHaveText(`${step} of 9`);
       const parts = await page.locator('kvraft-ring, kvraft-logs, kvraft-labels').all();
       layouts.add(JSON.stringify(await Promise.all(parts.map((part) => part.boundingBox()))));
     }
@@ -249,7 +251,7 @@ test('a removed entry stays for one step, struck out beside its successor @detai
   const slot = page.locator('[data-log="2"] [data-index="2"]');
   await expect(slot.locator('.cell')).toHaveText(['2', '3']);
   await expect(slot).toHaveAccessibleName(/term 3.*term 2.*removed/);
-  await page.getByTestId('slide-step').fill('11');
+  await page.locator('[data-step="11"]').click();
   await expect(slot.locator('.cell')).toHaveText(['3']);
   await lab.open('?scenario=figure-7&caption=7&lang=en');
   await expect(page.locator('[data-log="6"] .removed')).toHaveText(['4', '4']);
@@ -273,7 +275,7 @@ test('labels on a large and full stage do not freeze the slide @details', async 
   await page.getByTestId('slide').waitFor();
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  await page.getByTestId('slide-step').fill('6');
+  await page.locator('[data-step="6"]').click();
   await expectFreeLabels(page, 2);
   const { metrics } = await session.send('Performance.getMetrics');
   expect(metrics.find(({ name }) => name === 'ScriptDuration')?.value).toBeLessThan(0.5);

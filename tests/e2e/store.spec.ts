@@ -13,7 +13,7 @@ const settle = (lab: LabPage): Promise<void> =>
 async function introduced(lab: LabPage): Promise<void> {
   await lab.page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
-  await expect(lab.page.getByTestId('headline')).toContainText('Your turn');
+  await expect(lab.page.getByTestId('headline')).toContainText('How does that work?');
 }
 
 async function send(lab: LabPage, verb: string, key: string, value = ''): Promise<void> {
@@ -67,8 +67,8 @@ test('the dare is won by mouse and leads to the lesson on disks; the introductio
     .getByRole('button', { name: /follow/i })
     .first()
     .click();
-  await expect(page.locator('kvraft-stations li')).toContainText(['request', 'Start', 'copy', 'commit', 'followers']);
-  await expect(page.locator('kvraft-stations ol')).not.toContainText(/refused|retry/);
+  await expect(page.locator('kvraft-stepper li')).toContainText(['request', 'log', 'copy', 'commit', 'followers']);
+  await expect(page.locator('kvraft-stepper ol')).not.toContainText(/refused|retry/);
   await page.goto('robots.txt');
   await page.evaluate('localStorage.clear(); sessionStorage.clear()');
   await introduced(lab);

@@ -135,11 +135,11 @@ for (const viewport of [
             // A wrong answer has the longest explanation.
             if (session.block && session.chosen === undefined)
               session.choose(session.block.answers.findIndex(({ because }) => because));
-            else if (session.block?.without && !session.broken) session.switchRule();
+            else if ((session.block?.without ?? session.block?.bug) && !session.broken) session.switchRule();
             else if (session.block) session.next();
-            else if (session.id === lesson()?.others.at(-1)?.id) return result();
+            else if (session.id === session.list.at(-1)?.id) return result();
             else {
-              root.querySelector<HTMLElement>('[data-testid=lesson-next]')!.click();
+              lesson()!.act.open('lesson', session.list[session.list.findIndex(({ id }) => id === session.id) + 1]!.id);
               while ((lesson()?.session ?? session) === session) await frame();
             }
           }

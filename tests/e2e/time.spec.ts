@@ -243,7 +243,7 @@ test('the list of scenarios, a scenario file, and errors in one @details', async
   expect(await state(lab)).toBe(before);
   await page.getByTestId('paste').fill(JSON.stringify(FILE));
   await page.getByTestId('open-pasted').click();
-  await expect(page.locator('kvraft-slide h1')).toHaveText('A leader falls');
+  await expect(page.locator('header h1')).toHaveText('A leader falls');
   await lab.topic('elections');
   await page.locator('[data-entry]', { hasText: 'A leader falls' }).click();
   await expect(page).toHaveURL(/scenario=sample/);

@@ -26,10 +26,10 @@ test('a step draws its history in place of the panels, also in the handout and a
   ];
   await lab.open();
   await drop(page, 'steps.json', JSON.stringify({ format: 1, servers: 3, steps, until: 10 }));
-  await page.getByTestId('slide-step').fill('2');
+  await page.locator('[data-step="2"]').click();
   await expect(page.locator('kvraft-ring')).toBeVisible();
   await expect(page.locator('kvraft-history-step')).toBeHidden();
-  await page.getByTestId('slide-step').fill('1');
+  await page.locator('[data-step="1"]').click();
   await expect(page.locator('kvraft-history-step svg')).toBeVisible();
   await expect(page.locator('kvraft-ring')).toBeHidden();
   const [first, second] = (await printed(page)).split('Thesearetheservers.');

@@ -96,16 +96,16 @@ test('a slide marks the same entries and servers after PageDown as when its URL 
 test('a request is followed through the rows', async ({ webkit }) => {
   await webkit.open(PAUSED);
   await webkit.click(id('store-follow'));
-  for (let i = 0; i < 7; i++) await webkit.click(id('station-next'));
+  for (let i = 0; i < 7; i++) await webkit.click(id('next-caption'));
   await webkit.shows('.is-opened [data-store]', /hello/);
   expect(Math.min(...(await webkit.all('.layer .table', (card) => card.clientHeight)))).toBeGreaterThan(50);
 });
 
 test('a lesson goes on, and explains an answer', async ({ webkit }) => {
   await webkit.open('?lesson=one-server&lang=en');
-  await webkit.click(id('lesson-go'));
+  await webkit.click(id('next-caption'));
   await webkit.click('[data-answer="0"]');
-  await webkit.shows(id('lesson-words'), /a value that a crash takes back/);
+  await webkit.shows(id('lesson-words'), /a value that a power failure takes back/);
 });
 
 test('a figure in course notes plays to its next step', async ({ webkit }) => {

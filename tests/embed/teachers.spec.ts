@@ -40,7 +40,7 @@ for (const [language, why, expert] of [
     await page.keyboard.press(',');
     await expect.poll(moment).toBe(before);
     // Go to what matters. The whole page has the time line with its bookmarks.
-    await page.getByTestId('take-over').click();
+    await page.getByTestId('experiment').click();
     await lab.ask((app) => app.seek(9000));
     const late = await moment();
     await page.keyboard.press('[');

@@ -129,7 +129,8 @@ async function inServer(page, measured) {
   }
   await page.getByTestId('store-follow').click();
   // Up to 0.1.5, a server opened by following a request.
-  await page.getByTestId(measured === 'frames' ? 'play-on' : 'station-next').click();
+  // Up to 0.1.6, following had a Next button of its own.
+  await page.getByTestId(measured === 'frames' ? 'play-on' : /^(next-caption|station-next)$/).click();
   if (measured === 'frames') return frames(page);
   return during(page, 'inputs', async () => {
     for (let i = 0; i < 18; i++) await page.keyboard.press(i % 12 < 6 ? 'ArrowRight' : 'ArrowLeft', { delay: 100 });
