@@ -76,7 +76,7 @@ const DEBUGGER: &str = "course statement run finding read check released diagnos
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 21] = [
+const PAGE_ARROWS: [(&str, &str); 22] = [
     ("i18n", ""),
     ("storage", ""),
     ("engine", "i18n"),
@@ -85,18 +85,20 @@ const PAGE_ARROWS: [(&str, &str); 21] = [
     ("player", "i18n engine narration run"),
     ("simulation", "i18n storage engine narration run player"),
     ("ui", "i18n engine narration run player"),
+    ("glossary", "i18n storage ui"),
     ("plain", "i18n engine ui"),
     ("cluster", "i18n engine narration run player simulation ui"),
     ("diagrams", "i18n engine narration run player simulation ui"),
     ("panels", "i18n engine narration run player simulation ui cluster"),
-    ("screen", "i18n engine narration run player simulation ui cluster diagrams panels"),
+    ("screen", "i18n engine narration run player simulation ui glossary cluster diagrams panels"),
     (
         "slides",
         "i18n engine narration run player simulation ui plain cluster panels screen/panels.ts",
     ),
     (
         "lessons",
-        "i18n storage engine narration run player simulation ui cluster panels slides screen",
+        "i18n storage engine narration run player simulation ui glossary cluster panels slides \
+         screen",
     ),
     (
         "embed",
@@ -123,7 +125,7 @@ const PAGE_ARROWS: [(&str, &str); 21] = [
 ];
 
 /// The folders and files of `www/src/own-raft`, from the bottom. Each imports only earlier ones.
-const OWN_RAFT_LAYERS: &str = "address.ts speech.ts command-line.ts tap-link.ts common.styles.ts \
+const OWN_RAFT_LAYERS: &str = "speech.ts command-line.ts tap-link.ts common.styles.ts \
     program sandbox controls trace feed watch \
     failed-test finding source recorded hunt node wasm intake result live editor \
     room.styles.ts room.ts";
@@ -150,7 +152,7 @@ const PACKAGES: [(&str, &str); 12] = [
 
 /// The files that name a bug, besides the catalogue, the rules and the page's texts. None of them
 /// changes what a server does.
-const NAME_BUGS: [(&str, &str); 9] = [
+const NAME_BUGS: [(&str, &str); 8] = [
     ("core/sim/src/logs/witness.rs", "a leader that appends no entry needs `no-noop`"),
     ("core/sim/src/session/fates.rs", "`no-noop` is the only bug that Figure 2 allows"),
     ("core/sim/src/model/bugs.rs", "has the scope in which to search for each"),
@@ -159,7 +161,6 @@ const NAME_BUGS: [(&str, &str); 9] = [
     ("www/src/dialogs/bug-groups.ts", "sorts them into groups"),
     ("www/src/engine/engine.ts", "without no-ops, no leader may ever commit a safe entry"),
     ("www/src/engine/settings.ts", "shows the bug `no-noop` as a setting"),
-    ("www/src/page/layout/page-layout.ts", "offers a first bug to try"),
 ];
 
 /// The only file of `raft` that may use random numbers: it chooses the election timeouts.
@@ -562,6 +563,7 @@ fn folders_of_the_page_import_only_those_they_may() {
         for imported in imports(&source) {
             let (other, _) = imported.split_once('/').unwrap_or((&imported, ""));
             let ok = match other {
+                ".." if folder == "glossary" => imported.ends_with("/glossary.md?raw"),
                 ".." => folder == "engine" && imported.starts_with("../../wasm/pkg/"),
                 _ => {
                     other == folder || allowed.split(' ').any(|may| may == other || may == imported)

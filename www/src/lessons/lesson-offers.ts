@@ -2,7 +2,7 @@
 import { css, html, type TemplateResult } from 'lit';
 
 import type { Language } from '../i18n/language.ts';
-import { ADDRESS, BUILD } from '../own-raft/address.ts';
+import { ADDRESS, BUILD } from '../ui/room-address.ts';
 import { addressOfNamed } from '../ui/copy.ts';
 import { sayIn } from './learn-texts.ts';
 import { inLanguage, type LessonEntry, type Offer } from './lesson-list.ts';

@@ -4,7 +4,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import type { ActionRuns } from '../player/actions.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
-import { ADDRESS, NO_SOLUTIONS, showInAddress } from './address.ts';
+import { ADDRESS, NO_SOLUTIONS, showInAddress } from '../ui/room-address.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './intake/door.ts';
 import { isScript } from './program/dropped.ts';

@@ -1,5 +1,5 @@
 /** Decides what the page opens, from its URL and what the browser has kept. Pure. */
-import { isRoom } from '../own-raft/address.ts';
+import { isRoom } from '../ui/room-address.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import { isLong, type KeptRun, type RunHash } from '../simulation/kept-run.ts';
 import { readFragment } from '../simulation/run-link.ts';

@@ -1,7 +1,7 @@
 /** Shows the room for the reader's own Raft in place of the laboratory, and fetches it on first use. */
 import { html, nothing, type TemplateResult } from 'lit';
 import { loadLanguage } from '../i18n/translate.ts';
-import { ADDRESS, BUILD, isBuild, isRoom, showInAddress } from '../own-raft/address.ts';
+import { ADDRESS, BUILD, isBuild, isRoom, showInAddress } from '../ui/room-address.ts';
 import type { Handles } from '../own-raft/intake/intake.ts';
 import type { Pass } from '../own-raft/intake/opened.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';

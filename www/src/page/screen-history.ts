@@ -6,7 +6,7 @@ import type { ReactiveController } from 'lit';
 import { prepareFor } from '../engine/answers.ts';
 import { nextTask } from '../engine/next-task.ts';
 import type { Experiment } from '../lessons/experiment.ts';
-import { isRoom } from '../own-raft/address.ts';
+import { isRoom } from '../ui/room-address.ts';
 import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
 import { isLong, type KeptRun } from '../simulation/kept-run.ts';
 import { guideOf } from '../simulation/origin.ts';

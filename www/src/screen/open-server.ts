@@ -25,7 +25,7 @@ import type { CallId, Command } from '../run/command.ts';
 import type { Headline } from '../run/headline.ts';
 import type { FollowPlace } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import '../slides/lab-words.ts';
+import '../glossary/lab-words.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
 /** The most Clerks beside the rows of a slide, unless more of them have a label. */

@@ -13,7 +13,7 @@ import type { KvraftSoFar } from '../panels/so-far.ts';
 import type { KvraftStoreForm } from '../panels/store-form.ts';
 import type { KvraftKeyChoice } from '../panels/store-key.ts';
 import type { KvraftTransport } from '../panels/transport.ts';
-import type { KvraftStepper } from '../slides/stepper.ts';
+import type { KvraftStepper } from '../panels/stepper.ts';
 
 export interface Views {
   readonly 'kvraft-console': KvraftConsole;

@@ -1,7 +1,7 @@
 /** Beside the code: the checks of a stage, and then its rules, its failure or its success. */
 import { html, nothing, type TemplateResult } from 'lit';
 
-import { hasSolutions } from '../address.ts';
+import { hasSolutions } from '../../ui/room-address.ts';
 import { ENDLESS } from '../sandbox/limits.ts';
 import { explain } from '../sandbox/trouble.ts';
 import { withCode, type Speech } from '../speech.ts';

@@ -6,7 +6,7 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 
 import { prefetchTools } from '../../engine/tools-module.ts';
 import { shared } from '../../ui/shared.styles.ts';
-import { hasSolutions } from '../address.ts';
+import { hasSolutions } from '../../ui/room-address.ts';
 import { commonStyles } from '../common.styles.ts';
 import type { Program } from '../program/program.ts';
 import type { EditorHost } from '../controls/source.ts';

@@ -4,7 +4,7 @@ import type { ReactiveControllerHost } from 'lit';
 import { toLabError } from '../../engine/errors.ts';
 import { loadLiveTools } from '../../engine/live-tools.ts';
 import { timeText } from '../../i18n/translate.ts';
-import { showInAddress } from '../address.ts';
+import { showInAddress } from '../../ui/room-address.ts';
 import type { Intake, Loaded } from '../intake/intake.ts';
 import type { Saying } from '../trace/joining.ts';
 import { textOf } from '../sandbox/file-text.ts';

@@ -10,7 +10,7 @@ import '../hunt/panel.ts';
 import type { Example } from '../sandbox/hunt-search.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../controls/source.styles.ts';
-import { showInAddress } from '../address.ts';
+import { showInAddress } from '../../ui/room-address.ts';
 import type { Program } from '../program/program.ts';
 import type { RunSource, SourceHost } from '../controls/source.ts';
 import { runInSandbox, type Ended } from './runner.ts';

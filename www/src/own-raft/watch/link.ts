@@ -1,6 +1,6 @@
 /** The link that `kvraft-lab cluster` prints: `#own-raft&watch=PORT.SECRET`. It names no host, so it cannot send the page to one. */
 import { inTab } from '../../storage/browser.ts';
-import { showInAddress } from '../address.ts';
+import { showInAddress } from '../../ui/room-address.ts';
 
 export interface Link {
   /** A port of this machine. */

@@ -3,8 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import { repair } from '../../player/steps.ts';
 import type { SimulatedRun } from '../../simulation/simulated-run.ts';
-import '../../slides/stepper.ts';
-import type { StepActions, Steps } from '../../slides/stepper.ts';
+import '../stepper.ts';
+import type { StepActions, Steps } from '../stepper.ts';
 import { outcomesFor, recordOf, type Outcome, type Summary } from './outcomes.ts';
 import type { StationKind, Stop } from './route.ts';
 import { sayIn } from './texts.ts';

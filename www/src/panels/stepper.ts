@@ -1,7 +1,7 @@
 /** The bar below a lesson, a slide and a followed call: the progress, Experiment, Back and Next. It needs nothing of the page. */
 import { html, nothing, type TemplateResult } from 'lit';
 
-import { PAUSE, PLAY } from '../panels/transport.ts';
+import { PAUSE, PLAY } from './transport.ts';
 import { withKey, type ActionRuns } from '../player/actions.ts';
 import type { Way } from '../run/run.ts';
 import { isCommand } from '../ui/command-key.ts';
