@@ -53,6 +53,17 @@ test.beforeEach(async ({ lab }) => {
   await lab.page.evaluate('scrollTo(0, 0)');
 });
 
+test('a menu stays open after a tap that follows a scroll, and closes with the next scroll', async ({ lab, page }) => {
+  await lab.server(2).evaluate(async (server) => {
+    scrollTo(0, 20);
+    server.dispatchEvent(new MouseEvent('click', { bubbles: true, composed: true }));
+    await new Promise((scrolled) => addEventListener('scroll', scrolled));
+  });
+  await expect(page.getByTestId('server-menu')).toBeVisible();
+  await page.evaluate('scrollTo(0, 0)');
+  await expect(page.getByTestId('server-menu')).toBeHidden();
+});
+
 test('a long press opens the menu of a server, and lifting the finger chooses nothing', async ({ lab, page }) => {
   const finger = await Finger.of(page);
   await finger.down(await centre(lab, 2));

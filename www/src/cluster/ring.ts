@@ -146,6 +146,8 @@ export class KvraftRing extends Translated {
   #over: number | undefined;
   /** The point that was pressed to open the menu; undefined after a key. */
   #pressed: Point | undefined;
+  /** How far the page was scrolled when the menu opened. */
+  #scrollAtOpening: Point | undefined;
   #focused = 1;
   #waits = false;
   #calm = false;
@@ -233,6 +235,8 @@ export class KvraftRing extends Translated {
   }
 
   readonly #outside = (event: Event): void => {
+    // The event of a scroll comes with the next frame, which can be after the tap that opened the menu.
+    if (event.type === 'scroll' && !differs(this.#scrollAtOpening, { x: scrollX, y: scrollY })) return;
     // The document hears nothing of a panel that scrolls, except the wheel.
     const own = event.type === 'wheel' ? this.renderRoot.querySelector('.menu') : this;
     if (!event.composedPath().some((each) => each === own)) this.menu = undefined;
@@ -658,6 +662,7 @@ export class KvraftRing extends Translated {
     const isAgain = !('x' in menu) && !differs(selection, this.menu && ownerOf(this.menu));
     this.tip = undefined;
     this.#pressed = pressed;
+    this.#scrollAtOpening = { x: scrollX, y: scrollY };
     const isItem = selection !== undefined && this.inspects.includes(selection.kind);
     if (selection !== undefined && !isItem) signal(this, 'lab-select', { selection });
     if (this.acts || isItem) this.menu = isAgain && !always ? undefined : menu;
