@@ -6,7 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { meaningOf } from '../src/glossary/meanings.ts';
 import { TERMS, termsIn, type Term } from '../src/glossary/terms.ts';
 import { readLesson, type Part } from '../src/lessons/lesson-file.ts';
-import { courseOf } from '../src/lessons/lesson-list.ts';
+import { courseOf, inLanguage } from '../src/lessons/lesson-list.ts';
+import { pictureAt } from '../src/lessons/lesson-panels.ts';
 import { LessonSession } from '../src/lessons/lesson-session.ts';
 import { folder, index, lessonOf, play, read } from './lessons.ts';
 
@@ -147,6 +148,18 @@ test('“Inside a server” draws one more part at each step', () => {
     'applyCh',
     '',
   ]);
+});
+
+test('a lesson that only hides and shows details has the usual panels', () => {
+  const steps = '## One\n\n```run\nhide legend\nwait 1\n```\n\n## Two\n\n```run\nshow legend\nwait 1\n```\n\n## End';
+  const lesson = readLesson(`# Mine\n\n\`\`\`setup\n{}\n\`\`\`\n\n${steps}`, 'mine.md');
+  expect([...pictureAt(lesson, 0, false).hidden]).toEqual(['legend']);
+  expect([...pictureAt(lesson, 1, false).hidden]).toEqual([]);
+  expect([...pictureAt(lesson, 1, false).panels]).toContain('log');
+});
+
+test('a teacher’s list with texts in one language shows those in the other', () => {
+  expect(inLanguage({ 'zh-CN': '选举' }, 'en')).toBe('选举');
 });
 
 test.each([

@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import { levelText } from '../lessons/learn-texts.ts';
+import { inLanguage } from '../lessons/lesson-list.ts';
 import { offerStyles } from '../lessons/lesson-offers.ts';
 import { firstSentence } from '../simulation/captions.ts';
 import { textIn, type Story } from '../simulation/scenario.ts';
@@ -243,7 +244,7 @@ export class KvraftLearn extends Sheet {
     const found = this.#search.stepOf(item)?.text[this.language];
     if (found !== undefined) return found;
     if (item.kind === 'scenario') return firstSentence(item.strip?.opening[this.language] ?? '')[0];
-    return item.kind === 'lesson' ? (item.about[this.language] ?? '') : levelText(item.level, this);
+    return item.kind === 'lesson' ? inLanguage(item.about, this.language) : levelText(item.level, this);
   }
 
   #bug(bug: BugItem): TemplateResult {

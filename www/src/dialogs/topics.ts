@@ -1,6 +1,12 @@
 /** All lessons, scenarios, bugs and challenges, each with its topic. No DOM. */
 import type { Language } from '../i18n/language.ts';
-import { fetchChallenges, fetchLessons, type ChallengeEntry, type LessonEntry } from '../lessons/lesson-list.ts';
+import {
+  fetchChallenges,
+  fetchLessons,
+  inLanguage,
+  type ChallengeEntry,
+  type LessonEntry,
+} from '../lessons/lesson-list.ts';
 import { isSolved, recalledLesson } from '../lessons/saved-progress.ts';
 import { fetchGallery, fetchStrips, type GalleryEntry, type Strip } from '../simulation/scenario-files.ts';
 import { fetchExhibits, type Exhibit } from './bug-catalog.ts';
@@ -75,4 +81,4 @@ export function progressOf({ kind, id }: Item): 'begun' | 'done' | 'solved' | un
   return kept && (kept.finished ? 'done' : 'begun');
 }
 
-export const nameOf = ({ id, title }: Item, language: Language): string => title[language] ?? title['en'] ?? id;
+export const nameOf = ({ id, title }: Item, language: Language): string => inLanguage(title, language) || id;

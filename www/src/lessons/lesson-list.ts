@@ -1,6 +1,7 @@
 /** The lists of lessons and challenges, and the file of each; all are stored beside the page. */
 import { mistake } from '../engine/errors.ts';
 import { get } from '../simulation/scenario-files.ts';
+import { textIn } from '../simulation/scenario.ts';
 import type { Language } from '../i18n/language.ts';
 
 export interface LessonEntry {
@@ -36,7 +37,7 @@ export function courseOf<T extends LessonEntry>(lessons: readonly T[]): readonly
 
 /** A teacher's list may have a text in one language only. */
 export function inLanguage(texts: Readonly<Record<string, string>> | undefined, language: Language): string {
-  return texts?.[language] ?? texts?.['en'] ?? '';
+  return textIn(new Map(Object.entries(texts ?? {})), language);
 }
 
 export interface ChallengeEntry {

@@ -145,7 +145,7 @@ export class KvraftLesson extends Translated {
     const pictured = picturedIn(scene);
     const markTerms = termMarker();
     const plain: Plain = (text, isBold) => this.#names.mark(text, namesIn(text, pictured), (piece) => markTerms(piece, isBold));
-    const [headline, words, premise] = wordsOf(scene, this.language, recalled?.title[this.language], plain);
+    const [headline, words, premise] = wordsOf(scene, this.language, recalled && inLanguage(recalled.title, this.language), plain);
     const { labels, steps } = labelsIn(scene, session.block?.ballot === undefined ? undefined : false).beside;
     return html`<div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
         <div id="premise" class="text">${premise}</div>

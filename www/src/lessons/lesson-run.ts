@@ -16,7 +16,7 @@ import { worstSchedule } from './goroutines.ts';
 import type { Block, Course } from './lesson-block.ts';
 import { factHolds, isFact, type Observed } from './lesson-facts.ts';
 import { firstOfRun, type Lesson } from './lesson-file.ts';
-import { hiddenAt, panelsAt } from './lesson-panels.ts';
+import { pictureAt } from './lesson-panels.ts';
 
 /** Among the reader's actions: let a second pass. */
 export const WAIT = 'wait';
@@ -94,7 +94,7 @@ class Recorder {
   take(step: number): Take {
     const { lesson, acts } = this.#script;
     const block = lesson.parts[step]?.block;
-    const hasInside = panelsAt(lesson, step, true).has('server') || hiddenAt(lesson, step, false).has('ring');
+    const hasInside = pictureAt(lesson, step, true).panels.has('server') || pictureAt(lesson, step, false).hidden.has('ring');
     if (hasInside) this.#parties = block?.look.flatMap((name) => namedBy(name).servers) ?? [];
     const first = firstOfRun(lesson, step);
     // The answer to an `order` is the whole run once more.

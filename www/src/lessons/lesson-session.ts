@@ -10,7 +10,7 @@ import { sayIn } from './learn-texts.ts';
 import type { Block, Detail, Panel } from './lesson-block.ts';
 import { firstOfRun, readLesson, type Lesson } from './lesson-file.ts';
 import { courseOf, fetchLesson, fetchLessons, lessonFile, type LessonEntry } from './lesson-list.ts';
-import { hiddenAt, panelsAt } from './lesson-panels.ts';
+import { pictureAt } from './lesson-panels.ts';
 import { record, scenarioOf, type Script, type Take } from './lesson-run.ts';
 import { keepLesson, recalledLesson, type Progress } from './saved-progress.ts';
 
@@ -82,11 +82,11 @@ export class LessonSession {
 
   /** The panels that have arrived so far. */
   get panels(): ReadonlySet<Panel> {
-    return panelsAt(this.lesson, this.step, this.chosen !== undefined);
+    return pictureAt(this.lesson, this.step, this.chosen !== undefined).panels;
   }
 
   get hidden(): ReadonlySet<Detail> {
-    return hiddenAt(this.lesson, this.step, this.chosen !== undefined);
+    return pictureAt(this.lesson, this.step, this.chosen !== undefined).hidden;
   }
 
   /** Such as "lesson 5 of 8"; undefined outside the course. */
