@@ -85,3 +85,10 @@ test("the reader's language is found however its tag is written", () => {
   expect(textIn(new Map([['fr', 'français'], ['en', 'English']]), 'zh-CN')).toBe('English');
   expect(textIn(new Map([['fr', 'français']]), 'zh-CN')).toBe('français');
 });
+
+test('`step` names the step of a scenario as it names that of a lesson', () => {
+  const captionOf = (search: string) => readOptions(search).options.caption;
+  expect(captionOf('?scenario=figure-8&step=10')).toBe(10);
+  expect(captionOf('?scenario=figure-8&step=10&caption=2')).toBe(2);
+  expect(captionOf('?lesson=elections&step=3')).toBeUndefined();
+});

@@ -157,7 +157,8 @@ export function readOptions(search: string): {
   }
   read('preset', undefined as string | undefined, parsePreset, 'expected.preset');
   if (problems.some(({ expected }) => expected === 'expected.preset')) query.delete('preset');
-  return { options: { ...options, settings: settingsIn(query) }, problems };
+  const caption = options.caption ?? (query.has('scenario') ? options.step : undefined);
+  return { options: { ...options, caption, settings: settingsIn(query) }, problems };
 }
 
 /** Reads a URL from Share, except for a run in its fragment. The URL may be part of a sentence or of HTML. */
