@@ -202,7 +202,7 @@ for (const [name, query, size] of [
 
 /** The page creates a sheet's element before it defines its class: the first rendering must already have its texts. */
 for (const [sheet, heading] of [
-  ['learn', '学习'],
+  ['learn', '几台服务器怎样共同维护一个键值存储？'],
   ['settings', '设置'],
 ] as const) {
   test(`a sheet is in Chinese when it first opens: ${sheet} @looks`, async ({ lab, page }) => {

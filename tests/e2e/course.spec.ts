@@ -99,10 +99,7 @@ for (const [language, window] of [
   });
 }
 
-test('a later term shows its meaning, and the fold stays open for the reader who has opened it', async ({
-  lab,
-  page,
-}) => {
+test('a later term shows its meaning, and an opened fold stays open', async ({ lab, page }) => {
   await lab.open('?lesson=inside-a-server&lang=en');
   const term = page.getByRole('button', { name: 'follower' });
   await term.press('Space');

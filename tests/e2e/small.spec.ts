@@ -123,7 +123,7 @@ test('the copy buttons in the list of lessons are at its edge @looks', async ({ 
   const sheet = page.locator('kvraft-learn');
   const icon = sheet.locator('.copy svg').first();
   await expect(icon).toBeVisible();
-  const [box, around] = [await boxOf(icon), await boxOf(sheet)];
+  const [box, around] = [await boxOf(icon), await boxOf(sheet.locator('.all'))];
   expect(around.x + around.width - box.x - box.width).toBeLessThan(24);
 });
 

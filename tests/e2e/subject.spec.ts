@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import type { KvraftLesson } from '../../www/src/lessons/lesson-panel.ts';
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import type { KvraftLogs } from '../../www/src/panels/logs.ts';
+import type { KvraftStepper } from '../../www/src/panels/stepper.ts';
 import { expect, test } from './lab.ts';
 
 const GALLERY = '../core/cli/gallery/scenarios';
@@ -46,7 +47,8 @@ function makeChecker() {
       words,
       ...inside('kvraft-logs', '.name'),
       ...inside('kvraft-logs', '[data-store]'),
-      ...root.querySelectorAll('.reply button:enabled, .time'),
+      ...inside('kvraft-stepper', '.way'),
+      ...root.querySelectorAll(':is(.answers, .extras) button:enabled'),
     ];
     const labels = ['kvraft-labels', 'kvraft-logs'].flatMap((view) => inside(view, '[data-testid=label]'));
     const isCovering = (label: Element): boolean =>
@@ -88,7 +90,14 @@ function makeChecker() {
     if (slide !== null && most < wordsIn(slide)) faults.push(`${place}: ${wordsIn(slide)} words`);
     count++;
   };
-  return { frame, check, result: () => ({ faults, count }) };
+  /** The button Next, unless this is the last step. */
+  const next = (): HTMLElement | null => {
+    const stepper = document
+      .querySelector<KvraftApp>('kvraft-app')!
+      .renderRoot.querySelector<KvraftStepper>('kvraft-stepper');
+    return stepper?.steps.ways.next ? stepper.renderRoot.querySelector('[data-testid=next-caption]') : null;
+  };
+  return { frame, check, next, result: () => ({ faults, count }) };
 }
 
 for (const viewport of [
@@ -102,10 +111,9 @@ for (const viewport of [
     test('every caption of every scenario, and the broken promise of every bug @looks', async ({ lab, page }) => {
       await lab.open('?seed=42&lang=en');
       const checker = await page.evaluateHandle(makeChecker);
-      const { faults, count } = await checker.evaluate(async ({ frame, check, result }, scenarios) => {
+      const { faults, count } = await checker.evaluate(async ({ frame, check, next, result }, scenarios) => {
         const app = document.querySelector<KvraftApp>('kvraft-app')!;
         const headline = () => app.renderRoot.querySelector('kvraft-headline')!.shadowRoot!;
-        const next = () => app.renderRoot.querySelector<HTMLElement>('.next-caption[aria-disabled=false]');
         for (const { name, file } of scenarios) {
           if (await app.openScenario(file)) throw new Error(`${name} does not open`);
           if (name.startsWith('bugs')) app.seek((JSON.parse(file) as { until: number }).until);
@@ -159,9 +167,8 @@ for (const lang of ['en', 'zh-CN']) {
     await page.setViewportSize({ width: 390, height: 844 });
     await lab.open(`?seed=42&lang=${lang}`);
     const checker = await page.evaluateHandle(makeChecker);
-    const { cut, count } = await checker.evaluate(async ({ frame }, scenarios) => {
+    const { cut, count } = await checker.evaluate(async ({ frame, next }, scenarios) => {
       const app = document.querySelector<KvraftApp>('kvraft-app')!;
-      const next = () => app.renderRoot.querySelector<HTMLElement>('.next-caption[aria-disabled=false]');
       const found = { cut: [] as string[], count: 0 };
       const faultsOf = (ring: Element): string[] => {
         const boxes = (selector: string) =>

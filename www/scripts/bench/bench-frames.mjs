@@ -128,8 +128,7 @@ async function inServer(page, measured) {
     return frames(page);
   }
   await page.getByTestId('store-follow').click();
-  // Up to 0.1.5, a server opened by following a request.
-  // Up to 0.1.6, following had a Next button of its own.
+  // Up to 0.1.5, a server opened by following a request. Up to 0.1.6, its Next button had another test id.
   await page.getByTestId(measured === 'frames' ? 'play-on' : /^(next-caption|station-next)$/).click();
   if (measured === 'frames') return frames(page);
   return during(page, 'inputs', async () => {

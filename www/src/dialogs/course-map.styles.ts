@@ -107,6 +107,7 @@ export const courseStyles = css`
   .deeper a {
     display: inline-flex;
     align-items: center;
+    min-width: var(--target);
     min-height: var(--target);
     color: var(--muted);
     text-decoration-color: var(--faint);

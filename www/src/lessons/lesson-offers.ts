@@ -34,6 +34,15 @@ export const offerStyles = css`
     text-decoration-color: var(--faint);
     text-underline-offset: 0.2em;
   }
+  @media (pointer: coarse) {
+    .offer-list a {
+      min-width: var(--target);
+      min-height: var(--target);
+    }
+    .offer-list {
+      gap: 0;
+    }
+  }
 `;
 
 export function offersOf({ offers = [], slides }: LessonEntry, language: Language): readonly Offer[] {

@@ -30,7 +30,7 @@ import { planRows, rangeAround, type RowPlan } from './row-plan.ts';
 import { storeStyles } from './row-store.styles.ts';
 import { storeHead, type StoreDrawing } from './row-store.ts';
 import { serverRowStyles } from './server-row.styles.ts';
-import { serverRow, type RowInside, type RowLabel, type ServerDrawing } from './server-row.ts';
+import { labelPrefix, serverRow, type RowInside, type RowLabel, type ServerDrawing } from './server-row.ts';
 import type { Stores } from './store-columns.ts';
 import { choiceStyles } from './store-key.ts';
 
@@ -283,7 +283,9 @@ export class KvraftLogs extends Translated {
       clerks: inside?.clerks,
       labels: inside?.followed ? 'short' : labels && hasLog ? 'long' : 'none',
       hasRetry: 1 < (inside?.followed?.indexes.length ?? 0),
-      texts: (labels ?? []).map(({ point, more }) => this.#widthOf(point + more, SIZES.label)),
+      texts: (labels ?? []).map(({ on, point, more }) =>
+        this.#widthOf(labelPrefix(on.indexes ?? [], 0, this.t) + point + more, SIZES.label),
+      ),
     });
   }
 

@@ -7,6 +7,7 @@ import { hueOf } from '../ui/tokens.ts';
 import { signal, type Named } from '../ui/view-events.ts';
 import type { FollowedCall } from './column-needs.ts';
 import { widthOf } from './log-columns.ts';
+import type { Translate } from '../i18n/translate.ts';
 import { logRow, type LogRow, type RowDrawing } from './log-row.ts';
 import type { RowLayout } from './row-layout.ts';
 import { storeOf, type StoreDrawing } from './row-store.ts';
@@ -16,6 +17,17 @@ export interface RowLabel {
   readonly on: Named;
   readonly point: string;
   readonly more: string;
+}
+
+/** The words before a label that is about these entries, such as "entry 2 · ". */
+export function labelPrefix(indexes: readonly number[], offset: number, t: Translate): string {
+  const [first, last] = [indexes[0], indexes.at(-1)];
+  if (first === undefined || last === undefined) return '';
+  const entries =
+    first === last
+      ? t('logs.entry', { index: last + offset })
+      : t('logs.entries', { first: first + offset, last: last + offset });
+  return `${entries} · `;
 }
 
 /** What the code of an open row adds. That code is fetched on demand, so it brings its styles. */
@@ -112,15 +124,11 @@ function tags(row: LogRow, state: string | undefined, drawing: ServerDrawing): T
   const label = ({ on: { indexes = [] }, point, more }: RowLabel): TemplateResult => {
     const [first, end = 0] = [indexes[0], indexes.at(-1)];
     const term = row.pieces.find(({ from, to }) => from <= end && end <= to)?.term;
-    const entries =
-      first === end
-        ? t('logs.entry', { index: end + offset })
-        : t('logs.entries', { first: (first ?? 0) + offset, last: end + offset });
     // A label right after its entry need not name it.
     const name =
       first === undefined
         ? nothing
-        : html`<span class=${end === last && own.length === 1 ? 'hidden-text' : 'muted'}>${entries} · </span>`;
+        : html`<span class=${end === last && own.length === 1 ? 'hidden-text' : 'muted'}>${labelPrefix(indexes, offset, t)}</span>`;
     return html`<p role=${role} class="tag" data-testid="label" data-hue=${term ? hueOf(term) : nothing}>${name}<b>${point}</b> <small>${more}</small></p>`;
   };
   const left =
