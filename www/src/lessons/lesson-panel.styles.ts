@@ -61,6 +61,9 @@ export const lessonStyles = css`
   .offer-list {
     flex: 100%;
   }
+  .offer-list + button {
+    padding-inline: 0;
+  }
   .answers {
     flex-wrap: wrap;
     justify-content: center;
@@ -196,6 +199,12 @@ export const lessonStyles = css`
     form input {
       width: 4rem;
       font-size: 1rem;
+    }
+  }
+  /* On a phone, the offers at the end would leave room for only a part of the picture. */
+  @media (max-width: 599px) {
+    .extras:has(.offer-list li) + .stage > * {
+      display: none;
     }
   }
   /* A phone in landscape: words and answers on the left, the picture on the right. */

@@ -77,7 +77,7 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
 }
 
 /** The marks that the run has passed, each below its step. Undefined in a lesson without marks. */
-export function stepLabels({ session, shot, phase }: Scene): readonly string[] | undefined {
+export function stepLabels({ session, shot, phase, t }: Scene): readonly string[] | undefined {
   const { parts } = session.lesson;
   if (marksOf(parts).length === 0) return undefined;
   const isOrdering = session.block?.kind === 'order' && phase === 'open';
@@ -85,7 +85,7 @@ export function stepLabels({ session, shot, phase }: Scene): readonly string[] |
   return parts.map((part, step) => {
     const before = marksOf(parts.slice(0, step)).length;
     const shown = marksOf([part]).map((mark, at) => (before + at < known ? mark : isOrdering && step < session.step ? '?' : ''));
-    return shown.filter((each) => each !== '').join(', ');
+    return shown.filter((each) => each !== '').join(t('list.comma'));
   });
 }
 

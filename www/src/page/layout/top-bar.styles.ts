@@ -64,6 +64,7 @@ export const topBarStyles = css`
     font-size: var(--size-3);
     line-height: 1.15;
     white-space: normal;
+    text-wrap: balance;
     overflow-wrap: anywhere;
   }
   .of-steps > button {
