@@ -124,6 +124,33 @@ test('after a reload, a hunt says whether a finding is still there @details', as
   }
 });
 
+test('a program that is given right after a reload is not replaced by the kept run', async ({ page }) => {
+  await page.goto('./?lang=en#own-raft');
+  await page.getByTestId('own-sample').click();
+  await expect(page.locator('kvraft-own-result')).toBeVisible();
+  await expect.poll(() => page.evaluate(async () => (await indexedDB.databases()).length)).toBe(1);
+  // The browser's database answers only after the test has given its file.
+  await page.addInitScript(() => {
+    const open = indexedDB.open.bind(indexedDB);
+    const given = new Promise((resolve) => addEventListener('given', resolve));
+    indexedDB.open = (...names) => {
+      const request = open(...names);
+      const delay = (event: Event) => {
+        event.stopImmediatePropagation();
+        void given.then(() => request.dispatchEvent(new Event('success')));
+      };
+      request.addEventListener('success', delay, { once: true });
+      return request;
+    };
+  });
+  await page.reload();
+  const controls = await give(page, hunting(traceOf({ e: 'test', ok: true })));
+  await page.evaluate(() => dispatchEvent(new Event('given')));
+  await page.locator('kvraft-hunt').getByRole('button', { name: 'Hunt' }).click();
+  await expect(page.locator('kvraft-hunt')).toContainText(/[1-9]\d* runs, /);
+  await expect(controls).toBeVisible();
+});
+
 test('a hunt says why a program cannot be hunted @details', async ({ page }) => {
   const hunt = await open(page, 'en', 'raft.mjs', 'class Raft {}');
   await examine(page, 'hunt');

@@ -54,6 +54,8 @@ export class KvraftOwnRaft extends Translated {
   /** Whether that is being fetched. The door would flash up. */
   #isRestoring = this.#recalled !== undefined;
   #isFetchingEditor = false;
+  /** Whether the reader has given files. The run from before a reload must not replace them. */
+  #hasFiles = false;
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -71,6 +73,7 @@ export class KvraftOwnRaft extends Translated {
   async enter(files?: readonly File[] | Promise<readonly File[]>, handles?: Handles): Promise<void> {
     const [intake, recalled] = [this.#intake, this.#recalled];
     this.#recalled = undefined;
+    this.#hasFiles ||= files !== undefined;
     const [looked, before] = [intake.keeper.look(), intake.program];
     // A link asks for a program, for the editor, or for real servers.
     const isForEditor = /^#build\b|&editor\b/.test(location.hash);
@@ -78,7 +81,7 @@ export class KvraftOwnRaft extends Translated {
     if (recalled !== undefined && !isForEditor && !location.hash.includes('&')) {
       await looked;
       const kept = intake.keeper.files.find(({ id }) => id === recalled.id);
-      if (kept !== undefined && files === undefined) await intake.restore(kept, recalled.spot);
+      if (kept !== undefined && !this.#hasFiles) await intake.restore(kept, recalled.spot);
     }
     this.#isRestoring = false;
     if (files === undefined && isForEditor) await this.#edit();
