@@ -39,7 +39,7 @@ test('the editor answers at once, and Watch how leads back to the draft @details
   await toLastSlide(page);
   await expect(page.getByTestId('headline')).toHaveText('These are the given logs.');
   expect(await lab.ask((app) => app.view.servers.map((server) => server.lastIndex))).toEqual([3, 2, 2, 1, 2]);
-  await page.getByRole('button', { name: /^Leave/ }).click();
+  await page.getByTestId('home').click();
   await expect(page.getByLabel('Logs at the start')).toHaveValue(FIGURE_8);
 });
 
