@@ -203,7 +203,7 @@ export const lessonStyles = css`
   }
   /* On a phone, the offers at the end would leave room for only a part of the picture. */
   @media (max-width: 599px) {
-    .extras:has(.offer-list li) + .stage > * {
+    .stage.below-offers > * {
       display: none;
     }
   }

@@ -153,7 +153,7 @@ export class KvraftLesson extends Translated {
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
       <div class="extras" @click=${ONLY_FIRST_CLICKS}>${this.#labWords(scene)} ${this.#offers()}</div>
-      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'}" .style=${`--rows:${scene.shot.servers.length}`}>
+      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'} ${this.#entryAtEnd?.offers ? 'below-offers' : ''}" .style=${`--rows:${scene.shot.servers.length}`}>
         ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [hasRing(scene) ? ring(scene) : nothing, sidePanels(scene)])}
         <kvraft-labels .labels=${labels} .steps=${steps} ?hidden=${steps.length === 0}></kvraft-labels>
       </div>
@@ -169,6 +169,12 @@ export class KvraftLesson extends Translated {
     return block?.lab !== undefined && isDue ? html`<kvraft-lab-words stored>${inline(block.lab)}</kvraft-lab-words>` : nothing;
   }
 
+  /** The lesson's entry in the list; undefined before the last step. */
+  get #entryAtEnd(): LessonEntry | undefined {
+    const { block, list, id } = this.session;
+    return block === undefined ? list.find((each) => each.id === id) : undefined;
+  }
+
   /** What this step offers beside Back and Next. */
   #offers(): unknown {
     const { session } = this;
@@ -178,7 +184,7 @@ export class KvraftLesson extends Translated {
       html`<button class=${look} data-testid="lesson-${id}" @click=${run}>${text}</button>`;
     const again = button('again', 'plain', say('again'), () => session.again());
     if (block === undefined) {
-      const entry = session.list.find(({ id }) => id === session.id);
+      const entry = this.#entryAtEnd;
       return [entry && offerList(entry, this.language, this.act), again];
     }
     if (this.#phase === 'playing') return nothing;
