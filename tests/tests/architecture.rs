@@ -12,7 +12,7 @@ const CORE: [&str; 3] = ["core/engine/src", "core/sim/src", "core/debugger/src"]
 
 /// Each module of the engine and the simulator, with the modules that it may name. All arrows point
 /// up this list.
-const ARROWS: [(&str, &[&str]); 31] = [
+const ARROWS: [(&str, &[&str]); 32] = [
     ("types", &[]),
     ("sentence", &[]),
     ("sniff", &[]),
@@ -37,7 +37,8 @@ const ARROWS: [(&str, &[&str]); 31] = [
     ),
     ("observed", &["types", "kv", "sim", "check"]),
     ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed"]),
-    ("history", &["sniff", "whole", "encoding", "sorted", "kv", "check"]),
+    ("premises", &["kv"]),
+    ("history", &["sniff", "whole", "encoding", "sorted", "kv", "check", "premises"]),
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),
     ("logs", &["types", "sentence", "raft", "sim"]),
@@ -45,7 +46,7 @@ const ARROWS: [(&str, &[&str]); 31] = [
         "scenario",
         &[
             "types", "sentence", "sniff", "whole", "hash", "sorted", "raft", "kv", "sim", "check",
-            "console", "logs",
+            "console", "logs", "premises",
         ],
     ),
     ("reserved", &["types", "raft", "sim", "check", "scenario"]),
@@ -103,7 +104,7 @@ const PAGE_ARROWS: [(&str, &str); 22] = [
     (
         "embed",
         "i18n storage engine narration run player simulation ui plain cluster diagrams panels slides \
-         screen",
+         screen lessons",
     ),
     (
         "dialogs",

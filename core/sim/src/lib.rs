@@ -53,4 +53,6 @@ pub mod course;
 pub mod logs;
 pub mod model;
 pub mod nemesis;
+#[doc(hidden)]
+pub mod premises;
 pub mod shrink;

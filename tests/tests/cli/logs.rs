@@ -59,6 +59,45 @@ fn a_read_that_asks_gets_its_possible_replies() {
 }
 
 #[test]
+fn an_answer_about_logs_states_its_premises() {
+    let logs = "Question 3\nS1: 1 1 2\nS2: 1 1\nS3: 1 (crashed)\n";
+    let (_, text) = ask(&["logs", "-"], logs);
+    for line in [
+        "Down: S3.",
+        "not used in line 1: \"Question 3\"",
+        "\nS1 can be elected.\n  S1 can get the votes of S1, S2\n",
+    ] {
+        assert!(text.contains(line), "{text}");
+    }
+    let answer: Value = serde_json::from_str(&ask(&["logs", "-", "--json"], logs).1).expect("JSON");
+    assert_eq!((&answer["electable"], &answer["premises"]["down"]), (&json!([1]), &json!([3])));
+    let (code, text) = ask(&["logs", "S1: 2 3 3; S2: 2 4 4"], "");
+    assert!(code == 1 && text.contains("They can arise in a cluster of 3 servers."), "{text}");
+    let (code, text) = ask(&["logs", "S1: 2 3 3; S2: 2 4 4; 3 servers"], "");
+    assert!(code == 0 && text.contains("no log is given: S3."), "{text}");
+}
+
+#[test]
+fn an_answer_about_a_history_states_its_premises() {
+    let history = "x is initially 1\nC1: |-Rx0-| |-Wx2-| |-Rx?-|\n";
+    let (_, text) = ask(&["check", "-"], history);
+    assert!(
+        text.contains("assumed: x begins as 0") && text.contains("not used in line 1"),
+        "{text}"
+    );
+    let answer: Value =
+        serde_json::from_str(&ask(&["check", "-", "--json"], history).1).expect("JSON");
+    assert_eq!(
+        answer["premises"]["firstValues"],
+        json!([{ "key": "x", "value": "0", "stated": false }])
+    );
+    assert_eq!(
+        answer["reads"],
+        json!([{ "line": 2, "call": 21, "replies": [{ "value": "2" }], "cut": false }])
+    );
+}
+
+#[test]
 fn each_printed_scenario_passes() {
     for (flags, end) in [
         (&["--how"][..], "These are the given logs."),

@@ -1,9 +1,11 @@
 //! "Can these logs arise?"
 
+use super::premises::PremisesView;
 use crate::convert::to_js;
 use crate::error::by_name;
 use kvraft_engine::sentence::Sentence;
 use kvraft_sim::logs::{Arising, STEPS};
+use kvraft_sim::premises::Premises;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -23,6 +25,20 @@ pub struct ArisingView {
     /// With `no`: why.
     #[serde(skip_serializing_if = "Option::is_none")]
     reason: Option<ArisingReasonView>,
+    /// With `no`, unless the size was stated: the answer for a cluster with further servers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    larger: Option<LargerClusterView>,
+    premises: PremisesView,
+}
+
+/// Whether the logs could be a part of a larger cluster.
+#[derive(Debug, Serialize, Tsify)]
+pub struct LargerClusterView {
+    #[tsify(type = r#""yes" | "no" | "unknown""#)]
+    verdict: &'static str,
+    /// With `yes`: the size of such a cluster. Its further servers have empty logs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    servers: Option<usize>,
 }
 
 /// Why logs cannot arise. Later releases may add codes.
@@ -39,14 +55,16 @@ pub struct ArisingReasonView {
 /// Whether a run from empty logs can end in these, with their given terms, leaders and commit indexes.
 #[wasm_bindgen]
 pub fn can_arise(logs: &str) -> Result<Ts<ArisingView>, JsValue> {
-    let logs = super::read(logs)?;
-    let servers = logs.servers.len();
+    let (logs, premises) = super::read(logs)?;
+    let Premises { servers, is_size_stated, .. } = premises;
     let mut view = ArisingView {
         verdict: "unknown",
         servers,
         scenario: None,
         without_no_op: false,
         reason: None,
+        larger: None,
+        premises: premises.into(),
     };
     match logs.can_arise(STEPS) {
         Arising::Yes(story) => {
@@ -57,6 +75,9 @@ pub fn can_arise(logs: &str) -> Result<Ts<ArisingView>, JsValue> {
         Arising::No(reason) => {
             let (code, facts) = reason.sentence(&logs);
             view.verdict = "no";
+            let larger = (!is_size_stated).then(|| logs.in_larger_cluster());
+            view.larger =
+                larger.map(|it| LargerClusterView { verdict: it.word(), servers: it.servers() });
             view.reason = Some(ArisingReasonView { code, text: facts.to_string(), facts });
         }
         Arising::Unknown => {}

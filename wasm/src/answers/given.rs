@@ -1,5 +1,6 @@
 //! What typed logs say, and nothing else.
 
+use super::premises::PremisesView;
 use crate::convert::to_js;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -11,6 +12,7 @@ pub struct GivenLogsView {
     first_index: u64,
     /// S1 is the first.
     servers: Vec<GivenLogView>,
+    premises: PremisesView,
 }
 
 /// What is given about one server. A term or a commit index that is not given is missing.
@@ -38,7 +40,7 @@ pub struct GivenEntryView {
 /// Reads typed logs, or the logs of a scenario file. It adds no default.
 #[wasm_bindgen]
 pub fn read_logs(logs: &str) -> Result<Ts<GivenLogsView>, JsValue> {
-    let logs = super::read(logs)?;
+    let (logs, premises) = super::read(logs)?;
     let servers = logs.servers.into_iter().map(|log| {
         let entries = log
             .terms
@@ -53,7 +55,11 @@ pub fn read_logs(logs: &str) -> Result<Ts<GivenLogsView>, JsValue> {
             is_leader: log.is_leader,
         }
     });
-    to_js(&GivenLogsView { first_index: logs.base + 1, servers: servers.collect() })
+    to_js(&GivenLogsView {
+        first_index: logs.base + 1,
+        servers: servers.collect(),
+        premises: premises.into(),
+    })
 }
 
 /// A scenario file that the page's own module can play.

@@ -1,9 +1,12 @@
 //! "Is this history linearizable?", for a history that is typed as bars.
 
+use super::premises::PremisesView;
 use crate::convert::to_js;
 use crate::error::LabError;
 use kvraft_engine::kv::Answer;
-use kvraft_sim::check::linearizability::{Judgement, MissingKey, Point, judge_calls_as};
+use kvraft_sim::check::linearizability::{
+    ANSWERS_MAX, Judgement, MissingKey, Point, judge_calls_as,
+};
 use kvraft_sim::history::{Limits, LineError, Parsed, Reader, Wrong};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -13,8 +16,6 @@ const LIMITS: Limits = Limits { operations: 10_000, bytes: 1 << 20 };
 
 /// The maximum number of operations that the search looks at for a key.
 const STEPS: u64 = 500_000;
-
-const READS_MAX: usize = 10;
 
 /// A typed history, and its verdict.
 #[derive(Debug, Serialize, Tsify)]
@@ -28,6 +29,10 @@ pub struct HistoryAnswerView {
     order: Vec<usize>,
     /// With `illegal`: the calls that contradict each other.
     culprits: Vec<BarCulpritView>,
+    /// With `unknown`: the history is linearizable only if every key begins with this value.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    needed_first_value: Option<String>,
+    premises: PremisesView,
 }
 
 /// One call. Its times are columns of the text.
@@ -45,6 +50,8 @@ pub struct BarView {
     point: Option<u64>,
     /// With `linearizable`: legal replies of a read such as `Rx?`, for the first ten such reads.
     replies: Vec<String>,
+    /// Whether such a read may have further replies.
+    are_replies_cut: bool,
 }
 
 /// A call that is part of a contradiction.
@@ -54,6 +61,8 @@ pub struct BarCulpritView {
     bar: usize,
     /// Other results with which the history would be legal up to there.
     could_have_seen: Vec<String>,
+    /// Whether that list has reached its limit.
+    is_cut: bool,
 }
 
 /// Whether a text has bars, and is neither a log nor a history of another format.
@@ -74,13 +83,17 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
     let judged = judge_calls_as(calls, STEPS, parsed.semantics(MissingKey::AsShown));
     // The calls after the bars are the values with which keys begin.
     let is_bar = |operation: &usize| *operation < parsed.bars().len();
+    let needed = match &judged.judgement {
+        Judgement::Illegal(found) => parsed.with_other_beginning(&found.key, STEPS),
+        Judgement::Linearizable(_) | Judgement::Unknown { .. } => None,
+    };
     let (verdict, points, culprits): (_, &[Point], &[_]) = match &judged.judgement {
         Judgement::Linearizable(points) => ("linearizable", points, &[]),
-        Judgement::Illegal(found) => ("illegal", &[], &found.culprits),
-        Judgement::Unknown { .. } => ("unknown", &[], &[]),
+        Judgement::Illegal(found) if needed.is_none() => ("illegal", &[], &found.culprits),
+        Judgement::Illegal(_) | Judgement::Unknown { .. } => ("unknown", &[], &[]),
     };
     let (mut processes, mut clients, mut bars) = (Vec::new(), Vec::new(), Vec::new());
-    let mut asked = 0;
+    let asked = if verdict == "linearizable" { parsed.asked_reads() } else { Vec::new() };
     for (operation, (bar, call)) in parsed.bars().iter().zip(calls).enumerate() {
         let client = processes.iter().position(|it| *it == call.process).unwrap_or(processes.len());
         if client == processes.len() {
@@ -88,12 +101,10 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
             clients.push(bar.client.clone());
         }
         let point = points.iter().find(|it| it.operation == operation).map(|it| it.at);
-        let is_asked = verdict == "linearizable" && asked < READS_MAX;
-        let replies =
-            if is_asked { parsed.possible_replies(operation, STEPS / 10) } else { Vec::new() };
-        asked += usize::from(!replies.is_empty());
+        let replies = asked.iter().find(|(read, _)| *read == operation).map(|(_, it)| it);
         bars.push(BarView {
-            replies: replies.iter().map(result).collect(),
+            replies: replies.iter().flat_map(|it| &it.answers).map(result).collect(),
+            are_replies_cut: replies.is_some_and(|it| it.is_cut),
             client,
             label: bar.label.clone(),
             call: call.call,
@@ -104,9 +115,18 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
     let culprits = culprits.iter().filter(|it| is_bar(&it.operation)).map(|it| BarCulpritView {
         bar: it.operation,
         could_have_seen: it.could_have_seen.iter().map(result).collect(),
+        is_cut: it.could_have_seen.len() == ANSWERS_MAX,
     });
     let order = parsed.in_order(points).into_iter().filter(is_bar).collect();
-    to_js(&HistoryAnswerView { verdict, clients, bars, order, culprits: culprits.collect() })
+    to_js(&HistoryAnswerView {
+        verdict,
+        clients,
+        bars,
+        order,
+        culprits: culprits.collect(),
+        needed_first_value: needed.map(|(value, _)| value.to_string()),
+        premises: parsed.premises().clone().into(),
+    })
 }
 
 fn read(text: &str) -> Result<Parsed, LineError> {

@@ -6,13 +6,15 @@ mod fates;
 mod given;
 mod history;
 pub(crate) mod history_error;
+mod premises;
 
 #[cfg(feature = "session")]
 pub(crate) use fates::{FatesView, fates_at};
 
 use crate::error::LabError;
 use kvraft_sim::logs::Logs;
+use kvraft_sim::premises::Premises;
 
-fn read(logs: &str) -> Result<Logs, LabError> {
-    Ok(kvraft_sim::scenario::given_logs(logs)?)
+fn read(logs: &str) -> Result<(Logs, Premises), LabError> {
+    Ok(kvraft_sim::scenario::logs_with_premises(logs)?)
 }

@@ -224,7 +224,7 @@ fn judge(file: &Path, arguments: &Arguments, speakers: &mut Speakers) -> u8 {
             ));
             USAGE
         }
-        Ok(Content::History(parsed)) => judge_history(&name, parsed, arguments),
+        Ok(Content::History(parsed)) => judge_history(&name, *parsed, arguments),
         Err(failure) => fail(&name, failure, arguments),
     }
 }
@@ -252,10 +252,11 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
     });
     let explained = arguments.explain.then(|| explain::calls(&parsed.history));
     if arguments.json {
-        let verdict = match &needed {
+        let mut verdict = match &needed {
             Some(needed) => needed.in_json(name),
             None => history::in_json(name, &parsed, &judged),
         };
+        history::add_premises(&mut verdict, &parsed);
         say_json(verdict, explained);
     } else {
         let mut verdict = if let Some(needed) = &needed {
@@ -264,6 +265,7 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
             let hint = doubted.and_then(|found| history::hint_at_initial(&parsed, found));
             history::in_words(&parsed, &judged).into_iter().chain(hint).collect()
         };
+        verdict.extend(history::premises_in_words(&parsed));
         verdict[0].insert_str(0, &format!("{name}: "));
         say_explained(explained);
         say_lines(verdict);

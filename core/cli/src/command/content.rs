@@ -19,7 +19,7 @@ const KINDS: &str = "`check` reads a trace (raft.jsonl), the output of `go test`
 
 /// What a file contains.
 pub enum Content {
-    History(Parsed),
+    History(Box<Parsed>),
     Evidence(Box<Evidence>),
 }
 
@@ -90,7 +90,7 @@ pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failu
         piece = next()?;
     };
     parsed
-        .map(Content::History)
+        .map(|parsed| Content::History(Box::new(parsed)))
         .map_err(|error| seems.map_or_else(|| error.into(), |it| other(&it)))
 }
 

@@ -140,19 +140,38 @@ fn order(parsed: &Parsed, points: &[Point]) -> Option<String> {
     Some(format!("  a legal order: {}", labels.join(", ")))
 }
 
-/// The possible replies of the first reads such as `Rx?`.
+/// The possible replies of each read such as `Rx?`.
 fn asked_reads(parsed: &Parsed) -> impl Iterator<Item = String> {
-    const READS_MAX: usize = 10;
-    const STEPS: u64 = 100_000;
-    let replies = (0..parsed.bars().len()).filter_map(|at| {
-        let replies: Vec<String> =
-            parsed.possible_replies(at, STEPS).iter().map(ToString::to_string).collect();
-        let more = if replies.len() < ANSWERS_MAX { "" } else { ", and perhaps more" };
-        (!replies.is_empty()).then(|| {
-            format!("  {} can return {}{more}", as_typed(parsed, at), replies.join(" or "))
-        })
-    });
-    replies.take(READS_MAX)
+    parsed.asked_reads().into_iter().map(|(at, replies)| {
+        let read = as_typed(parsed, at);
+        let answers: Vec<String> = replies.answers.iter().map(ToString::to_string).collect();
+        let more = if replies.is_cut { ", and perhaps more" } else { "" };
+        if answers.is_empty() {
+            format!("  the replies of {read} are unknown: the search has reached its limit")
+        } else {
+            format!("  {read} can return {}{more}", answers.join(" or "))
+        }
+    })
+}
+
+/// What the verdict on a typed history assumes.
+pub fn premises_in_words(parsed: &Parsed) -> impl Iterator<Item = String> {
+    super::premises::in_words(parsed.premises()).into_iter().map(|line| format!("  {line}"))
+}
+
+/// Adds what only a typed history has to the object of its verdict.
+pub fn add_premises(object: &mut Value, parsed: &Parsed) {
+    if parsed.bars().is_empty() {
+        return;
+    }
+    object["premises"] = super::premises::in_json(parsed.premises());
+    if object["verdict"] == "linearizable" {
+        object["reads"] = all(&parsed.asked_reads(), |(at, replies)| {
+            let (line, column) = (parsed.history.lines[*at], parsed.history.calls[*at].call);
+            let answers = all(&replies.answers, answer_value);
+            json!({ "line": line, "call": column, "replies": answers, "cut": replies.is_cut })
+        });
+    }
 }
 
 /// An operation of a typed history: its label and its client, or the value with which a key begins.
@@ -182,7 +201,8 @@ fn culprit(parsed: &Parsed, Culprit { operation, could_have_seen }: &Culprit) ->
     let others = if others.is_empty() {
         String::new()
     } else {
-        format!("; could have been {}", others.join(", "))
+        let more = if others.len() < ANSWERS_MAX { "" } else { ", and perhaps more" };
+        format!("; could have been {}{more}", others.join(", "))
     };
     let line = history.lines[*operation];
     if parsed.bars().is_empty() {

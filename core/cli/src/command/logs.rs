@@ -1,10 +1,11 @@
 //! `kvraft-lab logs`: answers the questions about typed logs.
 
 use super::input::{self, DOCUMENT_MAX};
-use super::{FOUND, complain, say, say_lines, unreadable};
+use super::{FOUND, complain, premises, say, say_lines, unreadable};
 use kvraft_engine::encoding::decode;
-use kvraft_sim::logs::{Arising, Entries, Fate, Logs, Moment, STEPS};
-use kvraft_sim::scenario::given_logs;
+use kvraft_sim::logs::{Arising, Candidate, Entries, Fate, Larger, Logs, Moment, STEPS};
+use kvraft_sim::premises::Premises;
+use kvraft_sim::scenario::logs_with_premises;
 use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
@@ -43,8 +44,8 @@ fn entry(text: &str) -> Result<(u64, u64), &'static str> {
 
 /// Prints the answers.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let logs = match read(&arguments.logs) {
-        Ok(logs) => logs,
+    let (logs, premises) = match read(&arguments.logs) {
+        Ok(read) => read,
         Err(error) => return unreadable(&error),
     };
     let (arising, moment) = (logs.can_arise(STEPS), Moment::of_logs(&logs));
@@ -60,14 +61,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         let fates = fates.ok_or_else(|| verdict(&logs, &arising));
         fates.and_then(|fates| decided(&moment, &fates, entry, arguments.committed.is_some()))
     } else {
-        let future = fates.map(|fates| (moment.electable(), fates));
+        let larger = (code == FOUND && !premises.is_size_stated).then(|| logs.in_larger_cluster());
+        let answer = Answer { logs, premises, arising, larger, fates };
         if arguments.json {
-            say(&object(&logs, &arising, future).to_string());
+            say(&answer.in_json().to_string());
         } else {
-            say(&verdict(&logs, &arising));
-            if let Some((electable, fates)) = future {
-                print_future(&logs, &electable, &fates);
-            }
+            say_lines(answer.in_words());
         }
         return code.into();
     };
@@ -84,17 +83,17 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 }
 
 /// A file has precedence. A word such as `logs.txt` names a file even if that is missing.
-fn read(what: &str) -> Result<Logs, String> {
+fn read(what: &str) -> Result<(Logs, Premises), String> {
     let path = Path::new(what);
     let is_name = !what.contains(char::is_whitespace)
         && path.extension().is_some_and(|it| it.to_string_lossy().starts_with(char::is_alphabetic));
     if what != "-" && !path.is_file() && !is_name {
-        return given_logs(what).map_err(|error| error.to_string());
+        return logs_with_premises(what).map_err(|error| error.to_string());
     }
     let bytes = input::read(path, DOCUMENT_MAX).map_err(|error| format!("{what}: {error}"))?;
     let text = decode(&bytes)
         .map_err(|error| format!("{what}: {}", kvraft_sim::document::Unknown::Encoding(error)))?;
-    given_logs(&text).map_err(|error| format!("{what}: {error}"))
+    logs_with_premises(&text).map_err(|error| format!("{what}: {error}"))
 }
 
 /// The answer to "Can these logs arise?"
@@ -140,39 +139,106 @@ fn decided(
     if is_kept { kept } else { removed }.to_decide(moment, &entry).ok_or_else(not_open)
 }
 
-fn names(logs: &Logs, servers: &[u32]) -> Vec<String> {
-    servers.iter().map(|&id| logs.name(id)).collect()
+/// All answers about some logs.
+struct Answer {
+    logs: Logs,
+    premises: Premises,
+    arising: Arising,
+    larger: Option<Larger>,
+    /// None for logs that cannot arise.
+    fates: Option<Vec<Entries>>,
 }
 
-fn print_future(logs: &Logs, electable: &[u32], fates: &[Entries]) {
-    say(&format!("{} can be elected.", names(logs, electable).join(", ")));
-    if !fates.is_empty() {
-        say_lines(["", "index     term  fate     on"]);
+impl Answer {
+    fn names(&self, servers: &[u32], separator: &str) -> String {
+        servers.iter().map(|&id| self.logs.name(id)).collect::<Vec<_>>().join(separator)
     }
-    for Entries { first, last, term, servers, fate } in fates {
-        let indexes = if first == last { first.to_string() } else { format!("{first}-{last}") };
-        say(&format!("{indexes:8}{term:6}  {:9}{}", fate.word(), names(logs, servers).join(" ")));
-    }
-}
 
-fn object(logs: &Logs, arising: &Arising, future: Option<(Vec<u32>, Vec<Entries>)>) -> Value {
-    let mut object = json!({ "servers": logs.servers.len(), "verdict": "unknown", "text": verdict(logs, arising) });
-    match arising {
-        Arising::Yes(story) => {
-            object["verdict"] = "yes".into();
-            object["withoutNoOp"] = story.has_silent_leader().into();
+    fn in_words(&self) -> Vec<String> {
+        let mut lines = vec![verdict(&self.logs, &self.arising)];
+        lines.extend(self.larger.map(|larger| match larger {
+            Larger::Yes(servers) => format!("They can arise in a cluster of {servers} servers."),
+            Larger::No => "They cannot arise in a larger cluster either.".to_owned(),
+            Larger::Unknown => "Whether they can arise in a larger cluster is unknown.".to_owned(),
+        }));
+        let (omitted, down) = (&self.premises.omitted, &self.premises.down);
+        if !omitted.is_empty() {
+            lines.push(format!(
+                "Taken as empty, because no log is given: {}.",
+                self.names(omitted, ", ")
+            ));
         }
-        Arising::No(reason) => {
-            object["verdict"] = "no".into();
-            object["reason"] = reason.sentence(logs).0.into();
+        if !down.is_empty() {
+            lines.push(format!(
+                "Down: {}. Such a server neither votes nor wins. The fates assume that it may restart.",
+                self.names(down, ", ")
+            ));
         }
-        Arising::Unknown => {}
+        lines.extend(premises::in_words(&self.premises));
+        if let Some(fates) = &self.fates {
+            lines.extend(self.election());
+            lines.extend(self.table(fates));
+        }
+        lines
     }
-    if let Some((electable, fates)) = future {
-        let entries = |it: &Entries| json!({ "first": it.first, "last": it.last, "term": it.term, "servers": it.servers, "fate": it.fate.word() });
-        object["names"] = (1..).zip(&logs.servers).map(|(id, _)| logs.name(id)).collect();
-        object["electable"] = electable.into();
-        object["entries"] = fates.iter().map(entries).collect();
+
+    fn election(&self) -> impl Iterator<Item = String> {
+        let electable = self.logs.electable();
+        let winners =
+            if electable.is_empty() { "Nobody".to_owned() } else { self.names(&electable, ", ") };
+        let votes = |Candidate { server, voters, .. }| {
+            format!(
+                "  {} can get the votes of {}",
+                self.logs.name(server),
+                self.names(&voters, ", ")
+            )
+        };
+        [format!("{winners} can be elected.")]
+            .into_iter()
+            .chain(self.logs.candidates().into_iter().map(votes))
     }
-    object
+
+    fn table(&self, fates: &[Entries]) -> Vec<String> {
+        if fates.is_empty() {
+            return Vec::new();
+        }
+        let row = |Entries { first, last, term, servers, fate }: &Entries| {
+            let indexes = if first == last { first.to_string() } else { format!("{first}-{last}") };
+            format!("{indexes:8}{term:6}  {:9}{}", fate.word(), self.names(servers, " "))
+        };
+        ["", "index     term  fate     on"]
+            .map(str::to_owned)
+            .into_iter()
+            .chain(fates.iter().map(row))
+            .collect()
+    }
+
+    fn in_json(&self) -> Value {
+        let Self { logs, arising, .. } = self;
+        let mut object = json!({ "servers": logs.servers.len(), "verdict": "unknown", "text": verdict(logs, arising) });
+        match arising {
+            Arising::Yes(story) => {
+                object["verdict"] = "yes".into();
+                object["withoutNoOp"] = story.has_silent_leader().into();
+            }
+            Arising::No(reason) => {
+                object["verdict"] = "no".into();
+                object["reason"] = reason.sentence(logs).0.into();
+            }
+            Arising::Unknown => {}
+        }
+        if let Some(larger) = self.larger {
+            object["larger"] = json!({ "verdict": larger.word(), "servers": larger.servers() });
+        }
+        if let Some(fates) = &self.fates {
+            let entries = |it: &Entries| json!({ "first": it.first, "last": it.last, "term": it.term, "servers": it.servers, "fate": it.fate.word() });
+            let votes = |it: Candidate| json!({ "server": it.server, "voters": it.voters });
+            object["names"] = (1..).zip(&logs.servers).map(|(id, _)| logs.name(id)).collect();
+            object["electable"] = logs.electable().into();
+            object["candidates"] = logs.candidates().into_iter().map(votes).collect();
+            object["entries"] = fates.iter().map(entries).collect();
+        }
+        object["premises"] = premises::in_json(&self.premises);
+        object
+    }
 }

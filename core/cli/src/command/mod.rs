@@ -26,6 +26,7 @@ mod notes;
 mod output;
 mod own;
 mod parts;
+mod premises;
 mod program;
 mod replay;
 mod results;

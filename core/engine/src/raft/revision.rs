@@ -56,6 +56,12 @@ impl Revision {
         self < Self::R2
     }
 
+    /// A run from typed logs has the stated size, and a server that is marked as down begins crashed.
+    #[doc(hidden)]
+    pub fn plays_typed_premises(self) -> bool {
+        self >= Self::R2
+    }
+
     /// The checkers allow a large cluster more split votes than a small one.
     #[doc(hidden)]
     pub fn allows_more_split_votes(self) -> bool {

@@ -2,6 +2,7 @@
 
 use super::error::Wrong;
 use crate::check::linearizability::{Call, MissingKey, Outcome, Semantics};
+use crate::premises::Premises;
 use kvraft_engine::encoding::NotUnicode;
 use kvraft_engine::kv::{Answer, Command, Text};
 use kvraft_engine::sorted::{SortedMap, sort_by_number, sort_by_order};
@@ -49,6 +50,8 @@ pub struct Parsed {
     is_page: bool,
     pub(super) has_registers: bool,
     pub(super) bars: Vec<Bar>,
+    /// Empty unless the history was typed as bars.
+    pub(super) premises: Premises,
 }
 
 impl Parsed {
@@ -69,6 +72,12 @@ impl Parsed {
     #[doc(hidden)]
     pub fn bars(&self) -> &[Bar] {
         &self.bars
+    }
+
+    /// What the verdict on a history that was typed as bars assumes.
+    #[doc(hidden)]
+    pub fn premises(&self) -> &Premises {
+        &self.premises
     }
 
     /// The client of a call, as the file names it. On Porcupine's page, it may be negative.
@@ -322,6 +331,7 @@ impl Events {
         Parsed {
             history,
             bars: Vec::new(),
+            premises: Premises::default(),
             has_registers: self.has_registers,
             is_of_course: self.page == Some(Page::Versioned),
             is_page: self.page.is_some(),

@@ -25,6 +25,9 @@ impl Parsed {
             Ok((datum, "")) => self.history.begin_with(&datum.to_string().into()),
             Ok(_) | Err(_) => self.history.begin_with(&value.into()),
         }
+        for first in &mut self.premises.first_values {
+            (first.value, first.is_stated) = (self.history.first_value(&first.key), true);
+        }
     }
 
     /// For a history that is not linearizable at `key`: a first value of all registers with which it
@@ -47,6 +50,12 @@ impl Parsed {
 }
 
 impl History {
+    /// The value of a key's write on line 0.
+    pub(super) fn first_value(&self, key: &str) -> Option<Text> {
+        let mut first = self.calls.iter().zip(&self.lines).filter(|(_, line)| **line == 0);
+        first.find(|(call, _)| call.command.key() == key)?.0.command.values().next().cloned()
+    }
+
     fn begin_with(&mut self, value: &Text) {
         // The writes of nil on line 0 are the last calls.
         self.lines.retain(|&line| line > 0);

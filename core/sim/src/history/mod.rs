@@ -276,6 +276,10 @@ impl Reader {
         if text.starts_with("```") || text.starts_with("~~~") {
             self.fences += 1;
             self.bars.fence(self.line);
+            let info = text.trim_start_matches(['`', '~']);
+            if self.layout.is_none() && !info.bytes().all(|it| it.is_ascii_lowercase()) {
+                self.bars.aside(info, self.line);
+            }
             // What came before was prose.
             self.stranger = self.stranger.filter(|_| self.fences > 1);
             return true;
@@ -286,6 +290,9 @@ impl Reader {
             && self.fences.is_multiple_of(2)
             && !text.starts_with(['[', '(', '#'])
             && Format::of(text).is_none();
+        if (is_comment || is_prose) && self.layout.is_none() {
+            self.bars.aside(text, self.line);
+        }
         is_comment || is_prose
     }
 

@@ -1,36 +1,36 @@
 //! What the answer about a typed history says: one legal order, and the possible replies of a read.
 
 use super::Parsed;
-use crate::check::linearizability::{Call, Judgement, MissingKey, Outcome, Point, judge_calls_as};
-use kvraft_engine::kv::{Answer, Command};
+use crate::check::linearizability::{Call, Outcome, Point, Replies, possible_replies};
+use kvraft_engine::kv::Command;
+
+/// The number of reads whose replies are searched, and the steps for each.
+const READS_MAX: usize = 10;
+const STEPS: u64 = 1_000_000;
 
 impl Parsed {
-    /// Replies with which a read that has returned without a known reply, as in `Rx?`, keeps the history
-    /// legal. Empty for any other call. There may be more: at most `ANSWERS_MAX` are tried.
+    /// For a linearizable typed history: each read that has returned without a known reply, as in
+    /// `Rx?`, with its position and its possible replies.
     #[doc(hidden)]
-    pub fn possible_replies(&self, operation: usize, steps: u64) -> Vec<Answer> {
-        let call = &self.history.calls[operation];
-        if !matches!(call.command, Command::Get { .. })
-            || call.outcome != Outcome::Unknown
-            || call.returned.is_none()
-        {
-            return Vec::new();
-        }
-        let judged_with = |answer: &Answer| {
-            let mut calls = self.history.calls.clone();
-            calls[operation].outcome = Outcome::Answered(answer.clone());
-            judge_calls_as(&calls, steps, self.semantics(MissingKey::AsShown)).judgement
+    pub fn asked_reads(&self) -> Vec<(usize, Replies)> {
+        let calls = &self.history.calls;
+        let is_asked = |&at: &usize| {
+            let Call { command, outcome, returned, .. } = &calls[at];
+            matches!(command, Command::Get { .. })
+                && *outcome == Outcome::Unknown
+                && returned.is_some()
         };
-        // No label can have this value, so the checker names the others.
-        let Judgement::Illegal(found) = judged_with(&Answer::Value("\n".into())) else {
-            return Vec::new();
+        let replies = |(earlier, at)| {
+            (
+                at,
+                if earlier < READS_MAX {
+                    possible_replies(calls, at, STEPS)
+                } else {
+                    Replies::UNKNOWN
+                },
+            )
         };
-        let named = found
-            .culprits
-            .into_iter()
-            .filter(|it| it.operation == operation)
-            .flat_map(|it| it.could_have_seen);
-        named.filter(|answer| matches!(judged_with(answer), Judgement::Linearizable(_))).collect()
+        (0..self.bars.len()).filter(is_asked).enumerate().map(replies).collect()
     }
 
     /// The operations of a linearization. Calls on different keys may take effect at one moment, and a

@@ -112,7 +112,8 @@ impl Logs {
     }
 
     fn without_commands(&self) -> Self {
-        let bare = |log: &Log| Log { commands: Vec::new(), name: None, ..log.clone() };
+        let bare =
+            |log: &Log| Log { commands: Vec::new(), name: None, is_down: false, ..log.clone() };
         Self { base: self.base, servers: self.servers.iter().map(bare).collect() }
     }
 

@@ -22,7 +22,7 @@ use super::search::{Found, Kind, Question, Terms};
 use super::space::Space;
 use super::story::Story;
 use super::tree::Tree;
-use super::{Log, Logs, Rank, members, rank};
+use super::{Log, Logs, Rank, members};
 
 /// What may become of an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -193,17 +193,6 @@ impl Moment {
         };
         let mut safe = tree.path(Future::new(&tree, self).safe());
         tree.log(safe.find(|&node| copies(node) >= self.logs.majority()).unwrap_or(0))
-    }
-
-    /// The servers whose logs can win an election now, counted from 1.
-    pub fn electable(&self) -> Vec<u32> {
-        let logs = &self.logs.servers;
-        let votes = |own: &[u64]| logs.iter().filter(|it| rank(&it.terms) <= rank(own)).count();
-        (1..)
-            .zip(logs)
-            .filter(|(_, log)| votes(&log.terms) >= self.logs.majority())
-            .map(|(id, _)| id)
-            .collect()
     }
 
     /// The entries in memory after the base, sorted by index and term. None if the logs violate Log Matching.

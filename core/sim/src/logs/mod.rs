@@ -12,6 +12,8 @@
 //! | `search` | finds the elections that lead to a state. It has the proof that it misses none |
 //! | `story` | turns what the search has found into steps, and checks each step |
 //! | `arise` · `reason` | the first question · the reasons for a no |
+//! | `larger` | the first question again, with further servers |
+//! | `election` | who can be elected now, and by whom |
 //! | `defaults` | the terms and votes that given logs leave out |
 //! | `moment` | all in a run that decides the second question |
 //! | `transfer` | a moment as numbers |
@@ -21,8 +23,10 @@
 mod arise;
 pub(crate) mod command;
 mod defaults;
+mod election;
 mod fates;
 mod flaws;
+mod larger;
 mod moment;
 mod reason;
 mod search;
@@ -35,7 +39,9 @@ mod witness;
 
 pub use arise::Arising;
 pub use defaults::Start;
+pub use election::Candidate;
 pub use fates::{Entries, Fate};
+pub use larger::Larger;
 pub use moment::Moment;
 pub use reason::Reason;
 pub use story::Story;
@@ -65,6 +71,8 @@ pub struct Log {
     pub commit: Option<u64>,
     /// Whether it is known to be a leader.
     pub is_leader: bool,
+    /// Whether it is down. It then neither votes nor wins, and it may restart.
+    pub is_down: bool,
     /// What the question calls it, if that is not its name in the simulator.
     pub name: Option<String>,
 }
@@ -80,6 +88,11 @@ impl Logs {
     pub fn name(&self, server: u32) -> String {
         let mut named = (1..).zip(&self.servers).filter(|(id, _)| *id == server);
         named.find_map(|(_, log)| log.name.clone()).unwrap_or_else(|| format!("S{server}"))
+    }
+
+    /// The servers that are down, counted from 1.
+    pub fn down(&self) -> Vec<u32> {
+        (1..).zip(&self.servers).filter(|(_, log)| log.is_down).map(|(id, _)| id).collect()
     }
 
     fn majority(&self) -> usize {

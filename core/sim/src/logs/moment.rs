@@ -34,6 +34,8 @@ impl Moment {
         let mut logs = given.clone();
         for (log, start) in logs.servers.iter_mut().zip(given.starts()) {
             log.term = Some(start.term);
+            // After its restart, a leader is a follower.
+            log.is_leader &= !log.is_down;
         }
         let mut offers = Vec::new();
         for (at, leader) in logs.servers.iter().enumerate().filter(|(_, log)| log.is_leader) {
@@ -94,6 +96,7 @@ impl Moment {
                 terms,
                 term: Some(term.0),
                 is_leader,
+                is_down: node.status() == Status::Crashed,
                 ..Log::default()
             });
         }

@@ -5,13 +5,13 @@ use super::{Log, Logs};
 use crate::sim::SERVERS_MAX;
 
 impl Moment {
-    /// The base and the number of servers; each server's term, role, log and disk; then each offer. A log begins with its length.
+    /// The base and the number of servers; each server's term, role, whether it is down, log and disk; then each offer. A log begins with its length.
     pub fn to_numbers(&self) -> Vec<u64> {
         let mut numbers = vec![self.logs.base, self.disks.len() as u64];
         let mut add =
             |head: &[u64], log: &[u64]| numbers.extend([head, &[log.len() as u64], log].concat());
         for (log, disk) in self.logs.servers.iter().zip(&self.disks) {
-            add(&[log.term.unwrap_or(0), log.is_leader.into()], &log.terms);
+            add(&[log.term.unwrap_or(0), log.is_leader.into(), log.is_down.into()], &log.terms);
             add(&[], disk);
         }
         for offer in &self.offers {
@@ -31,10 +31,12 @@ impl Moment {
         for _ in 0..count {
             let term = Some(*rest.split_off_first()?);
             let is_leader = *rest.split_off_first()? == 1;
+            let is_down = *rest.split_off_first()? == 1;
             moment.logs.servers.push(Log {
                 terms: take_log(&mut rest)?,
                 term,
                 is_leader,
+                is_down,
                 ..Log::default()
             });
             moment.disks.push(take_log(&mut rest)?);

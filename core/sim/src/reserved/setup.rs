@@ -21,6 +21,8 @@ const WHOLE_RUN: NodeId = NodeId(0);
 /// The positions of the later parts.
 const REVISION_OF_CLERKS: usize = 0;
 const REVISION_OF_SERVERS: usize = 1;
+/// The position of a server's own later part.
+const IS_DOWN: usize = 0;
 
 fn extra_id(server: NodeId) -> NodeId {
     NodeId(u32::MAX - server.0)
@@ -35,6 +37,7 @@ impl Setup {
             disk: self.disks.get(&server),
             commit_index: LogIndex(extra.map_or(0, |extra| extra.current_term.0)),
             is_leader: extra.is_some_and(|extra| extra.voted_for.is_some()),
+            is_down: self.later_part(server, IS_DOWN) != 0,
         }
     }
 
@@ -46,6 +49,12 @@ impl Setup {
             extra.current_term = Term(commit_index.0);
             extra.voted_for = is_leader.then_some(server);
         }
+    }
+
+    /// Lets a server begin crashed.
+    #[cfg(feature = "json")]
+    pub(crate) fn start_down(&mut self, server: NodeId) {
+        self.set_later_part(server, IS_DOWN, 1);
     }
 
     /// Removes the servers with an id above `count`, and all that the start says about them. A vote

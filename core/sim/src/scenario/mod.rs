@@ -20,7 +20,7 @@ pub use condition::{Condition, MESSAGES, RoleName};
 pub use json::{FormatError, LinkError, Problem, VERSION, challenge_schema, schema};
 #[cfg(feature = "json")]
 #[doc(hidden)]
-pub use json::{VOCABULARY, given_logs, pack, unpack, with_complete_logs};
+pub use json::{VOCABULARY, given_logs, logs_with_premises, pack, unpack, with_complete_logs};
 pub(crate) use script::Script;
 pub use script::{Told, Trouble, Verdict};
 

@@ -113,12 +113,15 @@ impl World {
     #[cold]
     pub(super) fn load_memory(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let ServerStart { disk, commit_index, is_leader, .. } = self.setup.start_of(node.id);
+        let ServerStart { disk, commit_index, is_leader, is_down, .. } =
+            self.setup.start_of(node.id);
         let term = disk.map(|disk| disk.current_term);
-        if node.incarnation == 0
-            && node.status != Status::Crashed
-            && term == Some(node.raft().current_term())
-        {
+        if node.incarnation > 0 || node.status == Status::Crashed {
+            return;
+        }
+        if is_down {
+            self.crash(at);
+        } else if term == Some(node.raft().current_term()) {
             self.drive(at, 0, |server, driver| server.assume(commit_index, is_leader, driver));
             self.set_alarm(at);
         }

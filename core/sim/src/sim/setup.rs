@@ -55,6 +55,8 @@ pub struct ServerStart<'a> {
     pub commit_index: LogIndex,
     /// Whether it is leader.
     pub is_leader: bool,
+    /// Whether it begins crashed.
+    pub is_down: bool,
 }
 
 impl Setup {

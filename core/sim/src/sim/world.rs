@@ -164,7 +164,7 @@ impl World {
 
     fn add_node(&mut self, id: NodeId) {
         let start = self.setup.start_of(id);
-        let has_memory = start.is_leader || start.commit_index.0 > 0;
+        let has_memory = start.is_leader || start.is_down || start.commit_index.0 > 0;
         let durable = start.disk.cloned().unwrap_or_default();
         let disk = Disk::new(durable, self.setup.disk);
         let options = Arc::new(Options::of(id, &self.setup));

@@ -3,6 +3,7 @@
 
 mod brute_force;
 mod defaults;
+mod premises;
 mod questions;
 mod runs;
 #[path = "../../../../tests/engine/src/seeds.rs"]

@@ -126,5 +126,5 @@ fn the_fates_of_figure_7_and_figure_8() {
     let figure_7 = "1-3/1 safe, 4-6/2 lost, 4-4/4 safe, 5-5/4 safe, 6-7/4 lost, 6-7/5 safe, 7-11/3 lost, 8-9/6 safe, \
         10-10/6 open, 11-11/6 open, 11-12/7 open";
     assert_eq!(fates(FIGURE_7), figure_7);
-    assert_eq!(Moment::of_logs(&typed(FIGURE_7)).electable(), [1, 2, 4, 5]);
+    assert_eq!(typed(FIGURE_7).electable(), [1, 2, 4, 5]);
 }

@@ -59,7 +59,7 @@ pub(super) fn find(key: &Key<'_>, steps: u64) -> Counterexample {
         .iter()
         .map(|&at| Culprit {
             operation: key.places[cut.origin[at as usize]],
-            could_have_seen: alternatives(&cut.views, at as usize, &mut left),
+            could_have_seen: alternatives(&cut.views, at as usize, ANSWERS_MAX, &mut left).0,
         })
         .collect();
     let place = |operation: &usize| key.places.binary_search(operation).unwrap_or_default();
@@ -259,22 +259,31 @@ fn observed<'a>(view: &View<'a>) -> impl Iterator<Item = &'a str> {
     expected.into_iter().chain(answered)
 }
 
-/// Other answers that one of the operations could have received.
-fn alternatives(views: &[View<'_>], at: usize, left: &mut u64) -> Vec<Answer> {
+/// Other answers that one of the operations could have received, and whether these are all.
+pub(super) fn alternatives(
+    views: &[View<'_>],
+    at: usize,
+    most: usize,
+    left: &mut u64,
+) -> (Vec<Answer>, bool) {
     let mut answers: Vec<Answer> = Vec::new();
     if matches!(views[at].command, Command::Put { .. } | Command::Append { .. }) {
-        return answers;
+        return (answers, true);
     }
     // An order takes at least one step for each operation that has returned.
     let needed = views.iter().filter(|view| view.is_known()).count() as u64;
-    while answers.len() < ANSWERS_MAX && needed <= *left / 16 {
+    while answers.len() < most && needed <= *left / 16 {
         let mut views = views.to_vec();
         views[at].saw = Saw::NoneOf(&answers);
         let given = *left / 16;
         let mut rest = given;
         let found = search(&views, &[], &mut rest);
         *left -= given - rest;
-        let Found::Order(order) = found else { break };
+        let order = match found {
+            Found::Order(order) => order,
+            Found::Nothing => return (answers, true),
+            Found::RanOut => break,
+        };
         let mut store = Store::default();
         let answer = order.into_iter().find_map(|placed| {
             let answer = store.execute(views[placed as usize].command);
@@ -283,5 +292,5 @@ fn alternatives(views: &[View<'_>], at: usize, left: &mut u64) -> Vec<Answer> {
         let Some(answer) = answer else { break };
         answers.push(answer);
     }
-    answers
+    (answers, false)
 }

@@ -41,6 +41,8 @@ mod shorten;
 
 mod state;
 
+mod replies;
+
 mod table;
 
 mod turns;
@@ -54,6 +56,9 @@ pub use ledger::{Ledger, Ruling};
 pub(super) use live::Live;
 pub use live::Standing;
 pub use missing::MissingKey;
+#[doc(hidden)]
+pub use replies::Replies;
+pub(crate) use replies::possible_replies;
 pub use semantics::Semantics;
 pub use shorten::check_shortened;
 pub use witness::{Flaw, Point};

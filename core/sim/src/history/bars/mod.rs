@@ -12,8 +12,8 @@
 //!   of that column. Bars of one row are always in order.
 //! - A bar without its right stroke never returned. A read without a value, `Rx?`, constrains nothing.
 //! - A key begins empty. It begins as 0 if a client has seen 0, and an empty key cannot explain that.
-//!   A line such as `initially x = 5` directly above the rows gives other first values.
-//! - Text above and below the rows is skipped, unless it seems to be a damaged row.
+//!   A line such as `initially x = 5` above the rows gives other first values.
+//! - Other text above and below the rows is named as unused, unless it seems to be a damaged row.
 
 mod label;
 
@@ -22,6 +22,7 @@ mod row;
 use super::error::{LineError, Wrong};
 use super::events::{Bar, History, Parsed};
 use crate::check::linearizability::{Call, Outcome, Verdict, check_calls};
+use crate::premises::{DividedLabel, FirstValue, Premises, UNUSED_MAX};
 use crate::sniff::has_bar;
 use kvraft_engine::kv::{Answer, Command, Text};
 use row::Row;
@@ -36,13 +37,22 @@ const KEYS: &str = "a key in every bar or in none, and one spelling for each key
 const SPACES: &str =
     "spaces in place of tabs, because the order of the bars depends on a tab's width";
 
+/// A line such as `initially x = 5, y = 0`.
+#[derive(Clone, Debug)]
+struct Stated {
+    line: u64,
+    text: String,
+    values: Vec<(Text, Text)>,
+}
+
 /// The rows so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Bars {
     rows: Vec<Row>,
     count: usize,
-    /// The keys whose first values are stated.
-    first_values: Vec<(Text, Text)>,
+    /// The lines that state first values.
+    stated: Vec<Stated>,
+    premises: Premises,
     /// The last line with other text, and whether it seems to be a damaged row.
     other: Option<(u64, bool)>,
     /// The first error. It counts only if the file turns out to have no other format.
@@ -76,12 +86,25 @@ impl Bars {
         self.other = Some((line, false));
     }
 
+    /// Notes a text that is no part of the history.
+    pub(super) fn aside(&mut self, text: &str, line: u64) {
+        if text.contains(char::is_alphanumeric) {
+            self.premises.add_unused(line, text);
+        }
+    }
+
     fn text(&mut self, text: &str, line: u64) -> Result<(), LineError> {
-        if row::is_decoration(text) {
+        if row::is_idle_client(text) {
             return Ok(());
         }
-        if self.rows.is_empty() {
-            self.first_values = label::first_values(text).unwrap_or_default();
+        let may_state = self.rows.is_empty() && self.stated.len() < UNUSED_MAX;
+        match label::first_values(text).filter(|it| may_state && !it.is_empty()) {
+            Some(values) => self.stated.push(Stated { line, text: text.to_owned(), values }),
+            None => self.aside(text, line),
+        }
+        // A time axis may be between the rows.
+        if !text.contains(char::is_alphabetic) {
+            return Ok(());
         }
         let is_damaged = row::seems_damaged(text);
         let is_below_row = !self.rows.is_empty() && self.other.is_none();
@@ -103,6 +126,7 @@ impl Bars {
         if is_again || (is_apart && row.name.is_empty()) {
             return Err(expected(ONE_HISTORY, line));
         }
+        self.aside(&row.remark, line);
         self.count += row.bars.len();
         if self.count > BARS_MAX {
             return Err(LineError { line, kind: Wrong::TooLong });
@@ -156,8 +180,15 @@ impl Bars {
     /// Makes these rows the history of a file that has no other operations.
     pub(super) fn finish(mut self, parsed: &mut Parsed) {
         self.read_letters_as_values();
+        let mut keys: Vec<Text> = Vec::new();
+        let mut premises = self.premises;
         for (process, row) in (1..).zip(self.rows) {
             for bar in row.bars {
+                let key = Text::from(bar.operation.command.key());
+                premises.divided_label = premises.divided_label.or_else(|| divided(&bar, &key));
+                if !keys.contains(&key) {
+                    keys.push(key);
+                }
                 let label::Operation { command, outcome, .. } = bar.operation;
                 let returned = (!bar.is_open).then_some(bar.end[0]);
                 let call = Call { process, command, call: bar.start[0], returned, outcome };
@@ -166,12 +197,51 @@ impl Bars {
                 parsed.bars.push(Bar { client: row.name.clone(), label: bar.label });
             }
         }
-        parsed.has_registers = self.first_values.is_empty();
-        for (key, value) in &self.first_values {
-            parsed.history.write_first(1, key, value);
-        }
+        let stated = write_stated(&self.stated, &keys, &mut parsed.history, &mut premises);
+        parsed.has_registers = stated.is_empty();
         begin_with_zeros(&mut parsed.history);
+        let first = |key: Text| {
+            let (value, is_stated) = (parsed.history.first_value(&key), stated.contains(&key));
+            FirstValue { key, value, is_stated }
+        };
+        premises.first_values = keys.into_iter().map(first).collect();
+        parsed.premises = premises;
     }
+}
+
+/// Gives each of the keys its last stated value, and returns the keys that have one.
+fn write_stated(
+    lines: &[Stated],
+    keys: &[Text],
+    history: &mut History,
+    premises: &mut Premises,
+) -> Vec<Text> {
+    let mut written = Vec::new();
+    for Stated { line, text, values } in lines.iter().rev() {
+        for (key, value) in values {
+            if keys.contains(key) && !written.contains(key) {
+                history.write_first(1, key, value);
+                written.push(key.clone());
+            } else if values.len() == 1 {
+                premises.add_unused(*line, text);
+            } else {
+                premises.add_unused(*line, &format!("{key} = {value}"));
+            }
+        }
+    }
+    written
+}
+
+/// How a label such as `Axy` was read.
+fn divided(bar: &row::Drawn, key: &Text) -> Option<DividedLabel> {
+    let value = bar.label.get(1..)?.strip_prefix(&**key)?;
+    let is_word = value.bytes().all(|it| it.is_ascii_lowercase()) && !value.is_empty();
+    let has_value = bar.operation.outcome != Outcome::Answered(Answer::NoKey);
+    (bar.operation.has_key && is_word && has_value).then(|| DividedLabel {
+        label: bar.label.clone(),
+        key: key.clone(),
+        value: value.into(),
+    })
 }
 
 fn expected(what: &str, line: u64) -> LineError {

@@ -24,6 +24,8 @@ pub(super) struct Row {
     /// At least one.
     pub bars: Vec<Drawn>,
     pub has_tab: bool,
+    /// What follows the last bar, such as `(sent twice)`.
+    pub remark: String,
 }
 
 #[derive(Clone, Debug)]
@@ -87,14 +89,19 @@ impl Row {
         if !bars.last().ok_or(BAR)?.is_open && has_failed {
             return Err(FAILED);
         }
-        Ok(Self { line, name: name.to_owned(), bars, has_tab: text.contains('\t') })
+        Ok(Self {
+            line,
+            name: name.to_owned(),
+            bars,
+            has_tab: text.contains('\t'),
+            remark: remark.to_owned(),
+        })
     }
 }
 
-/// Whether a line has no letter, as a time axis, or is only the name of a client that does nothing.
-pub(super) fn is_decoration(text: &str) -> bool {
-    !text.contains(char::is_alphabetic)
-        || behind_name(text).is_some_and(|it| it.trim_matches(is_line).is_empty())
+/// Whether a line is only the name of a client that does nothing.
+pub(super) fn is_idle_client(text: &str) -> bool {
+    behind_name(text).is_some_and(|it| it.trim_matches(is_line).is_empty())
 }
 
 /// Whether a line without a bar was meant to have one: `C3: Rx1`, `-Rx1-|`.

@@ -1,6 +1,7 @@
 use super::label;
 use crate::check::linearizability::{Judgement, MissingKey, Outcome, judge_calls_as};
 use crate::history::{LineError, Parsed, Reader};
+use crate::premises::FirstValue;
 use kvraft_engine::rng::Rng;
 
 fn parsed(text: &str) -> Result<Parsed, LineError> {
@@ -137,6 +138,77 @@ fn what_is_ambiguous_is_refused_at_its_line() {
         let error = parsed(text).expect_err(text);
         assert!(error.line == line && error.to_string().contains(expected), "{text}\n{error}");
     }
+}
+
+fn unused(text: &str) -> Vec<(u64, String)> {
+    let unused = parsed(text).expect(text).premises().unused.clone();
+    unused.into_iter().map(|it| (it.line, it.text)).collect()
+}
+
+#[test]
+fn first_values_hold_across_other_text_and_are_part_of_the_premises() {
+    let first = |text| {
+        let values = parsed(text).expect(text).premises().first_values.clone();
+        let named = |it: FirstValue| format!("{} {:?} {}", it.key, it.value, it.is_stated);
+        values.into_iter().map(named).collect::<Vec<_>>().join(", ")
+    };
+    let text = "initially x = 1\ny = 2\nIs this linearizable?\n|-Rx1-| |-Ry2-| |-Wz1-|";
+    assert_eq!(first(text), r#"x Some("1") true, y Some("2") true, z None false"#);
+    assert_eq!(unused(text), [(3, "Is this linearizable?".to_owned())]);
+    assert_eq!(first("|-Rx0-|\n        |-Wx0-|"), r#"x Some("0") false"#);
+    assert_eq!(unused("x = 1\nx = 2, n = 3\n|-Rx2-|"), [(1, "x = 1".into()), (2, "n = 3".into())]);
+}
+
+#[test]
+fn letters_that_were_divided_are_part_of_the_premises() {
+    let divided = |text| parsed(text).expect(text).premises().divided_label.clone();
+    let found = divided("|--Axy--| |--Axz--| |--Rxyxz--|").expect("Axy has two readings");
+    assert_eq!((&*found.label, &*found.key, &*found.value), ("Axy", "x", "y"));
+    for text in ["|-Wx1-| |-Rxnil-|", "|-Ax-| |-Ay-| |-Rxy-|", "|-A(x,a)-|", "|-append(a)-|"] {
+        assert_eq!(divided(text), None, "{text}");
+    }
+}
+
+#[test]
+fn a_further_word_or_line_is_used_named_or_refused() {
+    let text = "initially x = 1\nC1: |-Wx2-| |-Rx2-|\n```\nC2:";
+    let facts = |text: &str| parsed(text).ok();
+    for text in [text, "```\n|-Wx1-|\n   |-Rx?-|\n```", "|-Ax-| |-Ay---"] {
+        let said = |it: Parsed| {
+            let calls: Vec<_> = it.history.calls.iter().map(|it| it.command.clone()).collect();
+            (
+                calls,
+                it.bars().to_vec(),
+                it.premises().first_values.clone(),
+                it.premises().unused.len(),
+            )
+        };
+        let before = facts(text).map(said).expect("it is valid");
+        let words = [" banana ", " (slow) ", " # old ", " 很慢 "].map(|it| (it, &[' ', '\n'][..]));
+        let lines = ["\nx is initially 7\n", "\n# y = 7\n", "\nx = 7\n", "\n1 2 3\n"];
+        for (added, signs) in words.into_iter().chain(lines.map(|it| (it, &['\n'][..]))) {
+            for at in text.match_indices(signs).map(|(at, _)| at).chain([0, text.len()]) {
+                let text = [&text[..at], added, &text[at..]].concat();
+                assert!(facts(&text).map(said).as_ref() != Some(&before), "{added:?} in\n{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_read_has_all_its_replies_or_says_that_the_list_is_cut() {
+    let replies = |keys: &str| {
+        let appends: String =
+            keys.chars().flat_map(|it| ['|', '-', 'A', it, '-', '|', '\n']).collect();
+        let (_, replies) = parsed(&(appends + "|-R?-|")).expect("valid").asked_reads().remove(0);
+        (replies.answers.len(), replies.is_cut)
+    };
+    assert_eq!(
+        [replies("xyz"), replies("wxyz"), replies("vwxyz")],
+        [(16, false), (65, false), (100, true)]
+    );
+    let many = parsed(&"|-Rx?-| ".repeat(11)).expect("valid").asked_reads();
+    assert_eq!([many[9].1.is_cut, many[10].1.is_cut], [false, true]);
 }
 
 #[test]

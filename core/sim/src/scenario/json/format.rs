@@ -214,6 +214,7 @@ static LOG: Shape = Shape::Record(&[
     field("voted_for", &Shape::OrNull(&Shape::Server), "votedFor in that term."),
     field("entries", &Shape::Many(&ENTRY), "The entries from the first index on."),
     field("leader", &Shape::Switch, "Whether it leads its term at the start."),
+    field("down", &Shape::Switch, "Whether it begins crashed."),
     field("commit", &COUNT, "Its commitIndex at the start."),
     field(
         "name",
@@ -263,6 +264,11 @@ static SHOW: Shape = Shape::Record(&[
         "violations",
         &Shape::Switch,
         "Whether violations in the given logs are marked; true if absent. A `history` shows its verdict only if this is true.",
+    ),
+    field(
+        "decisive",
+        &Shape::Switch,
+        "An untouched figure prints this step. Without such a step, it prints the last one.",
     ),
 ]);
 static LABEL: Shape = Shape::Record(&[

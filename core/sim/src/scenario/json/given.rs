@@ -18,7 +18,7 @@ pub(super) fn logs(file: &Value) -> Logs {
             log.commands.push(command(entry));
         }
         (log.term, log.commit) = (number(value, "term"), number(value, "commit"));
-        log.is_leader = is_leader(value);
+        (log.is_leader, log.is_down) = (is_leader(value), is_down(value));
         log.name = value.get("name").and_then(Value::as_str).map(str::to_owned);
     }
     Logs { base: number(file, "first_index").unwrap_or(1) - 1, servers }
@@ -37,6 +37,16 @@ fn position(key: &str) -> Option<usize> {
 
 fn is_leader(log: &Value) -> bool {
     log.get("leader").and_then(Value::as_bool) == Some(true)
+}
+
+pub(super) fn is_down(log: &Value) -> bool {
+    log.get("down").and_then(Value::as_bool) == Some(true)
+}
+
+/// The members for which a checked file has no log.
+pub(super) fn omitted(file: &Value, members: usize) -> Vec<u32> {
+    let keys = || file.get("logs").and_then(Value::as_object).into_iter().flat_map(|it| it.keys());
+    (1..).take(members).filter(|&id| !keys().any(|key| server_key(key) == Some(id))).collect()
 }
 
 /// Whether `logs` is an object with a leader, and with a server that has no term. Other objects keep

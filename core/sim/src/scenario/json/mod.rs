@@ -41,6 +41,7 @@ pub use link::{pack, unpack};
 
 use super::Scenario;
 use crate::logs::Logs;
+use crate::premises::Premises;
 use kvraft_engine::sentence::Vocabulary;
 use serde_json::Value;
 
@@ -70,13 +71,31 @@ impl Scenario {
 /// `{"S1": [1]}`.
 #[doc(hidden)]
 pub fn given_logs(text: &str) -> Result<Logs, FormatError> {
+    logs_with_premises(text).map(|(logs, _)| logs)
+}
+
+/// The same, with what an answer about these logs assumes.
+#[doc(hidden)]
+pub fn logs_with_premises(text: &str) -> Result<(Logs, Premises), FormatError> {
     let has_keys = text.contains("\"format\"") || text.contains("\"logs\"");
     let is_file = text.trim_start().starts_with('{') && has_keys;
     let file =
         if is_file { read::parse(text)? } else { serde_json::json!({ "format": 1, "logs": text }) };
-    let file = read::checked(&file)?.unwrap_or(file);
+    read::check_version(&file)?;
+    let (file, typed) = match typed_logs::expanded(&file)? {
+        Some((expanded, premises)) => (expanded, Some(premises)),
+        None => (file, None),
+    };
+    read::checked(&file)?;
     read::check_logs(&file)?;
-    Ok(given::logs(&file))
+    let logs = given::logs(&file);
+    let mut premises = typed.unwrap_or_else(|| Premises {
+        is_size_stated: file.get("members").or_else(|| file.get("servers")).is_some(),
+        omitted: given::omitted(&file, logs.servers.len()),
+        ..Premises::default()
+    });
+    (premises.servers, premises.down) = (logs.servers.len(), logs.down());
+    Ok((logs, premises))
 }
 
 /// A scenario file that the page's own module reads: its logs are an object with all terms and votes.

@@ -88,16 +88,21 @@ pub(super) fn read_value(file: &Value) -> Result<Scenario, FormatError> {
 
 /// The file with its logs as an object, if they are typed.
 pub(super) fn expanded(file: &Value) -> Result<Option<Value>, FormatError> {
-    if IS_PAGE_MODULE { Ok(None) } else { super::typed_logs::expanded(file) }
+    if IS_PAGE_MODULE { Ok(None) } else { super::typed_logs::expanded_for_run(file) }
 }
 
-/// Checks a file. Returns it with its logs as an object, if they are typed.
-pub(super) fn checked(file: &Value) -> Result<Option<Value>, FormatError> {
+pub(super) fn check_version(file: &Value) -> Result<(), FormatError> {
     if let Some(found) = file.get("format").and_then(Value::as_u64)
         && found != super::format::VERSION
     {
         return Err(FormatError::new("format", Problem::OtherVersion { found }));
     }
+    Ok(())
+}
+
+/// Checks a file. Returns it with its logs as an object, if they are typed.
+pub(super) fn checked(file: &Value) -> Result<Option<Value>, FormatError> {
+    check_version(file)?;
     let expanded = expanded(file)?;
     let file = expanded.as_ref().unwrap_or(file);
     check::check(file, &super::format::SCENARIO, "", limits(file))?;
@@ -253,6 +258,9 @@ fn read_logs(file: &Value, setup: &mut Setup) -> Result<(), FormatError> {
         }
         setup.disks.insert(server, durable);
         setup.start_with(server, commit, is_leader);
+        if given::is_down(value) {
+            setup.start_down(server);
+        }
     }
     if base > LogIndex::ZERO {
         let term = setup

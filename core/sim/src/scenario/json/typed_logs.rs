@@ -2,29 +2,53 @@
 //! Each server gets only the keys that were typed.
 
 use super::error::FormatError;
-use super::typed::{self, Entry, Row};
+use super::typed::{self, Entry, Row, Typed};
+use crate::premises::Premises;
+use crate::sim::SERVERS_MAX;
+use kvraft_engine::raft::Revision;
 use serde_json::{Map, Value};
 
-/// None if the file's `logs` is no text.
-pub(super) fn expanded(file: &Value) -> Result<Option<Value>, FormatError> {
-    let (Some(text), Some(keys)) = (file.get("logs").and_then(Value::as_str), file.as_object())
-    else {
-        return Ok(None);
-    };
-    let typed = typed::read(text, keys.get("first_index").and_then(Value::as_u64).unwrap_or(1))?;
-    let mut keys = keys.clone();
+/// The file with all that its typed logs say, and what their reader has assumed. None if the file's
+/// `logs` is no text.
+pub(super) fn expanded(file: &Value) -> Result<Option<(Value, Premises)>, FormatError> {
+    let Some(text) = file.get("logs").and_then(Value::as_str) else { return Ok(None) };
+    let stated = file["members"].as_u64().or_else(|| file["servers"].as_u64());
+    let stated = stated.and_then(|it| usize::try_from(it.min(SERVERS_MAX.into())).ok());
+    let typed = typed::read(text, first_index(file), stated)?;
+    Ok(Some((with_logs(file, &typed), typed.premises)))
+}
+
+/// The file from which a run begins. A run of the first revision stays the one that it has always
+/// been: all its servers are up, and a line such as `3 servers` is a heading.
+pub(super) fn expanded_for_run(file: &Value) -> Result<Option<Value>, FormatError> {
+    let Some(text) = file.get("logs").and_then(Value::as_str) else { return Ok(None) };
+    let revision = file["revision"].as_u64().and_then(Revision::from_number);
+    if !revision.is_some_and(Revision::plays_typed_premises)
+        && let Ok(mut typed) = typed::read_every_line(text, first_index(file))
+    {
+        for log in &mut typed.logs {
+            log.down = None;
+        }
+        return Ok(Some(with_logs(file, &typed)));
+    }
+    Ok(expanded(file)?.map(|(file, _)| file))
+}
+
+fn first_index(file: &Value) -> u64 {
+    file["first_index"].as_u64().unwrap_or(1)
+}
+
+fn with_logs(file: &Value, typed: &Typed) -> Value {
+    let mut file = file.clone();
     if let Some(index) = typed.first_index {
-        keys.insert("first_index".into(), index.into());
+        file["first_index"] = index.into();
     }
-    let mut logs = Map::new();
-    for (id, log) in (1..).zip(&typed.logs) {
-        logs.insert(format!("S{id}"), server(log));
+    let logs = (1..).zip(&typed.logs).map(|(id, log)| (format!("S{id}"), server(log)));
+    file["logs"] = Value::Object(logs.collect());
+    if file.get("servers").is_none() {
+        file["servers"] = typed.logs.len().into();
     }
-    keys.insert("logs".into(), Value::Object(logs));
-    if !keys.contains_key("servers") {
-        keys.insert("servers".into(), typed.logs.len().into());
-    }
-    Ok(Some(Value::Object(keys)))
+    file
 }
 
 fn server(log: &Row) -> Value {
@@ -41,6 +65,9 @@ fn server(log: &Row) -> Value {
     }
     if log.is_leader {
         keys.insert("leader".into(), true.into());
+    }
+    if log.down.is_some() {
+        keys.insert("down".into(), true.into());
     }
     Value::Object(keys)
 }

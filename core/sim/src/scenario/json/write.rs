@@ -2,10 +2,10 @@
 
 use super::shape::{Kind, Place, SETTINGS};
 use crate::scenario::{Condition, Deadline, Expectation, Rule, Scenario, Step, Texts, Trigger};
-use crate::sim::{self, Address, Setup};
+use crate::sim::{self, Address, ServerStart, Setup};
 use kvraft_engine::kv::{Command, Op};
 use kvraft_engine::raft::{Config, Durable, Payload};
-use kvraft_engine::types::{ClientId, LogIndex, RequestNumber};
+use kvraft_engine::types::{ClientId, RequestNumber};
 use serde_json::{Map, Value, json};
 use std::fmt;
 
@@ -62,11 +62,7 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
     let mut logs = Map::new();
     for start in setup.starts() {
         let Some(durable) = start.disk else { continue };
-        put(
-            &mut logs,
-            &start.server.to_string(),
-            log(durable, start.commit_index, start.is_leader),
-        );
+        put(&mut logs, &start.server.to_string(), log(durable, start));
         if let Some(snapshot) = &durable.snapshot {
             put(file, "first_index", json!(snapshot.last.index.next().0));
         }
@@ -134,7 +130,8 @@ pub(super) fn value_of(kind: &Kind, config: &Config) -> Value {
     }
 }
 
-fn log(durable: &Durable<Op>, commit: LogIndex, is_leader: bool) -> Value {
+fn log(durable: &Durable<Op>, start: ServerStart<'_>) -> Value {
+    let ServerStart { commit_index: commit, is_leader, is_down, .. } = start;
     let entries = durable.log.iter().map(|entry| match &entry.payload {
         Payload::Command(request) if let Command::PutAt { key, value, .. } = &request.command => {
             object([
@@ -151,6 +148,7 @@ fn log(durable: &Durable<Op>, commit: LogIndex, is_leader: bool) -> Value {
         put(&mut log, "voted_for", name(&server));
     }
     put_if(&mut log, "leader", is_leader, || json!(true));
+    put_if(&mut log, "down", is_down, || json!(true));
     put_if(&mut log, "commit", commit.0 > 0, || json!(commit.0));
     put(&mut log, "entries", entries.collect());
     Value::Object(log)

@@ -3,6 +3,7 @@
 use super::entry::{Entry, Form, Gap};
 use super::refusal::{INDEXES, NO_HOLE, NUMBERED, SAME_START};
 use super::row::{Row, differ};
+use crate::premises::Premises;
 use crate::scenario::json::error::FormatError;
 use crate::scenario::json::format::FIRST_INDEX_MAX;
 
@@ -82,7 +83,11 @@ fn skips_column(log: &Row, other: &Row) -> bool {
 
 /// The index of the first entries, if a heading or an entry names it. Removes the dummy entries at
 /// index 0, with which many programs begin their logs.
-pub(super) fn first(logs: &mut [Row], headings: &[Row]) -> Result<Option<u64>, FormatError> {
+pub(super) fn first(
+    logs: &mut [Row],
+    headings: &[Row],
+    premises: &mut Premises,
+) -> Result<Option<u64>, FormatError> {
     let mut first = None;
     let mut agree = |index: u64, row: &Row| {
         if !(1..=FIRST_INDEX_MAX).contains(&index) {
@@ -105,7 +110,10 @@ pub(super) fn first(logs: &mut [Row], headings: &[Row]) -> Result<Option<u64>, F
             .first()
             .is_some_and(|it| is_dummy(it) && (counts_from_zero || is_printed(it)))
         {
-            log.entries.remove(0);
+            let command = log.entries.remove(0).command;
+            if let Some(words) = command.filter(|it| it.contains(char::is_alphabetic)) {
+                premises.add_unused(log.line, &words);
+            }
         }
         let mut starts =
             (0..).zip(&log.entries).filter_map(|(at, it)| Some(it.index?.saturating_sub(at)));

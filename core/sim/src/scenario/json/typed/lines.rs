@@ -6,7 +6,7 @@ use super::vocabulary::Kind;
 /// The tokens of each row, with its line. In a text of one line, the rows count as lines.
 pub(super) fn split<'t, 'a>(tokens: &'t [Token<'a>]) -> Vec<(&'t [Token<'a>], u64)> {
     let tokens = trimmed(tokens);
-    let has_lines = tokens.iter().any(|it| it.word == "\n");
+    let has_lines = tokens.last().is_some_and(|it| it.line > 1);
     let list = list_of_logs(tokens);
     let tokens = list.unwrap_or(tokens);
     let mut rows = Vec::new();

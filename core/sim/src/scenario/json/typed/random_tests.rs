@@ -2,6 +2,7 @@
 
 use super::read;
 use super::tests::understood;
+use crate::scenario::logs_with_premises;
 use kvraft_engine::rng::Rng;
 use serde_json::{Map, Value};
 
@@ -135,6 +136,37 @@ fn a_further_number_is_used_or_refused() {
     }
 }
 
+/// Puts a word between any two words, and a line between any two lines.
+#[test]
+fn a_further_word_or_line_is_used_named_or_refused() {
+    let words =
+        ["banana", "(lagging)", "crashed", "isolated", "candidate", "# old", "宕机", "很慢"];
+    let lines = ["Question 3", "S2 is slow.", "9 servers", "1 servers", "crashed", "// note", "Q3"];
+    let lines = lines.map(|line| format!("\n{line}\n"));
+    let words = words.map(|word| format!(" {word} "));
+    let facts = |text: &str| {
+        let (logs, premises) = logs_with_premises(text).ok()?;
+        Some((logs, premises.unused))
+    };
+    let (logs, mut dropped) = (random_logs(&mut Rng::new(1)), Vec::new());
+    for form in &FORMS {
+        let text = printed(&logs[..3], form);
+        let before = facts(&text).expect("it is valid");
+        for (added, signs) in [(&words[..], &[' ', '\n', '\t', ','][..]), (&lines, &['\n'])] {
+            let places = text.match_indices(signs).map(|(at, _)| at).chain([0, text.len()]);
+            for (at, added) in places.flat_map(|at| added.iter().map(move |it| (at, it))) {
+                let is_again =
+                    text.contains("crashed") && ["crashed", "宕机"].contains(&added.trim());
+                let text = [&text[..at], added, &text[at..]].concat();
+                if !is_again && facts(&text).as_ref() == Some(&before) {
+                    dropped.push(format!("{added:?} has no effect in\n{text}"));
+                }
+            }
+        }
+    }
+    assert!(dropped.is_empty(), "{}", dropped.join("\n"));
+}
+
 #[test]
 fn no_damaged_text_causes_a_panic() {
     let mut rng = Rng::new(1);
@@ -148,7 +180,7 @@ fn no_damaged_text_causes_a_panic() {
                 signs.swap(position(), position());
             }
             signs.truncate(position());
-            let _ = read(&signs.into_iter().collect::<String>(), 1);
+            let _ = read(&signs.into_iter().collect::<String>(), 1, None);
         }
     }
 }

@@ -11,11 +11,16 @@ pub(in crate::scenario::json) struct Row<'a> {
     /// The entries. In a heading, their terms are indexes.
     pub entries: Vec<Entry>,
     pub is_leader: bool,
+    /// The word that marks its server as down.
+    pub down: Option<&'a str>,
     pub term: Option<u64>,
     pub commit: Option<u64>,
     /// How it was named, if that is not its name in the simulator.
     pub name: Option<String>,
+    /// 0 for a server without a row.
     pub(super) line: u64,
+    /// Its words that change no answer.
+    pub(super) unused: Vec<&'a str>,
     pub(super) text: &'a str,
     /// The number in a name such as `S2`.
     pub(super) server: Option<u64>,
@@ -69,6 +74,10 @@ pub(super) enum Doubt {
 impl Row<'_> {
     pub(super) fn has_name(&self) -> bool {
         self.server.is_some() || self.has_other_name
+    }
+
+    pub(super) fn is_omitted(&self) -> bool {
+        self.line == 0
     }
 
     /// Whether the row has entries, and nothing that says whose they are.

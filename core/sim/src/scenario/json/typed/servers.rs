@@ -49,6 +49,14 @@ pub(super) fn by_server(rows: Vec<Row<'_>>) -> Result<Vec<Row<'_>>, FormatError>
     if logs.is_empty() { Err(Row::default().error(ROW)) } else { Ok(logs) }
 }
 
+/// Adds a server without a row until there are `size`. After an `S0`, their names count from 0, too.
+pub(super) fn fill_up(logs: &mut Vec<Row>, size: usize) {
+    let counts_from_zero = logs[0].name.as_deref() == Some("S0");
+    for at in logs.len()..size {
+        logs.push(Row { name: counts_from_zero.then(|| format!("S{at}")), ..Row::default() });
+    }
+}
+
 /// A name such as `(a)`, `B` or `F1`, in the case in which it was typed.
 fn letter_name(row: &Row) -> Option<String> {
     let (letter, number) = row.letter?;
@@ -78,10 +86,11 @@ fn merge<'a>(log: &mut Row<'a>, mut row: Row<'a>) -> Result<(), FormatError> {
     }
     row.add(log.term, log.commit)?;
     row.is_leader |= log.is_leader;
+    row.down = row.down.or(log.down);
     if log.entries.is_empty() {
         *log = row;
     } else {
-        log.is_leader = row.is_leader;
+        (log.is_leader, log.down) = (row.is_leader, row.down);
         log.term = row.term;
         log.commit = row.commit;
     }

@@ -3,6 +3,7 @@
 use super::entry::{Entry, Gap};
 use super::refusal::{INDEXES, ROW, TITLE};
 use super::row::{Heading, Row};
+use crate::premises::Premises;
 use crate::scenario::json::error::FormatError;
 
 #[derive(Default)]
@@ -16,9 +17,12 @@ pub(super) struct Table<'a> {
     pub commit: Row<'a>,
 }
 
-pub(super) fn sorted(mut rows: Vec<Row<'_>>) -> Result<Table<'_>, FormatError> {
+pub(super) fn sorted<'a>(
+    mut rows: Vec<Row<'a>>,
+    premises: &mut Premises,
+) -> Result<Table<'a>, FormatError> {
     if !rows.iter().any(Row::has_name) {
-        find_untitled_heading(&mut rows)?;
+        find_untitled_heading(&mut rows, premises)?;
     }
     let rows = joined(rows)?;
     let has_names = rows.iter().any(|row| row.has_name() && !row.entries.is_empty());
@@ -36,7 +40,7 @@ pub(super) fn sorted(mut rows: Vec<Row<'_>>) -> Result<Table<'_>, FormatError> {
             {
                 return Err(row.error(INDEXES));
             }
-            add_for_all(&mut table, &row)?;
+            add_for_all(&mut table, &row, premises)?;
             table.headings.push(row);
         } else if row.is_bare()
             && (has_names || table.logs.last().is_some_and(|it| it.has_name() && is_title(it)))
@@ -50,7 +54,7 @@ pub(super) fn sorted(mut rows: Vec<Row<'_>>) -> Result<Table<'_>, FormatError> {
             is_above &= row.entries.is_empty();
             table.logs.push(row);
         } else {
-            add_for_all(&mut table, &row)?;
+            add_for_all(&mut table, &row, premises)?;
         }
     }
     Ok(table)
@@ -58,7 +62,14 @@ pub(super) fn sorted(mut rows: Vec<Row<'_>>) -> Result<Table<'_>, FormatError> {
 
 /// Notes a term or a commit index in a row without a server. A second one would be meant for a
 /// single server, and belongs in its row.
-fn add_for_all<'a>(table: &mut Table<'a>, row: &Row<'a>) -> Result<(), FormatError> {
+fn add_for_all<'a>(
+    table: &mut Table<'a>,
+    row: &Row<'a>,
+    premises: &mut Premises,
+) -> Result<(), FormatError> {
+    if let Some(word) = row.down {
+        premises.add_unused(row.line, word);
+    }
     if table.term.term.and(row.term).or(table.commit.commit.and(row.commit)).is_some() {
         return Err(row.error(ROW));
     }
@@ -98,10 +109,14 @@ fn joined(rows: Vec<Row<'_>>) -> Result<Vec<Row<'_>>, FormatError> {
         let is_log_of_terms =
             row.doubt.is_some() && all.last().is_some_and(|it| it.heading.is_some());
         match all.iter_mut().rev().nth(is_log_of_terms.into()) {
-            Some(above) if has_only_entries && is_title(above) => above.entries = row.entries,
+            Some(above) if has_only_entries && is_title(above) => {
+                above.down = above.down.or(row.down);
+                above.entries = row.entries;
+            }
             Some(above) if is_unnamed_log && above.has_name() && is_title(above) => {
                 above.add(row.term, row.commit)?;
                 above.is_leader |= row.is_leader;
+                above.down = above.down.or(row.down);
                 above.entries = row.entries;
             }
             _ => all.push(row),
@@ -126,8 +141,9 @@ fn are_numbered(rows: &[Row]) -> bool {
 
 /// Among rows without names, the first has indexes if it counts up and its place shows that: an
 /// empty corner is before it, or the only inner line of the table is below it. If the first cell
-/// of every row is empty, the place shows nothing, and the text is refused.
-fn find_untitled_heading(rows: &mut [Row]) -> Result<(), FormatError> {
+/// of every row is empty, the place shows nothing. Indexes from 1 on are then named as unused, and any
+/// other text is refused.
+fn find_untitled_heading(rows: &mut [Row], premises: &mut Premises) -> Result<(), FormatError> {
     let Some(top) = rows.iter().position(|row| !row.entries.is_empty()) else { return Ok(()) };
     let bottom = rows.iter().rposition(|row| !row.entries.is_empty()).unwrap_or(top);
     let (first, below) = (&rows[top], &rows[top + 1..=bottom]);
@@ -150,7 +166,11 @@ fn find_untitled_heading(rows: &mut [Row]) -> Result<(), FormatError> {
     } else if below[0].is_rule && logs.len() > 1 && !below[1..].iter().any(|row| row.is_rule) {
         rows[top].heading = Some(Heading::Indexes);
     } else if corner.gap == Gap::Empty && logs.iter().all(|row| fits_below(row, first)) {
-        return Err(first.error(TITLE));
+        if corner.term != 1 {
+            return Err(first.error(TITLE));
+        }
+        premises.add_unused(first.line, first.text);
+        rows[top].heading = Some(Heading::Indexes);
     }
     Ok(())
 }

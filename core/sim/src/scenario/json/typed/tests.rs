@@ -1,11 +1,11 @@
 use super::read;
 use crate::scenario::Scenario;
-use crate::scenario::json::typed_logs::expanded;
+use crate::scenario::json::typed_logs::expanded_for_run;
 use serde_json::json;
 
 /// What was read, in the plainest form: `1 2(x=3) leader term 3 commit 1; 1`. Or else the error.
 pub(super) fn understood(text: &str) -> String {
-    let typed = match read(text, 1) {
+    let typed = match read(text, 1, None) {
         Ok(typed) => typed,
         Err(error) => return error.to_string(),
     };
@@ -144,8 +144,7 @@ fn what_is_wrong_or_ambiguous_is_refused_at_its_line() {
         ("S1,1,2\nS2,,2", 2, "without a hole"),
         ("S1;1;2\nS2;;2", 2, "without a hole"),
         ("server,,2\nS1,1,1", 1, "without a gap"),
-        (",1,2,3\n,1,1,2\n,1,,", 1, "the word `index`"),
-        ("S1,,2\nS2,,2", 1, "without a hole"),
+        (",4,5,6\n,1,1,2\n,1,,", 1, "the word `index`"),
         ("1,2\n,2", 2, "without a hole"),
         ("1 2\n- 2", 2, "without a hole"),
         ("S1: [1][ ][2]", 1, "without a hole"),
@@ -208,7 +207,7 @@ fn only_what_was_typed_is_written() {
         "S2": { "entries": [1], "term": 4 },
         "S3": { "entries": [] },
     });
-    assert_eq!(expanded(&file), Ok(Some(json!({ "logs": logs, "servers": 3 }))));
+    assert_eq!(expanded_for_run(&file), Ok(Some(json!({ "logs": logs, "servers": 3 }))));
 }
 
 #[test]

@@ -38,6 +38,12 @@ impl Token<'_> {
         self.word.parse::<u32>().ok().map(u64::from)
     }
 
+    /// Where it is in its text, which has this length.
+    pub fn bytes(&self, length: usize) -> Range<usize> {
+        let start = length - self.rest.len();
+        start..start + self.bytes
+    }
+
     pub fn is_letter(&self) -> bool {
         matches!(self.word.as_bytes(), [b'a'..=b'z'])
     }
@@ -83,7 +89,12 @@ pub(super) fn inside<'t, 'a>(tokens: &'t [Token<'a>]) -> Option<&'t [Token<'a>]>
     tokens.get(..span)?.get(1..span - 1)
 }
 
-pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
+/// The tokens of a text, without those that begin in its `skipped` bytes.
+pub(super) fn tokens<'a>(text: &'a str, skipped: &[Range<usize>]) -> Vec<Token<'a>> {
+    let mut is_skipped = vec![false; text.len()];
+    for bytes in skipped {
+        is_skipped[bytes.clone()].fill(true);
+    }
     let mut tokens: Vec<Token> = Vec::new();
     let mut rest = text;
     let (mut line, mut column, mut is_glued) = (1, 0, false);
@@ -95,7 +106,7 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
         let part = &rest[..bytes];
         let end = part.chars().fold(column, advanced);
         let is_space = part.trim().is_empty() && !["\t", "\n", "\r"].contains(&part);
-        if markup.is_none() && !is_space {
+        if markup.is_none() && !is_space && !is_skipped[text.len() - rest.len()] {
             let follows_word = is_glued && tokens.last().is_some_and(|it| it.kind != Kind::Number);
             let word: String = part.chars().map(|it| plain(it, follows_word)).collect();
             let kind = vocabulary::kind(&word);
@@ -111,6 +122,14 @@ pub(super) fn tokens(text: &str) -> Vec<Token<'_>> {
     pair_brackets(&mut tokens);
     find_semicolon_cells(&mut tokens);
     tokens
+}
+
+/// LaTeX's captions, which are no tokens, with their lines.
+pub(super) fn captions(text: &str) -> impl Iterator<Item = (u64, &str)> {
+    (1..).zip(text.lines()).filter_map(|(line, text)| {
+        let rest = text.split_once("\\caption")?.1;
+        Some((line, rest[..argument(rest)?].trim_matches(['{', '}'])))
+    })
 }
 
 /// The column behind a character.

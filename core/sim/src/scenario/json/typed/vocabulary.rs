@@ -17,7 +17,9 @@ pub(super) enum Kind {
     Log,
     /// A word that adds nothing, such as `is`.
     Filler,
-    /// A word about a server that changes no log, such as `crashed`.
+    /// A word such as `crashed`.
+    Down,
+    /// A word about a server that changes no answer, such as `isolated`.
     Remark,
     /// The words for a missing entry, such as `nil`.
     Nothing,
@@ -43,7 +45,7 @@ pub(super) enum Kind {
     Sign,
 }
 
-const MEANINGS: [(Kind, &str); 20] = [
+const MEANINGS: [(Kind, &str); 21] = [
     (Kind::Server, "s server servers n node p peer r replica raft id 服务器 节点"),
     (Kind::Follower, "f follower followers 跟随者 追随者"),
     (Kind::Leader, "* ★ l leader leads isleader 领导者 领导人"),
@@ -53,10 +55,10 @@ const MEANINGS: [(Kind, &str); 20] = [
     (Kind::Index, "index indexes indices idx logindex first firstindex slot 索引 日志索引"),
     (Kind::Log, "log logs entries terms 日志"),
     (Kind::Filler, "for in is of the current entry logentry name role state status 条目 角色 状态"),
+    (Kind::Down, "crashed down dead failed offline 宕机 已宕机 崩溃 已崩溃 离线"),
     (
         Kind::Remark,
-        "crashed down dead failed offline partitioned isolated disconnected restarted alive \
-         candidate 宕机 已宕机 崩溃 已崩溃 离线 隔离 分区 候选者 候选人",
+        "partitioned isolated disconnected restarted alive candidate 隔离 分区 候选者 候选人",
     ),
     (Kind::Nothing, "<nil> nil null none nan empty missing hole gap ∅ 空 无"),
     (Kind::Dash, "- _ + . – — − • ·"),

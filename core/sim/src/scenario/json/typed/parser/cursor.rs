@@ -111,6 +111,15 @@ impl<'t, 'a> Cursor<'t, 'a> {
         Ok(())
     }
 
+    /// Notes that these tokens at the cursor change no answer, and returns their number.
+    pub fn skip_unused(&mut self, length: usize) -> usize {
+        let tokens = &self.rest()[..length];
+        if tokens.iter().any(|it| it.word.starts_with(char::is_alphanumeric)) {
+            self.row.unused.push(typed(tokens));
+        }
+        length
+    }
+
     pub fn widen(&mut self, gap: Gap) {
         self.gap = self.gap.max(gap);
     }

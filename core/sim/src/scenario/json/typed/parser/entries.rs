@@ -122,6 +122,7 @@ pub(super) fn group(cursor: &mut Cursor) -> Result<usize, FormatError> {
         cursor.widen(Gap::Missing);
         cursor.row.has_empty_list = true;
     } else if rest[0].word == "(" && is_remark(inner) && cursor.ended.is_none() {
+        cursor.skip_unused(length);
         cursor.interrupt();
         // In `S1: (lost) 2`, the remark may stand for an entry.
         cursor.ended = cursor.ended.or(cursor.has_colon.then_some(ROW));

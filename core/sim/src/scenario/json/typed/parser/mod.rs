@@ -14,11 +14,15 @@ use super::refusal::ROW;
 use super::row::{Bullet, Heading, Row};
 use super::token::{Token, has, kind_at, skip, typed, word_at};
 use super::vocabulary::Kind;
+use crate::premises::Premises;
 use crate::scenario::json::error::FormatError;
 use cursor::{Cursor, Style};
 
 /// The rows of a text, without the empty ones.
-pub(super) fn rows<'a>(tokens: &[Token<'a>]) -> Result<Vec<Row<'a>>, FormatError> {
+pub(super) fn rows<'a>(
+    tokens: &[Token<'a>],
+    premises: &mut Premises,
+) -> Result<Vec<Row<'a>>, FormatError> {
     let is_struct = |pair: &[Token]| pair[1].word == "{" && pair[0].is("[ }");
     let mut style = Style { has_structs: tokens.windows(2).any(is_struct), ..Style::default() };
     style.has_short_terms = (1..tokens.len()).any(|at| {
@@ -29,11 +33,20 @@ pub(super) fn rows<'a>(tokens: &[Token<'a>]) -> Result<Vec<Row<'a>>, FormatError
     for (mut rest, line) in lines::split(tokens) {
         if let Some(columns) = columns(rest) {
             style.columns = columns;
+            for cell in rest.split(|it| it.kind == Kind::Cell) {
+                if has(cell, &[Kind::Word, Kind::Remark, Kind::Down]) {
+                    premises.add_unused(line, typed(cell));
+                }
+            }
             continue;
         }
         while !rest.is_empty() {
             let mut cursor = Cursor::new(rest, line, &style);
             read(&mut cursor)?;
+            words::doubt_down(&mut cursor);
+            for words in &cursor.row.unused {
+                premises.add_unused(line, words);
+            }
             let (own, others) = rest.split_at(cursor.at);
             rows.push(Row { text: typed(own), ..cursor.row });
             rest = others;
@@ -98,7 +111,15 @@ fn step(cursor: &mut Cursor) -> Result<usize, FormatError> {
             cursor.row.heading = Some(Heading::NamesAndIndexes);
         }
         Kind::Index => cursor.row.heading = cursor.row.heading.or(Some(Heading::Indexes)),
-        Kind::Follower | Kind::Remark => cursor.interrupt(),
+        Kind::Follower => cursor.interrupt(),
+        Kind::Down => {
+            cursor.row.down = Some(typed(&rest[..1]));
+            cursor.interrupt();
+        }
+        Kind::Remark => {
+            cursor.skip_unused(1);
+            cursor.interrupt();
+        }
         Kind::Colon => cursor.colon(),
         Kind::Cell => cursor.end_cell(),
         Kind::Close => cursor.close(),

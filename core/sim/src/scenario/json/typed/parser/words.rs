@@ -100,11 +100,24 @@ pub(super) fn leader(cursor: &mut Cursor) -> usize {
     if ["true", "false"].contains(&truth) { at + 1 } else { 1 }
 }
 
+/// Takes back a row's mark as down if it may mean something else: `crashed, restarted`, or the next
+/// server's mark in `S1: 1 crashed S2: 1`.
+pub(super) fn doubt_down(cursor: &mut Cursor) {
+    let is_back = cursor.tokens[..cursor.at].iter().any(|it| it.is("restarted alive"));
+    let ends = cursor.previous().zip(cursor.rest().first());
+    let is_between = ends.is_some_and(|(word, name)| {
+        word.kind == Kind::Down && word.columns.end + 1 >= name.columns.start
+    });
+    if is_back || is_between {
+        cursor.row.unused.extend(cursor.row.down.take());
+    }
+}
+
 /// Skips a comment that has no number and no leader. Any other comment is read, but has no entries.
 pub(super) fn comment(cursor: &mut Cursor) -> usize {
     let rest = cursor.rest();
     if !has(rest, &[Kind::Number, Kind::Leader]) {
-        return rest.len();
+        return cursor.skip_unused(rest.len());
     }
     // `#` may be the title of a column.
     if kind_at(rest, 1) != Some(Kind::Cell) || cursor.row.has_name() {
