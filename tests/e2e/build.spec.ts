@@ -187,3 +187,18 @@ test('Back stays in Build, and a link without solutions stays so', async ({ page
   await askAllHints(page);
   await expect(page.getByRole('button', { name: /our (methods|solution)/ })).toHaveCount(0);
 });
+
+test('a link opens our solution beside the reader’s own text, unless solutions are off', async ({ page }) => {
+  await page.goto('./?lang=en#build&solution&solutions=off');
+  await write(page, '// mine');
+  await expect(editorOf(page)).not.toContainText('solution.mjs');
+  await page.goto('about:blank');
+  await page.goto('./?lang=en#build&solution');
+  await expect(editorOf(page).getByRole('option')).toHaveText(['solution.mjs', /^raft\.mjs/]);
+  await expect(page).toHaveURL(/#build&stage=hunt$/);
+  await page.getByTestId('stage-lead').click();
+  await page.getByTestId('editor-check').click();
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('kvraft-lab.stage.lead')), LONG)
+    .toContain('solution.mjs');
+});

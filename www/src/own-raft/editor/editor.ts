@@ -84,6 +84,7 @@ export class KvraftEditor extends LitElement {
   /** Opens the stage that the address names, and makes it name one. */
   followAddress(): void {
     const stage = stageIn(location.hash);
+    if (new URLSearchParams(location.hash).has('solution') && hasSolutions()) return this.#openSolution(stage);
     if (!hasSolutions() && this.#side === 'ours') this.#showSide(undefined);
     this.requestUpdate();
     if (stage !== undefined && stage !== this.#stage) return this.#open(stage, false);
@@ -91,6 +92,13 @@ export class KvraftEditor extends LitElement {
     if (this.#hasRunEntry && location.hash.includes(RUN)) return;
     if (this.#hasRunEntry && stage !== undefined) this.#showChecks();
     else this.host.showAddress(addressOf(this.#stage, location.hash));
+  }
+
+  /** Opens our whole solution as a text of its own, at the last stage unless another is named. */
+  #openSolution(stage = STAGES.at(-1) ?? STAGES[0]): void {
+    const [name, text] = ['solution.mjs', ourSolution(STAGES.at(-1) ?? stage)];
+    if (this.#sheet.draft.text !== text) this.#sheet.openText(name, text);
+    this.#open(stage, false);
   }
 
   #showChecks(isNewEntry = false): void {
