@@ -147,7 +147,10 @@ for (const viewport of [
             else if (session.block) session.next();
             else if (session.id === session.list.at(-1)?.id) return result();
             else {
-              lesson()!.act.open('lesson', session.list[session.list.findIndex(({ id }) => id === session.id) + 1]!.id);
+              lesson()!.act.page!.open(
+                'lesson',
+                session.list[session.list.findIndex(({ id }) => id === session.id) + 1]!.id,
+              );
               while ((lesson()?.session ?? session) === session) await frame();
             }
           }

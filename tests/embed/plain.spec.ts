@@ -46,7 +46,9 @@ test('an answer about logs that cannot arise says so first', async ({ notes, pag
   await show(notes, page, { logs: IMPOSSIBLE, ask: 'fates' });
   await notes.ready();
   await page.getByText('Which entries are safe?').click();
-  await expect(page.getByRole('paragraph').first()).toContainText('These logs cannot arise. Nobody can win term 3.');
+  await expect(page.getByRole('paragraph').first()).toContainText(
+    'These logs cannot arise in a cluster of 3 servers. Nobody can win term 3.',
+  );
 });
 
 test('a figure changes between plain and running, and takes logs from a scenario or a link', async ({

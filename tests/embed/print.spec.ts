@@ -23,7 +23,7 @@ test('the PDF has all logs and labels of a low figure, and a diagram, under a st
   await notes.ready();
   await page.evaluate(() => {
     const figures = [
-      { scenario: 'figure-7', height: '340' },
+      { scenario: 'figure-7', height: '340', at: '0' },
       { seed: '1', at: 900, view: 'inspector ring spacetime' },
     ];
     document.body.replaceChildren(...figures.map((each) => Object.assign(document.createElement('kvraft-lab'), each)));

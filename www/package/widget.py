@@ -20,6 +20,11 @@ def _scenario_for_browser(value: str, _widget: object) -> str:
     return data.decode(json.detect_encoding(data))
 
 
+def _servers_for_browser(value: int, widget: "KvraftLab") -> "int | None":
+    """Only a number that was given states the size of the cluster for `logs`."""
+    return value if widget.has_servers else None
+
+
 class KvraftLab(anywidget.AnyWidget):
     """A figure. Its traits are the element's attributes; `time` follows the moment that is shown."""
 
@@ -28,11 +33,12 @@ class KvraftLab(anywidget.AnyWidget):
     scenario = traitlets.CUnicode("").tag(sync=True, to_json=_scenario_for_browser)
     logs = traitlets.Unicode("").tag(sync=True)
     history = traitlets.Unicode("").tag(sync=True)
+    lesson = traitlets.Unicode("").tag(sync=True)
     plain = traitlets.Union([traitlets.Bool(), traitlets.Enum(["transparent"])], default_value=False).tag(sync=True)
     ask = traitlets.Unicode("").tag(sync=True)
     seed = traitlets.CUnicode("").tag(sync=True)
     revision = traitlets.CUnicode("").tag(sync=True)
-    servers = traitlets.Int(5).tag(sync=True)
+    servers = traitlets.Int(5).tag(sync=True, to_json=_servers_for_browser)
     view = traitlets.Unicode("").tag(sync=True)
     follow = traitlets.Unicode("").tag(sync=True)
     watch = traitlets.Unicode("").tag(sync=True)
@@ -46,3 +52,9 @@ class KvraftLab(anywidget.AnyWidget):
     height = traitlets.CUnicode("").tag(sync=True)
     page = traitlets.Unicode("").tag(sync=True)
     time = traitlets.Float(0).tag(sync=True)
+    has_servers = False
+
+    @traitlets.validate("servers")
+    def _note_servers(self, proposal: dict) -> int:
+        self.has_servers = True
+        return proposal["value"]

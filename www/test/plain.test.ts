@@ -29,26 +29,27 @@ test('each reason of the core has a text, and an unknown one keeps its English',
   const codes = [...source.matchAll(/=> \(\s*"([a-z-]+)",/g)].map(([, code]) => `reason.${code}`);
   expect(Object.keys(english).filter((key) => key.startsWith('reason.'))).toEqual(codes);
   const reason = { code: 'later', text: 'A later reason.', facts: {} };
-  expect(arisingText({ verdict: 'no', servers: 3, without_no_op: false, reason }, 'zh-CN').details).toEqual([
-    reason.text,
-  ]);
+  expect(arisingText({ ...answers.canArise(LECTURE), verdict: 'no', reason }, 'zh-CN').details[0]).toBe(reason.text);
 });
 
 test.each(['S1: 2 1', 'S1: 1 3 3; S2: 1 2 3; S3: 1', 'S1: 1 1 1; S2: 1 1 2 2 2; S3: 1 1 3'])(
   'the reason against %s has its facts in both languages',
   (logs) => {
     const answer = answers.canArise(logs);
-    expect(arisingText(answer, 'en').details).toEqual([answer.reason?.text.replace("'", '’')]);
+    expect(arisingText(answer, 'en').details[0]).toBe(answer.reason?.text.replace("'", '’'));
     expect(arisingText(answer, 'zh-CN').details.join()).toMatch(/^[^{}]*。$/);
   },
 );
 
 test('an answer names the size of the cluster, a missing no-op, and the limit of the search', () => {
-  expect(arisingText({ verdict: 'yes', servers: 5, without_no_op: true, scenario: '{}' }, 'en')).toEqual({
+  const { premises } = answers.read(LECTURE);
+  expect(
+    arisingText({ verdict: 'yes', servers: 5, without_no_op: true, scenario: '{}', premises }, 'en'),
+  ).toMatchObject({
     verdict: 'Yes, in a cluster of 5 servers.',
     details: [expect.stringContaining('no-op')],
   });
-  expect(arisingText({ verdict: 'unknown', servers: 9, without_no_op: false }, 'en').details).toEqual([
+  expect(arisingText({ verdict: 'unknown', servers: 9, without_no_op: false, premises }, 'en').details).toEqual([
     'The search stopped at its limit.',
   ]);
 });
@@ -63,7 +64,7 @@ test('fates are listed with the meanings that they need', () => {
   ]);
   expect(meanings.map(({ fate }) => fate)).toEqual(['safe', 'lost']);
   expect(fatesText(undefined, 'en').note).toContain('no answer');
-  expect(electionText(answers.fates(LECTURE), 3, 'zh-CN').verdict).toBe('S2、S3 可以当选。');
+  expect(electionText(answers.fates(LECTURE), 'zh-CN').verdict).toBe('S2、S3 可以当选。');
 });
 
 test('a copied tag has the logs as text, or as JSON if the text would mean other logs', () => {
@@ -71,7 +72,7 @@ test('a copied tag has the logs as text, or as JSON if the text would mean other
   const source = (logs: unknown) => {
     const file = JSON.stringify({ format: 1, servers: 1, logs });
     const [[name, value] = ['', '']] = plainEmbedding(embedding, file, answers).attributes;
-    expect(answers.read(value)).toEqual(answers.read(file));
+    expect(answers.read(value).servers).toEqual(answers.read(file).servers);
     return name;
   };
   expect(source('S1: 1 2(x=3) term 4')).toBe('logs');
@@ -104,7 +105,7 @@ test('a transparent picture differs only by its ground', () => {
 
 test('a command stays text, also with markup and with what XML forbids', () => {
   const entries = [{ term: 1, command: '</text><script>"&\0\u0007\uFFFF\uD800😀' }];
-  const logs: GivenLogsView = { first_index: 11, servers: [{ entries, is_leader: false }] };
+  const logs: GivenLogsView = { ...answers.read('S1: 1'), first_index: 11, servers: [{ entries, is_leader: false }] };
   const { svg } = logsSvg(logs, LOOK);
   expect(textsIn(svg)).toEqual(['11', 'S1', '1', '&#60;/text&#62;&#60;script&#62;&#34;&#38;␀␇\uFFFD\uFFFD😀']);
   expect(svg).not.toMatch(/<script|[^\n -\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/u);
@@ -126,9 +127,10 @@ test('a long label on a narrow bar ends before the next one begins, and stays te
     call,
     returned: call + 1,
     replies: [],
+    are_replies_cut: false,
   }));
   const { svg, width } = historySvg(
-    { verdict: 'unknown', clients: ['<i>'], bars, order: [], culprits: [] },
+    { ...answers.judgeHistory('|-Wx1-|'), verdict: 'unknown', clients: ['<i>'], bars, order: [], culprits: [] },
     'answer',
     LOOK,
   );

@@ -3,7 +3,7 @@
 // script, which makes it a third larger and is refused by strict policies.
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
@@ -29,13 +29,8 @@ const target = { transform: { target: 'es2022', define }, checks: CHECKS };
 
 /** Builds the element. Build the page first, because that empties the folder. */
 export async function buildEmbed() {
-  const { rolldown } = await import('rolldown');
   remove(embedFolder);
-  mkdirSync(embedFolder, { recursive: true });
-  await modules(rolldown);
-  writeInto('kvraft-lab.standalone.js', await standaloneScript());
-  writeInto('kvraft-lab.anywidget.mjs', await inOneFile('anywidget.ts', { format: 'es' }));
-  for (const [name, text] of scenarios()) writeInto(join('scenarios', name), text);
+  for (const [name, content] of await elementFiles()) writeInto(name, content);
   addPackageFiles();
   await pack(embedFolder, tarball);
   renameMarkdown(embedFolder);
@@ -43,12 +38,28 @@ export async function buildEmbed() {
   say(`www/dist/embed: ${readdirSync(embedFolder).join(' ')}`);
 }
 
+/**
+ * All that figures need, by their paths in the element's folder.
+ * @returns {Promise<Map<string, string | Uint8Array>>}
+ */
+export async function elementFiles() {
+  const helpers = ['kvraft-lab.mdbook.js', 'widget.py'];
+  return new Map([
+    ...(await modules()),
+    ['kvraft-lab.standalone.js', await standaloneScript()],
+    ['kvraft-lab.anywidget.mjs', await inOneFile('anywidget.ts', { format: 'es' })],
+    ...scenarios().map(([name, text]) => [`scenarios/${name}`, text]),
+    ...helpers.map((name) => [name, readFileSync(join(www, 'package', name))]),
+  ]);
+}
+
 /** One small entry, with its chunks and the core beside it; all addresses are relative. */
-async function modules(rolldown) {
-  const [core, answers] = [addModule('kvraft', wasmFile), addModule('kvraft-answers', answersFile)];
+async function modules() {
+  const { rolldown } = await import('rolldown');
+  const [core, answers] = [asset('kvraft', wasmFile), asset('kvraft-answers', answersFile)];
   const bundle = await rolldown({
     input: { 'kvraft-lab': source('index.ts') },
-    plugins: [glue('kvraft_wasm.js', core), glue('kvraft_answers.js', answers), inside(), ownUnit(), texts(), rawFiles(), slim()],
+    plugins: [glue('kvraft_wasm.js', core.address), glue('kvraft_answers.js', answers.address), inside(), ownUnit(), texts(), rawFiles(), slim()],
     ...target,
     onLog(level, log, print) {
       // The narrator imports the reasons late for the page's sake. The figure has them at once, with its inspector.
@@ -56,22 +67,21 @@ async function modules(rolldown) {
       if (!isMeant) print(level, log);
     },
   });
-  await bundle.write({
-    dir: embedFolder,
+  const { output } = await bundle.generate({
     format: 'es',
     minify: true,
     entryFileNames: '[name].js',
     chunkFileNames,
   });
+  return [core.file, answers.file, ...output.map(({ fileName, code }) => [fileName, code])];
 }
 
-/** Copies a .wasm file beside the chunks, and returns the expression for its address. */
-function addModule(prefix, file) {
+/** A .wasm file beside the chunks, and the expression for its address. */
+function asset(prefix, file) {
   const bytes = readFileSync(file);
   // A new name for each content, so that old glue code never loads a newer module.
   const name = `${prefix}-${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}.wasm`;
-  writeInto(join('assets', name), bytes);
-  return `new URL('./${name}', import.meta.url)`;
+  return { file: [`assets/${name}`, bytes], address: `new URL('./${name}', import.meta.url)` };
 }
 
 /** The element as one classic script. @returns {Promise<string>} */
@@ -133,7 +143,7 @@ function ownUnit() {
     transform(code, id) {
       // Texts for readers keep the word rem.
       if (!/[\\/]www[\\/]src[\\/](?!i18n[\\/])/.test(id)) return null;
-      return code
+      return (LESSON_STYLES.test(id) ? forContainer(code, id) : code)
         // A query cannot use a variable.
         .replace(/@container[^{]*/g, (query) => query.replace(/([\d.]+)rem/g, (_, count) => `${16 * count}px`))
         .replace(/(?<![\w.-])(-?\d*\.?\d+)rem\b/g, 'calc($1 * var(--rem))')
@@ -142,7 +152,17 @@ function ownUnit() {
   };
 }
 
-/** Provides the core and the scenarios as modules. */
+const LESSON_STYLES = /[\\/]lessons[\\/](lesson-panel|scene)\.styles\.ts$/;
+
+/** In the page, a lesson fills the window. Among notes, it fills the container `lesson`. */
+function forContainer(styles, id) {
+  // A column of notes is about 750 px wide. The figure is too low there for the words above the picture.
+  return (id.endsWith('panel.styles.ts') ? styles.replace('800px)', '680px)').replace('799px)', '679px)') : styles)
+    .replace(/@media (\((?:min|max)-(?:width|height)[^{]*)/g, (_, query) => `@container lesson ${query.replace(',', ' or')}`)
+    .replace(/(?<=\d)d?v([wh])\b/g, 'cq$1');
+}
+
+/** Provides the core, the scenarios and the lessons as modules. */
 function inside() {
   const modules = {
     'virtual:kvraft-wasm': () => {
@@ -154,12 +174,20 @@ function inside() {
       const files = JSON.stringify(JSON.stringify(Object.fromEntries(scenarios())));
       return `export const scenarios = JSON.parse(${files});\n`;
     },
+    'virtual:kvraft-lessons-en': () => lessonsModule('en'),
+    'virtual:kvraft-lessons-zh-cn': () => lessonsModule('zh-cn'),
   };
   return {
     name: 'kvraft-inside',
     resolveId: (wanted) => (wanted in modules ? `\0${wanted}` : null),
     load: (id) => (id.startsWith('\0virtual:kvraft-') ? modules[id.slice(1)]() : null),
   };
+}
+
+function lessonsModule(language) {
+  const folder = join(www, 'public', 'lessons', language);
+  const lessons = readdirSync(folder).sort().map((name) => [basename(name, '.md'), readFileSync(join(folder, name), 'utf8')]);
+  return `export const lessons = ${JSON.stringify(Object.fromEntries(lessons))};\n`;
 }
 
 /** The files of the scenarios' folder, including those of the bugs, without white space. */

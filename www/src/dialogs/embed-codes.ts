@@ -27,6 +27,17 @@ export function tagCode({ folder, attributes, title, address }: Embedding): stri
   ].join('\n');
 }
 
+/** A fenced block for Markdown. Logs, or a scenario's JSON, are its body. */
+export function blockCode({ attributes, title }: Embedding): string {
+  const isBody = ([name, value]: Embedding['attributes'][number]): boolean => name === 'logs' || value.startsWith('{');
+  const lines = [
+    ...attributes.filter((each) => !isBody(each)).map(([name, value]) => `${name}: ${oneLine(value)}`),
+    `caption: ${oneLine(title)}`,
+    ...attributes.filter(isBody).map(([, value]) => value),
+  ];
+  return ['```kvraft', ...lines, '```'].join('\n');
+}
+
 export function frameCode({ folder, attributes, title, height }: Embedding): string {
   const link = attributes.find(([name, value]) => name === 'scenario' && value.startsWith('#r='))?.[1] ?? '';
   const query = new URLSearchParams(attributes.filter(([, value]) => value !== link).map(([...each]) => each));

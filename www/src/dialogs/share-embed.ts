@@ -4,7 +4,7 @@ import { texts } from '../i18n/texts.ts';
 import { pageAddress } from '../simulation/url-options.ts';
 import { download } from '../ui/download.ts';
 import { Translated } from '../ui/translated.ts';
-import { fileCode, frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';
+import { blockCode, fileCode, frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';
 import { canFilm, film } from './record-video.ts';
 import { grouped, type Say } from '../i18n/translate.ts';
 import { share as english } from '../i18n/en/share.ts';
@@ -36,7 +36,7 @@ export interface ShareMoreActions {
   readonly play: () => void;
 }
 
-const FORMS = ['tag', 'frame', 'markdown', 'json'] as const;
+const FORMS = ['tag', 'block', 'frame', 'markdown', 'json'] as const;
 type Form = (typeof FORMS)[number];
 
 /** The element as one classic script, relative to the page. */
@@ -230,6 +230,7 @@ export class KvraftShareMore extends Translated {
             >`,
           )}
         </fieldset>
+        <p class="muted" ?hidden=${this.form !== 'block'}>${say('block.note', { script: `${folder}embed/kvraft-lab.js` })}</p>
         <textarea
           readonly
           rows="5"
@@ -275,9 +276,10 @@ export class KvraftShareMore extends Translated {
       await savePlainFigure(file, this.language, ground);
       return say('plain.saved', { name: PLAIN_FILE });
     };
-    const copy = async (): Promise<string> => {
-      const code = tagCode(plainEmbedding(this.embedding, file, await loadAnswers()));
-      return (await copyText(code)) ? say('plain.copied') : code;
+    const copy = (form: 'tag' | 'block') => async (): Promise<string> => {
+      const embedding = plainEmbedding(this.embedding, file, await loadAnswers(), form === 'tag' ? '; ' : '\n');
+      const code = form === 'tag' ? tagCode(embedding) : blockCode(embedding);
+      return (await copyText(code)) ? say(`plain.copied.${form}`) : code;
     };
     return html`<section aria-label=${say('plain')}>
       <h3>${say('plain')}</h3>
@@ -285,7 +287,8 @@ export class KvraftShareMore extends Translated {
       <div class="row">
         <button data-testid="plain-white" @click=${attempt(save('white'))}>${say('plain.white')}</button>
         <button data-testid="plain-transparent" @click=${attempt(save('transparent'))}>${say('plain.transparent')}</button>
-        <button data-testid="plain-tag" @click=${attempt(copy)}>${say('plain.tag')}</button>
+        <button data-testid="plain-tag" @click=${attempt(copy('tag'))}>${say('plain.tag')}</button>
+        <button data-testid="plain-block" @click=${attempt(copy('block'))}>${say('plain.block')}</button>
       </div>
       <span class="said" role="status" data-testid="plain-said">${this.plainSaid}</span>
     </section>`;
@@ -439,6 +442,8 @@ export class KvraftShareMore extends Translated {
     switch (this.form) {
       case 'tag':
         return tagCode(embedding);
+      case 'block':
+        return blockCode(embedding);
       case 'frame':
         return frameCode(embedding);
       case 'markdown':

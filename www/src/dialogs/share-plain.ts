@@ -15,9 +15,9 @@ export async function savePlainFigure(file: string, language: Language, ground: 
 }
 
 /** The tag has the logs as text, so that its author can change them. If that text means other logs, it has them as JSON. */
-export function plainEmbedding(embedding: Embedding, file: string, answers: Answers): Embedding {
+export function plainEmbedding(embedding: Embedding, file: string, answers: Answers, rowEnd = '; '): Embedding {
   const logs = answers.read(file);
-  const text = typedLogs(logs);
+  const text = typedLogs(logs, rowEnd);
   const source = isReadAs(text, logs, answers)
     ? (['logs', text] as const)
     : (['scenario', onlyLogs(JSON.parse(file))] as const);
@@ -26,14 +26,19 @@ export function plainEmbedding(embedding: Embedding, file: string, answers: Answ
 
 function isReadAs(text: string, logs: GivenLogsView, answers: Answers): boolean {
   try {
-    return JSON.stringify(answers.read(text)) === JSON.stringify(logs);
+    return drawn(answers.read(text)) === drawn(logs);
   } catch {
     return false;
   }
 }
 
-export function typedLogs({ first_index: first, servers }: GivenLogsView): string {
-  const rows = servers.map((log, row) => {
+function drawn({ first_index: first, servers, premises }: GivenLogsView): string {
+  return JSON.stringify([first, servers, premises.down, premises.omitted]);
+}
+
+export function typedLogs({ first_index: first, servers, premises }: GivenLogsView, rowEnd = '; '): string {
+  const rows = servers.flatMap((log, row) => {
+    if (premises.omitted.includes(row + 1)) return [];
     const { entries, term, commit, is_leader: isLeader } = log;
     const words = entries.map((entry) =>
       entry.command === undefined ? entry.term : `${entry.term}(${entry.command})`,
@@ -41,7 +46,9 @@ export function typedLogs({ first_index: first, servers }: GivenLogsView): strin
     if (isLeader) words.push('leader');
     if (term !== undefined) words.push(`term ${term}`);
     if (commit !== undefined) words.push(`commit ${commit}`);
+    if (premises.down.includes(row + 1)) words.push('down');
     return [`${nameOf(log, row)}:`, ...words].join(' ');
   });
-  return [...(first === 1 ? [] : [`first index ${first}`]), ...rows].join('; ');
+  const size = premises.omitted.length === 0 ? [] : [`${servers.length} servers`];
+  return [...size, ...(first === 1 ? [] : [`first index ${first}`]), ...rows].join(rowEnd);
 }

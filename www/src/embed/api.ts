@@ -155,6 +155,13 @@ export interface KvraftErrorDetail {
   readonly fatal: boolean;
 }
 
+/** The lesson that a reader has finished. */
+export interface KvraftFinished {
+  /** The value of the attribute `lesson`. */
+  readonly lesson: string;
+  readonly title: string;
+}
+
 export interface KvraftEventMap {
   /** A run has begun and is visible. */
   'kvraft-ready': CustomEvent<KvraftState>;
@@ -166,6 +173,8 @@ export interface KvraftEventMap {
   /** The current time has changed; fired at most once per frame. */
   'kvraft-time': CustomEvent<{ readonly time: number; readonly playing: boolean }>;
   'kvraft-error': CustomEvent<KvraftErrorDetail>;
+  /** The reader has reached the last step of a lesson; fired once for each pass through it. */
+  'kvraft-finished': CustomEvent<KvraftFinished>;
 }
 
 /** The attributes and methods of a figure. All events bubble and are composed. */
@@ -183,6 +192,11 @@ export interface KvraftApi {
    */
   history?: string;
   /**
+   * A lesson in place of a run: the name of one that comes with the element, such as `clients`, or the URL of a file.
+   * `ready` works, the other methods reject, and `kvraft-ready` is not fired. `session` keeps the reader's progress.
+   */
+  lesson?: string;
+  /**
    * Whether the figure is only a picture of its logs, on white or on no ground. It then has no run: `ready` and
    * `export('svg')` work, the other methods reject, and `kvraft-ready` is not fired.
    */
@@ -193,7 +207,7 @@ export interface KvraftApi {
   seed: string;
   /** The behaviour of servers and Clerks; `2` is today's. Empty: a seed or a scenario plays as it always has. */
   revision?: string;
-  /** From 1 to 9, for a run without a scenario. */
+  /** From 1 to 9, for a run without a scenario, or for `logs`. */
   servers: number;
   /** Names of views, separated by spaces. */
   view: string;

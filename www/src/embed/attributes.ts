@@ -5,7 +5,7 @@ import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import type { Language } from '../i18n/language.ts';
 import { parseName, parseRevision, parseServers, parseTheme, parseTick, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
 import type { KvraftControls, KvraftQuestion, KvraftTheme, KvraftView } from './api.ts';
-import { say } from './failure-texts.ts';
+import { say, type EmbedKey } from './failure-texts.ts';
 
 export const VIEWS: readonly KvraftView[] = FIGURE_PANELS;
 const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
@@ -22,8 +22,12 @@ export type Source =
 
 export interface FigureOptions {
   readonly source: Source;
+  /** The name or the URL of a lesson, which takes the place of all else. */
+  readonly lesson: string | undefined;
   /** A typed history, which takes the place of the source. */
   readonly history: string | undefined;
+  /** Whether Markdown may have removed the indentation of the history's rows. */
+  readonly mayLackIndentation: boolean;
   /** Whether the figure comes from typed logs or a typed history. */
   readonly isTyped: boolean;
   /** The ground of a plain figure; undefined for a figure with a run. */
@@ -32,6 +36,8 @@ export interface FigureOptions {
   readonly seed: string | undefined;
   readonly revision: number | undefined;
   readonly servers: number;
+  /** Whether the attribute states that number. */
+  readonly hasServers: boolean;
   /** At least one view, without repetitions. */
   readonly view: readonly KvraftView[];
   /** Whether the attribute names the views. Otherwise a scenario chooses its own. */
@@ -57,6 +63,7 @@ export const ATTRIBUTES = [
   'scenario',
   'logs',
   'history',
+  'lesson',
   'plain',
   'ask',
   'seed',
@@ -80,13 +87,23 @@ export const ATTRIBUTES = [
 export type AttributeName = (typeof ATTRIBUTES)[number];
 
 /** Changing one of these attributes starts another run. */
-export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'plain', 'ask', 'seed', 'revision', 'servers', 'session'];
+export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'lesson', 'plain', 'ask', 'seed', 'revision', 'servers', 'session'];
 
-/** An invalid attribute; `expected` is the key of a text in the element's catalog. */
-export interface InvalidAttribute {
-  readonly name: AttributeName;
+/** An invalid attribute, or a line of a block that has no effect. `expected` is a text of the element's catalog. */
+export interface Problem {
+  readonly name?: AttributeName;
   readonly value: string;
-  readonly expected: `expected.${AttributeName}`;
+  readonly expected: Extract<EmbedKey, `expected.${string}` | 'unused'>;
+  /** Its line in a block, from 1. */
+  readonly line?: number | undefined;
+}
+
+/** What a figure knows of the fenced block from which it was made. */
+export interface BlockLines {
+  readonly text: string;
+  /** The line of each attribute, from 1. */
+  readonly lines: ReadonlyMap<string, number>;
+  readonly problems: readonly Problem[];
 }
 
 /**
@@ -98,21 +115,26 @@ export function readAttributes(
   inline?: string,
   isLength: (text: string) => boolean = () => true,
   text?: string,
-): { readonly options: FigureOptions; readonly problems: readonly InvalidAttribute[] } {
-  const problems: InvalidAttribute[] = [];
+  block?: BlockLines,
+): { readonly options: FigureOptions; readonly problems: readonly Problem[] } {
+  const problems: Problem[] = [...(block?.problems ?? [])];
   const read = <T>(name: AttributeName, fallback: T, parse: (text: string) => T | undefined): T => {
     const written = get(name)?.trim() ?? '';
     if (written === '') return fallback;
     const value = parse(written);
     if (value !== undefined) return value;
-    problems.push({ name, value: written, expected: `expected.${name}` });
+    problems.push({ name, value: written, expected: `expected.${name}`, line: block?.lines.get(name) });
     return fallback;
   };
   const view = read('view', DEFAULT_VIEW, parseView);
   const title = { en: say('en', 'given'), 'zh-CN': say('zh-CN', 'given') };
   const clients = view.views.includes('form') || view.views.includes('console') ? 2 : 0;
-  const given = read('logs', '', (logs) => JSON.stringify({ format: 1, title, clients, logs }));
-  const source: Source = inline === undefined ? sourceOf(get('scenario') || given) : { kind: 'inline', json: inline };
+  // The empty lines at the start of a block's text keep the numbers of its lines.
+  const given = read('logs', '', (logs) => JSON.stringify({ format: 1, title, clients, logs: block ? get('logs') : logs }));
+  const json = inline ?? (block && /^\s*\{.*/s.exec(get('scenario') ?? '')?.[0]);
+  const source: Source = json === undefined ? sourceOf(get('scenario') || given) : { kind: 'inline', json };
+  const lesson = get('lesson')?.trim() || undefined;
+  const servers = read('servers', undefined as number | undefined, parseServers);
   const shared = sharedOptions(source, get('scenario') ?? '');
   const follow = read('follow', shared.follow, parseFollow);
   // A followed request needs the room of an open row.
@@ -123,13 +145,16 @@ export function readAttributes(
   const ground = read('plain', 'true', wordOf(['true', 'false', 'plain', 'white', 'transparent']));
   const options: FigureOptions = {
     source,
+    lesson,
     history,
+    mayLackIndentation: !get('history') && isFlush(history ?? ''),
     isTyped: history !== undefined || (source.kind === 'inline' && source.json === given),
-    plain: isPlain ? (ground === 'transparent' ? ground : 'white') : undefined,
+    plain: isPlain && lesson === undefined ? (ground === 'transparent' ? ground : 'white') : undefined,
     ask: read('ask', [], listOf(history === undefined ? ABOUT_LOGS : ABOUT_HISTORY)),
     seed: read('seed', shared.seed, parseSeed),
     revision: read('revision', shared.revision, parseRevision),
-    servers: read('servers', 5, parseServers),
+    servers: servers ?? 5,
+    hasServers: servers !== undefined,
     view: views,
     hasView: views !== DEFAULT_VIEW.views,
     watch: get('watch') || undefined,
@@ -145,7 +170,7 @@ export function readAttributes(
     loading: read('loading', 'lazy', wordOf(['lazy', 'eager'] as const)),
     session: get('session')?.trim() ?? '',
   };
-  if (view.unknown !== '') problems.push({ name: 'view', value: view.unknown, expected: 'expected.view' });
+  if (view.unknown !== '') problems.push({ name: 'view', value: view.unknown, expected: 'expected.view', line: block?.lines.get('view') });
   return { options, problems };
 }
 
@@ -162,6 +187,11 @@ function historyIn(text: string | undefined, get: (name: string) => string | nul
   const isHistory = isWanted || (get('view') === null && text?.includes('|-'));
   // The line of the start tag does not count.
   return isHistory ? text?.replace(/^\n/, '') : undefined;
+}
+
+/** Whether several rows without a name all begin in the first column. */
+function isFlush(history: string): boolean {
+  return 1 < (history.match(/^[|[│├｜]/gm) ?? []).length && !/^[ \t]+\S/m.test(history);
 }
 
 interface Views {
@@ -217,8 +247,10 @@ export function sourceOf(scenario: string): Source {
     : { kind: 'name', name: text };
 }
 
-/** What is wrong with an attribute. A long value is shortened. */
-export function problemText({ name, value, expected }: InvalidAttribute, language: Language): string {
-  const shown = 40 < value.length ? `${value.slice(0, 39)}…` : value;
-  return say(language, 'attribute', { name, value: shown, expected: say(language, expected) });
+/** What is wrong with an attribute or a line. A long value is shortened. */
+export function problemText({ name, value, expected, line }: Problem, language: Language, longest = 40): string {
+  const shown = longest < value.length ? `${value.slice(0, longest - 1)}…` : value;
+  if (name === undefined) return say(language, 'unused', { line: line ?? 0, text: shown });
+  const facts = { name, value: shown, expected: say(language, expected) };
+  return line === undefined ? say(language, 'attribute', facts) : say(language, 'attribute.line', { ...facts, line });
 }

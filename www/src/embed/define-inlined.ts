@@ -3,6 +3,7 @@ import { scenarios } from 'virtual:kvraft-scenarios';
 import { answers, wasm } from 'virtual:kvraft-wasm';
 
 import { compileAnswersWith } from '../engine/answers.ts';
+import { bundledLessons } from './bundled-lessons.ts';
 import { define } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
 
@@ -12,6 +13,7 @@ export function defineInside(script: string | undefined): void {
   define({
     figure: () => import('./figure.ts'),
     scenarios: (name) => Promise.resolve(scenarios[name]),
+    lessons: bundledLessons,
     page: hostedPage(script),
     core: () => compiled(wasm),
   });

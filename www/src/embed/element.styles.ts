@@ -19,7 +19,7 @@ export const shellStyles = `
   display: grid;
   grid-template: minmax(0, 1fr) / minmax(0, 1fr);
   box-sizing: border-box;
-  block-size: var(--kvraft-height, var(--height, min(var(--narrow) + var(--added, 0px), var(--room, 9999px))));
+  block-size: var(--kvraft-height, var(--height, min(var(--narrow), var(--room, 9999px))));
   overflow: hidden;
   border: 1px solid var(--line, rgb(128 128 128 / 0.35));
   border-radius: var(--kvraft-radius, 10px);
@@ -37,6 +37,7 @@ export const shellStyles = `
   block-size: auto;
 }
 .root[data-state='failed'] .wait {
+  grid-template-columns: minmax(0, 1fr);
   place-content: start;
   justify-items: start;
   padding: 14px 16px;
@@ -77,7 +78,8 @@ export const shellStyles = `
   display: grid;
   justify-items: start;
   gap: 6px;
-  max-inline-size: 60ch;
+  grid-template-columns: minmax(0, 1fr);
+  max-inline-size: min(60ch, 100%);
   color: light-dark(#1b1f25, #eceef1);
 }
 .failed strong {
@@ -87,6 +89,18 @@ export const shellStyles = `
   font: 12px/1.45 ui-monospace, Menlo, Consolas, monospace;
   color: light-dark(#585f69, #a7b0bb);
   overflow-wrap: anywhere;
+}
+.block {
+  box-sizing: border-box;
+  max-inline-size: 100%;
+  margin: 0;
+  padding: 0 0 0 5ch;
+  overflow-x: auto;
+  font: 13px/1.45 ui-monospace, Menlo, Consolas, monospace;
+  white-space: pre;
+}
+.block ::marker {
+  color: light-dark(#585f69, #a7b0bb);
 }
 .failed button {
   min-block-size: 32px;

@@ -18,14 +18,18 @@ import type {
   KvraftVerdict,
 } from './api.ts';
 import type { Figure, FigureParts, FigurePlace } from './figure.ts';
+import { blocks, watchBlocks } from './blocks.ts';
+import { child } from './child.ts';
+import { addFailureBox } from './failure-box.ts';
+import type { LessonFigure } from './lesson-figure.ts';
 import type { PlainFigure } from './plain-figure.ts';
-import { heightOf, plainHeightOf } from './reserved-height.ts';
+import { heightOf, LESSON_HEIGHT, plainHeightOf } from './reserved-height.ts';
 import { languageOf, schemeOf } from './host-language-and-theme.ts';
 import { codeOf, say, tell, type Failure } from './failure-texts.ts';
 import { whenIdle } from './idle-queue.ts';
 import { roomInSlide } from './slide-room.ts';
 import { Watch, type Sight } from './visibility.ts';
-import { ATTRIBUTES, RUN_ATTRIBUTES, readAttributes, type AttributeName, type FigureOptions } from './attributes.ts';
+import { ATTRIBUTES, RUN_ATTRIBUTES, problemText, readAttributes, type AttributeName, type FigureOptions } from './attributes.ts';
 
 /** The parts of the element: fetched on demand, or contained in one file. */
 export interface Supplies extends FigureParts {
@@ -38,6 +42,7 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 /** Kept, because even a repeated import takes a task, for which printing does not wait. */
 let figureModule: Awaited<ReturnType<Supplies['figure']>> | undefined;
 let plainModule: typeof import('./plain-figure.ts') | undefined;
+let lessonModule: typeof import('./lesson-figure.ts') | undefined;
 
 interface Deferred {
   readonly promise: Promise<void>;
@@ -63,9 +68,10 @@ export class KvraftLab extends Base implements KvraftApi {
   /** Shown if the element contains the rest of the page by mistake. */
   readonly #rest: HTMLElement;
   readonly #watch: Watch;
-  /** At most one of these two exists. */
+  /** At most one of these three exists. */
   #figure: Figure | undefined;
   #plain: PlainFigure | undefined;
+  #lesson: LessonFigure | undefined;
   #loading: Promise<void> | undefined;
   #ready = deferred();
   #options: FigureOptions | undefined;
@@ -152,6 +158,12 @@ export class KvraftLab extends Base implements KvraftApi {
   }
   set history(value: string) {
     this.#write('history', value);
+  }
+  get lesson(): string {
+    return this.#text('lesson');
+  }
+  set lesson(value: string) {
+    this.#write('lesson', value);
   }
   get plain(): boolean | 'transparent' {
     const { plain } = this.#read().options;
@@ -278,25 +290,25 @@ export class KvraftLab extends Base implements KvraftApi {
   }
 
   play(): Promise<void> {
-    return this.#with((figure) => figure.play());
+    return this.#move((figure) => figure.play());
   }
   pause(): Promise<void> {
-    return this.#with((figure) => figure.pause());
+    return this.#move((figure) => figure.pause());
   }
   step(n = 1): Promise<void> {
-    return this.#with((figure) => figure.step(n));
+    return this.#move((figure) => figure.step(n));
   }
   seek(time: number): Promise<void> {
-    return this.#with((figure) => figure.seek(time));
+    return this.#move((figure) => figure.seek(time));
   }
   reset(): Promise<void> {
     return this.#with((figure) => figure.reset());
   }
   act(action: string): Promise<KvraftOutcome> {
-    return this.#with((figure) => figure.act(action));
+    return this.#move((figure) => figure.act(action));
   }
   submit(command: string): Promise<KvraftResult> {
-    return this.#with((figure) => figure.submit(command));
+    return this.#move((figure) => figure.submit(command));
   }
   check(): Promise<KvraftVerdict> {
     return this.#with((figure) => figure.check());
@@ -334,6 +346,7 @@ export class KvraftLab extends Base implements KvraftApi {
       inline ?? undefined,
       (text) => CSS.supports('height', text),
       this.querySelector(':scope > :is(pre:not([slot]), script[type="text/plain"])')?.textContent ?? undefined,
+      blocks.get(this),
     );
   }
 
@@ -349,8 +362,16 @@ export class KvraftLab extends Base implements KvraftApi {
   async #with<T>(use: (figure: Figure) => T | Promise<T>): Promise<T> {
     await this.#loaded();
     if (this.#plain !== undefined) throw new Error('a plain figure has no run');
+    if (this.#lesson !== undefined) throw new Error('only its reader controls a lesson');
     if (this.#figure === undefined) throw new Error('the figure was taken out of the page');
     return use(this.#figure);
+  }
+
+  #move<T>(use: (figure: Figure) => T | Promise<T>): Promise<T> {
+    return this.#with((figure) => {
+      figure.keepMoment();
+      return use(figure);
+    });
   }
 
   // Loads, resumes or pauses the figure when its visibility changes.
@@ -401,30 +422,31 @@ export class KvraftLab extends Base implements KvraftApi {
     if (!changed) return;
     this.#arrange();
     this.#figure?.show(this.#currentOptions(), language, scheme);
-    this.#showPlain();
+    this.#showWithoutRun();
   }
 
-  #showPlain(): void {
-    if (this.#plain === undefined) return;
+  #showWithoutRun(): void {
+    const content = this.#plain ?? this.#lesson;
+    if (content === undefined) return;
     const { options, problems } = this.#read();
-    this.#plain.show(options, this.#language, schemeOf(this, options.theme), problems);
+    content.show(options, this.#language, schemeOf(this, options.theme), problems);
   }
 
   /** Reserves the figure's height, and shows a message as long as nothing runs. */
   #arrange(): void {
-    const { view, controls, height, plain, history, ask } = this.#currentOptions();
+    const { view, controls, height, plain, history, lesson, ask } = this.#currentOptions();
     const { style } = this.#root;
     if (height === undefined) style.removeProperty('--height');
     else style.setProperty('--height', height);
     const plainHeight = plain && plainHeightOf(history === undefined ? 'log' : 'history', history ?? this.logs, ask.length);
     for (const width of ['narrow', 'wide'] as const) {
-      style.setProperty(`--${width}`, `${plainHeight ?? heightOf(view, controls, width)}px`);
+      style.setProperty(`--${width}`, `${lesson ? LESSON_HEIGHT[width] : (plainHeight ?? heightOf(view, controls, width))}px`);
     }
     this.#root.toggleAttribute('data-plain', plain !== undefined);
     const { dataset } = this.#root;
     dataset['state'] = this.#failure !== undefined ? 'failed' : (dataset['state'] ?? 'waiting');
     this.#root.lang = this.#language;
-    this.#root.setAttribute('aria-label', say(this.#language, plain ? 'figure.plain' : 'figure'));
+    this.#root.setAttribute('aria-label', say(this.#language, lesson ? 'figure.lesson' : plain ? 'figure.plain' : 'figure'));
     if (dataset['state'] !== 'ready') this.#announce();
   }
 
@@ -439,21 +461,8 @@ export class KvraftLab extends Base implements KvraftApi {
       child(slot, 'p').textContent = say(this.#language, 'waiting');
       return;
     }
-    const { headline, advice, detail } = tell(failure, this.#language);
-    const box = child(wait, 'div', 'failed');
-    box.setAttribute('role', 'alert');
-    box.dataset['code'] = failure.code;
-    child(box, 'strong').textContent = headline;
-    child(box, 'span').textContent = advice;
-    if (detail !== '') child(box, 'code').textContent = detail;
-    if (failure.code !== 'too-old') {
-      // Browsers remember a failed import, and a crashed core may not start again, so only a reload of the page helps.
-      const isStuck = this.#failures > 1 && ['parts', 'load', 'stopped'].includes(failure.code);
-      const again = child(box, 'button');
-      again.setAttribute('type', 'button');
-      again.textContent = say(this.#language, isStuck ? 'reload' : 'retry');
-      again.addEventListener('click', () => (isStuck ? location.reload() : this.#again()));
-    }
+    const [failures, block, { problems }] = [this.#failures, blocks.get(this), this.#read()];
+    addFailureBox(wait, { failure, failures, block, problems, language: this.#language, retry: () => this.#again() });
     if (this.#rest.hidden) child(wait, 'slot');
   }
 
@@ -477,12 +486,14 @@ export class KvraftLab extends Base implements KvraftApi {
       await parsed(this.ownerDocument);
       this.#options = undefined;
       this.#arrange();
-      const isPlain = this.#isPlain;
-      if (isPlain) plainModule ??= await import('./plain-figure.ts');
+      const kind = this.#kind;
+      if (kind === 'plain') plainModule ??= await import('./plain-figure.ts');
+      else if (kind === 'lesson') lessonModule ??= await import('./lesson-figure.ts');
       else figureModule ??= await KvraftLab.supplies.figure();
       // If the kind has changed meanwhile, another load is under way.
-      if (!this.isConnected || isPlain !== this.#isPlain) return;
-      if (isPlain) this.#plain ??= plainModule && new plainModule.PlainFigure(this.#place());
+      if (!this.isConnected || kind !== this.#kind) return;
+      if (kind === 'plain') this.#plain ??= plainModule && new plainModule.PlainFigure(this.#place());
+      else if (kind === 'lesson') this.#lesson ??= lessonModule && new lessonModule.LessonFigure(this.#place());
       else this.#figure ??= figureModule && new figureModule.Figure(this.#place());
     } catch (error) {
       this.#fail({ code: 'parts', message: messageOf(error), name: '' });
@@ -491,8 +502,14 @@ export class KvraftLab extends Base implements KvraftApi {
     await this.#begin();
   }
 
-  get #isPlain(): boolean {
-    return this.#currentOptions().plain !== undefined;
+  get #kind(): 'run' | 'plain' | 'lesson' {
+    const { lesson, plain } = this.#currentOptions();
+    if (lesson !== undefined) return 'lesson';
+    return plain === undefined ? 'run' : 'plain';
+  }
+
+  get #content(): Figure | PlainFigure | LessonFigure | undefined {
+    return this.#figure ?? this.#plain ?? this.#lesson;
   }
 
   #place(): FigurePlace {
@@ -520,7 +537,7 @@ export class KvraftLab extends Base implements KvraftApi {
   }
 
   async #beginNow(asked: number): Promise<void> {
-    const content = this.#figure ?? this.#plain;
+    const content = this.#content;
     if (content === undefined) return;
     const { options, problems } = this.#read();
     this.#options = options;
@@ -531,7 +548,7 @@ export class KvraftLab extends Base implements KvraftApi {
       return;
     }
     const failure = await content.open(options, this.#language, schemeOf(this, options.theme), problems);
-    if (asked !== this.#asked || (this.#figure ?? this.#plain) !== content) return;
+    if (asked !== this.#asked || this.#content !== content) return;
     if (failure !== undefined) {
       this.#fail({ ...failure, code: codeOf(failure.code, failure.message) });
       return;
@@ -543,7 +560,7 @@ export class KvraftLab extends Base implements KvraftApi {
     this.#failures = 0;
     this.#wait.replaceChildren();
     this.#ready.resolve();
-    if (figure === undefined) return this.#showPlain();
+    if (figure === undefined) return this.#showWithoutRun();
     if (this.#watch.sight.seen) figure.resume();
     else figure.suspend();
     this.dispatchEvent(new CustomEvent('kvraft-ready', { detail: figure.state(), bubbles: true, composed: true }));
@@ -555,21 +572,20 @@ export class KvraftLab extends Base implements KvraftApi {
     const complaint = problems.map(({ name, value }) => `${name}=${value}`).join('\n');
     if (complaint === this.#complained) return;
     this.#complained = complaint;
-    for (const { name, value, expected } of problems) {
-      const text = say(this.#language, 'attribute', { name, value, expected: say(this.#language, expected) });
-      const message = say('en', 'attribute', { name, value, expected: say('en', expected) });
-      this.#report({ code: 'attribute', message, text, attribute: name, fatal: false });
+    for (const problem of problems) {
+      const [text, message] = [problemText(problem, this.#language, Infinity), problemText(problem, 'en', Infinity)];
+      this.#report({ code: 'attribute', message, text, attribute: problem.name, fatal: false });
     }
   }
 
   #fail(failure: Failure): void {
     this.#failure = failure;
     this.#failures += 1;
-    (this.#figure ?? this.#plain)?.clear();
+    this.#content?.clear();
     this.#root.dataset['state'] = 'failed';
     this.#arrange();
     const { code, message } = failure;
-    const { headline, advice } = tell(failure, this.#language);
+    const { headline, advice } = tell(failure, this.#language, blocks.has(this));
     this.#ready.reject(Object.assign(new Error(message), { name: 'KvraftError', code }));
     this.#report({ code, message, text: `${headline} ${advice}`, attribute: undefined, fatal: true });
   }
@@ -584,8 +600,8 @@ export class KvraftLab extends Base implements KvraftApi {
     this.#ready = deferred();
     this.#root.dataset['state'] = 'waiting';
     this.#arrange();
-    const isLoaded = (this.#isPlain ? this.#plain : this.#figure) !== undefined;
-    if (isLoaded) this.#plain?.clear();
+    const isLoaded = { run: this.#figure, plain: this.#plain, lesson: this.#lesson }[this.#kind] !== undefined;
+    if (isLoaded) (this.#plain ?? this.#lesson)?.clear();
     else this.#freeContent();
     this.#loading = isLoaded ? this.#begin() : undefined;
     void this.#load();
@@ -609,7 +625,7 @@ export class KvraftLab extends Base implements KvraftApi {
       return;
     }
     this.#complain();
-    this.#showPlain();
+    this.#showWithoutRun();
     // A run that is still starting gets the new options when it is ready.
     if (this.#figure !== undefined && before !== undefined && this.#root.dataset['state'] === 'ready') {
       void this.#adapt(this.#figure, before, options);
@@ -623,6 +639,7 @@ export class KvraftLab extends Base implements KvraftApi {
     if (options.speed !== before.speed) figure.setSpeed(options.speed);
     if (options.watch !== before.watch) figure.chooseKey();
     if (options.until !== before.until) figure.setUntil(options.until);
+    if (options.at !== before.at) figure.keepMoment();
     if (options.at !== before.at) await figure.seek(options.at ?? 0);
     if (JSON.stringify(options.follow) !== JSON.stringify(before.follow)) await figure.follow(options.follow);
   }
@@ -655,7 +672,8 @@ export class KvraftLab extends Base implements KvraftApi {
   }
 
   #freeContent(): void {
-    (this.#figure ?? this.#plain)?.free();
+    this.#content?.free();
+    this.#lesson = undefined;
     this.#figure = undefined;
     this.#plain = undefined;
   }
@@ -666,17 +684,7 @@ export function define(supplies: Supplies): void {
   if (globalThis.customElements === undefined || customElements.get('kvraft-lab') !== undefined) return;
   KvraftLab.supplies = supplies;
   customElements.define('kvraft-lab', KvraftLab);
-}
-
-function child<K extends keyof HTMLElementTagNameMap>(
-  parent: Node,
-  name: K,
-  className = '',
-): HTMLElementTagNameMap[K] {
-  const element = document.createElement(name);
-  if (className !== '') element.className = className;
-  parent.appendChild(element);
-  return element;
+  watchBlocks(document);
 }
 
 function deferred(): Deferred {

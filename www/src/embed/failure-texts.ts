@@ -36,7 +36,7 @@ export interface FailureText {
   readonly detail: string;
 }
 
-type Advice = Extract<EmbedKey, `advice.${string}`> extends `advice.${infer K}` ? Exclude<K, 'perhaps'> : never;
+type Advice = Extract<EmbedKey, `advice.${string}`> extends `advice.${infer K}` ? Exclude<K, 'perhaps' | 'block'> : never;
 
 /** Codes with their own advice. The codes of links share one text; all others are errors in a file. */
 const KINDS: readonly Advice[] = [
@@ -51,6 +51,8 @@ const KINDS: readonly Advice[] = [
   'scenario-unreachable',
   'other-version',
   'no-logs',
+  'lesson-missing',
+  'lesson',
 ];
 
 export function kindOf(code: string): Advice {
@@ -65,16 +67,17 @@ export function codeOf(code: string, message: string): string {
   return code === 'load' && policy.test(message) ? 'wasm-blocked' : code;
 }
 
-export function tell(failure: Failure, language: Language): FailureText {
+export function tell(failure: Failure, language: Language, isBlock = false): FailureText {
   const { code, message, name, path, detail, perhaps = [], isTyped } = failure;
-  const kind = isTyped && kindOf(code) === 'file' ? 'typed' : kindOf(code);
+  const isOwnText = isTyped || (isBlock && name === '');
+  const kind = isOwnText && kindOf(code) === 'file' ? 'typed' : kindOf(code);
   const names = perhaps.join(', ');
   const advice =
-    0 < perhaps.length ? say(language, 'advice.perhaps', { names }) : say(language, `advice.${kind}`);
+    0 < perhaps.length ? say(language, 'advice.perhaps', { names }) : say(language, `advice.${isBlock && kind === 'typed' ? 'block' : kind}`);
   return {
     headline: say(language, `failed.${kind}`, { name: shortened(name) }),
     advice,
-    detail: detailOf(kind, detail?.(language) ?? message, path, language),
+    detail: detailOf(kind === 'typed' && !isTyped ? 'file' : kind, detail?.(language) ?? message, path, language),
   };
 }
 
@@ -86,7 +89,9 @@ function detailOf(kind: Advice, message: string, path: string | undefined, langu
     case 'wasm-off':
     case 'scenario-missing':
     case 'no-logs':
+    case 'lesson-missing':
       return '';
+    case 'lesson':
     case 'typed':
       return message;
     case 'file':

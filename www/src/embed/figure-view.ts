@@ -23,16 +23,19 @@ import {
   cornerButtons,
   serverRows,
 } from '../screen/templates.ts';
+import type { FollowPlace } from '../simulation/follow-place.ts';
 import { addressOf } from '../simulation/run-address.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Stage } from '../slides/step-picture.ts';
 import { currentStage, historyStep, partiesOfStep, rowPartsOf, showStep, shows } from '../slides/step-views.ts';
 import { warnings } from '../slides/warnings.ts';
+import { watchSize } from '../ui/resize-controller.ts';
 import { textsContext } from '../ui/translated.ts';
 import { onSignal, type Selection } from '../ui/view-events.ts';
 import type { KvraftView } from './api.ts';
-import { problemText, type FigureOptions, type InvalidAttribute } from './attributes.ts';
+import type { FigureOptions, Problem } from './attributes.ts';
 import { say } from './failure-texts.ts';
+import { hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
 import { withOfferedSteps } from './offered-steps.ts';
 import { inRows, rowsOf, sideBySide } from './reserved-height.ts';
 import { factsOf, isOfRows } from '../screen/panels.ts';
@@ -41,20 +44,28 @@ import '../cluster/wall-search.ts';
 
 /** The least height that can show anything, in pixels. */
 const LEAST = 120;
+/** The least width of a wide figure, inside its border. */
+const WIDE = 638;
 
 export class FigureView extends LitElement {
   static override properties = Object.fromEntries(
-    ['options', 'problems', 'note', 'scheme', 'selection', 'hasAllControls'].map((name) => [name, { state: true }]),
+    ['options', 'problems', 'note', 'scheme', 'selection', 'hasAllControls', 'left', 'isNarrow'].map((name) => [
+      name,
+      { state: true },
+    ]),
   );
 
   /** Undefined while a message takes the figure's place. */
   declare options: FigureOptions | undefined;
-  declare problems: readonly InvalidAttribute[];
+  declare problems: readonly Problem[];
   /** What the reader should know of this run. */
   declare note: TextKey | undefined;
   declare scheme: 'light' | 'dark';
   declare selection: Selection | undefined;
   declare hasAllControls: boolean | undefined;
+  declare isNarrow: boolean | undefined;
+  /** The station that the reader has left for an experiment. */
+  declare left: FollowPlace | undefined;
   /** The page for the link "open in KVRaft Lab". */
   declare page: () => string;
 
@@ -68,6 +79,11 @@ export class FigureView extends LitElement {
   constructor() {
     super();
     addSimulatorPanels(this.screen, this);
+    watchSize(
+      this,
+      ({ width }) => (this.isNarrow = 0 < width && width < WIDE),
+      () => this.closest('.root') ?? this,
+    );
     onSignal(this, 'lab-follow', (call) => this.#server?.follow(call) && this.#server.focus());
     onSignal(this, 'lab-open', ({ server }) => this.#server?.open(server));
     this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
@@ -79,13 +95,13 @@ export class FigureView extends LitElement {
 
   /** The URL of the current moment in the page; undefined without a page. */
   get address(): string | undefined {
-    return this.#hasPage
+    return hasPage(this.page())
       ? addressOf(this.#run, new URL(this.page(), this.baseURI).href, this.#run.language)
       : undefined;
   }
 
-  get #hasPage(): boolean {
-    return !['', 'none'].includes(this.page());
+  get server(): OpenServer | undefined {
+    return this.#server;
   }
 
   /** Fetches the code of the view `server`. */
@@ -137,8 +153,10 @@ export class FigureView extends LitElement {
   get #views(): readonly KvraftView[] {
     const [{ view = [], hasView = true } = {}, stage] = [this.options, this.#stage];
     if (hasView || stage === undefined) return view;
+    // A phone has no room for the ring above an open server. The rows then show the Clerks.
+    const hasRoom = !this.isNarrow || !shows(stage, 'server');
     return [
-      ...(shows(stage, 'ring', 'majority') ? ['ring' as const] : []),
+      ...(hasRoom && shows(stage, 'ring', 'majority') ? ['ring' as const] : []),
       ...(rowPartsOf(stage).length === 0 ? [] : ['log' as const]),
     ];
   }
@@ -154,14 +172,14 @@ export class FigureView extends LitElement {
   protected override render(): TemplateResult | typeof nothing {
     if (this.options === undefined) return nothing;
     const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
-    const { t, language, title, bugs, start, view } = this.#run;
+    const { t, language, title, faults: bugs, start, view } = this.#run;
     const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
-    return html`<div class="face" data-controls=${controls}>
+    return html`<div class="face ${this.#server?.following ? 'following' : ''} ${this.hasAllControls ? 'all-controls' : ''}" data-controls=${controls}>
       <div class="head" part="head">
         <strong class="title" part="title" data-testid="title">${title || say(language, 'run')}</strong>
-        ${this.#hasPage ? this.#link() : nothing}
+        ${hasPage(this.page()) ? pageLink(this.page(), () => this.address ?? '', language) : nothing}
       </div>
-      ${this.problems.length === 0 ? nothing : this.#notice()}
+      ${problemNotice(this.problems, language)} ${this.#wayBack()}
       ${this.note && html`<p class="notice" role="status" data-testid="note" part="message">${t(this.note)}</p>`}
       ${warnings(this.#run)}
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
@@ -171,25 +189,29 @@ export class FigureView extends LitElement {
         ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
         ${controls === 'full' && !this.#server?.following ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels>${historyStep(this.#stage)}</div>
-      ${controls === 'full' && asked.includes('ring') && 0 < views.length ? html`<div class="scene try" data-testid="try">${actionBar(player, has)}</div>` : nothing}
+      ${controls === 'full' && asked.includes('ring') && 0 < views.length ? html`<div class="scene try ${views.join() === 'ring' ? '' : 'folds'}" data-testid="try">${actionBar(player, has)}</div>` : nothing}
       ${controls === 'none' ? nothing : this.#bar()}
       <p class="moment" aria-hidden="true">${t('title')} · ${t('header.seed')} ${start.seed} · ${timeText(view.now)}</p>
     </div>`;
   }
 
-  /** Its URL is made when it is needed. */
-  #link(): TemplateResult {
-    const aim = (event: Event): unknown => ((event.currentTarget as HTMLAnchorElement).href = this.address ?? '');
-    return html`<a part="link" class="open" target="_blank" rel="noopener" href=${this.page()} @pointerdown=${aim} @focus=${aim} @click=${aim} data-testid="open"
-      ><span>${say(this.#run.language, 'open')}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3.5h6.5V10M12.5 3.5L4 12"></path></svg></a>`;
-  }
+  /** Leaves the stations of a followed call. */
+  readonly #experiment = (): void => {
+    this.left = this.#server?.place;
+    this.#server?.stop();
+    void this.updateComplete.then(() =>
+      this.querySelector<HTMLElement>('.way-back button')?.focus({ preventScroll: true }),
+    );
+  };
 
-  #notice(): TemplateResult {
-    const { language } = this.#run;
-    return html`<div class="notice" role="alert" data-testid="notice" part="message">
-      ${this.problems.map((problem) => html`<p>${problemText(problem, language)}</p>`)}
-      <p>${say(language, 'attribute.default')}</p>
-    </div>`;
+  #wayBack(): TemplateResult | undefined {
+    const [{ left }, { t, engine }] = [this, this.#run];
+    if (left === undefined || this.#server?.following || !engine?.operation(left.client, left.number)) return undefined;
+    const back = (): void => {
+      this.left = undefined;
+      if (this.#server?.returnTo(left)) this.#server.focus();
+    };
+    return wayBack(t('experiment.request'), t('experiment.back.request'), back);
   }
 
   #panel(view: KvraftView, side: string): TemplateResult {
@@ -207,7 +229,7 @@ export class FigureView extends LitElement {
       const hasRing = this.#views.includes('ring');
       return html`<div class="panel rows ${side} ${this.#addsServer ? 'added' : ''}" part=${parts.join(' ')} role="group" aria-label=${t(factsOf(view).title)}>
         ${serverRows(player, { selection, parts, opens, hasRing })} ${this.#server?.labWords(false)}
-        ${this.#server?.stepper(acts, { experiment: () => this.#server?.stop() })}
+        ${this.#server?.stepper(acts, { experiment: this.#experiment })}
       </div>`;
     }
     const hasValues = parts.every((part) => part === 'log');

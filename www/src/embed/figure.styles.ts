@@ -122,6 +122,20 @@ export const embedStyles = css`
   .notice p {
     display: inline;
   }
+  .way-back {
+    flex: none;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    gap: 8px;
+    margin: 2px 10px 2px 14px;
+    color: var(--muted);
+    font-size: var(--size-1);
+  }
+  .way-back button {
+    flex: none;
+    color: var(--ink);
+  }
   .broken {
     flex: none;
     align-self: start;
@@ -250,6 +264,21 @@ export const embedStyles = css`
       height: 14px;
     }
   }
+  /* A narrow figure fits a phone's window. The actions wait behind ⋯, and the stations of a call replace the time line. */
+  @container (max-width: 639px) {
+    .face:not(.all-controls) .try.folds,
+    .stage kvraft-labels::part(room),
+    .following kvraft-logs::part(legend),
+    .following .bar {
+      display: none;
+    }
+    .corner.end {
+      margin: 0;
+    }
+    .following .says {
+      height: 120px;
+    }
+  }
   @container (min-width: 640px) {
     .says {
       height: 84px;
@@ -304,7 +333,7 @@ export const embedStyles = css`
     flex-basis: 0;
   }
   .printed,
-  .pictured :is(.form, .spacetime, .history, .console) {
+  .pictured :is(.form, .spacetime, .history, .console, .corner.end, kvraft-stepper, kvraft-lab-words) {
     display: none;
   }
   @media print {
@@ -350,6 +379,7 @@ export const embedStyles = css`
     .bar,
     .stop,
     .past,
+    .way-back,
     .notice {
       display: none !important;
     }

@@ -2,7 +2,7 @@
 import type { KvraftSpacetime } from '../diagrams/spacetime.ts';
 import { factsOf } from '../screen/panels.ts';
 import { fill } from '../ui/fill.ts';
-import { prepareFor } from '../engine/answers.ts';
+import { loadedAnswers, prepareFor } from '../engine/answers.ts';
 import { loadCore, type EngineReader } from '../engine/engine.ts';
 import { toLabError, mistake } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';
@@ -16,21 +16,23 @@ import { scenarioAddress } from '../simulation/run-address.ts';
 import { readFragment, readLink } from '../simulation/run-link.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { differs, showMoment } from '../simulation/shared-run.ts';
+import { hasCtrl } from '../ui/command-key.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
-import { shared } from '../ui/shared.styles.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
-import { tokens } from '../ui/tokens.ts';
 import { stateOf, outcomeOf, answerTo, verdictOf, traceOf } from './api-results.ts';
 import type { KvraftState, KvraftOutcome, KvraftResult, KvraftVerdict, KvraftExport, KvraftView } from './api.ts';
-import type { FigureOptions, InvalidAttribute } from './attributes.ts';
+import type { FigureOptions, Problem } from './attributes.ts';
+import { decisiveStep } from './decisive-step.ts';
 import type { Failure } from './failure-texts.ts';
 import { eventsOf } from './figure-events.ts';
+import { adoptStyles } from './figure-frame.ts';
 import { FigureView } from './figure-view.ts';
 import { embedStyles } from './figure.styles.ts';
 import { KeptSession } from './kept-session.ts';
 import { addPrintedPicture, removePrintedPicture } from './printed-picture.ts';
 import { failureOf, readScenario, readSource, type ScenarioParts } from './scenario-source.ts';
+import { typedLogs } from './typed-logs.ts';
 
 /** The parts of a figure besides its scripts. */
 export interface FigureParts extends ScenarioParts {
@@ -38,6 +40,8 @@ export interface FigureParts extends ScenarioParts {
   readonly page: string | undefined;
   /** Provides the core, unless it is fetched from beside the script. */
   readonly core?: () => Promise<WebAssembly.Module>;
+  /** Provides the lessons of a language by name, unless they are fetched from beside the page. */
+  readonly lessons?: (language: Language) => Promise<Readonly<Record<string, string>>>;
 }
 
 export interface FigurePlace {
@@ -82,17 +86,18 @@ export class Figure {
   /** Whether the run should play when it is visible. */
   #eager = false;
   #seen = true;
+  /** Whether the author, the reader or a script has chosen the moment that is shown. */
+  #isMomentChosen = false;
+  /** Returns to the moment that was shown before printing. */
+  #afterPrint: (() => void) | undefined;
+  /** The attributes that do not fit the typed logs. */
+  #aboutLogs: readonly Problem[] = [];
 
   constructor(place: FigurePlace) {
     this.#place = place;
     const [{ host, root, page }, { screen }, { signal }] = [place, this.#view, this.#listening];
     place.mount.append(Object.assign(this.#view, { className: 'mount', page }));
-    const shadow = host.shadowRoot;
-    const sheets = [shared, tokens, pastStyles, sceneStyles, embedStyles].flatMap(({ styleSheet }) => styleSheet ?? []);
-    if (shadow !== null) {
-      const others = shadow.adoptedStyleSheets.filter((sheet) => !sheets.includes(sheet));
-      shadow.adoptedStyleSheets = [...sheets, ...others];
-    }
+    adoptStyles(host, [pastStyles, sceneStyles, embedStyles]);
     readScenariosFrom((name) => readScenario(place.parts, name));
     const fireEvents = eventsOf(this.#run, host);
     screen.eachFrame.push(() => this.#running && fireEvents());
@@ -110,7 +115,8 @@ export class Figure {
       root.addEventListener(type, (event) => isTyping(event) && event.stopPropagation(), { signal });
     }
     printing.addEventListener('beforeprint', () => this.#print(), { signal });
-    window.addEventListener('afterprint', () => removePrintedPicture(root), { signal });
+    window.addEventListener('afterprint', () => this.#endPrint(), { signal });
+    root.addEventListener('click', () => (this.#isMomentChosen = true), { signal, capture: true });
     window.addEventListener('pagehide', () => this.#keep(), { signal });
   }
 
@@ -119,7 +125,7 @@ export class Figure {
     options: FigureOptions,
     language: Language,
     scheme: 'light' | 'dark',
-    problems: readonly InvalidAttribute[],
+    problems: readonly Problem[],
   ): Promise<Failure | undefined> {
     const run = this.#run;
     this.#keep();
@@ -136,7 +142,10 @@ export class Figure {
         this.setSpeed(options.speed);
         const read = await readSource(source);
         await prepareFor(read.file instanceof Uint8Array ? run.open.recognize(read.file).text : (read.file ?? ''));
-        run.open.wanted({ ...read, seed, revision, servers, clients: CLIENTS });
+        const answers = options.isTyped ? loadedAnswers() : undefined;
+        const typed = answers && typeof read.file === 'string' ? typedLogs(read.file, options, answers) : undefined;
+        this.#aboutLogs = typed?.problems ?? [];
+        run.open.wanted({ ...read, file: typed?.file ?? read.file, seed, revision, servers, clients: CLIENTS });
       } catch (error) {
         failure = { ...(await failureOf(error, source)), isTyped: options.isTyped };
       }
@@ -167,7 +176,10 @@ export class Figure {
     run.captions.isPresented ||= run.captions.list.some(({ tick }) => tick === at);
     // A link has its author's actions, and the headline tells the reply to the last one first.
     if (source.kind === 'link') run.tellLastAction();
-    fill(this.#view, { options, problems, selection: undefined });
+    const hasStation = typeof options.follow === 'object' && 1 < options.follow.station;
+    this.#isMomentChosen = back || at !== undefined || options.caption !== undefined || hasStation;
+    fill(this.#view, { options, selection: undefined, left: undefined });
+    this.complain(problems);
     this.chooseKey();
     if (!back && options.follow !== undefined) await this.follow(options.follow);
     this.#running = true;
@@ -214,8 +226,8 @@ export class Figure {
     });
   }
 
-  complain(problems: readonly InvalidAttribute[]): void {
-    this.#view.problems = problems;
+  complain(problems: readonly Problem[]): void {
+    this.#view.problems = [...problems, ...this.#aboutLogs];
   }
 
   setSpeed(speed: number | undefined): void {
@@ -265,6 +277,11 @@ export class Figure {
 
   state(): KvraftState | undefined {
     return stateOf(this.#run);
+  }
+
+  /** A script has used the figure, which therefore prints the moment that it shows. */
+  keepMoment(): void {
+    this.#isMomentChosen = true;
   }
 
   play(): void {
@@ -366,14 +383,36 @@ export class Figure {
     if (!turns || !this.#run.captions.ways.back) delete actions['previous-caption'];
     if (!turns || !this.#run.captions.ways.next) delete actions['next-caption'];
     if (this.#running) onPageKey(event, this.#place.host, actions);
+    this.#isMomentChosen ||=
+      event.key !== 'Tab' && !hasCtrl(event) && !['Control', 'Meta', 'Shift'].includes(event.key);
     if (isTyping(event) || (event.defaultPrevented && (turns || event.key === ' '))) event.stopPropagation();
   }
 
   #print(): void {
     if (!this.#running) return;
     this.#run.playback.pause();
+    if (!this.#isMomentChosen) this.#afterPrint ??= this.#showPoint();
     this.#view.renderNow();
     addPrintedPicture(this.#place.root, this.#run.playback);
+  }
+
+  /** Goes to the decisive step of a scenario, or to the last station of a followed call. Returns the way back. */
+  #showPoint(): (() => void) | undefined {
+    const [{ captions, travel, now }, { server, options }] = [this.#run, this.#view];
+    const place = server?.place;
+    if (server !== undefined && place !== undefined) {
+      server.follow(place, Infinity);
+      return () => server.follow(place, place.station);
+    }
+    const { index, isChosen } = captions;
+    if (!captions.go(decisiveStep(captions.list, options?.until))) return undefined;
+    return () => (isChosen ? captions.go(index) : travel.jumpTo(now));
+  }
+
+  #endPrint(): void {
+    removePrintedPicture(this.#place.root);
+    if (this.#running) this.#afterPrint?.();
+    this.#afterPrint = undefined;
   }
 
   /** Stores the run for the next visit to this page. */

@@ -1,4 +1,5 @@
 /** The element as a module: a single script tag; everything else is beside it and fetched on demand. */
+import { bundledLessons } from './bundled-lessons.ts';
 import { define, KvraftLab } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
 
@@ -10,6 +11,7 @@ define({
   scenarios: new URL(FOLDER, import.meta.url),
   // Bundlers copy the scripts and the core, but not the folder.
   bundled: async () => (await import('virtual:kvraft-scenarios')).scenarios,
+  lessons: bundledLessons,
   page: hostedPage(import.meta.url),
 });
 

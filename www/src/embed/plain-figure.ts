@@ -1,5 +1,5 @@
 /** The element as a plain figure. It needs the module of answers, and the simulator only for a link or a run to watch. */
-import { html, type TemplateResult } from 'lit';
+import type { TemplateResult } from 'lit';
 
 import { loadAnswers } from '../engine/answers.ts';
 import type { Language } from '../i18n/language.ts';
@@ -8,20 +8,21 @@ import { KvraftPlain } from '../plain/plain-view.ts';
 import { historySubject, logsSubject, type Subject } from '../plain/subject.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { fill } from '../ui/fill.ts';
-import { problemText, type FigureOptions, type InvalidAttribute, type Source } from './attributes.ts';
-import type { Failure } from './failure-texts.ts';
+import { problemText, type FigureOptions, type Problem, type Source } from './attributes.ts';
+import { say, type Failure } from './failure-texts.ts';
 import type { FigurePlace } from './figure.ts';
+import { nestedFigure } from './nested-figure.ts';
 import { failureOf, readScenario, readSource } from './scenario-source.ts';
+import { typedLogs } from './typed-logs.ts';
 
 type Scheme = 'light' | 'dark';
-
-/** The events of a watched run are not those of this element. */
-const stop = (event: Event): void => event.stopPropagation();
 
 export class PlainFigure {
   readonly #place: FigurePlace;
   readonly #view = new KvraftPlain();
   readonly #listening = new AbortController();
+  /** The attributes that do not fit the typed logs. */
+  #aboutLogs: readonly Problem[] = [];
 
   constructor(place: FigurePlace) {
     this.#place = place;
@@ -35,7 +36,7 @@ export class PlainFigure {
     options: FigureOptions,
     language: Language,
     scheme: Scheme,
-    problems: readonly InvalidAttribute[],
+    problems: readonly Problem[],
   ): Promise<Failure | undefined> {
     let subject: Subject | undefined;
     try {
@@ -55,11 +56,15 @@ export class PlainFigure {
     return undefined;
   }
 
-  async #read({ source, history }: FigureOptions): Promise<Subject | undefined> {
+  async #read(options: FigureOptions): Promise<Subject | undefined> {
+    const { source, history, isTyped } = options;
+    this.#aboutLogs = [];
     if (history !== undefined) return historySubject(await loadAnswers(), history);
     const [answers, file] = await Promise.all([loadAnswers(), this.#fileOf(source)]);
     if (file === undefined) return undefined;
-    const subject = logsSubject(answers, file);
+    const typed = isTyped ? typedLogs(file, options, answers) : { file, problems: [] };
+    this.#aboutLogs = typed.problems;
+    const subject = logsSubject(answers, typed.file);
     return /"logs"\s*:/.test(file) ? subject : undefined;
   }
 
@@ -70,13 +75,12 @@ export class PlainFigure {
     return linkedScenario(link, this.#place.parts);
   }
 
-  show({ plain, ask }: FigureOptions, language: Language, scheme: Scheme, problems: readonly InvalidAttribute[]): void {
-    const player = (
-      scenario: string,
-    ): TemplateResult => html`<kvraft-lab scenario=${scenario} controls="playback" autoplay
-      loading="eager" lang=${language} theme=${scheme} page=${this.#place.page()}
-      @kvraft-ready=${stop} @kvraft-event=${stop} @kvraft-violation=${stop} @kvraft-time=${stop}></kvraft-lab>`;
-    const notices = problems.map((problem) => problemText(problem, language));
+  show(options: FigureOptions, language: Language, scheme: Scheme, problems: readonly Problem[]): void {
+    const { plain, ask, mayLackIndentation } = options;
+    const player = (scenario: string): TemplateResult =>
+      nestedFigure({ scenario, controls: 'playback', autoplay: true, language, scheme, page: this.#place.page() });
+    const notices = [...problems, ...this.#aboutLogs].map((problem) => problemText(problem, language));
+    if (mayLackIndentation) notices.push(say(language, 'indentation'));
     fill(this.#view, { questions: ask, look: { language, ground: plain ?? 'white' }, notices, player });
   }
 

@@ -7,6 +7,9 @@ export const OPEN_ROW = 150;
 /** What the keys of the stores add to the logs. */
 const KEYS = 30;
 
+/** In a narrow figure with both, the ring leaves room for the labels between the rows. */
+const SHARED: Partial<Record<KvraftView, number>> = { ring: 210, log: 270 };
+
 const BARS: Readonly<Record<KvraftControls, { readonly narrow: number; readonly wide: number }>> = {
   full: { narrow: 88, wide: 84 },
   playback: { narrow: 84, wide: 52 },
@@ -16,6 +19,8 @@ const BARS: Readonly<Record<KvraftControls, { readonly narrow: number; readonly 
 const HEAD = { narrow: 140, wide: 104 };
 /** The height of the four actions. */
 const TRY = 46;
+/** What fits the window of a small phone, which is 664 px high. */
+const PHONE = 648;
 
 export function heightOf(
   view: readonly KvraftView[],
@@ -24,8 +29,13 @@ export function heightOf(
 ): number {
   const views = rowsOf(view, width).reduce((sum, { height }) => sum + height, 0);
   const invites = controls === 'full' && view.includes('ring') ? TRY : 0;
-  return HEAD[width] + views + invites + BARS[controls][width];
+  const height = HEAD[width] + views + invites + BARS[controls][width];
+  // More than two pictures would be too low to read.
+  const fitsPhone = width === 'narrow' && inRows(view).filter((each) => each !== 'form').length <= 2;
+  return fitsPhone ? Math.min(PHONE, height) : height;
 }
+
+export const LESSON_HEIGHT = { narrow: PHONE, wide: 620 };
 
 /** The height of a row in a plain figure, and of the rest of its picture. */
 const PLAIN = { log: { row: 42, rest: 26 }, history: { row: 50, rest: 16 } };
@@ -41,6 +51,8 @@ export function plainHeightOf(kind: 'log' | 'history', typed: string, questions:
 export function rowsOf(view: readonly KvraftView[], width: 'narrow' | 'wide'): readonly Row[] {
   const [left, right] = width === 'wide' ? sideBySide(view) : [];
   const heightAt = (each: KvraftView): number => {
+    const shared = width === 'narrow' && view.includes('ring') && view.some(isOfRows) ? SHARED[each] : undefined;
+    if (shared !== undefined) return shared;
     const own = PANELS[each].figure[width] + (each === 'log' && width === 'narrow' && view.includes('stores') ? KEYS : 0);
     return left !== undefined && each === right ? Math.max(PANELS[left].figure.wide, own) : own;
   };

@@ -9,3 +9,7 @@ declare module 'virtual:kvraft-scenarios' {
   /** The files in the scenarios' folder. */
   export const scenarios: Readonly<Record<string, string>>;
 }
+declare module 'virtual:kvraft-lessons-*' {
+  /** The lessons of one language, by name. */
+  export const lessons: Readonly<Record<string, string>>;
+}

@@ -13,6 +13,7 @@ export type {
   FatesView,
   GivenLogsView,
   HistoryAnswerView,
+  PremisesView,
 } from '../../../wasm/pkg/answers/kvraft_answers.js';
 
 /** `logs` is typed logs, or a scenario file. Each method throws a `LabError` that names the line. */

@@ -256,8 +256,8 @@ export function chosenAfter(before: Settings, chosen: Settings): Settings {
 }
 
 /** The bugs to warn of. In the course's lab, a missing no-op is none. */
-export function faultsOf(settings: Settings): readonly string[] {
-  return bugsOf(settings).filter((bug) => bug !== NO_NOOP || presetOf(settings) !== 'lab');
+export function faultsOf(settings: Settings, mayLackNoOp = presetOf(settings) === 'lab'): readonly string[] {
+  return bugsOf(settings).filter((bug) => bug !== NO_NOOP || !mayLackNoOp);
 }
 
 export function withBugs(settings: Settings, bugs: readonly string[]): Settings {

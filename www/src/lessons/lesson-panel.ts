@@ -40,7 +40,9 @@ export interface GuideActions {
   readonly list: () => void;
 }
 
-export interface LessonActions extends GuideActions {
+export interface LessonActions {
+  /** The ways to the rest of the page. A lesson in someone else's page has none. */
+  readonly page?: GuideActions;
   /** Called when the step may have changed. */
   readonly moved: () => void;
   /** Opens the moment that is shown in the page. */
@@ -75,6 +77,8 @@ export class KvraftLesson extends Translated {
   #isFresh = false;
   /** The step and phase for which the focus was last placed. */
   #focused = '';
+  /** Whether the reader's latest click or focus was in the lesson. */
+  #isInUse = false;
 
   constructor() {
     super();
@@ -84,7 +88,11 @@ export class KvraftLesson extends Translated {
   override connectedCallback(): void {
     super.connectedCallback();
     const { signal } = (this.#connected = new AbortController());
-    this.ownerDocument.addEventListener('keydown', this.#onKey, { signal });
+    (this.#isEmbedded ? this : this.ownerDocument).addEventListener('keydown', this.#onKey as EventListener, { signal });
+    for (const type of ['pointerdown', 'focusin']) {
+      const note = (event: Event): unknown => (this.#isInUse = event.composedPath().includes(this));
+      this.ownerDocument.addEventListener(type, note, { signal, capture: true });
+    }
   }
 
   override disconnectedCallback(): void {
@@ -96,6 +104,10 @@ export class KvraftLesson extends Translated {
   /** The effects of the keys that a lesson shares with slides. */
   get actions(): ActionRuns {
     return { play: this.#play, ...this.#controls.find('kvraft-stepper')?.actions };
+  }
+
+  get #isEmbedded(): boolean {
+    return this.act.page === undefined;
   }
 
   get #phase(): Scene['phase'] {
@@ -166,7 +178,7 @@ export class KvraftLesson extends Translated {
   /** The fold waits for the explanation, because it would give the answer away. */
   #labWords({ session: { block, broken, strayed }, phase }: Scene): unknown {
     const isDue = block?.question === undefined || (phase === 'told' && broken === undefined && !strayed);
-    return block?.lab !== undefined && isDue ? html`<kvraft-lab-words stored>${inline(block.lab)}</kvraft-lab-words>` : nothing;
+    return block?.lab !== undefined && isDue ? html`<kvraft-lab-words ?stored=${!this.#isEmbedded}>${inline(block.lab)}</kvraft-lab-words>` : nothing;
   }
 
   /** The lesson's entry in the list; undefined before the last step. */
@@ -184,8 +196,8 @@ export class KvraftLesson extends Translated {
       html`<button class=${look} data-testid="lesson-${id}" @click=${run}>${text}</button>`;
     const again = button('again', 'plain', say('again'), () => session.again());
     if (block === undefined) {
-      const entry = this.#entryAtEnd;
-      return [entry && offerList(entry, this.language, this.act), again];
+      const [entry, { page }] = [this.#entryAtEnd, this.act];
+      return page && [entry && offerList(entry, this.language, page), again];
     }
     if (this.#phase === 'playing') return nothing;
     if (this.#phase === 'open') return session.acts.length === 0 ? nothing : button('undo', 'plain', say('undo'), () => session.undoActs());
@@ -195,15 +207,16 @@ export class KvraftLesson extends Translated {
     return (block.without ?? block.bug) === undefined ? nothing : button('rule', '', rule, () => session.switchRule());
   }
 
-  /** Where the main button leads at the end: from the course to Build, otherwise to the next lesson of the list. */
+  /** Where the main button leads at the end: from the course to Build, otherwise to the next lesson of the list, if there is a page. */
   #onward(): { readonly text: string; readonly go: () => void } {
-    const { list, id } = this.session;
+    const [{ list, id }, { page }] = [this.session, this.act];
     const say = sayIn(this);
+    if (page === undefined) return { text: say('again'), go: () => this.session.again() };
     const at = list.findIndex((each) => each.id === id);
     if (list[at]?.track === 'final') return { text: say('build'), go: () => location.assign(BUILD) };
     const next: LessonEntry | undefined = at < 0 ? undefined : list[at + 1];
-    if (next === undefined) return { text: say('others'), go: this.act.list };
-    return { text: say('next', { title: inLanguage(next.title, this.language) || next.id }), go: () => this.act.open('lesson', next.id) };
+    if (next === undefined) return { text: say('others'), go: page.list };
+    return { text: say('next', { title: inLanguage(next.title, this.language) || next.id }), go: () => page.open('lesson', next.id) };
   }
 
   #stepper(scene: Scene): TemplateResult {
@@ -271,8 +284,10 @@ export class KvraftLesson extends Translated {
     const place = `${id} ${step} ${placed} ${this.#phase}`;
     if (place === this.#focused) return;
     this.#focused = place;
-    if (this.#phase === 'playing' || this.#controls.find('kvraft-stepper')?.isOnTrack) return;
-    this.renderRoot.querySelector('h2')?.focus();
+    // Among notes, the next key would go to the page around the lesson if a button took the focus with it.
+    const keepsFocus = this.#phase === 'playing' && (!this.#isEmbedded || this.renderRoot.querySelector(':focus:not(:disabled)') !== null);
+    if (keepsFocus || this.#controls.find('kvraft-stepper')?.isOnTrack || (this.#isEmbedded && !this.#isInUse)) return;
+    this.renderRoot.querySelector('h2')?.focus({ preventScroll: this.#isEmbedded });
   }
 }
 

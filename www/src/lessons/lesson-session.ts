@@ -21,6 +21,8 @@ export interface Surroundings {
   readonly play: Script['play'];
   readonly randomSeed: () => string;
   readonly keep: (progress: Progress) => void;
+  /** Reads the lesson in a language, unless it is one of the page's. */
+  readonly load?: (language: Language) => Promise<Lesson>;
 }
 
 export class LessonSession {
@@ -187,7 +189,7 @@ export class LessonSession {
   /** Switches to another language. */
   async speak(language: Language): Promise<void> {
     this.#language = language;
-    const lesson = await loadLesson(this.id, language);
+    const lesson = await (this.#around.load?.(language) ?? loadLesson(this.id, language));
     if (this.#language === language) this.lesson = lesson;
     this.onchange();
   }
@@ -221,7 +223,7 @@ export class LessonSession {
   }
 }
 
-async function loadLesson(id: string, language: Language): Promise<Lesson> {
+export async function loadLesson(id: string, language: Language): Promise<Lesson> {
   return readLesson(await fetchLesson(id, language), lessonFile(id, language));
 }
 

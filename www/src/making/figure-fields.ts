@@ -1,4 +1,5 @@
 /** The fields for a figure as a whole: its logs, its title and its panels. */
+import { LATEST_REVISION } from '../engine/settings.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { wordsIn } from '../slides/step-picture.ts';
@@ -26,7 +27,7 @@ export function logsField(form: Form): TemplateResult | typeof nothing {
   const change = typed(form, (logs) => {
     if (logs.trim() === '') return;
     if (isNew) draft.open(JSON.stringify(fileOfLogs(logs, say('title.first'), say('caption.first'))), 'logs');
-    else draft.change({ ...file, logs, servers: undefined, first_index: undefined }, 'logs');
+    else draft.change({ ...file, revision: LATEST_REVISION, logs, servers: undefined, first_index: undefined }, 'logs');
   });
   const { clients } = run.start;
   const toggleClient = (): void => draft.change({ ...draft.withActions(), clients: 1 - clients });

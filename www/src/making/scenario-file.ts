@@ -19,6 +19,7 @@ interface FileLog {
   readonly term?: number;
   readonly commit?: number;
   readonly leader?: boolean;
+  readonly down?: boolean;
 }
 
 export interface ScenarioFile {
@@ -65,8 +66,8 @@ export function rowsOf({ logs, servers = 5, first_index: first }: ScenarioFile):
   if (typeof logs !== 'object') return logs;
   const all = Array.from({ length: servers }, (_, i): FileLog => logs[`S${i + 1}`] ?? {});
   if (all.some(({ entries = [] }) => entries.some((entry) => typeof entry !== 'number'))) return undefined;
-  const rows = all.map(({ entries = [], term = 0, leader, commit }, i) =>
-    [`S${i + 1}:`, ...entries, leader && 'leader', `term ${term}`, commit && `commit ${commit}`]
+  const rows = all.map(({ entries = [], term = 0, leader, commit, down }, i) =>
+    [`S${i + 1}:`, ...entries, leader && 'leader', `term ${term}`, commit && `commit ${commit}`, down && 'down']
       .filter(Boolean)
       .join(' '),
   );

@@ -6,7 +6,6 @@ import { ClusterScreen } from '../screen/cluster-screen.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import { addSimulatorPanels } from '../screen/simulator-panels.ts';
 import { announcer, serverRows } from '../screen/templates.ts';
-import { faultsOf } from '../engine/settings.ts';
 import { loadAnswers } from '../engine/answers.ts';
 import { LabError } from '../engine/errors.ts';
 import type { KvraftLesson } from '../lessons/lesson-panel.ts';
@@ -327,7 +326,7 @@ export class KvraftApp extends LitElement implements PageState {
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.own ? nothing : [title === undefined ? wayBack(run) : nothing, this.#offer?.render(), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${isLesson || this.own ? nothing : brokenBar(faultsOf(run.settings).map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
+        ${isLesson || this.own ? nothing : brokenBar(run.faults.map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
       ${announcer}
       <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#layout.slide?.render() : this.#layout.follower.isFollowing ? followedCall(this.#layout) : wholePage(this, this.#layout, this.#contents(t))}</main>
@@ -349,7 +348,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** Opens the scenario whose actions make the run's newest bug show; undefined in a scenario. */
   #trigger(): (() => void) | undefined {
-    const bug = faultsOf(this.#run.settings).at(-1);
+    const bug = this.#run.faults.at(-1);
     if (bug === undefined || this.#run.story !== undefined) return undefined;
     return () => void this.#opener.openScenario(storyId(bug), true);
   }

@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
 import type { ChallengeActions } from '../lessons/challenge-panel.ts';
-import type { LessonActions } from '../lessons/lesson-panel.ts';
+import type { GuideActions, LessonActions } from '../lessons/lesson-panel.ts';
 import type { LessonSession } from '../lessons/lesson-session.ts';
 import { openGuide, type Guide } from '../lessons/open-lesson.ts';
 import { isProgressRefused } from '../lessons/saved-progress.ts';
@@ -35,9 +35,14 @@ export class LessonHost {
       const { step } = readOptions(new URL(url).search).options;
       if (step && page.guide?.kind === 'lesson') page.guide.go(step - 1);
     };
-    this.#actions = {
+    const ways: GuideActions = {
       close: () => opener.leaveScenario(),
       open: (kind, id) => void this.openAt(kind, id, 0, true),
+      list: showList,
+    };
+    this.#actions = {
+      ...ways,
+      page: ways,
       moved: () => page.requestUpdate(),
       experiment: (session) => {
         const experiment = session.experiment();
@@ -46,7 +51,6 @@ export class LessonHost {
         amendEntry({ experiment });
         void showMoment(run, experiment.tick);
       },
-      list: showList,
       file: () => run.engine?.export() ?? '',
     };
   }

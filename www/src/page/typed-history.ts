@@ -8,8 +8,8 @@ export async function historySlide(history: string, title: string): Promise<stri
   if (!answers.isTypedHistory(history)) return undefined;
   const answer = answers.judgeHistory(history);
   const sentences = (['en', 'zh-CN'] as const).map((language) => {
-    const { verdict, details } = historyText(answer, language);
-    return [language, [verdict, ...details].join(' ')] as const;
+    const { verdict, details, premises } = historyText(answer, language);
+    return [language, [verdict, ...details, ...premises].join(' ')] as const;
   });
   const step = { at: 0, say: Object.fromEntries(sentences), show: { history, violations: true, wait: 0 } };
   return JSON.stringify({ format: 1, title, clients: 0, steps: [step], until: 0 });

@@ -124,7 +124,6 @@ export const stepperStyles = css`
       font-size: var(--size-1);
     }
     .ways {
-      flex-basis: 15em;
       gap: var(--gap-1);
     }
     .ways > button {
@@ -133,6 +132,11 @@ export const stepperStyles = css`
     }
     .main {
       min-width: 7em;
+    }
+  }
+  @media (max-width: 599px) {
+    .ways {
+      flex-basis: 15em;
     }
   }
   @media print {

@@ -1,9 +1,10 @@
 /** The core's answers about given logs and histories, as sentences in the reader's language. Pure. */
-import type { ArisingView, EntriesFateView, FatesView, HistoryAnswerView } from '../engine/answers.ts';
+import type { ArisingView, EntriesFateView, FatesView, HistoryAnswerView, PremisesView } from '../engine/answers.ts';
 import { answers as english } from '../i18n/en/answers.ts';
 import type { Language } from '../i18n/language.ts';
 import { texts } from '../i18n/texts.ts';
 import { answers as chinese } from '../i18n/zh-cn/answers.ts';
+import { unusedText } from './unused-texts.ts';
 
 export const sayIn = texts(english, chinese);
 
@@ -11,6 +12,8 @@ export interface AnswerText {
   readonly verdict: string;
   /** The sentences that follow the verdict. */
   readonly details: readonly string[];
+  /** What the answer assumes, and the text that it has not used. */
+  readonly premises: readonly string[];
 }
 
 export interface FatesText {
@@ -19,6 +22,7 @@ export interface FatesText {
   readonly meanings: readonly { readonly fate: string; readonly meaning: string }[];
   /** What the rows do not say. */
   readonly note: string | undefined;
+  readonly premises: readonly string[];
 }
 
 export interface FateRow {
@@ -35,19 +39,26 @@ const ORDER_MAX = 12;
 
 export function arisingText(answer: ArisingView, language: Language): AnswerText {
   const say = sayIn({ language });
-  const { verdict, servers, reason, scenario } = answer;
+  const { verdict, servers, scenario, premises } = answer;
   const details = [
-    ...(reason === undefined ? [] : [reasonText(reason, language)]),
+    ...whyNot(answer, language),
     ...(verdict === 'unknown' ? [say('arise.limit')] : []),
     ...(answer.without_no_op ? [say('arise.no-op')] : []),
     ...(verdict === 'yes' && scenario === undefined ? [say('arise.long')] : []),
   ];
-  return { verdict: say(`arise.${verdict}`, { servers }), details };
+  return { verdict: say(`arise.${verdict}`, { servers }), details, premises: logPremises(premises, [], language) };
 }
 
 /** What a reader must know before another answer about logs that cannot arise. Undefined for other logs. */
-export function impossibleText({ reason }: ArisingView, language: Language): AnswerText | undefined {
-  return reason && { verdict: sayIn({ language })('arise.impossible'), details: [reasonText(reason, language)] };
+export function impossibleText(answer: ArisingView, language: Language): AnswerText | undefined {
+  const verdict = sayIn({ language })('arise.impossible', { servers: answer.servers });
+  return answer.reason && { verdict, details: whyNot(answer, language), premises: [] };
+}
+
+function whyNot({ reason, larger }: ArisingView, language: Language): readonly string[] {
+  if (reason === undefined) return [];
+  const beyond = larger && sayIn({ language })(`larger.${larger.verdict}`, { servers: larger.servers ?? 0 });
+  return [reasonText(reason, language), ...(beyond === undefined ? [] : [beyond])];
 }
 
 /** A later core may have a code without a text here. */
@@ -59,7 +70,7 @@ function reasonText({ code, text, facts }: NonNullable<ArisingView['reason']>, l
 /** `answer` is undefined for logs that violate Log Matching. */
 export function fatesText(answer: FatesView | undefined, language: Language): FatesText {
   const say = sayIn({ language });
-  if (answer === undefined) return { rows: [], meanings: [], note: say('fates.unmatched') };
+  if (answer === undefined) return { rows: [], meanings: [], note: say('fates.unmatched'), premises: [] };
   const { entries, first_index: index } = answer;
   const rows = entries.map((of) => ({
     of,
@@ -69,40 +80,89 @@ export function fatesText(answer: FatesView | undefined, language: Language): Fa
   }));
   const used = FATES.filter((fate) => entries.some((each) => each.fate === fate));
   const meanings = used.map((fate) => ({ fate: say(`fate.${fate}`), meaning: say(`meaning.${fate}`) }));
-  if (index > 1) return { rows, meanings, note: say('fates.before', { index }) };
-  return { rows, meanings, note: rows.length === 0 ? say('fates.none') : undefined };
+  const premises = futurePremises(answer, 'fates', language);
+  if (index > 1) return { rows, meanings, premises, note: say('fates.before', { index }) };
+  return { rows, meanings, premises, note: rows.length === 0 ? say('fates.none') : undefined };
 }
 
-/** Who can be elected in a cluster of `all` servers. */
-export function electionText(answer: FatesView | undefined, all: number, language: Language): AnswerText {
+/** Who can be elected, and with whose votes. */
+export function electionText(answer: FatesView | undefined, language: Language): AnswerText {
   const say = sayIn({ language });
-  if (answer === undefined) return { verdict: say('fates.unmatched'), details: [] };
-  const servers = serverNames(answer.electable, answer, language);
+  if (answer === undefined) return { verdict: say('fates.unmatched'), details: [], premises: [] };
+  const { electable, candidates, premises } = answer;
+  const names = (servers: readonly number[]): string => serverNames(servers, answer, language);
+  const votes = candidates.map(({ server, voters }) =>
+    say('election.votes', { server: names([server]), voters: names(voters) }),
+  );
   return {
-    verdict: say('election.some', { servers }),
-    details: [say('election.rule', { needed: Math.floor(all / 2) + 1, all })],
+    verdict: electable.length === 0 ? say('election.nobody') : say('election.some', { servers: names(electable) }),
+    details: [say('election.rule', { needed: Math.floor(premises.servers / 2) + 1, all: premises.servers }), ...votes],
+    premises: futurePremises(answer, 'election', language),
   };
 }
 
-export function historyText(answer: HistoryAnswerView, language: Language): AnswerText {
-  return { verdict: sayIn({ language })(`history.${answer.verdict}`), details: historyDetails(answer, language) };
+function futurePremises(answer: FatesView, question: 'election' | 'fates', language: Language): readonly string[] {
+  const say = sayIn({ language });
+  const { servers, is_size_stated: isStated, down } = answer.premises;
+  const own = [
+    say(isStated ? 'premise.size' : 'premise.rows', { servers }),
+    ...(down.length === 0 ? [] : [say(`premise.down.${question}`, { servers: serverNames(down, answer, language) })]),
+  ];
+  return logPremises(answer.premises, own, language);
 }
 
-function historyDetails({ verdict, clients, bars, order, culprits }: HistoryAnswerView, language: Language): string[] {
+/** The premises of every answer about logs, after those of its `own`. */
+function logPremises(premises: PremisesView, own: readonly string[], language: Language): readonly string[] {
   const say = sayIn({ language });
+  const servers = premises.omitted.map((server) => `S${server}`).join(say('list'));
+  return [...own, ...(servers === '' ? [] : [say('premise.omitted', { servers })]), ...unusedText(premises, language)];
+}
+
+export function historyText(answer: HistoryAnswerView, language: Language): AnswerText {
+  return {
+    verdict: sayIn({ language })(`history.${answer.verdict}`),
+    details: historyDetails(answer, language),
+    premises: historyPremises(answer, language),
+  };
+}
+
+function historyDetails(answer: HistoryAnswerView, language: Language): string[] {
+  const say = sayIn({ language });
+  const { verdict, clients, bars, order, culprits, needed_first_value: needed } = answer;
   const names = bars.map(({ client, label }) => `${clients[client]} ${label}`);
-  if (verdict === 'unknown') return [say('arise.limit')];
+  const legal = (bar: number, replies: readonly string[], isCut: boolean): readonly string[] => {
+    const facts = { name: names[bar] ?? '', values: replies.join(say('or')) };
+    if (replies.length === 0) return isCut ? [say('history.replies-unknown', facts)] : [];
+    return [say(isCut ? 'history.could-more' : 'history.could', facts)];
+  };
+  if (verdict === 'unknown')
+    return [needed === undefined ? say('arise.limit') : say('history.needed', { value: needed })];
   if (verdict === 'linearizable') {
     const calls = order.map((bar) => bars[bar]?.label).join(say('list'));
-    const asked = bars.flatMap(({ replies }, bar) =>
-      replies.length === 0 ? [] : say('history.could', { name: names[bar] ?? '', values: replies.join(say('or')) }),
-    );
+    const asked = bars.flatMap(({ replies, are_replies_cut: isCut }, bar) => legal(bar, replies, isCut));
     return [order.length > ORDER_MAX ? say('history.long-order') : say('history.order', { calls }), ...asked];
   }
-  const reads = culprits.flatMap(({ bar, could_have_seen: values }) =>
-    values.length === 0 ? [] : say('history.could', { name: names[bar] ?? '', values: values.join(say('or')) }),
-  );
+  const reads = culprits.flatMap(({ bar, could_have_seen: values, is_cut: isCut }) => legal(bar, values, isCut));
   return [say('history.culprits'), ...reads];
+}
+
+function historyPremises({ premises, needed_first_value: needed }: HistoryAnswerView, language: Language): string[] {
+  const say = sayIn({ language });
+  const firstValues = (kind: 'stated' | 'assumed'): readonly string[] => {
+    const values = premises.first_values
+      .filter((each) => each.is_stated === (kind === 'stated'))
+      .map(({ key, value }) =>
+        value === undefined ? say('premise.no-value', { key }) : say('premise.value', { key, value }),
+      );
+    return values.length === 0 ? [] : [say(`premise.${kind}`, { values: values.join(say('comma')) })];
+  };
+  const label = premises.divided_label;
+  return [
+    ...firstValues('stated'),
+    ...(needed === undefined ? firstValues('assumed') : []),
+    ...(label === undefined ? [] : [say('premise.label', { ...label })]),
+    ...unusedText(premises, language),
+  ];
 }
 
 function serverNames(servers: readonly number[], { names }: FatesView, language: Language): string {

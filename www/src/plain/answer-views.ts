@@ -22,13 +22,14 @@ export function arisingAnswer(answer: ArisingView, language: Language, watch: Wa
 
 /** The fate of each entry. `answer` is undefined for logs that violate Log Matching. */
 export function fatesAnswer(answer: FatesView | undefined, language: Language, watch: Watch): TemplateResult {
-  const { rows, meanings, note } = fatesText(answer, language);
+  const { rows, meanings, note, premises } = fatesText(answer, language);
   return html`<div class="answer" data-testid="fates">
     ${note === undefined ? nothing : html`<p>${note}</p>`}
     ${rows.length === 0 ? nothing : fateTable(rows, language, watch)}
     <div class="muted">
       ${meanings.map(({ fate, meaning }) => html`<p><b>${fate}</b> · ${meaning}</p>`)}
     </div>
+    ${premisesLine(premises)}
   </div>`;
 }
 
@@ -47,8 +48,12 @@ export function renamed(logs: GivenLogsView | undefined, language: Language): Te
   return html`<small data-testid="renamed">${sayIn({ language })('logs.renamed', { names: names.join(', ') })}</small>`;
 }
 
-export function verdictLine({ verdict, details }: AnswerText): TemplateResult {
-  return html`<p><b>${verdict}</b> ${details.join(' ')}</p>`;
+export function verdictLine({ verdict, details, premises }: AnswerText): TemplateResult {
+  return html`<p><b>${verdict}</b> ${details.join(' ')}</p>${premisesLine(premises)}`;
+}
+
+function premisesLine(premises: readonly string[]): TemplateResult | typeof nothing {
+  return premises.length === 0 ? nothing : html`<p data-testid="premises">${premises.join(' ')}</p>`;
 }
 
 /** A picture in a box that may scroll. The box has the picture's own width as `--width`. */

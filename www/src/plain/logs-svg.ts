@@ -30,7 +30,7 @@ export function logsSvg(logs: GivenLogsView, look: Look): Picture {
   const { language } = look;
   const say = sayIn(look);
   const grid = gridOf(logs);
-  const notes = logs.servers.map((log) => noteOf(log, language));
+  const notes = logs.servers.map((_, row) => noteOf(logs, row, language));
   const end = grid.left + grid.columns * grid.width;
   const noteWidth = Math.max(0, ...notes.map((note) => (note === '' ? 0 : GAP + widthOf(note, SIZE.small - 1))));
   const topOf = (row: number): number => MARGIN + INDEXES + row * (grid.height + GAP);
@@ -39,6 +39,7 @@ export function logsSvg(logs: GivenLogsView, look: Look): Picture {
     const note = notes[row] ?? '';
     return [
       text(nameOf(log, row), MARGIN, middle + 5, SIZE.name, { 'font-weight': 'bold' }),
+      ...(logs.premises.down.includes(row + 1) ? [crossingOut(nameOf(log, row), middle)] : []),
       ...(log.is_leader ? [tag('path', { d: STAR, transform: `translate(${grid.left - 13} ${middle})` })] : []),
       ...boxes(log, grid, topOf(row)),
       ...commitMark(log, grid, topOf(row) + grid.height),
@@ -76,6 +77,15 @@ export const nameOf = ({ name }: Log, row: number): string => name ?? `S${row + 
 
 const centreOf = ({ left, width }: Grid, column: number): number => left + (column + 0.5) * width;
 
+/** The line through the name of a server that is down. */
+function crossingOut(name: string, middle: number): string {
+  return tag('path', {
+    d: `M${MARGIN - 2} ${middle}h${Math.ceil(widthOf(name, SIZE.name)) + 4}`,
+    stroke: INK,
+    'stroke-width': 1.5,
+  });
+}
+
 function indexes(grid: Grid): string[] {
   const index = (column: number): string =>
     text(`${grid.firstIndex + column}`, centreOf(grid, column), MARGIN + 11, SIZE.small, { ...CENTRED, fill: MUTED });
@@ -103,9 +113,12 @@ function commitMark({ commit, entries }: Log, grid: Grid, bottom: number): strin
 }
 
 /** What is given about a server besides its log, such as "leader, term 9". */
-function noteOf({ is_leader: isLeader, term, commit }: Log, language: Language): string {
+function noteOf({ servers, premises }: GivenLogsView, row: number, language: Language): string {
   const say = sayIn({ language });
+  const { is_leader: isLeader, term, commit } = servers[row] ?? {};
   const parts = [
+    ...(premises.down.includes(row + 1) ? [say('logs.down')] : []),
+    ...(premises.omitted.includes(row + 1) ? [say('logs.omitted')] : []),
     ...(isLeader ? [say('logs.leader')] : []),
     ...(term === undefined ? [] : [say('logs.term', { term })]),
     ...(commit === undefined ? [] : [`commitIndex ${commit}`]),
@@ -113,11 +126,12 @@ function noteOf({ is_leader: isLeader, term, commit }: Log, language: Language):
   return parts.join(say('comma'));
 }
 
-function descriptionOf({ servers, first_index: index }: GivenLogsView, language: Language): string {
+function descriptionOf(logs: GivenLogsView, language: Language): string {
+  const { servers, first_index: index } = logs;
   const say = sayIn({ language });
   const rows = servers.map((log, row) => {
     const entries = log.entries.map(({ term, command }) => (command === undefined ? term : `${term} (${command})`));
-    const parts = [entries.join(' ') || say('logs.empty'), noteOf(log, language)];
+    const parts = [entries.join(' ') || say('logs.empty'), noteOf(logs, row, language)];
     return `${nameOf(log, row)}: ${parts.filter((part) => part !== '').join(say('comma'))}`;
   });
   return say('logs.description', { index, rows: rows.join('; ') });

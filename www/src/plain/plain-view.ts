@@ -9,6 +9,7 @@ import { answerStyles, pictureView } from './answer-views.ts';
 import { plainStyles } from './plain-view.styles.ts';
 import type { Question, Subject } from './subject.ts';
 import type { Look } from './svg-text.ts';
+import { unusedText } from './unused-texts.ts';
 
 export class KvraftPlain extends LitElement {
   static override properties = Object.fromEntries(
@@ -46,6 +47,8 @@ export class KvraftPlain extends LitElement {
     const { subject, look, watched } = this;
     if (subject === undefined) return nothing;
     const say = sayIn(look);
+    const unused = unusedText(subject.premises, look.language);
+    const notices = [...this.notices, ...(unused.length === 0 ? [] : [unused.join(' ')])];
     const opened = this.questions.filter((question) => this.#opened.includes(question));
     const answer = (question: Question): TemplateResult => subject.answer(question, look, this.#watch);
     const asked = (
@@ -58,7 +61,7 @@ export class KvraftPlain extends LitElement {
     return html`<div class="question ${watched === undefined ? '' : 'watching'}">
         ${pictureView(subject.picture(look), look.language)}
         <slot></slot>
-        ${this.notices.map((notice) => html`<p class="notice" role="alert" data-testid="notice">${notice}</p>`)}
+        ${notices.map((notice) => html`<p class="notice" role="alert" data-testid="notice">${notice}</p>`)}
         ${keyed(subject, this.questions.map(asked))}
       </div>
       ${watched === undefined ? nothing : this.#run(watched)}

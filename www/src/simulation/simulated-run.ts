@@ -5,7 +5,7 @@
 import type { BranchView, Engine, EngineReader, MarkView, OperationView, ServerView } from '../engine/engine.ts';
 import { mistake } from '../engine/errors.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
-import { bugsOf, type Settings, type StartOptions } from '../engine/settings.ts';
+import { bugsOf, faultsOf, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { linesOf } from '../player/steps.ts';
@@ -126,6 +126,12 @@ export class SimulatedRun implements Simulation, Branching {
   }
   get bugs(): readonly string[] {
     return bugsOf(this.settings);
+  }
+  /** The bugs to warn of. A proof may need a leader without a no-op, which Raft allows. Only the museum shows that as a bug. */
+  get faults(): readonly string[] {
+    const { origin, settings } = this;
+    const isOwnStory = origin.kind === 'file' && origin.id === undefined && origin.json.includes('"say"');
+    return isOwnStory ? faultsOf(settings, true) : faultsOf(settings);
   }
   get story(): Story | undefined {
     return this.#opened?.story;

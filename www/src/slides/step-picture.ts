@@ -54,6 +54,7 @@ export interface Show {
   readonly wait?: number;
   readonly violations?: boolean | undefined;
   readonly history?: string;
+  readonly decisive?: boolean;
   readonly panel?: string | readonly string[];
   readonly subject?: string | readonly string[];
   readonly labels?: readonly { readonly on: string; readonly say: Words }[];

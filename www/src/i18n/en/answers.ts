@@ -14,6 +14,8 @@ export const answers = {
   'logs.renamed': 'The simulator has other names: {names}.',
   'logs.empty': 'no entries',
   'logs.leader': 'leader',
+  'logs.down': 'down',
+  'logs.omitted': 'no log given',
   'logs.term': 'term {term}',
 
   'history.title': '{clients, plural, one {The calls of 1 client} other {The calls of {clients} clients}}',
@@ -26,9 +28,26 @@ export const answers = {
   'history.long-order': 'The numbered points give one legal order.',
   'history.culprits': 'No order explains the marked calls.',
   'history.could': 'For {name}, a legal reply would be {values}.',
+  'history.could-more': 'For {name}, a legal reply would be {values}, and there may be more.',
+  'history.replies-unknown': 'The legal replies for {name} are unknown: the search stopped at its limit.',
+  'history.needed': 'It is linearizable if every key begins as {value}. The text does not say how the keys begin.',
   or: ' or ',
 
+  'premise.size': 'The cluster has {servers, plural, one {1 server} other {{servers} servers}}.',
+  'premise.rows':
+    'The cluster is assumed to have {servers, plural, one {1 server} other {{servers} servers}}, one for each row.',
+  'premise.omitted': 'The log of {servers} is not given, and is assumed to be empty.',
+  'premise.down.election': 'A server that is down neither votes nor wins: {servers}.',
+  'premise.down.fates': 'The fates assume that {servers} may restart.',
+  'premise.stated': 'As stated, {values}.',
+  'premise.assumed': 'It is assumed that {values}.',
+  'premise.value': '{key} begins as {value}',
+  'premise.no-value': '{key} begins empty',
+  'premise.label': '{label} is read as the key {key} and the value {value}.',
+
   'election.some': '{servers} can be elected.',
+  'election.nobody': 'Nobody can be elected.',
+  'election.votes': '{server} can get the votes of {voters}.',
   'election.rule':
     'A candidate needs {needed} of {all} votes. A server votes only for a log that is at least as up to date as its own (§5.4.1).',
 
@@ -38,7 +57,11 @@ export const answers = {
     '{servers, plural, one {No, not in a cluster of 1 server.} other {No, not in a cluster of {servers} servers.}}',
   'arise.unknown':
     '{servers, plural, one {Unknown for a cluster of 1 server.} other {Unknown for a cluster of {servers} servers.}}',
-  'arise.impossible': 'These logs cannot arise.',
+  'arise.impossible':
+    'These logs cannot arise in a cluster of {servers, plural, one {1 server} other {{servers} servers}}.',
+  'larger.yes': 'They can arise in a cluster of {servers} servers.',
+  'larger.no': 'They cannot arise in a larger cluster either.',
+  'larger.unknown': 'Whether they can arise in a larger cluster is unknown.',
   'arise.limit': 'The search stopped at its limit.',
   'arise.no-op': 'In the run that was found, a leader appends no entry in its term, not even a no-op.',
   'arise.long': 'The run is too long to watch.',

@@ -1,0 +1,82 @@
+/**
+ * Reads the text of a fenced block. A line that begins with the name of an attribute and a colon is that attribute, and
+ * `caption:` gives the caption. The other lines are logs, a history or a scenario. Pure.
+ */
+import { LATEST_REVISION } from '../engine/settings.ts';
+import { ATTRIBUTES, type AttributeName, type BlockLines, type Problem } from './attributes.ts';
+
+export interface Block extends BlockLines {
+  readonly attributes: ReadonlyMap<AttributeName, string>;
+  readonly caption: string | undefined;
+}
+
+const NAMES = [...ATTRIBUTES, 'caption'] as const;
+type Name = (typeof NAMES)[number];
+
+/** These need neither a colon nor a value. */
+const SWITCHES: readonly Name[] = ['plain', 'autoplay'];
+/** Each of these says what the figure shows. The first one that a block has counts. */
+const SUBJECTS = ['lesson', 'history', 'scenario', 'logs'] as const;
+/** The start of a bar such as `|-Wx1-|`. The line below the head of a Markdown table has no letter. */
+const BAR = /[|[│├｜][-─━—–－]+ *\p{L}/u;
+
+export function readBlock(source: string): Block {
+  const text = source.replace(/\r\n?/g, '\n').trimEnd();
+  const values = new Map<Name, string>();
+  const lines = new Map<Name, number>();
+  const problems: Problem[] = [];
+  const typed = text.split('\n');
+  const leaveOut = (line: number): unknown =>
+    problems.push({ line, value: typed[line - 1]?.trim() ?? '', expected: 'unused' });
+  // An attribute leaves an empty line, so that the lines of the body keep their numbers.
+  const body = typed.map((each, at) => {
+    const [name, value] = attributeIn(each) ?? [];
+    if (name === undefined || value === undefined) return each;
+    if (values.has(name)) leaveOut(at + 1);
+    else if (name === 'page' && !isWebPage(value))
+      problems.push({ name, value, expected: 'expected.page', line: at + 1 });
+    else if (value !== '' || SWITCHES.includes(name)) {
+      values.set(name, value);
+      lines.set(name, at + 1);
+    }
+    return '';
+  });
+  const [subject, ...others] = SUBJECTS.filter((name) => values.has(name));
+  for (const name of others) {
+    values.delete(name);
+    leaveOut(lines.get(name) ?? 0);
+  }
+  const firstOfBody = body.findIndex((each) => each.trim() !== '') + 1;
+  if (subject !== undefined && firstOfBody !== 0) leaveOut(firstOfBody);
+  else if (firstOfBody !== 0) values.set(kindOf(body.join('\n'), values.get('ask')), body.join('\n'));
+  const caption = values.get('caption');
+  values.delete('caption');
+  return { text, lines, problems, caption, attributes: withDefaults(values as Map<AttributeName, string>) };
+}
+
+function attributeIn(line: string): readonly [Name, string] | undefined {
+  const [, word, value] = /^\s*([a-z]+)\s*(?:[:：](.*))?$/is.exec(line) ?? [];
+  const name = NAMES.find((each) => each === word?.toLowerCase());
+  if (name === undefined || (value === undefined && !SWITCHES.includes(name))) return undefined;
+  // Those who know YAML put a value in quotes.
+  return [name, (value ?? '').trim().replace(/^"([^"]*)"$|^'([^']*)'$/, '$1$2')];
+}
+
+/** A site that allows no HTML in its Markdown must not get a `javascript:` link from a block. */
+function isWebPage(address: string): boolean {
+  const base = 'https://host/';
+  return URL.canParse(address, base) && /^https?:$/.test(new URL(address, base).protocol);
+}
+
+function kindOf(body: string, ask = ''): AttributeName {
+  if (/^\s*\{\s*["}]/.test(body)) return 'scenario';
+  return BAR.test(body) || /linearizable/i.test(ask) ? 'history' : 'logs';
+}
+
+/** A block shows the same run at each load, so that the text around it can name a server. */
+function withDefaults(attributes: ReadonlyMap<AttributeName, string>): ReadonlyMap<AttributeName, string> {
+  const revision = ['revision', String(LATEST_REVISION)] as const;
+  if (attributes.has('logs')) return new Map([revision, ...attributes]);
+  const hasOwnRun = attributes.has('seed') || SUBJECTS.some((name) => attributes.has(name));
+  return hasOwnRun ? attributes : new Map([['seed', '1'], revision, ...attributes]);
+}

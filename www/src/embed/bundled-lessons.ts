@@ -1,0 +1,7 @@
+/** The texts of the lessons that come with the element. Each language is fetched on demand. */
+import type { Language } from '../i18n/language.ts';
+
+export async function bundledLessons(language: Language): Promise<Readonly<Record<string, string>>> {
+  return (await (language === 'en' ? import('virtual:kvraft-lessons-en') : import('virtual:kvraft-lessons-zh-cn')))
+    .lessons;
+}

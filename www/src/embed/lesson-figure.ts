@@ -1,0 +1,85 @@
+/** The element as a lesson. It is fetched only for a page that has one. */
+import { loadCore } from '../engine/engine.ts';
+import '../i18n/english.ts';
+import type { Language } from '../i18n/language.ts';
+import { loadLanguage, translator } from '../i18n/translate.ts';
+import { LessonSession } from '../lessons/lesson-session.ts';
+import { keepLesson, recalledLesson, type Progress } from '../lessons/saved-progress.ts';
+import { fill } from '../ui/fill.ts';
+import type { KvraftFinished } from './api.ts';
+import type { FigureOptions, Problem } from './attributes.ts';
+import type { Failure } from './failure-texts.ts';
+import { adoptStyles } from './figure-frame.ts';
+import { embedStyles } from './figure.styles.ts';
+import type { FigurePlace } from './figure.ts';
+import { lessonFailure, lessonFrom, lessonSourceOf } from './lesson-source.ts';
+import { LessonView, lessonViewStyles } from './lesson-view.ts';
+
+type Scheme = 'light' | 'dark';
+
+export class LessonFigure {
+  readonly #place: FigurePlace;
+  readonly #view = new LessonView();
+  /** The language that was asked for last. */
+  #language: Language = 'en';
+
+  constructor(place: FigurePlace) {
+    this.#place = place;
+    place.mount.append(Object.assign(this.#view, { className: 'mount', page: place.page }));
+    adoptStyles(place.host, [embedStyles, lessonViewStyles]);
+  }
+
+  /** Begins the lesson; resolves to the failure, or to undefined. */
+  async open(
+    options: FigureOptions,
+    language: Language,
+    scheme: Scheme,
+    problems: readonly Problem[],
+  ): Promise<Failure | undefined> {
+    const { parts, host } = this.#place;
+    const { lesson: attribute = '', session: name, seed } = options;
+    const source = lessonSourceOf(attribute);
+    const load = (wanted: Language): ReturnType<typeof lessonFrom> => lessonFrom(source, wanted, parts);
+    // Without a session, the figure leaves the storage of its host alone.
+    const key = name === '' ? undefined : JSON.stringify([location.pathname, name, source.id]);
+    const keep = (progress: Progress): void => (key === undefined ? undefined : keepLesson(key, progress));
+    try {
+      const [lesson, core] = await Promise.all([load(language), loadCore(parts.core), loadLanguage(language)]);
+      const around = {
+        play: (json: string) => core.play(json),
+        randomSeed: () => seed ?? core.randomSeed(),
+        keep,
+        load,
+      };
+      const session = new LessonSession(source.id, lesson, around, key === undefined ? undefined : recalledLesson(key));
+      if (source.step !== undefined && session.step === 0) session.go(source.step - 1);
+      const finish = (): void => {
+        const detail: KvraftFinished = { lesson: attribute, title: session.lesson.title };
+        host.dispatchEvent(new CustomEvent('kvraft-finished', { detail, bubbles: true, composed: true }));
+      };
+      this.#language = language;
+      fill(this.#view, { session, finish, isFile: source.isFile, t: translator(language), scheme, problems });
+    } catch (error) {
+      await loadLanguage(language).catch(() => undefined);
+      return lessonFailure(error, source);
+    }
+    return undefined;
+  }
+
+  show(_options: FigureOptions, language: Language, scheme: Scheme, problems: readonly Problem[]): void {
+    fill(this.#view, { scheme, problems });
+    this.#language = language;
+    const speak = (): unknown => this.#language === language && (this.#view.t = translator(language));
+    // If the texts cannot be fetched, the lesson keeps its language.
+    loadLanguage(language).then(speak, () => undefined);
+  }
+
+  /** Shows nothing, because a message takes the figure's place. */
+  clear(): void {
+    this.#view.session = undefined;
+  }
+
+  free(): void {
+    this.#view.remove();
+  }
+}

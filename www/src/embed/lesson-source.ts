@@ -1,0 +1,59 @@
+/** Reads the lesson of a figure: one that comes with the element, or a teacher's file. */
+import { mistake, toLabError } from '../engine/errors.ts';
+import type { Language } from '../i18n/language.ts';
+import { errorText } from '../i18n/translate.ts';
+import { LessonError } from '../lessons/block-lines.ts';
+import { readLesson, type Lesson } from '../lessons/lesson-file.ts';
+import { lessonFile } from '../lessons/lesson-list.ts';
+import { loadLesson } from '../lessons/lesson-session.ts';
+import { readFileAt } from '../simulation/scenario-files.ts';
+import { readSharedUrl } from '../simulation/url-options.ts';
+import type { Failure } from './failure-texts.ts';
+import type { FigureParts } from './figure.ts';
+
+export interface LessonSource {
+  /** The name of one of our lessons, or the URL of a file. */
+  readonly id: string;
+  readonly isFile: boolean;
+  /** The step at which a link from Share opens, from 1. */
+  readonly step: number | undefined;
+}
+
+export function lessonSourceOf(attribute: string): LessonSource {
+  const { lesson, step } = readSharedUrl(attribute).options;
+  return lesson === undefined
+    ? { id: attribute, isFile: /[./:]/.test(attribute), step: undefined }
+    : { id: lesson, isFile: false, step };
+}
+
+/** Throws a `LabError` or a `LessonError`. */
+export async function lessonFrom(
+  { id, isFile }: LessonSource,
+  language: Language,
+  { lessons }: FigureParts,
+): Promise<Lesson> {
+  if (isFile) return readLesson(decoded(await readFileAt(new URL(id, document.baseURI))), id);
+  if (lessons === undefined) return loadLesson(id, language);
+  const all = new Map(Object.entries(await lessons(language)));
+  const text = all.get(id);
+  if (text === undefined) throw mistake('lesson-missing', 'There is no lesson “{id}” here.', { id });
+  return readLesson(text, lessonFile(id, language));
+}
+
+/** Editors on Windows may save UTF-16. */
+function decoded(bytes: Uint8Array): string {
+  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
+  return new TextDecoder(encoding).decode(bytes);
+}
+
+export function lessonFailure(error: unknown, { id: name, isFile }: LessonSource): Failure {
+  if (error instanceof LessonError) return { code: 'lesson', message: error.message, name };
+  const lab = toLabError(error);
+  const { code, message } = lab;
+  if (code === 'lesson-missing' || code === 'scenario-unreachable' || (isFile && error instanceof TypeError)) {
+    return { code: 'lesson-missing', message, name };
+  }
+  // The browser throws this error for a script that it cannot fetch.
+  if (error instanceof TypeError) return { code: 'parts', message, name };
+  return { code: code === 'load' ? code : 'lesson', message, name, detail: (language) => errorText(lab, language) };
+}

@@ -1,0 +1,32 @@
+/** Adds to the typed logs of a tag what its other attributes say about them. */
+import type { Answers } from '../engine/answers.ts';
+import { FIRST_REVISION, LATEST_REVISION } from '../engine/settings.ts';
+import type { FigureOptions, Problem } from './attributes.ts';
+
+export interface TypedLogs {
+  /** A scenario file. */
+  readonly file: string;
+  readonly problems: readonly Problem[];
+}
+
+/** `file` has the logs of the attribute. Throws a `LabError` if they cannot be read. */
+export function typedLogs(file: string, options: FigureOptions, answers: Answers): TypedLogs {
+  const { hasServers, servers, seed, revision, plain } = options;
+  const { premises } = answers.read(file);
+  // A seed keeps the run that it has always had.
+  const isFirst =
+    plain === undefined && (revision === FIRST_REVISION || (revision === undefined && seed !== undefined));
+  const needsLatest = !isFirst && (premises.is_size_stated || 0 < premises.down.length);
+  const keys = { ...(JSON.parse(file) as object), ...(needsLatest && { revision: LATEST_REVISION }) };
+  const asTyped = (...problems: readonly Problem[]): TypedLogs => ({ file: JSON.stringify(keys), problems });
+  if (!hasServers || (servers === premises.servers && isFirst)) return asTyped();
+  const attribute = { name: 'servers', value: String(servers) } as const;
+  if (isFirst) return asTyped({ ...attribute, expected: 'expected.servers.revision' });
+  const sized = JSON.stringify({ ...keys, servers });
+  try {
+    answers.read(sized);
+    return { file: sized, problems: [] };
+  } catch {
+    return asTyped({ ...attribute, expected: 'expected.servers.rows' });
+  }
+}
