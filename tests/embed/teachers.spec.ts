@@ -76,7 +76,7 @@ for (const [language, why, expert] of [
     const [tag = '', frame = ''] = [blocks[0], blocks.find((code) => code.includes('<iframe'))];
     await write(page, language, tag);
     await notes.ready('kvraft-lab');
-    expect(await notes.ask((figure) => figure.state?.scenario, 'kvraft-lab')).toBe('leader-crash');
+    expect(await notes.ask((figure) => figure.state?.seed, 'kvraft-lab')).toBe('1');
     await expect(page.locator('kvraft-lab > [slot=caption]')).toBeVisible();
     expect(frame).toContain('<iframe');
     await write(page, language, `<div style="width: 720px">${frame}</div>`);

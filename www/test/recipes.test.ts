@@ -11,7 +11,7 @@ const GUIDES = ['www/docs/en/embed.md', 'www/docs/zh-CN/embed.md'];
 
 /** The headings in the guide, and the folders of their samples below tests/embed/tools. */
 const SAMPLES: readonly (readonly [RegExp, readonly string[]])[] = [
-  [/^MkDocs/, ['mkdocs']],
+  [/^MkDocs/, ['mkdocs', 'mkdocs-material']],
   [/^Jupyter Book/, ['jupyter-book', 'jupyter-book-2']],
   [/^Jupyter (notebooks|笔记本)/, ['jupyter']],
   [/^Sphinx/, ['sphinx']],

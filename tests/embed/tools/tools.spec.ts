@@ -8,6 +8,7 @@ import type { KvraftLabElement } from '../../../www/src/embed/api.ts';
 import { frames } from '../../e2e/frames.ts';
 import { printed } from '../../e2e/pdf.ts';
 import { screenshot } from '../../e2e/screenshot.ts';
+import { expectExamples } from '../guide-examples.ts';
 import { FIGURE, expect, test, type Notes, type Page } from '../notes.ts';
 
 const built = (path: string): string => fileURLToPath(new URL(`build/${path}`, import.meta.url));
@@ -129,6 +130,43 @@ for (const [tool, path] of Object.entries(MADE)) {
   });
 }
 
+for (const language of ['en', 'zh-CN']) {
+  const pages = {
+    'Sphinx with MyST': `sphinx/examples-${language}.html`,
+    MkDocs: `mkdocs/examples-${language}/`,
+    'MkDocs with Material': `mkdocs-material/examples-${language}/`,
+    Pandoc: `pandoc/examples-${language}.html`,
+    mdBook: `mdbook/examples-${language}.html`,
+  };
+  for (const [tool, path] of Object.entries(pages)) {
+    test(`${tool} shows the examples of the guide, ${language}`, async ({ page }) => {
+      await page.goto(`../samples/${path}`);
+      await expectExamples(page);
+      await screenshot(page, `examples-${path.split('/')[0]}-${language}`, { fullPage: true });
+    });
+  }
+
+  test(`Reveal.js shows the examples of the guide, ${language}`, async ({ page }) => {
+    await page.goto(`../samples/reveal/markdown.html?lang=${language}`);
+    await expect(page.locator('html')).toHaveAttribute('data-deck', 'ready');
+    await expectExamples(page, () => page.getByRole('button', { name: 'next slide' }).click());
+  });
+}
+
+test('Material: blocks become figures after its own navigation, and after Back', async ({ page }) => {
+  const sitemap = page.waitForResponse(/sitemap\.xml/);
+  await page.goto('../samples/mkdocs-material/');
+  await sitemap;
+  await page.evaluate(() => void (document.documentElement.dataset['visit'] = 'first'));
+  await page.getByRole('link', { name: 'To the examples' }).click();
+  await expectExamples(page);
+  await page.goBack();
+  await expect(page.locator('kvraft-lab')).toHaveCount(0);
+  await page.goForward();
+  await expectExamples(page);
+  await expect(page.locator('html')).toHaveAttribute('data-visit', 'first');
+});
+
 test('mdBook: the print page has drawn its figures when it prints', async ({ notes, page }) => {
   await page.addInitScript(() => {
     window.print = () => {
@@ -137,7 +175,7 @@ test('mdBook: the print page has drawn its figures when it prints', async ({ not
     };
   });
   await page.goto('../samples/mdbook/print.html');
-  await expect(page.locator('body')).toHaveAttribute('data-printed', 'ready,ready,ready');
+  await expect(page.locator('body')).toHaveAttribute('data-printed', Array(15).fill('ready').join());
   expect(await printed(page)).toMatch(/Onewrite.*S1567S258S358.*Cantheselogsarise/);
   expect(await notes.errors()).toEqual([]);
 });
@@ -196,6 +234,9 @@ test('Docusaurus, in both languages', async ({ notes, page }) => {
   await page.goto('../samples/docusaurus/');
   await runs(notes, page, 'docusaurus-en');
   await expect(page.locator(FIGURE).getByTestId('title')).toContainText('The leader crashes');
+  await page.locator('kvraft-lab[data-block]').scrollIntoViewIfNeeded();
+  await page.getByText('Is this history linearizable?').click();
+  await expect(page.getByTestId('linearizable').first()).toHaveAttribute('data-verdict', 'illegal');
   await page.goto('../samples/docusaurus/zh-CN/');
   await runs(notes, page, 'docusaurus-zh-CN');
   // It speaks the page's language.

@@ -10,6 +10,7 @@ import { copy, remove } from '../files.mjs';
 import { tarball } from '../build/embed.mjs';
 import { pythonOf } from '../python.mjs';
 import { must, options, root, runNpm, say, SetupError, spoken, www } from '../run.mjs';
+import { GUIDE_LANGUAGES, guideExamples } from './guide-examples.mjs';
 import { mdbook } from './programs.mjs';
 
 const tools = join(root, 'tests', 'embed', 'tools');
@@ -37,6 +38,7 @@ const SAMPLES = {
   async mdbook() {
     const program = await mdbook();
     const source = copied('mdbook', 'src/kvraft');
+    examples(join(source, 'src'));
     await must(program, ['build', source, '--dest-dir', join(built, 'mdbook')]);
   },
 
@@ -72,6 +74,7 @@ const SAMPLES = {
   async sphinx() {
     const source = copied('sphinx', '_static/kvraft');
     story(join(source, '_static'));
+    examples(source, '---\norphan: true\n---\n\n');
     const program = await pythonOf(join(www, 'docs'));
     await must(program('sphinx-build'), ['-q', '-W', '-b', 'html', source, join(built, 'sphinx')]);
   },
@@ -79,14 +82,24 @@ const SAMPLES = {
   async mkdocs() {
     const source = copied('mkdocs', 'docs/kvraft');
     story(join(source, 'docs'));
+    examples(join(source, 'docs'));
     await must((await python())('mkdocs'), ['build', '--strict', '--site-dir', join(built, 'mkdocs')], { cwd: source });
+  },
+
+  async 'mkdocs-material'() {
+    const source = copied('mkdocs-material', 'docs/kvraft');
+    examples(join(source, 'docs'));
+    const to = join(built, 'mkdocs-material');
+    await must((await python())('mkdocs'), ['build', '--strict', '--site-dir', to], { cwd: source });
   },
 
   async pandoc() {
     const to = copied('pandoc', 'kvraft', join(built, 'pandoc'));
     story(to);
     const program = await must((await python())('python'), ['-c', 'import pypandoc; print(pypandoc.get_pandoc_path())']);
-    await must(program.trim(), ['--standalone', 'crash.md', '--output', 'crash.html'], { cwd: to });
+    for (const name of ['crash', ...examples(to, '<script defer src="kvraft/kvraft-lab.standalone.js"></script>\n\n')]) {
+      await must(program.trim(), ['--standalone', `${name}.md`, '--output', `${name}.html`], { cwd: to });
+    }
   },
 
   async vite() {
@@ -100,7 +113,7 @@ const SAMPLES = {
 
   async reveal() {
     await npmCi(join(tools, 'reveal'));
-    copied('reveal', 'kvraft', join(built, 'reveal'));
+    examples(copied('reveal', 'kvraft', join(built, 'reveal')), '', '\n---\n\n');
     copy(join(tools, 'reveal', 'node_modules', 'reveal.js', 'dist'), join(built, 'reveal', 'reveal'));
   },
 };
@@ -142,6 +155,20 @@ function story(folder) {
   if (text === undefined) throw new SetupError('the guide to scenarios has no example');
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'my-story.json'), text);
+}
+
+/**
+ * Writes a page with the guide's examples for each language, and returns their names.
+ * @param {string} folder
+ * @param {string} head what the tool needs above them
+ * @param {string} separator between two examples
+ */
+function examples(folder, head = '', separator = '\n') {
+  return GUIDE_LANGUAGES.map((language) => {
+    const parts = ['# Examples\n', ...guideExamples(language), 'What stands below the figures is there, too.\n'];
+    writeFileSync(join(folder, `examples-${language}.md`), head + parts.join(separator));
+    return `examples-${language}`;
+  });
 }
 
 /** Copies a sample's sources, and the element's files to `place`. */
