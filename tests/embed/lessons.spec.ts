@@ -49,9 +49,12 @@ test('two lessons leave each other and the page around them alone, and report th
 });
 
 test('a page without a lesson fetches none of its code', async ({ notes, page }) => {
+  const body = '<script defer src="../course/embed/kvraft-lab.auto.js"></script><div id="here"></div>';
+  await page.route('**/notes/own.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await notes.open('own.html');
   await showMarkdown(page, block('scenario: leader-crash'));
   await notes.ready('kvraft-lab');
-  expect(notes.fetched.filter((url) => url.includes('lesson'))).toEqual([]);
+  expect(notes.fetched.filter((url) => /lesson|standalone/.test(url))).toEqual([]);
   await notes.ask((figure) => void (figure.lesson = 'clients'), 'kvraft-lab');
   await expect(page.locator('kvraft-lesson h2')).toBeVisible();
   expect(notes.fetched.filter((url) => url.includes('lesson'))).not.toEqual([]);

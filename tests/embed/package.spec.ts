@@ -2,7 +2,7 @@ import { execFileSync, execSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { expect, test } from '../e2e/lab.ts';
 
@@ -50,6 +50,7 @@ test('it packs what is needed, and nothing else', () => {
     'assets/*.wasm',
     'custom-elements.json',
     'kvraft-lab.anywidget.mjs',
+    'kvraft-lab.auto.js',
     'kvraft-lab.d.ts',
     'kvraft-lab.js',
     'kvraft-lab.mdbook.js',
@@ -190,4 +191,14 @@ test('as a widget of notebooks it shows what its model says, and writes the time
   expect(told.sent.find(({ id }) => id === 1)?.result?.result).toBe('OK');
   expect(told.sent.find(({ id }) => id === 2)).toMatchObject({ error: expect.stringContaining('“remove”') });
   expect([told.left, told.listening, told.second]).toEqual([false, 0, true]);
+});
+
+// It would replace quickly built modules, so it waits for the published ones.
+test('the command for figures writes a sample page that works from disk @published', async ({ page }) => {
+  const notes = test.info().outputPath('my notes');
+  mkdirSync(notes, { recursive: true });
+  execSync(`npm --prefix "${www}" run figures -- kvraft`, { cwd: notes });
+  await page.goto(pathToFileURL(join(notes, 'kvraft', 'sample.html')).href);
+  await expect(page.locator('kvraft-lab .root[data-state=ready]')).toHaveCount(3);
+  await expect(page.locator('kvraft-lab').locator('.notice')).toHaveCount(0);
 });

@@ -20,7 +20,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 test('a later version replaces our files, and keeps the teacher’s', () => {
   writeFileSync(join(folder, 'notes.md'), 'mine');
   expect(writeFigures(folder, element('one'))).toBe(true);
-  expect(read('sample.html')).toContain('<script defer src="kvraft-lab.standalone.js">');
+  expect(read('sample.html')).toContain('<script defer src="kvraft-lab.auto.js">');
   writeFileSync(join(folder, 'sample.html'), 'edited');
   for (const version of ['two', 'three']) expect(writeFigures(folder, element(version))).toBe(false);
   expect(['notes.md', 'sample.html', 'kvraft-lab.js'].map(read)).toEqual(['mine', 'edited', 'three']);

@@ -25,7 +25,9 @@ const source = (name) => join(www, 'src', 'embed', name);
 /** The expression in the glue code from which it fetches its module. */
 const GLUE = /new URL\('kvraft_\w+_bg\.wasm', import\.meta\.url\)/;
 const define = { KVRAFT_SITE: JSON.stringify(SITE), 'process.env.NODE_ENV': '"production"' };
-const target = { transform: { target: 'es2022', define }, checks: CHECKS };
+/** No figure uses the module of the tools, so it need not be built. Its import is dropped as unused. */
+const TOOLS = /kvraft_tools\.js$/;
+const target = { transform: { target: 'es2022', define }, checks: CHECKS, external: [TOOLS] };
 
 /** Builds the element. Build the page first, because that empties the folder. */
 export async function buildEmbed() {
@@ -43,7 +45,7 @@ export async function buildEmbed() {
  * @returns {Promise<Map<string, string | Uint8Array>>}
  */
 export async function elementFiles() {
-  const helpers = ['kvraft-lab.mdbook.js', 'widget.py'];
+  const helpers = ['kvraft-lab.auto.js', 'kvraft-lab.mdbook.js', 'widget.py'];
   return new Map([
     ...(await modules()),
     ['kvraft-lab.standalone.js', await standaloneScript()],

@@ -70,7 +70,7 @@ async function main([name, ...others]) {
   say(`Wrote ${folder} in ${spoken(Date.now() - began)}.`);
   say(hasSample ? `Open ${join(folder, SAMPLE)} in a browser.` : `Your own ${SAMPLE} there is unchanged.`);
   say(
-    `Notes beside that folder need this line:\n<script defer src="${encodeURIComponent(basename(folder))}/kvraft-lab.standalone.js"></script>`,
+    `Notes beside that folder need this line:\n<script defer src="${encodeURIComponent(basename(folder))}/kvraft-lab.auto.js"></script>`,
   );
 }
 

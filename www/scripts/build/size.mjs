@@ -15,11 +15,11 @@ const LIMITS = {
   // The page's core.
   core: 425_000,
   // The module with the answers about typed logs and histories.
-  answers: 240_000,
+  answers: 250_000,
   // The module with the tools.
   tools: 1_830_000,
-  // The element in one file, with its core, the answers and all scenarios.
-  element: 1_070_000,
+  // The element in one file, with its core, the answers, and all scenarios and lessons.
+  element: 1_180_000,
   // All that a program loads for `kvraft-wasm/server`.
   server: 150_000,
 };

@@ -97,7 +97,7 @@ const SAMPLES = {
     const to = copied('pandoc', 'kvraft', join(built, 'pandoc'));
     story(to);
     const program = await must((await python())('python'), ['-c', 'import pypandoc; print(pypandoc.get_pandoc_path())']);
-    for (const name of ['crash', ...examples(to, '<script defer src="kvraft/kvraft-lab.standalone.js"></script>\n\n')]) {
+    for (const name of ['crash', ...examples(to, '<script defer src="kvraft/kvraft-lab.auto.js"></script>\n\n')]) {
       await must(program.trim(), ['--standalone', `${name}.md`, '--output', `${name}.html`], { cwd: to });
     }
   },
