@@ -256,7 +256,7 @@ fn a_clerk_of_open_writes_nothing_through_a_leader_of_013() {
     cluster.assert_value("a");
 }
 
-/// A limit that the changelog states. Seed 3981 of the random test meets it.
+/// A limit that the changelog states. The random test meets it in about one seed of 10,000.
 #[test]
 fn only_013_executes_a_write_of_a_session_that_was_removed_and_opened_again() {
     for release in [V014, V015, V016, Today] {
@@ -273,5 +273,27 @@ fn only_013_executes_a_write_of_a_session_that_was_removed_and_opened_again() {
         }
         let values: Vec<_> = cluster.nodes.values().map(|node| node.server.value("x")).collect();
         assert_eq!(values, ["a", "a", ""], "{release:?}");
+    }
+}
+
+/// Why `Clerk::open` waits for the last server of 0.1.4. A former leader gets such a request if it
+/// has missed the opening.
+#[test]
+fn only_014_logs_a_request_of_an_unknown_session_and_so_stops_an_upgraded_server() {
+    for release in [V014, V015, V016, Today] {
+        let mut cluster = cluster(release, None, false);
+        let [known, client] = [(); 2].map(|()| cluster.add_client(opening_clerk));
+        assert_eq!(cluster.write(known, "ab"), "ab");
+        cluster.compact_all();
+        let number = RequestNumber((1 << 52) + (3 << 26) + 1);
+        let request = Request { client, number, command: append('m') };
+        cluster.give(NodeId(1), Input::Request(request.into()));
+        cluster.run(200);
+        if release == V014 {
+            cluster.assert_stops_until_snapshot(cluster.options.clone(), "ab");
+        } else {
+            cluster.upgrade(&[3, 2, 1], Today);
+            cluster.assert_value("ab");
+        }
     }
 }

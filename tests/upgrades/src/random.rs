@@ -79,8 +79,8 @@ impl Run {
         // Servers of 0.1.4 refuse such numbers.
         let has_own_numbers = release == V013 && !self.path.contains(&V014) && self.rng.chance(300);
         let (first, stride) = (self.rng.between(9 << 49, 15 << 49), 1 << self.rng.below(30));
-        // `Clerk::open` requires that no server of 0.1.3 is left.
-        let may_open = release == Today && !self.has_server(V013);
+        // `Clerk::open` requires that no server of 0.1.3 or 0.1.4 is left.
+        let may_open = release == Today && !self.has_server(V013) && !self.has_server(V014);
         let id = self.cluster.add_client(|id, servers| {
             if may_open && id.0 % 2 == 0 {
                 return opening_clerk(id, servers);

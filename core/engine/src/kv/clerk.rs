@@ -109,9 +109,10 @@ impl Clerk {
     /// A used id needs servers of release 0.1.7 or later. With earlier ones, calls return without an
     /// answer, and the first one may get the answer to the earlier Clerk's first write.
     ///
-    /// **Use it only after the last server of 0.1.3 has been upgraded.** Such a server stores a
-    /// session without its id, so it can later refuse a write that the other servers execute. While
-    /// it leads, calls return without an answer.
+    /// **Use it only after the last server of 0.1.3 or 0.1.4 has been upgraded.** A server of 0.1.3
+    /// stores a session without its id, so it can later refuse a write that the other servers execute.
+    /// While it leads, calls return without an answer. A leader of 0.1.4 logs requests of sessions that
+    /// it does not know, and a server with such an entry can refuse to start after its upgrade.
     pub fn open(id: ClientId, servers: &[NodeId], config: ClerkConfig) -> Self {
         Self { mode: Mode::OpensFirst, ..Self::new(id, servers.to_vec(), config) }
     }
