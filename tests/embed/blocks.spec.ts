@@ -116,6 +116,7 @@ test('an untouched figure prints its decisive step without buttons, and a touche
   expect(text).toMatch(/C1.{0,20}OK/);
   expect(text).not.toMatch(/Next|Back|Experiment|Whatif|Why\?/);
   await expect.poll(async () => [await notes.ask((figure) => figure.time, FIGURES), await shown()]).toEqual(before);
+  await expect(page.getByTestId('past')).toHaveCount(0);
   await page.getByTestId('next-caption').first().click();
   await notes.ask((figure) => figure.seek(figure.time + 2000), FIGURES);
   expect(await printed(page)).not.toContain(decisive.replace(/\s/g, ''));

@@ -77,10 +77,14 @@ test('a lesson that is missing or wrong says so @details', async ({ notes, page 
   await page.route('**/wrong.txt', (route) => route.fulfill({ body: '# A title\n\n```ask\n```\n' }));
   await showMarkdown(
     page,
-    ['constructor', 'wrong.txt'].map((name) => block(`lesson: ${name}`, 'loading: eager')).join(''),
+    ['constructor', 'wrong.txt', 'client'].map((name) => block(`lesson: ${name}`, 'loading: eager')).join(''),
   );
-  await expect(page.getByRole('alert')).toHaveText([/There is no lesson “constructor”/, /wrong\.txt:3: /]);
-  expect([...(await notes.errors())].sort()).toEqual(['lesson', 'lesson-missing']);
+  await expect(page.getByRole('alert')).toHaveText([
+    /There is no lesson “constructor”/,
+    /wrong\.txt:3: /,
+    /Did you mean: clients/,
+  ]);
+  expect([...(await notes.errors())].sort()).toEqual(['lesson', 'lesson-missing', 'lesson-missing']);
 });
 
 test('Experiment opens the moment in place, and leads back; links open another tab @details', async ({ page }) => {

@@ -30,6 +30,10 @@ test.each([
   expect(Object.keys(attributesOf(text)).filter((name) => !['ask', 'revision'].includes(name))).toEqual([kind]);
 });
 
+test('a list may have Chinese commas', () => {
+  expect(readAttributes((name) => (name === 'ask' ? 'fates，election、arise' : null)).options.ask).toHaveLength(3);
+});
+
 test('only a block without a run of its own gets a seed', () => {
   expect(attributesOf('')).toEqual({ seed: '1', revision: '2' });
   expect(attributesOf('seed: 7')).toEqual({ seed: '7' });
@@ -44,6 +48,9 @@ test.each([
   ['caption: A\npage: java\tscript:alert(1)', 2],
   ['\nview: rnig', 2],
   ['servers: 12', 1],
+  ['captoin: A\nfollow: write', 1],
+  ['follow: write\nsevers: 5', 2],
+  ['ask: linearizable\nS1: 1', 1],
 ])('a line without effect is named: %j', (text, line) => {
   const block = readBlock(text);
   const get = (name: string) => block.attributes.get(name as 'seed') ?? null;

@@ -154,17 +154,23 @@ for (const language of ['en', 'zh-CN']) {
 }
 
 test('Material: blocks become figures after its own navigation, and after Back', async ({ page }) => {
+  // It navigates only to the addresses in the sitemap, which lack this server's port.
+  await page.route('**/sitemap.xml', async (route) => {
+    const text = await (await route.fetch()).text();
+    await route.fulfill({ contentType: 'text/xml', body: text.replaceAll('http://127.0.0.1', new URL(route.request().url()).origin) });
+  });
   const sitemap = page.waitForResponse(/sitemap\.xml/);
   await page.goto('../samples/mkdocs-material/');
-  await sitemap;
-  await page.evaluate(() => void (document.documentElement.dataset['visit'] = 'first'));
+  await (await sitemap).finished();
+  await frames(page);
+  await page.evaluate('window.isFirstDocument = true');
   await page.getByRole('link', { name: 'To the examples' }).click();
   await expectExamples(page);
   await page.goBack();
   await expect(page.locator('kvraft-lab')).toHaveCount(0);
   await page.goForward();
   await expectExamples(page);
-  await expect(page.locator('html')).toHaveAttribute('data-visit', 'first');
+  expect(await page.evaluate('window.isFirstDocument')).toBe(true);
 });
 
 test('mdBook: the print page has drawn its figures when it prints', async ({ notes, page }) => {

@@ -96,6 +96,8 @@ export interface Problem {
   readonly expected: Extract<EmbedKey, `expected.${string}` | 'unused'>;
   /** Its line in a block, from 1. */
   readonly line?: number | undefined;
+  /** The attribute that such a line may mean. */
+  readonly perhaps?: string | undefined;
 }
 
 /** What a figure knows of the fenced block from which it was made. */
@@ -170,7 +172,7 @@ export function readAttributes(
     loading: read('loading', 'lazy', wordOf(['lazy', 'eager'] as const)),
     session: get('session')?.trim() ?? '',
   };
-  if (view.unknown !== '') problems.push({ name: 'view', value: view.unknown, expected: 'expected.view', line: block?.lines.get('view') });
+  if (view.unknown !== '') problems.push({ name: 'view', value: block ? (get('view') ?? '') : view.unknown, expected: 'expected.view', line: block?.lines.get('view') });
   return { options, problems };
 }
 
@@ -204,7 +206,7 @@ const DEFAULT_VIEW: Views = { views: ['ring', 'log'], unknown: '' };
 
 /** Reads words separated by spaces or commas. Unknown words are reported, and the other views are shown. */
 function parseView(text: string): Views {
-  const words = text.toLowerCase().split(/[\s,]+/).filter((word) => word !== '').map(panelNamed);
+  const words = text.toLowerCase().split(/[\s,，、]+/).filter((word) => word !== '').map(panelNamed);
   const views = VIEWS.filter((view) => words.includes(view));
   views.sort((a, b) => words.indexOf(a) - words.indexOf(b));
   const unknown = words.filter((word) => !VIEWS.some((view) => view === word)).join(' ');
@@ -217,7 +219,7 @@ function wordOf<T extends string>(words: readonly T[]): (text: string) => T | un
 
 function listOf<T extends string>(known: readonly T[]): (text: string) => readonly T[] | undefined {
   return (text) => {
-    const words = [...new Set(text.toLowerCase().match(/[^\s,]+/g))].map(wordOf(known));
+    const words = [...new Set(text.toLowerCase().match(/[^\s,，、]+/g))].map(wordOf(known));
     return words.every((word) => word !== undefined) ? words : undefined;
   };
 }
@@ -248,8 +250,9 @@ export function sourceOf(scenario: string): Source {
 }
 
 /** What is wrong with an attribute or a line. A long value is shortened. */
-export function problemText({ name, value, expected, line }: Problem, language: Language, longest = 40): string {
+export function problemText({ name, value, expected, line, perhaps }: Problem, language: Language, longest = 40): string {
   const shown = longest < value.length ? `${value.slice(0, longest - 1)}…` : value;
+  if (perhaps !== undefined) return say(language, 'unused.perhaps', { line: line ?? 0, text: shown, name: perhaps });
   if (name === undefined) return say(language, 'unused', { line: line ?? 0, text: shown });
   const facts = { name, value: shown, expected: say(language, expected) };
   return line === undefined ? say(language, 'attribute', facts) : say(language, 'attribute.line', { ...facts, line });

@@ -3,6 +3,7 @@
  * `caption:` gives the caption. The other lines are logs, a history or a scenario. Pure.
  */
 import { LATEST_REVISION } from '../engine/settings.ts';
+import { similarity } from '../ui/fuzzy-match.ts';
 import { ATTRIBUTES, type AttributeName, type BlockLines, type Problem } from './attributes.ts';
 
 export interface Block extends BlockLines {
@@ -41,6 +42,14 @@ export function readBlock(source: string): Block {
     }
     return '';
   });
+  const misspelt = body.flatMap((each, at) => (each.trim() === '' ? [] : [{ at, perhaps: nameLike(each) }]));
+  // Beside rows, such a line may be a row. Their reader names it if it is none.
+  if (misspelt.every(({ perhaps }) => perhaps !== undefined)) {
+    for (const { at, perhaps } of misspelt) {
+      problems.push({ line: at + 1, value: body[at]?.trim() ?? '', expected: 'unused', perhaps });
+      body[at] = '';
+    }
+  }
   const [subject, ...others] = SUBJECTS.filter((name) => values.has(name));
   for (const name of others) {
     values.delete(name);
@@ -62,6 +71,14 @@ function attributeIn(line: string): readonly [Name, string] | undefined {
   return [name, (value ?? '').trim().replace(/^"([^"]*)"$|^'([^']*)'$/, '$1$2')];
 }
 
+/** The attribute whose name is most like the word before a line's colon, if any is. */
+function nameLike(line: string): Name | undefined {
+  const [, word = ''] = /^\s*([a-z]{3,})\s*[:：]/i.exec(line) ?? [];
+  const likeness = (name: Name): number => similarity(word.toLowerCase(), name);
+  const best = NAMES.reduce((one, other) => (likeness(one) < likeness(other) ? other : one));
+  return word !== '' && word.toLowerCase() !== 'log' && 0 < likeness(best) ? best : undefined;
+}
+
 /** A site that allows no HTML in its Markdown must not get a `javascript:` link from a block. */
 function isWebPage(address: string): boolean {
   const base = 'https://host/';
@@ -70,7 +87,8 @@ function isWebPage(address: string): boolean {
 
 function kindOf(body: string, ask = ''): AttributeName {
   if (/^\s*\{\s*["}]/.test(body)) return 'scenario';
-  return BAR.test(body) || /linearizable/i.test(ask) ? 'history' : 'logs';
+  const isDamagedHistory = /linearizable/i.test(ask) && !/^\s*S\d/im.test(body);
+  return BAR.test(body) || isDamagedHistory ? 'history' : 'logs';
 }
 
 /** A block shows the same run at each load, so that the text around it can name a server. */

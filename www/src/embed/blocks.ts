@@ -5,6 +5,7 @@ import { readBlock } from './block-text.ts';
 /** How the tools for Markdown mark such a block, or the box around it. */
 const MARKED = '.language-kvraft, .highlight-kvraft, pre.kvraft, code.kvraft';
 const MADE = 'data-block';
+const HYDRATED = 'data-has-hydrated';
 
 /** The block from which a figure was made. */
 export const blocks = new WeakMap<Element, BlockLines>();
@@ -14,10 +15,15 @@ const figures = new Map<HTMLElement, { readonly figure: Element; readonly text: 
 
 export function watchBlocks(page: Document): void {
   const convert = (): void => {
-    // The parser may have read only a part of a block.
-    if (page.readyState !== 'loading') convertAll(page);
+    // The parser may have read only a part of a block. Docusaurus renders its page again if that changes before it is hydrated.
+    if (page.readyState !== 'loading' && page.documentElement.getAttribute(HYDRATED) !== 'false') convertAll(page);
   };
-  new MutationObserver(convert).observe(page, { childList: true, characterData: true, subtree: true });
+  new MutationObserver(convert).observe(page, {
+    childList: true,
+    characterData: true,
+    attributeFilter: [HYDRATED],
+    subtree: true,
+  });
   page.addEventListener('readystatechange', convert);
   convert();
 }

@@ -404,9 +404,10 @@ export class Figure {
       server.follow(place, Infinity);
       return () => server.follow(place, place.station);
     }
-    const { index, isChosen } = captions;
+    const { index } = captions;
+    const isAtStep = captions.list[index]?.tick === now;
     if (!captions.go(decisiveStep(captions.list, options?.until))) return undefined;
-    return () => (isChosen ? captions.go(index) : travel.jumpTo(now));
+    return () => (isAtStep ? captions.go(index) : travel.jumpTo(now));
   }
 
   #endPrint(): void {

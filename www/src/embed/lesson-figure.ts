@@ -12,7 +12,7 @@ import type { Failure } from './failure-texts.ts';
 import { adoptStyles } from './figure-frame.ts';
 import { embedStyles } from './figure.styles.ts';
 import type { FigurePlace } from './figure.ts';
-import { lessonFailure, lessonFrom, lessonSourceOf } from './lesson-source.ts';
+import { lessonFailure, lessonFrom, lessonsLike, lessonSourceOf } from './lesson-source.ts';
 import { LessonView, lessonViewStyles } from './lesson-view.ts';
 
 type Scheme = 'light' | 'dark';
@@ -61,7 +61,10 @@ export class LessonFigure {
       fill(this.#view, { session, finish, isFile: source.isFile, t: translator(language), scheme, problems });
     } catch (error) {
       await loadLanguage(language).catch(() => undefined);
-      return lessonFailure(error, source);
+      const failure = lessonFailure(error, source);
+      return failure.code === 'lesson-missing'
+        ? { ...failure, perhaps: await lessonsLike(source, language, parts) }
+        : failure;
     }
     return undefined;
   }

@@ -10,6 +10,7 @@ import { readFileAt } from '../simulation/scenario-files.ts';
 import { readSharedUrl } from '../simulation/url-options.ts';
 import type { Failure } from './failure-texts.ts';
 import type { FigureParts } from './figure.ts';
+import { mostLike } from './similar-names.ts';
 
 export interface LessonSource {
   /** The name of one of our lessons, or the URL of a file. */
@@ -44,6 +45,15 @@ export async function lessonFrom(
 function decoded(bytes: Uint8Array): string {
   const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
   return new TextDecoder(encoding).decode(bytes);
+}
+
+/** The lessons that come with the element, and have a name like that of a missing one. */
+export async function lessonsLike(
+  { id, isFile }: LessonSource,
+  language: Language,
+  { lessons }: FigureParts,
+): Promise<readonly string[]> {
+  return isFile ? [] : mostLike(id, Object.keys((await lessons?.(language).catch(() => undefined)) ?? {}));
 }
 
 export function lessonFailure(error: unknown, { id: name, isFile }: LessonSource): Failure {

@@ -37,6 +37,8 @@ export const lessonViewStyles = css`
   @media print {
     .lesson {
       container-type: inline-size;
+      print-color-adjust: exact;
+      -webkit-print-color-adjust: exact;
       overflow: visible;
     }
   }

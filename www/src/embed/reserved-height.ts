@@ -19,8 +19,8 @@ const BARS: Readonly<Record<KvraftControls, { readonly narrow: number; readonly 
 const HEAD = { narrow: 140, wide: 104 };
 /** The height of the four actions. */
 const TRY = 46;
-/** What fits the window of a small phone, which is 664 px high. */
-const PHONE = 648;
+/** What fits the window of a small phone, which is 664 px high, below a site's own header. */
+const PHONE = 616;
 
 export function heightOf(
   view: readonly KvraftView[],

@@ -30,6 +30,13 @@ export const plainStyles = css`
   .notice {
     margin-top: var(--gap-2);
   }
+  .notice {
+    padding: var(--gap-1) var(--gap-2);
+    border-inline-start: 3px solid currentcolor;
+    background: var(--wash);
+    font-size: var(--size-1);
+    overflow-wrap: anywhere;
+  }
   summary {
     width: fit-content;
     padding-block: var(--gap-1);

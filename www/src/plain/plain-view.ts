@@ -48,7 +48,11 @@ export class KvraftPlain extends LitElement {
     if (subject === undefined) return nothing;
     const say = sayIn(look);
     const unused = unusedText(subject.premises, look.language);
-    const notices = [...this.notices, ...(unused.length === 0 ? [] : [unused.join(' ')])];
+    const advice =
+      subject.premises.unused.length === 0
+        ? []
+        : [say(subject.premises.servers === 0 ? 'advice.history' : 'advice.logs')];
+    const notices = [...this.notices, ...(unused.length === 0 ? [] : [[...unused, ...advice].join(' ')])];
     const opened = this.questions.filter((question) => this.#opened.includes(question));
     const answer = (question: Question): TemplateResult => subject.answer(question, look, this.#watch);
     const asked = (

@@ -1,5 +1,5 @@
 site_name: "Week 3: Raft"
-# Instant navigation needs it. The tests serve the site on any port of this host.
+# Instant navigation needs it.
 site_url: http://127.0.0.1/some/samples/mkdocs-material/
 theme:
   name: material

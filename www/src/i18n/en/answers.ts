@@ -33,6 +33,9 @@ export const answers = {
   'history.needed': 'It is linearizable if every key begins as {value}. The text does not say how the keys begin.',
   or: ' or ',
 
+  'advice.logs':
+    'A title belongs in the caption. A size is a line such as “5 servers”, and “down” belongs in its server’s row.',
+  'advice.history': 'A title belongs in the caption. A first value is a line such as “initially x = 1”.',
   'premise.size': 'The cluster has {servers, plural, one {1 server} other {{servers} servers}}.',
   'premise.rows':
     'The cluster is assumed to have {servers, plural, one {1 server} other {{servers} servers}}, one for each row.',

@@ -55,6 +55,7 @@ export const embed = {
   'attribute': '{name}="{value}": {expected}.',
   'attribute.line': 'Line {line} has “{name}: {value}”. Expected: {expected}.',
   unused: 'Not used in line {line}: “{text}”.',
+  'unused.perhaps': 'Not used in line {line}: “{text}”. Did you mean “{name}”?',
   indentation:
     'All rows begin in the first column. If Markdown has removed their indentation, this is another history. Write it in a kvraft block, or name each row, as in “C1:”.',
   'attribute.default': 'The default is used.',

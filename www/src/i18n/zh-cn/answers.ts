@@ -35,6 +35,8 @@ export const answers: Texts<keyof typeof english> = {
   'history.needed': '如果每个键的初值都是 {value}，它就是线性一致的。文本没有说明键的初值。',
   or: ' 或 ',
 
+  'advice.logs': '标题请写进图注（caption）。集群大小请单独写成“5 台服务器”，“宕机”请写在该服务器的那一行里。',
+  'advice.history': '标题请写进图注（caption）。初值请单独写成“initially x = 1”。',
   'premise.size': '集群有 {servers} 台服务器。',
   'premise.rows': '这里假定集群有 {servers} 台服务器，每行一台。',
   'premise.omitted': '{servers} 的日志没有给出，这里假定为空。',

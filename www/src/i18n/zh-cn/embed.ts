@@ -54,6 +54,7 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'attribute': '{name}="{value}"：{expected}。',
   'attribute.line': '第 {line} 行“{name}: {value}”：{expected}。',
   unused: '第 {line} 行的“{text}”没有用到。',
+  'unused.perhaps': '第 {line} 行的“{text}”没有用到。是否应为“{name}”？',
   indentation: '各行都从第一列开始。如果 Markdown 删掉了缩进，这就成了另一段历史。请把它写进 kvraft 代码块，或者给每行起名，例如“C1:”。',
   'attribute.default': '已使用默认值。',
   'expected.scenario': '应为场景的名称或 URL',
