@@ -28,7 +28,7 @@ test('the README and the guide begin with one figure, which is the same as a blo
   );
   const first = /^````markdown\n<script defer .*\n([\s\S]*?)^````/m;
   expect(first.exec(readme!)?.[0]).toBe(first.exec(guide!)?.[0]);
-  await showMarkdown(page, `${first.exec(readme!)![1]}\n${/<kvraft-lab .*<\/kvraft-lab>/.exec(readme!)![0]}`);
+  await showMarkdown(page, `${first.exec(readme!)![1]}\n${/^<kvraft-lab [\s\S]*?<\/kvraft-lab>/m.exec(guide!)![0]}`);
   const hashes = [];
   for (const selector of ['[data-block]', 'kvraft-lab:not([data-block])']) {
     hashes.push(await notes.ask((figure) => figure.check().then(() => figure.state?.hash), selector));
