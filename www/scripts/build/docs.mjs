@@ -93,6 +93,11 @@ async function typescriptReference() {
   if (!ok) throw new SetupError(`${output}\nTypeDoc failed`);
 }
 
+/** The addresses in the tags of a page. A tag that a code sample shows is text, and begins with `&lt;`. */
+function linksOf(/** @type {string} */ html) {
+  return [...html.matchAll(/<[a-z][^>]*>/g)].flatMap(([tag]) => [...tag.matchAll(/\s(?:href|src)="([^"]+)"/g)].map(([, link]) => link));
+}
+
 /** Links in the guides to a missing file or anchor. Links to other hosts are not checked. */
 function brokenLinks() {
   const broken = [];
@@ -103,7 +108,7 @@ function brokenLinks() {
   };
   for (const page of LANGUAGES.flatMap((language) => filesBelow(join(out, language)).map((path) => join(out, language, path)))) {
     if (!page.endsWith('.html')) continue;
-    for (const [, link] of readFileSync(page, 'utf8').matchAll(/\s(?:href|src)="([^"]+)"/g)) {
+    for (const link of linksOf(readFileSync(page, 'utf8'))) {
       if (/^[a-z]+:/.test(link)) continue;
       const [path, fragment] = link.replaceAll('&amp;', '&').split('#');
       const file = path === '' ? page : resolve(dirname(page), decodeURI(path.split('?')[0]));
