@@ -195,6 +195,8 @@ test('as a widget of notebooks it shows what its model says, and writes the time
 
 // It would replace quickly built modules, so it waits for the published ones.
 test('the command for figures writes a sample page that works from disk @published', async ({ page }) => {
+  // The command compiles the modules unless they are built already.
+  test.setTimeout(15 * 60_000);
   const notes = test.info().outputPath('my notes');
   mkdirSync(notes, { recursive: true });
   execSync(`npm --prefix "${www}" run figures -- kvraft`, { cwd: notes });
