@@ -35,7 +35,7 @@ test('each answer about logs states its premises', () => {
   expect(electionText(answers.fates('S1: 1; S2: 1 down; S3: 1 down'), 'en').verdict).toBe('Nobody can be elected.');
 });
 
-test('the picture and the text of Share keep who is down, and whose log is not given', () => {
+test('the picture and the text of Share keep crashed servers and missing logs', () => {
   const logs = answers.read('3 servers\nS1: 1 crashed\nS2: 1');
   expect(logsSvg(logs, { language: 'en', ground: 'white' }).svg).toMatch(/>down<.*>no log given</s);
   for (const rowEnd of ['; ', '\n']) expect(answers.read(asText(logs, rowEnd))).toEqual(logs);
@@ -71,4 +71,10 @@ test('a list of legal replies says whether it is cut', () => {
   expect(replies('abc').split(' or ')).toHaveLength(16);
   expect(replies('abc')).not.toContain('may be more');
   expect(replies('abcdef')).toContain('may be more');
+});
+
+test('a log that is not given has the name that the picture gives it', () => {
+  const logs = 'S0: 1; S1: 1; 3 servers';
+  expect(fatesText(answers.fates(logs), 'en').premises[1]).toMatch(/^The log of S2 is not given/);
+  expect(arisingText(answers.canArise(logs), 'en').premises).toEqual(['A log that is not given is taken as empty.']);
 });

@@ -1,5 +1,5 @@
 /** The core's answers about given logs and histories, as sentences in the reader's language. Pure. */
-import type { ArisingView, EntriesFateView, FatesView, HistoryAnswerView, PremisesView } from '../engine/answers.ts';
+import type { ArisingView, EntriesFateView, FatesView, HistoryAnswerView } from '../engine/answers.ts';
 import { answers as english } from '../i18n/en/answers.ts';
 import type { Language } from '../i18n/language.ts';
 import { texts } from '../i18n/texts.ts';
@@ -46,7 +46,8 @@ export function arisingText(answer: ArisingView, language: Language): AnswerText
     ...(answer.without_no_op ? [say('arise.no-op')] : []),
     ...(verdict === 'yes' && scenario === undefined ? [say('arise.long')] : []),
   ];
-  return { verdict: say(`arise.${verdict}`, { servers }), details, premises: logPremises(premises, [], language) };
+  const assumed = [...(premises.omitted.length === 0 ? [] : [say('arise.omitted')]), ...unusedText(premises, language)];
+  return { verdict: say(`arise.${verdict}`, { servers }), details, premises: assumed };
 }
 
 /** What a reader must know before another answer about logs that cannot arise. Undefined for other logs. */
@@ -103,19 +104,13 @@ export function electionText(answer: FatesView | undefined, language: Language):
 
 function futurePremises(answer: FatesView, question: 'election' | 'fates', language: Language): readonly string[] {
   const say = sayIn({ language });
-  const { servers, is_size_stated: isStated, down } = answer.premises;
-  const own = [
+  const { servers, is_size_stated: isStated, down, omitted } = answer.premises;
+  return [
     say(isStated ? 'premise.size' : 'premise.rows', { servers }),
     ...(down.length === 0 ? [] : [say(`premise.down.${question}`, { servers: serverNames(down, answer, language) })]),
+    ...(omitted.length === 0 ? [] : [say('premise.omitted', { servers: serverNames(omitted, answer, language) })]),
+    ...unusedText(answer.premises, language),
   ];
-  return logPremises(answer.premises, own, language);
-}
-
-/** The premises of every answer about logs, after those of its `own`. */
-function logPremises(premises: PremisesView, own: readonly string[], language: Language): readonly string[] {
-  const say = sayIn({ language });
-  const servers = premises.omitted.map((server) => `S${server}`).join(say('list'));
-  return [...own, ...(servers === '' ? [] : [say('premise.omitted', { servers })]), ...unusedText(premises, language)];
 }
 
 export function historyText(answer: HistoryAnswerView, language: Language): AnswerText {

@@ -65,6 +65,7 @@ export const answers = {
   'larger.yes': 'They can arise in a cluster of {servers} servers.',
   'larger.no': 'They cannot arise in a larger cluster either.',
   'larger.unknown': 'Whether they can arise in a larger cluster is unknown.',
+  'arise.omitted': 'A log that is not given is taken as empty.',
   'arise.limit': 'The search stopped at its limit.',
   'arise.no-op': 'In the run that was found, a leader appends no entry in its term, not even a no-op.',
   'arise.long': 'The run is too long to watch.',

@@ -60,6 +60,7 @@ export const answers: Texts<keyof typeof english> = {
   'larger.yes': '在 {servers} 台服务器的集群中则可能出现。',
   'larger.no': '在更大的集群中也不可能出现。',
   'larger.unknown': '在更大的集群中能否出现，无法判断。',
+  'arise.omitted': '没有给出的日志，这里假定为空。',
   'arise.limit': '搜索达到上限后停止了。',
   'arise.no-op': '在找到的运行中，有一个领导者在自己的任期内没有追加任何条目，连空操作也没有。',
   'arise.long': '这次运行太长，无法播放。',
