@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { textOf } from '../src/own-raft/sandbox/file-text.ts';
+import { textOf } from '../src/storage/file-text.ts';
 
 test('a script is read in the encodings and line ends of all systems', () => {
   const little = Buffer.from('\ufeff// 中\r\na', 'utf16le');

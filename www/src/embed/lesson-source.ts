@@ -8,6 +8,7 @@ import { lessonFile } from '../lessons/lesson-list.ts';
 import { loadLesson } from '../lessons/lesson-session.ts';
 import { readFileAt } from '../simulation/scenario-files.ts';
 import { readSharedUrl } from '../simulation/url-options.ts';
+import { textOf } from '../storage/file-text.ts';
 import type { Failure } from './failure-texts.ts';
 import type { FigureParts } from './figure.ts';
 import { mostLike } from './similar-names.ts';
@@ -33,18 +34,12 @@ export async function lessonFrom(
   language: Language,
   { lessons }: FigureParts,
 ): Promise<Lesson> {
-  if (isFile) return readLesson(decoded(await readFileAt(new URL(id, document.baseURI))), id);
+  if (isFile) return readLesson(textOf(await readFileAt(new URL(id, document.baseURI))), id);
   if (lessons === undefined) return loadLesson(id, language);
   const all = new Map(Object.entries(await lessons(language)));
   const text = all.get(id);
   if (text === undefined) throw mistake('lesson-missing', 'There is no lesson “{id}” here.', { id });
   return readLesson(text, lessonFile(id, language));
-}
-
-/** Editors on Windows may save UTF-16. */
-function decoded(bytes: Uint8Array): string {
-  const encoding = { '255,254': 'utf-16le', '254,255': 'utf-16be' }[bytes.subarray(0, 2).join()];
-  return new TextDecoder(encoding).decode(bytes);
 }
 
 /** The lessons that come with the element, and have a name like that of a missing one. */

@@ -7,7 +7,7 @@ import { OpenPiece } from '../../storage/keeper.ts';
 import { download } from '../../ui/download.ts';
 import type { Program } from '../program/program.ts';
 import { authors } from '../sandbox/author.ts';
-import { textOf } from '../sandbox/file-text.ts';
+import { textOf } from '../../storage/file-text.ts';
 import { CONSOLE_MAX, ENDLESS } from '../sandbox/limits.ts';
 import type { Fault } from '../sandbox/reports.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';

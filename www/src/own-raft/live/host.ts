@@ -7,7 +7,7 @@ import { timeText } from '../../i18n/translate.ts';
 import { showInAddress } from '../../ui/room-address.ts';
 import type { Intake, Loaded } from '../intake/intake.ts';
 import type { Saying } from '../trace/joining.ts';
-import { textOf } from '../sandbox/file-text.ts';
+import { textOf } from '../../storage/file-text.ts';
 import { hashOf, ticketIn, ticketOfTrace, type Ticket } from '../program/ticket.ts';
 import type { Feed } from '../feed/feed.ts';
 import { ProgramFeed } from '../feed/program-feed.ts';

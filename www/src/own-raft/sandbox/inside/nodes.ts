@@ -1,7 +1,7 @@
 /** Makes the nodes of a cluster from a program: objects of its class, or instances of its module. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
 import { compile, Process } from '../../../engine/wasi.ts';
-import { textOf } from '../file-text.ts';
+import { textOf } from '../../../storage/file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';

@@ -1,6 +1,6 @@
 /** The reader's nodes: they tell the page how far they are, and keep what they print. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
-import { textOf } from '../file-text.ts';
+import { textOf } from '../../../storage/file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault, Position, Said } from '../reports.ts';

@@ -1,4 +1,4 @@
-/** The text of a script, as editors on any system save it. */
+/** The text of a file, as editors on any system save it. */
 export function textOf(bytes: Uint8Array): string {
   const [first, second] = bytes;
   const isUtf16 = (first === 0xff && second === 0xfe) || (first === 0xfe && second === 0xff);
