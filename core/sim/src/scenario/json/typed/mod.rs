@@ -65,7 +65,7 @@ pub(super) struct Typed<'a> {
     pub logs: Vec<Row<'a>>,
     /// The index of the first entries, if the text has one.
     pub first_index: Option<u64>,
-    /// The size of the cluster, and who is down, are left to the reader of the whole file.
+    /// Without `servers` and `down`, which the reader of the whole file fills in.
     pub premises: Premises,
 }
 
