@@ -25,6 +25,11 @@ export interface Story {
   readonly expect: readonly Expectation[];
 }
 
+/** Whether a scenario shows that a state can be reached: it expects only how it ends, and no violation. */
+export function isProof({ expect }: Story): boolean {
+  return expect.length > 0 && expect.every(({ end }) => typeof end === 'object' && end !== null && !('violation' in end));
+}
+
 /** The current scenario's narration; undefined if the run has no scenario. */
 export function storyOf(engine: EngineReader): Story | undefined {
   const told = engine.scenario();

@@ -26,7 +26,7 @@ import type { OpenedRun, RunSlot } from './opened-run.ts';
 import { guideOf, isSameSource, type Beginning, type GuideName, type Origin } from './origin.ts';
 import { SimulatorPace } from './pace.ts';
 import { adoptedRecording } from './recording.ts';
-import { textIn, type Story } from './scenario.ts';
+import { isProof, textIn, type Story } from './scenario.ts';
 import type { LoadState, Simulation } from './simulation.ts';
 import { Travel } from './time-travel.ts';
 
@@ -129,9 +129,8 @@ export class SimulatedRun implements Simulation, Branching {
   }
   /** The bugs to warn of. A proof may need a leader without a no-op, which Raft allows. Only the museum shows that as a bug. */
   get faults(): readonly string[] {
-    const { origin, settings } = this;
-    const isOwnStory = origin.kind === 'file' && origin.id === undefined && origin.json.includes('"say"');
-    return isOwnStory ? faultsOf(settings, true) : faultsOf(settings);
+    const { story, settings } = this;
+    return story !== undefined && isProof(story) ? faultsOf(settings, true) : faultsOf(settings);
   }
   get story(): Story | undefined {
     return this.#opened?.story;
