@@ -90,12 +90,12 @@ test('more views need more height, and less when they are side by side', () => {
 
 test.each([
   ['ring', 'full', 574, 564],
-  ['ring log', 'playback', 724, 486],
-  ['log inspector ring console', 'none', 1050, 934],
+  // Narrow frames of 724 and 1,050 px were measured. These two figures are lower.
+  ['ring log', 'playback', 616, 486],
+  ['log inspector ring console', 'none', 1030, 934],
 ] as const)('frames that were measured for view="%s" controls="%s" still fit', (view, controls, narrow, wide) => {
   const views = wish({ view }).options.view;
-  expect(heightOf(views, controls, 'narrow')).toBeLessThanOrEqual(narrow);
-  expect(heightOf(views, controls, 'wide')).toBe(wide);
+  expect([heightOf(views, controls, 'narrow'), heightOf(views, controls, 'wide')]).toEqual([narrow, wide]);
 });
 
 test.each([

@@ -29,14 +29,15 @@ test('each reason of the core has a text, and an unknown one keeps its English',
   const codes = [...source.matchAll(/=> \(\s*"([a-z-]+)",/g)].map(([, code]) => `reason.${code}`);
   expect(Object.keys(english).filter((key) => key.startsWith('reason.'))).toEqual(codes);
   const reason = { code: 'later', text: 'A later reason.', facts: {} };
-  expect(arisingText({ ...answers.canArise(LECTURE), verdict: 'no', reason }, 'zh-CN').details[0]).toBe(reason.text);
+  const answer = { ...answers.canArise(LECTURE), verdict: 'no', without_no_op: false, reason } as const;
+  expect(arisingText(answer, 'zh-CN').details).toEqual([reason.text]);
 });
 
 test.each(['S1: 2 1', 'S1: 1 3 3; S2: 1 2 3; S3: 1', 'S1: 1 1 1; S2: 1 1 2 2 2; S3: 1 1 3'])(
   'the reason against %s has its facts in both languages',
   (logs) => {
-    const answer = answers.canArise(logs);
-    expect(arisingText(answer, 'en').details[0]).toBe(answer.reason?.text.replace("'", '’'));
+    const { larger: _larger, ...answer } = answers.canArise(logs);
+    expect(arisingText(answer, 'en').details).toEqual([answer.reason?.text.replace("'", '’')]);
     expect(arisingText(answer, 'zh-CN').details.join()).toMatch(/^[^{}]*。$/);
   },
 );
@@ -72,7 +73,8 @@ test('a copied tag has the logs as text, or as JSON if the text would mean other
   const source = (logs: unknown) => {
     const file = JSON.stringify({ format: 1, servers: 1, logs });
     const [[name, value] = ['', '']] = plainEmbedding(embedding, file, answers).attributes;
-    expect(answers.read(value).servers).toEqual(answers.read(file).servers);
+    // Only the file states the size of the cluster.
+    expect({ ...answers.read(value), premises: undefined }).toEqual({ ...answers.read(file), premises: undefined });
     return name;
   };
   expect(source('S1: 1 2(x=3) term 4')).toBe('logs');

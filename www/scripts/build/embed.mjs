@@ -158,10 +158,18 @@ const LESSON_STYLES = /[\\/]lessons[\\/](lesson-panel|scene)\.styles\.ts$/;
 
 /** In the page, a lesson fills the window. Among notes, it fills the container `lesson`. */
 function forContainer(styles, id) {
-  // A column of notes is about 750 px wide. The figure is too low there for the words above the picture.
-  return (id.endsWith('panel.styles.ts') ? styles.replace('800px)', '680px)').replace('799px)', '679px)') : styles)
+  return (id.endsWith('panel.styles.ts') ? forColumn(styles, id) : styles)
     .replace(/@media (\((?:min|max)-(?:width|height)[^{]*)/g, (_, query) => `@container lesson ${query.replace(',', ' or')}`)
     .replace(/(?<=\d)d?v([wh])\b/g, 'cq$1');
+}
+
+/** A column of notes is about 750 px wide, and too low for the words above the picture. So they stand beside it from 680 px on. */
+function forColumn(styles, id) {
+  const widths = { '(min-width: 800px)': '(min-width: 680px)', '(max-width: 799px)': '(max-width: 679px)' };
+  return Object.entries(widths).reduce((text, [ofPage, ofNotes]) => {
+    if (!text.includes(ofPage)) throw new Error(`${id} no longer has ${ofPage}; give forColumn its new width`);
+    return text.replaceAll(ofPage, ofNotes);
+  }, styles);
 }
 
 /** Provides the core, the scenarios and the lessons as modules. */

@@ -1,5 +1,5 @@
 /** What a figure with a run and a lesson have in common: their styles, and the link to the page. */
-import { html, type CSSResult, type TemplateResult } from 'lit';
+import { html, type CSSResult, type LitElement, type TemplateResult } from 'lit';
 
 import type { Language } from '../i18n/language.ts';
 import { shared } from '../ui/shared.styles.ts';
@@ -37,4 +37,10 @@ export function wayBack(about: string, label: string, back: () => void): Templat
     <p role="status">${about}</p>
     <button data-testid="back-to-steps" @click=${back}>${label}</button>
   </div>`;
+}
+
+/** Moves the focus to that button once the view has drawn it. The notes around it do not scroll. */
+export async function focusWayBack(view: LitElement): Promise<void> {
+  await view.updateComplete;
+  view.querySelector<HTMLElement>('.way-back button')?.focus({ preventScroll: true });
 }

@@ -35,7 +35,7 @@ import { onSignal, type Selection } from '../ui/view-events.ts';
 import type { KvraftView } from './api.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 import { say } from './failure-texts.ts';
-import { hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
+import { focusWayBack, hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
 import { withOfferedSteps } from './offered-steps.ts';
 import { inRows, rowsOf, sideBySide } from './reserved-height.ts';
 import { factsOf, isOfRows } from '../screen/panels.ts';
@@ -199,9 +199,7 @@ export class FigureView extends LitElement {
   readonly #experiment = (): void => {
     this.left = this.#server?.place;
     this.#server?.stop();
-    void this.updateComplete.then(() =>
-      this.querySelector<HTMLElement>('.way-back button')?.focus({ preventScroll: true }),
-    );
+    void focusWayBack(this);
   };
 
   #wayBack(): TemplateResult | undefined {

@@ -11,7 +11,7 @@ import type { LessonSession } from '../lessons/lesson-session.ts';
 import { isTyping, onPageKey } from '../screen/keyboard.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { Problem } from './attributes.ts';
-import { hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
+import { focusWayBack, hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
 import { nestedFigure } from './nested-figure.ts';
 
 export const lessonViewStyles = css`
@@ -69,9 +69,7 @@ export class LessonView extends LitElement {
     moved: () => this.#moved(),
     experiment: (session) => {
       this.experiment = session.experiment();
-      void this.updateComplete.then(() =>
-        this.querySelector<HTMLElement>('.way-back button')?.focus({ preventScroll: true }),
-      );
+      void focusWayBack(this);
     },
   };
 
