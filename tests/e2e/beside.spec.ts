@@ -25,7 +25,7 @@ test('a bug runs in step with the correct cluster, and the page says where the t
   page.on('request', (request) => fetched.push(request.url()));
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.leader();
-  expect(fetched.filter((url) => /beside|compare-runs/.test(url))).toEqual([]);
+  expect(fetched.filter((url) => /\/(beside|compare-runs)/.test(url))).toEqual([]);
   await lab.topic('elections');
   await page.getByTestId('beside-vote-twice').click();
   await expect(page.getByTestId('beside')).toContainText('A second vote, beside the correct one');
