@@ -21,6 +21,8 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
     /// How messages name the ways to write a backup and to restore a cluster.
     const BACKUP: &'static str;
     const RESTORE: &'static str;
+    /// How messages name the option for the election timeout.
+    const ELECTION_TIMEOUT: &'static str = "election_timeout";
     /// How messages name the option `only_joins`.
     const JOIN: &'static str;
     /// Whether chunks and records are so small that a short run has many.
@@ -46,14 +48,8 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
     fn status(self, status: Status, data: &Self::Data) -> Self::Status;
 
     /// The leader's decision on a new write, while its proposed entries may add `growth` bytes to
-    /// the data. Returns what this one may add. `is_retry` says whether its first attempt is among them.
-    fn admit(
-        self,
-        _data: &Self::Data,
-        _call: &Self::Call,
-        _growth: u64,
-        _is_retry: impl FnOnce() -> bool,
-    ) -> Result<u64, Trouble> {
+    /// the data. Returns what this one may add.
+    fn admit(self, _data: &Self::Data, _call: &Self::Call, _growth: u64) -> Result<u64, Trouble> {
         Ok(0)
     }
 

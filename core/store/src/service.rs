@@ -18,6 +18,7 @@ impl Service for KeyValue {
     const NAME: &'static str = "";
     const BACKUP: &'static str = "kvraft-lab client backup FILE";
     const RESTORE: &'static str = "kvraft-lab restore";
+    const ELECTION_TIMEOUT: &'static str = "election_timeout_ms";
     const JOIN: &'static str = "--join";
     const IS_SIMULATED: bool = cfg!(test);
 
@@ -55,19 +56,10 @@ impl Service for KeyValue {
         }
     }
 
-    fn admit(
-        self,
-        keys: &Keys,
-        call: &Call,
-        proposed: u64,
-        is_retry: impl FnOnce() -> bool,
-    ) -> Result<u64, Trouble> {
+    fn admit(self, keys: &Keys, call: &Call, proposed: u64) -> Result<u64, Trouble> {
         let growth = keys.growth(&call.command);
-        if growth == 0 || keys.bytes + proposed + growth <= self.quota_bytes {
-            return Ok(growth);
-        }
-        // A retry adds nothing to its first attempt, which is applied before it.
-        if is_retry() { Ok(0) } else { Err(Trouble::Full) }
+        let fits = growth == 0 || keys.bytes + proposed + growth <= self.quota_bytes;
+        if fits { Ok(growth) } else { Err(Trouble::Full) }
     }
 
     fn bytes_max(self) -> u64 {

@@ -28,6 +28,9 @@ pub type Places = BTreeSet<u64>;
 pub struct Digest {
     /// By the hash of a place: the number of values there, and the sum of their hashes.
     places: BTreeMap<u64, (u64, u64)>,
+    /// The places that the state has, and that are not compared. Only its own server knows them.
+    #[serde(skip)]
+    left_out: Places,
     /// A hash of all values and places, for comparisons within one program.
     #[serde(skip)]
     pub total: (u64, u64),
@@ -38,7 +41,8 @@ impl Digest {
     pub fn of(value: &impl Serialize, version: u32) -> Option<Self> {
         let mut sums = Sums::default();
         value.serialize(Walk::new(&mut sums, version.into())).ok()?;
-        Some(Self { places: sums.places, total: (sums.all_places.0, sums.all_values.0) })
+        let total = (sums.all_places.0, sums.all_values.0);
+        Some(Self { places: sums.places, left_out: Places::new(), total })
     }
 
     /// Whether the states are equal as far as the digests show. None if they have no place in common.
@@ -46,10 +50,18 @@ impl Digest {
     /// A place with different numbers of values is left out, because one release may skip a field
     /// that the other writes. Most other causes show at the list, map, option or enum above it.
     pub fn agrees(&self, other: &Self) -> Option<bool> {
-        let compare = |(place, (count, sum)): (&u64, &(u64, u64))| {
-            other.places.get(place).filter(|it| it.0 == *count).map(|it| it.1 == *sum)
-        };
-        self.places.iter().filter_map(compare).min()
+        self.places().filter_map(|place| self.agrees_at(other, place)).min()
+    }
+
+    /// Whether the values at one place are equal. None if the place cannot be compared.
+    pub fn agrees_at(&self, other: &Self, place: u64) -> Option<bool> {
+        let ((count, sum), theirs) = (self.places.get(&place)?, other.places.get(&place)?);
+        (*count == theirs.0).then_some(*sum == theirs.1)
+    }
+
+    /// Whether the state has a value at this place, also one that is left out.
+    pub fn has(&self, place: u64) -> bool {
+        self.places.contains_key(&place) || self.left_out.contains(&place)
     }
 
     pub fn places(&self) -> impl Iterator<Item = u64> {
@@ -64,6 +76,6 @@ impl Digest {
     }
 
     pub fn leave_out(&mut self, places: &Places) {
-        self.places.retain(|place, _| !places.contains(place));
+        self.left_out.extend(places.iter().filter(|place| self.places.remove(place).is_some()));
     }
 }

@@ -45,6 +45,10 @@ impl<S: Service> Driver<S> {
         for ticket in std::mem::take(&mut self.calls.ready) {
             let waiting = self.calls.waiting.get(&ticket).filter(|one| one.place == Place::Queued);
             let Some(waiting) = waiting else { continue };
+            if let Some(tell) = self.result_in_session(&waiting.ask) {
+                self.finish(ticket, Some(tell));
+                continue;
+            }
             let mut place = Place::Here;
             match waiting.ask.clone() {
                 _ if matches!(waiting.asker, Asker::Reader(_)) && !may_use_state => {
@@ -59,6 +63,8 @@ impl<S: Service> Driver<S> {
                     continue;
                 }
                 Ask::Call(_) if !may_use_state || self.is_congested() => continue,
+                // A retry waits for the result of its first attempt, and needs no entry of its own.
+                Ask::Call(call) if self.is_proposed(&call) => continue,
                 Ask::Call(call) => match self.admit(&call, ticket, proposals.len()) {
                     Ok(()) => proposals.push(Logged::of_write(call)),
                     Err(trouble) => self.finish(ticket, Some(Tell::Trouble(trouble))),
@@ -77,6 +83,18 @@ impl<S: Service> Driver<S> {
         }
     }
 
+    /// The result of a write that this server has applied. A slow disk would delay a new entry for it
+    /// beyond the client's patience, in every attempt.
+    pub(super) fn result_in_session(&self, ask: &Ask<S>) -> Option<Tell<S>> {
+        let Ask::Call(call) = ask else { return None };
+        let result = self.machine.result_of(call).filter(|_| !self.doubts_results())?;
+        Some(result.map_or_else(Tell::Trouble, Tell::Done))
+    }
+
+    fn is_proposed(&self, call: &S::Call) -> bool {
+        !call.is_read() && call.caller().is_some_and(|caller| self.calls.has_proposed(caller))
+    }
+
     /// Notes a write that will be proposed after `earlier` others, unless a limit is reached.
     fn admit(&mut self, call: &S::Call, ticket: u64, earlier: usize) -> Result<(), Trouble> {
         let bytes_max = self.budget().waiting();
@@ -88,15 +106,10 @@ impl<S: Service> Driver<S> {
         {
             return Err(Trouble::Busy);
         }
-        let is_retry = || call.caller().is_some_and(|caller| calls.has_proposed(caller));
-        // The retry of a write that is done adds nothing.
-        let growth = if self.machine.result_of(call).is_some() {
-            0
-        } else if let Some(why) = refusal.filter(|_| !is_retry()) {
+        if let Some(why) = refusal {
             return Err(Trouble::Invalid(why));
-        } else {
-            self.service.admit(&self.machine.data, call, calls.proposed_growth, is_retry)?
-        };
+        }
+        let growth = self.service.admit(&self.machine.data, call, calls.proposed_growth)?;
         let id = EntryId::new(last.plus(earlier + 1), self.raft.current_term());
         let (bytes, caller) = (call.size(), call.caller());
         calls.push_proposed(Proposed { id, ticket, bytes, growth, caller });

@@ -222,10 +222,9 @@ impl<S: Service> Driver<S> {
 
     /// The result of a call that this attempt has not done. Another attempt may have, or may still.
     fn not_done(&self, ask: &Ask<S>, trouble: Trouble, mut is_in_doubt: bool) -> Tell<S> {
-        if let Ask::Call(call) = ask {
-            if let Some(result) = self.machine.result_of(call).filter(|_| !self.doubts_results()) {
-                return result.map_or_else(Tell::Trouble, Tell::Done);
-            }
+        if let Some(tell) = self.result_in_session(ask) {
+            return tell;
+        } else if let Ask::Call(call) = ask {
             is_in_doubt |=
                 !call.is_read() && call.caller().is_some_and(|it| self.calls.has_attempt(it));
         }

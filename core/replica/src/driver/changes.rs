@@ -265,6 +265,14 @@ impl<S: Service> Driver<S> {
             Learner::Differs(index) => {
                 Err(refusal(&format!("{} after entry {}", self.options.id, index.0)))
             }
+            Learner::Unjudged => {
+                log::warn!(
+                    "{learner} gets its vote, although it has another state than {id}: the state \
+                     of {id} has no majority",
+                    id = self.options.id
+                );
+                Ok(Move::Compared)
+            }
             Learner::InDoubt => Ok(Move::Compare),
             Learner::Uncompared if !is_late => Ok(Move::Compare),
             Learner::Uncompared if self.is_outvoted(learner) => Err(refusal("a majority")),

@@ -115,6 +115,11 @@ impl Comparison {
         }
     }
 
+    /// Whether a recheck has shown that this place changes without a command.
+    pub fn varies(&self, place: u64) -> bool {
+        self.varying.contains(&place)
+    }
+
     /// The latest round in which this server has made a digest.
     pub fn latest(&self) -> Option<(LogIndex, &Round)> {
         Some((self.latest, self.rounds.get(&self.latest)?))

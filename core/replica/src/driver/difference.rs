@@ -1,12 +1,32 @@
 //! What the digests say about this server's state, and about a learner's.
 //!
-//! A server is outvoted if a majority has one other state, and stays so until a majority agrees with it.
-//! It is undecided if it differs from a voter that is not outvoted, and no state has a majority.
+//! Missing evidence is neither agreement nor a difference. A *round* has the servers' digests after one
+//! entry. Two digests *differ* only at a place that both have, with the same number of values, and only
+//! after the recheck. They *agree* if they have such a place, and differ at none.
+//!
+//! | evidence | verdict | what the server may then do |
+//! | --- | --- | --- |
+//! | a majority agrees with it | fit | everything |
+//! | too few digests can be compared with its own, and none differs | as before | as before |
+//! | a voter that is not outvoted differs, and no state has a majority | undecided | vote; answer only as the leader |
+//! | a majority has one other state | outvoted, also after a restart | vote; answer only as the leader of voters that are mostly outvoted |
+//! | it is undecided or outvoted, and a majority agrees, also at each place that differed | fit | everything |
+//! | the same, but such a place is not compared | as before | as before |
+//! | the same, but that place is gone from its state, or changes with the clock | fit | everything |
+//! | it is undecided, and each voter that differed is outvoted or removed | fit | everything |
+//! | a learner agrees with the leader, or cannot be compared with it | passes | get its vote |
+//! | a learner differs from the leader, with which a majority agrees | differs | remain a learner |
+//! | a learner differs from a leader that is undecided or outvoted | unjudged | get its vote, with a warning |
+//! | no round decides about a learner within 20 s | uncompared | get its vote |
+//! | a learner remains outvoted for 20 s | differs | remain a learner |
+//!
+//! `simulation/verdicts.rs` tests these rows, and `simulation/programs.rs` real programs. What the digests
+//! cannot see is listed in the crate's README.
 
 use super::Driver;
 use super::comparison::Round;
-use crate::digest::Digest;
-use crate::disk::differs;
+use crate::digest::{Digest, Places};
+use crate::disk::differs::{self, Note};
 use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::members::spell;
@@ -14,6 +34,7 @@ use crate::service::Service;
 use crate::unfit::Unfit;
 use kvraft_engine::types::{LogIndex, NodeId};
 
+#[derive(Clone)]
 pub struct Difference {
     /// `Undecided` or `Outvoted`.
     pub unfit: Unfit,
@@ -21,18 +42,20 @@ pub struct Difference {
     pub words: String,
     /// The voters with another state. The note in a folder does not have them.
     peers: Vec<NodeId>,
+    /// The places that have differed. The note of an earlier release does not have them.
+    places: Places,
 }
 
 impl Difference {
-    fn new(unfit: Unfit, peers: Vec<NodeId>, index: LogIndex) -> Self {
+    fn new(unfit: Unfit, peers: Vec<NodeId>, index: LogIndex, places: Places) -> Self {
         let words = format!("has another state than {} after entry {}", spell(&peers), index.0);
-        Self { unfit, words, peers }
+        Self { unfit, words, peers, places }
     }
 
     /// The difference of a server whose folder has this note.
-    pub fn of_note(id: NodeId, note: &str) -> Self {
-        let words = note.strip_prefix(&format!("{id} ")).unwrap_or(note).into();
-        Self { unfit: Unfit::Outvoted, words, peers: Vec::new() }
+    pub fn of_note(id: NodeId, Note { sentence, places }: Note) -> Self {
+        let words = sentence.strip_prefix(&format!("{id} ")).unwrap_or(&sentence).into();
+        Self { unfit: Unfit::Outvoted, words, peers: Vec::new(), places }
     }
 }
 
@@ -42,6 +65,8 @@ pub enum Learner {
     Passes,
     /// Its state after this entry is another one.
     Differs(LogIndex),
+    /// It differs from a leader whose own state has no majority.
+    Unjudged,
     /// Both have made a digest, and one waits for its recheck.
     InDoubt,
     Uncompared,
@@ -89,14 +114,21 @@ impl<S: Service> Driver<S> {
         !self.comparison.is_rechecked && those(round, own, false).into_iter().any(counts)
     }
 
+    /// The places that have differed, and that this state still has. A time is not among them.
+    fn open_places(&self, own: &Digest) -> Places {
+        let known = self.difference.iter().flat_map(|it| it.places.iter().copied());
+        known.filter(|&place| own.has(place) && !self.comparison.varies(place)).collect()
+    }
+
     /// Call it when a digest, a peer's fitness or the members may have changed.
     pub(super) fn judge_state(&mut self) {
         let membership = self.raft.membership();
         let Some((index, round, own)) = self.own_round() else { return };
-        if membership.is_majority(&those(round, own, true)) {
+        let (mut places, mut alike) = (self.open_places(own), those(round, own, true));
+        let confirms = |theirs| places.iter().all(|&it| own.agrees_at(theirs, it).is_some());
+        alike.retain(|id| *id == self.options.id || confirms(&round[id]));
+        if membership.is_majority(&alike) {
             return self.set_difference(None);
-        } else if self.is_outvoted(self.options.id) {
-            return;
         }
         let mut peers = those(round, own, false);
         peers.retain(|&id| membership.is_voter(id) && self.comparison.is_rechecked);
@@ -105,18 +137,24 @@ impl<S: Service> Driver<S> {
             alike.retain(|id| peers.contains(id));
             membership.is_majority(&alike)
         };
-        if peers.iter().any(has_majority) {
-            return self.set_difference(Some(Difference::new(Unfit::Outvoted, peers, index)));
-        }
+        let is_outvoted = peers.iter().any(has_majority);
         let counts = |id: &NodeId| membership.is_voter(*id) && !self.is_outvoted(*id);
-        peers.retain(counts);
-        match &self.difference {
-            Some(known) if !known.peers.iter().any(counts) => self.set_difference(None),
-            None if !peers.is_empty() && !self.awaits_digests() => {
-                self.set_difference(Some(Difference::new(Unfit::Undecided, peers, index)));
+        peers.retain(|id| is_outvoted || counts(id));
+        let differs = |it| peers.iter().any(|id| own.agrees_at(&round[id], it) == Some(false));
+        places.extend(own.places().filter(|&place| differs(place)));
+        let difference = match &self.difference {
+            Some(known) if known.unfit == Unfit::Outvoted && !is_outvoted => return,
+            Some(known) if known.unfit == Unfit::Outvoted => {
+                Some(Difference { places, ..known.clone() })
             }
-            Some(_) | None => {}
-        }
+            _ if is_outvoted => Some(Difference::new(Unfit::Outvoted, peers, index, places)),
+            Some(known) if !known.peers.iter().any(counts) => None,
+            _ if peers.is_empty() => return,
+            Some(known) => Some(Difference { places, ..known.clone() }),
+            None if self.awaits_digests() => return,
+            None => Some(Difference::new(Unfit::Undecided, peers, index, places)),
+        };
+        self.set_difference(difference);
     }
 
     /// The folder has a note while the server is outvoted.
@@ -124,11 +162,12 @@ impl<S: Service> Driver<S> {
         let (id, folder) = (self.options.id, self.folder.clone());
         let note_of = |it: &Option<Difference>| {
             let outvoted = it.as_ref().filter(|it| it.unfit == Unfit::Outvoted)?;
-            Some(format!("{id} {}", outvoted.words))
+            let sentence = format!("{id} {}", outvoted.words);
+            Some(Note { sentence, places: outvoted.places.clone() })
         };
         let note = note_of(&difference);
         if note != note_of(&self.difference) {
-            let write = move || differs::write(&*folder, note.as_deref()).err();
+            let write = move || differs::write(&*folder, note.as_ref()).err();
             self.host.spawn(Worker::Log, Box::new(move || Some(Incoming::Synced(Err(write()?)))));
         }
         self.difference = difference;
@@ -139,19 +178,26 @@ impl<S: Service> Driver<S> {
         if !S::IS_OF_USER || !self.peers.with_digests().any(|id| id == learner) {
             return Learner::Passes;
         }
-        let agrees = |round: &Round| round.get(&self.options.id)?.agrees(round.get(&learner)?);
-        if self.comparison.rounds_after(since).find_map(agrees) == Some(true) {
-            return Learner::Passes;
-        }
         let own_round = self.own_round().filter(|(index, ..)| *index > since);
-        let Some((index, round, own)) = own_round else { return Learner::Uncompared };
-        match round.get(&learner).map(|theirs| own.agrees(theirs)) {
-            None => Learner::Uncompared,
-            Some(None | Some(true)) => Learner::Passes,
-            Some(Some(false)) if self.comparison.is_rechecked || self.is_outvoted(learner) => {
+        let latest = own_round.and_then(|(index, round, own)| {
+            let has_majority = self.raft.membership().is_majority(&those(round, own, true));
+            Some((index, own.agrees(round.get(&learner)?), has_majority))
+        });
+        let agrees = |round: &Round| round.get(&self.options.id)?.agrees(round.get(&learner)?);
+        let has_agreed = self.comparison.rounds_after(since).find_map(agrees) == Some(true);
+        // An outvoted learner knows the places that differed. It says when they agree again.
+        let is_outvoted = self.is_outvoted(learner);
+        match latest {
+            _ if has_agreed && !is_outvoted => Learner::Passes,
+            Some((_, None, _)) if !is_outvoted => Learner::Passes,
+            Some((index, Some(false), true)) if self.comparison.is_rechecked || is_outvoted => {
                 Learner::Differs(index)
             }
-            Some(Some(false)) => Learner::InDoubt,
+            Some((_, Some(false), true)) => Learner::InDoubt,
+            Some((_, Some(false), false)) if self.difference.is_some() && !is_outvoted => {
+                Learner::Unjudged
+            }
+            Some(_) | None => Learner::Uncompared,
         }
     }
 }

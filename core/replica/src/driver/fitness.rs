@@ -81,11 +81,12 @@ impl<S: Service> Driver<S> {
             ),
             Unfit::Snapshots => of_log(),
             Unfit::FullLog => format!("{}. Its log is full: give it more `memory_bytes`", of_log()),
-            Unfit::Disk => {
-                "waits for its disk: a sync is overdue. It is unfit until the sync ends. \
-                            If that does not happen, replace the disk or the server"
-                    .into()
-            }
+            Unfit::Disk => format!(
+                "waits for its disk: a sync is overdue. It is unfit until the sync ends. If syncs \
+                 are always this slow, raise `{}` on all servers. If the sync never ends, replace \
+                 the disk or the server",
+                S::ELECTION_TIMEOUT
+            ),
         })
     }
 

@@ -117,7 +117,7 @@ impl<S: Service> Driver<S> {
 fn noted_difference<S: Service>(id: NodeId, folder: &dyn Folder) -> io::Result<Option<Difference>> {
     let Some(note) = differs::read(folder)? else { return Ok(None) };
     if S::Data::is_comparable() {
-        Ok(Some(Difference::of_note(id, &note)))
+        Ok(Some(Difference::of_note(id, note)))
     } else {
         differs::write(folder, None).map(|()| None)
     }

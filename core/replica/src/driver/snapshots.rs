@@ -1,6 +1,9 @@
 //! Keeps the log short, and the snapshot whole. A worker encodes and writes a copy of the state,
 //! while the server goes on. Raft hears of the snapshot when its file is durable, and has been read
 //! back. If that fails, the log stays.
+//!
+//! An outvoted server gives its snapshot to nobody, so a follower that is behind needs its log. It
+//! *holds* each snapshot until more entries have followed, and only then removes the entries before it.
 
 use super::{CHECK_TICKS, Driver};
 use crate::disk::snapshots::{self, SnapshotFile};
@@ -48,6 +51,8 @@ pub struct Snapshots {
     is_postponed: bool,
     /// The snapshot that was begun, once it is durable.
     pub saved: Option<SnapshotFile>,
+    /// A durable snapshot that has not replaced its entries yet, and the size of those.
+    held: Option<(SnapshotFile, u64)>,
     /// The tick at which the last snapshot began, and its last entry.
     began: u64,
     index: LogIndex,
@@ -74,7 +79,7 @@ impl Snapshots {
 
     /// The size of the applied entries in the log.
     pub fn log_bytes(&self) -> u64 {
-        self.under_way.unwrap_or(0) + self.applied_bytes
+        self.under_way.unwrap_or(0) + self.held.as_ref().map_or(0, |it| it.1) + self.applied_bytes
     }
 
     pub fn replace(&mut self, file: SnapshotFile) {
@@ -100,12 +105,17 @@ impl<S: Service> Driver<S> {
         // and again for a few entries.
         let most = self.options.snapshot_bytes.max(self.snapshots.bytes());
         let budget = self.log_budget();
+        let kept = most.max(KEPT_BYTES.min(self.service.bytes_max())).min(budget.kept());
         if let Some(file) = self.snapshots.saved.take() {
-            let kept = most.max(KEPT_BYTES.min(self.service.bytes_max())).min(budget.kept());
+            self.snapshots.held = Some((file, self.snapshots.under_way.take().unwrap_or(0)));
+        }
+        if self.snapshots.held.as_ref().is_some_and(|(file, _)| self.holds(file, kept)) {
+            self.snapshots.failed = None;
+            return;
+        } else if let Some((file, _)) = self.snapshots.held.take() {
             // With the first entry, a late server would begin from its own first state.
             let kept = if self.lacks_first_snapshot() { 0 } else { kept };
             self.raft.set_kept_bytes(usize::try_from(kept).unwrap_or(usize::MAX));
-            self.snapshots.under_way = None;
             self.snapshots.failed = None;
             // A later snapshot may have come from the leader meanwhile.
             if file.index >= self.raft.log().base().index {
@@ -117,9 +127,7 @@ impl<S: Service> Driver<S> {
         let needless = (data_bytes + applied_bytes).saturating_sub(2 * self.machine.bytes());
         let has_shrunk = self.machine.data.bytes().is_some_and(|bytes| bytes < data_bytes)
             && needless > self.options.snapshot_bytes;
-        // An outvoted server gives its snapshot to nobody, so a follower that is behind needs its log.
-        let is_outvoted = self.unfit() == Some(Unfit::Outvoted);
-        let waits = is_outvoted || self.comparison.delays_snapshot();
+        let waits = self.comparison.delays_snapshot();
         let is_long = applied_bytes > budget.compaction() || (applied_bytes > most && !waits);
         let is_due = match &self.snapshots.failed {
             Some(failed) => self.now >= failed.retry_at,
@@ -133,6 +141,19 @@ impl<S: Service> Driver<S> {
         if !self.has_copy_of_state() && !self.receives_loan(self.applying.last) {
             self.begin_snapshot();
         }
+    }
+
+    /// Whether this snapshot waits until half of `kept` bytes have followed it. A restart loses such a
+    /// snapshot, so the whole log has a limit too.
+    fn holds(&self, file: &SnapshotFile, kept: u64) -> bool {
+        let snapshots = &self.snapshots;
+        let has_whole_file = snapshots.file.is_some() && !snapshots.is_damaged;
+        self.unfit() == Some(Unfit::Outvoted)
+            && has_whole_file
+            && file.index > self.raft.log().base().index
+            && !self.owes_snapshot()
+            && snapshots.applied_bytes < kept / 2
+            && snapshots.log_bytes() < 2 * kept
     }
 
     /// Lets a durable snapshot replace its entries, which are applied.

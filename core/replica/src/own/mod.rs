@@ -2,7 +2,7 @@
 
 pub mod calls;
 
-mod snapshot;
+pub(crate) mod snapshot;
 
 mod data;
 

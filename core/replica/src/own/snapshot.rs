@@ -7,10 +7,15 @@ use crate::service::Recheck;
 use crate::state_machine::StateMachine;
 use crate::stored::{self, Stored};
 use std::any::TypeId;
+use std::time::Duration;
 
 const CHANGED: &str = "the restored state has another snapshot. `Some(None)` and some untagged enums are \
                        decoded as other values, and a field with `skip_deserializing` needs `restore` to \
-                       compute it. If that is intended, turn off `COMPARES_SNAPSHOTS`";
+                       compute the same value. If that is intended, turn off `COMPARES_SNAPSHOTS`";
+
+/// The pauses after which a clock that counts nanoseconds, milliseconds or seconds has moved.
+const CLOCK_PAUSES: [Duration; 3] =
+    [Duration::ZERO, Duration::from_millis(20), Duration::from_millis(1_050)];
 
 /// A snapshot that was encoded, decoded and restored.
 pub struct Checked<M> {
@@ -28,19 +33,19 @@ fn digest_of<M: StateMachine>(snapshot: &M::Snapshot) -> Option<Digest> {
     M::COMPARES_SNAPSHOTS.then(digest)?
 }
 
+/// It may wait a second, so only a worker calls it.
 pub fn check<M: StateMachine>(snapshot: M::Snapshot) -> Result<Checked<M>, String> {
+    check_with(snapshot, &CLOCK_PAUSES)
+}
+
+fn check_with<M: StateMachine>(
+    snapshot: M::Snapshot,
+    pauses: &[Duration],
+) -> Result<Checked<M>, String> {
     let (bytes, digest) =
         (stored::encode(&snapshot, M::SNAPSHOT_VERSION)?, digest_of::<M>(&snapshot));
     drop(snapshot);
-    let restored = decode::<M>(&bytes).and_then(|decoded| {
-        let of_decoded = digest_of::<M>(&decoded);
-        let restored = run("restore", || M::restore(decoded))?;
-        let is_whole = match (&digest, &of_decoded) {
-            (Some(original), Some(decoded)) => has_all(&restored, original, decoded),
-            (original, decoded) => original.is_none() && decoded.is_none(),
-        };
-        if is_whole { Ok(restored) } else { Err(CHANGED.into()) }
-    });
+    let restored = read_back(&bytes, digest.as_ref(), pauses);
     let restored = restored.map_err(|why| format!("the state cannot be read back: {why}"))?;
     Ok(Checked { bytes, restored, digest })
 }
@@ -49,17 +54,41 @@ fn digest_of_machine<M: StateMachine>(machine: &M) -> Option<Digest> {
     digest_of::<M>(&run("snapshot", || machine.snapshot()).ok()?)
 }
 
-/// Whether decoding has changed nothing, or the machine has computed again what decoding has changed.
-/// The result may be another one, as a time is. Other parts may differ after `restore`, as a cache does.
-fn has_all<M: StateMachine>(restored: &M, original: &Digest, decoded: &Digest) -> bool {
-    if decoded.total == original.total {
-        return true;
+/// Restores a machine, and fails if that has lost a value of the original. Each place that decoding
+/// changes must have its value again after `restore`, unless it has another value in each restored machine,
+/// as a time has. The other places may differ after `restore`, as a cache does.
+fn read_back<M: StateMachine>(
+    bytes: &[u8],
+    original: Option<&Digest>,
+    pauses: &[Duration],
+) -> Result<M, String> {
+    let decoded = decode::<M>(bytes)?;
+    let of_decoded = digest_of::<M>(&decoded);
+    let mut restored = run("restore", || M::restore(decoded))?;
+    if original.map(|it| it.total) == of_decoded.as_ref().map(|it| it.total) {
+        return Ok(restored);
     }
-    let Some(again) = digest_of_machine(restored) else { return false };
-    let lost = original.changed_in(decoded);
-    let computed = &decoded.changed_in(&again) | &again.changed_in(decoded);
-    let is_recomputed = !lost.is_empty() && lost.is_subset(&computed);
-    again.total == original.total || is_recomputed
+    let (original, decoded) = original.zip(of_decoded).ok_or(CHANGED)?;
+    let again = digest_of_machine(&restored).ok_or(CHANGED)?;
+    let changed = original.changed_in(&decoded);
+    let mut lost = &changed & &original.changed_in(&again);
+    let may_be_time = |&place: &u64| {
+        original.agrees_at(&again, place).is_some()
+            && decoded.agrees_at(&again, place) != Some(true)
+    };
+    if again.total != original.total && (changed.is_empty() || !lost.iter().all(may_be_time)) {
+        return Err(CHANGED.into());
+    }
+    for &pause in pauses {
+        if lost.is_empty() {
+            break;
+        }
+        drop(restored);
+        std::thread::sleep(pause);
+        restored = decode::<M>(bytes).and_then(|it| run("restore", || M::restore(it)))?;
+        lost = &lost - &again.changed_in(&digest_of_machine(&restored).ok_or(CHANGED)?);
+    }
+    if lost.is_empty() { Ok(restored) } else { Err(CHANGED.into()) }
 }
 
 /// The bytes of a state for a log entry. None if they are too many, or cannot be read back.
@@ -68,7 +97,7 @@ pub fn for_entry<M: StateMachine>(machine: &M) -> Option<Vec<u8>> {
     // This fails early, so that a large state does not delay the heartbeats.
     let fit = || rmp_serde::encode::write_named(&mut &mut vec![0; BYTES_MAX][..], &snapshot);
     run("serialize", fit).ok()?.ok()?;
-    Some(check::<M>(snapshot).ok()?.bytes)
+    Some(check_with::<M>(snapshot, &CLOCK_PAUSES[..2]).ok()?.bytes)
 }
 
 /// In the user's own encoding, a new field would look like another state.

@@ -121,7 +121,7 @@ impl<'a> Survivor<'a> {
             // A blank server may have lost its disk.
             is_known: loaded.log != Log::BeyondRepair && !content.is_blank(),
             loss: content.loss,
-            difference: differs::read(folder)?,
+            difference: differs::read(folder)?.map(|note| note.sentence),
             identity: identity.filter(|_| !content.is_blank()),
             folder,
             owner,

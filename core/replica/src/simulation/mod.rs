@@ -19,6 +19,12 @@ mod workload;
 #[cfg(test)]
 mod tests;
 
+#[cfg(test)]
+mod verdicts;
+
+#[cfg(test)]
+mod programs;
+
 use crate::locked;
 use crate::state_machine::StateMachine;
 use crate::world::World;

@@ -14,26 +14,28 @@ use crate::world::{Workload, World};
 use std::sync::mpsc;
 use std::time::Duration;
 
-type Cluster = World<Calls<'static, Texts>>;
+pub type Cluster = World<Calls<'static, Texts>>;
 
 /// Runs a test on some healthy clusters of this size.
-fn for_clusters(servers: usize, test: impl Fn(&mut Cluster)) {
-    for seed in 0..3 {
-        let calls = Calls::<Texts>::new(&|_, _| "text".into(), &|_, _| ());
-        let mut world = World::new(seed, servers, &calls);
-        world.snapshot_bytes = 2_000;
-        let outcome = caught(FailureKind::Other, "the test has panicked", || {
-            world.require_progress();
-            test(&mut world);
-            world.heal();
-            world.require_progress();
-            world.judge_history();
-        });
-        assert!(outcome.is_ok(), "seed {seed}: {outcome:?}");
-    }
+pub fn for_clusters(servers: usize, test: impl Fn(&mut Cluster)) {
+    (0..3).for_each(|seed| in_cluster(seed, servers, &test));
 }
 
-fn has_problem(world: &Cluster, at: usize, words: &str) -> bool {
+pub fn in_cluster(seed: u64, servers: usize, test: impl FnOnce(&mut Cluster)) {
+    let calls = Calls::<Texts>::new(&|_, _| "text".into(), &|_, _| ());
+    let mut world = World::new(seed, servers, &calls);
+    world.snapshot_bytes = 2_000;
+    let outcome = caught(FailureKind::Other, "the test has panicked", || {
+        world.require_progress();
+        test(&mut world);
+        world.heal();
+        world.require_progress();
+        world.judge_history();
+    });
+    assert!(outcome.is_ok(), "seed {seed}: {outcome:?}");
+}
+
+pub fn has_problem(world: &Cluster, at: usize, words: &str) -> bool {
     world.status(at).and_then(|it| it.problem).is_some_and(|it| it.contains(words))
 }
 
@@ -41,7 +43,7 @@ fn origin(world: &Cluster, at: usize) -> Origin {
     world.sites[at].process.as_ref().expect("it runs").origin
 }
 
-fn outvote(world: &mut Cluster, at: usize) {
+pub fn outvote(world: &mut Cluster, at: usize) {
     world.sites[at].representation = 1;
     world.run_until("it is outvoted", |world| has_problem(world, at, "It is unfit: it votes"));
 }
@@ -53,11 +55,11 @@ fn shrink_memory(world: &mut Cluster, sites: &[usize]) {
     world.require_progress();
 }
 
-fn change(world: &mut Cluster, at: usize, change: Change) -> Result<(), Trouble> {
+pub fn change(world: &mut Cluster, at: usize, change: Change) -> Result<(), Trouble> {
     world.ask_and_wait(at, Ask::Change(change.into())).map_or(Err(Trouble::Stopped), Tell::changed)
 }
 
-fn shows_state(world: &mut Cluster, at: usize) -> bool {
+pub fn shows_state(world: &mut Cluster, at: usize) -> bool {
     let (sender, shown) = mpsc::channel();
     world.send(at, Incoming::Read(Box::new(move |state| _ = sender.send(state.is_ok()))));
     world.run(1_000);
@@ -107,6 +109,92 @@ fn an_outvoted_leader_gives_its_snapshot_to_no_follower() {
         assert!(world.status(behind).is_some_and(|it| it.applied < last));
         assert!(has_problem(world, behind, "waits for a fit server"));
         world.sites[leader].down_until = 0;
+    });
+}
+
+/// With this memory, an outvoted server holds a snapshot for about 100 entries.
+fn outvote_small_server(world: &mut Cluster) -> [usize; 3] {
+    world.memory_bytes = 500_000;
+    world.crash_all(&[0, 1, 2]);
+    world.require_progress();
+    let (leader, follower) = world.roles();
+    outvote(world, 3 - leader - follower);
+    [leader, follower, 3 - leader - follower]
+}
+
+#[test]
+fn a_follower_that_misses_the_moment_of_a_compaction_catches_up_from_an_outvoted_server() {
+    for_clusters(3, |world| {
+        let [leader, behind, outvoted] = outvote_small_server(world);
+        let base = |world: &Cluster| world.status(outvoted).expect("it runs").snapshot;
+        world.require_writes(300);
+        // The follower misses a few entries in each round, until the log is cut during one.
+        for round in 0.. {
+            assert!(round < 200, "the log is never cut");
+            let before = base(world);
+            world.isolate(behind, u64::MAX);
+            world.require_writes(10);
+            if base(world) > before {
+                break;
+            }
+            world.cuts.clear();
+            let last = world.status(leader).expect("it runs").last.index;
+            world.run_until("it catches up", |it| {
+                it.status(behind).is_some_and(|it| it.applied >= last)
+            });
+        }
+        world.keep_down(leader);
+        world.cuts.clear();
+        world.require_writes(20);
+        assert_eq!(world.leader(), Some(behind));
+        world.sites[leader].down_until = 0;
+    });
+}
+
+#[test]
+fn the_log_of_an_outvoted_server_has_a_limit_also_if_it_restarts_often() {
+    for_clusters(3, |world| {
+        let [.., outvoted] = outvote_small_server(world);
+        for _ in 0..40 {
+            world.require_writes(40);
+            world.run_until("it runs", |world| world.status(outvoted).is_some());
+            world.run(100);
+            let status = world.status(outvoted).expect("it runs");
+            // An entry has over 128 bytes, and the log may take an eighth of the memory.
+            assert!(status.applied.0 - status.snapshot.0 < 600, "{status:?}");
+            world.crash(outvoted);
+        }
+    });
+}
+
+#[test]
+fn the_retry_of_a_write_needs_no_entry_and_no_disk() {
+    for_clusters(3, |world| {
+        let (leader, follower) = world.roles();
+        world.clients.are_paused = true;
+        world.run(3_000);
+        let mut calls = std::iter::repeat_with(|| world.workload.next_call(&mut world.rng, 99));
+        let write = Ask::Call(calls.find(|it| it.caller().is_some()).expect("there is one").into());
+        let last = |world: &Cluster| world.status(leader).expect("it runs").last.index;
+        let hang = |world: &mut Cluster, until| {
+            world.sites.iter_mut().for_each(|site| site.hangs_until = until);
+        };
+        let before = last(world);
+        hang(world, u64::MAX);
+        let mut attempts = Vec::new();
+        for at in [leader, leader, follower] {
+            attempts.push(world.ask(at, write.clone()));
+            world.run(10);
+        }
+        assert_eq!(last(world), before.next());
+        hang(world, 0);
+        world.run(300);
+        hang(world, u64::MAX);
+        attempts.extend([leader, follower].map(|at| world.ask(at, write.clone())));
+        world.run(10);
+        assert!(attempts.iter_mut().all(|told| matches!(told.try_recv(), Ok(Tell::Done(_)))));
+        world.run_until("it advises", |it| has_problem(it, leader, "raise `election_timeout`"));
+        world.clients.are_paused = false;
     });
 }
 

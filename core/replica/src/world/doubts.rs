@@ -29,14 +29,19 @@ impl<W: Workload> World<W> {
     }
 }
 
-/// The result of a job at a site with this representation of its state. The real digest is not used:
-/// it may depend on the clock, and the workload compares the states themselves.
+/// The digest of a state with this representation, and that of its recheck.
+pub fn digests(representation: u64) -> Option<[Digest; 2]> {
+    Digest::of(&representation, 0).map(|digest| [digest.clone(), digest])
+}
+
+/// The result of a job at a site with these digests. The real digest is not used: it may depend on the
+/// clock, and the workload compares the states themselves.
 pub fn as_seen<S: Service>(
     result: Incoming<S>,
-    representation: u64,
+    digests: impl FnOnce() -> Option<[Digest; 2]>,
     took: Duration,
 ) -> Incoming<S> {
     let Incoming::Digested(index, ..) = result else { return result };
-    let digest = move || Digest::of(&representation, 0);
-    Incoming::Digested(index, digest().map(|it| (it, Box::new(digest) as _)), took)
+    let made = digests().map(|[first, later]| (first, Box::new(|| Some(later)) as _));
+    Incoming::Digested(index, made, took)
 }

@@ -223,7 +223,7 @@ impl<W: Workload> World<W> {
         self.cuts.clear();
         for site in &mut self.sites {
             (site.frozen_until, site.hangs_until, site.delay) = (0, 0, 0);
-            site.representation = 0;
+            (site.representation, site.digests) = (0, None);
             let mut disk = site.folder.state();
             disk.refuses_snapshots = false;
             (disk.operations_left, disk.fails_next_sync, disk.is_full) = (None, false, false);

@@ -24,6 +24,7 @@ pub mod judges;
 pub mod run;
 
 use crate::call::Trouble;
+use crate::digest::Digest;
 use crate::driver::Driver;
 use crate::failure::{Cause, Failure};
 use crate::host::{Host, Job, Link, Worker};
@@ -148,6 +149,8 @@ pub struct Site<S: Service> {
     pub delay: u64,
     /// Sites with different numbers have different digests of equal states.
     pub representation: u64,
+    /// For tests: its digest and that of the recheck, in place of those of `representation`.
+    pub digests: Option<[Digest; 2]>,
     /// The time that each digest seems to take.
     pub digest_time: Duration,
     /// Its worker for snapshots and digests ends a job only at the multiples of this time.
@@ -228,6 +231,7 @@ impl<W: Workload> World<W> {
             hangs_until: 0,
             delay: 0,
             representation: 0,
+            digests: None,
             digest_time: Duration::ZERO,
             snapshot_period: 1,
             loses_power: false,
@@ -325,9 +329,8 @@ impl<W: Workload> World<W> {
             }
             let job = jobs.pop_front_if(|_| self.rng.chance(self.disk_speed));
             let result = job.and_then(|job| job());
-            process.inbox.extend(
-                result.map(|it| doubts::as_seen(it, site.representation, site.digest_time)),
-            );
+            let digests = || site.digests.clone().or_else(|| doubts::digests(site.representation));
+            process.inbox.extend(result.map(|it| doubts::as_seen(it, digests, site.digest_time)));
         }
         if site.folder.has_crashed() {
             self.crash(at);
