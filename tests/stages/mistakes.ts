@@ -480,6 +480,17 @@ export const MISTAKES: readonly (readonly [string, string, string, string, ...Ed
       "if (started === null) this.refuse(request);\n    else if (request.op === 'put') this.reply(request);",
     ],
   ],
+  [
+    'a vote is saved only with a new term',
+    'restart',
+    'restart-known-term',
+    'vote-unsaved',
+    [
+      'this.seeTerm(request.term); // of the candidate',
+      'const isNew = request.term > this.currentTerm; this.seeTerm(request.term);',
+    ],
+    ['this.save(); // the vote', 'if (isNew) this.save();'],
+  ],
   ['a waiter knows only its index', 'store', 'store-displaced', 'displaced', ['waiter?.term === term', 'waiter']],
   [
     'a waiter compares only the operation and the key',
@@ -883,6 +894,24 @@ export const NOTED: readonly (readonly [string, string, string, ...Edit[]])[] = 
 export const VARIANTS: readonly (readonly [string, ...Edit[]])[] = [
   ['no change'],
   ['ticks', ...TICKS],
+  [
+    'an index in each entry, and an id in each request',
+    [
+      '{ term: this.currentTerm, command }',
+      '{ term: this.currentTerm, command, index: this.log.lastIndex + 1, own: [1] }',
+    ],
+    [
+      'this.apply(this.lastApplied, ',
+      'this.apply(this.log.get(this.lastApplied).index * this.log.get(this.lastApplied).own[0], ',
+    ],
+    ['this.start(request)', 'this.start({ ...request, id: `${request.client}} {${request.number}\\n` })'],
+    ['waiter?.term === term', 'waiter && request.id === `${waiter.request.client}} {${waiter.request.number}\\n`'],
+  ],
+  [
+    'unread fields that JSON cannot write',
+    ['{ term: this.currentTerm, command }', '{ term: this.currentTerm, command, big: 1n, done() {}, snapshot: 1 }'],
+    ['this.start(request)', 'this.start({ ...request, big: 1n })'],
+  ],
   ['entries only in heartbeats', LAZY],
   ['a wide range of timeouts', ['this.random(300, 600)', 'this.random(150, 900)']],
   ['a limit for nextIndex', [BACK, 'this.nextIndex[from] = Math.max(1, this.nextIndex[from] - 1);']],

@@ -86,6 +86,20 @@ test.for(HINTED)('%s: it fails in %s, with the hints of %s', ([, stage, rule, ..
   expect([stageOf(failure?.check ?? ''), ruleOf(failure?.code ?? '')?.id], failure?.text).toEqual([stage, rule]);
 });
 
+test.for([
+  ['a leader that it has not voted for', 'this.votedFor !== null && this.votedFor !== from && this.currentTerm > 2'],
+  ['a request without entries after a new term', 'entries.length === 0 && this.currentTerm > 2'],
+  [
+    'a request that begins before its last entry',
+    'entries.length > 0 && this.log.termAt(prevLogIndex + 1) < entries[0].term',
+  ],
+  ['index 0 beside a log', 'prevLogIndex === 0 && this.log.lastIndex > 0 && this.log.termAt(1) !== entries[0]?.term'],
+])('a follower that refuses %s gets a hint about the follower', ([, condition]) => {
+  const nodes = nodesOf(solution('repair', ['if (!fits) return', `if (!fits || (${condition})) return`]) + ADAPTER);
+  const failure = firstFailure(nodes, [...scriptsUpTo('repair'), 'repair-search']);
+  expect(ruleOf(failure?.code ?? '')?.hints[0]?.en, failure?.text).toMatch(/follower.*(right|refuse)/);
+});
+
 test.for(NOTED)('%s, with a note in %s', ([, check, code, ...edits]) => {
   const [stage, notes] = [stageOf(check), [] as string[]];
   expect(firstFailure(nodesOf(solution(stage, ...edits) + ADAPTER), scriptsUpTo(stage), [0], notes)).toBeUndefined();

@@ -15,6 +15,25 @@ const whole = (name, value, least = 0) =>
 /** @type {(name: string, value: unknown) => string} */
 const text = (name, value) => (typeof value === 'string' ? value : refuse(name, value, 'a string'));
 
+/**
+ * The fields that you have added to an entry or a request, as they are after a way through JSON. Undefined if there are none.
+ * @type {(object: Fields, known: string[]) => Fields | undefined}
+ */
+function ownFields(object, known) {
+  let own;
+  for (const name of Object.keys(object)) {
+    if (known.includes(name)) continue;
+    try {
+      own = { ...own, [name]: JSON.parse(JSON.stringify(object[name])) };
+    } catch {
+      // JSON cannot write this value, so no message or disk could keep it.
+    }
+  }
+  return own;
+}
+
+const OF_ENTRY = ['term', 'command'];
+
 /** Entries from index 1 on. A snapshot takes the place of the first ones. */
 class Log {
   /** @type {Snapshot} */
@@ -50,7 +69,8 @@ class Log {
   append(...entries) {
     for (const entry of entries.flat()) {
       const command = entry?.command === null ? null : text('The command of an entry', entry?.command);
-      this.#entries.push(Object.freeze({ term: whole('The term of an entry', entry.term, 1), command }));
+      const term = whole('The term of an entry', entry.term, 1);
+      this.#entries.push(Object.freeze({ term, command, ...ownFields(entry, OF_ENTRY) }));
     }
   }
   /** @param {number} index */
@@ -113,7 +133,7 @@ Object.assign(Server.prototype, {
   apply(index, entry) {
     if (typeof entry?.term !== 'number') refuse(`The entry to apply at index ${index}`, entry, '{ term, command }');
     node.add('apply', { index: whole('The index to apply', index, 1), command: entry.command });
-    node.applied.push({ index, ...entry });
+    node.applied.push({ index, term: entry.term, command: entry.command });
   },
   /** @param {Snapshot} snapshot */
   applySnapshot({ index, data }) {
@@ -155,17 +175,21 @@ const clientOf = (request) => ({
 
 /**
  * A request as a command of the log, such as `{put x a 0 7 1}`. The last number is the length of the key, so nothing
- * needs an escape, and the page can recognize key and value.
+ * needs an escape, and the page can recognize key and value. Your own fields follow as JSON, with its length.
  * @param {Fields} request
  */
 function encoded(request) {
   const { client, number } = clientOf(request);
   const [op, key] = [text('op of the request', request['op']), text('Its key', request['key'])];
-  return `{${op} ${key} ${request['value'] ?? ''} ${client} ${number} ${key.length}}`;
+  const own = JSON.stringify(ownFields(request, ['client', 'number', 'op', 'key', 'value']));
+  return `{${op} ${key} ${request['value'] ?? ''} ${client} ${number} ${key.length}}${own ? ` ${own} ${own.length}` : ''}`;
 }
 
-/** @param {string} command */
+/** @type {(command: string) => Fields} */
 function decoded(command) {
+  const [, rest, size] = (!command.endsWith('}') && /^(\{.*\}) (\d+)$/s.exec(command)) || [];
+  if (rest !== undefined)
+    return { ...JSON.parse(rest.slice(-Number(size))), ...decoded(rest.slice(0, -Number(size) - 1)) };
   const [, op, both = '', ...numbers] = /^\{(\S*) (.*) (\d+) (\d+) (\d+)\}$/s.exec(command) ?? [];
   const [client, number, length = 0] = numbers.map(Number);
   return { client, number, op, key: both.slice(0, length), ...(op !== 'get' && { value: both.slice(length + 1) }) };
@@ -177,13 +201,17 @@ function decoded(command) {
 const contentOf = (log) =>
   log instanceof Log ? { snapshot: log.snapshot, entries: log.after(log.snapshot.index) } : refuse('log', log, 'a Log');
 
+/** An entry as the simulator's disk takes it. @type {(entry: Entry) => Fields} */
+const toSave = ({ term, command, ...own }) =>
+  Object.keys(own).length > 0 ? { term, command, own } : { term, command };
+
 /** The fields of `save` or `memory` that make one log of another. @type {(old: Content | undefined, now: Content) => Fields} */
 function changes(old, { snapshot, entries }) {
-  if (snapshot.index !== old?.snapshot.index) return { snapshot, log: entries };
+  if (snapshot.index !== old?.snapshot.index) return { snapshot, log: entries.map(toSave) };
   const kept = entries.findIndex((entry, at) => entry !== old.entries[at]);
   if (kept < 0 && entries.length === old.entries.length) return {};
   const from = kept < 0 ? entries.length : kept;
-  return { from: snapshot.index + from + 1, log: entries.slice(from) };
+  return { from: snapshot.index + from + 1, log: entries.slice(from).map(toSave) };
 }
 
 /** The first field that the checks read, and that a Raft has dropped or changed in kind. @param {Fields} raft */
@@ -315,7 +343,7 @@ export default class Node {
     if (!hasRaft) return;
     const log = new Log();
     if (saved.snapshot) log.compact(saved.snapshot);
-    log.append(saved.log);
+    log.append(saved.log.map((/** @type {Fields} */ { own, ...entry }) => ({ ...entry, ...own })));
     this.raft = new Raft();
     this.raft['onStart']({ currentTerm: saved.term, votedFor: saved.vote, log });
   }

@@ -90,8 +90,8 @@ export const API = {
       ['after(index)', 'An array of all entries after an index.', '某个索引之后的所有条目，是一个数组。'],
       [
         'append(entries)',
-        'Adds an entry, or an array of them, at the end. An entry with the command null is a no-op.',
-        '在末尾添加一个条目或一组条目。命令为 null 的条目是 no-op（空操作）。',
+        'Adds an entry, or an array of them, at the end. An entry with the command null is a no-op. You may add fields that JSON can write.',
+        '在末尾添加一个条目或一组条目。命令为 null 的条目是 no-op（空操作）。你可以添加能写成 JSON 的字段。',
       ],
       ['removeAfter(index)', 'Removes all entries after an index.', '删除某个索引之后的所有条目。'],
       [
@@ -112,8 +112,8 @@ export const API = {
     items: [
       [
         'start(request)',
-        'Gives a request to Raft. Returns `{ index, term }` of its entry, or null unless this server is leader.',
-        '把请求交给 Raft。返回它的条目的 `{ index, term }`；这台服务器不是领导者时返回 null。',
+        'Gives a request to Raft. Returns `{ index, term }` of its entry, or null unless this server is leader. You may add fields that JSON can write; `onApply` gets them.',
+        '把请求交给 Raft。返回它的条目的 `{ index, term }`；这台服务器不是领导者时返回 null。你可以添加能写成 JSON 的字段，`onApply` 会收到它们。',
       ],
       [
         'reply(request, value)',

@@ -4,6 +4,7 @@ use super::failure::{self, Failure, Result, at_most, ensure};
 use super::json::{List, OrNull, Quoted};
 use super::member::{Member, NUMBER_MAX};
 use super::message::LogEntry;
+use std::collections::BTreeMap;
 
 /// The maximum size of a saved log, and of all applied commands, in bytes.
 pub const STORAGE_MAX: usize = 16 << 20;
@@ -36,6 +37,8 @@ pub struct Saved {
     pub snapshot: Option<SavedSnapshot>,
     /// The entries after the snapshot. None until the node saves a log: then its log is unknown, not empty.
     pub log: Option<Vec<LogEntry<'static>>>,
+    /// By index, the member `own` of each entry that has one, as JSON. Only the node reads it.
+    own: BTreeMap<u64, String>,
 }
 
 impl Saved {
@@ -85,6 +88,7 @@ impl Saved {
         if let Some(log) = &mut self.log {
             log.drain(..covered.min(log.len()));
         }
+        self.own.retain(|&at, _| at > index);
         let (term, data) = (snapshot.get("term").number()?, snapshot.get("data").text()?);
         self.snapshot = Some(SavedSnapshot { index, term, data: data.into() });
         Ok(())
@@ -98,21 +102,33 @@ impl Saved {
         let at = usize::try_from(from.unwrap_or(first) - first).expect("it is in the list");
         let entries = save.get("log").list(|entry| {
             // Any other member would be gone after a restart. Term 0 is that of a dummy entry, which has no index here.
-            entry.only(&["term", "command"])?;
+            entry.only(&["term", "command", "own"])?;
             entry.get("term").between(1, NUMBER_MAX)?;
-            LogEntry::read(entry)
+            let own = entry.get("own").optional(|own| Ok(own.object()?.compact()))?;
+            Ok((LogEntry::read(entry)?, own))
         })?;
+        let (entries, own): (Vec<_>, Vec<_>) = entries.into_iter().unzip();
+        let written = first + at as u64;
+        self.own.split_off(&written);
+        self.own.extend((written..).zip(own).filter_map(|(index, own)| Some((index, own?))));
         let equal = log[at..].iter().zip(&entries).take_while(|(old, new)| old == new).count();
         log.truncate(at + equal);
         log.extend(entries.into_iter().skip(equal).map(LogEntry::into_owned));
-        let size = log.iter().map(|entry| size_of_entry(entry.command.as_deref())).sum();
+        let sizes = log.iter().map(|entry| size_of_entry(entry.command.as_deref()));
+        let size = sizes.chain(self.own.values().map(String::len)).sum();
         at_most(size, STORAGE_MAX, failure::STORAGE_FULL)?;
         Ok(at + equal)
     }
 
     pub fn to_json(&self) -> String {
         let snapshot = OrNull(self.snapshot.as_ref().map(SavedSnapshot::to_json));
-        let (term, vote, log) = (self.term, OrNull(self.vote), List(self.entries()));
+        let entries = (self.base() + 1..).zip(self.entries()).map(|(index, entry)| {
+            let own = self.own.get(&index).map(|own| format!(r#","own":{own}"#));
+            let (term, command) = (entry.term, OrNull(entry.command.as_deref().map(Quoted)));
+            format!(r#"{{"term":{term},"command":{command}{}}}"#, own.unwrap_or_default())
+        });
+        let entries: Vec<_> = entries.collect();
+        let (term, vote, log) = (self.term, OrNull(self.vote), List(&entries));
         format!(r#"{{"term":{term},"vote":{vote},"snapshot":{snapshot},"log":{log}}}"#)
     }
 }

@@ -77,9 +77,16 @@ pub fn run(
     let (start, mut player) = (Instant::now(), target.player()?);
     let mut results = Vec::new();
     let (mut last, mut noted) = (None, Vec::new());
-    for check in checks {
+    for (at, mut check) in checks.iter().enumerate() {
         let mut checked = play(&mut *player, check, seeds, output.is_json)
             .ok_or_else(|| output.subject.unfit("--stage", NODE))?;
+        // The page plays all scripts before the searches, so a script that fails comes first here too.
+        if check.is_search() && !has_passed(&checked) {
+            let mut other = target.player()?;
+            if let Some(script) = failing_script(&mut *other, &checks[at + 1..], seeds) {
+                ((check, checked), player) = (script, other);
+            }
+        }
         // Each sort of note is printed once.
         checked.notes.retain(|note| {
             let is_new = !noted.contains(&note.code);
@@ -88,7 +95,7 @@ pub fn run(
         });
         results.push((check, checked.ending));
         print(check, &checked, output.is_json);
-        if !matches!(last.insert(checked).ending, Ending::Passed | Ending::Given) {
+        if !has_passed(last.insert(checked)) {
             break;
         }
     }
@@ -130,6 +137,21 @@ pub fn run(
     Ok(code)
 }
 
+fn has_passed(checked: &Checked) -> bool {
+    matches!(checked.ending, Ending::Passed | Ending::Given)
+}
+
+/// The first of these checks that is no search, and does not pass.
+fn failing_script(
+    player: &mut dyn Player,
+    checks: &'static [Check],
+    seeds: &Range<u64>,
+) -> Option<(&'static Check, Checked)> {
+    let scripts = checks.iter().filter(|check| !check.is_search());
+    let mut played = scripts.filter_map(|check| Some((check, play(player, check, seeds, true)?)));
+    played.find(|(_, checked)| !has_passed(checked))
+}
+
 /// The first part that does not pass, or else the last. None if the target is no node.
 fn play(
     player: &mut dyn Player,
@@ -145,7 +167,7 @@ fn play(
         let mut checked = player.check(check, seed, part)?;
         checked.notes.splice(..0, last.into_iter().flat_map(|it: Checked| it.notes));
         last = Some(checked);
-        if last.as_ref().is_some_and(|it| !matches!(it.ending, Ending::Passed | Ending::Given)) {
+        if last.as_ref().is_some_and(|it| !has_passed(it)) {
             break;
         }
     }

@@ -106,6 +106,7 @@ impl Check {
         raft("safe-old-response", 5, repair::old_response),
         search("safe-search", Taught::Safety, 6001, 30),
         raft("restart-vote", 3, restart::vote),
+        raft("restart-known-term", 5, restart::vote_in_known_term),
         raft("restart-term", 3, restart::term),
         raft("restart-log", 3, restart::log),
         raft("restart-all", 3, restart::all),
@@ -173,11 +174,17 @@ impl Check {
         self.id.split_once('-').map_or(self.id, |(stage, _)| stage)
     }
 
+    /// Whether it plays random runs. The others play scripts.
+    pub fn is_search(&self) -> bool {
+        matches!(self.play, Play::Hunt { .. })
+    }
+
     /// The checks whose scripts it plays again.
     pub(super) fn scripts(&self) -> impl Iterator<Item = &'static Self> {
         let has_script = |it: &&Self| matches!(it.play, Play::Steered { .. });
         // A stored run names its script by the position among those of 0.1.5.
-        let is_old = |it: &&Self| !["store-lookalike", "snapshots-known-client"].contains(&it.id);
+        let later = ["restart-known-term", "store-lookalike", "snapshots-known-client"];
+        let is_old = move |it: &&Self| !later.contains(&it.id);
         Self::ALL.iter().filter(has_script).filter(is_old).filter(|it| match self.play {
             Play::Disturbed => it.stage() == self.stage(),
             Play::Compacted(stages) => stages.contains(&it.stage()),

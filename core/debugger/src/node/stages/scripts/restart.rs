@@ -5,6 +5,7 @@ use super::lead::steps_down;
 use super::repair::{arrives_late, held_for};
 use crate::node::message::RpcKind::{Append, Snapshot, Vote};
 use crate::node::stages::campaigns::{S0, S1, S2};
+use crate::node::stages::disturbance::rpc_name;
 use crate::node::stages::entries::Accepted;
 use crate::node::stages::steering::{Exchange, GRACE, Moment, Steered, Steering, Treatment};
 use crate::node::stages::words::sentence;
@@ -23,6 +24,22 @@ pub fn vote(run: &mut Steering<'_, '_>) -> Steered {
     let elected = run.last_of(S0);
     let asked = run.exchanges.iter().find(|one| one.is(Vote, S0, S1)).map(|one| one.sent.clone());
     keeps_vote(run, S0, term, &asked.unwrap_or(elected))
+}
+
+/// S1 learns a term from a response, and votes in it later. So its vote is all that changes then.
+pub fn vote_in_known_term(run: &mut Steering<'_, '_>) -> Steered {
+    let old = run.rivals([S1, S0, S2])?;
+    let late = run.held_request(S1, S0)?;
+    let term = run.rivals([S0, S2])?;
+    run.treat(Treatment::Lose, |one| one.kind == Some(Append));
+    run.deliver(late)?;
+    run.sleep(GRACE)?;
+    if run.term(S1) == term {
+        let learns = sentence!(GETS_RESPONSE, server = S1, peer = S0, term = old);
+        run.say(&run.last_of(S1), learns.with("rpc", &rpc_name(Some(Vote))));
+    }
+    let voted = run.obtain(S0, S1)?.latest().clone();
+    keeps_vote(run, S1, term, &voted)
 }
 
 /// Demands that a server which has voted for S0 refuses S2 after a restart.
