@@ -60,6 +60,8 @@ func (s subject) tryKeptCases(real fields) {
 func (s subject) readKept() {
 	lab := func(words ...string) outcome { return run(s.t, s.folder, given("KVRAFT_LAB"), words...) }
 	lab("explain", "1").exits(0).says(`Finding 1, from kvraft-hunt.1-\S+\.jsonl`, "as it was then", `(?s)\]: .*\]: .*A word in capitals`)
+	s.run("hunt --seeds 0..12 --tries 0 --out named", true).says(`For all its steps: kvraft-lab explain 1 --out named\n`).lacks("--only")
+	lab("explain", "1", "--out", "named").exits(0)
 	lab("explain", "7").exits(64).says(`has no finding 7\. It has: kvraft-hunt.1-`)
 	lab("explain", "1", "--out", "nowhere").exits(65).says("No hunt has kept a finding in nowhere")
 	for _, folder := range []string{"kvraft-hunt", "."} {

@@ -1,6 +1,7 @@
 package tests
 
 import (
+	"os"
 	"path/filepath"
 	"regexp"
 	"testing"
@@ -48,10 +49,28 @@ func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
 		says(`Finding 1\. Visible failure: .*\nprobable cause: .*\nviolated property \[conflict\]`, `--> \w+\.go:\d+ in Raft\.`, `Replay: .* -replay .* -o `)
 	// Without a crash this mistake does no damage, so the verdict stays.
 	setenv(t, "KVRAFT_BUG", "vote-not-persisted")
-	o := tap(t, "lab/raft", "-hunt -seeds 11 -faults loss").exits(0).says(`deviation \[`, "Seen in 1 of 1 checked run", "No finding in 11 runs")
+	o := tap(t, "lab/raft", "-hunt -seeds 11 -faults loss").exits(0).says(`deviation \[`, "Seen in 1 of 1 checked run", "1 bug in 11 runs; it caused no failure in them").lacks("No finding")
 	o.file = regexp.MustCompile(`Trace: (.*)`).FindStringSubmatch(o.output)[1]
 	o.judged().exits(0).says(`deviation \[`)
 	tap(t, "lab/raft", "-hunt -seeds 11 -faults loss -json").exits(0).says(`"verdict":"clean".*"wrongSteps":\[\{"code":`)
+}
+
+func TestAHuntDoesNotSayNeverOfWhatItCannotObserve(t *testing.T) {
+	t.Parallel()
+	folder := variant(t, "args.Term", "args.CurrentTerm", "Term, CandidateId", "CurrentTerm, CandidateId",
+		"Term, LeaderId", "CurrentTerm, LeaderId", "AppendEntriesArgs{Term:", "AppendEntriesArgs{CurrentTerm:")
+	tap(t, folder, "-hunt -seeds 5 -faults loss").says("in a later term: +unknown", "a server restarted: +never")
+}
+
+func TestAGoHuntReportsAnOutputThatCannotBeWritten(t *testing.T) {
+	t.Parallel()
+	if _, err := os.Stat("/dev/full"); err != nil {
+		t.Skip("only Linux has /dev/full")
+	}
+	const hunt = `"$0" hunt lab/raft --seeds 1 --out "$1" > "$2"`
+	folder := t.TempDir()
+	run(t, ".", "sh", "-c", hunt, given("KVRAFT_LAB"), folder, "/dev/full").exits(65).says("The output cannot be written")
+	run(t, ".", "sh", "-c", hunt+` && cat "$2"`, given("KVRAFT_LAB"), folder, filepath.Join(folder, "log")).exits(0).says("No finding in 1 run")
 }
 
 func TestASearchTellsItsNotes(t *testing.T) {

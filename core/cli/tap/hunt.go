@@ -38,6 +38,7 @@ type hunt struct {
 	counted          tally            // the runs that have a result
 	givenUp, reached map[string]int   // the runs, by the reason and by the situation
 	next             int              // the number of the search's next run
+	unobserved       map[string]bool  // the situations that some run could not observe
 	unreached        map[string][]int // by file, ascending; nil until a worker has reported
 	searched         time.Duration
 	seen             activity
@@ -63,7 +64,7 @@ func (l huntLine) isLike(other huntLine) bool {
 }
 
 func (r *runner) newHunt() *hunt {
-	return &hunt{runner: r, began: time.Now(), givenUp: map[string]int{}, reached: map[string]int{}, notUnderstood: map[string]statement{}}
+	return &hunt{runner: r, began: time.Now(), givenUp: map[string]int{}, reached: map[string]int{}, unobserved: map[string]bool{}, notUnderstood: map[string]statement{}}
 }
 
 func (h *hunt) isTimeOver() bool { return h.ctx.Err() != nil || time.Since(h.began) >= h.duration }
@@ -236,6 +237,9 @@ func (h *hunt) count(p played) {
 		h.givenUp[p.result.GivenUp]++
 	} else {
 		h.counted.all[mix]++
+	}
+	for _, situation := range p.result.Unobserved {
+		h.unobserved[situation] = true
 	}
 	for _, situation := range p.result.Reached {
 		h.reached[situation]++

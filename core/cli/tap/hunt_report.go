@@ -171,7 +171,12 @@ func (h *hunt) printFinding(f toldFinding, v verdict, again string) {
 		headline += ", at " + f.At
 	}
 	fmt.Printf("\nFinding %d. %s: %s.%s\n", f.Number, rank, h.lab.withPaths(headline), again)
-	block := h.judge.block(f.Trace, kindInCheck(f.Kind, f.Judge))
+	// A replay keeps no finding that explain could show.
+	j, isNumbered := h.judge, h.replayed == nil && h.judge.command != ""
+	if isNumbered {
+		j.env = append(append([]string{}, j.env...), "KVRAFT_TAP_BRIEF=numbered")
+	}
+	block := j.block(f.Trace, kindInCheck(f.Kind, f.Judge))
 	if fmt.Print(block); block == "" {
 		h.printStory(f)
 	}
@@ -186,9 +191,20 @@ func (h *hunt) printFinding(f toldFinding, v verdict, again string) {
 		fmt.Print("  Seen in a kept run.")
 	}
 	fmt.Printf(" Trace: %s\n  Replay: %s\n", f.Trace, f.Again)
+	if isNumbered {
+		fmt.Printf("  For all its steps: %s\n", h.explainCommand(f.Number))
+	}
 	if f.Damage && f.Cause == "" {
 		h.printBrokenRule(v)
 	}
+}
+
+func (h *hunt) explainCommand(number int) string {
+	words := []string{"explain", fmt.Sprint(number)}
+	if filepath.Clean(h.out) != "kvraft-hunt" {
+		words = append(words, "--out", h.out)
+	}
+	return "kvraft-lab" + shellWords(words)
 }
 
 // printStory tells a finding without kvraft-lab.
@@ -378,22 +394,35 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 		}
 	}
 	defer s.coverage.print()
+	// A deviation changes no verdict, but it is a bug.
+	withoutFailure := fmt.Sprintf("%s in %s; %s caused no failure", counted(s.Deviations, "bug"), counted(s.Runs, "run"),
+		map[bool]string{true: "it", false: "they"}[s.Deviations == 1])
 	switch {
+	case s.Verdict == "incomplete" && s.Deviations > 0:
+		fmt.Printf("%s. Required parts are missing: %s.\n", withoutFailure, strings.Join(s.Missing, ", "))
 	case s.Verdict == "incomplete":
 		fmt.Printf("No finding in %s, but required parts are missing: %s.\n", counted(s.Runs, "run"), strings.Join(s.Missing, ", "))
+	case s.Verdict == "none" && s.Deviations > 0:
+		fmt.Printf("%s. The hunt has no verdict.\n", withoutFailure)
 	case s.Verdict == "none":
 		fmt.Printf("No verdict after %s.\n", counted(s.Runs, "run"))
+	case s.Verdict == "clean" && h.replayed != nil && s.Deviations > 0:
+		fmt.Printf("%s\n%s. Its trace is in %s.\n", h.judge.describe(), withoutFailure, h.replayed.traceIn(h.out))
 	case s.Verdict == "clean" && h.replayed != nil:
 		fmt.Printf("%s\nThe run no longer shows a finding, but any edit can change a run. Its trace is in %s.\nFor evidence of a fix, hunt: %s\n",
 			h.judge.describe(), h.replayed.traceIn(h.out), h.command("hunt"))
 	case s.Verdict == "clean":
-		fmt.Printf("No finding in %s with %s. That is no proof. The runs in which\n", counted(s.Runs, "run"), counted(s.Requests, "request"))
+		if s.Deviations > 0 {
+			fmt.Printf("%s in them. Each deviation above breaks a rule of the Raft paper. The runs in which\n", withoutFailure)
+		} else {
+			fmt.Printf("No finding in %s with %s. That is no proof. The runs in which\n", counted(s.Runs, "run"), counted(s.Requests, "request"))
+		}
 		for _, situation := range h.Situations {
 			count := fmt.Sprint(s.Reached[situation])
 			if count == "0" {
-				count = "never"
+				count = map[bool]string{false: "never", true: "unknown"}[h.unobserved[situation]]
 			}
-			fmt.Printf("  %-42s %6s\n", situation+":", count)
+			fmt.Printf("  %-42s %7s\n", situation+":", count)
 		}
 		if s.TotalRuns > s.Runs {
 			fmt.Printf("With the earlier hunts, this code has had %d runs.\n", s.TotalRuns)
@@ -401,9 +430,6 @@ func (h *hunt) printSummary(s toldSummary, isInterrupted bool) {
 		h.printUnreached()
 		if h.counted.all[harsh] == 0 && len(h.Allowed[harsh]) > len(h.Allowed[gentle]) {
 			fmt.Printf("The first %d runs have only the faults of the course's network, and this hunt had no others.\n", h.NetworkFirst)
-		}
-		if len(s.WrongSteps) > 0 {
-			fmt.Println("The deviations above caused no visible failure in these runs, but each breaks a rule of the Raft paper.")
 		}
 		if s.Judged > 0 {
 			fmt.Printf("%d of the runs were traced. %s\n", s.Judged, h.judge.describe())

@@ -76,7 +76,7 @@ type huntLine struct {
 	Damage                    bool
 	GivenUp, Undriven         string
 	Parts                     *activity
-	Reached                   []string
+	Reached, Unobserved       []string
 	Survey                    *survey
 	number                    int // in the trace
 }

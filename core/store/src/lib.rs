@@ -61,6 +61,7 @@ mod simulation;
 pub use call::{Call, Caller, Condition, Done, Trouble};
 #[cfg(feature = "command")]
 pub use command::Commands;
+// For the other commands of `kvraft-lab`.
 pub use handle::{Handle, start};
 pub use kvraft_replica::{Change, Member, Metrics, Seat, Stop};
 pub use options::Options;
@@ -68,3 +69,6 @@ pub use proposal::Proposal;
 pub use remote::Remote;
 pub use status::Status;
 pub use watcher::{View, Watcher};
+#[cfg(feature = "command")]
+#[doc(hidden)]
+pub use {client::line::VERBS as CLIENT_VERBS, command::output, command::time};

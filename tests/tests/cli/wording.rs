@@ -62,7 +62,6 @@ fn no_option_is_explained_by_one_word() {
         }
     }
     assert!(lab("help exhaust").1.contains("The maximum number of crashes in a run"));
-    assert!(lab("help serve").1.contains("`check` print in colour; other commands never do"));
 }
 
 #[test]
@@ -142,8 +141,9 @@ fn a_tip_names_the_missing_flag_or_dashes() {
 
 #[test]
 fn lab_and_test_point_to_each_other() {
-    assert!(lab("help lab").1.contains("`kvraft-lab test --test 3A`"));
-    assert!(lab("help test").1.contains("`kvraft-lab lab 3A`"));
+    let unwrapped = |line| lab(line).1.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(unwrapped("help lab").contains("`kvraft-lab test --test 3A`"));
+    assert!(unwrapped("help test").contains("`kvraft-lab lab 3A`"));
     let (code, printed) = lab("lab 3C");
     assert!(code == 64 && printed.contains("`kvraft-lab test --test 3A`"), "{printed}");
 }

@@ -99,7 +99,7 @@ fn each_seed_runs_all_tests_before_the_next() {
 fn wrong_arguments_of_a_hunt_are_explained() {
     for (options, expected_code, expected) in [
         ("--hunt --faults los", 64, "expected one of: loss"),
-        ("--hunt --for soon", 64, "such as 90s"),
+        ("--hunt --for soon", 64, "such as 500ms, 90s"),
         ("--hunt --test 3A", 64, "--test"),
         ("--for 5s", 64, "--hunt"),
         ("--hunt --only 1,2", 64, "--seeds"),

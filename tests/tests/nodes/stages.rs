@@ -167,6 +167,47 @@ fn a_node_that_throws_an_error_gets_no_advice_about_go() {
     assert!(printed.contains("nothing catches") && !printed.contains("os.Exit"), "{printed}");
 }
 
+/// Writes our solution as `raft.mjs`, with these texts replaced.
+fn write_solution(folder: &Path, edits: &[(&str, &str)]) {
+    let lines = include_str!("../../../core/cli/stages/solution.txt").lines();
+    let solution = lines.filter(|line| !line.contains("//-")).collect::<Vec<_>>().join("\n");
+    let text = edits.iter().fold(solution, |text, (old, new)| {
+        assert!(text.contains(old), "{old}");
+        text.replacen(old, new, 1)
+    });
+    let adapter = include_str!("../../../core/cli/stages/adapter.js");
+    fs::write(folder.join("raft.mjs"), text + "\n" + adapter).expect("it is ours");
+}
+
+#[test]
+fn a_script_that_fails_comes_before_an_earlier_search_as_in_the_page() {
+    let folder = folder("stage-order");
+    let keeps_role = "const { role } = this; this.seeTerm(request.term); this.role = role;";
+    let of_search = ("this.seeTerm(request.term); // of the candidate", keeps_role);
+    for (accepts, first) in [("this.role === 'leader'", "lead-search"), ("true", "copy-accept")] {
+        let accept = format!("if (!({accepts})) return null;");
+        write_solution(
+            &folder,
+            &[of_search, ("if (this.role !== 'leader') return null;", &accept)],
+        );
+        let (code, objects) = staged(&folder, "copy", &["node", "raft.mjs"]);
+        let failed: Vec<_> = objects.iter().filter(|it| it["result"] == "failed").collect();
+        assert_eq!((code, failed.len(), &failed[0]["check"]), (1, 1, &first.into()));
+        assert_eq!(objects[objects.len() - 1]["passed"], json!(["vote"]));
+    }
+}
+
+#[test]
+fn a_hunt_with_only_a_deviation_counts_it_as_a_bug() {
+    let folder = folder("stage-deviation");
+    write_solution(&folder, &[("this.votedFor = this.me;", "")]);
+    let words = "hunt --seeds 0..3 --faults loss --wait 600 -- node raft.mjs";
+    let (code, printed) = lab(&folder, &words.split(' ').collect::<Vec<_>>());
+    assert!(code == 0 && printed.contains("deviation ["), "{printed}");
+    assert!(printed.contains(", and 1 bug; it caused no failure in them."), "{printed}");
+    assert!(!printed.contains("no finding"), "{printed}");
+}
+
 #[test]
 fn a_stage_prints_its_task_without_a_program() {
     let (code, printed) = lab(&folder("stage-task"), &["test", "--stage", "repair", "--task"]);

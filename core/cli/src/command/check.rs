@@ -37,6 +37,9 @@ use std::process::ExitCode;
 /// Exits with 0 if all solve the challenge, else 2 if one breaks its rules, 1 if one does not reach
 /// the goals.
 #[derive(Clone, Default, clap::Args)]
+#[command(after_help = "Examples:\n  kvraft-lab check history.txt\n  \
+    kvraft-lab check raft.jsonl --source raft.py\n  \
+    kvraft-lab check kvraft-hunt")]
 #[expect(clippy::struct_excessive_bools, reason = "they are flags")]
 pub struct Arguments {
     /// The histories, traces or logs, also packed with gzip; `-` is standard input. For a hunt's
@@ -112,6 +115,8 @@ impl From<Missing> for MissingKey {
 
 /// The variable by which the tap asks `--only` for the short report of a hunt.
 const TAP_BRIEF: &str = "KVRAFT_TAP_BRIEF";
+/// Its value for a kept finding. The tap then names the next step itself.
+const NUMBERED: &str = "numbered";
 
 const YES: u8 = 0;
 const NO: u8 = 1;
@@ -325,7 +330,8 @@ fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Argum
             return USAGE;
         }
         let blocks = match std::env::var_os(TAP_BRIEF) {
-            Some(_) => findings.first_in_words(&setting, &to_read_again(file, arguments)),
+            Some(brief) if brief == NUMBERED => findings.first_in_words(&setting, None),
+            Some(_) => findings.first_in_words(&setting, Some(&to_read_again(file, arguments))),
             None => findings.in_whole(&setting),
         };
         show(blocks.into_iter().skip(1));

@@ -28,6 +28,8 @@ use std::time::{Duration, Instant};
 /// reported; 1 if there is a violation, 2 if a limit was reached or the search was stopped, 64 for
 /// wrong arguments, 65 for files that cannot be used.
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  kvraft-lab exhaust --bug vote-twice\n  \
+    kvraft-lab exhaust --term 2 --log 1 --seconds 5m")]
 #[expect(clippy::struct_excessive_bools, reason = "switches of a command")]
 pub struct Arguments {
     /// Start like this scenario: its servers, options, logs and bugs. Its actions are ignored.
@@ -108,9 +110,9 @@ pub struct Arguments {
     /// Stop after this many states.
     #[arg(long, value_name = "COUNT", default_value_t = 100_000_000)]
     states: usize,
-    /// Stop after this many seconds.
-    #[arg(long, value_name = "SECONDS")]
-    seconds: Option<u64>,
+    /// Stop after this time, such as 5m. A plain number is in seconds.
+    #[arg(long, value_name = "TIME", value_parser = kvraft_store::time::or_seconds)]
+    seconds: Option<Duration>,
     /// Number of threads; by default the number of cores.
     #[arg(long, value_name = "COUNT", value_parser = clap::value_parser!(u16).range(1..=256))]
     jobs: Option<u16>,
@@ -252,7 +254,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 /// The limits at which the search stops.
 struct Limits {
     states: usize,
-    seconds: Option<u64>,
+    seconds: Option<Duration>,
     start: Instant,
     stop: Arc<AtomicBool>,
 }
@@ -264,7 +266,7 @@ impl Limits {
             Some("stopped")
         } else if search.states() >= self.states {
             Some("states")
-        } else if self.seconds.is_some_and(|most| self.start.elapsed().as_secs() >= most) {
+        } else if self.seconds.is_some_and(|most| self.start.elapsed() >= most) {
             Some("time")
         } else {
             None

@@ -11,7 +11,6 @@ use kvraft_sim::check::Property;
 use kvraft_sim::nemesis::{Finding, Kind, Nemesis, Outcome, Seed, Situations, Version};
 use serde_json::json;
 use std::collections::BTreeMap;
-use std::io::IsTerminal;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -27,13 +26,15 @@ use std::{fs, io, panic, process, thread};
 /// problem was found and 1 if one was; 64 for wrong arguments, 65 for a file that cannot be
 /// written.
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  kvraft-lab explore --seeds v4:0..1000\n  \
+    kvraft-lab explore --for 10m --out results.json")]
 pub struct Arguments {
     /// The seeds from A to before B, such as v4:0..1000. Plain numbers belong to the first version
     /// of the search, which finds less.
     #[arg(long, value_name = "A..B", value_parser = versioned_seeds, required_unless_present = "duration")]
     seeds: Option<(Version, Range<u64>)>,
     /// How long to run: 90s, 10m, 8h. With --seeds: at most this long.
-    #[arg(long = "for", value_name = "DURATION", value_parser = duration)]
+    #[arg(long = "for", value_name = "TIME", value_parser = kvraft_store::time::with_unit)]
     duration: Option<Duration>,
     /// Run the i-th of n equal parts of the seeds, counted from 1: one part for each job of an
     /// array.
@@ -90,17 +91,6 @@ pub fn bug(name: &str) -> Result<BugSet, String> {
     bug_id(name).map(|bug| BugSet::of([bug]))
 }
 
-pub fn duration(text: &str) -> Result<Duration, String> {
-    let wrong = || format!("{text:?} is no duration such as 90s, 10m or 8h");
-    let (number, unit) = [("s", 1), ("m", 60), ("h", 3600)]
-        .into_iter()
-        .find_map(|(unit, seconds)| Some((text.strip_suffix(unit)?, seconds)))
-        .ok_or_else(wrong)?;
-    let number: u64 = number.parse().map_err(|_| wrong())?;
-    let seconds = number.checked_mul(unit).filter(|&seconds| seconds > 0).ok_or_else(wrong)?;
-    Ok(Duration::from_secs(seconds))
-}
-
 fn shard(text: &str) -> Result<(u64, u64), String> {
     let parts = text.split_once('/').and_then(|(i, n)| Some((i.parse().ok()?, n.parse().ok()?)));
     let (i, n): (u64, u64) = parts.ok_or_else(|| format!("{text:?} is no shard such as 1/8"))?;
@@ -138,11 +128,6 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     // Checked at the start, so that an error does not show only after a whole night.
     if let Err(error) = out.map_or(Ok(()), can_be_written) {
         return unreadable(&error);
-    }
-    if version == Version::V1 && io::stderr().is_terminal() {
-        say_aside(
-            "These seeds belong to the first version of the search. --seeds v4:A..B finds more.",
-        );
     }
     let stop = Arc::new(AtomicBool::new(false));
     let flag = stop.clone();

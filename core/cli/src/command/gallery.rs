@@ -9,6 +9,8 @@ use std::process::ExitCode;
 ///
 /// Their names are accepted wherever a scenario file is.
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  kvraft-lab gallery\n  \
+    kvraft-lab gallery figure-8 > my-scenario.json")]
 pub struct Arguments {
     /// Print this scenario.
     name: Option<String>,

@@ -56,6 +56,16 @@ const GROUPS: [Group; 3] = [
     ),
 ];
 
+/// The commands that print in colour.
+const COLOURED: [&str; 5] = ["hunt", "test", "replay", "check", "explain"];
+
+/// Every command takes `--color`. Only those in which it has an effect list it.
+pub fn with_colour_flag(command: Command) -> Command {
+    let hidden = command.get_arguments().find(|it| it.get_id() == "color");
+    let listed = hidden.expect("it is a global flag").clone().hide(false).help_heading(None);
+    COLOURED.iter().fold(command, |all, name| all.mut_subcommand(name, |it| it.arg(&listed)))
+}
+
 /// Clap has no groups of commands.
 pub fn template() -> String {
     let styles = clap::builder::Styles::default();
@@ -71,7 +81,8 @@ pub fn template() -> String {
         }
     }
     format!(
-        "{text}\n`kvraft-lab help COMMAND` explains one, and `kvraft-lab completions SHELL` completes them.\n\n\
+        "{text}\n`kvraft-lab help COMMAND` explains a command.\n\
+         `kvraft-lab completions SHELL` completes commands in your shell.\n\n\
          {head}Options:{head:#}\n{{options}}{{after-help}}"
     )
 }
@@ -94,12 +105,11 @@ pub fn complete(arguments: &Completions, mut command: Command) -> ExitCode {
 
 #[cfg(test)]
 mod tests {
-    use clap::CommandFactory;
     use std::collections::BTreeSet;
 
     #[test]
     fn every_visible_command_is_in_a_group() {
-        let command = crate::command::Arguments::command();
+        let command = crate::command::command();
         let visible = command.get_subcommands().filter(|it| !it.is_hide_set());
         let grouped = super::GROUPS.iter().flat_map(|group| group.1).map(|(name, _)| *name);
         assert_eq!(
@@ -107,5 +117,30 @@ mod tests {
             grouped.chain(["completions"]).collect()
         );
         command.debug_assert();
+    }
+
+    #[test]
+    fn every_help_fits_a_terminal_and_has_an_example_that_is_accepted() {
+        let help = |words: [&str; 2]| {
+            let words = ["kvraft-lab"].into_iter().chain(words);
+            crate::command::command().try_get_matches_from(words).expect_err("help").to_string()
+        };
+        let verbs = super::GROUPS.iter().flat_map(|group| group.1).map(|(name, _)| *name);
+        for verb in verbs.chain(["completions", "--help"]) {
+            for text in [help([verb, "-h"]), help([verb, "--help"])] {
+                assert_eq!(text.lines().find(|it| it.chars().count() > 80), None, "{verb}");
+                assert_eq!(text.contains("--color"), super::COLOURED.contains(&verb), "{verb}");
+                let (_, examples) = text.split_once("Example").unwrap_or_default();
+                let named = format!("kvraft-lab {verb}");
+                assert!(verb == "--help" || examples.contains(&named), "{verb}");
+                for line in examples.lines().filter_map(|it| it.strip_prefix("  kvraft-lab ")) {
+                    let line = line.split("  ").flat_map(|it| it.split(['>', '|'])).next();
+                    let words = shlex::split(&format!("kvraft-lab {}", line.unwrap_or_default()));
+                    let parsed =
+                        crate::command::command().try_get_matches_from(words.expect("words"));
+                    assert!(parsed.is_ok(), "{line:?}: {parsed:?}");
+                }
+            }
+        }
     }
 }

@@ -18,6 +18,7 @@ use std::time::Instant;
 ///
 /// Exits with 0 if all pass, else with 1; 64 for wrong arguments.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab lab TestBasic4B --seeds 0..10")]
 pub struct Arguments {
     /// The seeds from A to before B. Each test runs once with each seed.
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "1..2")]

@@ -18,6 +18,7 @@ const UNKNOWN: u8 = 2;
 /// Exits with 0 if the logs can arise, 1 if they cannot, and 2 if that is unknown. 64 is for wrong
 /// arguments, 65 for logs that cannot be read.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab logs \"S1: 5 6 7; S2: 5 8; S3: 5 8\"")]
 pub struct Arguments {
     /// Logs such as `S1: 5 6 7; S2: 5 8; S3: 5 8`, a file with such logs or a scenario, or `-`.
     #[arg(allow_hyphen_values = true)]

@@ -14,6 +14,7 @@ use std::process::ExitCode;
 /// Exits with 0 if all seeds were run once and no problem was found, else with 1; 64 for wrong
 /// arguments, 65 for a file that cannot be read.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab merge shard-1.json shard-2.json")]
 pub struct Arguments {
     /// The files that `explore --out` has written.
     #[arg(required = true, value_name = "FILE")]

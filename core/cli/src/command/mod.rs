@@ -41,9 +41,10 @@ mod story;
 mod tap;
 mod tips;
 mod trace;
+mod warnings;
 mod wasi;
 
-use clap::{ColorChoice, CommandFactory, Parser, Subcommand};
+use clap::{ColorChoice, Command, CommandFactory, FromArgMatches, Parser, Subcommand};
 use output::{Line, complain, printable, say, say_aside, say_lines, say_verbatim, show};
 use std::env;
 use std::process::ExitCode;
@@ -51,12 +52,12 @@ use std::process::ExitCode;
 /// Learn Raft, find the bugs in your own, or run a replicated key/value store.
 #[derive(Parser)]
 #[command(name = "kvraft-lab", version, help_template = help::template(), after_help = page_and_manual())]
+#[command(max_term_width = 80)]
 struct Arguments {
     #[command(subcommand)]
     command: Subcommands,
-    /// When `hunt`, `test`, `replay` and `check` print in colour; other commands never do. `auto`
-    /// is on a terminal, unless NO_COLOR is set.
-    #[arg(long, global = true, value_name = "WHEN", default_value = "auto")]
+    /// When to print in colour. `auto` is on a terminal, unless NO_COLOR is set.
+    #[arg(long, global = true, hide = true, value_name = "WHEN", default_value = "auto")]
     color: ColorChoice,
 }
 
@@ -110,13 +111,28 @@ fn page_and_manual() -> String {
     }
 }
 
+fn command() -> Command {
+    help::with_colour_flag(Arguments::command())
+}
+
+/// Reads the arguments of the process, and prints the warnings about them.
+fn arguments() -> Result<Arguments, clap::Error> {
+    let matches = command().try_get_matches()?;
+    warnings::of(&matches).iter().for_each(|words| say_aside(&format!("warning: {words}")));
+    Arguments::from_arg_matches(&matches)
+}
+
 /// Runs the command with the arguments of the process.
 pub fn run() -> ExitCode {
-    match Arguments::try_parse().inspect(Arguments::choose_colours) {
+    kvraft_store::output::finish(run_verb())
+}
+
+fn run_verb() -> ExitCode {
+    match arguments().inspect(Arguments::choose_colours) {
         Ok(arguments) => match arguments.command {
             Subcommands::Hunt(arguments) => own::hunt::run(&arguments),
             Subcommands::Test(arguments) => own::test::run(&arguments),
-            Subcommands::Completions(arguments) => help::complete(&arguments, Arguments::command()),
+            Subcommands::Completions(arguments) => help::complete(&arguments, command()),
             Subcommands::Run(arguments) => run::run(&arguments),
             Subcommands::Logs(arguments) => logs::run(&arguments),
             Subcommands::Lab(arguments) => lab::run(&arguments),
@@ -140,21 +156,22 @@ pub fn run() -> ExitCode {
             // The message quotes arguments, which may be the names of other people's files.
             let shown = env::args_os().map(|word| printable(&word.to_string_lossy()).into_owned());
             let shown: Vec<_> = shown.collect();
-            let error = Arguments::try_parse_from(&shown).err().unwrap_or(error);
-            if let Some(words) = tips::for_go_flag(&Arguments::command(), &shown, &error) {
+            let error = command().try_get_matches_from(&shown).err().unwrap_or(error);
+            let whole = tips::for_client_verb(&shown, &error);
+            if let Some(words) = whole.or_else(|| tips::for_go_flag(&command(), &shown, &error)) {
                 complain(&words);
                 return ExitCode::from(USAGE);
             }
             let message = error.to_string();
-            match tips::for_error(Arguments::command(), &shown, &error) {
+            match tips::for_error(command(), &shown, &error) {
                 Some(tip) => message.lines().take(1).chain([&*tip]).for_each(say_aside),
                 None => message.lines().for_each(say_aside),
             }
             ExitCode::from(USAGE)
         }
         Err(help) => {
-            // Help and version are not errors. A closed output does not matter here.
-            let _ = help.print();
+            // Help and version are not errors.
+            kvraft_store::output::note(help.print());
             ExitCode::SUCCESS
         }
     }

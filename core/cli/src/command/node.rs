@@ -4,6 +4,7 @@ use super::explore::bug_id;
 use super::{legacy, printable, say_verbatim, unreadable};
 use kvraft_debugger::node::Witness;
 use kvraft_engine::raft::{BugId, BugSet};
+use kvraft_store::output::{has_failed, note};
 use std::io::{BufRead, Read, Write};
 use std::process::ExitCode;
 
@@ -102,7 +103,10 @@ fn serve(bugs: &[BugId]) -> Result<ExitCode, String> {
         let output = witness.step(line.trim_end_matches(['\n', '\r']));
         let output = output.map_err(|failure| format!("Line {number}: {}", blame(failure)))?;
         // `say` would write a long line and its end apart, and so wake the reader twice.
-        let _ = std::io::stdout().write_all([&printable(&output), "\n"].concat().as_bytes());
+        note(std::io::stdout().write_all([&printable(&output), "\n"].concat().as_bytes()));
+        if has_failed() {
+            break;
+        }
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -4,6 +4,7 @@
 //! A line stays one line, whatever it contains. Output of several lines is a list of lines.
 
 use anstyle::Style;
+use kvraft_store::output::{note, print};
 use std::io::{self, Write};
 
 pub use kvraft_engine::encoding::printable;
@@ -52,7 +53,7 @@ impl<T: AsRef<str>> From<T> for Line {
 /// Prints lines, with their colours only on a terminal or if the user asks for them.
 pub fn show(lines: impl IntoIterator<Item = Line>) {
     let mut stream = anstream::stdout();
-    lines.into_iter().for_each(|line| print(&mut stream, &line.0));
+    lines.into_iter().for_each(|line| note(writeln!(stream, "{}", line.0)));
 }
 
 /// The value of `--color`.
@@ -66,7 +67,7 @@ pub fn colour_choice() -> &'static str {
 
 /// Prints one line.
 pub fn say(line: &str) {
-    print(io::stdout(), &printable(line));
+    print(&printable(line));
 }
 
 /// Prints several lines.
@@ -76,7 +77,7 @@ pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
 
 /// Prints a text that is part of the command, such as a source file, with its tabs and lines.
 pub fn say_verbatim(text: &'static str) {
-    print(io::stdout(), text.trim_end());
+    print(text.trim_end());
 }
 
 /// Prints an error. It begins as those of clap do.
@@ -86,12 +87,7 @@ pub fn complain(line: &str) {
 
 /// Prints one line to the standard error.
 pub fn say_aside(line: &str) {
-    print(io::stderr(), &printable(line));
-}
-
-/// A reader that has closed the output, as `head` does, is no error of this command.
-fn print(mut stream: impl Write, text: &str) {
-    let _ = writeln!(stream, "{text}");
+    let _ = writeln!(io::stderr(), "{}", printable(line));
 }
 
 /// The number of characters of a line that are printed.

@@ -34,12 +34,15 @@ const WIDTH: usize = 100;
 /// the scenario switches on no bug; else with 0. 64 is for wrong arguments, 65 for an input that is
 /// not a scenario.
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  kvraft-lab run figure-8\n  \
+    kvraft-lab run my-scenario.json --until 10s --trace")]
 pub struct Arguments {
     /// A scenario file, a name from the gallery (`figure-8`), a link (the page's URL, or the
     /// part of it after `#r=`), or `-`.
     scenario: String,
-    /// The virtual time at which to stop, if the scenario has no end of its own.
-    #[arg(long, value_name = "MS", default_value_t = 60_000)]
+    /// The virtual time at which to stop, if the scenario has no end of its own. A plain number is
+    /// in ms.
+    #[arg(long, value_name = "TIME", default_value = "60s", value_parser = kvraft_store::time::or_milliseconds)]
     until: u64,
     #[command(flatten)]
     shown: Shown,

@@ -5,6 +5,7 @@ use std::process::ExitCode;
 
 /// Print the JSON Schema of scenario files, for editors that complete and check them.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab schema > scenario.schema.json")]
 pub struct Arguments {
     /// Print the schema of challenges instead.
     #[arg(long)]

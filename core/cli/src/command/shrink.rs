@@ -14,6 +14,7 @@ use std::time::Duration;
 /// Writes a scenario with narration. Exits with 0; 1 if no property is violated, 64 for wrong
 /// arguments, 65 for an input that is not a scenario.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab shrink bugs/vote-twice --out short.json")]
 pub struct Arguments {
     /// A scenario file, a name from the gallery, a link, a seed of `explore`, or `-`.
     what: String,

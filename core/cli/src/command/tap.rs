@@ -15,6 +15,7 @@ pub const TAP: &str = include_str!(concat!(env!("OUT_DIR"), "/kvraft-tap.go"));
 ///
 /// Exits with 65 if the file of `--out` cannot be written.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab tap --out kvraft-tap.go")]
 pub struct Arguments {
     /// Write it to this file. Use this in Windows PowerShell, whose `>` writes UTF-16, which Go
     /// cannot read.

@@ -1,4 +1,4 @@
-//! Tips for arguments of `hunt`, `test` and `replay` that lack the flag or the `--` before them.
+//! Tips for arguments that lack the command, the flag or the `--` before them.
 
 use clap::Command;
 use clap::error::{ContextKind, ErrorKind};
@@ -11,6 +11,15 @@ pub fn for_test_name(word: &Path) -> Option<String> {
     let is_name = name.starts_with(|c: char| c.is_ascii_digit() || c.is_ascii_uppercase())
         && name.chars().all(|c| c.is_ascii_alphanumeric() || "_,".contains(c));
     is_name.then(|| format!("To choose tests by their name, use `--test {name}`."))
+}
+
+/// The whole message for a command of `client` in the place of a verb, such as `kvraft-lab put x 1`.
+pub fn for_client_verb(words: &[String], error: &clap::Error) -> Option<String> {
+    let verb = error.get(ContextKind::InvalidSubcommand)?.to_string();
+    let is_known = verb != "exit" && kvraft_store::CLIENT_VERBS.contains(&verb.as_str());
+    let at = words.iter().position(|word| is_known && *word == verb)?;
+    let line = shlex::try_join(words[at..].iter().map(String::as_str)).ok()?;
+    Some(format!("`{verb}` is a command of `client`. Use: kvraft-lab client {line}"))
 }
 
 /// The whole message for a flag in the manner of `go test`, such as `-run 3B`, of which clap sees

@@ -4,9 +4,10 @@ use super::run::open_run;
 use super::{printable, unreadable};
 use kvraft_sim::export::{Export, Format};
 use kvraft_sim::session::Session;
+use kvraft_store::output;
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 /// Write a run for other tools: as a trace for a TLA+ specification, in the vocabulary of
@@ -15,14 +16,16 @@ use std::process::ExitCode;
 /// Exits with 0 when the whole run is written; 64 for wrong arguments, 65 for a file that cannot be
 /// read or written.
 #[derive(clap::Args)]
+#[command(after_help = "Example:\n  kvraft-lab trace figure-8 --format shiviz --out figure-8.log")]
 pub struct Arguments {
     /// A scenario file, a name from the gallery, a link, `-`, or a seed of `explore`.
     what: String,
     /// The format: `etcd` or `shiviz`.
     #[arg(long, value_parser = format)]
     format: Format,
-    /// The virtual time at which to stop, if the scenario has no end of its own.
-    #[arg(long, value_name = "MS", default_value_t = 60_000)]
+    /// The virtual time at which to stop, if the scenario has no end of its own. A plain number is
+    /// in ms.
+    #[arg(long, value_name = "TIME", default_value = "60s", value_parser = kvraft_store::time::or_milliseconds)]
     until: u64,
     /// Write to this file instead of printing.
     #[arg(long, value_name = "FILE")]
@@ -52,19 +55,12 @@ fn write(arguments: &Arguments) -> Result<(), String> {
     session.keep_memory(0);
     session.keep_events(0);
     session.advance(until, u64::MAX);
-    let written = match out {
-        Some(path) => File::create(path).and_then(|file| pour(&session, *format, file)),
-        None => pour(&session, *format, io::stdout().lock()),
-    };
-    match written {
-        // If the reader of the output has closed it, that is not an error of this command.
-        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
-        Err(error) => {
-            let name = out.as_deref().unwrap_or(Path::new("-")).display();
-            Err(format!("{name}: {error}"))
-        }
-        Ok(()) => Ok(()),
+    if let Some(path) = out {
+        let written = File::create(path).and_then(|file| pour(&session, *format, file));
+        return written.map_err(|error| format!("{}: {error}", path.display()));
     }
+    output::note(pour(&session, *format, io::stdout().lock()));
+    Ok(())
 }
 
 fn pour(session: &Session, format: Format, to: impl Write) -> io::Result<()> {

@@ -8,13 +8,13 @@ use std::path::PathBuf;
 
 /// Each command as it is typed, and what it does.
 const USAGES: [(&str, &str); 15] = [
-    ("put KEY VALUE [at VERSION]", "sets the value; with `at`, only at that version (0: missing)"),
+    ("put KEY VALUE [at VERSION]", "sets the value; with `at`, only at that version"),
     ("get KEY [via version]", "reads the value, and its version"),
     ("append KEY VALUE", "appends to the value"),
     ("delete KEY", "removes the key"),
     ("cas KEY OLD NEW", "sets the value if it is OLD"),
     ("list [PREFIX]", "lists the keys that begin with PREFIX, in order"),
-    ("backup FILE", "saves all keys and values in a new file, for `kvraft-lab restore`"),
+    ("backup FILE", "saves all keys in a new file, for `restore`"),
     ("status", "shows each server with its role, term and log"),
     ("members", "lists the members"),
     ("members add ID", "adds a server of the configuration"),
@@ -25,7 +25,8 @@ const USAGES: [(&str, &str); 15] = [
     ("exit", "leaves the prompt"),
 ];
 
-const VERBS: [&str; 12] = [
+/// The first words of the commands.
+pub const VERBS: [&str; 12] = [
     "put", "get", "append", "delete", "cas", "list", "backup", "status", "members", "transfer",
     "help", "exit",
 ];
@@ -49,7 +50,8 @@ pub enum Line {
 
 /// The list of commands, a line for each.
 pub fn help() -> impl Iterator<Item = String> {
-    USAGES.iter().map(|(usage, meaning)| format!("  {usage:28}{meaning}"))
+    let usages = USAGES.iter().map(|(usage, meaning)| format!("  {usage:28}{meaning}"));
+    usages.chain(["  A missing key has version 0.".to_owned()])
 }
 
 impl Line {

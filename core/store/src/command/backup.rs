@@ -1,7 +1,8 @@
 //! `kvraft-lab client backup FILE`. The file gets its name only when it is whole and durable.
 
-use super::exit::{Exit, Failed, count_of_keys, say};
+use super::exit::{Exit, Failed, count_of_keys};
 use super::folder::unusable;
+use super::output::say;
 use crate::client::calls::Client;
 use crate::service::KeyValue;
 use http_body_util::BodyExt;

@@ -1,7 +1,8 @@
 //! `kvraft-lab client`: one command, a prompt, or the lines of a pipe.
 
-use super::exit::{Exit, Failed, complain, say, say_lines};
-use super::{backup, diagnosis, folder, prompt};
+use super::exit::{Exit, Failed};
+use super::output::{complain, say, say_lines};
+use super::{backup, diagnosis, folder, output, prompt, time};
 use crate::client::calls::{Client, DENIED, Failure};
 use crate::client::line::{self, Line};
 use crate::client::survey::Survey;
@@ -9,7 +10,7 @@ use crate::config::Config;
 use kvraft_engine::kv::{Answer, Command, Word};
 use kvraft_engine::types::NodeId;
 use kvraft_replica::{Change, Member};
-use std::io::{self, IsTerminal, Write};
+use std::io::{self, IsTerminal};
 use std::ops::ControlFlow;
 use std::path::PathBuf;
 use std::time::Duration;
@@ -21,19 +22,26 @@ pub struct Arguments {
     /// The configuration [default: that of `cluster`, kvraft-data/cluster.toml]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
-    /// How long a call is retried, in milliseconds [default: 10000, unless no server runs]
-    #[arg(long, value_name = "MS")]
-    #[arg(value_parser = clap::value_parser!(u32).range(1..))]
+    /// How long a call is retried, such as 5s; a plain number is in ms [default: 10s, unless no
+    /// server runs]
+    #[arg(long, value_name = "TIME", value_parser = timeout)]
     timeout: Option<u32>,
     /// One command. Without it, each line of the input is one.
     #[arg(value_name = "COMMAND", allow_negative_numbers = true)]
     words: Vec<String>,
 }
 
+fn timeout(text: &str) -> Result<u32, String> {
+    let milliseconds = u32::try_from(time::or_milliseconds(text)?).ok().filter(|&it| it > 0);
+    milliseconds.ok_or_else(|| "expected a time from 1 ms to 49 days".into())
+}
+
 fn commands_and_codes() -> String {
     format!(
         "Commands:\n{}\n\nExit codes: 0 done, 1 the store said no, 2 the outcome is unknown, 64 a \
-         wrong command,\n65 a wrong file, 69 not done because no leader was reached, 77 a wrong secret.",
+         wrong command, 65 a wrong file or an output that cannot be written, 69 not done because no \
+         leader was reached, 77 a wrong secret.\n\nExamples:\n  kvraft-lab client put color green\n  \
+         kvraft-lab client --timeout 2s get color\n  kvraft-lab client status",
         line::help().collect::<Vec<String>>().join("\n")
     )
 }
@@ -87,7 +95,8 @@ impl Session<'_> {
             exit
         });
         *gravest = exit.max(*gravest);
-        ControlFlow::Continue(())
+        // The results of further calls would be lost.
+        if output::has_failed() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
     }
 
     /// A call from the arguments. A script gets a value exactly, and nothing else in its place.
@@ -97,11 +106,7 @@ impl Session<'_> {
             return Err(Exit::Refused.because(answer.to_string()));
         }
         if let (Answer::Value(value), false) = (&answer, io::stdout().is_terminal()) {
-            if let Err(error) = writeln!(io::stdout(), "{value}")
-                && error.kind() != io::ErrorKind::BrokenPipe
-            {
-                return Err(Exit::Unreadable.because(format!("The output fails: {error}")));
-            }
+            output::print(value);
         } else {
             say(&answer.to_string());
         }

@@ -1,7 +1,8 @@
 //! `kvraft-lab cluster`: several servers as processes on this machine.
 
 use super::children::{Children, Ended};
-use super::exit::{Exit, Failed, complain, say, say_lines};
+use super::exit::{Exit, Failed};
+use super::output::{complain, say, say_lines};
 use super::{folder, logging, process, serve};
 use crate::client::remote::NOT_RUNNING;
 use crate::client::survey::{self, Survey};
@@ -22,6 +23,8 @@ const START_TIMEOUT: Duration = Duration::from_mins(1);
 const LOOK_AGAIN: Duration = Duration::from_secs(1);
 
 #[derive(clap::Args)]
+#[command(after_help = "Examples:\n  kvraft-lab cluster\n  \
+    kvraft-lab cluster --servers 5 --data five")]
 pub struct Arguments {
     /// The number of servers of a new cluster [default: 3]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u16).range(1..=15))]

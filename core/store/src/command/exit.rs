@@ -1,7 +1,4 @@
-//! What the commands print, and how they end.
-
-use kvraft_engine::encoding::printable;
-use std::io::{self, Write};
+//! How the commands end.
 
 /// The ways to end, the gravest last.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -43,20 +40,6 @@ impl Exit {
 /// An end with its reason, which has not been printed yet.
 #[derive(Debug)]
 pub struct Failed(pub Exit, pub String);
-
-/// Prints one line. A reader that has closed the output is no error.
-pub fn say(line: &str) {
-    let _ = writeln!(io::stdout(), "{}", printable(line));
-}
-
-pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
-    lines.into_iter().for_each(|line| say(line.as_ref()));
-}
-
-/// Prints one line to the standard error.
-pub fn complain(line: &str) {
-    let _ = writeln!(io::stderr(), "{}", printable(line));
-}
 
 pub fn count_of_keys(count: usize) -> String {
     if count == 1 { "1 key".to_owned() } else { format!("{count} keys") }

@@ -9,14 +9,17 @@ mod exit;
 mod folder;
 mod listen;
 mod logging;
+pub mod output;
 mod process;
 mod prompt;
 mod restore;
 mod room;
 mod serve;
+pub mod time;
 
 use clap::Subcommand;
-use exit::{Exit, Failed, complain};
+use exit::{Exit, Failed};
+use output::complain;
 use std::process::ExitCode;
 
 /// The commands for real servers.
@@ -57,6 +60,6 @@ impl Commands {
             }
             exit
         });
-        ExitCode::from(exit.code())
+        output::finish(ExitCode::from(exit.code()))
     }
 }

@@ -1,7 +1,8 @@
 //! `kvraft-lab restore`: a new cluster with the data of a backup or of surviving folders.
 
-use super::exit::{Exit, Failed, count_of_keys, say, say_lines};
+use super::exit::{Exit, Failed, count_of_keys};
 use super::folder::{self, as_typed};
+use super::output::{say, say_lines};
 use super::room;
 use crate::config::{Config, Server};
 use crate::service::KeyValue;

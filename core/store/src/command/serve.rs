@@ -27,7 +27,8 @@ pub const REMOVED: &str = "was removed from the cluster, and has stopped";
 
 #[derive(clap::Args)]
 #[command(after_help = "The smallest configuration:\n\n  [[servers]]\n  id = 1\n  \
-    raft = \"127.0.0.1:7101\"\n  http = \"127.0.0.1:7201\"\n  data = \"data/1\"")]
+    raft = \"127.0.0.1:7101\"\n  http = \"127.0.0.1:7201\"\n  data = \"data/1\"\n\n\
+    Example:\n  kvraft-lab serve --config cluster.toml --id 1")]
 pub struct Arguments {
     /// The configuration [default: that of `cluster`, kvraft-data/cluster.toml]
     #[arg(long, value_name = "FILE")]

@@ -10,6 +10,8 @@ export const hunt = {
     '{bugs, plural, one {{bugs} bug} other {{bugs} bugs}} in {count, plural, one {{runs} run} other {{runs} runs}}.',
   'hunt.nothing':
     'Nothing found in {count, plural, one {{runs} run} other {{runs} runs}}. That is no proof; another hunt tries new seeds.',
+  'hunt.only-deviations':
+    'Your code deviates from the Raft paper. That caused no failure in {count, plural, one {{runs} run} other {{runs} runs}}.',
   'hunt.no-verdict': 'No verdict after {count, plural, one {{runs} run} other {{runs} runs}}.',
   'hunt.stopped': 'You stopped the hunt.',
   'hunt.findings': 'Findings of the hunt',

@@ -9,6 +9,7 @@ export const hunt: Readonly<Record<keyof typeof english, string>> = {
   'hunt.progress': '已运行 {runs} 次，还剩 {seconds} 秒',
   'hunt.found': '在 {runs} 次运行中找到 {bugs} 个缺陷。',
   'hunt.nothing': '运行了 {runs} 次，没有发现。这不能证明没有问题；再猎错一次会尝试新的种子。',
+  'hunt.only-deviations': '你的代码偏离了论文规则，但在这 {runs} 次运行中没有造成可见故障。',
   'hunt.no-verdict': '运行了 {runs} 次，没有结论。',
   'hunt.stopped': '你停止了猎错。',
   'hunt.findings': '猎错的发现',

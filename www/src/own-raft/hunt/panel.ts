@@ -164,7 +164,8 @@ export class HuntPanel extends LitElement {
       runs: grouped(search.runs),
       bugs: this.#bugs(search).length,
     };
-    const withoutFinding = search.summary?.verdict === 'clean' ? 'hunt.nothing' : 'hunt.no-verdict';
+    const ifClean = search.summary?.wrong_steps.length ? 'hunt.only-deviations' : 'hunt.nothing';
+    const withoutFinding = search.summary?.verdict === 'clean' ? ifClean : 'hunt.no-verdict';
     const result = facts.bugs > 0 ? 'hunt.found' : withoutFinding;
     const refusal = this.#isRefused ? say('hunt.refused') : '';
     return `${this.#isStopped ? say('hunt.stopped') : ''} ${say(result, facts)} ${refusal}`.trim();

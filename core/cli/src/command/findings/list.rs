@@ -215,11 +215,11 @@ impl<'a> Findings<'a> {
         lines
     }
 
-    /// The same for only the first finding.
-    pub fn first_in_words(&self, setting: &Setting, trace: &str) -> Vec<Line> {
+    /// The same for only the first finding. Without `trace`, the caller says how to see all steps.
+    pub fn first_in_words(&self, setting: &Setting, trace: Option<&str>) -> Vec<Line> {
         let Some((run, Some(position))) = self.first() else { return Vec::new() };
         let mut lines = run.block(position, Detail::Usual, setting).lines([]);
-        lines.extend(run.all_steps(position, Detail::Usual, trace));
+        lines.extend(trace.and_then(|trace| run.all_steps(position, Detail::Usual, trace)));
         lines
     }
 

@@ -1,12 +1,12 @@
 //! The hidden flags of `kvraft-lab node`: the earlier spelling of `hunt`, `test` and `replay` for a program.
 
 use super::node_json;
-use crate::command::explore::{duration, seeds};
+use crate::command::explore::seeds;
 use crate::command::live::{self, Format, Wanted};
 use crate::command::own::hunting::{self, faults};
 use crate::command::own::testing::{self, write};
 use crate::command::own::{Saved, print_hunt};
-use crate::command::program::{NodeProgram, Target, Ticket, WAIT};
+use crate::command::program::{NodeProgram, Target, Ticket, waiting_time};
 use crate::command::skip::Skip;
 use crate::command::{USAGE, complain, say};
 use kvraft_debugger::hunt::Faults;
@@ -35,7 +35,7 @@ pub struct Flags {
     #[arg(long, conflicts_with_all = ["test", "starter", "list", "serve"])]
     hunt: bool,
     /// The time of the hunt's search, such as `90s` or `5m`. By default 30s, unless there are `--seeds`.
-    #[arg(long = "for", value_name = "TIME", value_parser = duration, requires = "hunt")]
+    #[arg(long = "for", value_name = "TIME", value_parser = kvraft_store::time::with_unit, requires = "hunt")]
     time: Option<Duration>,
     /// The hunt's faults: kinds, classes or `all`, such as `network,late` or `all,duplicate,-crash`.
     #[arg(long, value_name = "LIST", value_parser = faults, requires = "hunt", allow_hyphen_values = true)]
@@ -63,8 +63,8 @@ pub struct Flags {
     #[arg(long, value_name = "FILE", default_value = "raft.jsonl")]
     out: PathBuf,
     /// The time for one line. The first line of a process may take six times as long.
-    #[arg(long, value_name = "SECONDS", default_value_t = WAIT, value_parser = clap::value_parser!(u64).range(1..=86_400))]
-    wait: u64,
+    #[arg(long, value_name = "TIME", value_parser = waiting_time)]
+    wait: Option<Duration>,
     /// Print an object for each run instead of the table; in a hunt, for each finding and the summary.
     #[arg(long)]
     json: bool,
@@ -157,7 +157,7 @@ impl Flags {
         if is_json {
             node_json::print_hunt(&hunted, program.hunt(), &saved, &self.skip);
         } else {
-            print_hunt(&hunted, &saved, places.as_slice());
+            print_hunt(&hunted, &saved, places.as_slice(), None);
         }
         Ok(hunted.exit_code())
     }

@@ -1,6 +1,6 @@
 //! `kvraft-lab wasm`: the earlier spelling of `hunt`, `test` and `replay` for a module, with its JSON.
 
-use crate::command::explore::{duration, seeds};
+use crate::command::explore::seeds;
 use crate::command::findings::Reported;
 use crate::command::live::{self, Format, Wanted};
 use crate::command::own::hunting::{self, faults};
@@ -42,7 +42,7 @@ pub struct Arguments {
     #[arg(long, conflicts_with_all = ["tests", "seed", "replay", "list"])]
     hunt: bool,
     /// The time of the hunt, such as 90s or 10m; 30s unless `--seeds` is given.
-    #[arg(long = "for", value_name = "TIME", value_parser = duration, requires = "hunt")]
+    #[arg(long = "for", value_name = "TIME", value_parser = kvraft_store::time::with_unit, requires = "hunt")]
     duration: Option<Duration>,
     /// The kinds or classes of faults in the hunt's runs, such as `network` or `all,-crash`.
     #[arg(long, value_name = "LIST", value_parser = faults, allow_hyphen_values = true)]
@@ -195,7 +195,7 @@ impl Arguments {
             say(&json!({ "summary": summary }).to_string());
         } else {
             let saved: Vec<_> = hunted.trials.iter().map(|trial| self.saved(trial)).collect();
-            print_hunt(&hunted, &saved, &[]);
+            print_hunt(&hunted, &saved, &[], None);
         }
         let code =
             if hunted.trials.is_empty() && stopped > 0 { UNTOLD } else { hunted.exit_code() };

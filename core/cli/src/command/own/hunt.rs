@@ -5,7 +5,7 @@ use super::hunting::{self, Hunted, Task, faults};
 use super::kept::{self, FOLDER, LIST, trace_in};
 use super::schema;
 use super::subject::{Opened, Refusal, Subject};
-use crate::command::explore::{duration, seeds};
+use crate::command::explore::seeds;
 use crate::command::program::go::Tap;
 use crate::command::program::{SECRET_VARIABLES, Target};
 use crate::command::skip::Skip;
@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
-use std::process::{ExitCode, Stdio};
+use std::process::ExitCode;
 use std::time::Duration;
 use std::{env, fs};
 
@@ -31,12 +31,12 @@ const FORGET: &str = "Delete the file to forget its findings, or give --out anot
 /// Exits with 0 if nothing was found, 1 after a finding, 2 without a verdict, 64 for wrong arguments.
 #[derive(clap::Args)]
 #[command(after_help = "Examples:\n  \
-    kvraft-lab hunt                        your Go lab, in its folder or at the top of its repository\n  \
+    kvraft-lab hunt                        your Go lab, in or above its folder\n  \
     kvraft-lab hunt src/kvraft1 --for 5m\n  \
     kvraft-lab hunt -- python3 raft.py     a Raft in any language")]
 pub struct Arguments {
     /// The time of the search, such as 90s or 5m; by default 30s. Shrinking may take as long again.
-    #[arg(long = "for", value_name = "TIME", value_parser = duration)]
+    #[arg(long = "for", value_name = "TIME", value_parser = kvraft_store::time::with_unit)]
     time: Option<Duration>,
     /// Instead, play N new seeds, or those from A to before B.
     #[arg(long, value_name = "N|A..B", value_parser = Seeds::parse)]
@@ -109,13 +109,13 @@ impl Arguments {
 
     fn by_tap(&self, tap: &mut Tap) -> Result<u8, String> {
         tap.switch("-hunt", true).switch("-failfast", self.failfast).switch("-json", self.json);
-        tap.flag("-for", self.time.map(|time| format!("{}s", time.as_secs())));
+        tap.flag("-for", self.time.map(|time| format!("{}s", time.as_secs_f64())));
         tap.flag("-seeds", self.seeds.as_ref().map(Seeds::text));
         tap.flag("-faults", self.faults.map(|faults| faults.to_string()));
         tap.flag("-require", Some(self.require.join(",")).filter(|parts| !parts.is_empty()));
         tap.flag("-tries", self.tries.map(|tries| tries.to_string()));
         tap.flag("-jobs", self.jobs.map(|jobs| jobs.to_string())).flag("-o", self.out.as_ref());
-        Ok(tap.run(Stdio::inherit())?.0)
+        tap.run()
     }
 
     fn hunt(&self, target: &mut dyn Target) -> Result<u8, String> {
@@ -191,7 +191,7 @@ impl Arguments {
         if self.json {
             schema::print_hunt(hunted, &self.subject.name(), &saved, &wrong_steps);
         } else {
-            hunt_report::print(hunted, &saved, &places);
+            hunt_report::print(hunted, &saved, &places, Some(folder));
         }
         written
     }

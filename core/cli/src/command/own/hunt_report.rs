@@ -1,15 +1,16 @@
 //! The result of a hunt in words.
 
 use super::hunting::Hunted;
+use super::kept::FOLDER;
 use super::subject::quoted;
 use crate::command::findings::{Detail, HINT, Setting, same_cause};
 use crate::command::program::Trial;
-use crate::command::{say, say_lines, show};
+use crate::command::{Line, say, say_lines, show};
 use kvraft_debugger::hunt::search::{
     Conclusion, Gone, KeptRun, Part, Strength, Summary, UnseenBug,
 };
 use kvraft_debugger::hunt::{Class, Fault};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 /// Where the trace of a run is, and what plays it again.
 pub struct Saved {
@@ -32,8 +33,9 @@ fn counted(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
-/// `saved` has an item for each finding, and `places` says where the traces with notes are.
-pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
+/// `saved` has an item for each finding, and `places` says where the traces with notes are. `folder` keeps
+/// the findings; the older spellings of the hunt have none.
+pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String], folder: Option<&Path>) {
     let (summary, tally) = (&hunted.summary, hunted.search.tally());
     let mut causes = Vec::new();
     let findings: Vec<_> = hunted.findings().collect();
@@ -63,6 +65,7 @@ pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
         }
         say_lines(trial.shrunk.iter().flat_map(|shrunk| shrunk.in_words("Decisions")));
         saved[at].print();
+        show(next_step(trial, number, &saved[at], folder));
     }
     summary.unseen_bugs().for_each(|bug| print_unseen(&bug));
     if summary.unseen_bugs().next().is_some() && !summary.bugs.is_empty() {
@@ -86,6 +89,12 @@ pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
     }
     say_lines(summary.is_interrupted.then_some("The hunt was interrupted."));
     let runs = format!("{} in {:.1} s", counted(tally.runs(), "run"), tally.time.as_secs_f64());
+    // A deviation changes no verdict, but it is a bug.
+    let without_failure = match deviations {
+        0 => "no finding".to_owned(),
+        1 => "1 bug; it caused no failure in them".to_owned(),
+        _ => format!("{deviations} bugs; they caused no failure in them"),
+    };
     match summary.conclusion {
         Conclusion::Damage | Conclusion::Rule => {
             let (bugs, found) = (summary.bugs.len() + deviations, saved.len() + deviations);
@@ -100,15 +109,19 @@ pub fn print(hunted: &Hunted, saved: &[Saved], places: &[String]) {
             };
             say(&format!("{runs}, and {}{symptoms}.{apart}", counted(bugs as u64, "bug")));
         }
+        Conclusion::None if deviations > 0 => {
+            say(&format!("{runs}, and {without_failure}. The hunt has no verdict."));
+        }
         Conclusion::None => say(&format!("No verdict after {runs}.")),
         Conclusion::Incomplete => {
             say(&format!(
-                "{runs}, and no finding. Required, but not written: {}.",
+                "{runs}, and {without_failure}. Required, but not written: {}.",
                 names(&summary.missing)
             ));
         }
         Conclusion::Clean => {
-            say(&format!("{runs}, and no finding. That is no proof. They reached:"));
+            let caution = if deviations == 0 { " That is no proof." } else { "" };
+            say(&format!("{runs}, and {without_failure}.{caution} They reached:"));
             for (situation, runs) in &tally.situations {
                 let count = if *runs == 0 { "never".to_owned() } else { counted(*runs, "run") };
                 say(&format!("{count:>14}  {situation}"));
@@ -175,16 +188,23 @@ fn print_finding(trial: &Trial, seen: String, saved: &Saved) {
         Some(reported) => {
             let detail = if saved.trace.is_some() { Detail::Usual } else { Detail::Whole };
             show(reported.block(0, detail, &Setting::of_own_run()).lines([seen]));
-            show(
-                saved
-                    .trace
-                    .as_ref()
-                    .and_then(|trace| reported.all_steps(0, detail, &quoted(trace))),
-            );
         }
         None => say_lines(trial.found.iter().map(|found| found.headline.sentence.to_string())),
     }
     say_lines(trial.played.details());
+}
+
+/// The command that prints all steps of a finding.
+fn next_step(trial: &Trial, number: u64, saved: &Saved, folder: Option<&Path>) -> Option<Line> {
+    let Some(folder) = folder else {
+        let reported = trial.reported();
+        let first = reported.first().filter(|it| !it.report.explanations.is_empty())?;
+        return first.all_steps(0, Detail::Usual, &quoted(saved.trace.as_ref()?));
+    };
+    let out = (folder != Path::new(FOLDER)).then(|| format!(" --out {}", quoted(folder)));
+    Some(
+        format!("For all its steps: kvraft-lab explain {number}{}", out.unwrap_or_default()).into(),
+    )
 }
 
 fn names(parts: &[Part]) -> String {

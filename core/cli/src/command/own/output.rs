@@ -13,7 +13,6 @@ use serde_json::Value;
 use std::fs;
 use std::ops::Range;
 use std::path::Path;
-use std::process::Stdio;
 use std::time::Instant;
 
 /// Plays tests or live runs, prints their result, and returns the exit code.
@@ -73,8 +72,10 @@ impl Output<'_> {
 
     /// Of tests, the tap prints only summaries. The findings are read from their traces.
     pub fn of_tap(&self, tap: &mut Tap) -> Result<u8, String> {
-        let output = if self.is_json { Stdio::piped() } else { Stdio::inherit() };
-        let (code, printed) = tap.switch("-json", self.is_json).run(output)?;
+        if !self.is_json {
+            return tap.run();
+        }
+        let (code, printed) = tap.switch("-json", true).read()?;
         for object in serde_json::Deserializer::from_slice(&printed).into_iter::<Value>() {
             let mut object = object.map_err(|error| format!("The output of the tap: {error}"))?;
             if object["type"] == "summary" && object["findings"].is_null() {

@@ -1,7 +1,7 @@
 //! The arguments that name a program, and the ways in which `hunt`, `test` and `replay` can end.
 
 use crate::command::program::go::Tap;
-use crate::command::program::{FUEL, Module, NodeProgram, Target, WAIT};
+use crate::command::program::{FUEL, Module, NodeProgram, Target, waiting_time};
 use crate::command::review::UNTOLD;
 use crate::command::skip::Skip;
 use crate::command::{USAGE, complain, say};
@@ -10,6 +10,7 @@ use serde_json::json;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
+use std::time::Duration;
 
 pub const GO: &str = "For a Go folder";
 pub const NODE: &str = "For a program";
@@ -32,10 +33,10 @@ pub struct Subject {
     /// Run your program only as S0, and our Raft as all other servers.
     #[arg(long, help_heading = NODE)]
     pub among_ours: bool,
-    /// How long to wait for each line of your program; by default 5. The first line may take six
-    /// times as long.
-    #[arg(long, value_name = "SECONDS", value_parser = value_parser!(u64).range(1..=86_400), help_heading = NODE)]
-    wait: Option<u64>,
+    /// How long to wait for each line of your program; by default 5s. The first line may take six
+    /// times as long. A plain number is in seconds.
+    #[arg(long, value_name = "TIME", value_parser = waiting_time, help_heading = NODE)]
+    wait: Option<Duration>,
     /// Stop a run after about this many million instructions; by default 200000.
     #[arg(long, value_name = "MILLIONS", value_parser = value_parser!(u32).range(1..), help_heading = MODULE)]
     fuel: Option<u32>,
@@ -132,7 +133,7 @@ impl Subject {
 
     fn node(&self, words: &[OsString]) -> Result<Opened, Refusal> {
         self.allow_only(NODE)?;
-        let program = NodeProgram::new(words, self.wait.unwrap_or(WAIT), self.among_ours)?;
+        let program = NodeProgram::new(words, self.wait, self.among_ours)?;
         Ok(Opened::Other(Box::new(program)))
     }
 

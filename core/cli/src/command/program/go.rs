@@ -2,12 +2,13 @@
 
 use crate::command::output::colour_choice;
 use crate::command::tap::TAP;
+use kvraft_store::output::note;
 use std::env::{self, consts::EXE_SUFFIX};
 use std::ffi::OsString;
 use std::fs;
-use std::io::{self, ErrorKind};
+use std::io::{self, BufRead, BufReader, ErrorKind, IsTerminal, Read, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{ChildStdout, Command, Stdio};
 use tempfile::TempDir;
 
 /// The tap, built by the user's Go.
@@ -60,28 +61,62 @@ impl Tap {
         self
     }
 
-    /// Returns its exit code, and its output if that is a pipe.
-    pub fn run(&mut self, output: Stdio) -> Result<(u8, Vec<u8>), String> {
-        // The tap gets Ctrl-C too, and then reports what it has found.
-        let _ = ctrlc::set_handler(|| {});
-        self.wait(output)
+    /// Lets it print, and returns its exit code.
+    pub fn run(&mut self) -> Result<u8, String> {
+        let output = if may_output_fail() { Stdio::piped() } else { Stdio::inherit() };
+        self.play(output, pass_on)
     }
 
-    fn wait(&mut self, output: Stdio) -> Result<(u8, Vec<u8>), String> {
-        let ended = self.command.stdout(output).stderr(Stdio::inherit()).output();
-        let Output { status, stdout, .. } =
-            ended.map_err(|it| format!("The tap cannot be started: {it}."))?;
+    /// Returns its exit code and its output.
+    pub fn read(&mut self) -> Result<(u8, Vec<u8>), String> {
+        let mut printed = Vec::new();
+        let code = self.play(Stdio::piped(), |mut pipe| _ = pipe.read_to_end(&mut printed))?;
+        Ok((code, printed))
+    }
+
+    fn play(&mut self, output: Stdio, read: impl FnOnce(ChildStdout)) -> Result<u8, String> {
+        // The tap gets Ctrl-C too, and then reports what it has found.
+        let _ = ctrlc::set_handler(|| {});
+        self.wait(output, read)
+    }
+
+    fn wait(&mut self, output: Stdio, read: impl FnOnce(ChildStdout)) -> Result<u8, String> {
+        let failed = |it| format!("The tap cannot be started: {it}.");
+        let mut tap = self.command.stdin(Stdio::null()).stdout(output).spawn().map_err(failed)?;
+        if let Some(pipe) = tap.stdout.take() {
+            read(pipe);
+        }
+        let status = tap.wait().map_err(failed)?;
         let code = status.code().and_then(|code| u8::try_from(code).ok());
-        Ok((code.ok_or_else(|| format!("The tap has ended: {status}."))?, stdout))
+        code.ok_or_else(|| format!("The tap has ended: {status}."))
     }
 
     /// Builds the lab as a module, whose file exists as long as this does.
     pub fn module(&mut self) -> Result<PathBuf, String> {
         let path = self.scratch.path().join("raft.test.wasm");
-        match self.switch("-wasm", true).flag("-o", Some(&path)).wait(Stdio::null())? {
-            (0, _) if path.is_file() => Ok(path),
-            (0, _) => Err("This needs the folder of one lab, such as src/raft1.".to_owned()),
+        match self.switch("-wasm", true).flag("-o", Some(&path)).wait(Stdio::null(), drop)? {
+            0 if path.is_file() => Ok(path),
+            0 => Err("This needs the folder of one lab, such as src/raft1.".to_owned()),
             _ => Err("The lab cannot be built as WebAssembly.".to_owned()),
         }
+    }
+}
+
+/// Whether the standard output may be a file. A terminal or a pipe cannot be full.
+fn may_output_fail() -> bool {
+    #[cfg(unix)]
+    let is_pipe = fs::metadata("/dev/stdout").is_ok_and(|it| {
+        use std::os::unix::fs::FileTypeExt;
+        it.file_type().is_fifo() || it.file_type().is_socket()
+    });
+    #[cfg(not(unix))]
+    let is_pipe = false;
+    !is_pipe && !io::stdout().is_terminal()
+}
+
+/// Go ignores an output that cannot be written, so the tap's lines pass through this program.
+fn pass_on(pipe: ChildStdout) {
+    for line in BufReader::new(pipe).split(b'\n').map_while(Result::ok) {
+        note(io::stdout().write_all(&[&line[..], b"\n"].concat()));
     }
 }

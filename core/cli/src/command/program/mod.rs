@@ -13,7 +13,7 @@ mod ticket;
 mod wasi_node;
 
 pub use module::{FUEL, Module};
-pub use nodes::{NodeProgram, WAIT};
+pub use nodes::{NodeProgram, waiting_time};
 pub use played::{Played, Shrunk, Trial};
 pub use player::{Player, SECRET_VARIABLES, Target};
 pub use ticket::{SEED_MAX, Ticket};

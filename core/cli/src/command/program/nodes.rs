@@ -15,13 +15,20 @@ use kvraft_debugger::hunt::{Faults, Finding, Shrinker};
 use kvraft_debugger::live::Live;
 use kvraft_debugger::node::stages::{Check, Checked};
 use kvraft_debugger::node::{AmongOurs, Hunt, LiveNodes, Nodes, Run, Test, failure};
+use kvraft_store::time;
 use std::ffi::OsString;
 use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
 /// The usual time for one line, in seconds.
-pub const WAIT: u64 = 5;
+const WAIT: Duration = Duration::from_secs(5);
+
+/// Parses the value of `--wait`.
+pub fn waiting_time(text: &str) -> Result<Duration, String> {
+    let wait = time::or_seconds(text).and_then(time::above_zero)?;
+    if wait > Duration::from_hours(24) { Err("expected at most 24h".into()) } else { Ok(wait) }
+}
 
 pub struct NodeProgram {
     words: Vec<OsString>,
@@ -35,12 +42,16 @@ pub struct NodeProgram {
 
 impl NodeProgram {
     /// `words` are the program and its arguments.
-    pub fn new(words: &[OsString], wait: u64, is_among_ours: bool) -> Result<Self, String> {
+    pub fn new(
+        words: &[OsString],
+        wait: Option<Duration>,
+        is_among_ours: bool,
+    ) -> Result<Self, String> {
         let path = Path::new(&words[0]);
         let is_module = path.extension().is_some_and(|extension| extension == "wasm");
         let module = is_module.then(|| wasi_node::load(path)).transpose();
         let module = module.map_err(|error| format!("{}: {error}", path.display()))?;
-        let wait = Duration::from_secs(wait);
+        let wait = wait.unwrap_or(WAIT);
         Ok(Self { words: words.to_vec(), module, wait, is_among_ours, hunt: None })
     }
 

@@ -150,7 +150,7 @@ impl Node for ProcessNode {
                 Some(error) => ended(&format_args!("{error} ({status}).")),
                 None => ended(&format_args!("{status}.")),
             },
-            _ => Failure::new(failure::WAITS).with("seconds", &wait.as_secs()),
+            _ => Failure::new(failure::WAITS).with("seconds", &wait.as_secs_f64()),
         })
     }
 

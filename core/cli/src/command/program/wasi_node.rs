@@ -24,7 +24,7 @@ pub struct ModuleNode {
 impl ModuleNode {
     pub fn start(program: &Program, arguments: Vec<String>, wait: Duration) -> Result<Self, Stop> {
         let limits = Limits {
-            fuel: wait.as_secs() * FUEL_PER_SECOND,
+            fuel: u64::try_from(wait.as_millis()).unwrap_or(0) * (FUEL_PER_SECOND / 1_000),
             memory: MEMORY_MAX,
             output: 2 * LINE_MAX,
         };

@@ -150,6 +150,7 @@ func (w *world) depart(x *exchange) {
 	a := x.from
 	w.activity.Service = w.activity.Service || a.isClient && a.asController == 0
 	w.activity.Elections = w.activity.Elections || x.isOfRaft()
+	w.knowsTerms = w.knowsTerms || x.isOfRaft() && x.term > 0
 	if w.requests++; w.requests > requestLimit*len(w.groups) && w.live == nil {
 		w.giveUp(fmt.Sprintf("it has sent %d,000 requests", requestLimit*len(w.groups)/1000))
 	} else if w.requests == faultyRequests*len(w.groups) {

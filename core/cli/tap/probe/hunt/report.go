@@ -14,14 +14,15 @@ import (
 )
 
 type report struct {
-	seen      traits
-	reached   []situation
-	broken    map[string]bool
-	damage    *finding
-	givenUp   string
-	undriven  string // what the hunt cannot call or understand in this lab
-	activity  activity
-	suspicion *finding // the first wrong thing that a Raft has done beneath its service
+	seen       traits
+	reached    []situation
+	broken     map[string]bool
+	damage     *finding
+	givenUp    string
+	undriven   string // what the hunt cannot call or understand in this lab
+	activity   activity
+	knowsTerms bool     // whether a request of Raft has had the field Term
+	suspicion  *finding // the first wrong thing that a Raft has done beneath its service
 }
 
 // A step is a decision, or another thing that the story of a run tells.
@@ -167,6 +168,7 @@ type result struct {
 	Requests     int         `json:"requests"`
 	Reached      []situation `json:"reached"`
 	Missed       []situation `json:"missed,omitempty"`
+	Unobserved   []situation `json:"unobserved,omitempty"`
 	ReachedCodes []string    `json:"reachedCodes,omitempty"`
 	MissedCodes  []string    `json:"missedCodes,omitempty"`
 	GivenUp      string      `json:"givenUp,omitempty"`
@@ -206,8 +208,12 @@ func (w *world) writeResult() {
 	} else if w.live == nil && !w.isSurvey() {
 		r.hostedParts = w.partsForHost()
 	}
+	// Only the field Term of a request shows in which term it was sent.
+	if w.activity.Elections && !w.knowsTerms {
+		r.Unobserved = []situation{responseOfOldTerm}
+	}
 	if w.isTraced() {
-		r.Missed = slices.DeleteFunc(slices.Clone(lab.situations), w.has)
+		r.Missed = slices.DeleteFunc(slices.Clone(lab.situations), func(s situation) bool { return w.has(s) || slices.Contains(r.Unobserved, s) })
 		r.ReachedCodes, r.MissedCodes = codesOf(r.Reached), codesOf(r.Missed)
 	}
 	if w.givenUp != "" {

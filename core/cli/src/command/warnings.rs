@@ -1,0 +1,41 @@
+//! Warnings about arguments that are valid, but probably not what the user means. Released scripts may
+//! rely on them, so they change nothing.
+
+use clap::ArgMatches;
+use kvraft_sim::nemesis::Version;
+
+/// The verbs in which no value means the standard input.
+const OF_SERVERS: [&str; 4] = ["client", "cluster", "restore", "serve"];
+
+/// The flags of other verbs that name a file or a folder to write.
+const WRITTEN: [&str; 3] = ["out", "export", "for_ta"];
+
+pub fn of(matches: &ArgMatches) -> Vec<String> {
+    let Some((verb, matches)) = matches.subcommand() else { return Vec::new() };
+    [dash(verb, matches), old_search(verb, matches)].into_iter().flatten().collect()
+}
+
+fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a str> + use<'a> {
+    let all = matches.try_get_raw(id).ok().flatten().into_iter().flatten();
+    all.filter_map(|value| value.to_str())
+}
+
+fn dash(verb: &str, matches: &ArgMatches) -> Option<String> {
+    let is_literal = |id: &&str| OF_SERVERS.contains(&verb) || WRITTEN.contains(id);
+    let mut ids = matches.ids().map(clap::Id::as_str).filter(is_literal);
+    ids.any(|id| values(matches, id).any(|value| value == "-")).then(|| {
+        "`-` is taken as it is here: it does not mean the standard input or output.".to_owned()
+    })
+}
+
+/// Plain seeds belong to the first version of the search, and `v1:` asks for that by name.
+fn old_search(verb: &str, matches: &ArgMatches) -> Option<String> {
+    let seeds = values(matches, "seeds").next().filter(|_| verb == "explore")?;
+    (Version::split(seeds) == (Version::V1, seeds)).then(|| {
+        format!(
+            "These seeds belong to the first version of the search. --seeds {}{seeds} finds more; \
+             --seeds v1:{seeds} runs them without this warning.",
+            Version::LATEST.prefix()
+        )
+    })
+}
