@@ -491,6 +491,17 @@ export const MISTAKES: readonly (readonly [string, string, string, string, ...Ed
     ],
     ['this.save(); // the vote', 'if (isNew) this.save();'],
   ],
+  [
+    'a vote is saved only with a new term, and old requests are ignored',
+    'restart',
+    'restart-known-term',
+    'vote-unsaved',
+    [
+      'this.seeTerm(request.term); // of the candidate',
+      'if (request.term < this.currentTerm) return; const isNew = request.term > this.currentTerm; this.seeTerm(request.term);',
+    ],
+    ['this.save(); // the vote', 'if (isNew) this.save();'],
+  ],
   ['a waiter knows only its index', 'store', 'store-displaced', 'displaced', ['waiter?.term === term', 'waiter']],
   [
     'a waiter compares only the operation and the key',
@@ -894,6 +905,7 @@ export const NOTED: readonly (readonly [string, string, string, ...Edit[]])[] = 
 export const VARIANTS: readonly (readonly [string, ...Edit[]])[] = [
   ['no change'],
   ['ticks', ...TICKS],
+  ['no response to an old candidate', ['// of the candidate', '\nif (request.term < this.currentTerm) return;']],
   [
     'an index in each entry, and an id in each request',
     [

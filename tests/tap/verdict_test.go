@@ -70,6 +70,7 @@ func TestAGoHuntReportsAnOutputThatCannotBeWritten(t *testing.T) {
 	const hunt = `"$0" hunt lab/raft --seeds 1 --out "$1" > "$2"`
 	folder := t.TempDir()
 	run(t, ".", "sh", "-c", hunt, given("KVRAFT_LAB"), folder, "/dev/full").exits(65).says("The output cannot be written")
+	run(t, ".", "sh", "-c", `("$0" hunt lab/raft --seeds 1 --out "$1"; echo "code $?" >&2) | true`, given("KVRAFT_LAB"), folder).says("^code 0\n$")
 	run(t, ".", "sh", "-c", hunt+` && cat "$2"`, given("KVRAFT_LAB"), folder, filepath.Join(folder, "log")).exits(0).says("No finding in 1 run")
 }
 

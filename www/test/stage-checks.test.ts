@@ -88,6 +88,7 @@ test.for(HINTED)('%s: it fails in %s, with the hints of %s', ([, stage, rule, ..
 
 test.for([
   ['a leader that it has not voted for', 'this.votedFor !== null && this.votedFor !== from && this.currentTerm > 2'],
+  ['every leader that it has not voted for', 'this.votedFor !== from'],
   ['a request without entries after a new term', 'entries.length === 0 && this.currentTerm > 2'],
   [
     'a request that begins before its last entry',

@@ -118,7 +118,9 @@ fn command() -> Command {
 /// Reads the arguments of the process, and prints the warnings about them.
 fn arguments() -> Result<Arguments, clap::Error> {
     let matches = command().try_get_matches()?;
-    warnings::of(&matches).iter().for_each(|words| say_aside(&format!("warning: {words}")));
+    for words in warnings::of(&matches) {
+        say_aside(&format!("warning: {words}"));
+    }
     Arguments::from_arg_matches(&matches)
 }
 

@@ -20,6 +20,10 @@ pub const METHOD: u32 = 1;
 /// The method of release 0.1.5, whose digests name none.
 pub const UNNAMED_METHOD: u32 = 1;
 
+/// What a peer gets in place of the count and the sum of a place that changes with the clock. No other
+/// place has that count, so no release compares it.
+const VARYING: (u64, u64) = (0, 0);
+
 /// Hashes of places.
 pub type Places = BTreeSet<u64>;
 
@@ -56,7 +60,7 @@ impl Digest {
     /// Whether the values at one place are equal. None if the place cannot be compared.
     pub fn agrees_at(&self, other: &Self, place: u64) -> Option<bool> {
         let ((count, sum), theirs) = (self.places.get(&place)?, other.places.get(&place)?);
-        (*count == theirs.0).then_some(*sum == theirs.1)
+        (*count == theirs.0 && *theirs != VARYING).then_some(*sum == theirs.1)
     }
 
     /// Whether the state has a value at this place, also one that is left out.
@@ -73,6 +77,17 @@ impl Digest {
         let changed =
             self.places.iter().filter(|(place, sum)| other.places.get(place) != Some(sum));
         changed.map(|(place, _)| *place).collect()
+    }
+
+    /// The digest for peers, which says that these places change with the clock.
+    pub fn with_varying(&self, places: &Places) -> Self {
+        let mut digest = self.clone();
+        digest.places.extend(places.iter().map(|&place| (place, VARYING)));
+        digest
+    }
+
+    pub fn varies(&self, place: u64) -> bool {
+        self.places.get(&place) == Some(&VARYING)
     }
 
     pub fn leave_out(&mut self, places: &Places) {

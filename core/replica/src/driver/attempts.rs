@@ -45,10 +45,6 @@ impl<S: Service> Driver<S> {
         for ticket in std::mem::take(&mut self.calls.ready) {
             let waiting = self.calls.waiting.get(&ticket).filter(|one| one.place == Place::Queued);
             let Some(waiting) = waiting else { continue };
-            if let Some(tell) = self.result_in_session(&waiting.ask) {
-                self.finish(ticket, Some(tell));
-                continue;
-            }
             let mut place = Place::Here;
             match waiting.ask.clone() {
                 _ if matches!(waiting.asker, Asker::Reader(_)) && !may_use_state => {
@@ -61,6 +57,9 @@ impl<S: Service> Driver<S> {
                 _ if !self.accepts() => {
                     self.forward(ticket);
                     continue;
+                }
+                ask if let Some(tell) = self.result_in_session(&ask) => {
+                    self.finish(ticket, Some(tell))
                 }
                 Ask::Call(_) if !may_use_state || self.is_congested() => continue,
                 // A retry waits for the result of its first attempt, and needs no entry of its own.

@@ -258,7 +258,7 @@ impl<S: Service> Driver<S> {
         for peer in self.peers.with_digests() {
             // A server of release 0.1.5 would stop at a difference, so its digest has nothing to compare.
             let frame = if self.peers.level(peer) >= LEVEL {
-                Frame::DigestBy(METHOD, index, digest.clone())
+                Frame::DigestBy(METHOD, index, digest.with_varying(&comparison.varying))
             } else {
                 Frame::Digest(index, Digest::default())
             };

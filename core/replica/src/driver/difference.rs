@@ -12,7 +12,7 @@
 //! | a majority has one other state | outvoted, also after a restart | vote; answer only as the leader of voters that are mostly outvoted |
 //! | it is undecided or outvoted, and a majority agrees, also at each place that differed | fit | everything |
 //! | the same, but such a place is not compared | as before | as before |
-//! | the same, but that place is gone from its state, or changes with the clock | fit | everything |
+//! | the same, but that place is gone from those states, or changes with a server's clock | fit | everything |
 //! | it is undecided, and each voter that differed is outvoted or removed | fit | everything |
 //! | a learner agrees with the leader, or cannot be compared with it | passes | get its vote |
 //! | a learner differs from the leader, with which a majority agrees | differs | remain a learner |
@@ -114,18 +114,23 @@ impl<S: Service> Driver<S> {
         !self.comparison.is_rechecked && those(round, own, false).into_iter().any(counts)
     }
 
-    /// The places that have differed, and that this state still has. A time is not among them.
-    fn open_places(&self, own: &Digest) -> Places {
+    /// The places that have differed, and that some state of the round still has. A time is not among them.
+    fn open_places(&self, round: &Round) -> Places {
         let known = self.difference.iter().flat_map(|it| it.places.iter().copied());
-        known.filter(|&place| own.has(place) && !self.comparison.varies(place)).collect()
+        let is_there = |place| round.values().any(|digest| digest.has(place));
+        known.filter(|&place| is_there(place) && !self.comparison.varies(place)).collect()
     }
 
     /// Call it when a digest, a peer's fitness or the members may have changed.
     pub(super) fn judge_state(&mut self) {
         let membership = self.raft.membership();
         let Some((index, round, own)) = self.own_round() else { return };
-        let (mut places, mut alike) = (self.open_places(own), those(round, own, true));
-        let confirms = |theirs| places.iter().all(|&it| own.agrees_at(theirs, it).is_some());
+        let (mut places, mut alike) = (self.open_places(round), those(round, own, true));
+        let confirms = |theirs: &Digest| {
+            let is_gone = |place| !own.has(place) && !theirs.has(place);
+            let is_compared = |place| own.agrees_at(theirs, place).is_some();
+            places.iter().all(|&it| is_compared(it) || is_gone(it) || theirs.varies(it))
+        };
         alike.retain(|id| *id == self.options.id || confirms(&round[id]));
         if membership.is_majority(&alike) {
             return self.set_difference(None);

@@ -89,7 +89,7 @@ struct Job {
 
 #[derive(Clone, Default, Serialize, Deserialize)]
 struct Jobs {
-    jobs: Vec<Job>,
+    all: Vec<Job>,
     #[serde(skip_deserializing)]
     count: usize,
     cache: Vec<u64>,
@@ -104,20 +104,20 @@ fn finished() -> Job {
 }
 
 fn jobs<const N: usize>(jobs: [Job; N], count: usize) -> Jobs {
-    Jobs { jobs: jobs.into(), count, cache: vec![1] }
+    Jobs { all: jobs.into(), count, cache: vec![1] }
 }
 
 struct Counts;
 impl Habits<Jobs> for Counts {
     fn restore(state: &mut Jobs) {
-        (state.count, state.cache) = (state.jobs.len(), Vec::new());
+        (state.count, state.cache) = (state.all.len(), Vec::new());
     }
 }
 
 struct DropsFinished;
 impl Habits<Jobs> for DropsFinished {
     fn restore(state: &mut Jobs) {
-        state.jobs.retain(|job| !job.is_finished);
+        state.all.retain(|job| !job.is_finished);
     }
 }
 

@@ -64,13 +64,16 @@ const UNDECIDED: Step = ([RIGHT, WRONG, Both(1, 30)], "undecided undecided undec
 
 #[test]
 fn each_evidence_has_its_verdict() {
-    let rows: [&[Step]; 13] = [
+    let rows: [&[Step]; 15] = [
         &[([RIGHT; 3], FIT), ([RIGHT, Uncompared, Uncompared], FIT)],
         &[OUTVOTED, ([RIGHT; 3], FIT)],
         &[OUTVOTED, ([Uncompared, Uncompared, RIGHT], OUTVOTED.1)],
         &[OUTVOTED, ([PriceLeftOut; 3], OUTVOTED.1), ([RIGHT; 3], FIT)],
         &[OUTVOTED, ([PriceLeftOut, NoPrice, WRONG], OUTVOTED.1)],
         &[OUTVOTED, ([NoPrice; 3], FIT)],
+        &[OUTVOTED, ([RIGHT, RIGHT, NoPrice], OUTVOTED.1)],
+        // Only the rechecks of the others have seen a slow clock move.
+        &[([PriceMoves(10), PriceMoves(10), Both(1, 11)], FIT)],
         // A place that differs later must be compared again too.
         &[
             ([RIGHT, RIGHT, Both(2, 10)], OUTVOTED.1),

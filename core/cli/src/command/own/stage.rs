@@ -148,8 +148,8 @@ fn failing_script(
     seeds: &Range<u64>,
 ) -> Option<(&'static Check, Checked)> {
     let scripts = checks.iter().filter(|check| !check.is_search());
-    let mut played = scripts.filter_map(|check| Some((check, play(player, check, seeds, true)?)));
-    played.find(|(_, checked)| !has_passed(checked))
+    let mut results = scripts.filter_map(|check| Some((check, play(player, check, seeds, true)?)));
+    results.find(|(_, checked)| !has_passed(checked))
 }
 
 /// The first part that does not pass, or else the last. None if the target is no node.

@@ -63,7 +63,7 @@ impl Tap {
 
     /// Lets it print, and returns its exit code.
     pub fn run(&mut self) -> Result<u8, String> {
-        let output = if may_output_fail() { Stdio::piped() } else { Stdio::inherit() };
+        let output = if io::stdout().is_terminal() { Stdio::inherit() } else { Stdio::piped() };
         self.play(output, pass_on)
     }
 
@@ -102,19 +102,7 @@ impl Tap {
     }
 }
 
-/// Whether the standard output may be a file. A terminal or a pipe cannot be full.
-fn may_output_fail() -> bool {
-    #[cfg(unix)]
-    let is_pipe = fs::metadata("/dev/stdout").is_ok_and(|it| {
-        use std::os::unix::fs::FileTypeExt;
-        it.file_type().is_fifo() || it.file_type().is_socket()
-    });
-    #[cfg(not(unix))]
-    let is_pipe = false;
-    !is_pipe && !io::stdout().is_terminal()
-}
-
-/// Go ignores an output that cannot be written, so the tap's lines pass through this program.
+/// Go ignores a full disk, and ends at a closed pipe. So the tap's lines pass through this program.
 fn pass_on(pipe: ChildStdout) {
     for line in BufReader::new(pipe).split(b'\n').map_while(Result::ok) {
         note(io::stdout().write_all(&[&line[..], b"\n"].concat()));

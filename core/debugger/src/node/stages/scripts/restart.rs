@@ -4,7 +4,7 @@ use super::copy::WATCH;
 use super::lead::steps_down;
 use super::repair::{arrives_late, held_for};
 use crate::node::message::RpcKind::{Append, Snapshot, Vote};
-use crate::node::stages::campaigns::{S0, S1, S2};
+use crate::node::stages::campaigns::{S0, S1, S2, S3, S4};
 use crate::node::stages::disturbance::rpc_name;
 use crate::node::stages::entries::Accepted;
 use crate::node::stages::steering::{Exchange, GRACE, Moment, Steered, Steering, Treatment};
@@ -34,12 +34,26 @@ pub fn vote_in_known_term(run: &mut Steering<'_, '_>) -> Steered {
     run.treat(Treatment::Lose, |one| one.kind == Some(Append));
     run.deliver(late)?;
     run.sleep(GRACE)?;
-    if run.term(S1) == term {
-        let learns = sentence!(GETS_RESPONSE, server = S1, peer = S0, term = old);
-        run.say(&run.last_of(S1), learns.with("rpc", &rpc_name(Some(Vote))));
+    if run.term(S1) != term {
+        return vote_after_heartbeat(run, term);
     }
+    let learns = sentence!(GETS_RESPONSE, server = S1, peer = S0, term = old);
+    run.say(&run.last_of(S1), learns.with("rpc", &rpc_name(Some(Vote))));
     let voted = run.obtain(S0, S1)?.latest().clone();
     keeps_vote(run, S1, term, &voted)
+}
+
+/// S0 has ignored the old request, so S1 learns the term when S0 leads. S1 may refuse the late request then.
+fn vote_after_heartbeat(run: &mut Steering<'_, '_>, term: u64) -> Steered {
+    let late = run.held_request(S0, S1)?;
+    run.treat(Treatment::Lose, |one| one.kind == Some(Append) && one.to != S1);
+    run.obtain(S0, S3)?;
+    run.obtain(S0, S4)?;
+    run.win(S0, term)?;
+    run.heartbeat(S0, S1)?;
+    run.treat(Treatment::Lose, |one| one.kind == Some(Append));
+    let asked = run.deliver(late)?;
+    if asked.is_granted() { keeps_vote(run, S1, term, asked.latest()) } else { Ok(()) }
 }
 
 /// Demands that a server which has voted for S0 refuses S2 after a restart.
