@@ -2,7 +2,7 @@ type Edit = readonly [string, string];
 
 const LAZY: Edit = ['for (const peer of this.peers) this.replicate(peer); // at once', ''];
 const LAST_TERM = '(this.log.get(this.log.lastIndex)?.term ?? 0)';
-const BACK = 'this.nextIndex[from] = request.prevLogIndex;';
+export const BACK = 'this.nextIndex[from] = request.prevLogIndex;';
 const FOLLOWS = 'if (!this.follows(request)) return { term: this.currentTerm }; // also for a snapshot';
 const RESET = 'this.resetElectionTimer();';
 

@@ -58,7 +58,7 @@ func TestAHuntTellsTheLineOfAFindingAndItsWrongSteps(t *testing.T) {
 func TestAHuntDoesNotSayNeverOfWhatItCannotObserve(t *testing.T) {
 	t.Parallel()
 	folder := variant(t, "args.Term", "args.CurrentTerm", "Term, CandidateId", "CurrentTerm, CandidateId",
-		"Term, LeaderId", "CurrentTerm, LeaderId", "AppendEntriesArgs{Term:", "AppendEntriesArgs{CurrentTerm:")
+		"\tTerm, LeaderId", "\tCurrentTerm, LeaderId", "AppendEntriesArgs{Term:", "AppendEntriesArgs{CurrentTerm:")
 	tap(t, folder, "-hunt -seeds 5 -faults loss").says("in a later term: +unknown", "a server restarted: +never")
 }
 

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test, vi } from 'vitest';
 
-import { HINTED, MISTAKES, NOTED, VARIANTS } from '../../tests/stages/mistakes.ts';
+import { BACK, HINTED, MISTAKES, NOTED, VARIANTS } from '../../tests/stages/mistakes.ts';
 import { ADAPTER, onlyStore, solution, SOLUTIONS, STAGE_IDS } from '../../tests/stages/solution.ts';
 import { ruleOf } from '../src/own-raft/editor/hints.ts';
 import { cutSolution } from '../src/own-raft/editor/solution-cut.ts';
@@ -96,9 +96,13 @@ test.for([
   ],
   ['index 0 beside a log', 'prevLogIndex === 0 && this.log.lastIndex > 0 && this.log.termAt(1) !== entries[0]?.term'],
 ])('a follower that refuses %s gets a hint about the follower', ([, condition]) => {
-  const nodes = nodesOf(solution('repair', ['if (!fits) return', `if (!fits || (${condition})) return`]) + ADAPTER);
-  const failure = firstFailure(nodes, [...scriptsUpTo('repair'), 'repair-search']);
+  const refusal = ['if (!fits) return', `if (!fits || (${condition})) return`] as const;
+  const failureOf = (back: string) =>
+    firstFailure(nodesOf(solution('repair', refusal, [BACK, back]) + ADAPTER), upTo('repair'));
+  const failure = failureOf('this.nextIndex[from] = Math.max(1, request.prevLogIndex);');
   expect(ruleOf(failure?.code ?? '')?.hints[0]?.en, failure?.text).toMatch(/follower.*(right|refuse)/);
+  // Without that limit, the leader's code throws, and an exception has no hints.
+  expect(failureOf(BACK)?.text).toMatch(/look at the follower/);
 });
 
 test.for(NOTED)('%s, with a note in %s', ([, check, code, ...edits]) => {

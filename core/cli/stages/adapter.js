@@ -33,6 +33,7 @@ function ownFields(object, known) {
 }
 
 const OF_ENTRY = ['term', 'command'];
+const AFTER_A_REFUSAL = 'If a follower has refused index 0, look at the follower: index 0 fits every log';
 
 /** Entries from index 1 on. A snapshot takes the place of the first ones. */
 class Log {
@@ -63,6 +64,8 @@ class Log {
   }
   /** @param {number} index */
   after(index) {
+    // A leader that goes back after each refusal gets here by its follower's mistake.
+    if (index === -1) refuse('The index of log.after', index, `0 or more. ${AFTER_A_REFUSAL}`);
     return this.#entries.slice(this.#count('The index of log.after', index));
   }
   /** @param {(Entry | Entry[])[]} entries */
