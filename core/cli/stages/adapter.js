@@ -20,6 +20,7 @@ const text = (name, value) => (typeof value === 'string' ? value : refuse(name, 
  * @type {(object: Fields, known: string[]) => Fields | undefined}
  */
 function ownFields(object, known) {
+  /** @type {Fields | undefined} */
   let own;
   for (const name of Object.keys(object)) {
     if (known.includes(name)) continue;

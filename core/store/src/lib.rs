@@ -61,7 +61,6 @@ mod simulation;
 pub use call::{Call, Caller, Condition, Done, Trouble};
 #[cfg(feature = "command")]
 pub use command::Commands;
-// For the other commands of `kvraft-lab`.
 pub use handle::{Handle, start};
 pub use kvraft_replica::{Change, Member, Metrics, Seat, Stop};
 pub use options::Options;
@@ -69,6 +68,8 @@ pub use proposal::Proposal;
 pub use remote::Remote;
 pub use status::Status;
 pub use watcher::{View, Watcher};
+
+// For the other commands of `kvraft-lab`.
 #[cfg(feature = "command")]
 #[doc(hidden)]
 pub use {client::line::VERBS as CLIENT_VERBS, command::output, command::time};

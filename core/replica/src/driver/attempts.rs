@@ -59,7 +59,7 @@ impl<S: Service> Driver<S> {
                     continue;
                 }
                 ask if let Some(tell) = self.result_in_session(&ask) => {
-                    self.finish(ticket, Some(tell))
+                    self.finish(ticket, Some(tell));
                 }
                 Ask::Call(_) if !may_use_state || self.is_congested() => continue,
                 // A retry waits for the result of its first attempt, and needs no entry of its own.
