@@ -33,7 +33,8 @@ impl fmt::Display for Problem {
             Self::UnfitLeader(leader) => write!(
                 f,
                 "needs a snapshot, and waits for a fit server: {leader} leads, but has another \
-                 state than a majority. Start the other servers"
+                 state than a majority. Start the other servers. If there are none, follow the advice \
+                 of {leader}"
             ),
             Self::Loss(Loss { last, .. }) => write!(
                 f,

@@ -5,6 +5,7 @@ use super::panics::caught;
 use super::workload::Calls;
 use crate::call::{Request, Trouble};
 use crate::digest::{Digest, METHOD};
+use crate::disk::folder::Folder;
 use crate::disk::snapshots;
 use crate::inbox::{Connection, Incoming};
 use crate::members::Change;
@@ -109,6 +110,26 @@ fn an_outvoted_leader_gives_its_snapshot_to_no_follower() {
         assert!(world.status(behind).is_some_and(|it| it.applied < last));
         assert!(has_problem(world, behind, "waits for a fit server"));
         world.sites[leader].down_until = 0;
+    });
+}
+
+#[test]
+fn the_operator_ends_a_false_alarm_at_the_server_with_the_last_copy() {
+    in_cluster(0, 3, |world| {
+        outvote(world, 0);
+        world.change(Change::Remove(world.sites[2].id));
+        world.run_until("it is removed", |it| it.request.is_none());
+        world.require_writes(200);
+        world.keep_down(1);
+        let folder = &world.sites[1].folder;
+        let names = folder.names().expect("they can be read");
+        for name in names.iter().filter(|it| it.starts_with("snapshot")) {
+            folder.edit(name, |bytes| bytes.truncate(100));
+        }
+        (world.damaged, world.sites[1].down_until) = (Some(1), 0);
+        world.run_until("it waits", |it| has_problem(it, 1, "follow the advice of S1"));
+        world.heal();
+        world.repair();
     });
 }
 

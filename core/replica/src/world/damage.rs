@@ -6,7 +6,7 @@ use crate::disk::folder::Folder;
 use crate::disk::load::load;
 use crate::disk::mark::MARK;
 use crate::disk::unreadable::SECTOR;
-use crate::disk::{LOG, header, snapshots};
+use crate::disk::{LOG, differs, header, snapshots};
 use crate::identity;
 use crate::members::Change;
 use kvraft_engine::rng::Rng;
@@ -138,7 +138,7 @@ impl<W: Workload> World<W> {
         });
         let site = &mut self.sites[at];
         if !site.has_refused || !self.listed.contains(&at) {
-            return;
+            return self.end_false_alarm_beside(at);
         }
         if let Some(Original { name, bytes }) =
             site.original.take().filter(|_| self.rng.chance(600))
@@ -156,6 +156,22 @@ impl<W: Workload> World<W> {
         }
         let source = self.stop_and_read(&self.listed.clone()).expect("a folder is whole");
         self.restore(&self.listed.clone(), &source);
+    }
+
+    /// An outvoted server gives its snapshot to nobody, also if it has the last copy. The operator, who
+    /// knows that the states are equal, then ends the alarm, as a start without comparisons does.
+    fn end_false_alarm_beside(&mut self, damaged: usize) {
+        let [first, second] = self.listed[..] else { return };
+        let other = if first == damaged { second } else { first };
+        let is_outvoted = differs::read(&self.sites[other].folder).is_ok_and(|it| it.is_some());
+        let waits = |world: &mut Self| {
+            let problem = world.status(damaged).and_then(|it| it.problem);
+            problem.is_some_and(|it| it.contains("waits for a fit server"))
+        };
+        if is_outvoted && self.reaches(waits) {
+            self.crash(other);
+            differs::write(&self.sites[other].folder, None).expect("the faults have ended");
+        }
     }
 
     pub fn replace(&mut self, at: usize) {
