@@ -142,7 +142,7 @@ test('the archive beside the page becomes the folder as the teachers’ guide sa
 test('the policy in the manual is the one under which it is tested', () => {
   const policy = readFileSync(new URL('pages/strict/policy.txt', import.meta.url), 'utf8').trim();
   const own = policy.replace("; style-src 'self'", '');
-  for (const file of [join(folder, 'README.txt'), fileURLToPath(new URL('../../www/docs/zh-CN/embed.md', import.meta.url))]) {
+  for (const file of [join(folder, 'README.txt'), fileURLToPath(new URL('../../www/docs/zh-CN/element.md', import.meta.url))]) {
     expect([file, readFileSync(file, 'utf8').includes(own)]).toEqual([file, true]);
   }
 });

@@ -144,7 +144,6 @@ test("a policy that forbids the core is recognised by the browser's message", ()
 
 const from = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
 const manifest = JSON.parse(readFileSync(from('../package/custom-elements.json'), 'utf8')) as Manifest;
-const readme = readFileSync(from('../package/README.md'), 'utf8');
 const api = readFileSync(from('../src/embed/api.ts'), 'utf8');
 
 interface Named {
@@ -207,9 +206,18 @@ test('the documented parts and properties are the real ones', () => {
   expect(names(declared?.cssProperties ?? [])).toEqual([...properties].sort());
 });
 
-test('the package’s README names every attribute, method, event and part', () => {
-  for (const list of [declared?.attributes, declared?.events, declared?.cssParts]) {
-    for (const { name } of list ?? []) expect(readme).toContain(`\`${name}\``.replace('`figure`', '`::part(figure)`'));
+const references = ['package/README.md', 'docs/en/element.md', 'docs/zh-CN/element.md'];
+
+test.each(references)('the table in %s has exactly the attributes of the manifest', (path) => {
+  const [, table = ''] = /^\| (?:attribute|属性) \|.*\n((?:\|.*\n)+)/m.exec(readFileSync(from(`../${path}`), 'utf8')) ?? [];
+  const listed = [...table.matchAll(/^\| `(.*?)` \|/gm)].map(([, name]) => name);
+  expect(listed.sort()).toEqual(names(declared?.attributes ?? []));
+});
+
+test.each(references)('%s names every method, event and part', (path) => {
+  const text = readFileSync(from(`../${path}`), 'utf8');
+  for (const list of [declared?.events, declared?.cssParts]) {
+    for (const { name } of list ?? []) expect(text).toContain(`\`${name}\``.replace('`figure`', '`::part(figure)`'));
   }
-  for (const { name, kind } of declared?.members ?? []) if (kind === 'method') expect(readme).toMatch(new RegExp(`\`${name}[\`(]`));
+  for (const { name, kind } of declared?.members ?? []) if (kind === 'method') expect(text).toMatch(new RegExp(`\`${name}[\`(]`));
 });

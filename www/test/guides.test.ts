@@ -52,7 +52,7 @@ it.each(['en', 'zh-CN'])('every guide lists all guides by task, and leads back t
     const list = /<nav class="guides".*?<\/nav>/s.exec(page)?.[0] ?? '';
     const listed = [...list.matchAll(/href="(?:\.\.\/en\/)?(.*?)"/g)].map(([, name]) => name);
     expect([place, listed.sort()]).toEqual([place, names.sort()]);
-    expect(list.match(/class="caption"/g)).toHaveLength(6);
+    expect(list.match(/class="caption"/g)).toHaveLength(7);
     expect(page).toMatch(/<header>\s*<a class="home" href="\.\.\/\.\.\/index\.html/);
     expect(page).toMatch(/:root \{ color-scheme: light dark; --paper: /);
   }

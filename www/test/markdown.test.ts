@@ -15,6 +15,7 @@ const PATTERNS = [
   '*README*.md',
   'CHANGELOG.md',
   '.github/*.md',
+  'core/ARCHITECTURE.md',
   'core/debugger/*.md',
   ':(glob)www/*.md',
   'www/docs/en/*.md',
@@ -79,17 +80,35 @@ const COPY =
   /^(<!-- copy: (\S+)(?: from "(.*?)"(?: to "(.*)")?)? -->\n(?:```\w+)?\n)(?:(?<=\n\n)[^]*?(?=^<!-- end of copy)|[^]*?(?=^```$))/gm;
 
 /** A page whose copies are taken from their files again. */
-function withFreshCopies(text: string): string {
-  return text.replace(COPY, (_, head: string, file: string, from = '', to?: string) => {
-    const source = read(file);
+function withFreshCopies(text: string, sourceOf = read): string {
+  return text.replace(COPY, (_, head: string, file: string, from = '', to: string | undefined, offset: number) => {
+    const source = sourceOf(file);
     const start = source.indexOf(from);
     const end = to === undefined ? source.length : source.indexOf(to, start);
     if (start < 0 || end < 0) throw new Error(`${file} has no part from "${from}" to "${to}"`);
     const part = source.slice(start, end).trimEnd();
-    // Copied chapters are one level below the chapter that has them.
-    return head + (file.endsWith('.md') ? `${part.replaceAll(/^##/gm, '###')}\n\n` : `${part}\n`);
+    if (!file.endsWith('.md')) return `${head}${part}\n`;
+    // The source may have a copy itself, whose end would look like the end of this copy.
+    const plain = part.replaceAll(/^<!-- (?:copy: .*|end of copy) -->(?:\n+|$)/gm, '').trimEnd();
+    // Copied chapters are one level below the chapter that has them. Before the first chapter, they keep their level.
+    const isInChapter = /^## /m.test(text.slice(0, offset));
+    return `${head}${isInChapter ? plain.replaceAll(/^##/gm, '###') : plain}\n\n`;
   });
 }
+
+describe('a copy of Markdown', () => {
+  const copy = (text: string): string => `<!-- copy: a.md -->\n\n${text}<!-- end of copy -->\n`;
+
+  it.each([
+    ['keeps its chapters below a title', '# Title\n\n', '## One\n', '## One\n\n'],
+    ['is one level lower inside a chapter', '# Title\n\n## Own\n\n', '## One\n', '### One\n\n'],
+    ['has no marks of the copies in its source', '', `One\n\n${copy('Two\n\n')}\nThree\n`, 'One\n\nTwo\n\nThree\n\n'],
+  ])('%s', (_, before, source, copied) => {
+    const fresh = before + copy(copied);
+    expect(withFreshCopies(before + copy('Stale\n\n'), () => source)).toBe(fresh);
+    expect(withFreshCopies(fresh, () => source)).toBe(fresh);
+  });
+});
 
 describe.each(PAGES)('%s', (page) => {
   const text = read(page);
