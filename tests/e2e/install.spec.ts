@@ -77,7 +77,7 @@ test.afterAll(() => rmSync(home, { recursive: true, force: true }));
 const inLab = (name: string): string => join(home, 'lab', 'raft', name);
 
 test('kvraft-lab hunts and tests a lab, and the page opens the trace @install', async ({ lab, page }) => {
-  follow('README.md', 'Check your own Raft');
+  follow('www/docs/en/install.md', 'Install `kvraft-lab`');
   shell('lab/raft', 'kvraft-lab test --test 3B');
   await lab.open('?seed=42&lang=en#own-raft');
   await page.getByTestId('own-file').setInputFiles(inLab('raft.jsonl'));

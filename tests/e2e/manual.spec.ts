@@ -76,13 +76,14 @@ async function huntedTrace(folder: string): Promise<string> {
   return join(cwd, 'kvraft-hunt', '1-conflict.jsonl');
 }
 
-test('the animation of the README: a Put at each station @notes', async ({ lab, page }) => {
-  await lab.open('?seed=42&at=400&lang=en');
+test('the animation of the README: the page, and then a Put at each station @notes', async ({ lab, page }) => {
+  await withData(lab, ['put sky rain', 'put city Lisbon', 'append sky bow']);
+  await frames(page, 50);
+  const stations = [await page.screenshot()];
   await page.getByTestId('store-follow').click();
   await expect(page.getByTestId('next-caption')).toBeFocused();
   await page.mouse.move(0, 0);
-  const stations = [];
-  while (stations.length < 10) {
+  while (stations.length < 11) {
     await frames(page, 20);
     stations.push(await page.screenshot());
     await page.keyboard.press('ArrowRight');

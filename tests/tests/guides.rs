@@ -126,7 +126,7 @@ fn texts_for_people() -> Vec<(PathBuf, String)> {
 fn each_text_says_how_the_command_is_installed() {
     let line = "\ncargo install --locked --path core/cli";
     // A reader who starts with one of these pages needs no other page first.
-    let first = ["README.md", "install.md"];
+    let first = ["core/cli/README.md", "install.md"];
     for (path, text) in texts_for_people() {
         let says_it = text.contains(line);
         assert!(says_it || !first.iter().any(|name| path.ends_with(name)), "{}", path.display());

@@ -57,7 +57,8 @@ async function checksIn(project) {
       'An argument must be a string, not number.\n',
     ],
   ];
-  for (const [at, { program, printed }] of programsIn(read('README.md')).entries()) {
+  const readmes = [read('README.md'), readFileSync(join(www, '..', 'README.md'), 'utf8')];
+  for (const [at, { program, printed }] of readmes.flatMap((text) => programsIn(text)).entries()) {
     const inNode = await printedInNode(project, `${program}console.log('THE END');\n`);
     checks.push([`program ${at + 1} in Node`, inNode, `${printed}THE END\n`]);
     checks.push([`program ${at + 1} in Vite`, await printedInVite(project), `${printed}THE END\n`]);

@@ -1,6 +1,6 @@
 // node www/scripts/test/transcripts.mjs [PAGE.md…]
 // Runs the console blocks of the README and the manual with the `kvraft-lab` of the PATH, and compares their output.
-// "Output and pictures" in .github/CONTRIBUTING.md says how to write them.
+// "Output and pictures" in .github/WRITING.md says how to write them.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -28,7 +28,6 @@ const SAMPLES = [
 const LIMIT_MS = 300_000;
 
 const allPages = () => [
-  join(root, 'README.md'),
   ...['en', 'zh-CN'].flatMap((language) => {
     const folder = join(www, 'docs', language);
     return readdirSync(folder).map((name) => join(folder, name));
