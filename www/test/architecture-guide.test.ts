@@ -46,3 +46,13 @@ test('each file and folder that a recipe names exists', () => {
   expect(paths.length).toBeGreaterThan(150);
   expect(paths.map(([, path = '']) => path).filter((path) => path !== 'ID.json' && !exists(path))).toEqual([]);
 });
+
+test('each file in the index of the architecture guide exists', () => {
+  const [, index = ''] = /^## Where a change goes$([^]*?)^## /m.exec(read('core/ARCHITECTURE.md')) ?? [];
+  const paths = [...index.matchAll(/^\| \[.*?\]\((.*?)\) \|(.*)/gm)].flatMap(([, folder = '', files = '']) =>
+    [...files.matchAll(/`(.*?)`/g)].map(([, name = '']) => posix.join('core', folder, name)),
+  );
+  const exists = (path: string) => ['', '.rs', '.ts'].some((ending) => inside(path + ending).length > 0);
+  expect(paths.length).toBeGreaterThan(90);
+  expect(paths.filter((path) => !exists(path))).toEqual([]);
+});

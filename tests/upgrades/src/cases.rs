@@ -181,7 +181,7 @@ fn a_session_of_013_whose_number_looks_like_a_refusal_stops_the_server() {
 }
 
 /// No server can stop at this log: any Clerk of 0.1.4 can begin with these entries, if the network
-/// repeats its first request. Only the snapshot that the changelog asks for tells them apart.
+/// repeats its first request. Only the snapshot that the manual asks for tells them apart.
 #[test]
 fn a_snapshot_saves_writes_of_013_whose_log_equals_a_usual_one_of_014() {
     let client = ClientId(0);
@@ -256,7 +256,7 @@ fn a_clerk_of_open_writes_nothing_through_a_leader_of_013() {
     cluster.assert_value("a");
 }
 
-/// A limit that the changelog states. The random test meets it in about one seed of 10,000.
+/// A limit that the manual states. The random test meets it in about one seed of 10,000.
 #[test]
 fn only_013_executes_a_write_of_a_session_that_was_removed_and_opened_again() {
     for release in [V014, V015, V016, Today] {

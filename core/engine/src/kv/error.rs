@@ -59,7 +59,7 @@ impl fmt::Display for KvError {
                 f,
                 "the log up to entry {index} means different things to different releases. Run the \
                  program that wrote it, with the same options, stop the clients, and take a snapshot \
-                 on every server. Then upgrade again; see \"Upgrading\" in the changelog"
+                 on every server. Then upgrade again; see \"Upgrading\" in the manual"
             ),
             Self::NotAFounder { id } => write!(
                 f,
