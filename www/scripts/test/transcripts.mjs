@@ -1,5 +1,5 @@
 // node www/scripts/test/transcripts.mjs [PAGE.md…]
-// Runs the console blocks of the README and the manual with the `kvraft-lab` of the PATH, and compares their output.
+// Runs the console blocks of the manual with the `kvraft-lab` of the PATH, and compares their output.
 // "Output and pictures" in .github/WRITING.md says how to write them.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
@@ -27,12 +27,11 @@ const SAMPLES = [
 /** After this time, a command counts as hanging. The first hunt compiles Go's library. */
 const LIMIT_MS = 300_000;
 
-const allPages = () => [
-  ...['en', 'zh-CN'].flatMap((language) => {
+const allPages = () =>
+  ['en', 'zh-CN'].flatMap((language) => {
     const folder = join(www, 'docs', language);
     return readdirSync(folder).map((name) => join(folder, name));
-  }),
-];
+  });
 
 /**
  * Each page counts as one test.
