@@ -2,7 +2,7 @@
  * Reads the text of a fenced block. A line that begins with the name of an attribute and a colon is that attribute, and
  * `caption:` gives the caption. The other lines are logs, a history or a scenario. Pure.
  */
-import { LATEST_REVISION } from '../engine/settings.ts';
+import { NOTES_REVISION } from '../engine/settings.ts';
 import { similarity } from '../ui/fuzzy-match.ts';
 import { ATTRIBUTES, type AttributeName, type BlockLines, type Problem } from './attributes.ts';
 
@@ -93,7 +93,7 @@ function kindOf(body: string, ask = ''): AttributeName {
 
 /** A block shows the same run at each load, so that the text around it can name a server. */
 function withDefaults(attributes: ReadonlyMap<AttributeName, string>): ReadonlyMap<AttributeName, string> {
-  const revision = ['revision', String(LATEST_REVISION)] as const;
+  const revision = ['revision', String(NOTES_REVISION)] as const;
   if (attributes.has('logs')) return new Map([revision, ...attributes]);
   const hasOwnRun = attributes.has('seed') || SUBJECTS.some((name) => attributes.has(name));
   return hasOwnRun ? attributes : new Map([['seed', '1'], revision, ...attributes]);

@@ -1,6 +1,6 @@
 /** Adds to the typed logs of a tag what its other attributes say about them. */
 import type { Answers } from '../engine/answers.ts';
-import { FIRST_REVISION, LATEST_REVISION } from '../engine/settings.ts';
+import { FIRST_REVISION, NOTES_REVISION } from '../engine/settings.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 
 export interface TypedLogs {
@@ -17,7 +17,7 @@ export function typedLogs(file: string, options: FigureOptions, answers: Answers
   const isFirst =
     plain === undefined && (revision === FIRST_REVISION || (revision === undefined && seed !== undefined));
   const needsLatest = !isFirst && (premises.is_size_stated || 0 < premises.down.length);
-  const keys = { ...(JSON.parse(file) as object), ...(needsLatest && { revision: LATEST_REVISION }) };
+  const keys = { ...(JSON.parse(file) as object), ...(needsLatest && { revision: NOTES_REVISION }) };
   const asTyped = (...problems: readonly Problem[]): TypedLogs => ({ file: JSON.stringify(keys), problems });
   if (!hasServers || (servers === premises.servers && isFirst)) return asTyped();
   const attribute = { name: 'servers', value: String(servers) } as const;

@@ -44,6 +44,8 @@ const PATIENCE = 'clerk.give_up_after';
 export const LATEST_REVISION = 2;
 /** The revision of a scenario file that names none. */
 export const FIRST_REVISION = 1;
+/** The default of a block, and of typed logs that need it. It never changes, so that published notes keep their runs. */
+export const NOTES_REVISION = 2;
 
 const HOUR = 3_600_000;
 const DAY = 86_400_000;
