@@ -905,7 +905,6 @@ export const NOTED: readonly (readonly [string, string, string, ...Edit[]])[] = 
 export const VARIANTS: readonly (readonly [string, ...Edit[]])[] = [
   ['no change'],
   ['ticks', ...TICKS],
-  ['no response to an old candidate', ['// of the candidate', '\nif (request.term < this.currentTerm) return;']],
   [
     'an index in each entry, and an id in each request',
     [

@@ -160,6 +160,12 @@ test('a failure of a search is shrunk, and its run can be repeated', () => {
   expect(repeated.length).toBeGreaterThanOrEqual(last);
 });
 
+// It is no correct design: a server that gets only responses never learns the later term, and a search may find that.
+test('a server that does not respond to an old candidate is not accused of an unsaved vote', () => {
+  const silent = ['// of the candidate', '\nif (request.term < this.currentTerm) return;'] as const;
+  expect(checked('restart-known-term', 'restart', silent).ending).toBe('passed');
+});
+
 test('a term that is saved only when others rely on it passes with a note', () => {
   expect(checked('restart-term', 'restart').notes).toEqual([]);
   const { ending, notes } = checked('restart-term', 'restart', ['this.save(); // the new term', '']);
