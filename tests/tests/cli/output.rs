@@ -1,7 +1,7 @@
 //! An output that cannot be written is an error. A closed pipe is none.
 
 use std::fs::File;
-use std::io;
+use std::io::{self, Read};
 use std::process::{Command, Stdio};
 
 const LINES: [&[&str]; 14] = [
@@ -42,4 +42,14 @@ fn a_closed_pipe_is_ignored() {
         let (_, unread) = io::pipe().expect("there is room for one");
         assert_eq!(ending(words, unread), (Some(0), String::new()), "{words:?}");
     }
+}
+
+#[test]
+fn a_closed_pipe_is_ignored_where_it_is_named_as_a_file() {
+    let words = ["trace", "figure-8", "--format", "etcd", "--out", "/dev/stdout"];
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kvraft-lab"));
+    let mut child = command.args(words).stdout(Stdio::piped()).spawn().expect("it was built");
+    // A pipe is opened by its name only while it has a reader, so one byte is read first.
+    child.stdout.take().expect("it is piped").read_exact(&mut [0]).expect("the trace begins");
+    assert_eq!(child.wait().expect("it ends").code(), Some(0));
 }

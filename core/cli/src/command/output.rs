@@ -5,9 +5,10 @@
 
 use anstyle::Style;
 use kvraft_store::output::{note, print};
-use std::io::{self, Write};
+use std::io::Write;
 
 pub use kvraft_engine::encoding::printable;
+pub use kvraft_store::output::{say, say_aside, say_lines};
 
 /// The colours, which are those of rustc.
 pub mod paint {
@@ -65,16 +66,6 @@ pub fn colour_choice() -> &'static str {
     }
 }
 
-/// Prints one line.
-pub fn say(line: &str) {
-    print(&printable(line));
-}
-
-/// Prints several lines.
-pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
-    lines.into_iter().for_each(|line| say(line.as_ref()));
-}
-
 /// Prints a text that is part of the command, such as a source file, with its tabs and lines.
 pub fn say_verbatim(text: &'static str) {
     print(text.trim_end());
@@ -83,11 +74,6 @@ pub fn say_verbatim(text: &'static str) {
 /// Prints an error. It begins as those of clap do.
 pub fn complain(line: &str) {
     say_aside(&format!("error: {line}"));
-}
-
-/// Prints one line to the standard error.
-pub fn say_aside(line: &str) {
-    let _ = writeln!(io::stderr(), "{}", printable(line));
 }
 
 /// The number of characters of a line that are printed.

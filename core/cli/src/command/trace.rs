@@ -57,7 +57,8 @@ fn write(arguments: &Arguments) -> Result<(), String> {
     session.advance(until, u64::MAX);
     if let Some(path) = out {
         let written = File::create(path).and_then(|file| pour(&session, *format, file));
-        return written.map_err(|error| format!("{}: {error}", path.display()));
+        let error = output::error_of(written);
+        return error.map_or(Ok(()), |error| Err(format!("{}: {error}", path.display())));
     }
     output::note(pour(&session, *format, io::stdout().lock()));
     Ok(())

@@ -1,7 +1,7 @@
 //! `kvraft-lab client`: one command, a prompt, or the lines of a pipe.
 
 use super::exit::{Exit, Failed};
-use super::output::{complain, say, say_lines};
+use super::output::{say, say_aside, say_lines};
 use super::{backup, diagnosis, folder, output, prompt, time};
 use crate::client::calls::{Client, DENIED, Failure};
 use crate::client::line::{self, Line};
@@ -91,7 +91,7 @@ impl Session<'_> {
             Err(why) => Err(Exit::Usage.because(why)),
         };
         let exit = outcome.unwrap_or_else(|Failed(exit, words)| {
-            complain(&format!("{place}{words}"));
+            say_aside(&format!("{place}{words}"));
             exit
         });
         *gravest = exit.max(*gravest);
@@ -129,7 +129,7 @@ impl Session<'_> {
                 let survey = self.survey()?;
                 say_lines(survey.status());
                 for line in diagnosis::lines(&survey, &self.config) {
-                    complain(&line);
+                    say_aside(&line);
                 }
                 survey.leader().ok_or_else(|| Exit::Unavailable.because("There is no leader."))?;
             }

@@ -2,7 +2,7 @@
 
 use super::children::{Children, Ended};
 use super::exit::{Exit, Failed};
-use super::output::{complain, say, say_lines};
+use super::output::{say, say_aside, say_lines};
 use super::{folder, logging, process, serve};
 use crate::client::remote::NOT_RUNNING;
 use crate::client::survey::{self, Survey};
@@ -96,7 +96,7 @@ fn configuration(
         )));
     }
     if !is_new && port.is_some() {
-        complain(&format!("--port is for a new cluster; this one has its ports in {file}."));
+        say_aside(&format!("--port is for a new cluster; this one has its ports in {file}."));
     }
     Ok((config, reserved_ports))
 }
@@ -142,7 +142,7 @@ async fn first_leader(config: &Config, children: &mut Children) -> Result<Survey
         tokio::select! {
             () = time::sleep(Duration::from_millis(50)) => {}
             Some(ended) = children.next_end() => {
-                complain(&ended.sentence());
+                say_aside(&ended.sentence());
                 let is_file = ended.code() == Some(Exit::Unreadable.code().into());
                 // A server that was removed ends with 0, and the others do not need it.
                 if ended.code() != Some(0) || children.running().len() == 0 {

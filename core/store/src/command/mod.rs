@@ -19,7 +19,7 @@ pub mod time;
 
 use clap::Subcommand;
 use exit::{Exit, Failed};
-use output::complain;
+use output::say_aside;
 use std::process::ExitCode;
 
 /// The commands for real servers.
@@ -56,7 +56,7 @@ impl Commands {
             // Scripts read the outcome of a call, such as `ErrNoKey`, so it has no prefix.
             let is_of_input = matches!(exit, Exit::Usage | Exit::Unreadable);
             if may_complain {
-                complain(&if is_of_input { format!("error: {words}") } else { words });
+                say_aside(&if is_of_input { format!("error: {words}") } else { words });
             }
             exit
         });

@@ -9,14 +9,17 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 static HAS_FAILED: AtomicBool = AtomicBool::new(false);
 
-/// Takes the result of each write, and reports the first failure. A reader that has closed the output,
-/// as `head` does, is no failure.
+/// The error of a write. A reader that has closed the output, as `head` does, is no error.
+pub fn error_of(written: io::Result<()>) -> Option<io::Error> {
+    written.err().filter(|error| error.kind() != io::ErrorKind::BrokenPipe)
+}
+
+/// Takes the result of each write, and reports the first failure.
 pub fn note(written: io::Result<()>) {
-    if let Err(error) = written
-        && error.kind() != io::ErrorKind::BrokenPipe
+    if let Some(error) = error_of(written)
         && !HAS_FAILED.swap(true, Ordering::Relaxed)
     {
-        complain(&format!("error: The output cannot be written: {error}"));
+        say_aside(&format!("error: The output cannot be written: {error}"));
     }
 }
 
@@ -26,16 +29,17 @@ pub fn print(text: &str) {
 }
 
 /// Prints one line.
-pub(super) fn say(line: &str) {
+pub fn say(line: &str) {
     print(&printable(line));
 }
 
-pub(super) fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
+/// Prints several lines.
+pub fn say_lines(lines: impl IntoIterator<Item = impl AsRef<str>>) {
     lines.into_iter().for_each(|line| say(line.as_ref()));
 }
 
 /// Prints one line to the standard error.
-pub(super) fn complain(line: &str) {
+pub fn say_aside(line: &str) {
     let _ = writeln!(io::stderr(), "{}", printable(line));
 }
 

@@ -21,7 +21,7 @@ use std::path::Path;
 use std::thread;
 use std::time::Duration;
 
-/// The usual time for one line, in seconds.
+/// The usual time for one line.
 const WAIT: Duration = Duration::from_secs(5);
 
 /// Parses the value of `--wait`.
