@@ -77,6 +77,11 @@ impl<S: Service> Driver<S> {
         self.problem = problem;
     }
 
+    /// Whether the server needs a snapshot, and takes none from its outvoted leader.
+    pub(crate) fn has_unfit_leader(&self) -> bool {
+        matches!(self.problem, Some(Problem::UnfitLeader(_)))
+    }
+
     fn unfit_leader(&self) -> Option<Problem> {
         let leader = self.download.as_ref().and(self.raft.leader())?;
         (self.is_outvoted(leader) && !self.are_most_outvoted())

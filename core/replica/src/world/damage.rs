@@ -165,8 +165,8 @@ impl<W: Workload> World<W> {
         let other = if first == damaged { second } else { first };
         let is_outvoted = differs::read(&self.sites[other].folder).is_ok_and(|it| it.is_some());
         let waits = |world: &mut Self| {
-            let problem = world.status(damaged).and_then(|it| it.problem);
-            problem.is_some_and(|it| it.contains("waits for a fit server"))
+            let process = world.sites[damaged].process.as_ref();
+            process.is_some_and(|it| it.driver.has_unfit_leader())
         };
         if is_outvoted && self.reaches(waits) {
             self.crash(other);
