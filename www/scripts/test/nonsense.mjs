@@ -41,7 +41,6 @@ const garbled = (sentence) =>
  */
 function copyLibraries(target) {
   const [from, to] = [join(targetFolder(), 'debug'), join(target, 'debug')];
-  remove(target);
   for (const folder of ['.fingerprint', 'build', 'deps']) {
     const filter = (/** @type {string} */ file) => !/kvraft.(?!engine)/.test(basename(file));
     cpSync(join(from, folder), join(to, folder), { recursive: true, preserveTimestamps: true, filter });
@@ -52,6 +51,8 @@ async function buildNonsense() {
   const home = join(targetFolder(), 'nonsense');
   const files = (await must('git', ['ls-files', '-z'])).split('\0').slice(0, -1);
   let count = 0;
+  // cpSync cannot copy a symbolic link over the link of an earlier run.
+  remove(home);
   for (const file of files) {
     cpSync(join(root, file), join(home, file), { preserveTimestamps: true });
     const pattern = file.endsWith('/breach_text.rs')
