@@ -52,7 +52,7 @@ test('each file in the index of the architecture guide exists', () => {
   const paths = [...index.matchAll(/^\| \[.*?\]\((.*?)\) \|(.*)/gm)].flatMap(([, folder = '', files = '']) =>
     [...files.matchAll(/`(.*?)`/g)].map(([, name = '']) => posix.join('core', folder, name)),
   );
-  const exists = (path: string) => ['', '.rs', '.ts'].some((ending) => inside(path + ending).length > 0);
+  const exists = (path: string) => ['', '.rs', '.ts', '.go'].some((ending) => inside(path + ending).length > 0);
   expect(paths.length).toBeGreaterThan(90);
   expect(paths.filter((path) => !exists(path))).toEqual([]);
 });
