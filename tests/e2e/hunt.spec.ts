@@ -190,3 +190,50 @@ test('a hunt without a finding ends by itself, and says what its runs have reach
   await expect(hunt.getByRole('status')).toContainText('没有发现');
   await expect(page.getByTestId('hunt-reach')).toContainText('服务器重启');
 });
+
+test('a hunt that sees only a deviation does not say that it found nothing @details', async ({ page }) => {
+  const clearsVote = [
+    { e: 'start', s: 0 },
+    { e: 'start', s: 1 },
+    { e: 'state', s: 0, term: 2, vote: 0, role: 'candidate' },
+    { e: 'send', m: 1, s: 0, to: 1, rpc: 'vote', term: 2 },
+    { e: 'receive', m: 1 },
+    { e: 'state', s: 1, term: 2, vote: 0, role: 'follower' },
+    { e: 'answer', m: 1, term: 2, ok: true },
+    { e: 'state', s: 1, vote: -1 },
+  ];
+  await page.clock.install();
+  await page.goto('./?lang=en#own-raft');
+  const trace = traceOf(...clearsVote, { e: 'say', reached: [] }, { e: 'test', ok: true });
+  await give(page, hunting(trace.replace('"run"', '"run","messages":"all"')));
+  const hunt = page.locator('kvraft-hunt');
+  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await expect(hunt).toContainText(/[1-9]\d* runs, /);
+  await page.clock.fastForward(30_000);
+  await expect(hunt.getByRole('status')).toContainText(
+    'Your code deviates from the Raft paper. That caused no failure',
+  );
+});
+
+test('no finding is called fixed while its cause shows as a deviation', async ({ page }) => {
+  const failing = readFileSync(new URL('../../www/public/sample-hunt.jsonl', import.meta.url), 'utf8');
+  // Without the commit and the crash, the removed entry is only a deviation.
+  const harmless = failing
+    .replace(/.*"what":"crash"[^]*/, '{"e":"say","reached":[]}\n{"e":"test","ok":true}\n')
+    .replaceAll(/.*"e":"apply".*\n/g, '')
+    .replaceAll(/"(commit|applied)":2/g, '"$1":1');
+  await page.clock.install();
+  await page.goto('./?lang=en#own-raft');
+  const hunt = page.locator('kvraft-hunt');
+  for (const [trace, words] of [
+    [failing, '1 bug in'],
+    [harmless, 'But its cause still shows'],
+  ] as const) {
+    await give(page, hunting(trace));
+    await hunt.getByRole('button', { name: 'Hunt' }).click();
+    await expect(hunt).toContainText(/[1-9]\d* runs, /);
+    await page.clock.fastForward(30_000);
+    await expect(hunt).toContainText(words);
+    await page.reload();
+  }
+});

@@ -58,23 +58,6 @@ test('a finding is shrunk and kept, and the next hunt says whether it is fixed',
   });
 });
 
-test('no finding is called fixed while its cause shows as a deviation', async () => {
-  const playing = (trace: string) => {
-    const { findings, wrong_steps } = tools.outcomeOf(trace);
-    return (): Played => ({ ...CLEAN, trace, findings, wrong_steps });
-  };
-  const failing = readFileSync(new URL('../public/sample-hunt.jsonl', import.meta.url), 'utf8');
-  // Without the commit and the crash, the removed entry is only a deviation.
-  const harmless = failing
-    .replace(/.*"what":"crash"[^]*/, '')
-    .replaceAll(/.*"e":"apply".*\n/g, '')
-    .replaceAll(/"(commit|applied)":2/g, '"$1":1');
-  const { summary } = await searched(playing(failing));
-  expect((await searched(playing(harmless), summary?.kept)).summary).toMatchObject({
-    gone: [{ evidence: { code: 'hunt-gone-cause-shows' } }],
-  });
-});
-
 test('runs without a result, or without an end, give no verdict', async () => {
   const stop = { why: 'exited', detail: '2' } as const;
   const some = await searched(({ seed }) => (seed % 2 === 1 ? { ...CLEAN, stop } : CLEAN));

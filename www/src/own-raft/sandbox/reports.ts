@@ -89,7 +89,7 @@ const found = v.object({
 /** A run of the hunt. */
 export const played = v.object({
   ...nodeRun,
-  /** The worst first. Without one, the trace is left out. */
+  /** The worst first. Without a finding or a deviation, the trace is left out. */
   findings: list(found),
   /** The situations that the run has reached, and those that it could have. */
   reached: list(phrase),

@@ -17,7 +17,9 @@ export async function hunt(loaded: Loaded, name: RunName, stuckAt: Position | un
   const run = await (loaded.setup.kind === 'node'
     ? onNodes(loaded, name, stuckAt, tools)
     : inModule(loaded, name, tools));
-  return run.findings.length === 0 ? { ...run, trace: '', printed: '' } : run;
+  if (run.findings.length > 0) return run;
+  // The search reads the cause of a deviation from its trace. An earlier finding with that cause is not fixed.
+  return { ...run, trace: run.wrong_steps?.length ? run.trace : '', printed: '' };
 }
 
 async function onNodes(
