@@ -35,6 +35,16 @@ async function open(page: Page, language: string, name: string, text: string): P
   return page.locator('kvraft-hunt');
 }
 
+/** Hunts a build whose runs all have this trace, until the hunt's time is over. The page's clock must be installed. */
+async function huntToItsEnd(page: Page, trace: string): Promise<Locator> {
+  await give(page, hunting(trace));
+  const hunt = page.locator('kvraft-hunt');
+  await hunt.getByRole('button', { name: 'Hunt' }).click();
+  await expect(hunt).toContainText(/[1-9]\d* runs, /);
+  await page.clock.fastForward(30_000);
+  return hunt;
+}
+
 test('a trace shows its damage, its class and its steps, each of which goes to its moment @details', async ({
   page,
   troubles,
@@ -108,16 +118,12 @@ test('after a reload, a hunt says whether a finding is still there @details', as
   const found = traceOf(gap, parts, { e: 'test', ok: false });
   await page.clock.install();
   await page.goto('./?lang=en#own-raft');
-  const hunt = page.locator('kvraft-hunt');
   for (const [trace, words] of [
     [found, '1 bug in'],
     [found, 'still there'],
     [traceOf(parts, { e: 'test', ok: true }), 'Not seen again'],
   ] as const) {
-    await give(page, hunting(trace));
-    await hunt.getByRole('button', { name: 'Hunt' }).click();
-    await expect(hunt).toContainText(/[1-9]\d* runs, /);
-    await page.clock.fastForward(30_000);
+    const hunt = await huntToItsEnd(page, trace);
     await expect(hunt).toContainText(words);
     await expect(hunt).toContainText('Not written yet, and left out: snapshots');
     await page.reload();
@@ -205,11 +211,7 @@ test('a hunt that sees only a deviation does not say that it found nothing @deta
   await page.clock.install();
   await page.goto('./?lang=en#own-raft');
   const trace = traceOf(...clearsVote, { e: 'say', reached: [] }, { e: 'test', ok: true });
-  await give(page, hunting(trace.replace('"run"', '"run","messages":"all"')));
-  const hunt = page.locator('kvraft-hunt');
-  await hunt.getByRole('button', { name: 'Hunt' }).click();
-  await expect(hunt).toContainText(/[1-9]\d* runs, /);
-  await page.clock.fastForward(30_000);
+  const hunt = await huntToItsEnd(page, trace.replace('"run"', '"run","messages":"all"'));
   await expect(hunt.getByRole('status')).toContainText(
     'Your code deviates from the Raft paper. That caused no failure',
   );
@@ -224,15 +226,11 @@ test('no finding is called fixed while its cause shows as a deviation', async ({
     .replaceAll(/"(commit|applied)":2/g, '"$1":1');
   await page.clock.install();
   await page.goto('./?lang=en#own-raft');
-  const hunt = page.locator('kvraft-hunt');
   for (const [trace, words] of [
     [failing, '1 bug in'],
     [harmless, 'But its cause still shows'],
   ] as const) {
-    await give(page, hunting(trace));
-    await hunt.getByRole('button', { name: 'Hunt' }).click();
-    await expect(hunt).toContainText(/[1-9]\d* runs, /);
-    await page.clock.fastForward(30_000);
+    const hunt = await huntToItsEnd(page, trace);
     await expect(hunt).toContainText(words);
     await page.reload();
   }
