@@ -38,6 +38,9 @@ pub const DIGEST_V2: u64 = 0xA975_070A_EB3A_8DD2;
 /// The same for `v3:0..50`.
 pub const DIGEST_V3: u64 = 0x2FED_6376_2801_6B4D;
 
+/// The same for `v4:0..50`.
+pub const DIGEST_V4: u64 = 0x104E_2AEC_8F0D_5FA2;
+
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {
     let mut session = Session::new(Setup::default());

@@ -1,39 +1,76 @@
-//! A stored run keeps its run. Each line of `exported-0.1.5.txt` has a name, a trace hash
-//! and a link, as release 0.1.5 exported and played it. Never change a line: an improvement that
-//! changes runs belongs to a new `raft::Revision`.
-//!
-//! 140 runs are seeds of `explore`, 20 of them with a bug of the museum. The other 60 have slow
-//! disks, snapshots and changes of members.
+//! A stored run keeps its run. Never change a line of the samples: an improvement that changes runs
+//! belongs to a new `raft::Revision`.
 
-use kvraft_core::scenario::Scenario;
+use kvraft_core::scenario::{Challenge, Scenario};
 use kvraft_core::session::Session;
 use kvraft_core::sim::Status;
 use kvraft_core::types::Tick;
+use std::fs;
+use std::path::Path;
 use std::sync::Arc;
 
-const EXPORTED: &str = include_str!("exported-0.1.5.txt");
+/// Each line has a name, a trace hash and a link, as release 0.1.5 exported and played it. 140 runs
+/// are seeds of `explore`, 20 of them with a bug of the museum. The other 60 have slow disks,
+/// snapshots and changes of members.
+const EXPORTED_015: &str = include_str!("exported-0.1.5.txt");
 
-fn trace_hash(link: &str) -> String {
-    let scenario = Scenario::from_link(link).expect("a link opens for ever");
-    let end = scenario.until.expect("an exported run has an end");
-    let mut session = Session::play(Arc::new(scenario));
+/// The same for release 0.1.7. 27 runs are seeds of version 4, four of them with a bug, and two were
+/// typed. They have the actions `request`, `sessions`, `option`, `compact auto` and `keys words`.
+const EXPORTED_017: &str = include_str!("exported-0.1.7.txt");
+
+/// Each line has a file of the gallery, a tick, and the trace hash at that tick in release 0.1.7.
+/// URLs name these runs by their ids.
+const BUILT_IN_017: &str = include_str!("built-in-0.1.7.txt");
+
+fn columns(line: &str) -> [&str; 3] {
+    let columns: Vec<_> = line.split(' ').collect();
+    columns.try_into().unwrap_or_else(|_| panic!("expected three columns: {line}"))
+}
+
+fn trace_hash(scenario: Arc<Scenario>, end: Tick) -> String {
+    let mut session = Session::play(scenario);
     session.seek(end);
     format!("{:016x}", session.world().trace_hash())
 }
 
+/// The names of the exported runs whose hash differs today.
+fn changed(exported: &str) -> Vec<&str> {
+    let name_if_changed = |line| {
+        let [name, hash, link] = columns(line);
+        let scenario = Scenario::from_link(link).expect("a link opens for ever");
+        let end = scenario.until.expect("an exported run has an end");
+        (trace_hash(Arc::new(scenario), end) != hash).then_some(name)
+    };
+    exported.lines().filter_map(name_if_changed).collect()
+}
+
 #[test]
 fn the_runs_that_015_exported_have_their_hashes() {
-    let mut changed = Vec::new();
-    for line in EXPORTED.lines() {
-        let [name, hash, link] = line.split(' ').collect::<Vec<_>>()[..] else {
-            panic!("expected a name, a hash and a link: {line}")
+    assert_eq!(EXPORTED_015.lines().count(), 200);
+    assert_eq!(changed(EXPORTED_015), [""; 0]);
+}
+
+#[test]
+fn the_runs_that_017_exported_have_their_hashes() {
+    assert_eq!(EXPORTED_017.lines().count(), 29);
+    assert_eq!(changed(EXPORTED_017), [""; 0]);
+}
+
+#[test]
+fn the_built_in_scenarios_and_challenges_of_017_have_their_hashes() {
+    let gallery = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/cli/gallery");
+    let name_if_changed = |line| {
+        let [name, end, hash] = columns(line);
+        let text = fs::read_to_string(gallery.join(format!("{name}.json"))).expect("an id stays");
+        let scenario = if name.starts_with("challenges/") {
+            Challenge::from_json(&text).expect("it is valid").scenario()
+        } else {
+            Arc::new(Scenario::from_json(&text).expect("it is valid"))
         };
-        if trace_hash(link) != hash {
-            changed.push(name);
-        }
-    }
-    assert_eq!(EXPORTED.lines().count(), 200);
-    assert_eq!(changed, [""; 0], "{} runs have changed", changed.len());
+        (trace_hash(scenario, Tick(end.parse().expect("it is a tick"))) != hash).then_some(name)
+    };
+    assert_eq!(BUILT_IN_017.lines().count(), 118);
+    assert_eq!(BUILT_IN_017.lines().filter_map(name_if_changed).collect::<Vec<_>>(), [""; 0]);
 }
 
 #[test]
