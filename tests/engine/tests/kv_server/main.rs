@@ -7,6 +7,7 @@ mod entrance;
 mod program;
 mod reruns;
 mod rule;
+mod stored_logs;
 mod trio;
 
 use kvraft_engine::kv::{
