@@ -22,6 +22,7 @@ mod sending;
 mod slices;
 mod source;
 mod steps;
+mod stored;
 mod tracer;
 mod verdicts;
 mod waits;

@@ -38,6 +38,32 @@ async fn a_folder_refuses_another_cluster() {
     assert_eq!(cluster.status(1).await.members.len(), 3);
 }
 
+/// The example of release 0.1.0 wrote these logs, and was ended by `kill -9`. That of S1 has no
+/// snapshot, unlike the others. `format1/store.txt` has the keys that this cluster served last.
+#[tokio::test]
+async fn folders_of_format_1_are_refused_and_stay_as_they_are() {
+    let logs: [&[u8]; 3] = [
+        include_bytes!("format1/S1.bin"),
+        include_bytes!("format1/S2.bin"),
+        include_bytes!("format1/S3.bin"),
+    ];
+    let mut cluster = Cluster::new("format1");
+    for (id, log) in (1..).zip(logs) {
+        let (folder, files) = (cluster.folder(id), [("lock", &[][..]), ("raft.log", log)]);
+        fs::create_dir_all(&folder).expect("there is room");
+        for (name, bytes) in files {
+            fs::write(folder.join(name), bytes).expect("there is room");
+        }
+        let options = cluster.options(id, &[1, 2, 3]);
+        let why = refusal(&mut cluster, options);
+        assert!(why.contains("raft.log was written by an earlier version"), "{why}");
+        assert_eq!(fs::read_dir(&folder).expect("it stays").count(), files.len());
+        for (name, bytes) in files {
+            assert_eq!(fs::read(folder.join(name)).expect("it stays"), bytes, "{name} of S{id}");
+        }
+    }
+}
+
 /// The example of commit `e46bb78` wrote these logs, and was ended by `kill -9`. That of S1 has no
 /// snapshot, unlike the others. Each client's first entry was not
 /// executed, because the client had no session yet.
