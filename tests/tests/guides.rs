@@ -235,5 +235,4 @@ fn the_changelog_and_the_page_have_the_version_of_the_crates() {
     let version = env!("CARGO_PKG_VERSION");
     assert!(chapters(&read("CHANGELOG.md"))[0].starts_with(&format!("{version}\n")));
     assert!(read("www/package.json").contains(&format!(r#""version": "{version}""#)));
-    assert!(version.starts_with("0.1."), r#"manifests of users say version = "0.1.0""#);
 }
