@@ -11,7 +11,7 @@
 use crate::check::Property;
 use crate::console;
 use crate::scenario::{
-    Condition, Deadline, Expectation, Scenario, Step, Texts, Trigger, narration,
+    Condition, Deadline, Expectation, Scenario, Step, Texts, Trigger, action_sentence, narration,
 };
 use crate::session::Session;
 use crate::sim::{Action, Link, Setup};
@@ -126,7 +126,7 @@ impl Shrinker {
         let mut story = self.best.clone();
         for step in &mut story.steps {
             step.say = match step.lines.first().map(|line| console::parse(line, None)) {
-                Some(Ok(action)) => narration::of_action(&action),
+                Some(Ok(action)) => action_sentence::of_action(&action),
                 Some(Err(_)) | None => Texts::new(),
             };
         }
@@ -140,6 +140,8 @@ impl Shrinker {
         story.expectations = vec![Expectation { that: violation, deadline: Deadline::By(until) }];
         story.until = Some(until.plus(1_000));
         story.title = narration::title(self.property);
+        // These were about the first run, whose servers and actions may be gone.
+        (story.caption, story.source) = (Texts::new(), String::new());
         story
     }
 

@@ -10,5 +10,6 @@ mod given_logs;
 mod links;
 mod pictures;
 mod reserved;
+mod shrunk;
 mod stored_runs;
 mod typed_logs;

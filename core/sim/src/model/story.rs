@@ -6,7 +6,9 @@ use super::search::Finding;
 use super::state::State;
 use super::step::{PACE, Step};
 use crate::scenario::narration::{self, texts};
-use crate::scenario::{Condition, Deadline, Expectation, Scenario, Step as Told, Texts, Trigger};
+use crate::scenario::{
+    Condition, Deadline, Expectation, Scenario, Step as Told, Texts, Trigger, action_sentence,
+};
 use crate::sim::{Action, InFlight};
 use kvraft_engine::types::Tick;
 
@@ -51,7 +53,7 @@ impl Step {
     /// The step in a sentence.
     pub fn tell(&self, scope: &Scope) -> Texts {
         let (english, chinese) = match self {
-            Self::Timeout(server) => return narration::of_action(&Action::Timeout(*server)),
+            Self::Timeout(server) => return action_sentence::of_action(&Action::Timeout(*server)),
             Self::Heartbeat(server) => {
                 (format!("{server} sends heartbeats."), format!("{server} 发送心跳。"))
             }
@@ -66,8 +68,8 @@ impl Step {
                 format!("{client} retries, now at {to}."),
                 format!("{client} 再次请求，这次问 {to}。"),
             ),
-            Self::Crash(server) => return narration::of_action(&Action::Crash(*server)),
-            Self::Restart(server) => return narration::of_action(&Action::Restart(*server)),
+            Self::Crash(server) => return action_sentence::of_action(&Action::Crash(*server)),
+            Self::Restart(server) => return action_sentence::of_action(&Action::Restart(*server)),
             Self::Stall(server) => (
                 format!("{server}'s disk stalls: what it writes now a crash will lose."),
                 format!("{server} 的磁盘停顿：此后写入的内容会因崩溃而丢失。"),

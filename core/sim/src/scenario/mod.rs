@@ -8,6 +8,8 @@ mod condition;
 
 pub(crate) mod narration;
 
+pub(crate) mod action_sentence;
+
 mod script;
 
 #[cfg(feature = "json")]

@@ -196,7 +196,7 @@ fn percent(permille: u32) -> String {
 }
 
 /// A number of permille, printed as percent.
-pub(super) struct Percent(pub u64);
+pub(crate) struct Percent(pub u64);
 
 impl fmt::Display for Percent {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

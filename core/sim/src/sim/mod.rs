@@ -73,6 +73,7 @@ use kvraft_engine::sentence::Vocabulary;
 pub use act_faults::DELAY_MAX;
 pub use action::{Action, DiskFault, MessageAction, Outcome, Shares, Work};
 pub use action_error::ActionError;
+pub(crate) use action_text::Percent;
 pub use action_text::quoted;
 pub use client::{Client, Keys, Operation, Workload};
 #[doc(hidden)]
