@@ -15,6 +15,7 @@ use crate::session::performance;
 use kvraft_engine::raft::BugSet;
 use kvraft_engine::sentence::Sentence;
 use kvraft_sim::nemesis::{Finding, Nemesis, Seed, Version};
+use kvraft_sim::scenario::Scenario;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -71,18 +72,37 @@ fn read_seed(text: &str) -> Result<Seed, LabError> {
     Ok(Seed::new(version, convert::seed(number)?))
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// An argument that is declared as a list of the ids of bugs, and may be any value.
+    #[wasm_bindgen(typescript_type = "readonly string[]")]
+    pub type BugIds;
+}
+
+/// Reads the list as the field `bugs` of a scenario file, so that both have the same errors.
+fn read_bugs(ids: Option<BugIds>) -> Result<BugSet, LabError> {
+    let Some(ids) = ids else { return Ok(BugSet::NONE) };
+    let list = js_sys::JSON::stringify(&ids).ok().and_then(|json| json.as_string());
+    let file = format!(r#"{{"format":1,"bugs":{}}}"#, list.as_deref().unwrap_or("false"));
+    Ok(Scenario::from_json(&file)?.setup.bugs)
+}
+
 /// Runs at most `count` seeds from `first` on, but at least one, and starts none after
 /// `milliseconds` have passed. A seed takes some ms. Throws a `LabError` if `first` is not a seed.
 /// Give one such as `v4:0`: a plain number belongs to the first version of the search.
+///
+/// Every cluster has the `bugs`, such as `['vote-twice']`, as with `kvraft-lab explore --bug`.
 #[wasm_bindgen]
 pub fn explore(
     first: &str,
     count: &Number,
     milliseconds: &Number,
+    bugs: Option<BugIds>,
 ) -> Result<Ts<ExplorationView>, JsValue> {
     let count = count.limit("count")?;
     let milliseconds = milliseconds.real("milliseconds")?;
     let Seed { version, number: first, .. } = read_seed(first)?;
+    let bugs = read_bugs(bugs)?;
     let clock = performance();
     let now = || clock.as_ref().map_or(0.0, web_sys::Performance::now);
     let end = now() + milliseconds;
@@ -90,7 +110,7 @@ pub fn explore(
     while seeds < count && (seeds == 0 || now() < end) {
         let Some(seed) = first.checked_add(seeds.into()) else { break };
         let seed = Seed::new(version, seed);
-        let outcome = seed.explore();
+        let outcome = Nemesis::of(seed, bugs).run();
         seeds += 1;
         ticks += outcome.ticks;
         events += outcome.events;
@@ -114,10 +134,11 @@ pub fn digest_of_seeds(first: &str, count: &Number) -> Result<String, JsValue> {
     Ok(format!("{:016x}", version.digest(first..first.saturating_add(count.into()))))
 }
 
-/// A link that repeats all actions of a seed's run, for `Session.open_link`.
+/// A link that repeats all actions of a seed's run, for `Session.open_link`. Give the `bugs` with
+/// which the seed was explored.
 #[wasm_bindgen]
-pub fn link_of_seed(seed: &str) -> Result<String, JsValue> {
-    let mut nemesis = Nemesis::of(read_seed(seed)?, BugSet::NONE);
+pub fn link_of_seed(seed: &str, bugs: Option<BugIds>) -> Result<String, JsValue> {
+    let mut nemesis = Nemesis::of(read_seed(seed)?, read_bugs(bugs)?);
     nemesis.run();
     Ok(nemesis.export().to_link())
 }

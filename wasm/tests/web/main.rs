@@ -147,12 +147,12 @@ fn seeds_of_version_2_have_their_native_hashes() {
 
 #[wasm_bindgen_test]
 fn seeds_can_be_explored_and_opened() {
-    let explored = format!("{:?}", kvraft_wasm::explore::explore("5", &js(3), &js(60_000.0)));
+    let explored = format!("{:?}", kvraft_wasm::explore::explore("5", &js(3), &js(60_000.0), None));
     assert!(explored.starts_with("Ok"), "{explored}");
-    let link = kvraft_wasm::explore::link_of_seed("5").expect("a seed");
+    let link = kvraft_wasm::explore::link_of_seed("5", None).expect("a seed");
     let mut session = Session::open_link(&js(link)).expect("a link");
     session.advance(&js(1e6), None).expect("a duration");
-    let error = thrown(kvraft_wasm::explore::explore("five", &js(1), &js(1.0)));
+    let error = thrown(kvraft_wasm::explore::explore("five", &js(1), &js(1.0), None));
     assert_eq!(fact(&error, "code"), "bad-seed");
 }
 
