@@ -592,7 +592,8 @@ fn the_page_reaches_the_simulator_only_through_its_run() {
 
 /// The files that play a run of their own, beside the reader's.
 const WITH_OWN_ENGINE: &str = "lessons/experiment.ts lessons/lesson-run.ts dialogs/paired-runs.ts \
-    dialogs/compare-runs.ts dialogs/lost-entry.ts own-raft/trace/correct-run.ts";
+    dialogs/compare-runs.ts dialogs/lost-entry.ts dialogs/explore-story.ts \
+    own-raft/trace/correct-run.ts";
 
 /// The run gives out only an `EngineReader` or a `TimeCursor`, and neither can act.
 #[test]

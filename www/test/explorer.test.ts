@@ -34,10 +34,24 @@ const failed = (stage: 'load' | 'run'): Report => ({ kind: 'failed', stage, code
 function begin(workers = 2) {
   const [crew, page] = [fake(), fake()];
   const clock = { now: 0, told: 0 };
-  const explorer = new Explorer(crew.hire, page.hire, workers, () => clock.now);
+  const explorer = new Explorer(['vote-twice'], crew.hire, page.hire, workers, () => clock.now);
   explorer.onchange = () => (clock.told += 1);
   return { explorer, clock, crew: crew.hired, page: page.hired };
 }
+
+test('every worker gets the bugs and the version of the search, also one that replaces another', () => {
+  const { explorer, crew } = begin(1);
+  explorer.start(5n, 'v2:');
+  crew[0]?.report(failed('run'));
+  expect(crew.map(({ order }) => [order.first, order.bugs])).toEqual([['v2:5', ['vote-twice']], ['v2:5', ['vote-twice']]]);
+});
+
+test('findings beyond the list are still counted', () => {
+  const { explorer, crew } = begin(1);
+  explorer.start(0n);
+  for (let at = 0; at < 250; at += 1) crew[0]?.report(slice(`${at + 1}`, [{ seed: `v4:${at}` }]));
+  expect([explorer.totals.failed, explorer.totals.findings.length]).toEqual([250, 200]);
+});
 
 test('each worker has its own seeds, and the last seed is followed by the first', () => {
   const { explorer, crew } = begin(3);

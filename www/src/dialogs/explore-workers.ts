@@ -18,6 +18,7 @@ const SEEDS = 2n ** 64n;
 const WORKERS_MAX = 8;
 /** After this many crashes no worker is started again. */
 const DEATHS_MAX = 20;
+/** Later findings are only counted. */
 const FINDINGS_MAX = 200;
 /** The interval between updates of the totals, in ms. */
 const EVERY = 1000;
@@ -25,6 +26,8 @@ const EVERY = 1000;
 export interface ExploreOrder {
   readonly kind: 'explore';
   readonly first: string;
+  /** The ids of the bugs that every cluster has. */
+  readonly bugs: readonly string[];
   /** Explore seeds one by one, because one of the next is expected to crash the core. */
   readonly single: boolean;
   readonly module?: WebAssembly.Module | undefined;
@@ -38,7 +41,7 @@ export type Order = ExploreOrder | ShrinkOrder;
 
 export type Report =
   | { readonly kind: 'explored'; readonly view: ExplorationView }
-  | { readonly kind: 'shrunk'; readonly view: ShrinkView; readonly story: string | undefined }
+  | { readonly kind: 'shrunk'; readonly view: ShrinkView; readonly story: string }
   | {
       readonly kind: 'failed';
       readonly stage: 'load' | 'run';
@@ -53,9 +56,9 @@ export type Hire = (order: Order, report: (report: Report) => void) => () => voi
 export function explorer(tools: Tools, order: ExploreOrder): (ms: number) => Report {
   let next = order.first;
   return (ms) => {
-    const view = tools.explore(next, order.single ? 1 : 10_000, ms);
+    const view = tools.explore(next, order.single ? 1 : 10_000, ms, order.bugs);
     // The last seed is followed by the first.
-    next = view.seeds === 0 || next === view.next ? `${LATEST}0` : view.next;
+    next = view.seeds === 0 || next === view.next ? `${versionOf(next)}0` : view.next;
     return { kind: 'explored', view };
   };
 }
@@ -81,6 +84,8 @@ export interface Totals {
   /** In virtual ms. */
   readonly ticks: number;
   readonly events: number;
+  /** The number of seeds with a finding, and the first of these findings. */
+  readonly failed: number;
   readonly findings: readonly FindingView[];
   /** The number of workers that crashed. */
   readonly deaths: number;
@@ -96,30 +101,36 @@ const NOTHING: Totals = {
   rate: 0,
   ticks: 0,
   events: 0,
+  failed: 0,
   findings: [],
   deaths: 0,
   trouble: '',
 };
 
+/** The search with one set of bugs. */
 export class Explorer {
-  /** Called at the beginning and the end, for each finding, and otherwise at most once a second. */
+  /** Called at the beginning and the end, for each listed finding, and otherwise at most once a second. */
   onchange: () => void = () => {};
 
   #totals = NOTHING;
   #ends = new Map<number, () => void>();
   #began = 0;
   #told = 0;
+  #version = LATEST;
+  readonly #bugs: readonly string[];
   readonly #hire: Hire;
   readonly #alone: Hire;
   readonly #workers: number;
   readonly #now: () => number;
 
   constructor(
+    bugs: readonly string[],
     hire: Hire,
     alone: Hire,
     workers: number = workersFor(globalThis.navigator?.hardwareConcurrency),
     now: () => number = () => performance.now(),
   ) {
+    this.#bugs = bugs;
     this.#hire = hire;
     this.#alone = alone;
     this.#workers = workers;
@@ -130,8 +141,9 @@ export class Explorer {
     return this.#totals;
   }
 
-  start(first: bigint = randomSeed()): void {
+  start(first: bigint = randomSeed(), version = LATEST): void {
     this.stop();
+    this.#version = version;
     this.#totals = { ...NOTHING, running: true };
     this.#began = this.#now();
     for (let k = 0; k < this.#workers; k += 1) {
@@ -151,7 +163,7 @@ export class Explorer {
   #send(worker: number, first: bigint, single: boolean, hire: Hire): void {
     let next = first;
     let ended = false;
-    const order: Order = { kind: 'explore', first: `${LATEST}${first}`, single };
+    const order: Order = { kind: 'explore', first: `${this.#version}${first}`, bugs: this.#bugs, single };
     const end = hire(order, (report) => {
       if (ended) return;
       if (report.kind === 'explored') {
@@ -171,16 +183,17 @@ export class Explorer {
   }
 
   #add(view: ExplorationView): void {
-    const { seeds, ticks, events, findings } = this.#totals;
+    const { seeds, ticks, events, failed, findings } = this.#totals;
     this.#totals = {
       ...this.#totals,
       seeds: seeds + view.seeds,
       ticks: ticks + view.ticks,
       events: events + view.events,
+      failed: failed + view.findings.length,
       findings: [...findings, ...view.findings].slice(0, FINDINGS_MAX),
       rate: this.#rate(view.seeds),
     };
-    if (view.findings.length > 0 || EVERY <= this.#now() - this.#told) this.#tell();
+    if (findings.length < this.#totals.findings.length || EVERY <= this.#now() - this.#told) this.#tell();
   }
 
   #died(
@@ -203,8 +216,9 @@ export class Explorer {
       const deaths = this.#totals.deaths + 1;
       this.#totals = { ...this.#totals, deaths };
       if (single) {
-        const finding = { seed: `${LATEST}${next}`, kind: 'panic', at: 0, sentence: detail, code: '', facts: {} };
-        this.#totals = { ...this.#totals, findings: [...this.#totals.findings, finding] };
+        const finding = { seed: `${this.#version}${next}`, kind: 'panic', at: 0, sentence: detail, code: '', facts: {} };
+        const { failed, findings } = this.#totals;
+        this.#totals = { ...this.#totals, failed: failed + 1, findings: [...findings, finding] };
       }
       // A crash on the page's thread destroys its core, but each worker has its own. The next worker explores seeds one
       // by one until the one that crashed is known, and then continues after it.
@@ -238,6 +252,11 @@ export class Explorer {
 /** The number of a seed such as `v4:42`. */
 export function numberOf(seed: string): bigint {
   return BigInt(seed.replace(VERSION, ''));
+}
+
+/** What is written before the number of a seed; empty for a plain number. */
+export function versionOf(seed: string): string {
+  return VERSION.exec(seed)?.[0] ?? '';
 }
 
 /** All processor cores except the one that draws the page. */

@@ -5,10 +5,14 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { compileTools } from '../engine/tools-module.ts';
 import { texts } from '../i18n/texts.ts';
 import { breachText } from '../narration/violation-text.ts';
-import { loadTools, type FindingView } from '../engine/engine.ts';
+import { loadCore, loadTools, type EngineReader, type FindingView } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import { parseSeed } from '../player/numbers.ts';
-import { Explorer, LATEST, numberOf, pageThread, VERSION, worker, type Report } from './explore-workers.ts';
+import { writeLink } from '../simulation/run-link.ts';
+import { bugName, fetchExhibits, type Exhibit } from './bug-catalog.ts';
+import { Shrinks, type Shrink, type ShownRun } from './explore-shrinks.ts';
+import { withViolationIn } from './explore-story.ts';
+import { Explorer, LATEST, numberOf, pageThread, versionOf, worker } from './explore-workers.ts';
 import { errorText, grouped, isTextKey, timeText, type Say } from '../i18n/translate.ts';
 import { explore } from '../i18n/en/explore.ts';
 import { explore as chinese } from '../i18n/zh-cn/explore.ts';
@@ -16,13 +20,12 @@ import { isCommand } from '../ui/command-key.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface ExploreActions {
-  /** Opens the run of a seed at a moment. Resolves to the error, or to undefined. */
-  readonly openSeed: (seed: string, tick: number) => Promise<LabError | undefined>;
+  /** Opens a link or a scenario file. Resolves to the error, or to undefined. */
   readonly openText: (text: string, name: string) => Promise<LabError | undefined>;
-  /** The run of a seed as a scenario. */
-  readonly scenarioOf: (seed: string) => Promise<string>;
-  /** The current session as a scenario, if it has a violation. */
-  readonly failing: () => string | undefined;
+  /** Plays the run that was opened, unless the reader should start it. */
+  readonly play: () => void;
+  /** The run on the screen. */
+  readonly run: () => Omit<ShownRun, 'violation'> & { readonly engine: EngineReader | undefined };
 }
 
 const sayIn = texts(explore, chinese);
@@ -33,10 +36,7 @@ const BEFORE = 300;
 /** The interval between two sentences for screen readers, in ms. */
 const SPOKEN_EVERY = 10_000;
 
-interface Shrinking {
-  readonly report: Report | undefined;
-  readonly running: boolean;
-}
+const HIRES = [worker(compileTools), pageThread(loadTools)] as const;
 
 export class KvraftExplorer extends Sheet {
   static override styles = [
@@ -69,6 +69,15 @@ export class KvraftExplorer extends Sheet {
       .finding .row {
         margin-top: var(--gap-1);
       }
+      .bugs {
+        margin-top: var(--gap-2);
+      }
+      .shrink {
+        width: 100%;
+      }
+      .finding .shrink {
+        margin-top: var(--gap-1);
+      }
       .row > label {
         flex: none;
       }
@@ -76,25 +85,34 @@ export class KvraftExplorer extends Sheet {
   ];
   static override properties = {
     act: { attribute: false },
+    bugs: { attribute: false, hasChanged: (now: unknown, before: unknown) => String(now) !== String(before) },
+    inLesson: { attribute: false },
+    identity: { attribute: false },
     trouble: { state: true },
-    shrinking: { state: true },
+    exhibits: { state: true },
   };
 
   declare act: ExploreActions;
+  /** The bugs that are switched on in the run. */
+  declare bugs: readonly string[];
+  /** A lesson's bugs and violations are not the reader's, and may be the answer to its question. */
+  declare inLesson: boolean;
+  /** That of the run, so that the open sheet follows another run. */
+  declare identity: unknown;
   declare trouble: string;
-  declare shrinking: Shrinking | undefined;
+  declare exhibits: ReadonlyMap<string, Exhibit>;
 
-  readonly #explorer = new Explorer(worker(compileTools), pageThread(loadTools));
-  readonly #shrinkHire = [worker(compileTools), pageThread(loadTools)] as const;
-  #endShrinking: () => void = () => {};
+  /** The search of each set of bugs. Only that of the present set runs, and is shown. */
+  readonly #explorers = new Map<string, Explorer>();
+  readonly #shrinks = new Shrinks(...HIRES);
   #spoken = 0;
   #status = '';
 
   constructor() {
     super();
     this.trouble = '';
-    this.shrinking = undefined;
-    this.#explorer.onchange = () => this.requestUpdate();
+    this.exhibits = new Map();
+    this.#shrinks.onchange = () => this.requestUpdate();
   }
 
   /** The current session may have a violation since the sheet was last open. */
@@ -102,16 +120,48 @@ export class KvraftExplorer extends Sheet {
     this.requestUpdate();
   }
 
-  /** Shrinks the current session, if it has a violation. */
+  /** Shrinks the current session, if it has a violation and no result yet. */
   shrinkSession(): void {
-    const failing = this.act.failing();
-    if (failing !== undefined) this.#shrink(failing);
+    const { engine } = this.act.run();
+    const shown = this.#shown();
+    const known = this.#shrinks.of(shown) ?? this.#shrinks.behind(shown);
+    if (engine === undefined || shown.violation === undefined || known?.isRunning || known?.best?.view.done) return;
+    this.trouble = '';
+    this.#shrinks.start(shown, engine.export());
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#explorer.stop();
-    this.#endShrinking();
+    this.#shrinks.stop();
+  }
+
+  protected override willUpdate(): void {
+    const present = this.#explorer;
+    for (const other of this.#explorers.values()) if (other !== present) other.stop();
+  }
+
+  /** The bugs of the search. They are sorted, because a run that is opened has them in the catalogue's order. */
+  get #bugs(): readonly string[] {
+    return this.inLesson ? [] : [...new Set(this.bugs)].sort();
+  }
+
+  get #explorer(): Explorer {
+    const bugs = this.#bugs;
+    let explorer = this.#explorers.get(bugs.join());
+    if (explorer === undefined) {
+      explorer = new Explorer(bugs, ...HIRES);
+      explorer.onchange = () => this.requestUpdate();
+      this.#explorers.set(bugs.join(), explorer);
+      if (0 < bugs.length) void fetchExhibits().then((exhibits) => (this.exhibits = exhibits));
+    }
+    return explorer;
+  }
+
+  #shown(): ShownRun {
+    const { identity, branch, engine } = this.act.run();
+    const first = this.inLesson ? undefined : engine?.violations()[0];
+    return { identity, branch, violation: first && `${first.tick} ${first.text}` };
   }
 
   get #say(): Say<typeof explore> {
@@ -123,6 +173,7 @@ export class KvraftExplorer extends Sheet {
     return html`
       <h2>${this.#say('explore.title')}</h2>
       <p class="muted">${this.#say('explore.note')}</p>
+      <p class="bugs" data-testid="explore-bugs">${this.#aboutBugs()}</p>
       <div class="row">
         <label for="first">${this.#say('explore.first')}</label>
         <input
@@ -140,7 +191,7 @@ export class KvraftExplorer extends Sheet {
         </button>
       </div>
       ${totals.running || totals.seeds > 0 || totals.trouble !== '' ? this.#counts() : nothing}
-      ${totals.findings.map((finding) => this.#finding(finding))} ${this.#shrinking()}
+      ${this.#currentRun()}
       <section>
         <div class="row">
           <label for="any">${this.#say('explore.any')}</label>
@@ -159,12 +210,20 @@ export class KvraftExplorer extends Sheet {
           ${this.trouble === '' ? nothing : html`<p>${this.trouble}</p>`}
         </div>
       </section>
+      ${totals.findings.map((finding) => this.#finding(finding))}
       <div class="hidden-text" role="status">${this.#spokenStatus()}</div>
     `;
   }
 
+  #aboutBugs(): string {
+    if (this.inLesson) return this.#say('explore.lesson');
+    if (this.#bugs.length === 0) return this.#say('explore.correct');
+    const names = this.#bugs.map((bug) => `“${bugName(bug, this.exhibits, this.language)}”`);
+    return this.#say('explore.bugs', { count: names.length, names: new Intl.ListFormat(this.language).format(names) });
+  }
+
   #counts(): TemplateResult {
-    const { seeds, rate, ticks, events, findings, deaths, trouble, ...how } =
+    const { seeds, rate, ticks, events, failed, findings, deaths, trouble, ...how } =
       this.#explorer.totals;
     const hours = ticks / 3_600_000;
     const count = (key: 'seeds' | 'rate' | 'hours' | 'events' | 'findings', value: string) =>
@@ -176,7 +235,7 @@ export class KvraftExplorer extends Sheet {
       <dl class="counts">
         ${count('seeds', grouped(seeds))} ${count('rate', grouped(rate))}
         ${count('hours', hours < 100 ? hours.toFixed(1) : grouped(hours))}
-        ${count('events', grouped(events))} ${count('findings', grouped(findings.length))}
+        ${count('events', grouped(events))} ${count('findings', grouped(failed))}
       </dl>
       <p class="muted">
         ${
@@ -188,6 +247,7 @@ export class KvraftExplorer extends Sheet {
                 ? this.#say('explore.none')
                 : nothing
         }
+        ${findings.length < failed ? this.#say('explore.listed', { count: findings.length }) : nothing}
         ${deaths === 0 ? nothing : this.#say('explore.deaths', { count: deaths })}
       </p>
       ${trouble === '' ? nothing : html`<p role="alert">${this.#say('explore.gave-up', { detail: trouble })}</p>`}
@@ -195,12 +255,12 @@ export class KvraftExplorer extends Sheet {
   }
 
   #spokenStatus(): string {
-    const { seeds, findings, running } = this.#explorer.totals;
+    const { seeds, failed, running } = this.#explorer.totals;
     const now = performance.now();
     if (seeds === 0) this.#status = '';
     else if (!running || this.#status === '' || SPOKEN_EVERY <= now - this.#spoken) {
       this.#spoken = now;
-      const facts = { count: Number(seeds), seeds: grouped(seeds), findings: findings.length };
+      const facts = { count: Number(seeds), seeds: grouped(seeds), findings: failed };
       this.#status = this.#say('explore.status', facts);
     }
     return this.#status;
@@ -212,9 +272,14 @@ export class KvraftExplorer extends Sheet {
     const judge = `judge.${kind}`;
     const other = `finding.${kind}`;
     const name = isTextKey(judge) ? t(judge) : isOwn(other) ? this.#say(other) : kind;
+    const bugs = this.#bugs;
+    const source = [seed, ...bugs].join(' ');
+    const shrunk = this.#shrinks.of(source);
     const shrink = async (): Promise<void> => {
       try {
-        this.#shrink(await this.act.scenarioOf(seed));
+        const [core, tools] = await Promise.all([loadCore(), loadTools()]);
+        this.trouble = '';
+        this.#shrinks.start(source, core.scriptOf(tools.linkOfSeed(seed, bugs)));
       } catch (error) {
         this.trouble = this.#say('explore.failed', { detail: errorText(toLabError(error), this.language) });
       }
@@ -231,91 +296,72 @@ export class KvraftExplorer extends Sheet {
           ${this.#say('explore.open')}
         </button>
         ${
-          isTextKey(judge)
+          isTextKey(judge) && shrunk === undefined
             ? html`<button aria-label=${`${this.#say('explore.shrink')}: ${seed}`} @click=${() => void shrink()}>
                 ${this.#say('explore.shrink')}
               </button>`
             : nothing
         }
       </div>
+      ${shrunk === undefined ? nothing : this.#shrinking(shrunk, true)}
     </div>`;
   }
 
-  #shrinking(): TemplateResult | typeof nothing {
-    const { shrinking } = this;
-    if (shrinking === undefined) {
-      const failing = this.act.failing();
-      if (failing === undefined) return nothing;
-      return html`<section>
-        <p>${this.#say('explore.current')}</p>
-        <button data-testid="shrink" @click=${() => this.#shrink(failing)}>${this.#say('explore.shrink')}</button>
-      </section>`;
-    }
-    const { report, running } = shrinking;
-    const cancel = (): void => {
-      this.#endShrinking();
-      this.shrinking = undefined;
-    };
-    const shrunk = report?.kind === 'shrunk' ? report : undefined;
-    const { story } = shrunk ?? {};
-    const name = this.#say('explore.shrink');
-    return html`<section>
-      <h3>${name}</h3>
-      <div role="status" data-testid="shrinking">
-        ${
-          shrunk === undefined
-            ? nothing
-            : html`<p>
-                ${this.#say('explore.shrinking', {
-                  count: shrunk.view.trials,
-                  trials: grouped(shrunk.view.trials),
-                  actions: shrunk.view.actions,
-                  servers: shrunk.view.servers,
-                })}
-                ${shrunk.view.done ? html`<br />${this.#say('explore.shrunk')}` : nothing}
-              </p>`
-        }
-        ${report?.kind === 'failed' ? html`<p>${this.#say('explore.failed', { detail: report.detail })}</p>` : nothing}
-      </div>
-      <div class="row">
-        ${
-          story === undefined
-            ? nothing
-            : html`<button
-                class="primary"
-                data-testid="shrunk-open"
-                @click=${() => {
-                  cancel();
-                  void this.#done(this.act.openText(story, name));
-                }}
-              >
-                ${this.#say('explore.story')}
-              </button>`
-        }
-        <button @click=${cancel}>${running ? this.#say('explore.cancel') : this.t('notice.close')}</button>
-      </div>
+  #currentRun(): TemplateResult | typeof nothing {
+    const shown = this.#shown();
+    const own = this.#shrinks.of(shown);
+    const behind = this.#shrinks.behind(shown);
+    const shrink = own ?? behind;
+    if (shrink === undefined && shown.violation === undefined) return nothing;
+    const isOffered = shown.violation !== undefined && own === undefined && behind?.best?.view.done !== true;
+    return html`<section data-testid="explore-current">
+      <p>${this.#say(shrink === undefined || shrink === own ? 'explore.current' : 'explore.current.shrunk')}</p>
+      ${shrink === undefined ? nothing : this.#shrinking(shrink, shrink === own)}
+      ${isOffered ? html`<button data-testid="shrink" @click=${this.shrinkSession}>${this.#say('explore.shrink')}</button>` : nothing}
     </section>`;
   }
 
-  #shrink(json: string): void {
-    this.#endShrinking();
-    this.trouble = '';
-    this.shrinking = { report: undefined, running: true };
-    const [hire, alone] = this.#shrinkHire;
-    let told = 0;
-    const heard = (by: typeof hire) => (report: Report): void => {
-      if (report.kind === 'failed' && report.stage === 'load' && by === hire) {
-        this.#endShrinking = alone({ kind: 'shrink', json }, heard(alone));
-        return;
+  /** The progress or the result of a shrink. It has no buttons if its result is on the screen. */
+  #shrinking(shrink: Shrink, hasButtons: boolean): TemplateResult {
+    const { best, trouble, isRunning } = shrink;
+    const play = async (story: string): Promise<LabError | undefined> =>
+      this.act.openText(withViolationIn(this.t, story, await loadCore()), this.#say('explore.shrink'));
+    const open = async (story: string): Promise<ShownRun | undefined> =>
+      (await this.#opens(() => play(story))) ? this.#shown() : undefined;
+    return html`<div class="shrink">
+      <div role="status" data-testid="shrinking">
+        ${
+          best === undefined
+            ? nothing
+            : html`<p>
+                ${this.#say('explore.shrinking', {
+                  count: best.view.trials,
+                  trials: grouped(best.view.trials),
+                  actions: best.view.actions,
+                  servers: best.view.servers,
+                })}
+                ${best.view.done ? html`<br />${this.#say('explore.shrunk')}` : nothing}
+              </p>`
+        }
+        ${trouble === undefined ? nothing : html`<p>${this.#say('explore.failed', { detail: trouble })}</p>`}
+      </div>
+      ${
+        hasButtons
+          ? html`<div class="row">
+              ${
+                best === undefined
+                  ? nothing
+                  : html`<button class="primary" data-testid="shrunk-open" @click=${() => void this.#shrinks.open(shrink, open)}>
+                      ${this.#say('explore.story')}
+                    </button>`
+              }
+              <button @click=${() => this.#shrinks.forget(shrink)}>
+                ${isRunning ? this.#say('explore.cancel') : this.t('notice.close')}
+              </button>
+            </div>`
+          : nothing
       }
-      const over = report.kind === 'failed' || (report.kind === 'shrunk' && report.view.done);
-      const now = performance.now();
-      if (!over && now - told < 1000) return;
-      told = now;
-      this.shrinking = { report, running: !over };
-      if (over) this.#endShrinking();
-    };
-    this.#endShrinking = hire({ kind: 'shrink', json }, heard(hire));
+    </div>`;
   }
 
   readonly #toggle = (): void => {
@@ -326,7 +372,7 @@ export class KvraftExplorer extends Sheet {
   #start(): void {
     const typed = this.#typed('#first');
     if (typed === '') this.#explorer.start();
-    else if (typed !== undefined) this.#explorer.start(numberOf(typed));
+    else if (typed !== undefined) this.#explorer.start(numberOf(typed), versionOf(typed) || LATEST);
   }
 
   readonly #openAny = (): void => {
@@ -338,21 +384,28 @@ export class KvraftExplorer extends Sheet {
   /** The seed in a field; undefined if the field is empty or invalid, which is reported. */
   #typed(field: string): string | undefined {
     const text = this.renderRoot.querySelector<HTMLInputElement>(field)?.value.trim() ?? '';
-    const version = VERSION.exec(text.toLowerCase())?.[0] ?? '';
+    const version = versionOf(text.toLowerCase());
     const number = text === '' ? '' : parseSeed(text.slice(version.length));
     const seed = number === undefined ? undefined : version + number;
     this.trouble = seed === undefined ? this.#say('explore.bad-seed') : '';
     return seed;
   }
 
-  #open(seed: string, tick: number): Promise<void> {
-    return this.#done(this.act.openSeed(seed, tick));
+  async #open(seed: string, tick: number): Promise<void> {
+    const bugs = this.#bugs;
+    const open = async (): Promise<LabError | undefined> => {
+      const link = (await loadTools()).linkOfSeed(seed, bugs);
+      return this.act.openText(`#r=${writeLink(link, { at: tick === 0 ? undefined : tick })}`, seed);
+    };
+    if (await this.#opens(open)) this.act.play();
   }
 
-  async #done(opening: Promise<LabError | undefined>): Promise<void> {
-    const error = await opening;
+  /** Whether a run has opened. The sheet then closes, and otherwise shows the error. */
+  async #opens(open: () => Promise<LabError | undefined>): Promise<boolean> {
+    const error = await open().catch(toLabError);
     this.trouble = error === undefined ? '' : errorText(error, this.language);
     if (error === undefined) this.close();
+    return error === undefined;
   }
 }
 

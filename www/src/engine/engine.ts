@@ -135,10 +135,10 @@ export interface Core {
 
 /** A separate core, fetched when it is first needed. */
 export interface Tools {
-  /** Runs seeds from `first` on, at most `count`, within `milliseconds`; at least one. */
-  explore(first: string, count: number, milliseconds: number): ExplorationView;
-  /** A link to the run of a seed that was explored. */
-  linkOfSeed(seed: string): string;
+  /** Runs seeds from `first` on, at most `count`, within `milliseconds`; at least one. Their servers have these `bugs`. */
+  explore(first: string, count: number, milliseconds: number, bugs: readonly string[]): ExplorationView;
+  /** A link to the run of a seed that was explored with these bugs. */
+  linkOfSeed(seed: string, bugs: readonly string[]): string;
   /** Shrinks a scenario in which a judge reports a violation. */
   shrinker(json: string): Pick<Shrinker, 'advance' | 'story'>;
   /** A client history from a file, judged. Throws a `LabError` that names the line. */
@@ -191,7 +191,7 @@ export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module
   await (compiled === undefined ? wasm.default() : wasm.default({ module_or_path: compiled }));
   return {
     explore: (...slice) => guard(() => wasm.explore(...slice)),
-    linkOfSeed: (seed) => guard(() => wasm.link_of_seed(seed)),
+    linkOfSeed: (seed, bugs) => guard(() => wasm.link_of_seed(seed, bugs)),
     shrinker: (json) => guard(() => new wasm.Shrinker(json)),
     historyFile: (bytes) => guard(() => new wasm.HistoryFile(bytes)),
   };

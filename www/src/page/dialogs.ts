@@ -7,7 +7,6 @@ import type { SettingsActions } from '../dialogs/settings.ts';
 import type { ShareActions } from '../dialogs/share.ts';
 import type { StatisticsActions } from '../dialogs/statistics.ts';
 import { isLocal, publicPage } from '../embed/hosted-page.ts';
-import { loadTools } from '../engine/engine.ts';
 import { withBugs } from '../engine/settings.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
@@ -90,17 +89,9 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
     election: screen,
     watch: (scenario) => void opener.watch(scenario),
     explorer: {
-      openSeed: (seed, tick) => {
-        const open = async (): Promise<void> => {
-          const tools = await loadTools();
-          run.open.link(tools.linkOfSeed(seed));
-          if (0 < tick) run.travel.jumpTo(tick);
-        };
-        return opener.try(seed, open, false);
-      },
       openText,
-      scenarioOf: async (seed) => run.open.core.scriptOf((await loadTools()).linkOfSeed(seed)),
-      failing: () => (0 < run.view.violations ? run.engine?.export() : undefined),
+      play: () => opener.start(),
+      run: () => ({ identity: run.identity, branch: run.travel.branch, engine: run.engine }),
     },
   };
 }
@@ -176,6 +167,9 @@ export function dialogs(
       popover
       role="dialog"
       aria-label=${t('explore.label')}
+      .bugs=${run.faults}
+      .inLesson=${guide?.kind === 'lesson'}
+      .identity=${run.identity}
       .act=${act.explorer}
       @beforetoggle=${onToggle}
     ></kvraft-explorer>

@@ -2,7 +2,10 @@
 export const explore = {
   'explore.title': 'Explore random faults',
   'explore.note':
-    'Each seed gives a random cluster of our Raft with random faults, and all checkers watch it. No seed should violate a property.',
+    'Each seed gives a random cluster of our Raft with random faults, and all checkers watch it.',
+  'explore.correct': 'No bug is switched on, so no seed should violate a property.',
+  'explore.bugs': 'Every cluster has {count, plural, one {the bug} other {the bugs}} of your run: {names}.',
+  'explore.lesson': 'The search uses the correct Raft, whatever the lesson shows. No seed should violate a property.',
   'explore.first': 'First seed',
   'explore.first.any': 'any',
   'explore.start': 'Start',
@@ -13,11 +16,12 @@ export const explore = {
   'explore.events': 'Events',
   'explore.findings': 'Findings',
   'explore.status': '{count, plural, one {{seeds} seed} other {{seeds} seeds}} explored, {findings, plural, one {{findings} finding} other {{findings} findings}}',
-  'explore.running': 'Exploring; workers: {workers}',
+  'explore.running': 'Exploring; workers: {workers}.',
   'explore.alone': 'No worker could be started here: the page explores between its frames.',
   'explore.deaths': 'Workers that stopped and were replaced: {count}',
   'explore.gave-up': 'Exploring stopped by itself: {detail}',
   'explore.none': 'Nothing has failed.',
+  'explore.listed': 'The first {count} findings are listed.',
   'explore.open': 'Open this seed',
   'explore.shrink': 'Shrink',
   'explore.seed': 'Seed {seed}',
@@ -26,6 +30,7 @@ export const explore = {
   'explore.any.go': 'Open',
   'explore.bad-seed': 'This is not a seed; expected a whole number from 0 to 18446744073709551615, with or without v4: before it.',
   'explore.current': 'A property is violated in the current run.',
+  'explore.current.shrunk': 'The current run is the result of shrinking.',
   'explore.shrinking':
     '{count, plural, one {{trials} try} other {{trials} tries}}: {actions, plural, one {{actions} action} other {{actions} actions}}, {servers, plural, one {{servers} server} other {{servers} servers}} left',
   'explore.cancel': 'Cancel',
