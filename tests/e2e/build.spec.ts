@@ -196,9 +196,4 @@ test('a link opens our solution beside the reader’s own text, unless solutions
   await page.goto('./?lang=en#build&solution');
   await expect(editorOf(page).getByRole('option')).toHaveText(['solution.mjs', /^raft\.mjs/]);
   await expect(page).toHaveURL(/#build&stage=hunt$/);
-  await page.getByTestId('stage-lead').click();
-  await page.getByTestId('editor-check').click();
-  await expect
-    .poll(() => page.evaluate(() => localStorage.getItem('kvraft-lab.stage.lead')), LONG)
-    .toContain('solution.mjs');
 });

@@ -17,7 +17,12 @@ const bytes = (name: string) => readFileSync(new URL(`../../${name}`, import.met
 const TRACE = clearedVote([]);
 const source = new File([SOURCE], 'raft.go');
 const host = { requestUpdate: () => undefined } as ReactiveControllerHost;
-const newIntake = (): Intake => new Intake(host, async () => 'evidence');
+const newIntake = (): Intake =>
+  new Intake(
+    host,
+    async () => 'evidence',
+    () => {},
+  );
 const keptNames = async (): Promise<readonly string[]> => (await keptFiles()).map(({ name }) => name);
 let stored: StoredRuns;
 

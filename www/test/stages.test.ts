@@ -174,11 +174,11 @@ test('a passing text is kept, in a full storage for as long as the tab', () => {
   };
   vi.stubGlobal('localStorage', storage);
   expect([passed('vote')?.text, stageToGoOn().id]).toEqual(['// first', 'lead']);
-  notePassed('lead', { name: 'a', text: 'b' });
+  notePassed(STAGES[1]!, { name: 'a', text: 'b' });
   const stored = kept.get('kvraft-lab.stage.lead');
   expect(JSON.parse(stored!)).toMatchObject({ version: 1, name: 'a', text: 'b' });
   storage.setItem = () => expect.unreachable();
-  notePassed('lead', { name: 'a', text: 'c' });
+  notePassed(STAGES[1]!, { name: 'a', text: 'c' });
   expect([passed('lead')?.text, kept.get('kvraft-lab.stage.lead')]).toEqual(['c', stored]);
 });
 

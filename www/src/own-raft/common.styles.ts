@@ -1,6 +1,17 @@
 import { css } from 'lit';
 
 export const commonStyles = css`
+  /* Above a result of code that the reader has changed since. */
+  .stale {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0 var(--gap-2);
+    padding: var(--gap-1) var(--gap-3);
+    border: 1.5px dashed var(--ink);
+    border-radius: var(--round-2);
+  }
   .panel {
     min-width: 0;
     min-height: 0;

@@ -18,12 +18,15 @@ import type { KvraftLivePill, PillActions } from './live/pill.ts';
 import { sayLive } from './feed/texts.ts';
 import { keptList, keptStanding, notices, noticeStyles, type KeptActions } from './intake/notices.ts';
 import { sayingOf, type Pass } from './intake/opened.ts';
+import { trialOf, type Trial } from './intake/trial.ts';
 import type { Program } from './program/program.ts';
 import { idsText, readingCard, readingText, type CardActions } from './intake/reading-card.ts';
 import './result/result.ts';
 import type { KvraftOwnResult } from './result/result.ts';
 import { roomStyles } from './room.styles.ts';
-import type { EditorHost } from './controls/source.ts';
+import type { EditorHost, How } from './controls/source.ts';
+import { authors, type Editable } from './sandbox/author.ts';
+import { kindOf } from './sandbox/sandbox.ts';
 import { speechIn } from './speech.ts';
 import { ticketIn } from './program/ticket.ts';
 
@@ -31,6 +34,12 @@ import { ticketIn } from './program/ticket.ts';
 type WithPicker = Window & {
   showOpenFilePicker?(options: { multiple: true }): Promise<readonly FileSystemFileHandle[]>;
 };
+
+/** The open editor, with the dropped script that it was opened for, and whether a run is beside it, or its checks. */
+interface Editor {
+  dropped: Program | undefined;
+  showsRun: boolean;
+}
 
 export class KvraftOwnRaft extends Translated {
   static override properties = {
@@ -44,10 +53,13 @@ export class KvraftOwnRaft extends Translated {
   declare pass: Pass;
   /** Is called when the room has changed the address. */
   declare moved: () => void;
-  readonly #intake = new Intake(this, (content, name) => this.pass(content, name));
-  readonly #live = new LiveHost(this, this.#intake);
-  /** The open editor, with the dropped script that it was opened for, and whether a run is beside it, or its checks. */
-  #editor: { dropped: Program | undefined; showsRun: boolean } | undefined;
+  readonly #intake = new Intake(
+    this,
+    (content, name) => this.pass(content, name),
+    (how) => void this.#run({ how }),
+  );
+  readonly #live = new LiveHost(this, this.#intake, () => this.#renew());
+  #editor: Editor | undefined;
   #speech = speechIn('en');
   /** What this tab showed before a reload, until the room is entered. */
   #recalled = recalledShown();
@@ -56,6 +68,10 @@ export class KvraftOwnRaft extends Translated {
   #isFetchingEditor = false;
   /** Whether the reader has given files. The run from before a reload must not replace them. */
   #hasFiles = false;
+  /** Whether the room says that the text has changed since its run. */
+  #showsStale = false;
+  /** The number of drops that are being opened. The editor's text must not replace a program among them. */
+  #openings = 0;
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -74,7 +90,7 @@ export class KvraftOwnRaft extends Translated {
     const [intake, recalled] = [this.#intake, this.#recalled];
     this.#recalled = undefined;
     this.#hasFiles ||= files !== undefined;
-    const [looked, before] = [intake.keeper.look(), intake.program];
+    const looked = intake.keeper.look();
     // A link asks for a program, for the editor, or for real servers.
     const isForEditor = /^#build\b|&editor\b/.test(location.hash);
     if (location.hash.replace(NO_SOLUTIONS, '') === ADDRESS) this.#editor = undefined;
@@ -89,9 +105,6 @@ export class KvraftOwnRaft extends Translated {
     if (files !== undefined) await this.#open(files, handles);
     this.requestUpdate();
     await this.updateComplete;
-    // The next build is tested at once, unless a link names its run.
-    if (intake.program !== before && !this.#live.isWanted && ticketIn(location.hash) === undefined)
-      intake.program?.controls.test();
     const find = (what: string) => this.renderRoot.querySelector<HTMLElement>(what);
     if (this.#editor?.showsRun === false) find('kvraft-editor')?.focus();
     else if (intake.problem === undefined)
@@ -111,12 +124,17 @@ export class KvraftOwnRaft extends Translated {
   async #open(files: readonly File[] | Promise<readonly File[]>, handles?: Handles): Promise<void> {
     const before = this.#intake.program?.program;
     const given = await Promise.resolve(files).catch(() => []);
+    const trial = this.#live.isShown ? undefined : await trialOf(this.#intake);
     const [script, editor] = [given.length === 1 ? given.find(({ name }) => isScript(name)) : undefined, this.#editor];
-    if (editor !== undefined && script !== undefined) return this.#checkDropped(editor, script);
+    if (editor !== undefined && script !== undefined) return this.#editDropped(editor, script, trial);
     if (editor !== undefined && given.length > 0) editor.showsRun = true;
     const others = await this.#live.sift(given);
-    if (others === given) await this.#intake.open(files, handles);
-    else if (others.length > 0) await this.#intake.open(others);
+    const isAskedFor = this.#live.wish !== undefined;
+    if (others.length > 0 || others === given) {
+      this.#openings++;
+      await (others === given ? this.#intake.open(files, handles) : this.#intake.open(others));
+      this.#openings--;
+    }
     const { program } = this.#intake.program ?? {};
     // The editor must not show one text while another one runs.
     if (this.#editor !== undefined && program !== undefined && program !== before) {
@@ -124,12 +142,25 @@ export class KvraftOwnRaft extends Translated {
       if (this.#editor === undefined) this.#editorHost.showAddress('#own-raft');
     }
     if (others.length > 0 && this.#intake.program === undefined && this.#intake.shown !== undefined) this.#live.leave();
+    if (program !== undefined && program !== before && !isAskedFor)
+      await this.#tryBuild(trial?.kind === kindOf(program) ? trial : undefined);
+    else if (editor !== undefined && isAskedFor && others.length < given.length) await this.#runEdited({ how: 'live' });
   }
 
-  async #checkDropped(editor: { dropped: Program | undefined }, script: File): Promise<void> {
+  /** Runs a build that was just dropped as the one before it was run. A link names its own run, which begins by itself. */
+  async #tryBuild(trial: Trial | undefined): Promise<void> {
+    const isLinked = ticketIn(location.hash) !== undefined;
+    if (trial === undefined && (this.#live.isWanted || isLinked)) return;
+    await this.#editorElement();
+    await this.#run(trial ?? { how: 'tests' });
+  }
+
+  async #editDropped(editor: Editor, script: File, trial: Trial | undefined): Promise<void> {
     try {
       editor.dropped = await programOf(script);
-      void (await this.#editorElement())?.check();
+      const element = await this.#editorElement();
+      if (editor.showsRun && this.#intake.maker !== undefined) await this.#runEdited(trial ?? { how: this.#lastWay });
+      else void element?.check();
     } catch (error) {
       this.#intake.problem = { name: script.name, saying: sayingOf(error) };
     }
@@ -162,7 +193,8 @@ export class KvraftOwnRaft extends Translated {
   }
 
   readonly #editorHost: EditorHost = {
-    run: (...order) => void this.#runEdited(...order),
+    run: (how, from) => void this.#runEdited({ how: how ?? this.#lastWay, start: from && { kind: 'found', ...from } }),
+    edited: () => (this.#isStale === this.#showsStale ? undefined : this.requestUpdate()),
     showChecks: () => {
       if (this.#editor?.showsRun === true && this.#intake.program !== undefined) {
         this.#intake.close();
@@ -177,32 +209,63 @@ export class KvraftOwnRaft extends Translated {
     },
   };
 
-  async #runEdited(...[program, how, from]: Parameters<EditorHost['run']>): Promise<void> {
+  /** The text that the program in the room stands for: the one in the editor, or the one that the editor has left. */
+  get #text(): Editable | undefined {
+    const program = this.#intake.maker?.program;
+    if (this.#editor?.showsRun !== true) return program && authors.get(program)?.kept;
+    const editor = this.renderRoot.querySelector<KvraftEditor>('kvraft-editor');
+    return this.#openings === 0 && editor?.dropped === this.#editor.dropped ? editor?.text : undefined;
+  }
+
+  /** Whether the run and the results in the room are of another text. */
+  get #isStale(): boolean {
+    const program = this.#intake.maker?.program;
+    return program !== undefined && this.#text?.differsFrom(program) === true;
+  }
+
+  get #lastWay(): How {
+    return (this.#live.isShown ? undefined : this.#intake.maker?.how) ?? 'live';
+  }
+
+  /** The one way from a text to the program in the room. Undefined if that program can stay. */
+  #renew(isForced = false): Promise<void> | undefined {
+    const program = isForced || this.#isStale ? this.#text?.take() : undefined;
+    return program && this.#intake.load(program);
+  }
+
+  /** For the editor's own buttons, which begin again even if the text is the same. */
+  async #runEdited(trial: Trial): Promise<void> {
     if (this.#editor !== undefined) this.#editor.showsRun = true;
-    await this.#intake.load(program);
-    if (from !== undefined) {
-      this.#live.follow();
-      this.#live.begin({ kind: 'found', ...from });
-    } else if (how === 'live') this.#live.isWanted = true;
-    else await this.#examine(how);
+    await this.#run(trial, true);
     await this.#editorElement();
     // On a narrow screen the run is below the code.
     this.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
   }
 
-  /** Leaves the live run for the program's tests, or its hunt. */
-  async #examine(how: 'tests' | 'hunt'): Promise<void> {
+  /** Every button that runs the program comes here. A live run asks `#renew` again before each start and each action. */
+  async #run({ how, failed, earlier, start }: Trial, isFromEditor = false): Promise<void> {
+    const live = this.#live;
     const isFocused = this.renderRoot.querySelector(':is(kvraft-live, kvraft-live-pill):focus-within') !== null;
-    this.#live.hide();
+    if (how !== 'live') live.hide();
+    await this.#renew(isFromEditor);
+    if (how === 'live') {
+      live.isWanted = true;
+      live.follow();
+      if (start !== undefined) return live.begin(start);
+      // The reader may go on typing.
+      return isFromEditor ? this.requestUpdate() : live.show();
+    }
+    const loaded = this.#intake.program;
+    if (loaded !== undefined) loaded.how = how;
     await this.updateComplete;
-    if (how === 'tests') this.#intake.program?.controls.test();
-    else this.renderRoot.querySelector<HuntPanel>('kvraft-hunt')?.start();
+    if (how === 'tests') loaded?.controls.test(failed);
+    else this.renderRoot.querySelector<HuntPanel>('kvraft-hunt')?.start(earlier);
     if (isFocused) this.renderRoot.querySelector<HTMLElement>('.to-live')?.focus();
   }
 
   readonly #toPrograms = {
-    tests: () => void this.#examine('tests'),
-    hunt: () => void this.#examine('hunt'),
+    tests: () => void this.#run({ how: 'tests' }),
+    hunt: () => void this.#run({ how: 'hunt' }),
   };
 
   readonly #exits = {
@@ -291,6 +354,7 @@ export class KvraftOwnRaft extends Translated {
     if (changed.has('t')) this.#speech = speechIn(this.language);
     const live = this.#live;
     live.follow();
+    this.#showsStale = this.#isStale;
     const exits = this.#intake.program === undefined ? this.#exits : this.#programExits;
     if (live.screen)
       Object.assign(live.screen, { speech: this.#speech, theme: this.theme, exits, hidden: !live.isShown });
@@ -321,19 +385,29 @@ export class KvraftOwnRaft extends Translated {
         ${isChecking && intake.problem ? html`<div class="above">${notices(intake, this.#kept, speech)}</div>` : nothing}
         <div class="stage" ?hidden=${isChecking}>
           ${editor === undefined ? nothing : status}
+          ${this.#staleNote()}
           <div class="controls" ?hidden=${isLive}>
-            ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .speech=${speech}></kvraft-hunt>`)} ${controls}
+            ${controls && keyed(controls, html`<kvraft-hunt .controls=${controls} .host=${program} .speech=${speech}></kvraft-hunt>`)} ${controls}
           </div>
           ${isChecking ? nothing : notices(intake, this.#kept, speech)} ${live.screen} ${isLive ? nothing : this.#body()}
         </div>
       </main>`;
   }
 
+  #staleNote(): unknown {
+    if (!this.#showsStale) return nothing;
+    const say = sayLive(this.#speech);
+    const again = (): void => void this.#thenEnter(() => this.#run({ how: this.#lastWay }));
+    return html`<p class="stale" role="status" data-testid="own-stale">
+      <b>${say('live.stale')}</b> <button class="link" @click=${again}>${say('live.stale.run')}</button>
+    </p>`;
+  }
+
   #wayToLive(): unknown {
     const live = this.#live;
     if (live.screen === undefined && this.#intake.program === undefined) return nothing;
     const text = sayLive(this.#speech)(live.screen === undefined ? 'live.run' : 'live.back');
-    return html`<button class="to-live" data-testid="own-live" @click=${live.show}>${text}</button>`;
+    return html`<button class="to-live" data-testid="own-live" @click=${() => this.#run({ how: 'live' })}>${text}</button>`;
   }
 
   #about(): readonly string[] {

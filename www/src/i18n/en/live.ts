@@ -48,6 +48,8 @@ export const live = {
   'live.played': '{count, plural, one {{count} action was} other {{count} actions were}} played, up to {time}.',
   'live.played.other':
     '{count, plural, one {{count} action was} other {{count} actions were}} played on this other build, up to {time}.',
+  'live.stale': 'The code has changed. This run is of the earlier code.',
+  'live.stale.run': 'Run the new code',
   'live.played.holds': 'No property is violated.',
   'live.played.refused': '{count} did not fit this run, first “{line}”: {why}',
   'live.wish.saved':

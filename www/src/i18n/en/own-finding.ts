@@ -3,6 +3,7 @@ export const ownFinding = {
   times: '{count} times',
   'verdict.where': '{test} at {when}',
   'verdict.hunt': 'A run from the hunt',
+  'verdict.live': 'A live run',
   'verdict.then': 'Then:',
   'verdict.function': 'in {name}',
   'verdict.wrong-step': 'Your code deviates from Figure 2 or 13 here. No violation is known to follow from it.',

@@ -46,6 +46,8 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'live.taken.other': '那个发现来自构建 {module}。这是另一个构建，所以运行可能不同。',
   'live.played': '已重放 {count} 个操作，直到 {time}。',
   'live.played.other': '已在这个不同的构建上重放 {count} 个操作，直到 {time}。',
+  'live.stale': '代码已修改。这次运行用的是修改前的代码。',
+  'live.stale.run': '运行新代码',
   'live.played.holds': '没有性质被违反。',
   'live.played.refused': '有 {count} 个不适用于这次运行，第一个是“{line}”：{why}',
   'live.wish.saved':

@@ -4,6 +4,7 @@ export const ownFinding: Readonly<Record<keyof typeof english, string>> = {
   times: '{count} 次',
   'verdict.where': '{test}，{when}',
   'verdict.hunt': '猎错找到的运行',
+  'verdict.live': '一次实时运行',
   'verdict.then': '随后：',
   'verdict.function': '位于 {name}',
   'verdict.wrong-step': '你的代码在这里偏离了论文图 2 或图 13 的规则。没有发现它导致任何性质被违反。',

@@ -6,13 +6,25 @@ import type { Ticket } from '../program/ticket.ts';
 /** What repeats a run of a program. */
 export type RunOfProgram = Omit<Ticket, 'module'>;
 
+/** The ways to run a program. */
+export type How = 'live' | 'tests' | 'hunt';
+
+/** A run that a live run takes over at a time, and the build that has made that run. */
+export interface TakeOver {
+  readonly run: RunOfProgram;
+  readonly time: number;
+  readonly module?: string;
+}
+
 /** What the room does for a source. */
 export interface SourceHost {
   /**
    * Reads, judges and shows a trace in place of the one before. It reports its own errors and never rejects.
    * `run` is missing if the trace has several runs, or our own servers.
    */
-  show(trace: Blob, run?: RunOfProgram): Promise<void>;
+  show(trace: Blob, how: How, run?: RunOfProgram): Promise<void>;
+  /** Asks for a run. If the text has changed in the editor, the controls of the new text get the order. */
+  start(how: How): void;
 }
 
 /**
@@ -20,8 +32,8 @@ export interface SourceHost {
  * errors. The room removes the element when another file is opened.
  */
 export interface SourceControls extends HTMLElement {
-  /** Runs the test that is chosen. */
-  test(): void;
+  /** Runs the test that is chosen, or the run in which an earlier build has failed. */
+  test(failed?: RunOfProgram): void;
   /** The program for a hunt; `none` if it has no hunt, and undefined if the controls show why it cannot run at all. */
   program(): Program | 'none' | undefined;
   /** Makes a run of the hunt the one that the views show, and that the controls save. */
@@ -35,15 +47,10 @@ export interface RunSource {
 
 /** What the room does for the editor. */
 export interface EditorHost {
-  /**
-   * Runs the text in place of its earlier version and of the checks. The sandbox must get this very object, to tell the
-   * editor of it. A live run may take over another one at a time.
-   */
-  run(
-    program: Program,
-    how: 'live' | 'tests' | 'hunt',
-    from?: { readonly run: RunOfProgram; readonly time: number },
-  ): void;
+  /** Runs the text in place of its earlier version and of the checks. Without a way, it runs the text as before. */
+  run(how?: How, from?: TakeOver): void;
+  /** The text has changed, or another text is open. */
+  edited(): void;
   /** Ends that run, so that the checks have their place again. */
   showChecks(): void;
   showAddress(hash: string, isNewEntry?: boolean): void;

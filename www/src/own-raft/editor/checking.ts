@@ -7,6 +7,7 @@ import { LIMITS } from '../sandbox/limits.ts';
 import { checked, measured, type Checked, type Measured } from '../sandbox/reports.ts';
 import { Sandbox } from '../sandbox/sandbox.ts';
 import type { Trouble, Unfinished } from '../sandbox/trouble.ts';
+import type { NamedText } from './drafts.ts';
 import { ourSolution } from './ours.ts';
 import { PartQueue } from './part-queue.ts';
 import { STAGES, type Check, type Stage } from './stages.ts';
@@ -25,6 +26,8 @@ const searches = ({ id }: Check): boolean => id.endsWith('-search') || id.starts
 
 export class Checking {
   readonly stage: Stage;
+  /** The text that the verdict is about, and its program. */
+  readonly text: NamedText;
   readonly program: Program;
   /** The checks that have passed, or that are about our own Raft. */
   readonly done = new Map<Check, 'passed' | 'given'>();
@@ -41,8 +44,9 @@ export class Checking {
   figures: { readonly own: Measured; readonly ours: Measured | undefined } | undefined;
   readonly #life = new AbortController();
 
-  constructor(stage: Stage, program: Program) {
+  constructor(stage: Stage, text: NamedText, program: Program) {
     this.stage = stage;
+    this.text = text;
     this.program = program;
   }
 

@@ -7,6 +7,7 @@ import { explain } from '../sandbox/trouble.ts';
 import { withCode, type Speech } from '../speech.ts';
 import type { Checking } from './checking.ts';
 import type { Failure } from './failure.ts';
+import { earns } from './given.ts';
 import { passed, type Passed } from './passed.ts';
 import './preview.ts';
 import { numberOf, stageOf, STAGES, type Check, type Stage } from './stages.ts';
@@ -17,6 +18,8 @@ export interface Shown {
   /** The last run of this stage's checks, and its failure. */
   readonly checking: Checking | undefined;
   readonly failure: Failure | undefined;
+  /** Whether the editor has another text than the one of those checks. */
+  readonly isStale: boolean;
   /** A method that the failed check needs, and that was empty. */
   readonly unwritten: string | undefined;
   /** Whether the text has the class `Raft`. */
@@ -108,6 +111,8 @@ function verdictOf(shown: Shown, act: CheckActions): readonly [unknown, unknown]
       html`<button class="link" @click=${() => act.begin(true)}>${say('check.given.do')}</button>`,
     ];
   if (outcome.kind !== 'ended') {
+    if (!earns(checking.text, stage))
+      return [html`✓ ${say('check.ours', { number: numberOf(stage) })}`, say('check.ours.next')];
     const isLast = stage === STAGES.at(-1);
     return [
       html`✓ ${say(isLast ? 'check.finished' : 'check.passed', { number: numberOf(stage) })}`,
@@ -159,7 +164,12 @@ function notes({ checking, speech }: Shown): TemplateResult[] {
   );
 }
 
-export function checksPane(shown: Shown, act: CheckActions): TemplateResult {
+/** After an edit, a success no longer holds. A failure stays, because the reader works from it. */
+export function checksPane(all: Shown, act: CheckActions): TemplateResult {
+  const ending = all.checking?.outcome?.kind;
+  const isStale = all.isStale && ending !== 'stopped';
+  const isVoid = all.isStale && (ending === 'passed' || ending === 'given' || ending === 'stopped');
+  const shown = isVoid ? { ...all, checking: undefined, checked: undefined } : all;
   const { stage, checking, failure, unwritten, speech } = shown;
   const say = sayIn(speech);
   const [verdict, next] = [verdictOf(shown, act), STAGES[numberOf(stage)]];
@@ -181,7 +191,12 @@ export function checksPane(shown: Shown, act: CheckActions): TemplateResult {
   const back =
     earlier &&
     html`<button class="link" @click=${() => act.checkStage(earlier)}>${say('check.open', { number: numberOf(earlier) })}</button>`;
+  const stale = html`<p class="stale" data-testid="check-stale">
+    <b>${say(isVoid ? 'check.stale.passed' : 'check.stale')}</b>
+    <button class="link" @click=${() => act.checkStage(stage)}>${say('check.stale.do')}</button>
+  </p>`;
   return html`<section class="result" aria-label=${say('check.title')}>
+    <div aria-live="polite" class=${isStale ? '' : 'hidden-text'}>${isStale ? stale : nothing}</div>
     ${checkList(shown)}
     <div class="verdict ${hasPassed ? 'success' : ''}" aria-live="polite" data-testid="check-verdict">
       ${verdict && html`<h3>${verdict[0]}</h3><p class="muted">${verdict[1]} ${back}</p>`}

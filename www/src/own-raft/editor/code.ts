@@ -58,9 +58,15 @@ export class Code {
     this.view = new EditorView({ root });
   }
 
-  /** Whether the text differs from the one that was last run. */
-  get isNewer(): boolean {
-    return this.#ran?.text.eq(this.view.state.doc) !== true;
+  /** Whether the editor shows a text, whatever its line ends are. */
+  shows(text: string): boolean {
+    const { state } = this.view;
+    return state.toText(text).eq(state.doc);
+  }
+
+  /** Whether a text is the one that was last run, whose lines can be marked. */
+  hasRun(text: string): boolean {
+    return this.#ran?.text.eq(this.view.state.toText(text)) === true;
   }
 
   /** Shows another text, with a new history. */

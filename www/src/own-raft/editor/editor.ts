@@ -9,26 +9,29 @@ import { shared } from '../../ui/shared.styles.ts';
 import { hasSolutions } from '../../ui/room-address.ts';
 import { commonStyles } from '../common.styles.ts';
 import type { Program } from '../program/program.ts';
-import type { EditorHost } from '../controls/source.ts';
+import type { EditorHost, How, TakeOver } from '../controls/source.ts';
+import { hashOf } from '../program/ticket.ts';
+import type { Editable } from '../sandbox/author.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { apiList } from './api.ts';
 import { Checking } from './checking.ts';
 import { checksStyles } from './checks.styles.ts';
 import { checksPane, ruleList, type CheckActions } from './checks.ts';
 import { listing } from './code.ts';
+import { STARTER } from './drafts.ts';
 import { editorStyles } from './editor.styles.ts';
 import { Failure } from './failure.ts';
+import { givenUpTo, isSolution, ourText } from './given.ts';
 import { firstRuleOf, type Rule } from './hints.ts';
-import { ourMethods, ourSolution } from './ours.ts';
+import { ourMethods } from './ours.ts';
 import { isPassedRefused, notePassed, passed, stageToGoOn, type Passed } from './passed.ts';
 import { protocol } from './protocol.ts';
-import { Sheet } from './sheet.ts';
+import { Sheet, type SheetHost } from './sheet.ts';
 import { stageBar } from './stage-bar.ts';
 import { addressOf, stageIn, stageOf, STAGES, type Stage } from './stages.ts';
 import { starter, usesClasses } from './starter.ts';
 import { sayIn } from './texts.ts';
 
-type How = Parameters<EditorHost['run']>[1];
 type Pane = 'hints' | 'rules' | 'console';
 /** What is read beside the code, in place of the checks or the run. */
 type Side = 'api' | 'ours';
@@ -52,7 +55,11 @@ export class KvraftEditor extends LitElement {
   /** Whether the room shows a run in place of the checks. */
   declare showsRun: boolean;
   #stage = stageIn(location.hash) ?? stageToGoOn();
+  /** The stage at which the reader last had a text of their own. */
+  #ownStage: Stage | undefined;
   #sheet!: Sheet;
+  /** The last script that the sheet has been given. */
+  #opened: Program | undefined;
   #checking: Checking | undefined;
   #failure: Failure | undefined;
   /** The last text that was checked; after a reload, that of the last stage that has passed. */
@@ -60,8 +67,6 @@ export class KvraftEditor extends LitElement {
   #unwritten: string | undefined;
   /** The number of hints that the reader has asked for, for each rule. */
   readonly #hints = new Map<Rule, number>();
-  /** The way in which the room runs the text. */
-  #how: How = 'live';
   #pane: Pane | undefined;
   #side: Side | undefined;
   #ours: ReturnType<typeof listing> | undefined;
@@ -81,10 +86,16 @@ export class KvraftEditor extends LitElement {
     this.#forget();
   }
 
+  /** Undefined until the editor shows the script that it was given. */
+  get text(): Editable | undefined {
+    return this.#opened === this.dropped ? this.#sheet : undefined;
+  }
+
   /** Opens the stage that the address names, and makes it name one. */
   followAddress(): void {
     const stage = stageIn(location.hash);
     if (new URLSearchParams(location.hash).has('solution') && hasSolutions()) return this.#openSolution(stage);
+    if (!isSolution(this.#sheet.draft)) this.#ownStage = this.#stage;
     if (!hasSolutions() && this.#side === 'ours') this.#showSide(undefined);
     this.requestUpdate();
     if (stage !== undefined && stage !== this.#stage) return this.#open(stage, false);
@@ -96,8 +107,7 @@ export class KvraftEditor extends LitElement {
 
   /** Opens our whole solution as a text of its own, at the last stage unless another is named. */
   #openSolution(stage = STAGES.at(-1) ?? STAGES[0]): void {
-    const [name, text] = ['solution.mjs', ourSolution(STAGES.at(-1) ?? stage)];
-    if (this.#sheet.draft.text !== text) this.#sheet.openText(name, text);
+    this.#sheet.openSolution();
     this.#open(stage, false);
   }
 
@@ -115,15 +125,18 @@ export class KvraftEditor extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (!this.hasUpdated) {
-      this.#sheet = new Sheet(this.renderRoot as ShadowRoot, {
+      const host: SheetHost = {
         language: () => this.speech.language,
         changed: () => this.requestUpdate(),
         opened: () => this.#forget(),
         printed: () => void (this.#pane ??= 'console'),
-        run: (how) => (how === undefined && !this.showsRun ? void this.check() : this.#run(how ?? this.#how)),
-      });
+        returned: () => this.#open(this.#ownStage ?? stageToGoOn(), false),
+        run: () => (this.showsRun ? this.#run() : void this.check()),
+      };
+      this.#sheet = new Sheet(this.renderRoot as ShadowRoot, host, stageIn(location.hash) !== undefined);
     }
     if (changed.has('dropped') && this.dropped !== undefined) this.#sheet.edit(this.dropped);
+    this.#opened = this.dropped;
     if (changed.has('speech')) this.#sheet.code.speak(this.speech.language);
   }
 
@@ -136,6 +149,7 @@ export class KvraftEditor extends LitElement {
     const output = this.renderRoot.querySelector('pre');
     if (output?.matches(':hover, :focus') === false) output.scrollTop = output.scrollHeight;
     this.#failure?.paint(this.renderRoot, this.speech);
+    this.host.edited();
   }
 
   #showStage(): void {
@@ -147,6 +161,7 @@ export class KvraftEditor extends LitElement {
 
   readonly #open = (stage: Stage, isNewEntry = stage !== this.#stage): void => {
     this.#stage = stage;
+    if (!isSolution(this.#sheet.draft)) this.#ownStage = stage;
     this.#forget();
     this.#showChecks(isNewEntry);
     this.#sheet.code.reveal(stage.methods);
@@ -170,19 +185,19 @@ export class KvraftEditor extends LitElement {
     const [sheet, before, pane] = [this.#sheet, this.#failure?.rule, this.#pane];
     this.#forget();
     this.#showChecks();
-    const { name, text } = sheet.draft;
+    const { draft } = sheet;
     const empty = sheet.code.emptyMethods();
-    const checking = (this.#checking = new Checking(this.#stage, sheet.take()));
+    const checking = (this.#checking = new Checking(this.#stage, draft, sheet.take()));
     await checking.run(() => this.requestUpdate());
     if (this.#checking !== checking) return;
     const { outcome, check, printed, stage } = checking;
-    if (outcome?.kind !== 'trouble') this.#checked = { name, text };
+    if (outcome?.kind !== 'trouble' && !isSolution(draft)) this.#checked = draft;
     if (outcome?.kind === 'trouble') sheet.hear(outcome.printed ?? '', outcome);
     else sheet.hear(printed, outcome?.kind === 'ended' ? outcome.fault : undefined);
     for (const each of STAGES.filter(({ checks }) => checks.some((it) => checking.done.get(it) === 'passed'))) {
       const isWhole = each.checks.every((it) => checking.done.has(it));
       // An earlier stage keeps the text that was written for it.
-      if (isWhole && (each === stage || passed(each.id) === undefined)) notePassed(each.id, { name, text });
+      if (isWhole && (each === stage || passed(each.id) === undefined)) notePassed(each, draft);
     }
     if (outcome?.kind === 'ended' && check !== undefined) {
       const failure = (this.#failure = new Failure(check, outcome));
@@ -202,14 +217,17 @@ export class KvraftEditor extends LitElement {
     if (failure === undefined) return;
     failure.position = position;
     const { fault, first } = failure.checked;
-    const main = position === first ? (failure.suspect ?? fault?.line) : undefined;
-    this.#sheet.code.showRan(failure.step?.lines ?? [], failure.suspect);
-    this.#sheet.code.reveal(position === first ? (failure.rule?.methods ?? []) : [], failure.step?.lines, main);
+    const { code } = this.#sheet;
+    // After a run of a later text, the editor no longer knows where these lines are.
+    if (code.hasRun(this.#checking?.text.text ?? '')) {
+      const main = position === first ? (failure.suspect ?? fault?.line) : undefined;
+      code.showRan(failure.step?.lines ?? [], failure.suspect);
+      code.reveal(position === first ? (failure.rule?.methods ?? []) : [], failure.step?.lines, main);
+    }
     this.requestUpdate();
   };
 
-  #run(how: How, from?: Failure['takeOver']): void {
-    this.#how = how;
+  #run(how?: How, from?: TakeOver): void {
     this.#showSide(undefined);
     if (!this.showsRun) {
       this.#hasRunEntry = true;
@@ -217,9 +235,7 @@ export class KvraftEditor extends LitElement {
     }
     this.#checking?.stop();
     this.#sheet.code.showRan([]);
-    // A run is repeated by the text that has made it.
-    const program = from === undefined ? undefined : this.#checking?.program;
-    this.host.run(program ?? this.#sheet.take(), how, from);
+    this.host.run(how, from);
   }
 
   readonly #actions: CheckActions = {
@@ -232,15 +248,18 @@ export class KvraftEditor extends LitElement {
     goToMethod: (name) => this.#sheet.code.goToMethod(name),
     save: () => this.#sheet.save(),
     play: () => this.#run('live'),
-    playOn: () => this.#run('live', this.#failure?.takeOver),
+    playOn: () => {
+      const [failure, checking] = [this.#failure, this.#checking];
+      this.#run('live', failure && checking && { ...failure.takeOver, module: hashOf(checking.program.bytes) });
+    },
     begin: (hasRaft) => {
-      this.#sheet.openText(hasRaft ? 'raft.mjs' : 'store.mjs', starter(this.speech.language, hasRaft));
+      const name = hasRaft ? 'raft.mjs' : 'store.mjs';
+      this.#sheet.openText({ name, text: starter(this.speech.language, hasRaft), from: STARTER });
       this.focus();
     },
     showOurs: () => this.#showSide('ours'),
     restore: () => {
-      const { name, text } = passed(this.#stage.id) ?? this.#sheet.draft;
-      this.#sheet.openText(name, text);
+      this.#sheet.openText(passed(this.#stage.id) ?? this.#sheet.draft);
       this.focus();
     },
   };
@@ -256,12 +275,13 @@ export class KvraftEditor extends LitElement {
     const { language } = speech;
     const say = sayIn({ language });
     const hasRaft = !usesClasses(sheet.draft.text) || /\bclass\s+Raft\b/.test(sheet.draft.text);
+    const isStale = checking !== undefined && !sheet.code.shows(checking.text.text);
     const isRunning = checking !== undefined && checking.outcome === undefined && stage.part === 'hunt';
     const link = (address: string, text: string): TemplateResult =>
       html`<a href=${address} target="_blank" rel="noopener">${text}</a>`;
     const way = (how: How, look: string): TemplateResult =>
       html`<button class=${look} data-testid="editor-${how}" @click=${() => this.#run(how)}>${say(`editor.${how}`)}</button>`;
-    return html`${stageBar(stage, failure && stageOf(failure.check), this.#open, language)}
+    return html`${stageBar(stage, failure && !isSolution(sheet.draft) ? stageOf(failure.check) : undefined, this.#open, language)}
       <section class="work" aria-label=${say('editor.title')}>
         <div class="task">
           <h2 tabindex="-1">${stage.title[language]}</h2>
@@ -273,7 +293,7 @@ export class KvraftEditor extends LitElement {
         </div>
         <div class="files">${sheet.files()} ${way('tests', 'plain')} ${way('hunt', 'plain')}</div>
         <div class="code panel">${sheet.code.view.dom}</div>
-        ${sheet.problemLine()} ${this.showsRun ? this.#runNote(hasRaft) : nothing} ${this.#hintList()} ${this.#below()}
+        ${sheet.problemLine()} ${sheet.solutionNote()} ${this.showsRun ? this.#runNote(hasRaft) : nothing} ${this.#hintList()} ${this.#below()}
         <div class="buttons">
           <button class="primary" data-testid="editor-check" aria-keyshortcuts="Control+Enter Meta+Enter" @click=${() => (isRunning ? checking.stop() : void this.check())}>
             ${say(isRunning ? 'editor.stop' : 'editor.check')}
@@ -284,15 +304,17 @@ export class KvraftEditor extends LitElement {
         <div class="foot">${sheet.standing(isPassedRefused())}<p id="keys" class="muted">${say('editor.keys')}</p></div>
       </section>
       ${this.#beside()}
-      ${this.showsRun || this.#side !== undefined ? nothing : checksPane({ stage, checking, failure, unwritten: this.#unwritten, hasRaft, checked: this.#checked, speech }, this.#actions)}`;
+      ${this.showsRun || this.#side !== undefined ? nothing : checksPane({ stage, checking, failure, isStale, unwritten: this.#unwritten, hasRaft, checked: this.#checked, speech }, this.#actions)}`;
   }
 
   /** What a run cannot do yet, and the way back. */
   #runNote(hasRaft: boolean): TemplateResult {
     const say = sayIn(this.speech);
     const isGrowing = hasRaft && usesClasses(this.#sheet.draft.text);
+    const given = givenUpTo(this.#sheet.draft);
     const lacks = (id: string): boolean =>
-      isGrowing && STAGES.slice(STAGES.findIndex((it) => it.id === id)).every((it) => passed(it.id) === undefined);
+      isGrowing &&
+      STAGES.slice(STAGES.findIndex((it) => it.id === id)).every((it) => it !== given && passed(it.id) === undefined);
     const notes = [lacks('commit') && say('editor.lacks.commit'), lacks('restart') && say('editor.lacks.restart')];
     const back = (): void => {
       this.#showChecks();
@@ -356,7 +378,7 @@ export class KvraftEditor extends LitElement {
     const say = sayIn(this.speech);
     const earlier = STAGES[STAGES.indexOf(this.#stage) - 1];
     const goOn = (stage: Stage): void => {
-      this.#sheet.openText(`after-${stage.id}.mjs`, ourSolution(stage));
+      this.#sheet.openText(ourText(stage));
       this.#sheet.code.reveal(this.#stage.methods);
       this.focus();
     };

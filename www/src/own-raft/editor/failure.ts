@@ -10,7 +10,7 @@ import { entryNamer } from '../feed/entry-names.ts';
 import { removedBetween } from '../finding/log-marks.ts';
 import { Recording } from '../trace/recording.ts';
 import type { Checked } from '../sandbox/reports.ts';
-import type { RunOfProgram } from '../controls/source.ts';
+import type { TakeOver } from '../controls/source.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { ruleOf, type Rule } from './hints.ts';
 import { stageOf, type Check } from './stages.ts';
@@ -52,7 +52,7 @@ export class Failure {
   }
 
   /** What repeats its run, up to just before the step that is shown. */
-  get takeOver(): { readonly run: RunOfProgram; readonly time: number } {
+  get takeOver(): TakeOver {
     const { seed, only } = this.checked;
     const test = stageOf(this.check).part === 'hunt' ? HUNT : this.check.id;
     const time = Math.max(0, (this.#recording?.timeOf(this.step?.record ?? 0) ?? 0) - 1);

@@ -1,6 +1,7 @@
 /** The stages that have passed in this browser, each with the last text that passed it. */
 import { isRefused, Keeper, recall } from '../../storage/keeper.ts';
-import { parseText, type NamedText } from './drafts.ts';
+import { namedText, parseText, type NamedText } from './drafts.ts';
+import { earns } from './given.ts';
 import { STAGES, type Stage } from './stages.ts';
 
 export type Passed = NamedText;
@@ -14,13 +15,14 @@ export function passed(stage: string): Passed | undefined {
   const value = recall(stages.keyOf(stage));
   if (parsed.get(stage)?.value !== value) {
     const kept = stages.get(stage);
-    parsed.set(stage, { value, kept: kept && { name: kept.name, text: kept.text } });
+    parsed.set(stage, { value, kept: kept && namedText(kept) });
   }
   return parsed.get(stage)?.kept;
 }
 
-export function notePassed(stage: string, { name, text }: Passed): void {
-  stages.put(stage, { name, text });
+/** Our solution leaves no record. */
+export function notePassed(stage: Stage, text: Passed): void {
+  if (earns(text, stage)) stages.put(stage.id, namedText(text));
 }
 
 /** Whether the browser has refused a text that has passed. */

@@ -5,14 +5,26 @@ import { live } from 'lit/directives/live.js';
 import { dateText, type Language } from '../../i18n/language.ts';
 import { OpenPiece } from '../../storage/keeper.ts';
 import { download } from '../../ui/download.ts';
+import { hasSolutions } from '../../ui/room-address.ts';
 import type { Program } from '../program/program.ts';
-import { authors } from '../sandbox/author.ts';
+import { authors, type Editable } from '../sandbox/author.ts';
 import { textOf } from '../../storage/file-text.ts';
 import { CONSOLE_MAX, ENDLESS } from '../sandbox/limits.ts';
 import type { Fault } from '../sandbox/reports.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
 import { Code } from './code.ts';
-import { deleteDraft, draftOf, drafts, noteSaved, savedAt, type Draft, type NamedText } from './drafts.ts';
+import {
+  deleteDraft,
+  draftOf,
+  drafts,
+  namedText,
+  noteSaved,
+  savedAt,
+  STARTER,
+  type Draft,
+  type NamedText,
+} from './drafts.ts';
+import { isEditedSolution, isSolution, lastOwnDraft, ourText } from './given.ts';
 import { programOf, starter, withAdapter, withoutAdapter } from './starter.ts';
 import { sayIn, type Say } from './texts.ts';
 
@@ -22,14 +34,15 @@ export interface SheetHost {
   readonly changed: () => void;
   readonly opened: () => void;
   readonly printed: () => void;
-  /** Without a way, it runs the text as before. */
-  readonly run: (how?: 'tests' | 'hunt') => void;
+  /** The reader has gone from our solution to a text of their own. */
+  readonly returned: () => void;
+  readonly run: () => void;
 }
 
-/** For each program that an editor has known, the id of its text, which may have changed since. */
-const draftIds = new WeakMap<Program, string>();
+/** For each program that an editor has known: the id of its draft, and the text that the draft had then. */
+const made = new WeakMap<Program, Pick<Draft, 'id' | 'text'>>();
 
-export class Sheet {
+export class Sheet implements Editable {
   readonly code: Code;
   printed = '';
   readonly #root: ShadowRoot;
@@ -43,10 +56,12 @@ export class Sheet {
   #program: Program | undefined;
   #problem: Fault | Reason | undefined;
 
-  constructor(root: ShadowRoot, host: SheetHost) {
+  /** With `resumes`, as after a reload, the tab gets its open text even if that is our solution. */
+  constructor(root: ShadowRoot, host: SheetHost, resumes: boolean) {
     this.#root = root;
     this.#host = host;
-    this.#draft = drafts.last() ?? this.#newDraft();
+    const open = resumes && drafts.openId !== undefined ? drafts.get(drafts.openId) : undefined;
+    this.#draft = open ?? lastOwnDraft() ?? this.#newDraft();
     this.#piece = new OpenPiece(drafts, this.#draft.id);
     this.code = new Code(root, { changed: this.#write, run: () => host.run(), save: this.save });
     this.code.open(this.draft.text);
@@ -61,20 +76,35 @@ export class Sheet {
   }
 
   #newDraft(): Draft {
-    return draftOf('raft.mjs', starter(this.#host.language()));
+    return draftOf('raft.mjs', starter(this.#host.language()), STARTER);
   }
 
   /** Opens a text. The one before it stays in the list. */
-  openText(name: string, text: string): void {
-    this.#show(draftOf(name, text));
+  openText({ name, text, from }: NamedText): void {
+    this.#show(draftOf(name, text, from));
     this.#write(text);
+  }
+
+  /** Opens the copy of our solution that the reader has edited last, or else the solution itself. */
+  openSolution(): void {
+    if (isEditedSolution(this.draft)) return;
+    const edited = drafts.all().find(isEditedSolution);
+    if (edited !== undefined) this.#show(edited);
+    else if (!isSolution(this.draft)) this.openText(ourText());
   }
 
   edit(program: Program): void {
     const text = withoutAdapter(textOf(program.bytes));
-    this.#show(drafts.all().find(({ id }) => id === draftIds.get(program)) ?? draftOf(program.name, text));
+    this.#show(drafts.all().find(({ id }) => id === made.get(program)?.id) ?? draftOf(program.name, text));
     if (this.draft.text === text) this.code.take();
-    this.#listenTo(program);
+    this.#listenTo(program, { ...this.draft, text });
+  }
+
+  /** Shows a text that the reader has chosen among the files. */
+  #choose(draft: Draft): void {
+    const returns = isSolution(this.draft) && !isSolution(draft);
+    this.#show(draft);
+    if (returns) this.#host.returned();
   }
 
   #show(draft: Draft): void {
@@ -88,9 +118,9 @@ export class Sheet {
   }
 
   readonly #write = (text: string): void => {
-    const { name } = this.#draft;
-    this.#piece.write({ name, text });
-    this.#draft = { id: this.#piece.id, name, text, time: Date.now() };
+    const written = namedText({ ...this.#draft, text });
+    this.#piece.write(written);
+    this.#draft = { ...written, id: this.#piece.id, time: Date.now() };
     this.#deleted = undefined;
     if (!this.#drafts.some(({ id }) => id === this.draft.id)) this.#drafts = drafts.all();
     this.#host.changed();
@@ -116,7 +146,7 @@ export class Sheet {
   readonly #delete = (): void => {
     const { draft } = this;
     deleteDraft(draft.id);
-    this.#show(drafts.last() ?? this.#newDraft());
+    this.#choose(lastOwnDraft() ?? this.#newDraft());
     this.#deleted = draft;
     requestAnimationFrame(() => this.#root.querySelector<HTMLElement>('.standing button')?.focus());
   };
@@ -127,21 +157,37 @@ export class Sheet {
     this.code.view.focus();
   }
 
+  differsFrom(program: Program): boolean {
+    const { id, text = '' } = made.get(program) ?? {};
+    return id !== this.draft.id || !this.code.shows(text);
+  }
+
   /** The text as the program of a new run. */
   take(): Program {
     const program = programOf(this.draft.name, this.code.take());
-    this.#listenTo(program);
+    this.#listenTo(program, this.draft);
     this.#clear();
     this.code.warn(this.#host.language());
     return program;
   }
 
-  #listenTo(program: Program): void {
+  #listenTo(program: Program, draft: Draft): void {
     this.#program = program;
-    draftIds.set(program, this.draft.id);
+    made.set(program, draft);
+    const kept = (): Draft => drafts.get(draft.id) ?? draft;
     const ifLast = (work: () => void): void => (this.#program === program ? work() : undefined);
     authors.set(program, {
-      runsNewer: (again) => this.#root.isConnected && this.code.isNewer && (this.#host.run(again), true),
+      id: draft.id,
+      isFile: draft.from === undefined,
+      isSolution: isSolution(draft),
+      kept: {
+        differsFrom: () => kept().text !== draft.text,
+        take: () => {
+          const newer = programOf(draft.name, kept().text);
+          this.#listenTo(newer, kept());
+          return newer;
+        },
+      },
       begin: () => ifLast(() => this.#clear()),
       hear: ({ printed, fault }) => ifLast(() => this.hear(printed, fault)),
       fail: (reason) => ifLast(() => this.hear(reason.printed ?? '', reason)),
@@ -175,13 +221,29 @@ export class Sheet {
     const isListed = this.#drafts.some(({ id }) => id === draft.id);
     const all = [draft, ...this.#drafts.filter(({ id }) => id !== draft.id)];
     const choose = ({ target }: Event): void =>
-      this.#show(drafts.all().find(({ id }) => id === (target as HTMLSelectElement).value) ?? draft);
-    const option = ({ id, name, time }: Draft): TemplateResult =>
-      html`<option value=${id} .selected=${live(id === draft.id)}>${id === draft.id ? name : `${name} · ${dateText(time, this.#host.language())}`}</option>`;
-    return html`${all.length === 1 ? html`<b class="mono">${draft.name}</b>` : html`<select class="mono" aria-label=${say('editor.texts')} @change=${choose}>${all.map(option)}</select>`}
+      this.#choose(drafts.all().find(({ id }) => id === (target as HTMLSelectElement).value) ?? draft);
+    const nameOf = (each: Draft): string =>
+      isEditedSolution(each) ? say('ours.edited', { name: each.name }) : each.name;
+    const option = (each: Draft): TemplateResult =>
+      html`<option value=${each.id} .selected=${live(each === draft)}>${each === draft ? nameOf(each) : `${nameOf(each)} · ${dateText(each.time, this.#host.language())}`}</option>`;
+    return html`${all.length === 1 ? html`<b class="mono">${nameOf(draft)}</b>` : html`<select class="mono" aria-label=${say('editor.texts')} @change=${choose}>${all.map(option)}</select>`}
       <button class="plain" @click=${this.save}>${say('editor.save')}</button>
-      <button class="plain" title=${say('editor.new.note')} @click=${() => this.#show(this.#newDraft())}>${say('editor.new')}</button>
+      <button class="plain" title=${say('editor.new.note')} @click=${() => this.#choose(this.#newDraft())}>${say('editor.new')}</button>
       <button class="plain" ?disabled=${!isListed} @click=${this.#delete}>${say('editor.delete')}</button>`;
+  }
+
+  /** Says whose text it is, while our solution is open. */
+  solutionNote(): TemplateResult | typeof nothing {
+    if (!isSolution(this.draft)) return nothing;
+    const [say, isEdited] = [this.#say, isEditedSolution(this.draft)];
+    const open = (): void => {
+      this.openText(ourText());
+      this.code.view.focus();
+    };
+    return html`<p class="muted note" data-testid="editor-ours">
+      ${say(isEdited ? 'ours.is.edited' : 'ours.is.open')}
+      ${isEdited && hasSolutions() ? html`<button class="link" @click=${open}>${say('ours.original')}</button>` : nothing}
+    </p>`;
   }
 
   /** `isCopyRefused` is whether the browser has refused the copy of a text that has passed a stage. */

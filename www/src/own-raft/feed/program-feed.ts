@@ -21,13 +21,16 @@ interface Replay {
   readonly branch?: number;
   readonly origin?: number;
   readonly stopsIfBroken?: boolean;
+  /** Whether it goes on until its scenario has an outcome. */
+  readonly awaitsOutcome?: boolean;
 }
 
 export class ProgramFeed implements Feed, Steering {
   readonly kind = 'program';
   readonly steering = this;
-  readonly program: Program;
-  readonly module: string;
+  program: Program;
+  /** Gives the program that has taken the place of this one, if its text has changed in the editor. */
+  newer = async (): Promise<Program | undefined> => undefined;
   onchange = (): void => {};
   start: Start;
   progress: number | undefined;
@@ -56,10 +59,13 @@ export class ProgramFeed implements Feed, Steering {
   #size = 0;
 
   constructor(program: Program, start: Start) {
-    [this.program, this.module, this.start] = [program, hashOf(program.bytes), start];
+    [this.program, this.start] = [program, start];
     this.ready = this.begin(start);
   }
 
+  get module(): string {
+    return hashOf(this.program.bytes);
+  }
   get recording(): Feed['recording'] {
     return this.#track?.recording;
   }
@@ -91,11 +97,16 @@ export class ProgramFeed implements Feed, Steering {
   /** How another build begins, so that it meets what this one has met. */
   get again(): Start {
     const [track, { start }] = [this.#track, this];
-    if (track === undefined || this.scenario !== undefined) return start;
+    if (track === undefined) return start;
+    const hasFailed = track.isBroken || (track.view.ended && this.end > 0);
+    if (this.scenario !== undefined) {
+      const isOver = hasFailed || this.scenario.outcome !== undefined;
+      return start.kind === 'scenario' && isOver ? { ...start, isTrial: true } : start;
+    }
     // The file lacks the actions that did not fit this build, and they may fit the next.
     const hasMisfits = track.view.actions.some(({ refused }) => refused !== undefined);
     if (start.kind === 'saved' && hasMisfits && !this.#hasActed) return start;
-    const isPlain = start.kind === 'fresh' && track.view.actions.length === 0 && !track.isBroken;
+    const isPlain = start.kind === 'fresh' && track.view.actions.length === 0 && !hasFailed;
     return isPlain ? start : { kind: 'saved', text: track.live.file() };
   }
   get actions(): Steering['actions'] {
@@ -139,22 +150,50 @@ export class ProgramFeed implements Feed, Steering {
   begin(start: Start): Promise<void> {
     const mine = ++this.#starts;
     return this.#surely(async () => {
-      const [tools, cluster] = await Promise.all([
-        loadLiveTools(),
-        this.#cluster ?? openCluster(this.program, this.#life.signal),
-      ]);
-      if ('why' in cluster) return void (this.refusal = cluster);
-      this.#cluster = cluster;
-      if (mine !== this.#starts) return;
-      const live = driverOf(start, tools.Live, this.module);
-      [this.start, this.#hasActed] = [start, false];
-      const track = await this.#replay(live, start.kind === 'found' ? start.time : live.view().end, {
-        stopsIfBroken: start.kind === 'saved',
-      });
-      // The remark may say that no promise is broken, which needs hindsight.
-      if (start.kind === 'saved' && track?.view.ended === false) track.run.examine();
-      this.remark = track && remarkOn(start, track.view, track.isBroken);
+      if (mine === this.#starts) await this.#takeNewer();
+      await this.#begin(start, mine);
     });
+  }
+
+  async #begin(start: Start, mine: number): Promise<void> {
+    const [tools, cluster] = await Promise.all([
+      loadLiveTools(),
+      this.#cluster ?? openCluster(this.program, this.#life.signal),
+    ]);
+    if ('why' in cluster) {
+      [this.refusal, this.start] = [cluster, start];
+      return this.#free();
+    }
+    this.#cluster = cluster;
+    if (mine !== this.#starts) return;
+    const live = driverOf(start, tools.Live, this.module);
+    [this.start, this.#hasActed] = [start, false];
+    const awaitsOutcome = start.kind === 'scenario' && start.isTrial === true;
+    const track = await this.#replay(live, start.kind === 'found' ? start.time : live.view().end, {
+      stopsIfBroken: start.kind === 'saved' || awaitsOutcome,
+      awaitsOutcome,
+    });
+    // The remark may say that no promise is broken, which needs hindsight.
+    if (start.kind === 'saved' && track?.view.ended === false) track.run.examine();
+    this.remark = track && remarkOn(start, track.view, track.isBroken);
+  }
+
+  /** Returns whether there is a newer program. The next run is then one of that program. */
+  async #takeNewer(): Promise<boolean> {
+    const program = await this.newer();
+    if (program === undefined) return false;
+    this.#cluster?.close();
+    [this.program, this.#cluster, this.refusal] = [program, undefined, undefined];
+    return true;
+  }
+
+  /** Plays the run so far on a newer program, so that an action never reaches code that the reader has replaced. */
+  async #catchUp(): Promise<boolean> {
+    if (!(await this.#takeNewer())) return false;
+    const { again, end } = this;
+    await this.#begin(again, this.#starts);
+    await this.#skipTo(end);
+    return true;
   }
 
   restart(seed = this.seed): Promise<void> {
@@ -172,11 +211,13 @@ export class ProgramFeed implements Feed, Steering {
   }
 
   skipTo(time: number): Promise<void> {
-    return this.#surely(async () => {
-      const track = this.#track;
-      if (track !== undefined && this.end < time) await this.#hurry(track, time, !track.isBroken);
-      this.progress = undefined;
-    });
+    return this.#surely(() => this.#skipTo(time));
+  }
+
+  async #skipTo(time: number): Promise<void> {
+    const track = this.#track;
+    if (track !== undefined && this.end < time) await this.#hurry(track, time, { stopsIfBroken: !track.isBroken });
+    this.progress = undefined;
   }
 
   async settled(): Promise<void> {
@@ -186,8 +227,10 @@ export class ProgramFeed implements Feed, Steering {
   act(line: string, past?: number, joins = false): Promise<string> {
     const seen = this.#track;
     return this.#inTurn(async () => {
+      const isNewer = await this.#catchUp();
       const [track, origin] = [this.#track, this.branch];
-      if (past === undefined || track === undefined || track !== seen) return this.#do(line, track, joins);
+      const hasPast = past !== undefined && (isNewer ? past < this.end : track === seen);
+      if (!hasPast || track === undefined) return this.#do(line, track, joins);
       // A line that cannot be read needs no replay. A driver that has not begun only reads it.
       const reader = track.live.branch(past);
       try {
@@ -223,6 +266,7 @@ export class ProgramFeed implements Feed, Steering {
 
   undo(at: number): ReturnType<Steering['undo']> {
     return this.#inTurn(async () => {
+      await this.#catchUp();
       const last = this.actions.filter((action) => Math.floor(action.at) <= at).at(-1);
       let live = last && this.live?.branch(last.at);
       if (last === undefined || live === undefined) return undefined;
@@ -262,11 +306,13 @@ export class ProgramFeed implements Feed, Steering {
     this.#starts++;
     this.#life.abort();
     this.onchange = (): void => {};
-    void this.#inTurn(async () => {
-      this.#track?.free();
-      for (const { live } of this.#branches) live.free();
-      [this.#track, this.#branches] = [undefined, []];
-    });
+    void this.#inTurn(async () => this.#free());
+  }
+
+  #free(): void {
+    this.#track?.free();
+    for (const { live } of this.#branches) live.free();
+    [this.#track, this.#branches] = [undefined, []];
   }
 
   /** Plays a driver's actions on a new cluster. The screen keeps the track before until this one has got there. */
@@ -274,12 +320,12 @@ export class ProgramFeed implements Feed, Steering {
     const [mine, cluster] = [this.#starts, this.#cluster];
     if (cluster === undefined) return undefined;
     const track = new Track(live, await newGrowingRun(), cluster);
-    await this.#hurry(track, goal, how.stopsIfBroken === true);
+    await this.#hurry(track, goal, how);
     this.#take(track, how);
     return mine === this.#starts ? track : undefined;
   }
 
-  async #hurry(track: Track, goal: number, stopsIfBroken: boolean): Promise<void> {
+  async #hurry(track: Track, goal: number, { stopsIfBroken = false, awaitsOutcome = false }: Replay): Promise<void> {
     const [mine, from] = [this.#starts, track.view.now];
     let time = from;
     do {
@@ -290,7 +336,9 @@ export class ProgramFeed implements Feed, Steering {
       await track.pump();
       if (track.view.offered.length > 0) this.#verbs = track.view.offered;
       // Recorded actions may wait for their leader, and delay all that follow.
-      const isWaiting = track.view.actions.some(({ done, at }) => !done && at <= time);
+      const isWaiting =
+        track.view.actions.some(({ done, at }) => !done && at <= time) ||
+        (awaitsOutcome && track.view.scenario?.outcome === undefined);
       if (track !== this.#track) goal = Math.max(goal, track.view.end, isWaiting ? time + SLICE : 0);
     } while (time < goal && mine === this.#starts && !track.view.ended && !(stopsIfBroken && track.isBroken));
   }

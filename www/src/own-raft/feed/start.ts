@@ -2,16 +2,17 @@
 import type { Live, LiveView } from '../../engine/live-tools.ts';
 import { timeText } from '../../i18n/translate.ts';
 import type { Saying } from '../trace/joining.ts';
-import type { RunOfProgram } from '../controls/source.ts';
+import type { TakeOver } from '../controls/source.ts';
 import { sayLive } from './texts.ts';
 
 export type Start =
   | { readonly kind: 'fresh'; readonly seed: string }
-  | { readonly kind: 'scenario'; readonly id: string }
+  /** With `isTrial`, it is played to its outcome at once, because an earlier build has got there. */
+  | { readonly kind: 'scenario'; readonly id: string; readonly isTrial?: true }
   /** The actions of a file, of a link, or of the run of an earlier build. */
   | { readonly kind: 'saved'; readonly text: string }
   /** A run of a test or of the hunt, which the reader takes over at a time. A trace also names its build. */
-  | { readonly kind: 'found'; readonly run: RunOfProgram; readonly time: number; readonly module?: string };
+  | ({ readonly kind: 'found' } & TakeOver);
 
 const SERVERS = 5;
 const SEED = '1';

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { AccountView, DiagnosisView, ExplanationView, JudgedRun } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
 import { accountHeadline, accountSummary } from '../failed-test/account.ts';
+import { HUNT } from '../program/hunt-name.ts';
 import { placeLink, placesIn, withPlaces, type OpenPlace } from '../trace/place-link.ts';
 import type { Recording } from '../trace/recording.ts';
 import { withCode, type Speech } from '../speech.ts';
@@ -114,7 +115,7 @@ export function findingVerdict(
     isForeign(explanation, speech) ? html`<span lang="en">${shown(explanation.headline.text)}</span>` : kind,
     caught === undefined
       ? say('verdict.where', { test: testName(run, speech), when: recording.when(finding.record, speech) })
-      : say('verdict.hunt'),
+      : say(run.name === HUNT ? 'verdict.hunt' : 'verdict.live'),
     run.seed === undefined ? undefined : say('seed', { seed: run.seed }),
     count > 1 ? say('times', { count: grouped(count) }) : undefined,
   ];

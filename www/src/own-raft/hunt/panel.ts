@@ -16,11 +16,11 @@ import type { RunName } from '../sandbox/orders.ts';
 import { played as shape, type Played } from '../sandbox/reports.ts';
 import { kindOf, Sandbox } from '../sandbox/sandbox.ts';
 import { explain, trouble, type Reason } from '../sandbox/trouble.ts';
-import type { SourceControls } from '../controls/source.ts';
+import type { SourceControls, SourceHost } from '../controls/source.ts';
 import { withCode, type Speech } from '../speech.ts';
 import { tapLink } from '../tap-link.ts';
 import { hashOf } from '../program/ticket.ts';
-import { KeptFindings } from './kept.ts';
+import { KeptFindings, type Hunted } from './kept.ts';
 import { panelStyles } from './panel.styles.ts';
 import { Search, type Group } from '../sandbox/hunt-search.ts';
 
@@ -28,6 +28,9 @@ const sayIn = texts(en, zhCN);
 
 /** The length of a search, in seconds. */
 const SECONDS = 30;
+
+/** The last hunt of any panel. It keeps its findings only at its end, and the next hunt needs them. */
+let lastHunt = Promise.resolve();
 
 /** Such a run is shown before it is shrunk, because each try takes many seconds. */
 const isStuck = ({ failure }: Played): boolean => failure?.code === 'waits';
@@ -46,6 +49,7 @@ export class HuntPanel extends LitElement {
 
   /** Set once, before the first update. */
   declare controls: SourceControls;
+  declare host: SourceHost;
   declare speech: Speech;
   /** Stops the hunt that is under way; undefined between hunts. */
   #running: AbortController | undefined;
@@ -68,16 +72,16 @@ export class HuntPanel extends LitElement {
   }
 
   readonly #toggle = (): void => {
-    const program = this.controls.program();
-    if (this.#running !== undefined) this.#running.abort();
-    else if (typeof program !== 'object' || authors.get(program)?.runsNewer('hunt') !== true) this.start();
+    if (this.#running === undefined) this.host.start('hunt');
+    else this.#running.abort();
   };
 
-  start(): void {
-    if (this.#running === undefined) void this.#hunt();
+  /** `earlier` is the build on whose finding this one was dropped. */
+  start(earlier?: Hunted): void {
+    if (this.#running === undefined) lastHunt = this.#hunt(lastHunt, earlier);
   }
 
-  async #hunt(): Promise<void> {
+  async #hunt(before: Promise<void>, earlier: Hunted | undefined): Promise<void> {
     const running = new AbortController();
     this.#running = running;
     this.#search = this.#shown = undefined;
@@ -85,9 +89,10 @@ export class HuntPanel extends LitElement {
     this.#isRefused = false;
     this.requestUpdate();
     try {
+      await before;
       const program = this.controls.program();
       this.#lacksHunt = program === 'none';
-      if (typeof program === 'object') await this.#searchIn(program, running.signal);
+      if (typeof program === 'object') await this.#searchIn(program, earlier, running.signal);
     } catch {
       this.#hasFailed = true;
     }
@@ -96,7 +101,7 @@ export class HuntPanel extends LitElement {
     if (this.isConnected) this.#changed();
   }
 
-  async #searchIn(program: Program, signal: AbortSignal): Promise<void> {
+  async #searchIn(program: Program, earlier: Hunted | undefined, signal: AbortSignal): Promise<void> {
     const tools = await loadHuntTools(await compileTools());
     const length = Math.max(2, navigator.hardwareConcurrency || 2);
     const sandboxes = Array.from({ length }, () => new Sandbox(program, signal));
@@ -106,7 +111,7 @@ export class HuntPanel extends LitElement {
       abandon: () => sandbox.close(),
     }));
     authors.get(program)?.begin();
-    const kept = new KeptFindings(program.name);
+    const kept = new KeptFindings(program, earlier);
     const search = new Search(new tools.HuntSearch(0, kept.text, hashOf(program.bytes)), this.#changed);
     this.#search = search;
     const clock = setInterval(() => this.requestUpdate(), 250);

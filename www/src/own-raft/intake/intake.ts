@@ -24,7 +24,7 @@ import {
 import type { Program } from '../program/program.ts';
 import { authors } from '../sandbox/author.ts';
 import { hasRun } from './reading-card.ts';
-import type { RunOfProgram, SourceControls, SourceHost } from '../controls/source.ts';
+import type { How, RunOfProgram, SourceControls, SourceHost } from '../controls/source.ts';
 import { SOURCES } from './sources.ts';
 import { together } from './together.ts';
 
@@ -37,6 +37,10 @@ export interface Loaded extends Pick<KeptFile, 'id' | 'name'>, SourceHost {
   readonly controls: SourceControls;
   /** What repeats the run that it has shown last. */
   run?: RunOfProgram | undefined;
+  /** What the room shows of it outside the live run: its tests, its hunt, or the finding of a live run. */
+  how?: How;
+  /** What repeats its live run, as of the last time that the room showed its finding. */
+  again?: KeptFile['again'];
 }
 
 export class Intake {
@@ -61,10 +65,14 @@ export class Intake {
   #renewing = new AbortController();
   readonly #host: ReactiveControllerHost;
   readonly #pass: Pass;
+  readonly #start: SourceHost['start'];
+  /** The last program that has shown a run. */
+  #maker: Loaded | undefined;
 
-  constructor(host: ReactiveControllerHost, pass: Pass) {
+  constructor(host: ReactiveControllerHost, pass: Pass, start: SourceHost['start']) {
     this.#host = host;
     this.#pass = pass;
+    this.#start = start;
     this.keeper = new Keeper(host);
   }
 
@@ -72,6 +80,11 @@ export class Intake {
   get shown(): Opened | undefined {
     const { opened, offered, program } = this;
     return offered === undefined && (program === undefined || program.id === opened?.id) ? opened : undefined;
+  }
+
+  /** The program in the room, or else the earlier one whose run the reader has gone back to. */
+  get maker(): Loaded | undefined {
+    return this.program ?? (this.#maker?.id === this.shown?.id ? this.#maker : undefined);
   }
 
   get isWatched(): boolean {
@@ -82,7 +95,7 @@ export class Intake {
   release(): void {
     this.#begin();
     this.#renewing.abort();
-    this.program = undefined;
+    this.program = this.#maker = undefined;
     this.#hold(undefined, undefined);
   }
 
@@ -225,17 +238,19 @@ export class Intake {
     const own = newFile(program.name, new Blob());
     // The traces of the editor have their source already.
     const itself = isScript(own.name) && !authors.has(program) ? [new File([program.bytes], own.name)] : [];
-    const show = async (blob: Blob, run?: RunOfProgram): Promise<void> => {
+    const show = async (blob: Blob, how: How, run?: RunOfProgram): Promise<void> => {
       const sources = withNewer(this.opened?.id === own.id ? this.opened.sources : [], itself);
       if (this.program?.id !== own.id) return;
-      this.program.run = run;
-      await this.#renew({ ...own, blob, sources, time: Date.now() });
+      this.#maker = Object.assign(this.program, { how, run });
+      const again = how === 'live' ? this.#maker.again : undefined;
+      await this.#renew({ ...own, blob, sources, again, time: Date.now() });
     };
     for (const load of SOURCES) {
       const source = await load();
       signal.throwIfAborted();
       if (!source.claims(program)) continue;
-      this.program = { id: own.id, name: own.name, program, show, controls: source.open(program, { show }) };
+      const host = { show, start: this.#start };
+      this.program = { id: own.id, name: own.name, program, ...host, controls: source.open(program, host) };
       return this.#hold(this.opened, undefined);
     }
     throw new Unfit(({ say }) => say('problem.program'));
@@ -271,7 +286,10 @@ export class Intake {
 
   #show(file: Opened, spot?: Spot, offered?: Opened): void {
     this.#hold(file, offered);
-    this.keeper.keep(file, spot);
+    // The browser keeps only a few runs, and those of our solution must not push out the reader's own.
+    const isOurs = this.#maker?.id === file.id && authors.get(this.#maker.program)?.isSolution === true;
+    if (isOurs) this.keeper.close();
+    else this.keeper.keep(file, spot);
   }
 
   async #joinWaiting(): Promise<void> {

@@ -3,6 +3,8 @@
  * Storage may be full or forbidden, so nothing here throws.
  */
 import { DATABASE, fieldsIn, fieldsOf, inTab } from '../../storage/browser.ts';
+import type { Start } from '../feed/start.ts';
+import type { Kind } from '../sandbox/orders.ts';
 import { isSample } from './samples.ts';
 
 /** What the reader looks at. */
@@ -23,6 +25,8 @@ export interface KeptFile {
   readonly blob: Blob;
   readonly isOneCluster: boolean;
   readonly sources: readonly File[];
+  /** For the trace of a live run in this page: how a program of the same kind repeats that run. */
+  readonly again?: { readonly kind: Kind; readonly start: Start } | undefined;
   /** When it was opened, in ms since 1970. */
   readonly time: number;
 }
@@ -86,7 +90,7 @@ export type Refusal = 'too-large' | 'refused' | 'deleted';
  * If it `wasKept` and is gone, the reader has deleted it, here or in another tab.
  */
 export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal | undefined> {
-  const { id, name, blob, isOneCluster, sources, time } = file;
+  const { id, name, blob, isOneCluster, sources, again, time } = file;
   const size = sources.reduce((sum, source) => sum + source.size, blob.size);
   let refusal: Refusal | undefined;
   const put = (store: IDBObjectStore): IDBRequest => {
@@ -101,7 +105,7 @@ export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal
       const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
       const places = isSample(name) ? 0 : KEPT_MAX - 1;
       for (const other of others) if (!staying.slice(0, places).includes(other)) store.delete(other.id);
-      store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time });
+      store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time, ...(again && { again }) });
     };
     return all;
   };

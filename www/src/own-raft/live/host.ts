@@ -8,6 +8,8 @@ import { showInAddress } from '../../ui/room-address.ts';
 import type { Intake, Loaded } from '../intake/intake.ts';
 import type { Saying } from '../trace/joining.ts';
 import { textOf } from '../../storage/file-text.ts';
+import type { Program } from '../program/program.ts';
+import { kindOf } from '../sandbox/sandbox.ts';
 import { hashOf, ticketIn, ticketOfTrace, type Ticket } from '../program/ticket.ts';
 import type { Feed } from '../feed/feed.ts';
 import { ProgramFeed } from '../feed/program-feed.ts';
@@ -27,7 +29,10 @@ export class LiveHost {
 
   readonly #host: ReactiveControllerHost;
   readonly #intake: Intake;
+  readonly #renew: () => Promise<void> | undefined;
   #program: Loaded | undefined;
+  /** Whether the feed has asked for the next program. It then goes on with that program, on the same screen. */
+  #isRenewing = false;
   /** How the next program begins: with what the reader did to the one before. */
   #again: Start = FRESH;
   /** The end of the address that was followed last. */
@@ -38,8 +43,9 @@ export class LiveHost {
   /** The file in the room, and the run of a module that it names. */
   #named: { readonly blob?: Blob | undefined; ticket?: Ticket | undefined } = {};
 
-  constructor(host: ReactiveControllerHost, intake: Intake) {
-    [this.#host, this.#intake] = [host, intake];
+  /** `renew` puts the editor's text into the room. It returns undefined if the program there is of that text. */
+  constructor(host: ReactiveControllerHost, intake: Intake, renew: () => Promise<void> | undefined) {
+    [this.#host, this.#intake, this.#renew] = [host, intake, renew];
   }
 
   get feed(): Feed | undefined {
@@ -56,6 +62,7 @@ export class LiveHost {
     if (shown?.blob !== this.#named.blob) void this.#readName(shown?.blob);
     if (program !== this.#program) {
       this.#program = program;
+      if (this.#isRenewing && program !== undefined) return;
       if (program !== undefined || this.feed instanceof ProgramFeed) this.#take(undefined);
       if (this.wish !== undefined) this.isWanted = true;
     }
@@ -171,7 +178,9 @@ export class LiveHost {
     if (feed === undefined) return;
     const trace = feed.trace();
     this.screen?.run.playback.pause();
-    await (program === undefined ? this.#intake.open([new File([trace], 'raft.jsonl')]) : program.show(trace));
+    if (program !== undefined && feed instanceof ProgramFeed)
+      program.again = { kind: kindOf(feed.program), start: feed.again };
+    await (program === undefined ? this.#intake.open([new File([trace], 'raft.jsonl')]) : program.show(trace, 'live'));
     this.#judged = feed.recording;
     this.#shown = this.#intake.shown?.blob;
     this.hide();
@@ -187,8 +196,10 @@ export class LiveHost {
   get playOn(): ((time: number) => void | Promise<void>) | undefined {
     const [{ shown }, run, { screen }] = [this.#intake, this.#program?.run, this];
     if (shown === undefined) return undefined;
-    if (run !== undefined && shown.id === this.#program?.id)
-      return (time) => this.begin({ kind: 'found', run, time: Math.ceil(time) });
+    if (run !== undefined && shown.id === this.#program?.id) {
+      const module = hashOf(this.#program.program.bytes);
+      return (time) => this.begin({ kind: 'found', run, time: Math.ceil(time), module });
+    }
     const { ticket } = this.#named;
     if (ticket !== undefined && this.#program === undefined && shown.evidence.runs.length === 1) {
       return (time) => {
@@ -200,15 +211,27 @@ export class LiveHost {
       return undefined;
     return (time) => {
       screen.run.seek(time);
-      this.show();
+      if (this.#program === undefined) this.show();
+      else this.#program.start('live');
     };
   }
 
   #start({ program }: Loaded, start: Start): void {
     const feed = new ProgramFeed(program, start);
+    feed.newer = () => this.#newerFor(feed);
     this.wish = undefined;
     this.#take(feed);
     void feed.ready.then(() => this.#host.requestUpdate());
+  }
+
+  async #newerFor(feed: ProgramFeed): Promise<Program | undefined> {
+    const renewing = feed === this.feed ? this.#renew() : undefined;
+    if (renewing === undefined) return undefined;
+    this.#isRenewing = true;
+    await renewing;
+    this.follow();
+    this.#isRenewing = false;
+    return this.#program?.program;
   }
 
   #take(feed: Feed | undefined): void {

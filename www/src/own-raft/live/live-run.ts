@@ -143,7 +143,9 @@ export class LiveRun implements ClusterRun {
     if (steering !== undefined && steering.branches.length > 1) return;
     // Another run has other keys, and its earlier requests are not the console's.
     [this.identity, this.#owed, this.key] = [{}, Infinity, undefined];
-    if (steering?.remark === undefined) playback.play();
+    const scenario = steering?.scenario;
+    const isOver = scenario !== undefined && (scenario.outcome !== undefined || this.#hasStoppedAtViolation);
+    if (steering?.remark === undefined && !isOver) playback.play();
     else playback.pause();
   }
 

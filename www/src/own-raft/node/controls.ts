@@ -19,7 +19,7 @@ import { kindOf } from '../sandbox/sandbox.ts';
 import { explain, trouble } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../controls/source.styles.ts';
 import type { Program } from '../program/program.ts';
-import type { RunSource, SourceHost } from '../controls/source.ts';
+import type { RunOfProgram, RunSource, SourceHost } from '../controls/source.ts';
 import { speechIn, withCode } from '../speech.ts';
 import { styles } from './controls.styles.ts';
 import { search, type Outcome, type Position } from './search.ts';
@@ -40,7 +40,10 @@ class NodeControls extends Translated {
   #tests: readonly string[] = [];
   #at: Position | undefined;
   /** A search, or else an outcome that is known already. */
-  readonly #task = new Task<[Outcome?], Outcome>(this, { autoRun: false, task: ([known], { signal }) => known ?? this.#search(signal) });
+  readonly #task = new Task<[Outcome | undefined, (RunOfProgram | undefined)?], Outcome>(this, {
+    autoRun: false,
+    task: ([known, failed], { signal }) => known ?? this.#search(signal, failed),
+  });
 
   constructor(program: Program, host: SourceHost) {
     super();
@@ -58,15 +61,15 @@ class NodeControls extends Translated {
     return this.#program;
   }
 
-  test(): void {
-    void this.#task.run([]);
+  test(failed?: RunOfProgram): void {
+    void this.#task.run([undefined, failed]);
   }
 
   showHunted({ seed, only, played }: Example): void {
     const outcome: Outcome = { kind: 'ended', at: { passed: 0, test: HUNT, seed }, run: played, isClean: false, kinds: 0 };
     this.#tellAuthor(outcome);
     void this.#task.run([outcome]);
-    void this.#host.show(new Blob([played.trace]), { test: HUNT, seed, ...(only && { only: only.map(String) }) });
+    void this.#host.show(new Blob([played.trace]), 'hunt', { test: HUNT, seed, ...(only && { only: only.map(String) }) });
   }
 
   get #isRunning(): boolean {
@@ -92,7 +95,7 @@ class NodeControls extends Translated {
     event.preventDefault();
     if (this.#isRunning) return this.#task.abort();
     this.#choose(event);
-    if (authors.get(this.#program)?.runsNewer('tests') !== true) void this.#task.run([]);
+    this.#host.start('tests');
   }
 
   #choose(event: Event): void {
@@ -101,8 +104,9 @@ class NodeControls extends Translated {
     chosen = { test: String(form.get('test')), seed: Number(form.get('seed')), seeds: Number(form.get('seeds')), amongOurs: form.has('among') };
   }
 
-  async #search(signal: AbortSignal): Promise<Outcome> {
+  async #search(signal: AbortSignal, failed: RunOfProgram | undefined): Promise<Outcome> {
     this.#at = undefined;
+    if (failed !== undefined) await include(failed);
     const wanted = { ...chosen, program: this.#program };
     const tests = await testsNamed(wanted.test);
     const progress = (at: Position): void => {
@@ -114,7 +118,7 @@ class NodeControls extends Translated {
     this.#tellAuthor(outcome);
     if (outcome.kind === 'ended') {
       const isRepeatable = !wanted.amongOurs && outcome.kinds === 0;
-      await this.#host.show(new Blob([outcome.run.trace]), isRepeatable ? { test: outcome.at.test, seed: outcome.at.seed } : undefined);
+      await this.#host.show(new Blob([outcome.run.trace]), 'tests', isRepeatable ? { test: outcome.at.test, seed: outcome.at.seed } : undefined);
     }
     return outcome;
   }
@@ -189,6 +193,13 @@ class NodeControls extends Translated {
       <pre tabindex="0">${text}</pre>
     </details>`;
   }
+}
+
+/** Chooses a run, unless the chosen search has it. */
+async function include({ test, seed }: RunOfProgram): Promise<void> {
+  const hasSeed = chosen.seed <= seed && seed < chosen.seed + chosen.seeds;
+  if (hasSeed && (await testsNamed(chosen.test))?.includes(test) === true) return;
+  if ((await testsNamed('all'))?.includes(test) === true) chosen = { ...chosen, test, seed, seeds: 1 };
 }
 
 /** Undefined if the tools cannot be fetched. */

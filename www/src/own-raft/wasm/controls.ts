@@ -12,7 +12,7 @@ import { explain, type Reason } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../controls/source.styles.ts';
 import { showInAddress } from '../../ui/room-address.ts';
 import type { Program } from '../program/program.ts';
-import type { RunSource, SourceHost } from '../controls/source.ts';
+import type { RunOfProgram, RunSource, SourceHost } from '../controls/source.ts';
 import { runInSandbox, type Ended } from './runner.ts';
 import { openSuite, type Suite } from './suite.ts';
 import { sayIn } from './texts.ts';
@@ -54,7 +54,7 @@ class WasmControls extends Translated {
       // A run that the reader has stopped is shown as far as it came.
       if (ticket === this.#ticket && this.isConnected && ended.trace.size > 0) {
         this.#hasShown = true;
-        await this.#host.show(ended.trace, ticket);
+        await this.#host.show(ended.trace, known ? 'hunt' : 'tests', ticket);
       }
       return ended;
     },
@@ -84,11 +84,12 @@ class WasmControls extends Translated {
     return this.#suite && (this.#suite.tests.includes(HUNT) ? this.#program : 'none');
   }
 
-  test(): void {
+  test(failed?: RunOfProgram): void {
     const suite = this.#suite;
-    if (suite === undefined || this.#isRunning) return;
-    if (this.#ticket === undefined) void this.#opening.then(() => this.#ticket && this.test());
-    else this.#run(this.#ticket, this.#wanted);
+    if (suite === undefined) return;
+    if (this.#ticket === undefined) void this.#opening.then(() => this.#ticket && this.test(failed));
+    else if (failed !== undefined && suite.tests.includes(failed.test)) this.#run({ ...failed, module: suite.hash }, this.#wanted);
+    else if (!this.#isRunning) this.#run(this.#ticket, this.#wanted);
   }
 
   showHunted({ seed, only, played }: Example): void {
