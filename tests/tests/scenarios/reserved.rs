@@ -53,7 +53,7 @@ fn the_released_values_stay_and_have_views() {
 #[test]
 fn each_view_of_an_action_gives_the_action_back() {
     let lines = "compact 2; compact auto; disk 1 20 on 3; option 31 sessions_max off; \
-        request 2 101 7; request 2 101 7 open; sessions 1 100";
+        request 2 101 7; request 2 101 7 open; sessions 1 100; timers 1000";
     for line in lines.split("; ") {
         assert_eq!(Action::from(action(line).decoded()).to_string(), line);
     }

@@ -114,7 +114,7 @@ export type ActionVerb =
     | "loss" | "duplicate" | "late" | "reorder" | "order" | "bandwidth" | "disk" | "lie"
     | "disorder" | "full" | "clock" | "deliver" | "drop" | "copy" | "hold" | "release"
     | "detach" | "attach" | "work" | "rest" | "patience" | "retry" | "again" | "request"
-    | "sessions";
+    | "sessions" | "timers";
 
 /** An action with one of the known verbs. */
 export type ExactAction = ActionView & { verb: ActionVerb; command?: ExactCommand };

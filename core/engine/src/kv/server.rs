@@ -75,6 +75,12 @@ impl KvServer {
         self.led = is_leader.then(|| self.raft.current_term());
     }
 
+    /// Takes the election timeouts and the heartbeat interval of `config` without a restart.
+    #[doc(hidden)]
+    pub fn set_timers(&mut self, config: &raft::Config) {
+        self.raft.set_timers(config);
+    }
+
     /// Lets time pass if that has no effects. Otherwise does nothing and returns false.
     #[inline]
     #[doc(hidden)]

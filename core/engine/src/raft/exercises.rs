@@ -21,6 +21,20 @@ impl<C: Clone> Server<C> {
         }
     }
 
+    /// Takes the election timeouts and the heartbeat interval of `config`, and restarts its timer.
+    /// A lease that was granted with a longer timeout is no longer safe.
+    pub(crate) fn set_timers(&mut self, config: &super::Config) {
+        self.config.election_timeout_min = config.election_timeout_min;
+        self.config.election_timeout_max = config.election_timeout_max;
+        self.config.heartbeat_interval = config.heartbeat_interval;
+        self.vote_lockout = self.vote_lockout.min(config.election_timeout_min);
+        if self.is_leader() {
+            self.timer = self.timer.min(config.heartbeat_interval);
+        } else {
+            self.restart_election_timer();
+        }
+    }
+
     /// Such a leader commits nothing without an entry of its term, so its first heartbeat carries its no-op.
     pub(super) fn append_owed_noop(&mut self, effects: &mut impl Sink<C>) {
         if let Role::Leader(Leader { owes_noop: owes @ true, .. }) = &mut self.role {

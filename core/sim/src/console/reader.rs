@@ -94,6 +94,7 @@ impl<'a> Reader<'a> {
             }
             "deliver" | "drop" | "copy" | "hold" | "release" => self.message(name)?,
             "disk" => self.disk()?,
+            "timers" => DecodedAction::Timers(self.ticks()?).into(),
             "clock" => Action::Clock { server: self.server()?, percent: self.percent_of_time()? },
             _ => self.server_action(name)?,
         };

@@ -52,6 +52,7 @@ pub const VERBS: &[(&str, &str)] = &[
     ("again", ""),
     ("request", "SERVER CLIENT NUMBER"),
     ("sessions", "SERVER LIMIT"),
+    ("timers", "MS"),
 ];
 
 /// Each verb with its synonyms.

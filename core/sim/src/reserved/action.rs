@@ -21,6 +21,7 @@ const OPTION: u64 = 0;
 const PUT: u64 = 1;
 const OPENING: u64 = 2;
 const SESSIONS: u64 = 3;
+const TIMERS: u64 = 4;
 
 /// The highest server that has a reserved id. No world has it.
 const HIGHEST_SERVER: u32 = SERVERS_MAX + 1;
@@ -68,6 +69,7 @@ fn decode_later(id: NodeId, min: u64, value: u64) -> Option<DecodedAction<'stati
             is_opening: kind == OPENING,
         })),
         SESSIONS if subject == 0 => Some(DecodedAction::Sessions { server, limit: value }),
+        TIMERS if subject == 0 => Some(DecodedAction::Timers(value)),
         _ => None,
     }
 }
@@ -92,6 +94,7 @@ impl From<DecodedAction<'_>> for Action {
                 encode_later(server, kind, client.0.into(), number.0)
             }
             DecodedAction::Sessions { server, limit } => encode_later(server, SESSIONS, 0, limit),
+            DecodedAction::Timers(least) => encode_later(NodeId(0), TIMERS, 0, least),
         }
     }
 }

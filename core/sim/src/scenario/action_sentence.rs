@@ -53,6 +53,13 @@ pub(crate) fn of_action(action: &Action) -> Texts {
             "{server} proposes to limit the number of sessions to {limit}.",
             "{server} 提议最多保留 {limit} 个会话。"
         ),
+        DecodedAction::Timers(least) => {
+            let most = least.saturating_mul(2);
+            both!(
+                "From now on, election timeouts take from {least} to {most} ms.",
+                "从现在起，选举超时为 {least} 到 {most} ms。"
+            )
+        }
     };
     texts(english, chinese)
 }

@@ -38,6 +38,7 @@ impl World {
             DecodedAction::Option(change) => self.set_option(change)?,
             DecodedAction::Request(request) => self.deliver_raw_request(request)?,
             DecodedAction::Sessions { server, limit } => self.propose_rule(server, limit)?,
+            DecodedAction::Timers(least) => self.set_timers(least)?,
         }
         if action.is_setting() {
             self.emit(Event::Tuned { by: Box::new(action.clone()) });

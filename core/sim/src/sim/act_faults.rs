@@ -15,6 +15,7 @@ use kvraft_engine::kv::{ClerkConfig, ClerkInput};
 use kvraft_engine::sentence::Word;
 use kvraft_engine::types::{ClientId, NodeId};
 use std::ops::Range;
+use std::sync::Arc;
 
 /// Maximum delay of messages and disks, in ticks: one minute.
 pub const DELAY_MAX: u64 = 60_000;
@@ -244,6 +245,42 @@ impl World {
             self.set_alarm(at);
         }
         Ok(())
+    }
+
+    /// Gives all servers election timeouts from `least` to twice as much, and at least two
+    /// heartbeats in that time. Unlike an option, this needs no restart.
+    pub(super) fn set_timers(&mut self, least: u64) -> Result<(), ActionError> {
+        let what = quantity::ELECTION_TIMEOUT;
+        check_range(what, least, least)?;
+        if least < 2 {
+            return Err(ActionError::TooSmall { what, value: least, min: 2 });
+        }
+        for at in 0..self.nodes.len() {
+            if self.nodes[at].status == Status::Up {
+                self.sync_clock(at);
+            }
+            let node = &mut self.nodes[at];
+            let config = &mut Arc::make_mut(&mut node.options).raft;
+            (config.election_timeout_min, config.election_timeout_max) = (least, 2 * least);
+            config.heartbeat_interval = config.heartbeat_interval.min(least / 2);
+            node.server.set_timers(config);
+            self.set_alarm(at);
+        }
+        Ok(())
+    }
+
+    /// Whether `calm` would repair something. Less loss than at the start is no fault.
+    pub fn needs_calming(&self) -> bool {
+        let (usual, latency) = (self.setup.link, self.setup.disk);
+        let sound = DiskMode { latency, lies: false, disorder: false, full: false };
+        let is_faulty = |link: &Link| Link { loss: link.loss.max(usual.loss), ..*link } != usual;
+        self.network.links().iter().any(is_faulty)
+            || self.messages().any(|message| message.held.is_some())
+            || self.nodes.iter().any(|node| {
+                node.disk.mode() != sound
+                    || node.clock_percent != 100
+                    || node.effects_until_crash.is_some()
+            })
     }
 
     pub(super) fn calm(&mut self) {

@@ -283,6 +283,7 @@ pub(super) mod quantity {
         pub const OPTION: &Word = &Word::new("option-value", "option's value");
         pub const RAW_CLIENT: &Word = &Word::new("raw-client", "id of a client without a Clerk");
         pub const SESSIONS: &Word = &Word::new("sessions", "limit on sessions");
+        pub const ELECTION_TIMEOUT: &Word = &Word::new("election-timeout", "election timeout");
         pub const PAUSE: &Word = &Word::new("pause", "pause between calls");
     );
 }

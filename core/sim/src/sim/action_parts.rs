@@ -17,6 +17,7 @@ impl Action {
             DecodedAction::Option(_) => "option",
             DecodedAction::Request(_) => "request",
             DecodedAction::Sessions { .. } => "sessions",
+            DecodedAction::Timers(_) => "timers",
         }
     }
 
@@ -67,7 +68,7 @@ impl Action {
     pub fn server(&self) -> Option<NodeId> {
         match self.decoded() {
             DecodedAction::Plain(action) => action.plain_server(),
-            DecodedAction::CompactAuto => None,
+            DecodedAction::CompactAuto | DecodedAction::Timers(_) => None,
             DecodedAction::Option(change) => Some(change.server),
             DecodedAction::Request(request) => Some(request.server),
             DecodedAction::Sessions { server, .. } => Some(server),

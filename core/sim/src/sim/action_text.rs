@@ -34,6 +34,7 @@ impl fmt::Display for Action {
                 )
             }
             DecodedAction::Sessions { server, limit } => write!(f, "sessions {} {limit}", server.0),
+            DecodedAction::Timers(least) => write!(f, "timers {least}"),
         }
     }
 }

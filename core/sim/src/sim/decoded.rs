@@ -24,6 +24,8 @@ pub enum DecodedAction<'a> {
         /// The most sessions to keep; 0 keeps all.
         limit: u64,
     },
+    /// `timers 1000`: all servers get election timeouts from this many ticks to twice as many.
+    Timers(u64),
 }
 
 /// A request of a client without a Clerk, which arrives at once.

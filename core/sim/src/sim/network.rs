@@ -102,6 +102,10 @@ impl Network {
         self.links.first().copied().unwrap_or_default()
     }
 
+    pub(super) fn links(&self) -> &[Link] {
+        &self.links
+    }
+
     /// Whether any link may be cut.
     pub(super) fn has_cuts(&self) -> bool {
         self.has_cuts

@@ -96,7 +96,9 @@ pub(crate) fn tuning(action: &Action) -> TuningView {
             view.value = view.word.is_none().then_some(number(change.value));
         }
         DecodedAction::Request(request) => view.value = Some(request.client.0.into()),
-        DecodedAction::Sessions { limit, .. } => view.value = Some(number(limit)),
+        DecodedAction::Sessions { limit: value, .. } | DecodedAction::Timers(value) => {
+            view.value = Some(number(value));
+        }
         _ => {}
     }
     view

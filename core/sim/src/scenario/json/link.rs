@@ -93,6 +93,7 @@ const WORDS: &[&str] = &[
     "option",
     "request",
     "sessions",
+    "timers",
 ];
 
 const FIRST_WORD: u8 = 128;
