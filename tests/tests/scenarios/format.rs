@@ -379,7 +379,16 @@ fn deep_and_long_files_are_refused() {
     };
     assert!(deep(10).is_ok());
     assert!(deep(60).is_err() && deep(100_000).is_err());
-    assert!(Scenario::from_json(&" ".repeat(5 << 20)).is_err());
+    let padded = |bytes: usize| Scenario::from_json(&(" ".repeat(bytes - 12) + r#"{"format":1}"#));
+    assert!(padded(16 << 20).is_ok());
+    assert!(padded((16 << 20) + 1).is_err());
+}
+
+#[test]
+fn what_the_page_has_saved_besides_does_not_change_the_run() {
+    let mut saved = sample();
+    saved["page"] = json!({ "opens": "at=500", "branches": [{ "steps": [] }] });
+    assert_eq!(read(&saved), read(&sample()));
 }
 
 /// A file that violates the schema is rejected by the reader, and a file that the reader accepts
@@ -543,7 +552,7 @@ fn a_minute_with_fifty_actions_fits_into_a_kilobyte() {
 }
 
 #[test]
-fn more_steps_than_may_be_at_one_moment_are_left_out_and_time_goes_on() {
+fn any_number_of_steps_may_be_at_one_moment() {
     let heal = json!({"do": "heal"});
     let mut steps = vec![heal; 1500];
     steps.push(json!({"at": 700, "do": "crash 1"}));
@@ -553,8 +562,7 @@ fn more_steps_than_may_be_at_one_moment_are_left_out_and_time_goes_on() {
         let mut session = Session::play(Arc::new(scenario));
         session.seek(Tick(1000));
         assert_eq!(session.world().now(), Tick(1000));
-        let codes: Vec<_> = session.troubles().iter().map(|trouble| trouble.code).collect();
-        assert_eq!(codes, ["too-many-steps"]);
+        assert_eq!((session.recording().len(), session.troubles()), (1501, &[][..]));
         assert_eq!(session.world().nodes()[0].status(), Status::Crashed);
     }
 }

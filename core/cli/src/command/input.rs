@@ -26,9 +26,8 @@ pub fn open(path: &Path) -> io::Result<Box<dyn Read>> {
     }
 }
 
-/// The maximum size of a scenario, a challenge, or a file of links, in bytes. A scenario has at most
-/// 4 MiB of text, which take more in UTF-16.
-pub const DOCUMENT_MAX: usize = 16 << 20;
+/// The maximum size of a scenario, a challenge, or a file of links, in bytes.
+pub const DOCUMENT_MAX: usize = kvraft_sim::scenario::BYTES_MAX;
 
 /// Reads a whole file like [`open`], and stops with an error as soon as it has more than `most`
 /// bytes.

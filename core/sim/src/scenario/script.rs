@@ -7,8 +7,8 @@ use kvraft_engine::types::Tick;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// Maximum number of steps and rules that may run at one tick. With more, rules are triggering each
-/// other endlessly.
+/// How often rules may run at one tick. With more, they are triggering each other endlessly. Steps
+/// need no limit, because each runs once.
 const FIRINGS_MAX: u32 = 1000;
 
 /// Something that the narrator has said.
@@ -60,7 +60,7 @@ pub(crate) struct Script {
     verdicts: Vec<Verdict>,
     told: Vec<Told>,
     troubles: Vec<Trouble>,
-    /// The latest tick at which steps or rules ran, and how many.
+    /// The latest tick at which rules ran, and how often.
     firings: (Tick, u32),
 }
 
@@ -217,27 +217,23 @@ impl Script {
     }
 
     fn fire(&mut self, now: Tick, source: Source) -> Option<Source> {
-        self.firings = if self.firings.0 == now { (now, self.firings.1 + 1) } else { (now, 1) };
-        let over = self.firings.1 > FIRINGS_MAX;
         if let Source::Step(step) = source {
-            if !over && says_something(&self.scenario.steps[step].say) {
+            if says_something(&self.scenario.steps[step].say) {
                 self.told.push(Told { tick: now, step });
             }
-            // A step that was skipped is done, too. Otherwise it would be due forever.
             self.next += 1;
             self.arm(now);
+            return Some(source);
         }
-        if over {
-            if self.firings.1 == FIRINGS_MAX + 1 {
-                let reason = Sentence::new(
-                    "More than {max} steps at one moment; the rest is left out.",
-                    vec![("max", Fact::Number(FIRINGS_MAX.into()))],
-                );
-                self.trouble(now, source, 0, "too-many-steps", reason);
-            }
-            return None;
+        self.firings = if self.firings.0 == now { (now, self.firings.1 + 1) } else { (now, 1) };
+        if self.firings.1 == FIRINGS_MAX + 1 {
+            let reason = Sentence::new(
+                "Rules ran more than {max} times at one moment; the rest is left out.",
+                vec![("max", Fact::Number(FIRINGS_MAX.into()))],
+            );
+            self.trouble(now, source, 0, "too-many-steps", reason);
         }
-        Some(source)
+        (self.firings.1 <= FIRINGS_MAX).then_some(source)
     }
 
     /// Starts to wait for the next step.

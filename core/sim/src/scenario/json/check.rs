@@ -36,6 +36,7 @@ pub(super) fn check(
         }
         Shape::Seed => seed(value).is_some(),
         Shape::Switch => value.is_boolean(),
+        Shape::Object => value.is_object(),
         Shape::Yes => value.as_bool() == Some(true),
         Shape::Text { max } => value.as_str().is_some_and(|text| text.len() <= *max),
         Shape::Id => value.as_str().is_some_and(is_id),
@@ -207,7 +208,9 @@ fn wanted(shape: &Shape, limits: Limits) -> Wanted {
         Shape::Many(_) => Wanted::plain(LIST),
         Shape::OneOrMany(shape) => wanted(shape, limits).or(LIST_OF_SUCH),
         Shape::PerServer(_) => Wanted::plain(PER_SERVER),
-        Shape::Record(_) | Shape::Settings(_) | Shape::Choice(_) => Wanted::plain(OBJECT),
+        Shape::Object | Shape::Record(_) | Shape::Settings(_) | Shape::Choice(_) => {
+            Wanted::plain(OBJECT)
+        }
     }
 }
 

@@ -78,6 +78,11 @@ pub(super) static SCENARIO: Shape = Shape::Record(&[
     field("rules", &Shape::Many(&RULE), "What is done whenever something comes true."),
     field("expect", &Shape::Many(&EXPECTATION), "What must come of it."),
     field("until", &RECORDED_TICK, "The tick (ms) at which it is over."),
+    field(
+        "page",
+        &Shape::Object,
+        "What the page has saved besides: the moment, the form, other branches. It does not change this run.",
+    ),
 ]);
 
 pub(super) static CHALLENGE: Shape = Shape::Record(&[

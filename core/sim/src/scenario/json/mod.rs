@@ -38,6 +38,7 @@ pub use error::{FormatError, Problem};
 pub use format::VERSION;
 pub use link::LinkError;
 pub use link::{pack, unpack};
+pub use read::BYTES_MAX;
 
 use super::Scenario;
 use crate::logs::Logs;

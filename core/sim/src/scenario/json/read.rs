@@ -19,8 +19,8 @@ use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, T
 use serde_json::Value;
 use std::sync::Arc;
 
-/// Maximum length of a file: 4 MiB.
-const BYTES_MAX: usize = 4 << 20;
+/// Maximum length of a scenario file, in bytes of UTF-8: 16 MiB.
+pub const BYTES_MAX: usize = 16 << 20;
 
 listed!(
     pub(super) const WORDS: &[&Word];

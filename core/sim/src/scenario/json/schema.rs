@@ -45,6 +45,7 @@ fn of(shape: &Shape, depth: u32) -> Value {
             "oneOf": [{ "type": "integer", "minimum": 0 }, { "type": "string", "pattern": "^[0-9]{1,20}$" }]
         }),
         Shape::Switch => json!({ "type": "boolean" }),
+        Shape::Object => json!({ "type": "object" }),
         Shape::Yes => json!({ "const": true }),
         Shape::Text { max } => json!({ "type": "string", "maxLength": max }),
         Shape::Id => json!({ "type": "string", "pattern": "^[a-z0-9-]{1,64}$" }),

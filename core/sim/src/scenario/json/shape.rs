@@ -17,6 +17,8 @@ pub(super) enum Shape {
     Seed,
     /// True or false.
     Switch,
+    /// Any object.
+    Object,
     /// Only true.
     Yes,
     /// A text with a maximum length in bytes.
