@@ -9,6 +9,7 @@ mod gallery;
 mod given_logs;
 mod links;
 mod pictures;
+mod planned;
 mod repairs;
 mod reserved;
 mod shrunk;

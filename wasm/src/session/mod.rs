@@ -12,6 +12,7 @@ pub(crate) mod frame;
 pub mod history;
 pub mod life;
 pub(crate) mod options;
+pub mod planned;
 mod reasons;
 pub mod time;
 pub mod trace;
@@ -351,6 +352,11 @@ impl Session {
     /// by `loss` or by `calm`. The loss of a single link does not count.
     pub fn loss(&self) -> f64 {
         view::percent(self.core.world().network().common_link().loss)
+    }
+
+    /// Whether `calm` would repair a link, a disk, a clock or a held message.
+    pub fn needs_calming(&self) -> bool {
+        self.core.world().needs_calming()
     }
 
     /// Whether there are clients, and all of them send requests by themselves now.

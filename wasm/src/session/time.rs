@@ -8,7 +8,9 @@ use crate::session::event::{self, EventView};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use kvraft_sim::scenario::{Deadline, Scenario, Step, Texts, Verdict};
-use kvraft_sim::session::{Branch, BranchId, Difference, Mark, MarkKind, Place, Session as Core};
+use kvraft_sim::session::{
+    Branch, BranchId, Difference, Mark, MarkKind, Place, Recorded, Session as Core,
+};
 use serde::{Serialize, Serializer};
 use std::sync::Arc;
 use tsify::{Ts, Tsify};
@@ -213,12 +215,14 @@ impl Session {
         )
     }
 
-    /// The lines of the scenario that were impossible.
+    /// The lines of the scenario that were impossible, and the planned ones.
     pub fn troubles(&self) -> Result<Vec<Ts<TroubleView>>, JsValue> {
-        list(self.core.troubles().iter().map(|trouble| TroubleView {
-            tick: number(trouble.tick.0),
-            place: trouble.place.clone(),
-            why: LabErrorFacts::new(trouble.code, trouble.reason.clone()),
+        list(self.core.troubles().iter().chain(self.current().left_out()).map(|trouble| {
+            TroubleView {
+                tick: number(trouble.tick.0),
+                place: trouble.place.clone(),
+                why: LabErrorFacts::new(trouble.code, trouble.reason.clone()),
+            }
         }))
     }
 
@@ -265,7 +269,7 @@ impl Session {
     /// language; none if there is no action before this moment.
     pub fn undo(&mut self) -> Option<String> {
         let mut recording = self.core.recording().iter();
-        let last = recording.rposition(|one| !one.is_scripted() && !one.is_automatic())?;
+        let last = recording.rposition(Recorded::is_own)?;
         let recorded = self.core.recording()[last].clone();
         self.core.seek(recorded.tick);
         while self.core.recording().len() > last {
@@ -284,13 +288,12 @@ impl Session {
     /// Whether this branch has been seen beyond the current moment. An action then starts a new
     /// branch.
     pub fn in_past(&self) -> bool {
-        self.core.place() < self.core.branches()[self.core.current().0 as usize].end()
+        self.core.place() < self.current().end()
     }
 
     /// The tick up to which the branch has been seen.
     pub fn end(&self) -> f64 {
-        let branch = &self.core.branches()[self.core.current().0 as usize];
-        number(branch.end().tick.0)
+        number(self.current().end().tick.0)
     }
 
     /// All branches, by id.
@@ -339,8 +342,7 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "ExactMark[]")]
     pub fn marks(&self, since: Option<Number>) -> Result<Vec<Ts<MarkView>>, JsValue> {
         let since = saturated(position_or_zero(since, "since")?);
-        let branch = &self.core.branches()[self.core.current().0 as usize];
-        list(branch.marks().iter().skip(since).map(mark_view))
+        list(self.current().marks().iter().skip(since).map(mark_view))
     }
 
     /// The events of the branch from position `from` to `to`, `to` excluded, including those after
@@ -387,6 +389,12 @@ impl Session {
     /// The approximate number of bytes used for going back in time.
     pub fn memory(&self) -> f64 {
         number(self.core.memory())
+    }
+}
+
+impl Session {
+    pub(super) fn current(&self) -> &Branch {
+        &self.core.branches()[self.core.current().0 as usize]
     }
 }
 

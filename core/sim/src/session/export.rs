@@ -5,7 +5,7 @@ use crate::scenario::{Scenario, Step, Texts};
 
 impl Session {
     /// This session as a scenario that plays by itself: each action at its place, up to the
-    /// furthest place seen of the branch. Played, it has the same trace hash there.
+    /// furthest place of the branch, seen or planned. Played, it has the same trace hash there.
     pub fn export(&self) -> Scenario {
         let branch = self.branch();
         let mut steps: Vec<Step> = Vec::with_capacity(branch.recording.len());
@@ -29,6 +29,10 @@ impl Session {
             let say = self.origin.steps[told.step].say.clone();
             steps.push(Step { say, ..Step::at(told.tick, None) });
         }
+        for planned in &branch.planned {
+            let lines = vec![planned.line.clone()];
+            steps.push(Step { lines, ..Step::at(planned.tick, planned.after) });
+        }
         let Scenario { id: _, title, caption, source, setup, .. } = &*self.origin;
         Scenario {
             id: String::new(),
@@ -39,7 +43,7 @@ impl Session {
             steps,
             rules: Vec::new(),
             expectations: Vec::new(),
-            until: Some(branch.end.tick),
+            until: Some(branch.end.tick.max(branch.planned_end)),
         }
     }
 }

@@ -12,7 +12,7 @@ const WINDOW: usize = 4096;
 impl Session {
     /// Lets the session do [`Action::COMPACT_AUTO`] once this many calls and messages for paused
     /// servers have piled up. It is recorded like any action, so links replay it. It never happens
-    /// in the past, or before the end of a scenario.
+    /// in the past, or before the end of a scenario or of planned actions.
     pub fn compact_after(&mut self, count: u64) {
         self.backlog_max = count.max(1);
     }
@@ -29,6 +29,7 @@ impl Session {
             None => script.next_step().is_some() || script.due().is_some(),
         });
         if !is_scripted
+            && self.branch().planned_end < self.world().now()
             && self.branch().end < self.run.place()
             && self.act(Action::COMPACT_AUTO).is_ok()
             && let Some(recorded) = self.branches[self.current.position()].recording.last_mut()

@@ -15,6 +15,8 @@ mod long_run;
 
 mod past;
 
+mod planned;
+
 mod reader;
 
 #[cfg(feature = "json")]
@@ -33,7 +35,7 @@ mod observed;
 pub use life::{EntryStage, Life, Moment, Story};
 pub use long_run::CallWindow;
 pub use reader::{Difference, Reader};
-pub use record::{Happened, LineError, Recorded};
+pub use record::{Happened, LineError, Planned, Recorded};
 pub use run::Place;
 #[doc(hidden)]
 pub use stations::Station;
@@ -168,9 +170,7 @@ impl Session {
     /// recorded actions are repeated.
     pub fn advance(&mut self, ticks: u64, events: u64) -> u64 {
         // Before time passes, so that the start of the run is a keyframe.
-        if self.event_count() >= self.next_keyframe {
-            self.keep_keyframe();
-        }
+        self.keep_keyframe_if_due();
         let start = self.world().now();
         let end = start.plus(ticks);
         let most = self.event_count().saturating_add(events);
@@ -217,6 +217,7 @@ impl Session {
     fn next_stop(&self) -> Tick {
         let due = self.world().next_due().unwrap_or(Tick(u64::MAX));
         due.min(self.run.undisturbed_until(&self.branch().recording))
+            .min(self.branch().next_planned())
     }
 
     /// Executes one thing that is due up to `end`, and records its events.
@@ -229,9 +230,9 @@ impl Session {
         if self.event_count() >= self.next_keyframe || self.run.has_just_shrunk() {
             self.keep_keyframe();
         }
-        let recording = &self.branches[self.current.position()].recording;
-        let due = self.run.world.next_due();
-        let before = self.run.undisturbed_until(recording).min(end.plus(1));
+        let (due, planned) = (self.run.world.next_due(), self.branch().next_planned());
+        let before =
+            self.run.undisturbed_until(&self.branch().recording).min(planned).min(end.plus(1));
         if due.is_some_and(|due| due < before) {
             if self.stop.is_some() || self.run.script.as_ref().is_some_and(Script::is_watching) {
                 self.run.step_world();
@@ -243,7 +244,9 @@ impl Session {
                 };
                 self.run.step_routine(limits, &mut self.events, self.events_kept, |_| true);
             }
-        } else if !self.run.take_next(recording, end) {
+        } else if (end < planned || !self.take_planned(end))
+            && !self.run.take_next(&self.branches[self.current.position()].recording, end)
+        {
             return false;
         }
         self.take_note();
@@ -275,7 +278,8 @@ impl Session {
         self.next_keyframe = self.event_count();
     }
 
-    /// Does something now, and records it. In the past, this starts another branch.
+    /// Does something now, and records it. In the past, or before a planned action, this starts
+    /// another branch.
     pub fn act(&mut self, action: Action) -> Result<Outcome, ActionError> {
         self.act_observed(action, &mut |_, _| {})
     }
@@ -286,19 +290,17 @@ impl Session {
         action: Action,
         observe: &mut dyn FnMut(&World, &[Event]),
     ) -> Result<Outcome, ActionError> {
-        if self.event_count() >= self.next_keyframe {
-            self.keep_keyframe();
-        }
+        self.keep_keyframe_if_due();
         let before = self.run.place();
-        let after = self.run.place_in_tick();
-        let outcome = self.run.do_action(&action)?;
+        let recorded = self.run.do_own(action)?;
+        let outcome = recorded.outcome;
         observe(&self.run.world, &self.run.fresh);
-        if before < self.branch().end {
+        if before < self.branch().end || !self.branch().planned.is_empty() {
             self.begin_branch(before);
         }
-        let recorded =
-            Recorded { tick: before.tick, after, action, scripted: false, automatic: false };
-        self.branches[self.current.position()].recording.push(recorded);
+        let branch = &mut self.branches[self.current.position()];
+        branch.planned_end = Tick(0);
+        branch.recording.push(recorded);
         self.take_note();
         self.reached();
         Ok(outcome)
@@ -307,9 +309,13 @@ impl Session {
     /// Executes a line of the [action language](crate::console). Also returns the action that it
     /// meant.
     pub fn run_line(&mut self, line: &str) -> Result<(Action, Outcome), LineError> {
-        let action = console::parse(line, self.world().leader()).map_err(LineError::Parse)?;
-        let outcome = self.act(action.clone()).map_err(LineError::Action)?;
+        let action = self.parsed(line)?;
+        let outcome = self.act(action.clone())?;
         Ok((action, outcome))
+    }
+
+    fn parsed(&self, line: &str) -> Result<Action, LineError> {
+        console::parse(line, self.world().leader()).map_err(LineError::Parse)
     }
 
     /// The world at this moment.
@@ -449,6 +455,12 @@ impl Session {
         if branch.end <= place {
             branch.end = place;
             branch.end_hash = hash;
+        }
+    }
+
+    fn keep_keyframe_if_due(&mut self) {
+        if self.event_count() >= self.next_keyframe {
+            self.keep_keyframe();
         }
     }
 

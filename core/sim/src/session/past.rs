@@ -43,6 +43,13 @@ impl Session {
         true
     }
 
+    /// Goes forward until this number of actions has been done, but not beyond `end`. An action may
+    /// have no event, such as a request that is queued.
+    pub fn advance_to_action(&mut self, count: usize, end: Tick) {
+        while self.run.place().done < count && self.proceed(end) {}
+        self.reached();
+    }
+
     /// Undoes the last step in which an event happened. Returns false at the start, or if the
     /// session can no longer go back that far.
     pub fn step_back(&mut self) -> bool {
@@ -116,7 +123,7 @@ impl Session {
     }
 
     /// Goes to the last keyframe for which `is_before` is true. Returns false if there is none.
-    fn go_back(&mut self, is_before: impl Fn(Place) -> bool) -> bool {
+    pub(super) fn go_back(&mut self, is_before: impl Fn(Place) -> bool) -> bool {
         let run = self.keyframes.last_before(&self.branches, self.current, is_before);
         let Some(run) = run.cloned() else { return false };
         self.restore(run);

@@ -1,7 +1,7 @@
 //! Recorded actions and events.
 
 use crate::console::ParseError;
-use crate::sim::{Action, ActionError, Event};
+use crate::sim::{Action, ActionError, Event, Outcome};
 use kvraft_engine::sentence::Sentence;
 use kvraft_engine::types::Tick;
 use std::fmt;
@@ -15,13 +15,20 @@ pub struct Recorded {
     pub after: Option<u64>,
     /// The action.
     pub action: Action,
+    pub(super) outcome: Outcome,
     pub(super) scripted: bool,
     pub(super) automatic: bool,
 }
 
 impl Recorded {
-    pub(super) fn scripted(tick: Tick, after: Option<u64>, action: Action) -> Self {
-        Self { tick, after, action, scripted: true, automatic: false }
+    /// Its immediate result, such as the number of a call.
+    pub fn outcome(&self) -> Outcome {
+        self.outcome
+    }
+
+    /// Whether a person did it.
+    pub fn is_own(&self) -> bool {
+        !self.scripted && !self.automatic
     }
 
     /// Whether the session did it, see [`Session::compact_after`](super::Session::compact_after).
@@ -33,6 +40,20 @@ impl Recorded {
     pub fn is_scripted(&self) -> bool {
         self.scripted
     }
+}
+
+/// A line of the action language, and its place in a branch.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Planned {
+    /// The tick.
+    pub tick: Tick,
+    /// How many of the things due at that tick happen before it; none if all of them do.
+    pub after: Option<u64>,
+    /// The number of actions before it, with those of the scenario. It orders this action and the
+    /// scenario's steps of the same tick.
+    pub position: usize,
+    /// The line.
+    pub line: String,
 }
 
 /// An event with its tick.
@@ -51,6 +72,12 @@ pub enum LineError {
     Parse(ParseError),
     /// The action is impossible now.
     Action(ActionError),
+}
+
+impl From<ActionError> for LineError {
+    fn from(error: ActionError) -> Self {
+        Self::Action(error)
+    }
 }
 
 impl LineError {

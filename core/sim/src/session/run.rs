@@ -24,6 +24,11 @@ pub struct Place {
 }
 
 impl Place {
+    /// How many actions have been done.
+    pub fn actions(self) -> usize {
+        self.done
+    }
+
     /// After every place of any run.
     pub(super) const END: Self =
         Self { taken: u64::MAX, done: usize::MAX, tick: Tick(u64::MAX), events: u64::MAX };
@@ -233,6 +238,13 @@ impl Run {
         outcome
     }
 
+    /// Does an action of a person now, and returns it for the recording.
+    pub fn do_own(&mut self, action: Action) -> Result<Recorded, ActionError> {
+        let (tick, after) = (self.world.now(), self.place_in_tick());
+        let outcome = self.do_action(&action)?;
+        Ok(Recorded { tick, after, action, outcome, scripted: false, automatic: false })
+    }
+
     /// The place within the current tick: how many things have happened at it, or none if all have.
     pub fn place_in_tick(&self) -> Option<u64> {
         let now = self.world.now();
@@ -296,18 +308,26 @@ impl Run {
         for (at, line) in scenario.lines(source).iter().enumerate() {
             let leader = self.world.leader();
             let place = self.place_in_tick();
-            let done = console::parse(line, leader).map_err(LineError::Parse).and_then(|action| {
-                self.world.act(&action).map(|_| action).map_err(LineError::Action)
-            });
+            let done = console::parse(line, leader)
+                .map_err(LineError::Parse)
+                .and_then(|action| Ok((self.world.act(&action)?, action)));
             let mut events = self.world.take_events();
             self.checker.observe(&self.world, &events);
             self.fresh.append(&mut events);
             self.world.recycle(events);
             match done {
-                Ok(action) => {
+                Ok((outcome, action)) => {
                     self.done += 1;
                     let tick = self.world.now();
-                    self.scripted.push(Recorded::scripted(tick, place, action));
+                    let (after, scripted, automatic) = (place, true, false);
+                    self.scripted.push(Recorded {
+                        tick,
+                        after,
+                        action,
+                        outcome,
+                        scripted,
+                        automatic,
+                    });
                 }
                 Err(error) => {
                     let tick = self.world.now();
@@ -322,7 +342,7 @@ impl Run {
 
 /// Why a line of a scenario is left out. The id of a message depends on the whole run before it, and a
 /// file does not say which release has saved it.
-fn reason_for(line: &str, error: &LineError) -> Sentence {
+pub(super) fn reason_for(line: &str, error: &LineError) -> Sentence {
     let LineError::Action(
         ActionError::NotOnItsWay(message) | ActionError::NoSuchMessage { message, .. },
     ) = error

@@ -1,10 +1,12 @@
 //! The branches of a session, and their marks.
 
-use super::record::Recorded;
+use super::record::{Planned, Recorded};
 use super::run::Place;
 use crate::check::{Property, Violation};
+use crate::scenario::Trouble;
 use crate::sim::Event;
 use kvraft_engine::types::{NodeId, Term, Tick};
+use std::collections::VecDeque;
 use std::fmt;
 
 /// The id of a branch. The first one is 0.
@@ -30,6 +32,11 @@ pub struct Branch {
     /// The branch it was started from, and the place; none for the first branch.
     pub(super) origin: Option<(BranchId, Place)>,
     pub(super) recording: Vec<Recorded>,
+    /// The actions after `end`, in their order.
+    pub(super) planned: VecDeque<Planned>,
+    /// The tick at which its recording ends, if it was planned.
+    pub(super) planned_end: Tick,
+    pub(super) left_out: Vec<Trouble>,
     pub(super) end: Place,
     pub(super) end_hash: u64,
     pub(super) marks: Vec<Mark>,
@@ -45,6 +52,9 @@ impl Branch {
             name: None,
             origin,
             recording: Vec::new(),
+            planned: VecDeque::new(),
+            planned_end: Tick(0),
+            left_out: Vec::new(),
             end: Place::default(),
             end_hash: 0,
             marks: Vec::new(),
@@ -66,6 +76,25 @@ impl Branch {
     /// All actions from the start of the run on.
     pub fn recording(&self) -> &[Recorded] {
         &self.recording
+    }
+
+    /// Whether it has an action of a person, also one that is only planned.
+    pub fn has_own_actions(&self) -> bool {
+        !self.planned.is_empty() || self.recording.iter().any(Recorded::is_own)
+    }
+
+    /// The tick up to which it has been planned, if it has not been seen that far.
+    pub fn planned_end(&self) -> Option<Tick> {
+        (self.end.tick < self.planned_end || !self.planned.is_empty()).then_some(self.planned_end)
+    }
+
+    /// The planned lines that were impossible when their place came.
+    pub fn left_out(&self) -> &[Trouble] {
+        &self.left_out
+    }
+
+    pub(super) fn next_planned(&self) -> Tick {
+        self.planned.front().map_or(Tick(u64::MAX), |next| next.tick)
     }
 
     /// The furthest place seen.
