@@ -65,7 +65,7 @@ test('no challenge is solved by one press of a button @details', async ({ lab, p
       while (panel()?.session.id !== id) await frame();
       const { session } = panel();
       for (const button of buttons()) {
-        session.begin();
+        session.begin(true);
         app.seek(4000);
         button.click();
         app.seek(30_000);

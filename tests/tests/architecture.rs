@@ -577,7 +577,7 @@ fn folders_of_the_page_import_only_those_they_may() {
 
 /// The files of `www/src/simulation` that hold the state of a run, or change it.
 const BEHIND_THE_RUN: &str = "simulation.ts opened-run.ts open-run.ts earlier-runs.ts replay.ts \
-    recording.ts time-travel.ts";
+    changed-origin.ts time-travel.ts";
 
 #[test]
 fn the_page_reaches_the_simulator_only_through_its_run() {

@@ -81,7 +81,7 @@ test('bookmarks follow the run in a link, and links without bookmarks are unchan
     bookmarks: marks,
     damaged: false,
   });
-  expect(readLink('AbC')).toEqual({ run: 'AbC', at: undefined, bookmarks: [], damaged: false });
+  expect(readLink('AbC')).toEqual({ run: 'AbC', damaged: false });
 });
 
 test.each([
@@ -97,7 +97,7 @@ test.each([
   ['AbC&at=99999999', []],
   ['AbC&b=99999999999999999999:x', []],
 ])('what cannot be read behind a run is left out, and told: %s', (text, bookmarks) => {
-  expect(readLink(text)).toEqual({ run: 'AbC', at: undefined, bookmarks, damaged: true });
+  expect({ bookmarks: [], ...readLink(text) }).toEqual({ run: 'AbC', bookmarks, damaged: true });
 });
 
 test('a link carries no more bookmarks than a run can have', () => {
@@ -105,5 +105,5 @@ test('a link carries no more bookmarks than a run can have', () => {
   const { bookmarks, damaged } = readLink(`AbC&b=${many}`);
   expect(damaged).toBe(true);
   expect(bookmarks).toHaveLength(40);
-  expect(bookmarks[0]?.name).toHaveLength(60);
+  expect(bookmarks?.[0]?.name).toHaveLength(60);
 });

@@ -9,7 +9,7 @@ import { commandIn } from '../src/own-raft/trace/commands.ts';
 import { commandText } from '../src/run/command.ts';
 import { tallyOf } from '../src/run/majority.ts';
 import { carriedBy, isCommitted, storedOn } from '../src/run/values.ts';
-import { directed } from './directed.ts';
+import { directed, openWanted } from './directed.ts';
 
 test.each([16, 100])('the introduction tells its story in 25 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
   const played = await directed();
@@ -154,7 +154,7 @@ test('after a cut the next steps lead to the old leader, and on to the majority'
 
 test('two candidates are both named before one wins', async () => {
   const { run, titles, watch } = await directed();
-  run.open.link('AYD9W3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJzZWVkIjoyMzg0NjE4NTY3NDE5NDEsImNsZXJrIjp7ImdpdmVfdXBfYWZ0ZXIiOjgwMDB9LCJ1bnRpbCI6MTIwNH22BQEChQQ');
+  await openWanted(run, { link: 'AYD9W3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJzZWVkIjoyMzg0NjE4NTY3NDE5NDEsImNsZXJrIjp7ImdpdmVfdXBfYWZ0ZXIiOjgwMDB9LCJ1bnRpbCI6MTIwNH22BQEChQQ' });
   watch(24);
   expect(titles.slice(-2)).toEqual(['S1, S5 compete for votes.', 'S5 is the leader.']);
 });
@@ -196,7 +196,7 @@ test.each([
 ])('in the challenge %s, %s, time runs at %i times its speed', async (id, when, factor) => {
   const { run, at } = await directed();
   const file = readFileSync(new URL(`../../core/cli/gallery/challenges/${id}.json`, import.meta.url), 'utf8');
-  new ChallengeSession(run, run.open.core.challenge(file)).begin();
+  new ChallengeSession(run, run.open.core.challenge(file)).begin(false);
   at(100, ...(when === 'untouched' ? [] : ['cut 1 2']));
   expect(run.playback.pacer?.(100, 0)).toBeCloseTo(100 * run.playback.speed * factor);
 });

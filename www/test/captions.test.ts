@@ -9,6 +9,7 @@ import { placesOf } from '../src/panels/scrubber-marks.ts';
 import { firstSentence } from '../src/simulation/captions.ts';
 import { runLine } from '../src/player/console.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { wantedRun } from '../src/simulation/wanted-run.ts';
 import { pictureOf, stageOf } from '../src/slides/step-picture.ts';
 
 beforeAll(() => {
@@ -106,7 +107,7 @@ test.each(['sessions-in-snapshots', 'lost-reply-broken'])('without its bug, %s k
   expect(run.captions.list).toHaveLength(0);
   expect(played()).toEqual(actions);
   expect([run.view.violations, run.view.clients[0]?.waiting]).toEqual([0, false]);
-  run.open.link(run.engine!.link());
+  await run.open.record((await wantedRun(run, { servers: 5, clients: 2, link: run.engine!.link() })).record);
   expect(inScenario(USUAL, run, undefined).scenario?.note).toMatch(/^changed by you/);
 });
 

@@ -8,9 +8,16 @@ import { compileAnswersWith, loadAnswers } from '../src/engine/answers.ts';
 import type { Engine } from '../src/engine/engine.ts';
 import { ClusterPlayer } from '../src/player/cluster-player.ts';
 import { INTRODUCTION_START } from '../src/simulation/introduction.ts';
+import { parseKeptRun } from '../src/simulation/kept-run.ts';
+import type { RunRecord } from '../src/simulation/run-record.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { readScenariosFrom } from '../src/simulation/scenario-files.ts';
+import { wantedRun, type Wanted } from '../src/simulation/wanted-run.ts';
 import { wordsOf } from '../src/simulation/situation.ts';
 import { runLines } from '../src/player/console.ts';
+
+export const galleryFile = (name: string) =>
+  readFileSync(new URL(`../../core/cli/gallery/${name}`, import.meta.url), 'utf8');
 
 let frame: ((time: number) => void) | undefined;
 
@@ -19,7 +26,9 @@ beforeAll(async () => {
   const answers = new URL('../../wasm/pkg/answers/kvraft_answers_bg.wasm', import.meta.url);
   compileAnswersWith(() => WebAssembly.compile(readFileSync(answers)));
   await loadAnswers();
+  readScenariosFrom(async (name) => galleryFile(`scenarios/${name}`));
   vi.stubGlobal('requestAnimationFrame', (callback: typeof frame) => ((frame = callback), 1));
+  vi.stubGlobal('cancelAnimationFrame', () => {});
   vi.stubGlobal('reportError', (error: unknown) => {
     throw error;
   });
@@ -53,6 +62,21 @@ export async function directed() {
     draw();
   };
   return { run, player, narrator, titles, watch, at, draw };
+}
+
+/** Opens a link, a file or a name as the page does. */
+export async function openWanted(run: SimulatedRun, wanted: Partial<Wanted>) {
+  const fetchChallenge = async (id: string) => galleryFile(`challenges/${id}.json`);
+  const received = await wantedRun(run, { servers: 5, clients: 2, fetchChallenge, ...wanted });
+  await run.open.record(received.record);
+  return received;
+}
+
+/** Opens the run as the browser would keep it in another run, as a reload does. */
+export async function reloaded<T extends { run: SimulatedRun }>(run: SimulatedRun, other: T) {
+  const kept = parseKeptRun(JSON.parse(JSON.stringify({ ...run.record(), playing: false })));
+  await other.run.open.record(kept as RunRecord);
+  return other;
 }
 
 /** The engine with the methods that change it, for a test that sets up a state without the run's help. */

@@ -24,11 +24,11 @@ test('without attributes the defaults apply, without errors', () => {
 test('a link from Share brings its query, and attributes come first', () => {
   const scenario = 'https://a.b/?scenario=leader-crash&seed=7&at=3000&caption=2&follow=1.2.4#h=9.9.00000000';
   const follow = { client: 1, number: 2, station: 4 };
-  expect(wish({ scenario }).options).toMatchObject({ seed: '7', at: 3000, caption: 2, follow, view: ['server'] });
+  expect(wish({ scenario }).options).toMatchObject({ seed: '7', at: 3000, slide: 2, follow, view: ['server'] });
   const own = wish({ scenario, seed: '8', at: '5', follow: 'write' });
   expect(own.options).toMatchObject({ seed: '8', at: 5, follow: 'write' });
   // A run in the fragment has its own seed, and the query of a file belongs to its host.
-  expect(wish({ scenario: '?seed=7&caption=2#r=AbC' }).options).toMatchObject({ seed: undefined, caption: 2 });
+  expect(wish({ scenario: '?seed=7&caption=2#r=AbC' }).options).toMatchObject({ seed: undefined, slide: 2 });
   expect(wish({ scenario: 'mine.json?seed=7&at=5' }).options).toMatchObject({ seed: undefined, at: undefined });
 });
 

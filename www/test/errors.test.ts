@@ -162,7 +162,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
     ...['', '[1', '{', '{"a', '{"a"', '{"a"1}', '{"a":1 "b"}', '[1 2]', 'tru', 'x', '{"a":"\\q"}', '-', '1e999', '["\\ud800"]', '["\u0001"]'],
     ...['{1:2}', '[1,]', '{"a":1,}', '1 2', '["\\u12"]', '["\\ud800\\u0020"]', '"\\uD800x"', '['.repeat(200)],
   ].map((text) => file(text)),
-  'too-long': [file(' '.repeat(4_194_305))],
+  'too-long': [file(' '.repeat(16_777_217))],
   'unknown-key': [scenario({ serverz: 3 }), scenario({ qqqqqqqq: 3 }), scenario({ config: { zzzzzzzz: 1 } })],
   'unknown-word': [scenario({ preset: 'productoin' }), scenario({ preset: 'qqqqqqqq' }), scenario({ bugs: ['qqqqqqqqqqqq'] })],
   'missing-key': [file({}), scenario({ expect: [{ by: 3 }] })],

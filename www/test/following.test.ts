@@ -15,7 +15,7 @@ test.each(Object.entries(SETUPS).filter(([name]) => name !== 'lab'))(
   async (_, setup) => {
     for (const servers of [3, 5, 7, 9]) {
       const controller = controllerOf(await opened({ ...setup, servers, seed: servers }));
-      expect(controller.followNewWrite()).toBe(true);
+      expect(controller.resume('write')).toBe(true);
       const following = controller.following!;
       expect(kindsOf(following)).toMatch(/^request start .*copy .*written .*commit apply reply return followers$/);
       let presses = 0;

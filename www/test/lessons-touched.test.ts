@@ -1,13 +1,14 @@
 // @module-tag runs
-/** Lessons are safe to touch: no action of the reader makes a later step untrue, and every experiment elects. */
+/** Lessons are safe to touch: no action of the reader makes a later step untrue, and every experiment is its moment. */
 import { describe, expect, test } from 'vitest';
 
-import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { Engine } from '../src/engine/engine.ts';
+import type { Engine } from '../src/engine/engine.ts';
 import { leaderOf } from '../src/engine/frame.ts';
-import { bugsOf, settingsOf } from '../src/engine/settings.ts';
 import { firstOfRun } from '../src/lessons/lesson-file.ts';
 import { LessonSession } from '../src/lessons/lesson-session.ts';
+import { linesOf } from '../src/player/steps.ts';
+import { readValues } from '../src/run/values.ts';
+import { directed, engineOf, openWanted } from './directed.ts';
 import { index, lessonOf, play } from './lessons.ts';
 
 const start = (id: string): LessonSession =>
@@ -24,14 +25,11 @@ function blunder(session: LessonSession): void {
 }
 
 /** The run that the page gets. */
-function experimentOf(session: LessonSession): Engine {
-  const { link, tick } = session.experiment();
-  const engine = new Engine(Session.open_link(link));
-  engine.advance(tick, Infinity);
-  return engine;
+async function experimentOf(session: LessonSession) {
+  const { run } = await directed();
+  await openWanted(run, { link: session.experiment() });
+  return run;
 }
-
-const bugsIn = (engine: Engine): readonly string[] => bugsOf(settingsOf(engine.script() ?? ''));
 
 /** Lets time pass until a server leads a term above `term`. It gives up after a few timeouts. */
 function leaderAbove(engine: Engine, term: number): ReturnType<typeof leaderOf> {
@@ -46,31 +44,20 @@ function walk(session: LessonSession, step: number): LessonSession {
   return session;
 }
 
-test('an experiment keeps a crash that the cluster survives, and repairs one that it does not', () => {
-  const session = start('elections');
-  const down = (step: number): unknown => {
-    const { servers } = experimentOf(walk(session, step)).view();
-    return [servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), session.experiment().kind];
-  };
-  expect(down(3)).toEqual([[4], 'sound']);
-  expect(down(5)).toEqual([[], 'repaired']);
-});
-
-test('an experiment has the values of its moment', () => {
-  const engine = experimentOf(walk(start('snapshots'), 2));
-  expect([engine.inspect(1).store, engine.inspect(1).snapshot === undefined]).toEqual([
-    [{ key: 'sky', value: 'snow' }],
-    false,
-  ]);
-});
-
-test('an experiment has the bug that the reader has switched on, and no other', () => {
+test('an experiment shows the bug that the reader has switched on, and no other', async () => {
   const session = walk(start('elections'), 4);
   session.choose();
   session.switchRule();
-  expect(bugsIn(experimentOf(session))).toEqual(['vote-twice']);
+  expect((await experimentOf(session)).shownBugs).toEqual(['vote-twice']);
   session.switchRule();
-  expect(bugsIn(experimentOf(session))).toEqual([]);
+  expect((await experimentOf(session)).shownBugs).toEqual([]);
+});
+
+test('a restart of an experiment has running timers', async () => {
+  const run = await experimentOf(start('replication'));
+  expect(run.lesson).toEqual({ id: 'replication', step: 1 });
+  run.restart();
+  expect(leaderAbove(engineOf(run), 0)).toBeDefined();
 });
 
 describe.each(index.map(({ id }) => id))('%s', (id) => {
@@ -97,27 +84,46 @@ describe.each(index.map(({ id }) => id))('%s', (id) => {
     }
   });
 
-  test('the experiment of every moment is sound, and elects when its leader is crashed', () => {
+  test('the experiment of every moment has its logs, stores and violations, and elects after a repair', async () => {
     const session = start(id);
-    const check = (): void => {
-      const place = `step ${session.step + 1}, ${session.chosen === undefined ? 'open' : 'answered'}`;
-      const engine = experimentOf(session);
+    const check = async (): Promise<void> => {
+      const place = `step ${session.step + 1}, ${session.chosen === undefined ? 'open' : session.broken ? 'broken' : 'answered'}`;
+      const run = await experimentOf(session);
+      const engine = engineOf(run);
+      const { before, after } = session.broken ?? session.take;
+      const shown = session.chosen === undefined ? before : after;
+      const { values, view, violation } = shown;
+      const facts = (each: typeof view) =>
+        each.servers.map(({ role, term, status, commitIndex }) => [role, term, status, commitIndex]);
+      const present = readValues(engine, engine.view());
+      expect([run.now, facts(run.view), run.view.violations], place).toEqual([view.now, facts(view), view.violations]);
+      expect([present.window, present.servers.map(({ store }) => store)], place).toEqual([
+        values.window,
+        values.servers.map(({ store }) => store),
+      ]);
+      expect([engine.violations()[0], run.inPast], place).toEqual([violation, false]);
+
       const bug = session.lesson.parts[firstOfRun(session.lesson, session.step)]?.block?.bug;
-      if (bug !== undefined)
-        return expect([bugsIn(engine), session.experiment().kind], place).toEqual([[bug], 'broken']);
-      const { id: leader = 0, term = 0 } = leaderAbove(engine, 0) ?? {};
-      engine.run(`crash ${leader}`);
-      // A single server has no successor but itself.
-      if (engine.servers() === 1) engine.run('restart 1');
-      expect.soft(leaderAbove(engine, term)?.term ?? 0, place).toBeGreaterThan(term);
-      expect.soft([bugsIn(engine), engine.violations()], place).toEqual([[], []]);
-      engine.free();
+      if (session.broken === undefined && bug !== undefined) expect(run.shownBugs, place).toEqual([bug]);
+      if (bug === undefined && session.broken === undefined) {
+        for (const line of linesOf('repair', run)!) engine.run(line);
+        const { id: leader = 0, term = 0 } = leaderAbove(engine, 0) ?? {};
+        engine.run(`crash ${leader}`);
+        // A cluster of one or two servers has no successor.
+        engine.run(`restart ${leader}`);
+        expect.soft(leaderAbove(engine, term)?.term ?? 0, place).toBeGreaterThan(term);
+        expect.soft([run.shownBugs, engine.violations().length], place).toEqual([[], view.violations]);
+      }
+      run.close();
     };
     for (; session.block !== undefined; session.next()) {
-      check();
+      await check();
       session.choose();
-      check();
+      await check();
+      if ((session.block.without ?? session.block.bug) === undefined) continue;
+      session.switchRule();
+      await check();
     }
-    check();
+    await check();
   });
 });

@@ -19,6 +19,7 @@ import { speechIn } from '../src/own-raft/speech.ts';
 import { feedOf } from './feeds.ts';
 import { ClusterPlayer } from '../src/player/cluster-player.ts';
 import { runLine, runTyped } from '../src/player/console.ts';
+import { canDo, linesOf } from '../src/player/steps.ts';
 import { answerText } from '../src/run/command.ts';
 
 vi.mock('../src/own-raft/sandbox/cluster.ts', () => ({ openCluster: vi.fn<typeof openCluster>() }));
@@ -253,6 +254,17 @@ test('a refusal ends with its reason', async () => {
   await feed.skipTo(1000);
   look();
   expect(player.note).toBeUndefined();
+});
+
+test.each(['delay 100 300 on 1 2', 'loss 50 on 1 2', 'loss 20'])('Repair all repairs `%s`', async (line) => {
+  const { run, look } = staged(await feedOf());
+  expect(canDo('repair', run)).toBe(false);
+  await runLine(run, line);
+  look();
+  expect([canDo('repair', run), linesOf('repair', run)]).toEqual([true, ['calm']]);
+  await runLine(run, 'calm');
+  look();
+  expect(canDo('repair', run)).toBe(false);
 });
 
 test('another run does not show the key of the one before', async () => {

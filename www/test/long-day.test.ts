@@ -60,7 +60,7 @@ test('a run of fifty hours has a link', () => {
   engine.run('crash 1');
   engine.seek(50 * HOUR);
   engine.run('restart 1');
-  const played = core.openLink(engine.link());
+  const played = core.play(core.scriptOf(engine.link()));
   played.seek(50 * HOUR);
   expect(played.hash()).toBe(engine.hash());
 });

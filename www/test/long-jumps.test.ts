@@ -5,9 +5,9 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import { Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { nextTask } from '../src/engine/next-task.ts';
 import { runCommand } from '../src/player/console.ts';
-import { hashAt } from '../src/simulation/kept-run.ts';
+import { hashAt } from '../src/simulation/run-record.ts';
 import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
-import { directed } from './directed.ts';
+import { directed, reloaded } from './directed.ts';
 
 const CRASH = 40_000;
 const END = 80_000;
@@ -93,17 +93,27 @@ test('a switch of branches keeps the tick', async () => {
   expect([(await arrived(run)).tick, run.branch, run.view.servers[2]!.status]).toEqual([70_000, 0, 'up']);
 });
 
-test('a kept run is restored beside the present one, unless the reader opens another', async () => {
-  const { run } = await busy();
-  const kept = run.earlier.present()!;
-  run.restart('7');
-  const abandoned = run.earlier.restore(kept);
+test('several branches are simulated beside the present run, unless the reader opens another', async () => {
+  const sender = await busy();
+  sender.at(70_000, 'crash 3');
+  const kept = sender.run.record();
+  const { run } = await directed();
+  const abandoned = run.open.record(kept);
   run.restart('8');
-  expect([await abandoned, run.seed]).toEqual(['left', '8']);
-  const restored = run.earlier.restore(kept);
-  expect(run.now).toBe(0);
-  expect([await restored, run.seed, run.touched]).toEqual(['restored', '12', true]);
-  expect([hashAt(run.engine!).hash, run.engine!.record()]).toEqual([kept.moment.hash, kept.moment.record]);
+  expect([await abandoned, run.seed]).toEqual([false, '8']);
+  const restored = run.open.record(kept);
+  expect(run.seed).toBe('8');
+  expect([await restored, run.record()]).toEqual([true, kept]);
+});
+
+test('a long branch opens at its start at once, and keeps its actions if the reader ends the way to its moment', async () => {
+  const kept = (await busy()).run.record();
+  const { run } = await directed();
+  const opening = run.open.record(kept);
+  expect([run.isJumping, run.touched]).toEqual([true, true]);
+  run.travel.jumpTo(100);
+  await opening;
+  expect(run.record().branches).toMatchObject([{ steps: kept.branches![0]!.steps, until: END }]);
 });
 
 test('in a long run, a jump also passes the events just before its moment, and ends there', async () => {
@@ -122,7 +132,6 @@ test('a long run is restored at its tick, also if its last event is much earlier
   at(250_000, 'all rest');
   for (const id of [1, 3, 4, 5]) at(260_000, `crash ${id}`);
   at(300_000);
-  const kept = run.earlier.present()!;
-  run.restart('7');
-  expect([await run.earlier.restore(kept), run.now]).toEqual(['restored', 300_000]);
+  const other = await reloaded(run, await directed());
+  expect([other.run.now, other.run.engine!.hash()]).toEqual([300_000, run.engine!.hash()]);
 });

@@ -148,12 +148,12 @@ test('an older version that Back brings overwrites nothing, and is not called ke
       .map(({ text }) => JSON.parse(text).title as string)
       .sort();
   const { draft, run, at } = await editing(JSON.stringify(fileOfLogs('S1: 1', 'A', 'Back.')));
-  const older = { origin: run.origin, start: run.start, settings: run.settings };
+  const older = { origin: run.origin };
   draft.change({ ...draft.file, title: 'B' });
   expect(draft.standing).toBe('kept');
   at(5, 'crash 1');
   expect(draft.standing).toBe('acting');
-  run.open.like(older);
+  void run.open.record(older);
   draft.follow();
   expect([titles(), draft.standing]).toEqual([['B'], 'outdated']);
   draft.change({ ...draft.file, title: 'C' });

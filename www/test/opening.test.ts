@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 
 import { openingOf, type Visit } from '../src/page/opening.ts';
+import { wantedIn } from '../src/simulation/wanted-run.ts';
 
 const MOMENT = { link: 'abc', tick: 500, events: 900, hash: '0011223344556677' };
 const PLAYING = { moment: MOMENT, playing: true };
 const PAUSED = { moment: MOMENT, playing: false };
 const LONG = { moment: { ...MOMENT, events: 3_000_001 }, playing: true };
-const HASH = { tick: 900, events: 70, hash: '5e1f03c7' };
 
 function open(url: string, more: Partial<Visit> = {}) {
   const { search, hash } = new URL(url, 'https://example.edu/');
@@ -24,16 +24,12 @@ test.each<[string, Partial<Visit>, object]>([
   ['?seed=42', {}, { ...kind('plain'), plays: true, isBare: true, options: { seed: '42' } }],
   ['?speed=1', {}, kind('plain')],
   ['?seed=x', {}, { ...kind('plain'), isBare: false, problems: [{ expected: 'expected.seed' }] }],
-  ['?seed=42&at=700', {}, { ...kind('plain'), at: 700, plays: false }],
+  ['?seed=42&at=700', {}, { ...kind('plain'), options: { at: 700 } }],
   ['?network.loss=10', {}, { ...kind('settings'), isBare: false }],
   ['?scenario=figure-8&bugs=vote-twice', {}, kind('scenario', { id: 'figure-8' })],
-  ['?scenario=figure-8#b=5:a&h=900.70.5e1f03c7', {}, { hash: HASH, bookmarks: [{ tick: 5, name: 'a' }] }],
   ['?scenario=figure-8&challenge=x&lesson=disks', {}, { ...kind('lesson', { id: 'disks' }), plays: false }],
   ['?scenario=figure-8&challenge=x', {}, { ...kind('challenge', { id: 'x' }), plays: true }],
   ['?lesson=disks#r=AbC', {}, { ...kind('link', { link: 'AbC' }), plays: true }],
-  ['?at=5#r=AbC&at=9&h=900.70.5e1f03c7', {}, { at: 9, hash: HASH, plays: false }],
-  ['#r=AbC&h=900.70.5e1f', {}, { hash: undefined }],
-  ['?beside=vote-twice&at=700', {}, { ...kind('plain'), at: undefined }],
   ['#build&stage=vote', {}, { ...kind('plain'), plays: false, isBare: false }],
   ['#own-raft', { kept: PLAYING }, { kept: { kind: 'restore', plays: false } }],
   ['', { kept: PLAYING }, { ...kind('plain'), isBare: false, kept: { kind: 'restore', run: PLAYING, plays: true } }],
@@ -45,6 +41,16 @@ test.each<[string, Partial<Visit>, object]>([
   ['?seed=42', { kept: 'damaged' }, { ...kind('plain'), kept: { kind: 'damaged' }, plays: true }],
 ])('"%s" with %j', (url, visit, opening) => expect(open(url, visit)).toMatchObject(opening));
 
+test.each([
+  ['?at=5', undefined, 5],
+  ['?at=5', 'AbC', 5],
+  // The link's own moment counts.
+  ['?at=5', 'AbC&at=9', undefined],
+  ['?beside=vote-twice&at=700', undefined, undefined],
+])('"%s" with the link %s asks for the moment %s', (search, link, at) => {
+  expect(wantedIn(open(search).options, { link }).place?.at).toBe(at);
+});
+
 /** What mail, chat, search and course systems add to a URL. */
 const FOREIGN =
   'utm_source utm_campaign fbclid gclid ref from source src sid feed spm si s t v ts id tab page share_source scene viewid stamp';
@@ -55,7 +61,7 @@ test.each(FOREIGN.split(' '))('the parameter %s changes nothing', (name) => {
 });
 
 test.each(['#_=_', '#top', '#wechat_redirect', '#at=5'])('the fragment %s changes nothing', (hash) => {
-  expect(open(hash)).toEqual(open(''));
+  expect({ ...open(hash), fragment: '' }).toEqual(open(''));
 });
 
 test.each(['Seed', 'sead', 'server', 'sevrers', 'scenarios', 'network.lose', 'bug'])(

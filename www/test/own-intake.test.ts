@@ -109,9 +109,9 @@ test('a JavaScript node is the source of each run that names it', async () => {
   const intake = newIntake();
   await intake.open([new File([SOURCE], 'raft.mjs')]);
   const [room] = rooms;
-  await room?.show(new Blob([TRACE]));
+  await room?.show(new Blob([TRACE]), 'tests');
   expect(intake.shown?.sources).toEqual([]);
-  await room?.show(new Blob([TRACE.replaceAll('raft.go', 'raft.mjs')]));
+  await room?.show(new Blob([TRACE.replaceAll('raft.go', 'raft.mjs')]), 'tests');
   expect(intake.shown?.evidence.file.sources(0)).toMatchObject([{ file: 'raft.mjs', has: 'whole' }]);
 });
 

@@ -18,7 +18,7 @@ const answers = await loadAnswers();
 
 async function opened(file: string): Promise<SimulatedRun> {
   const [run, size] = [new SimulatedRun(), { servers: 3, clients: 1 }];
-  await run.open.first(size, '1', async () => run.open.wanted({ ...size, file }));
+  await run.open.first(size, '1', async () => run.open.record({ origin: { kind: 'file', json: file } }));
   return run;
 }
 

@@ -23,7 +23,7 @@ test('random requests write short words, which a link repeats; a number of keys 
   expect(3 * count('append')).toBeLessThan(count('put'));
   expect(engine.violations()).toEqual([]);
 
-  const again = core.openLink(engine.link());
+  const again = core.play(core.scriptOf(engine.link()));
   again.seek(3000);
   expect(again.hash()).toBe(engine.hash());
 

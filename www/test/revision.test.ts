@@ -7,9 +7,12 @@ import { initSync, Session } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { loadCore, type Engine } from '../src/engine/engine.ts';
 import { LATEST_REVISION } from '../src/engine/settings.ts';
 import { readAttributes } from '../src/embed/attributes.ts';
+import { earlierRecord } from '../src/simulation/earlier-format.ts';
 import { addressOf } from '../src/simulation/run-address.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { readOptions } from '../src/simulation/url-options.ts';
+import { wantedRun } from '../src/simulation/wanted-run.ts';
+import { keptAsEarlier } from './earlier-run.ts';
 import { hashAfterScript } from './revision-script.ts';
 
 initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });
@@ -36,7 +39,7 @@ test('a seed without a revision has the Clerks of release 0.1.6, with and withou
   for (const settings of [{}, { 'config.batch_max': 5 }]) {
     const engine = core.start({ ...START, settings });
     expect(putsSoon(engine)).toBe(true);
-    const linked = core.openLink(engine.link());
+    const linked = core.play(core.scriptOf(engine.link()));
     linked.seek(engine.now());
     expect(linked.hash()).toBe(engine.hash());
   }
@@ -48,14 +51,13 @@ test.each([
   ['this release', () => core.start({ ...START, revision: LATEST_REVISION })],
 ])('a run that %s kept comes back with all its branches', async (_, begin) => {
   const engine = begin();
+  const kept = keptAsEarlier(engine);
   putsSoon(engine);
   engine.seek(engine.now() - 1);
   engine.run('heal');
-  const moment = { tick: engine.now(), events: engine.view().eventCount, hash: engine.hash() };
   const run = new SimulatedRun();
   await run.open.first(START, START.seed);
-  const kept = { moment: { ...moment, link: engine.link(), record: engine.record() }, playing: false };
-  expect(await run.earlier.restore(kept)).toBe('restored');
+  expect(await run.open.record(await earlierRecord(core, kept(), { origin: run.origin }))).toBe(true);
   expect(engine.branches()).toHaveLength(2);
   expect(run.engine?.branches()).toEqual(engine.branches());
   expect([run.engine?.hash(), run.settings]).toEqual([engine.hash(), {}]);
@@ -68,7 +70,7 @@ const gallery = (id: string): string =>
 async function opened(search: string): Promise<SimulatedRun> {
   const [run, { options }] = [new SimulatedRun(), readOptions(search)];
   const id = options.scenario;
-  const begin = async () => run.open.wanted({ ...options, id, file: id && gallery(id) });
+  const begin = async () => run.open.record((await wantedRun(run, { ...options, id, file: id && gallery(id) })).record);
   const isPlain = id === undefined && Object.keys(options.settings).length === 0;
   const { servers, clients, revision, seed } = options;
   await run.open.first({ servers, clients, revision }, seed, isPlain ? undefined : begin);
@@ -120,7 +122,7 @@ test.each([
   const run = await opened(search);
   expect(run.start.revision).toBe(revision);
   expect(core.revisionOf(run.engine!.link())).toBe(revision);
-  const address = new URL(addressOf(run, 'https://example.edu/', 'en'));
+  const address = new URL(addressOf(run, 'https://example.edu/', {}));
   if (!address.hash.startsWith('#r=')) expect((await opened(address.search)).start).toEqual(run.start);
   run.restart();
   expect(run.start.revision).toBe(revision);
@@ -149,7 +151,7 @@ test('another number of servers keeps the revision, and the run after a scenario
 
 test("a teacher's file keeps its revision with another seed", async () => {
   const run = await opened('');
-  run.open.wanted({ ...START, file: '{"format":1,"revision":2}', seed: '9' });
+  await run.open.record((await wantedRun(run, { ...START, file: '{"format":1,"revision":2}', seed: '9' })).record);
   expect(run.start).toMatchObject({ seed: '9', revision: 2 });
   run.open.file('{"format":1}');
   run.open.restart(run.open.newSeed());
@@ -176,14 +178,13 @@ test('a tag has the revision of its attribute, or of the URL in `scenario`', () 
 
 test("a run that release 0.1.6 kept in a scenario comes back, although today's file has another revision", async () => {
   const engine = core.play(JSON.stringify({ ...JSON.parse(gallery('wrong-leader')), revision: undefined, servers: 5 }));
+  const kept = keptAsEarlier(engine);
   engine.seek(5000);
   putsSoon(engine);
   engine.seek(engine.now() - 1);
   engine.run('heal');
-  const moment = { tick: engine.now(), events: engine.view().eventCount, hash: engine.hash() };
   const run = await opened('');
   run.open.file(JSON.stringify({ ...JSON.parse(gallery('wrong-leader')), revision: 2, servers: 5 }), 'wrong-leader');
-  const kept = { moment: { ...moment, link: engine.link(), record: engine.record() }, playing: false };
-  expect(await run.earlier.restore(kept)).toBe('restored');
+  expect(await run.open.record(await earlierRecord(core, kept(), { origin: run.origin }))).toBe(true);
   expect([run.engine?.branches(), run.start.revision]).toEqual([engine.branches(), 1]);
 });

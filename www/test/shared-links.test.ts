@@ -3,10 +3,11 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test, vi } from 'vitest';
 
-import { addressOf, sharedAddress } from '../src/simulation/run-address.ts';
+import { addressOf, placeToShare, sharedAddress } from '../src/simulation/run-address.ts';
 import { readFragment } from '../src/simulation/run-link.ts';
-import { differs } from '../src/simulation/shared-run.ts';
-import { directed } from './directed.ts';
+import type { RunHash } from '../src/simulation/run-record.ts';
+import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
+import { directed, openWanted } from './directed.ts';
 
 const PAGE = 'https://somebody.example.edu/kvraft-lab/v1.2.3/';
 const file = (name: string) => readFileSync(new URL(`../../core/cli/gallery/${name}.json`, import.meta.url), 'utf8');
@@ -15,15 +16,19 @@ const GALLERY = (JSON.parse(file('scenarios/index')) as { id: string }[]).map(({
 async function opened(address: string) {
   const { run } = await directed();
   const { hash } = new URL(address, PAGE);
-  expect(run.open.link(hash.slice('#r='.length))).toBe(true);
+  expect((await openWanted(run, { link: hash.slice('#r='.length) })).note).toBeUndefined();
   return { ...readFragment(hash), run };
 }
+
+/** In an engine of its own, as for a link that opens at its start. */
+const differs = (run: SimulatedRun, hash: RunHash | undefined) =>
+  run.open.differs({ ...run.record(), origin: { ...run.origin }, hash });
 
 test.each(GALLERY)('%s with one action has a link of under 1,000 characters, which repeats the run', async (id) => {
   const { run, at } = await directed();
   run.open.file(file(`scenarios/${id}`), id);
   at(run.until!, 'heal');
-  const address = PAGE + sharedAddress(run, true);
+  const address = PAGE + sharedAddress(run, { at: run.now });
   expect(address.length).toBeLessThan(1000);
   const other = await opened(address);
   expect(other.hash).toBeDefined();
@@ -36,7 +41,7 @@ test('an untouched scenario is shared by its name. Other words are the same run,
   const { run } = await directed();
   const json = file('scenarios/leader-crash');
   run.open.file(json, 'leader-crash');
-  const address = sharedAddress(run, true, 3);
+  const address = sharedAddress(run, { slide: 3 });
   expect(address).toMatch(/^\?scenario=leader-crash&caption=3#h=\d+\.\d+\.[0-9a-f]{8}$/);
   const { hash } = readFragment(new URL(address, PAGE).hash);
   run.open.file(json.replaceAll('"en": "', '"en": "Reworded. '), 'leader-crash');
@@ -50,7 +55,7 @@ test('the file of a reader keeps its texts in a link', async () => {
   const { run, at } = await directed();
   run.open.file(file('scenarios/leader-crash'));
   at(1000, 'heal');
-  expect((await opened(sharedAddress(run, true))).run.title).toBe(run.title);
+  expect((await opened(sharedAddress(run, { at: run.now }))).run.title).toBe(run.title);
 });
 
 test('the link of a challenge is judged as its run is', async () => {
@@ -59,8 +64,8 @@ test('the link of a challenge is judged as its run is', async () => {
   run.open.file(challenge.view().scenario, 'two-leaders', 'challenge');
   at(500, 'isolate 1');
   at(3000);
-  const other = await opened(sharedAddress(run, false));
-  expect(challenge.judge(other.run.file())).toEqual(challenge.judge(run.engine!.export()));
+  const other = await opened(sharedAddress(run, {}));
+  expect(challenge.judge(other.run.engine!.export())).toEqual(challenge.judge(run.engine!.export()));
 });
 
 type Played = Awaited<ReturnType<typeof directed>>;
@@ -88,7 +93,7 @@ test.each<[string, (played: Played) => void]>([
 ])('the link of a run %s is not said to differ', async (_, play) => {
   const played = await directed();
   play(played);
-  const { run, hash } = await opened(sharedAddress(played.run, true));
+  const { run, hash } = await opened(sharedAddress(played.run, { at: played.run.now }));
   expect(await differs(run, hash)).toBe(false);
   expect(await differs(run, { ...hash!, hash: '00000000' })).toBe(true);
 });
@@ -96,8 +101,8 @@ test.each<[string, (played: Played) => void]>([
 test('a URL with only a seed has the hash, too', async () => {
   const { run, at } = await directed();
   at(700);
-  const { search, hash } = new URL(addressOf(run, PAGE, 'en'));
-  expect(search).toBe('?seed=12&revision=2&lang=en&at=700');
+  const { search, hash } = new URL(addressOf(run, PAGE, placeToShare(run)));
+  expect(search).toBe('?lang=en&seed=12&revision=2&at=700');
   run.restart();
   expect(await differs(run, readFragment(hash).hash)).toBe(false);
   run.restart('13');
@@ -129,7 +134,7 @@ test('a very long run that is shared at an early moment has the hash of that mom
   at(9000);
   at(5000);
   vi.spyOn(run, 'branches', 'get').mockReturnValue([{ ...run.branches[0]!, events: 60_000_000 }]);
-  const other = await opened(sharedAddress(run, true));
+  const other = await opened(sharedAddress(run, { at: run.now }));
   expect(other.hash?.tick).toBe(5000);
   expect(await differs(other.run, other.hash)).toBe(false);
   expect(await differs(other.run, { ...other.hash!, hash: '00000000' })).toBe(true);

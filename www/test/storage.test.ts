@@ -7,7 +7,6 @@ import { draftOf, drafts } from '../src/own-raft/editor/drafts.ts';
 import { KeptFindings } from '../src/own-raft/hunt/kept.ts';
 import { forgetAll, recalledLanguage, recalledLevel, recalledTheme } from '../src/page/preferences.ts';
 import { keepRun, runAtStart, runOf } from '../src/page/tab-runs.ts';
-import { Bookmarks } from '../src/simulation/bookmarks.ts';
 import { forgetKind, KEPT_MAX, OpenPiece } from '../src/storage/keeper.ts';
 
 const MOMENT = { link: 'abc', tick: 500, events: 900, hash: '0011223344556677' };
@@ -132,19 +131,6 @@ test('only runs without actions make room for others', () => {
   expect(kept.length).toBeLessThan(65);
 });
 
-test('the bookmarks of release 0.1.5 come back, without the damaged ones', () => {
-  const list = [{ tick: 5, name: 'here' }];
-  sessionStorage['kvraft-lab.bookmarks'] = JSON.stringify({
-    run: 'r',
-    list: [...list, { tick: -1, name: 'x' }, { tick: 1 }],
-  });
-  const bookmarks = new Bookmarks();
-  bookmarks.open('other');
-  bookmarks.add(9, 'of another run');
-  bookmarks.open('r');
-  expect(bookmarks.list).toEqual(list);
-});
-
 test('two tabs that hunt one name at once each keep their findings', () => {
   new KeptFindings('raft.mjs').keep('before');
   const [one, other] = [new KeptFindings('raft.mjs'), new KeptFindings('raft.mjs')];
@@ -210,7 +196,7 @@ test('Settings delete all but texts and figures; later runs stay in memory for B
   keepRun(1, RUN);
   new KeptFindings('raft.mjs').keep('found');
   keepLesson('elections', PROGRESS);
-  new Bookmarks().add(5, 'here');
+  sessionStorage['kvraft-lab.bookmarks-of.1'] = '{}';
   sessionStorage['kvraft-lab.bookmarks'] = '{}';
   Object.assign(localStorage, { 'kvraft-lab.lang': 'en', other: 'stays' });
   forgetAll();

@@ -5,7 +5,7 @@ import { wordsOf } from '../src/simulation/situation.ts';
 import { requestLine } from '../src/player/steps.ts';
 import { lagOf } from '../src/panels/store-columns.ts';
 import { storedOn, valueIn } from '../src/run/values.ts';
-import { directed, engineOf } from './directed.ts';
+import { directed, engineOf, openWanted } from './directed.ts';
 
 /** The run after the introduction: S3 leads, and x is 1. */
 async function introduced() {
@@ -58,7 +58,7 @@ test('any text is stored as it was typed, is read back, and survives a link', as
   }
   const { now } = run.view;
   const { store } = run.engine!.inspect(1);
-  run.open.link(run.engine!.link());
+  await openWanted(run, { link: run.engine!.link() });
   engineOf(run).seek(now);
   expect(run.engine!.inspect(1).store).toEqual(store);
 });
@@ -190,7 +190,7 @@ test('the dare is won when a wiped majority answers a Get, also after many other
   after('c2 get x');
   expect(titles.at(-1)).toBe('You did it: C2 finds x gone.');
   const { now } = run.view;
-  run.open.link(run.engine!.link());
+  await openWanted(run, { link: run.engine!.link() });
   at(now);
   expect(titles.at(-1)).toBe('You did it: C2 finds x gone.');
 });

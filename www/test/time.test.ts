@@ -169,9 +169,8 @@ test('turns are found before and after the current time, also beyond the simulat
   expect(here()).toContain('became-leader');
 });
 
-test('bookmarks are sorted by time, and restored only for the same run', () => {
+test('bookmarks are sorted by time', () => {
   const bookmarks = new Bookmarks();
-  bookmarks.open('seed 42');
   bookmarks.add(900, 'split vote');
   bookmarks.add(100, 'start');
   bookmarks.add(900, 'split vote!');
@@ -181,19 +180,10 @@ test('bookmarks are sorted by time, and restored only for the same run', () => {
   ]);
   expect(bookmarks.remove(5)).toBeUndefined();
   expect(bookmarks.remove(100)?.name).toBe('start');
-  const reloaded = new Bookmarks();
-  reloaded.open('seed 42');
-  expect(reloaded.list.map(({ tick }) => tick)).toEqual([900]);
-  reloaded.open('seed 43');
-  expect(reloaded.list).toEqual([]);
-  reloaded.add(5, 'another run');
-  reloaded.open('seed 42');
-  expect(reloaded.list.map(({ tick }) => tick)).toEqual([900]);
 });
 
 test.each(['a' + '😀'.repeat(70), '\ud83d', 'a\ude00b'])('a name never ends within a letter, and travels: %s', (name) => {
   const bookmarks = new Bookmarks();
-  bookmarks.open(name);
   bookmarks.add(100, name);
   const [kept] = bookmarks.list;
   expect([...(kept?.name ?? '')].length).toBeLessThanOrEqual(60);
@@ -282,7 +272,7 @@ test('the address names a scenario, and its seed only if it differs', () => {
   const reseeded = choicesFor({ ...file, reseeded: true }, start);
   expect(writeOptions('', reseeded)).toBe('?scenario=figure-8&seed=7');
   expect(writeOptions('', choicesFor({ kind: 'file', json: '{}' }, start))).toBe('');
-  expect(writeOptions('', choicesFor({ kind: 'options' }, start))).toBe(
+  expect(writeOptions('', choicesFor({ kind: 'options', ...start }, start))).toBe(
     '?seed=7&servers=3&clients=1',
   );
 });

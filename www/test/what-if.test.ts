@@ -10,6 +10,7 @@ import { WhatIf } from '../src/panels/server/what-if.ts';
 import { canAgree } from '../src/run/majority.ts';
 import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { follow, followed, kindsOf, opened, said, SETUPS, UNFILLED, walk } from './followed.ts';
+import { openWanted } from './directed.ts';
 
 /** `ROUNDS=10` tries more seeds. */
 const ROUNDS = Number(process.env['ROUNDS'] ?? 1);
@@ -205,8 +206,7 @@ test.each(OUTCOMES)('%s occurs in a run that came as a link', async (outcome) =>
   const sender = await followed('append x A', { servers: 5 });
   sender.to('followers');
   const run = await opened({});
-  run.adoptsRecordings = true;
-  run.open.link(sender.run.engine!.link());
+  await openWanted(run, { link: sender.run.engine!.link(), place: { at: 0 } });
   const whatIf = new WhatIf(run, new Following(run, run.engine!, sender.following.call));
   whatIf.following.go(2);
   for (const each of [outcome, 'reply-lost'] as const) {
@@ -303,8 +303,7 @@ test('a visitor who leaves a second outcome is back in the outcome of the link',
   sent.play('crash-after');
   sent.following.go(sent.following.stops.length - 1);
   const run = await opened({});
-  run.adoptsRecordings = true;
-  run.open.link(sender.run.engine!.link());
+  await openWanted(run, { link: sender.run.engine!.link(), place: { at: 0 } });
   const whatIf = new WhatIf(run, new Following(run, run.engine!, sent.following.call));
   whatIf.following.go(sent.summary!.first);
   whatIf.resume('crash-after', sent.summary!.first, 1);

@@ -56,6 +56,9 @@ pub struct LiveActionView {
     /// The percentage of lost messages that it sets for all links; 0 for `calm`.
     #[serde(skip_serializing_if = "Option::is_none")]
     loss: Option<f64>,
+    /// True if it changes delays, or the loss of one link; false for `calm`, which undoes that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tunes: Option<bool>,
     /// The client that does it.
     #[serde(skip_serializing_if = "Option::is_none")]
     client: Option<u32>,
@@ -70,8 +73,13 @@ impl LiveActionView {
             Some(Action::Calm) => Some(0.0),
             _ => None,
         };
+        let tunes = match action {
+            Some(Action::Loss { link: Some(_), .. } | Action::Delay { .. }) => Some(true),
+            Some(Action::Calm) => Some(false),
+            _ => None,
+        };
         let client = action.and_then(|action| action.client()).map(|client| client.0);
-        Self { at, line: line.to_owned(), done: false, refused: None, loss, client }
+        Self { at, line: line.to_owned(), done: false, refused: None, loss, tunes, client }
     }
 }
 

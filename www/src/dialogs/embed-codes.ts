@@ -8,8 +8,8 @@ export interface Embedding {
   /** The attributes of the element. */
   readonly attributes: readonly (readonly [name: string, value: string])[];
   readonly title: string;
-  /** The address of the run for readers. */
-  readonly address: string;
+  /** The address of the run for readers; undefined if the run is too long for a URL. */
+  readonly address: string | undefined;
   /** The height of the frame in a column of text, in pixels. */
   readonly height: number;
 }
@@ -18,7 +18,7 @@ export interface Embedding {
  * A script and the element. Markdown must treat them as one HTML block, so each tag has its own line, and no line is
  * empty.
  */
-export function tagCode({ folder, attributes, title, address }: Embedding): string {
+export function tagCode({ page, folder, attributes, title, address = page }: Embedding): string {
   return [
     `<script type="module" src="${escaped(folder)}embed/kvraft-lab.js"></script>`,
     `<kvraft-lab${written(attributes)}>`,
@@ -47,7 +47,7 @@ export function frameCode({ folder, attributes, title, height }: Embedding): str
   return `<iframe src="${escaped(source)}" title="${escaped(title)}" width="100%" height="${height}" style="border: 0"></iframe>`;
 }
 
-export function markdownCode({ title, address }: Embedding): string {
+export function markdownCode({ page, title, address = page }: Embedding): string {
   // Escape characters that have a meaning in Markdown or HTML.
   const text = oneLine(title).replace(/[\\`*_~^$|{}[\]<>]|&(?=[#\w])/g, '\\$&');
   return `[${text}](<${address.replace(/[<>]/g, encodeURIComponent)}>)`;

@@ -2,19 +2,12 @@
 import { html, type TemplateResult } from 'lit';
 import type { contents } from '../i18n/en/contents.ts';
 import type { Say } from '../i18n/translate.ts';
+import { fileButton } from './file-button.ts';
 
 /** Resolves to whether the scenario has opened. */
 type Open = (brought: string | Uint8Array, name: string) => Promise<boolean>;
 
 export function ownScenario(root: ParentNode, open: Open, say: Say<typeof contents>): TemplateResult {
-  const chosen = async (event: Event): Promise<void> => {
-    const field = event.target as HTMLInputElement;
-    const file = field.files?.[0];
-    if (file === undefined) return;
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    field.value = '';
-    await open(bytes, file.name);
-  };
   const pasted = async (): Promise<void> => {
     const field = root.querySelector('textarea');
     if (!field?.value.trim()) field?.focus();
@@ -23,8 +16,7 @@ export function ownScenario(root: ParentNode, open: Open, say: Say<typeof conten
   return html`<details data-topic="own">
     <summary>${say('own')}</summary>
     <div class="row">
-      <input id="file" type="file" hidden accept=".json,.jsonl,.edn,.txt,.log,.html,application/json" @change=${chosen} />
-      <button data-testid="open-file" @click=${() => root.querySelector<HTMLElement>('#file')?.click()}>${say('own.file')}</button>
+      ${fileButton('open-file', say('own.file'), open)}
       <span class="muted">${say('own.drop')}</span>
     </div>
     <p><label for="paste">${say('own.paste')}</label></p>

@@ -1,5 +1,8 @@
 /** Describes the page's run as an embedded figure: the attributes of the element. */
-import { addressOf, scenarioAddress } from '../simulation/run-address.ts';
+import { FIRST_FORM } from '../run/command.ts';
+import { followText } from '../simulation/follow-place.ts';
+import { addressOf, LINK_MAX, linkAddress } from '../simulation/run-address.ts';
+import type { Place } from '../simulation/run-record.ts';
 import { pinned, type Embedding } from './embed-codes.ts';
 import type { KvraftView } from '../embed/api.ts';
 import { heightOf, OPEN_ROW } from '../embed/reserved-height.ts';
@@ -19,18 +22,16 @@ export interface SeenRun {
   /** The address of the page for other readers. */
   readonly page: string;
   readonly shows: (panel: PagePanel) => boolean;
-  /** The station of the followed call, if any. */
-  readonly follow?: string | undefined;
-  /** The key that the servers show. */
-  readonly key: string | undefined;
 }
 
 /** The current run as a figure for other pages. */
-export function embeddingOf({ run, page, shows, key, follow: place }: SeenRun, atMoment: boolean): Embedding {
-  const follow = atMoment ? place : undefined;
-  const { language, story, view, captions } = run;
+export function embeddingOf({ run, page, shows }: SeenRun, place: Place): Embedding {
+  const { language, story, view, captions, key } = run;
+  const { at, slide = 1 } = place;
+  const follow = place.follow && followText(place.follow);
   // Slides have their own panels, and begin at their first caption.
   const first = captions.isPresented ? captions.list[0] : undefined;
+  const address = addressOf(run, page, first ? { slide } : place);
   const isShown = (name: KvraftView): boolean => {
     const { page: own } = factsOf(name === 'stores' && 0 < run.clients ? 'log' : name);
     return own !== undefined && shows(own.id as PagePanel);
@@ -42,16 +43,15 @@ export function embeddingOf({ run, page, shows, key, follow: place }: SeenRun, a
     page,
     folder: pinned(page, KVRAFT_SITE, KVRAFT_RELEASE),
     attributes: [
-      ...runAttributes(run),
+      ...runAttributes(run, place),
       ...(first ? [] : [['view', views.join(' ')] as const]),
       ...(follow === undefined ? [] : [['follow', follow] as const]),
       ...(key === undefined ? [] : [['watch', key] as const]),
-      ...(atMoment && (first?.tick ?? 0) < view.now ? [['at', String(view.now)] as const] : []),
+      ...(at === undefined ? [] : [['at', String(at)] as const]),
+      ...(slide === 1 ? [] : [['slide', String(slide)] as const]),
     ],
     title: title === '' ? run.t('title') : title,
-    address: first
-      ? addressOf(run, page, language, false).replace('?', `?caption=${atMoment ? Math.max(1, captions.index + 1) : 1}&`)
-      : addressOf(run, page, language, atMoment).replace('?', follow ? `?follow=${follow}&` : '?'),
+    address: address.length <= LINK_MAX ? address : undefined,
     height: (first ? roomFor(run) : heightOf(views, 'full', 'wide')) + FRAME,
   };
 }
@@ -64,8 +64,11 @@ function roomFor({ captions }: SimulatedRun): number {
 /** The height of its upper and lower border together, in pixels. */
 const FRAME = 2;
 
-function runAttributes(run: SimulatedRun): readonly (readonly [string, string])[] {
-  const { origin, start, settings, touched } = run;
+/** The other attributes have the place and the key. What they cannot say needs a link. */
+function runAttributes(run: SimulatedRun, { at, within }: Place): readonly (readonly [string, string])[] {
+  const { origin, start, settings, form = FIRST_FORM, key, bookmarks } = run;
+  const isUsualForm = form.client === 1 && form.value === FIRST_FORM.value && form.key === (key ?? FIRST_FORM.key);
+  const touched = run.touched || !isUsualForm || within !== undefined || 0 < bookmarks.list.length;
   const isScenario = origin.kind === 'file' && (origin.place ?? 'scenario') === 'scenario';
   const { seed, revision } = choicesFor(origin, start);
   const seeded = [
@@ -74,11 +77,11 @@ function runAttributes(run: SimulatedRun): readonly (readonly [string, string])[
   ];
   if (!touched && isScenario && origin.id !== undefined) return [['scenario', origin.id], ...seeded];
   const usual = start.clients === CLIENTS && Object.keys(settings).length === 0;
-  if (!touched && origin.kind === 'options' && usual) {
+  if (!touched && origin.kind === 'options' && usual && run.until === undefined) {
     const servers = start.servers === SERVERS ? [] : [['servers', String(start.servers)] as const];
     return [...seeded, ...servers];
   }
-  return [['scenario', scenarioAddress(run, false)]];
+  return [['scenario', linkAddress(run, within ? { at, within } : {})]];
 }
 
 /** The size of a plain run in a figure. */

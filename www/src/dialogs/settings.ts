@@ -407,6 +407,7 @@ export class KvraftSettings extends Sheet {
   };
 
   readonly #apply = async (): Promise<void> => {
+    if (!this.#fields.some((setting) => this.#isChanged(setting))) return;
     const [servers = 0, clients = 0] = SIZES.map((each) => this.#drafted(each) as number);
     const odd = SIZES.find((each) => Number.isNaN(this.#drafted(each)));
     this.error =

@@ -25,7 +25,6 @@ export interface ShareMoreActions {
   readonly now: () => number;
   /** Whether this page is on the reader's own machine. */
   readonly isLocal: () => boolean;
-  readonly file: () => string;
   /** The run's file, if that begins with given logs. */
   readonly logs: () => string | undefined;
   /** The current drawing of the cluster, and its caption. */
@@ -54,6 +53,7 @@ export class KvraftShareMore extends Translated {
   static override properties = {
     act: { attribute: false },
     embedding: { attribute: false },
+    file: { attribute: false },
     form: { state: true },
     qr: { state: true },
     seconds: { state: true },
@@ -170,6 +170,8 @@ export class KvraftShareMore extends Translated {
 
   declare act: ShareMoreActions;
   declare embedding: Embedding;
+  /** The run as a file, or why there is none. */
+  declare file: () => string;
   declare form: Form;
   declare plainSaid: string | undefined;
   /** The modules of the QR code, or the reason why there is none. */
@@ -201,6 +203,12 @@ export class KvraftShareMore extends Translated {
     this.said = '';
     this.plainSaid = '';
     this.filed = '';
+    if (!this.#forms.includes(this.form)) this.form = 'tag';
+  }
+
+  /** A frame and a Markdown link need a URL. */
+  get #forms(): readonly Form[] {
+    return FORMS.filter((form) => this.embedding.address !== undefined || (form !== 'frame' && form !== 'markdown'));
   }
 
   override render(): TemplateResult {
@@ -218,7 +226,7 @@ export class KvraftShareMore extends Translated {
         ${this.#elsewhere()}
         <fieldset class="forms">
           <legend>${say('form')}</legend>
-          ${FORMS.map(
+          ${this.#forms.map(
             (form) => html`<label
               ><input
                 type="radio"
@@ -257,7 +265,7 @@ export class KvraftShareMore extends Translated {
         <span class="said" role="status" data-testid="picture-said">${this.saved}</span>
       </section>
       ${this.#plain()}
-      <section aria-label=${say('qr')}>
+      <section aria-label=${say('qr')} ?hidden=${this.embedding.address === undefined}>
         <h3>${say('qr')}</h3>
         <p class="muted">${say('qr.note')}</p>
         ${this.#qr()}
@@ -449,7 +457,7 @@ export class KvraftShareMore extends Translated {
       case 'markdown':
         return markdownCode(embedding);
       case 'json':
-        return this.act.file();
+        return this.file();
       default:
         return this.form satisfies never;
     }
@@ -468,7 +476,7 @@ export class KvraftShareMore extends Translated {
   }
 
   async #draw(): Promise<void> {
-    const { address } = this.embedding;
+    const { address = '' } = this.embedding;
     if (QR_MOST < address.length) {
       this.qr = this.#say('qr.too-long', { count: address.length, shown: grouped(address.length), most: grouped(QR_MOST) });
       return;

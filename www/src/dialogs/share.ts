@@ -3,14 +3,19 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import { texts } from '../i18n/texts.ts';
 import { download } from '../ui/download.ts';
 import type { TraceFormat } from '../engine/engine.ts';
-import { grouped, timeText, type Say } from '../i18n/translate.ts';
+import { toLabError, type LabError } from '../engine/errors.ts';
+import { troubleText, type Trouble } from '../ui/scenario-error.ts';
+import { fileButton } from './file-button.ts';
+import { errorText, grouped, timeText, type Say } from '../i18n/translate.ts';
 import { sharing } from '../i18n/en/sharing.ts';
 import { sharing as chinese } from '../i18n/zh-cn/sharing.ts';
 import type { Embedding } from './embed-codes.ts';
 import { embeddingOf, type SeenRun } from './run-as-figure.ts';
 import type { ShareMoreActions } from './share-embed.ts';
-import { linkToShare } from '../simulation/run-address.ts';
-import { TICK_MAX } from '../simulation/url-options.ts';
+import { LINK_MAX, placeToShare, sharedAddress } from '../simulation/run-address.ts';
+import { fileOf } from '../simulation/run-file.ts';
+import type { Place } from '../simulation/run-record.ts';
+import { choicesFor, TICK_MAX, writeOptions } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { signal } from '../ui/view-events.ts';
@@ -19,10 +24,9 @@ const sayIn = texts(sharing, chinese);
 
 export interface ShareActions {
   readonly seen: () => SeenRun;
-  readonly isSlide: () => boolean;
   /** The number of the open lesson's step; undefined without a lesson. */
   readonly lessonStep: () => number | undefined;
-  readonly file: () => string;
+  readonly openText: (brought: Uint8Array, name: string) => Promise<LabError | undefined>;
   readonly trace: (format: TraceFormat) => Iterable<string>;
   /** The actions for course notes and lectures. */
   readonly more: ShareMoreActions;
@@ -52,15 +56,18 @@ export class KvraftShare extends Sheet {
     shared: { state: true },
     copied: { state: true },
     said: { state: true },
+    filed: { state: true },
     tracing: { state: true },
   };
 
   declare act: ShareActions;
   /** The run as it was when the sheet opened. A film moves time, but changes nothing here. */
-  declare shared: { readonly now: number; readonly link: string; readonly embedding: Embedding } | undefined;
+  declare shared: { readonly now: number; readonly link: string; readonly embedding: Embedding; readonly place: Place } | undefined;
   /** The result of copying the link. */
   declare copied: string;
   declare said: string;
+  /** The result of saving or opening a file. */
+  declare filed: string | Trouble | undefined;
   /** Whether a trace is being exported. */
   declare tracing: boolean;
 
@@ -81,7 +88,7 @@ export class KvraftShare extends Sheet {
   protected override opened(): void {
     this.#wait(true);
     this.shared = undefined;
-    this.said = '';
+    this.said = this.filed = '';
     void import('./share-embed.ts');
   }
 
@@ -94,16 +101,13 @@ export class KvraftShare extends Sheet {
   protected override willUpdate(): void {
     if (this.shared !== undefined) return;
     const { act } = this;
-    const now = act.more.now();
-    const atMoment = this.#atMoment && 0 < now && now <= TICK_MAX;
-    this.shared = { now, link: this.#link(atMoment), embedding: embeddingOf(act.seen(), atMoment) };
+    const [seen, step] = [act.seen(), act.lessonStep()];
+    const { run } = seen;
+    const place = placeToShare(run, this.#atMoment);
+    const address = step === undefined ? sharedAddress(run, place) : writeOptions('', { ...choicesFor(run.origin, run.start), step });
+    const link = location.origin + location.pathname + address;
+    this.shared = { now: act.more.now(), link, embedding: embeddingOf(seen, place), place };
     this.copied = '';
-  }
-
-  #link(atMoment: boolean): string {
-    const { run, follow } = this.act.seen();
-    const view = { follow, isSlide: this.act.isSlide(), step: this.act.lessonStep() };
-    return location.origin + location.pathname + linkToShare(run, view, atMoment);
   }
 
   get #say(): Say<typeof sharing> {
@@ -111,10 +115,17 @@ export class KvraftShare extends Sheet {
   }
 
   override render(): TemplateResult {
-    const { t } = this;
     const isLesson = this.act.lessonStep() !== undefined;
+    const isTooLong = LINK_MAX < (this.shared?.link.length ?? 0);
     return html`
-      <h2>${t('share.label')}</h2>
+      <h2>${this.t('share.label')}</h2>
+      ${isTooLong ? html`<p data-testid="no-link">${this.#say('share.too-long', { most: grouped(LINK_MAX) })}</p>${this.#moment()}` : this.#link(isLesson)}
+      ${isLesson ? nothing : this.#ofRun()}
+    `;
+  }
+
+  #link(isLesson: boolean): TemplateResult {
+    return html`
       <p class="muted">${this.#say(isLesson ? 'share.note.lesson' : 'share.note')}</p>
       <div class="row">
         <input
@@ -132,18 +143,31 @@ export class KvraftShare extends Sheet {
         ${this.#moment()}
         <span class="said" role="status" data-testid="link-said">${this.copied}</span>
       </div>
-      ${isLesson ? nothing : this.#ofRun()}
     `;
+  }
+
+  #fileSection(): TemplateResult {
+    const { filed = '' } = this;
+    return html`<section aria-label=${this.#say('share.file')}>
+      <h3>${this.#say('share.file')}</h3>
+      <p class="muted">${this.#say('share.file-note')}</p>
+      <div class="row">
+        <button data-testid="download" @click=${this.#download}>${this.#say('share.download')}</button>
+        ${fileButton('share-open', this.#say('share.open'), (bytes, name) => this.#open(bytes, name))}
+        <span class="said" role="status" data-testid="file-said">${typeof filed === 'string' ? filed : nothing}</span>
+      </div>
+      ${typeof filed === 'string' ? nothing : html`<div role="alert" data-testid="file-trouble">${troubleText(filed, this.language, this.t)}</div>`}
+    </section>`;
   }
 
   #ofRun(): TemplateResult {
     return html`
-      <kvraft-share-more .act=${this.act.more} .embedding=${this.shared?.embedding}></kvraft-share-more>
+      ${this.#fileSection()}
+      <kvraft-share-more .act=${this.act.more} .embedding=${this.shared?.embedding} .file=${this.#fileText}></kvraft-share-more>
       <section aria-label=${this.#say('share.tools')}>
         <h3>${this.#say('share.tools')}</h3>
         <p class="muted">${this.#say('share.trace-note')}</p>
         <div class="row">
-          <button data-testid="download" @click=${this.#download}>${this.#say('share.download')}</button>
           ${TRACES.map(
             (format) =>
               html`<button
@@ -183,7 +207,33 @@ export class KvraftShare extends Sheet {
   }
 
   #download(): void {
-    this.#save([this.act.file()], 'application/json', FILE);
+    try {
+      download(new Blob([fileOf(this.act.seen().run, this.shared?.place ?? {})], { type: 'application/json' }), FILE);
+      this.filed = this.#say('share.downloaded', { name: FILE });
+    } catch (error) {
+      this.filed = this.#refusal(error);
+    }
+  }
+
+  readonly #fileText = (): string => {
+    try {
+      return fileOf(this.act.seen().run, this.shared?.place ?? {});
+    } catch (error) {
+      return this.#refusal(error);
+    }
+  };
+
+  #refusal(error: unknown): string {
+    return `${this.#say('share.not-saved')} ${errorText(toLabError(error), this.language)}`;
+  }
+
+  async #open(bytes: Uint8Array, name: string): Promise<void> {
+    // Closing the sheet would let the opened run play.
+    this.#wait(false);
+    const error = await this.act.openText(bytes, name);
+    if (error === undefined) return this.close();
+    this.#wait(true);
+    this.filed = { name, error };
   }
 
   /** In portions, so that the page stays responsive. */
@@ -196,15 +246,11 @@ export class KvraftShare extends Sheet {
         parts.push(part);
         await new Promise((resolve) => setTimeout(resolve));
       }
-      this.#save(parts, 'text/plain', TRACE_FILES[format]);
+      download(new Blob(parts, { type: 'text/plain' }), TRACE_FILES[format]);
+      this.said = this.#say('share.downloaded', { name: TRACE_FILES[format] });
     } finally {
       this.tracing = false;
     }
-  }
-
-  #save(parts: string[], type: string, name: string): void {
-    download(new Blob(parts, { type }), name);
-    this.said = this.#say('share.downloaded', { name });
   }
 }
 

@@ -222,6 +222,8 @@ export interface KvraftApi {
   speed: string;
   /** The time at which the run opens. */
   at: number;
+  /** The number of the scenario's caption at which the run opens, from 1. */
+  slide?: number;
   /** The time at which playing stops; 0 means never. */
   until: number;
   theme: KvraftTheme;

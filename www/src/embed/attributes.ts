@@ -3,7 +3,8 @@ import { FIGURE_PANELS, panelNamed } from '../screen/panels.ts';
 import { parseFollow, type FollowWish } from '../simulation/follow-place.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import type { Language } from '../i18n/language.ts';
-import { parseName, parseRevision, parseServers, parseTheme, parseTick, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
+import { parseName, parseRevision, parseServers, parseSlide, parseTheme, parseTick, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
+import type { Wanted } from '../simulation/wanted-run.ts';
 import type { KvraftControls, KvraftQuestion, KvraftTheme, KvraftView } from './api.ts';
 import { say, type EmbedKey } from './failure-texts.ts';
 
@@ -49,8 +50,8 @@ export interface FigureOptions {
   readonly autoplay: boolean;
   readonly speed: number | undefined;
   readonly at: number | undefined;
-  /** The number of the caption at which a link from Share opens; from 1. */
-  readonly caption: number | undefined;
+  /** The number of the scenario's caption at which it opens; from 1. */
+  readonly slide: number | undefined;
   readonly until: number | undefined;
   readonly theme: KvraftTheme;
   /** A CSS length; undefined means that the height depends on the views. */
@@ -76,6 +77,7 @@ export const ATTRIBUTES = [
   'autoplay',
   'speed',
   'at',
+  'slide',
   'until',
   'lang',
   'theme',
@@ -165,7 +167,7 @@ export function readAttributes(
     autoplay: get('autoplay') !== null && get('autoplay') !== 'false',
     speed: read('speed', undefined as number | undefined, parseSpeed),
     at: read('at', shared.at, parseTick),
-    caption: shared.caption,
+    slide: read('slide', shared.caption, parseSlide),
     until: read('until', undefined as number | undefined, parseTick),
     theme: read('theme', 'auto', parseTheme),
     height: read('height', undefined as string | undefined, lengthOf(isLength)),
@@ -174,6 +176,13 @@ export function readAttributes(
   };
   if (view.unknown !== '') problems.push({ name: 'view', value: block ? (get('view') ?? '') : view.unknown, expected: 'expected.view', line: block?.lines.get('view') });
   return { options, problems };
+}
+
+/** The run that a figure asks for, once its source has been `read`. Without a scenario, it has two clients. */
+export function wantedBy(options: FigureOptions, read: Pick<Wanted, 'link' | 'file' | 'id'>): Wanted {
+  const { source, servers, seed, revision, at, slide, follow, watch: key } = options;
+  const fragment = source.kind === 'name' ? source.fragment : undefined;
+  return { ...read, servers, clients: 2, seed, revision, fragment, key, place: { at, slide, follow } };
 }
 
 /** What the query of a link from Share says. A run in the fragment has its own seed and moment. */

@@ -239,6 +239,12 @@ export class KvraftLab extends Base implements KvraftApi {
   set at(value: number) {
     this.#write('at', value);
   }
+  get slide(): number {
+    return this.#currentOptions().slide ?? 1;
+  }
+  set slide(value: number) {
+    this.#write('slide', value);
+  }
   get until(): number {
     return this.#currentOptions().until ?? 0;
   }
@@ -641,6 +647,7 @@ export class KvraftLab extends Base implements KvraftApi {
     if (options.until !== before.until) figure.setUntil(options.until);
     if (options.at !== before.at) figure.keepMoment();
     if (options.at !== before.at) await figure.seek(options.at ?? 0);
+    if (options.slide !== before.slide) figure.goToSlide(options.slide ?? 1);
     if (JSON.stringify(options.follow) !== JSON.stringify(before.follow)) await figure.follow(options.follow);
   }
 

@@ -24,7 +24,7 @@ import {
   serverRows,
 } from '../screen/templates.ts';
 import type { FollowPlace } from '../simulation/follow-place.ts';
-import { addressOf } from '../simulation/run-address.ts';
+import { addressOf, placeToShare } from '../simulation/run-address.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Stage } from '../slides/step-picture.ts';
 import { currentStage, historyStep, partiesOfStep, rowPartsOf, showStep, shows } from '../slides/step-views.ts';
@@ -69,6 +69,9 @@ export class FigureView extends LitElement {
   /** The page for the link "open in KVRaft Lab". */
   declare page: () => string;
 
+  /** The number of jumps when the run was opened. The author's moment does not count as the past. */
+  openedAt = 0;
+
   readonly screen: ClusterScreen<SimulatedRun> = new ClusterScreen(this, new SimulatedRun());
   readonly #run = this.screen.run;
   readonly #provider = new ContextProvider(this, { context: textsContext });
@@ -96,7 +99,7 @@ export class FigureView extends LitElement {
   /** The URL of the current moment in the page; undefined without a page. */
   get address(): string | undefined {
     return hasPage(this.page())
-      ? addressOf(this.#run, new URL(this.page(), this.baseURI).href, this.#run.language)
+      ? addressOf(this.#run, new URL(this.page(), this.baseURI).href, placeToShare(this.#run))
       : undefined;
   }
 
@@ -187,7 +190,7 @@ export class FigureView extends LitElement {
       ${announcer}
       <div class="stage ${this.#stage?.labels.length && views.join() === 'ring' ? 'alone' : ''}"><div class="views" part="stage">
         ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
-        ${controls === 'full' && !this.#server?.following ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
+        ${controls === 'full' && !this.#server?.following && this.openedAt !== this.#run.jumps ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels>${historyStep(this.#stage)}</div>
       ${controls === 'full' && asked.includes('ring') && 0 < views.length ? html`<div class="scene try ${views.join() === 'ring' ? '' : 'folds'}" data-testid="try">${actionBar(player, has)}</div>` : nothing}
       ${controls === 'none' ? nothing : this.#bar()}
@@ -219,8 +222,8 @@ export class FigureView extends LitElement {
       this,
       this.options?.controls === 'full',
     ];
-    const ownCall = this.#views.includes('server') ? () => this.#run.callToFollow() : undefined;
-    if (view === 'form') return html`<div class="form" part="form">${storeForm(player, ownCall)}</div>`;
+    const calls = this.#views.includes('server') ? this.#run : undefined;
+    if (view === 'form') return html`<div class="form" part="form">${storeForm(player, calls)}</div>`;
     const parts = this.#rowParts;
     if (isOfRows(view)) {
       const opens = parts.includes('server') && this.options?.controls !== 'none';

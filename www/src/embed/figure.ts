@@ -12,17 +12,18 @@ import { loadLanguage, translator } from '../i18n/translate.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import { isTyping, onPageKey } from '../screen/keyboard.ts';
 import { lookOf } from '../screen/simulator-panels.ts';
-import { scenarioAddress } from '../simulation/run-address.ts';
-import { readFragment, readLink } from '../simulation/run-link.ts';
+import { linkAddress, placeToShare } from '../simulation/run-address.ts';
+import { fileOf } from '../simulation/run-file.ts';
+import type { RunRecord } from '../simulation/run-record.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
-import { differs, showMoment } from '../simulation/shared-run.ts';
+import { fetchReader, wantedRun } from '../simulation/wanted-run.ts';
 import { hasCtrl } from '../ui/command-key.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
 import { stateOf, outcomeOf, answerTo, verdictOf, traceOf } from './api-results.ts';
 import type { KvraftState, KvraftOutcome, KvraftResult, KvraftVerdict, KvraftExport, KvraftView } from './api.ts';
-import type { FigureOptions, Problem } from './attributes.ts';
+import { wantedBy, type FigureOptions, type Problem } from './attributes.ts';
 import { decisiveStep } from './decisive-step.ts';
 import type { Failure } from './failure-texts.ts';
 import { eventsOf } from './figure-events.ts';
@@ -56,8 +57,6 @@ export interface FigurePlace {
   readonly fail: (failure: Failure) => void;
 }
 
-/** The number of clients in a run without a scenario. */
-const CLIENTS = 2;
 /** The most steps at once, and the latest time that can be reached. */
 const STEPS = 100_000;
 const SEEK_MAX = 3_600_000;
@@ -92,6 +91,8 @@ export class Figure {
   #afterPrint: (() => void) | undefined;
   /** The attributes that do not fit the typed logs. */
   #aboutLogs: readonly Problem[] = [];
+  /** The end of the recording that the figure plays, if it plays one. */
+  #end: number | undefined;
 
   constructor(place: FigurePlace) {
     this.#place = place;
@@ -108,6 +109,7 @@ export class Figure {
     screen.speaks = () => this.playing || host.matches(':focus-within');
     screen.ownActions = { ...screen.ownActions, reset: () => this.reset(), names: () => this.#toggleNames() };
     this.#run.pace.stopsAtParts = false;
+    this.#run.open.ondiffer = () => (this.#view.note = 'note.differs');
     this.#run.playback.onchange = () => this.#changed();
     root.addEventListener('keydown', (event) => this.#key(event), { signal });
     spaceAfterClick(root, () => () => this.#run.playback.toggle(), signal);
@@ -134,6 +136,11 @@ export class Figure {
     this.#view.scheme = scheme;
     const { source, servers, seed, revision } = options;
     let failure: Failure | undefined;
+    let opened: RunRecord | 'restored' | undefined;
+    // The rows must be there first.
+    let station: FigureOptions['follow'];
+    run.open.onstation = (wish) => (station = wish);
+    if (source.kind !== 'own' && source.kind !== 'name') fetchReader().catch(() => undefined);
     const begin = async (): Promise<boolean> => {
       try {
         languages[language] ??= loadLanguage(language);
@@ -145,7 +152,10 @@ export class Figure {
         const answers = options.isTyped ? loadedAnswers() : undefined;
         const typed = answers && typeof read.file === 'string' ? typedLogs(read.file, options, answers) : undefined;
         this.#aboutLogs = typed?.problems ?? [];
-        run.open.wanted({ ...read, file: typed?.file ?? read.file, seed, revision, servers, clients: CLIENTS });
+        opened = await this.#begin(
+          options,
+          (await wantedRun(run, wantedBy(options, { ...read, file: typed?.file ?? read.file }))).record,
+        );
       } catch (error) {
         failure = { ...(await failureOf(error, source)), isTyped: options.isTyped };
       }
@@ -159,39 +169,45 @@ export class Figure {
       const { code, message } = toLabError(error);
       return { code, message, name: '' };
     }
-    await run.open.first({ servers, clients: CLIENTS, revision }, seed, begin);
+    await run.open.first({ servers, clients: 2, revision }, seed, begin);
     if (run.load.kind === 'failed') return { code: 'load', message: run.load.detail, name: '' };
     if (failure !== undefined) return failure;
-    run.travel.pausesAt = options.until;
-    this.#session = options.session === '' ? undefined : new KeptSession(run, options);
-    const restored = (await this.#session?.restore()) ?? 'none';
-    const back = restored === 'restored';
-    const link =
-      source.kind === 'link' ? readLink(source.link) : readFragment((source.kind === 'name' && source.fragment) || '');
-    this.#view.note = restored === 'failed' ? 'note.not-restored' : undefined;
-    if (!back) void differs(run, link.hash).then((does) => does && (this.#view.note = 'note.differs'));
-    const at = options.at ?? link.at;
-    if (!back && at !== undefined) await showMoment(run, at);
-    else if (!back && !run.captions.go((options.caption ?? 0) - 1)) this.#getReady(options);
+    this.setUntil(options.until);
+    const { at, slide } = (typeof opened === 'object' && opened.place) || {};
+    if (opened !== 'restored' && at === undefined && slide === undefined) this.#getReady(options);
     run.captions.isPresented ||= run.captions.list.some(({ tick }) => tick === at);
-    // A link has its author's actions, and the headline tells the reply to the last one first.
-    if (source.kind === 'link') run.tellLastAction();
-    const hasStation = typeof options.follow === 'object' && 1 < options.follow.station;
-    this.#isMomentChosen = back || at !== undefined || options.caption !== undefined || hasStation;
+    const hasStation = typeof station === 'object' && 1 < station.station;
+    this.#isMomentChosen = opened === 'restored' || at !== undefined || slide !== undefined || hasStation;
     fill(this.#view, { options, selection: undefined, left: undefined });
     this.complain(problems);
-    this.chooseKey();
-    if (!back && options.follow !== undefined) await this.follow(options.follow);
+    this.#view.screen.player.choose(run.key);
+    if (station !== undefined && options.view.includes('server')) await this.follow(station);
+    this.#view.openedAt = run.jumps;
     this.#running = true;
     this.#eager = options.autoplay && !reducedMotion.matches;
     this.#view.renderNow();
     return undefined;
   }
 
+  /** Opens the run of the `session`, or else the figure's own. */
+  async #begin(options: FigureOptions, own: RunRecord): Promise<RunRecord | 'restored'> {
+    const { open } = this.#run;
+    const [recording] = own.branches ?? [];
+    this.#end = recording?.until;
+    open.restartsWith = recording && { ...own, place: {}, hash: undefined };
+    this.#view.note = undefined;
+    this.#session = options.session === '' ? undefined : new KeptSession(this.#run, options);
+    const restored = await this.#session?.restore(own);
+    if (restored === 'restored') return restored;
+    if (restored === 'failed') this.#view.note = 'note.not-restored';
+    await open.record(own);
+    return own;
+  }
+
   /** With a form and without a scenario, the figure begins once it has a leader, so that the first Put succeeds at once. */
   #getReady(options = this.#view.options): void {
     const run = this.#run;
-    if (options?.view.includes('form') !== true || run.story !== undefined) return;
+    if (options?.view.includes('form') !== true || run.story !== undefined || this.#end !== undefined) return;
     const end = Math.min(ELECTION_MAX, run.travel.pausesAt ?? Infinity);
     run.travel.moved((engine) => {
       const isReady = (view = engine.view()): boolean =>
@@ -235,7 +251,13 @@ export class Figure {
   }
 
   setUntil(until: number | undefined): void {
-    this.#run.travel.pausesAt = until;
+    this.#run.travel.pausesAt = until ?? this.#end;
+  }
+
+  goToSlide(slide: number): void {
+    this.keepMoment();
+    this.#run.captions.isPresented = true;
+    this.#run.captions.go(slide - 1);
   }
 
   /** Without a wish, following ends. */
@@ -243,8 +265,7 @@ export class Figure {
     const rows = await this.#view.loadServer().catch(() => undefined);
     if (rows === undefined) return;
     if (wish === undefined) return rows.stop();
-    const hasBegun = wish === 'write' ? rows.followNewWrite() : rows.follow(wish, wish.station);
-    if (!hasBegun) this.#view.note = 'note.no-call';
+    if (!rows.resume(wish)) this.#view.note = 'note.no-call';
   }
 
   /** Shows the key of the attribute `watch`. */
@@ -306,16 +327,17 @@ export class Figure {
   async seek(time: number): Promise<void> {
     this.pause();
     const tick = Number.isFinite(time) ? Math.round(time) : 0;
-    await showMoment(this.#run, Math.max(0, Math.min(SEEK_MAX, tick)));
+    await this.#run.showMoment(Math.max(0, Math.min(SEEK_MAX, tick)));
     this.#view.requestUpdate();
   }
 
   reset(): void {
     this.#view.selection = undefined;
     this.#run.restart();
-    this.#run.travel.pausesAt = this.#view.options?.until;
+    this.setUntil(this.#view.options?.until);
     this.#getReady();
     this.chooseKey();
+    this.#view.openedAt = this.#run.jumps;
     this.#view.requestUpdate();
   }
 
@@ -335,9 +357,9 @@ export class Figure {
     const engine = this.#engine();
     switch (kind) {
       case 'json':
-        return engine.export();
+        return fileOf(this.#run, placeToShare(this.#run));
       case 'link':
-        return this.#view.address ?? scenarioAddress(this.#run);
+        return this.#view.address ?? linkAddress(this.#run, placeToShare(this.#run));
       case 'svg':
         return this.#svg();
       case 'actions':

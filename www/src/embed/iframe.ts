@@ -3,7 +3,7 @@
  * or a link, `embed.html#r=…&at=1200`. The frame reports its height to the surrounding page: `{ type:
  * 'kvraft-lab:resize', height }`, in px.
  */
-import { linkIn, readSharedUrl } from '../simulation/url-options.ts';
+import { ADDITIONS, linkIn, readSharedUrl } from '../simulation/url-options.ts';
 import { parseLanguage } from '../i18n/language.ts';
 import { define } from './element.ts';
 import { ATTRIBUTES } from './attributes.ts';
@@ -21,7 +21,7 @@ for (const name of ATTRIBUTES) {
   if (value !== null) figure.setAttribute(name, value);
 }
 const link = linkIn(location.hash);
-const isShared = link !== undefined || (readSharedUrl(location.search).options.scenario !== undefined && /^#[bh]=/.test(location.hash));
+const isShared = link !== undefined || (readSharedUrl(location.search).options.scenario !== undefined && ADDITIONS.test(location.hash));
 if (isShared) figure.setAttribute('scenario', location.search + location.hash);
 const lang = parseLanguage(query.get('lang') ?? '');
 if (lang !== undefined) document.documentElement.lang = lang;

@@ -1,5 +1,7 @@
 /** Keeps the run of a figure that has the attribute `session`, for the next visit to its page. */
-import { parseKeptRun, type KeptRun } from '../simulation/kept-run.ts';
+import { LabError } from '../engine/errors.ts';
+import { isEarlier, parseKeptRun, type KeptRun } from '../simulation/kept-run.ts';
+import { hasWork, type RunRecord } from '../simulation/run-record.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { fieldsIn, inBrowser, type Fields } from '../storage/browser.ts';
 import { Keeper, OpenPiece, type Standing } from '../storage/keeper.ts';
@@ -41,30 +43,44 @@ export class KeptSession {
   }
 
   /**
-   * Restores this tab's run, or else the newest. The run of another tab becomes a piece of its own at the first change.
-   * A run that cannot be restored stays in the browser.
+   * Opens this tab's run, or else the newest, in place of the figure's `own`. The run of another tab becomes a piece of
+   * its own at the first change. A run that cannot be restored stays in the browser.
    */
-  async restore(): Promise<'none' | 'restored' | 'failed'> {
+  async restore(own: RunRecord): Promise<'none' | 'restored' | 'failed'> {
     const all = this.#keeper.all().filter(({ address }) => address === this.#address);
     const kept = all.find(({ id }) => id === this.#keeper.openId) ?? all[0];
-    if (kept === undefined) return 'none';
-    if ((await this.#run.earlier.restore(kept)) !== 'restored') return 'failed';
+    try {
+      const record = kept && (await this.#recordOf(kept, own));
+      if (kept === undefined || record === undefined || !(await this.#run.open.record(record))) return 'none';
+    } catch (error) {
+      if (error instanceof LabError) return 'failed';
+      throw error;
+    }
     if (kept.id === this.#keeper.openId) this.#piece = new OpenPiece(this.#keeper, kept.id, kept);
     else this.#borrowed = this.#run.identity;
     return 'restored';
   }
 
+  /** The author may have changed the scenario since. Its old form stays only where the reader's work needs it. */
+  async #recordOf(kept: KeptRun, own: RunRecord): Promise<RunRecord | undefined> {
+    const { open } = this.#run;
+    if (isEarlier(kept)) return (await import('../simulation/earlier-format.ts')).earlierRecord(open.core, kept, own);
+    const [before, now] = [kept.origin, own.origin];
+    if (before.kind !== 'file' || now.kind !== 'file' || before.json === now.json) return kept;
+    const today = { ...kept, origin: now };
+    return (await open.differs(today)) ? (hasWork(kept) ? kept : undefined) : today;
+  }
+
   keep(): void {
-    const moment = this.#run.earlier.present()?.moment;
     // A tab in which the reader has only watched must not hide what another tab has done.
     const hasReset = this.#borrowed !== undefined && this.#borrowed !== this.#run.identity;
     const hasActed = hasReset || this.#acted !== this.#run.acted;
     const isBehind = this.#piece === undefined ? this.#hasOthers() : this.#piece.isOutdated;
-    if (moment === undefined || (isBehind && !hasActed)) return;
+    if (this.#run.engine === undefined || (isBehind && !hasActed)) return;
     this.#acted = this.#run.acted;
     this.#borrowed = undefined;
     this.#piece ??= new OpenPiece(this.#keeper);
-    this.#piece.write({ moment, playing: false, address: this.#address });
+    this.#piece.write({ ...this.#run.record(), playing: false, address: this.#address });
     // The page around the figure is not ours.
     this.#piece.allowLeaving();
   }

@@ -4,7 +4,6 @@ import { css, html, LitElement, nothing, type PropertyValues, type TemplateResul
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { Translate } from '../i18n/translate.ts';
-import type { Experiment } from '../lessons/experiment.ts';
 import '../lessons/lesson-panel.ts';
 import type { KvraftLesson, LessonActions } from '../lessons/lesson-panel.ts';
 import type { LessonSession } from '../lessons/lesson-session.ts';
@@ -54,7 +53,8 @@ export class LessonView extends LitElement {
   declare scheme: 'light' | 'dark';
   declare problems: readonly Problem[];
   /** It takes the place of the lesson. */
-  declare experiment: Experiment | undefined;
+  /** The link of the open experiment. */
+  declare experiment: string | undefined;
   /** Whether the lesson is a teacher's file, which the page does not have. */
   declare isFile: boolean;
   declare page: () => string;
@@ -105,7 +105,7 @@ export class LessonView extends LitElement {
     const address = (): string => this.#inPage(`?lesson=${session.id}&step=${session.step + 1}`);
     // The lesson stays, so that it returns as it was.
     return html`<div class="face">
-      ${experiment ? wayBack(t(`experiment.${experiment.kind}`), t('experiment.back'), this.#back) : nothing}
+      ${experiment ? wayBack(t('experiment.lesson'), t('experiment.back.lesson'), this.#back) : nothing}
       <div class="head" part="head" ?hidden=${experiment !== undefined}>
         <strong class="title" part="title" data-testid="title">${session.lesson.title}</strong>
         ${hasPage(page) && !this.isFile ? pageLink(page, address, language) : nothing}
@@ -114,7 +114,7 @@ export class LessonView extends LitElement {
       <div class="lesson" ?hidden=${experiment !== undefined} @keydown=${this.#onKey} @keyup=${keepTyping} @keypress=${keepTyping}>
         ${keyed(session, html`<kvraft-lesson .session=${session} .act=${this.#actions} .t=${t}></kvraft-lesson>`)}
       </div>
-      ${experiment && nestedFigure({ scenario: `#r=${experiment.link}`, at: experiment.tick, view: 'ring log', controls: 'full', language, scheme, page })}
+      ${experiment && nestedFigure({ scenario: `#r=${experiment}`, view: 'ring log', controls: 'full', language, scheme, page })}
     </div>`;
   }
 

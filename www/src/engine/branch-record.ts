@@ -1,46 +1,49 @@
-/** All branches of a run as plain data, so that they outlast a reload. A link holds only the current branch. */
-import type { BranchView, Session } from '../../../wasm/pkg/page/kvraft_wasm.js';
+/** The branches of a run as plain data, and the moves that lead to a place in them. */
+import type { BranchView, PlannedView, Session } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import { PORTION_EVENTS, type Portions } from './portions.ts';
 
-/** A line of the reader, with the branch, the tick and the numbers of events and actions at which it was run. */
-export interface PlacedLine {
-  readonly line: string;
-  readonly branch: number;
+export type OwnStep = Omit<PlannedView, 'after'> & { readonly after?: number | undefined };
+
+/** A moment of a branch. With the numbers of events and actions up to it, it may lie within its tick. */
+export interface Spot {
   readonly tick: number;
-  readonly events: number;
-  /** An action may have no event, such as a request that is queued. */
-  readonly actions: number;
-  /** How far the branch had been simulated, if the line began another branch. */
-  readonly seen?: BranchView | undefined;
+  readonly events?: number | undefined;
+  readonly actions?: number | undefined;
 }
 
 export interface BranchRecord {
-  readonly lines: readonly PlacedLine[];
-  readonly branches: readonly BranchView[];
-  readonly current: number;
+  /** The position of the branch from which it starts, with its first step. The first branch has none. */
+  readonly origin?: number | undefined;
+  readonly name?: string | undefined;
+  /** Its actions from its start on, without those of the scenario. */
+  readonly steps: readonly OwnStep[];
+  /** How far the reader has seen it. */
+  readonly seen?: Spot | undefined;
+  /** Its end, if that lies beyond. */
+  readonly until?: number | undefined;
 }
 
-/** Repeats a record in a session that began as the recorded one did. Throws if a line is refused. */
-export function* repeatIn(session: Session, { lines, branches, current }: BranchRecord): Portions {
-  let pausedAt = 0;
-  for (const { line, branch, tick, seen, ...counts } of lines) {
-    switchTo(session, branch);
-    if (seen !== undefined) yield* goTo(session, seen.end, seen);
-    yield* goTo(session, tick, counts);
-    session.run(line);
-    // Many short ways between lines add up.
-    if (Math.abs(counts.events - pausedAt) < PORTION_EVENTS) continue;
-    pausedAt = counts.events;
-    yield;
-  }
-  const repeated = session.branches();
-  for (const { id, name, end, ...counts } of branches) {
+export function branchRecord(session: Session, { id, origin, name, end, events, actions }: BranchView): BranchRecord {
+  const { shared, until, steps } = session.plan_of(id);
+  const own = steps.filter(({ position }) => shared <= position);
+  return { origin, name, steps: own, seen: { tick: end, events, actions }, until };
+}
+
+/** Gives a new session these branches. A single one is not simulated yet. */
+export function* planIn(session: Session, branches: readonly BranchRecord[]): Portions {
+  for (const [id, { origin = 0, name, steps, seen, until }] of branches.entries()) {
+    const tick = steps[0]?.at ?? 0;
+    if (0 < id) switchTo(session, origin);
+    if (0 < id && 0 < tick) yield* toTick(session, tick - 1);
+    for (const [i, { at, after, position, line }] of steps.entries())
+      session.plan(at, position, line, 0 < id && i === 0, after);
+    session.plan_end(until ?? seen?.tick ?? 0);
     session.name_branch(id, name);
-    if (repeated[id]?.end === end && repeated[id].events === counts.events) continue;
-    switchTo(session, id);
-    yield* goTo(session, end, counts);
+    if (branches.length === 1) return;
+    if (seen !== undefined) yield* goTo(session, seen);
+    // Many short branches add up.
+    if (id % 16 === 15) yield;
   }
-  switchTo(session, current);
 }
 
 /** A switch completes the current tick in the other branch, which may end in the middle of that tick. */
@@ -60,16 +63,14 @@ export function* toTick(session: Session, tick: number): Portions {
   while (!session.seek_within(tick, PORTION_EVENTS)) yield;
 }
 
-/** The place may be in the middle of its tick. Passing it would make it the past, where a line begins a branch. */
-export function* goTo(
-  session: Session,
-  tick: number,
-  { events, actions }: { events: number; actions?: number },
-): Portions {
+/** Passing a spot within its tick would make it the past, where a line begins a branch. */
+export function* goTo(session: Session, { tick, events, actions }: Spot): Portions {
+  if (events === undefined) return yield* toTick(session, tick);
   if (session.now() !== tick || events < session.event_count() || (actions ?? Infinity) < session.action_count()) {
     if (tick === 0) toStart(session);
     else yield* toTick(session, tick - 1);
   }
   while (session.event_count() < events && session.now() <= tick) if (!session.step()) break;
-  if (session.now() < tick || session.action_count() < (actions ?? 0)) session.seek(tick);
+  session.advance_to_action(actions ?? 0, tick);
+  if (session.now() < tick) session.seek(tick);
 }

@@ -32,7 +32,7 @@ import type {
   ViolationView,
 } from '../../../wasm/pkg/page/kvraft_wasm.js';
 import type { ExplorationView, FindingView, HistoryFile, Shrinker, ShrinkView } from '../../../wasm/pkg/tools/kvraft_tools.js';
-import { goTo, repeatIn, switchTo, toTick, type BranchRecord, type PlacedLine } from './branch-record.ts';
+import { branchRecord, goTo, planIn, switchTo, toTick, type BranchRecord, type OwnStep, type Spot } from './branch-record.ts';
 import { decisionOf, stationOf, type Decision, type Station } from './decisions.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
@@ -115,8 +115,8 @@ export interface Core {
   start(options: StartOptions): Engine;
   /** A run that plays a scenario file. Throws a `LabError` that names the place in it. */
   play(json: string): Engine;
-  /** A run that replays a link. */
-  openLink(link: string): Engine;
+  /** A scenario file as the core writes it. Throws as `play` does. */
+  normalised(json: string): string;
   /** The run of a link as a scenario file. */
   scriptOf(link: string): string;
   /** The revision of a link's run, as in `StartOptions`. */
@@ -163,7 +163,7 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
         return new Engine(lasting(wasm.Session.play(fileOf(exported, settings))));
       }),
     play: (json) => guard(() => new Engine(lasting(wasm.Session.play(playable(json))))),
-    openLink: (link) => guard(() => new Engine(lasting(wasm.Session.open_link(link)))),
+    normalised: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script() ?? '')),
     scriptOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.script() ?? '')),
     revisionOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.revision())),
     linkOf: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script_link() ?? '')),
@@ -215,7 +215,7 @@ const LOOK_BACK = 5000;
 
 /** The methods that change a run, or its moment. */
 type Changing =
-  | 'advance' | 'step' | 'stopWhen' | 'run' | 'repeat' | 'keepWhole' | 'nameBranch' | 'missingThings' | 'free'
+  | 'advance' | 'step' | 'stopWhen' | 'run' | 'plan' | 'switchTo' | 'keepWhole' | 'nameBranch' | 'missingThings' | 'free'
   | 'seek' | 'seekWithin' | 'seekEvent' | 'goTo' | 'stepBack' | 'undo' | 'toTick' | 'toEvent' | 'toPlace' | 'toBranch' | 'toLastAction';
 
 /** An engine for those who only read it. */
@@ -229,13 +229,13 @@ export class Engine {
   readonly #session: Session;
   /** Of the logs at the start: the number of entries in their snapshot, then the terms of the entries that no leader can remove. */
   readonly #safe: Float64Array | undefined;
-  #lines: PlacedLine[] = [];
 
-  constructor(session: Session) {
+  /** A session that is a copy has the `original` engine. */
+  constructor(session: Session, original?: Engine) {
     this.#session = session;
     // This bug shows entries that no leader ever commits.
     const isExempt = session.scenario()?.bugs.includes('no-noop') === true;
-    this.#safe = isExempt ? undefined : session.safe_entries();
+    this.#safe = original ? original.#safe : isExempt ? undefined : session.safe_entries();
   }
 
   now(): number {
@@ -261,24 +261,47 @@ export class Engine {
   }
   /** Executes one line of the action language now. Throws `LabError`. */
   run(line: string): Outcome {
-    const place = { branch: this.branch(), tick: this.now(), events: this.#session.event_count(), actions: this.actionCount(), seen: this.inPast() ? this.branches()[this.branch()] : undefined };
-    const outcome = guard(() => this.#session.run(line));
-    this.#lines.push({ line, ...place });
-    return outcome;
+    return guard(() => this.#session.run(line));
   }
-  /** All branches; undefined if the reader has run no line. */
-  record(): BranchRecord | undefined {
-    return this.#lines.length === 0 ? undefined : { lines: [...this.#lines], branches: this.branches(), current: this.branch() };
+  records(): readonly BranchRecord[] {
+    return this.branches().map((branch) => branchRecord(this.#session, branch));
   }
-  /** Repeats a record of a run that began like this one. Returns false if that is impossible. */
-  *repeat(record: BranchRecord): Portions<boolean> {
+  /** Gives a run without actions these branches, and goes to one of them. Throws `LabError`. */
+  *plan(branches: readonly BranchRecord[], current: number): Portions {
     try {
-      yield* repeatIn(this.#session, record);
-      this.#lines = [...record.lines];
-      return true;
-    } catch {
-      return false;
+      yield* planIn(this.#session, branches);
+      this.switchTo(current);
+    } catch (error) {
+      throw toLabError(error);
     }
+  }
+  /** The tick up to which this branch is planned, if it has not been simulated so far. */
+  plannedEnd(): number | undefined {
+    return this.#session.planned_end();
+  }
+  /** The actions of this branch from the start of the run on, without those of the scenario. */
+  ownSteps(): readonly OwnStep[] {
+    return this.#session.plan_of(this.branch()).steps;
+  }
+  hasOwnActions(): boolean {
+    return this.#session.has_own_actions();
+  }
+  /** The tick of a person's latest action up to this moment. */
+  actedAt(): number | undefined {
+    return this.#session.acted_at();
+  }
+  /** A person's latest call, as far as this branch has been simulated. */
+  ownCall(): Pick<OperationView, 'client' | 'number'> | undefined {
+    const [client, number] = this.#session.own_call();
+    return client === undefined || number === undefined ? undefined : { client, number };
+  }
+  /** Whether something is still due at this tick. */
+  isWithinTick(): boolean {
+    return this.#session.is_within_tick();
+  }
+  /** A second engine with the same branches, at the same moment. */
+  copy(): Engine {
+    return new Engine(this.#session.copy(), this);
   }
   view(): ClusterView {
     return decodeFrame(this.#session.frame(), this.#session.majorities());
@@ -372,6 +395,13 @@ export class Engine {
   loss(): number {
     return this.#session.loss();
   }
+  /** Whether `calm` would repair something. */
+  needsCalming(): boolean {
+    return this.#session.needs_calming();
+  }
+  hasKey(server: number, key: string): boolean {
+    return this.#session.pair(server, key) !== undefined;
+  }
   /** Whether all clients send requests by themselves. */
   working(): boolean {
     return this.#session.working();
@@ -446,7 +476,7 @@ export class Engine {
   }
   /** The same at a known tick, also in the future. */
   goTo(tick: number, events: number): void {
-    atOnce(this.toPlace(tick, events));
+    atOnce(this.toPlace({ tick, events }));
   }
   /** `seek`, `seekEvent` and `goTo` in portions. */
   toTick(tick: number): Portions {
@@ -470,8 +500,12 @@ export class Engine {
     yield* this.#toEvent(events - LOOK_BACK);
     yield* go();
   }
-  toPlace(tick: number, events: number): Portions {
-    return goTo(this.#session, tick, { events });
+  toPlace(spot: Spot): Portions {
+    return spot.events === undefined ? this.toTick(spot.tick) : goTo(this.#session, spot);
+  }
+  /** Goes to the start of another branch. */
+  switchTo(id: number): void {
+    switchTo(this.#session, id);
   }
   /** Goes to another branch, at the same tick or, if that branch is shorter, at its end. */
   *toBranch(id: number): Portions {
@@ -481,8 +515,7 @@ export class Engine {
   }
   /** `undo` in portions. */
   *toLastAction(): Portions<string> {
-    const ticks = new Set(this.#lines.map(({ tick }) => tick));
-    const tick = this.actions().filter((action) => ticks.has(action.tick)).at(-1)?.tick;
+    const tick = this.actedAt();
     if (tick !== undefined && tick < this.now()) yield* this.toTick(tick);
     if (SPARSE_FROM <= this.#session.event_count()) yield;
     return this.undo();

@@ -262,6 +262,21 @@ export function faultsOf(settings: Settings, mayLackNoOp = presetOf(settings) ==
   return bugsOf(settings).filter((bug) => bug !== NO_NOOP || !mayLackNoOp);
 }
 
+/** What Experiment gives a lesson whose election timers are stopped, in ms. Its messages take 50. */
+export const LESSON_TIMERS = { least: 1000, retryAfter: 2000 };
+
+/** The settings of a lesson once `timers` and `retry` have run. A lesson with a range of timeouts has running timers already. */
+export function withRunningTimers(settings: Settings): Settings {
+  const [least, greatest] = [settings['config.election_timeout'] ?? [0, 1]].flat();
+  if ((greatest ?? least) !== least) return settings;
+  return {
+    ...settings,
+    'config.election_timeout': [LESSON_TIMERS.least, 2 * LESSON_TIMERS.least],
+    'config.heartbeat_interval': Math.min(Number(settings['config.heartbeat_interval'] ?? 50), LESSON_TIMERS.least / 2),
+    'clerk.retry_after': LESSON_TIMERS.retryAfter,
+  };
+}
+
 export function withBugs(settings: Settings, bugs: readonly string[]): Settings {
   return trimmed({ ...settings, [BUGS]: bugs });
 }

@@ -15,10 +15,6 @@ import { inline } from './markdown.ts';
 import { levelText, sayIn, shownText } from './learn-texts.ts';
 import { copyText } from '../ui/copy.ts';
 
-export interface ChallengeActions extends GuideActions {
-  readonly file: () => string;
-}
-
 export class KvraftChallenge extends Translated {
   static override styles = [shared, guideStyles];
   static override properties = {
@@ -31,7 +27,7 @@ export class KvraftChallenge extends Translated {
 
   declare session: ChallengeSession;
   declare story: Story | undefined;
-  declare act: ChallengeActions;
+  declare act: GuideActions;
   declare said: string;
   declare others: readonly ChallengeEntry[];
 
@@ -190,7 +186,7 @@ export class KvraftChallenge extends Translated {
   }
 
   #save(): void {
-    download(new Blob([this.act.file()], { type: 'application/json' }), FILE(this.session.id));
+    download(new Blob([this.session.file()], { type: 'application/json' }), FILE(this.session.id));
   }
 }
 

@@ -1,7 +1,8 @@
 /** An attempt at a challenge: the allowed actions, the progress, and the verdict. No DOM. */
 import type { AttemptView, ChallengeView, Core } from '../engine/engine.ts';
 import { mistake } from '../engine/errors.ts';
-import { scenarioAddress } from '../simulation/run-address.ts';
+import { linkAddress } from '../simulation/run-address.ts';
+import { fileOf } from '../simulation/run-file.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { fetchChallenge } from './lesson-list.ts';
 import { isSolved, keepSolved } from './saved-progress.ts';
@@ -28,7 +29,8 @@ export class ChallengeSession {
   /** The number of actions that belong to the start of the challenge. */
   readonly #own: number;
   #closed = false;
-  #identity: unknown;
+  /** The run as it was opened, and the verdict on all of its actions. */
+  #opened: { readonly acted: number; readonly branch: number; readonly attempt: AttemptView | undefined } | undefined;
 
   constructor(run: SimulatedRun, core: ReturnType<Core['challenge']>) {
     this.#run = run;
@@ -41,20 +43,18 @@ export class ChallengeSession {
     this.#own = steps.flatMap((step) => step.do ?? []).length;
   }
 
-  isOwn(identity: unknown): boolean {
-    return this.#identity === identity;
-  }
-
-  begin(): void {
-    this.#run.open.file(this.view.scenario, this.id, 'challenge');
-    this.#identity = this.#run.identity;
-    this.solvedBefore = isSolved(this.id);
-    this.#run.rules = this;
+  /** Begins an attempt. It `isAgain` if it takes the place of another one. */
+  begin(isAgain: boolean): void {
+    this.#run.open.file(this.view.scenario, this.id, 'challenge', isAgain);
     this.follow();
   }
 
-  /** Starts the attempt again, after the run was restarted. */
+  /** Takes the present run as the attempt. It may come from a link, so all of it is judged here first. */
   follow(): void {
+    const { acted, branch } = this.#run;
+    this.#run.rules = this;
+    this.solvedBefore = isSolved(this.id);
+    this.#opened = { acted, branch, attempt: this.#judged() };
     this.attempt = undefined;
     this.look();
     this.onchange();
@@ -86,9 +86,13 @@ export class ChallengeSession {
     const failed = engine.expectations().findIndex(({ verdict }) => verdict === 'failed');
     this.spoiled = failed < 0 ? undefined : failed;
     this.moves = Math.max(0, this.#count());
-    if (this.reached < this.view.goals.length) this.attempt = undefined;
-    else this.attempt ??= this.#judged();
-    if (this.attempt?.verdict === 'solved') keepSolved(this.id);
+    const { acted, branch, attempt: first } = this.#opened ?? {};
+    if (first?.verdict === 'refused' && branch === this.#run.branch) this.attempt = first;
+    else if (this.reached < this.view.goals.length) this.attempt = undefined;
+    else if (this.attempt === undefined || this.attempt === first) this.attempt = this.#judged();
+    // A solution that was only opened may be somebody else's.
+    const isLookedAt = first?.verdict === 'solved' && acted === this.#run.acted;
+    if (this.attempt?.verdict === 'solved' && !isLookedAt) keepSolved(this.id);
     if (before === `${this.reached} ${this.spoiled} ${this.moves}`) return;
     this.onchange();
     // The headline reports the verdict, also while time is paused.
@@ -102,7 +106,11 @@ export class ChallengeSession {
 
   /** A solution is checked with a link, which contains all actions and their times. */
   link(): string {
-    return location.origin + location.pathname + scenarioAddress(this.#run, false);
+    return location.origin + location.pathname + linkAddress(this.#run, { at: this.#run.end });
+  }
+
+  file(): string {
+    return fileOf(this.#run, { at: this.#run.end });
   }
 
   hint(): void {
@@ -111,7 +119,7 @@ export class ChallengeSession {
   }
 
   again(): void {
-    this.begin();
+    this.begin(true);
     this.#run.playback.play();
   }
 
@@ -123,10 +131,6 @@ export class ChallengeSession {
   }
 }
 
-/** Fetches a challenge and starts it. */
-export async function openChallenge(run: SimulatedRun, id: string): Promise<ChallengeSession> {
-  const core = run.open.core.challenge(await fetchChallenge(id));
-  const session = new ChallengeSession(run, core);
-  session.begin();
-  return session;
+export async function loadChallenge(run: SimulatedRun, id: string): Promise<ChallengeSession> {
+  return new ChallengeSession(run, run.open.core.challenge(await fetchChallenge(id)));
 }

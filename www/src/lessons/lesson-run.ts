@@ -2,6 +2,7 @@
  * Plays a lesson in the core up to one of its steps, and records that step. Runs are deterministic and short, so each
  * recording starts from the beginning, and no run is kept between them. No DOM.
  */
+import type { OwnStep, Spot } from '../engine/branch-record.ts';
 import type { Engine, ActionView } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
 import { LATEST_REVISION } from '../engine/settings.ts';
@@ -10,6 +11,7 @@ import type { Inside } from '../panels/server/inside.ts';
 import { callAmong, serverAmong, withPath } from '../panels/server/subject.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import { readValues, type Values } from '../run/values.ts';
+import { momentOf } from '../simulation/run-record.ts';
 import { namedBy } from '../slides/step-picture.ts';
 import { Film, type Shot, type Shots } from './film.ts';
 import { worstSchedule } from './goroutines.ts';
@@ -38,7 +40,8 @@ export interface Script {
 /** A moment of a run, by the actions that led to it. */
 export interface Moment {
   readonly actions: readonly ActionView[];
-  readonly tick: number;
+  readonly steps: readonly OwnStep[];
+  readonly spot: Spot;
 }
 
 /** The recording of a step. */
@@ -144,7 +147,9 @@ class Recorder {
   }
 
   #moment(): Moment {
-    return { actions: this.#engine.actions(), tick: this.#engine.now() };
+    const engine = this.#engine;
+    const { at: tick = 0, within } = momentOf(engine);
+    return { actions: engine.actions(), steps: engine.ownSteps(), spot: { tick, ...within } };
   }
 
   #act(line: string): void {

@@ -4,7 +4,7 @@ import type { LabError } from '../engine/errors.ts';
 import type { Language } from '../i18n/language.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { differs } from '../ui/view-events.ts';
-import { experimentAt, type Experiment } from './experiment.ts';
+import { experimentAt } from './experiment.ts';
 import type { Film } from './film.ts';
 import { sayIn } from './learn-texts.ts';
 import type { Block, Detail, Panel } from './lesson-block.ts';
@@ -55,6 +55,8 @@ export class LessonSession {
   #chosen: Record<number, number> = {};
   #finished: boolean;
   #language: Language | undefined;
+  /** The reader's own step, while another one is visited. */
+  #own: number | undefined;
 
   /** Starts a lesson, or continues it. A completed one starts again, and so does one whose steps have changed. */
   constructor(id: string, lesson: Lesson, around: Surroundings, kept?: Progress) {
@@ -128,10 +130,10 @@ export class LessonSession {
     else this.onchange();
   }
 
-  /** The moment that is shown, as a run for the page. */
-  experiment(): Experiment {
+  /** The moment that is shown, as the text after `#r=` of a link. */
+  experiment(): string {
     const script = this.#script({ without: this.#without(this.broken !== undefined) });
-    return experimentAt(script, (this.broken ?? this.take).moments[this.chosen === undefined ? 0 : 1]);
+    return experimentAt(script, (this.broken ?? this.take).moments[this.chosen === undefined ? 0 : 1], { id: this.id, step: this.step + 1 });
   }
 
   /** Picks an entry, or no longer. */
@@ -161,7 +163,9 @@ export class LessonSession {
   }
 
   next(): void {
-    if (this.chosen !== undefined) this.#enter(this.step + 1);
+    if (this.chosen === undefined) return;
+    this.#own = undefined;
+    this.#enter(this.step + 1);
   }
 
   back(): void {
@@ -175,6 +179,16 @@ export class LessonSession {
     return true;
   }
 
+  get isVisiting(): boolean {
+    return this.#own !== undefined;
+  }
+
+  /** The same for a search result or a link. The stored progress stays until the reader goes on with Next. */
+  visit(step: number): boolean {
+    if (step !== this.step && this.lesson.parts[step] !== undefined) this.#own ??= this.step;
+    return this.go(step);
+  }
+
   undoActs(): void {
     this.#enter(this.step);
   }
@@ -182,7 +196,7 @@ export class LessonSession {
   /** Starts again; a lesson without a seed gets another run. */
   again(): void {
     this.#seed = this.#around.randomSeed();
-    [this.#chosen, this.undoneIn] = [{}, undefined];
+    [this.#chosen, this.undoneIn, this.#own] = [{}, undefined, undefined];
     this.#enter(0);
   }
 
@@ -199,7 +213,8 @@ export class LessonSession {
     this.take = this.#record();
     this.broken = this.misplaced = this.refusal = undefined;
     [this.acts, this.picked, this.placed] = [[], [], 0];
-    this.#finished ||= this.block === undefined;
+    if (step === this.#own) this.#own = undefined;
+    this.#finished ||= this.block === undefined && !this.isVisiting;
     this.#changed();
   }
 
@@ -218,7 +233,7 @@ export class LessonSession {
 
   #changed(): void {
     const { edition } = this.lesson;
-    this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, finished: this.#finished, edition });
+    if (!this.isVisiting) this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, finished: this.#finished, edition });
     this.onchange();
   }
 }

@@ -21,9 +21,16 @@ export async function openGuide(
     ]);
     return openLesson(run, id, language, left);
   }
-  const [{ openChallenge }] = await Promise.all([
+  const session = await attachChallenge(run, id);
+  session.begin(false);
+  return session;
+}
+
+/** Fetches a challenge, but leaves the run as it is. */
+export async function attachChallenge(run: SimulatedRun, id: string): Promise<ChallengeSession> {
+  const [{ loadChallenge }] = await Promise.all([
     import('./challenge-session.ts'),
     import('./challenge-panel.ts'),
   ]);
-  return openChallenge(run, id);
+  return loadChallenge(run, id);
 }

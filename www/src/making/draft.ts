@@ -1,7 +1,6 @@
 /** The figure that is being edited. It is an ordinary scenario file, which the page plays again after each change. No DOM. */
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { FileOrigin } from '../simulation/origin.ts';
-import { showMoment } from '../simulation/shared-run.ts';
 import { stageOf, type Show, type StepPanel } from '../slides/step-picture.ts';
 import { newId, OpenPiece, type Standing } from '../storage/keeper.ts';
 import { figures, keptFigures, type Figure } from './kept-figures.ts';
@@ -88,10 +87,10 @@ export class Draft {
 
   /** Makes the present run a draft again, where only its URL was kept. The kept file has the logs as they were typed. */
   resume(): void {
-    const { origin, open } = this.run;
+    const { engine, open } = this.run;
     const isSame = ({ text }: Figure): boolean => {
       try {
-        return origin.kind === 'file' && open.core.linkOf(text) === origin.link;
+        return open.core.linkOf(text) === engine?.scriptLink();
       } catch {
         // The core refuses that figure.
         return false;
@@ -108,7 +107,9 @@ export class Draft {
 
   /** Begins with a file. */
   open(json: string, field?: string): void {
-    this.#play(json, field);
+    // What the page has saved beside a run does not fit the figure.
+    const { page, ...file } = json.includes('"page"') ? (JSON.parse(json) as ScenarioFile) : {};
+    this.#play(page === undefined ? json : JSON.stringify(file), field);
     this.#show(0);
   }
 
@@ -117,12 +118,13 @@ export class Draft {
     const { run } = this;
     const [{ origin, touched, engine }, slide, { now }] = [run, run.captions.index, run.view];
     if (engine === undefined) return;
-    let json = origin.kind === 'file' ? origin.json : engine.export();
+    const isScripted = origin.kind === 'file' && run.story !== undefined;
+    let json = isScripted ? origin.json : engine.export();
     // An export would lack the scenario's later steps.
-    if (origin.kind === 'file' && touched)
+    if (isScripted && touched)
       json = JSON.stringify(withInsertions(JSON.parse(engine.script() ?? json) as ScenarioFile, actionsIn(this.run)));
     this.#play(run.title ? json : JSON.stringify({ ...(JSON.parse(json) as ScenarioFile), title }));
-    if (!run.captions.go(slide)) void showMoment(run, now);
+    if (!run.captions.go(slide)) void run.showMoment(now);
   }
 
   /** Plays a changed file at the same slide or moment. Undo brings back actions that have no slide yet. */
@@ -131,7 +133,7 @@ export class Draft {
     const [isSlide, slide, { now }] = [this.shown !== undefined, run.captions.index, run.view];
     this.#play(JSON.stringify(file), field);
     if (isSlide || now === 0) this.#show(slide);
-    else void showMoment(run, now);
+    else void run.showMoment(now);
   }
 
   changeStep(position: number, change: FileStep, field?: string): void {

@@ -13,10 +13,11 @@ import type { Guide } from '../lessons/open-lesson.ts';
 import { loadFirstTexts, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
 import { onPageKey, redirectStrayKey } from '../screen/keyboard.ts';
+import type { LessonStep } from '../simulation/origin.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
 import { bugName, fetchExhibits, storyId, type Exhibit } from '../dialogs/bug-catalog.ts';
-import type { OptionProblem, Theme } from '../simulation/url-options.ts';
+import { readOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import { paintInWorker } from '../cluster/painter-thread.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { OpenedHistory } from './history-file.ts';
@@ -160,7 +161,7 @@ export class KvraftApp extends LitElement implements PageState {
     const opening = openingOf({
       search: location.search,
       hash: location.hash,
-      kept: this.#opener.history.keptAtStart(),
+      kept: this.#opener.history.keptAtStart(readOptions(location.search).options.challenge),
       hasPanels: hasChosenViews(),
       prefersReducedMotion: reducedMotion.matches,
     });
@@ -266,7 +267,7 @@ export class KvraftApp extends LitElement implements PageState {
   async followWrite(): Promise<void> {
     await this.ready;
     if (this.own) this.#ownRaft.back();
-    if (this.#run.title !== '' || this.#run.guide !== undefined) this.#opener.leaveScenario();
+    if (this.#run.title !== '' || this.#run.guide !== undefined) await this.#opener.leaveScenario();
     if (this.#run.clients === 0) this.#run.open.restart({ servers: this.#run.start.servers, clients: 2 });
     await this.#layout.follower.begin('append');
   }
@@ -324,7 +325,7 @@ export class KvraftApp extends LitElement implements PageState {
       ${title === undefined ? this.#header(t) : stepsBar(title, this.#leaveSteps, this.#actions.header, t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.own ? nothing : [title === undefined ? wayBack(run) : nothing, this.#offer?.render(), this.#keeper.render()]}
+        ${this.own ? nothing : [title === undefined ? wayBack(run, this.#openLesson) : nothing, this.#offer?.render(title !== undefined), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
         ${isLesson || this.own ? nothing : brokenBar(run.faults.map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
@@ -352,6 +353,8 @@ export class KvraftApp extends LitElement implements PageState {
     if (bug === undefined || this.#run.story !== undefined) return undefined;
     return () => void this.#opener.openScenario(storyId(bug), true);
   }
+
+  readonly #openLesson = ({ id, step }: LessonStep): void => void this.#lessons.openAt('lesson', id, step, true);
 
   readonly #leaveSteps = (): void => {
     if (this.#layout.follower.isFollowing) this.#layout.follower.leave();
@@ -471,7 +474,7 @@ export class KvraftApp extends LitElement implements PageState {
   /** Fetches the names of the run's bugs once for each set of them. Until then, their ids are shown. */
   protected override willUpdate(): void {
     this.#provider.setValue((this.#run.t = translator(this.language)));
-    this.#lessons.follow();
+    void this.#lessons.follow();
     if (this.#run.draft && !this.#editor) void this.makeFigure();
     if (0 < this.#opener.history.asides.length && !this.#offer) void this.#fetchOffer();
     this.guided = this.guide?.kind;
@@ -521,9 +524,9 @@ export class KvraftApp extends LitElement implements PageState {
 
   #place(): ShownPlace {
     const { captions } = this.#run;
-    const { caption, isSlide, follower } = this.#layout;
+    const { caption, isSlide } = this.#layout;
     const isWholePage = 0 < captions.list.length && !captions.isPresented;
-    const inRun = { caption, isSlide, isWholePage, follow: follower.place, step: this.#lessons.step };
+    const inRun = { caption, isSlide, isWholePage, step: this.#lessons.step };
     return { ...inRun, beside: this.#beside.shown, isInRoom: this.own, lang: this.language, theme: this.theme };
   }
 

@@ -7,7 +7,6 @@ import type { SettingsActions } from '../dialogs/settings.ts';
 import type { ShareActions } from '../dialogs/share.ts';
 import type { StatisticsActions } from '../dialogs/statistics.ts';
 import { isLocal, publicPage } from '../embed/hosted-page.ts';
-import { withBugs } from '../engine/settings.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import { pageAddress } from '../simulation/url-options.ts';
@@ -46,22 +45,20 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
   return {
     learn: {
       open: (kind, id, step) => lessons.openAt(kind, id, step),
-      breakOn: (bugs) => opener.try('', () => run.open.configure(withBugs(run.settings, bugs)), false),
+      breakOn: (bugs) => opener.try('', () => run.open.setBugs(bugs), false),
       beside: (bug) => beside.open(bug),
       openText,
       restart: () => opener.restart({}),
-      leave: () => opener.leaveScenario(),
+      leave: () => void opener.leaveScenario(),
     },
     share: {
-      seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel), key: run.key, follow: layout().follower.place }),
-      isSlide: () => layout().isSlide,
+      seen: () => ({ run, page: publicPage(pageAddress()), shows: (panel) => layout().shown.has(panel) }),
       lessonStep: () => lessons.step,
-      file: () => run.file(),
+      openText,
       trace: (format) => run.engine?.trace(format) ?? [],
       more: {
         now: () => run.view.now,
         isLocal: () => isLocal(pageAddress()),
-        file: () => run.file(),
         logs: () => (run.story?.logs && run.origin.kind === 'file' ? run.origin.json : undefined),
         drawing: () => screen.find('kvraft-ring')?.drawing,
         step: () => page.renderRoot.querySelector<HTMLElement>('[data-testid=slide]'),
@@ -73,7 +70,11 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
     futures: {
       read: () => run.engine?.branches() ?? [],
       now: () => run.engine?.now() ?? 0,
-      switchTo: (id) => run.travel.switchTo(id),
+      switchTo: (id) => {
+        // A branch without actions has the scenario's slides.
+        layout().takeOver();
+        run.travel.switchTo(id);
+      },
       name: (id, name) => run.nameBranch(id, name),
       compare: (one, other) => run.engine?.compare(one, other),
       go: (branch, event) => {
@@ -112,7 +113,7 @@ export function dialogs(
       aria-label=${t('learn.label')}
       .guide=${guide}
       .story=${run.story}
-      .bugs=${run.bugs}
+      .bugs=${run.shownBugs}
       .act=${act.learn}
       @beforetoggle=${onToggle}
     ></kvraft-learn>
@@ -149,7 +150,7 @@ export function dialogs(
       .settings=${run.settings}
       .size=${run.start}
       .seed=${run.start.seed}
-      .story=${run.origin.kind === 'file'}
+      .story=${run.story !== undefined}
       .act=${act.settings}
       @beforetoggle=${onToggle}
     ></kvraft-settings>

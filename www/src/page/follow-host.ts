@@ -1,19 +1,16 @@
-/** Opens rows, and follows calls. Following has an entry in the browser's history, and its station is in the URL. */
+/**
+ * Opens rows, and follows calls. Following has an entry in the browser's history with a run of its own, so that the way
+ * back finds the reader's run as it was. Its station is in the URL.
+ */
 import type { ReactiveController } from 'lit';
 
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import type { OpenServer } from '../screen/open-server.ts';
-import { followText, type FollowPlace, type FollowWish } from '../simulation/follow-place.ts';
+import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { readOptions } from '../simulation/url-options.ts';
 import { onSignal } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
-import { amendEntry, historyEntry, isEntryNew } from './screen-history.ts';
-
-/** The page's buttons send an Append, because it would show if that ran twice. */
-type Wish = FollowWish | 'append';
-
-const followInUrl = (): FollowWish | undefined => readOptions(location.search).options.follow;
+import { amendEntry, historyEntry, type ScreenHistory } from './screen-history.ts';
 
 export class FollowHost implements ReactiveController {
   /** Undefined until its code has arrived. */
@@ -21,15 +18,14 @@ export class FollowHost implements ReactiveController {
 
   readonly #page: PageState;
   readonly #screen: ClusterScreen<SimulatedRun>;
-  /** Resolves when the run of the current entry in the history is shown. */
-  readonly #returned: () => Promise<unknown>;
+  readonly #history: ScreenHistory;
   /** The engine whose call was followed at the last update. */
   #followed: unknown;
 
-  constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, returned: () => Promise<unknown>) {
+  constructor(page: PageState, screen: ClusterScreen<SimulatedRun>, history: ScreenHistory) {
     this.#page = page;
     this.#screen = screen;
-    this.#returned = returned;
+    this.#history = history;
     onSignal(page, 'lab-follow', (call) => void this.begin({ ...call, station: 1 }));
     onSignal(page, 'lab-open', ({ server }) => void this.open(server));
     page.addController(this);
@@ -37,12 +33,6 @@ export class FollowHost implements ReactiveController {
 
   get isFollowing(): boolean {
     return this.rows?.following !== undefined;
-  }
-
-  /** The value of `follow` in the URL. */
-  get place(): string | undefined {
-    const place = this.rows?.place;
-    return place && followText(place);
   }
 
   /** The page has a note for a part that cannot be fetched. */
@@ -55,35 +45,30 @@ export class FollowHost implements ReactiveController {
     (await this.fetch())?.open(server);
   }
 
-  /** Follows a call in a new entry of the history. Leaving a lesson for it has added that entry already. */
-  async begin(wish: Wish): Promise<void> {
-    this.#screen.run.playback.pause();
-    const hasEntry = isEntryNew() || this.isFollowing;
-    await this.resume(wish, () => {
-      if (!hasEntry && !historyEntry().isFollowing) amendEntry({ ...historyEntry(), isFollowing: true }, 'pushState');
-    });
+  /** Follows a call in a new entry of the history. The page's buttons send an Append, because it would show if that ran twice. */
+  async begin(wish: FollowPlace | 'append'): Promise<void> {
+    const { playback } = this.#screen.run;
+    const plays = playback.playing || wish === 'append';
+    playback.pause();
+    const rows = await this.fetch();
+    if (rows === undefined) return;
+    const call = wish === 'append' ? rows.sendWrite(wish) : wish;
+    if (call === undefined || !rows.has(call)) return this.#begun(false);
+    if (!this.isFollowing) this.#history.branchOff({ follows: true }, plays);
+    this.#begun(rows.follow(call));
   }
 
   /** Follows a call in the current entry. */
-  async resume(wish: Wish, onbegun?: () => void): Promise<void> {
+  async resume(wish: FollowWish): Promise<void> {
     const rows = await this.fetch();
-    if (rows === undefined) return;
-    const hasBegun =
-      typeof wish === 'string' ? rows.followNewWrite(wish === 'write' ? 'put' : wish) : rows.follow(wish, wish.station);
-    this.#begun(hasBegun, onbegun);
+    if (rows !== undefined) this.#begun(rows.resume(wish));
   }
 
-  async #returnTo(place: FollowPlace): Promise<void> {
-    const rows = await this.fetch();
-    if (rows !== undefined) this.#begun(rows.returnTo(place));
-  }
-
-  #begun(hasBegun: boolean, onbegun?: () => void): void {
+  #begun(hasBegun: boolean): void {
     if (!hasBegun) {
       this.#page.note = 'note.no-call';
       return;
     }
-    onbegun?.();
     this.#screen.run.captions.isPresented = false;
     this.#page.requestUpdate();
     this.rows?.focus();
@@ -94,62 +79,29 @@ export class FollowHost implements ReactiveController {
     if (this.isFollowing) this.rows?.stop();
   }
 
-  /** Ends following in the reader's own run, without the faults of "What if?". */
+  /** Returns to the reader's run. After a link to a station, that is the latest moment without the faults of "What if?". */
   leave(): void {
-    if (this.isFollowing) this.rows?.leave();
+    if (!this.isFollowing) return;
+    if (historyEntry().follows) return history.back();
+    this.#history.branchOff({});
+    this.rows?.leave();
+    this.#screen.run.toEnd();
   }
 
   /** Ends following in a new entry of the history, so that Back returns to this station. */
   readonly experiment = (): void => {
-    const station = this.rows?.place;
-    if (station === undefined) return;
-    const entry = historyEntry();
-    amendEntry({ station });
-    amendEntry({ ...entry, isFollowing: false, station: undefined, left: station }, 'pushState');
-    this.#followed = undefined;
+    if (!this.isFollowing) return;
+    this.#history.branchOff({ left: 'request' });
     this.close();
-    void this.#page.updateComplete.then(() => this.#focusForm());
   };
-
-  hostConnected(): void {
-    addEventListener('popstate', this.#onMove);
-  }
-
-  hostDisconnected(): void {
-    removeEventListener('popstate', this.#onMove);
-  }
 
   hostUpdated(): void {
     const followed = this.#followed;
     this.#followed = this.rows?.following?.engine;
     if (followed === undefined || this.isFollowing) return;
-    const entry = historyEntry();
-    // The page writes its URL after this. Another run does not have the station.
-    const station = followed === this.#screen.run.engine ? followInUrl() : undefined;
-    if (entry.isFollowing) {
-      amendEntry({ station });
-      history.back();
-    } else if (station && entry.screen) {
-      // The entry before is a lesson or another site, so this one keeps the station for Back.
-      amendEntry(entry, 'pushState');
-    }
-    this.#focusForm();
-  }
-
-  /** The pressed button has gone, and the focus must not. */
-  #focusForm(): void {
+    // Playing or a panel has ended it, and the run goes on from there.
+    if (followed === this.#screen.run.engine && historyEntry().follows) amendEntry({ follows: false });
+    // The pressed button has gone, and the focus must not.
     this.#page.renderRoot.querySelector<HTMLElement>('kvraft-store-form')?.focus({ preventScroll: true });
   }
-
-  readonly #onMove = (): void => {
-    const follow = followInUrl() ?? historyEntry().station;
-    if (follow !== undefined && follow !== 'write') void this.#returned().then(() => this.#returnTo(follow));
-    else if (this.isFollowing) {
-      const { isFollowing, left } = historyEntry();
-      if (isFollowing || left !== undefined) this.#followed = undefined;
-      // Forward to an experiment keeps its branch.
-      if (left === undefined) this.leave();
-      else this.close();
-    }
-  };
 }

@@ -1,14 +1,12 @@
 /** Opens a lesson in place of the panels, or a challenge beside them, and connects it with the page's run. */
 import { html, nothing, type TemplateResult } from 'lit';
-import type { LabError } from '../engine/errors.ts';
+import { toLabError, type LabError } from '../engine/errors.ts';
 import type { Translate } from '../i18n/translate.ts';
-import type { ChallengeActions } from '../lessons/challenge-panel.ts';
 import type { GuideActions, LessonActions } from '../lessons/lesson-panel.ts';
 import type { LessonSession } from '../lessons/lesson-session.ts';
-import { openGuide, type Guide } from '../lessons/open-lesson.ts';
+import { attachChallenge, openGuide, type Guide } from '../lessons/open-lesson.ts';
 import { isProgressRefused } from '../lessons/saved-progress.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { showMoment } from '../simulation/shared-run.ts';
 import { readOptions } from '../simulation/url-options.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
@@ -18,25 +16,27 @@ export class LessonHost {
   readonly #page: PageState;
   readonly #run: SimulatedRun;
   readonly #opener: Opener;
-  readonly #actions: ChallengeActions & LessonActions;
+  readonly #actions: GuideActions & LessonActions;
   /** The run of the guide at the last update. */
   #identity: unknown;
   #hasWarned = false;
-  /** The lesson that was left for an experiment. */
+  /** The challenge that is fetched for a run that belongs to it. */
+  #attached: { readonly identity: unknown; readonly done: Promise<void> } | undefined;
+  /** The lesson that was left last. Back returns to it as it was. */
   #left: LessonSession | undefined;
 
   constructor(page: PageState, run: SimulatedRun, opener: Opener, showList: () => void) {
     this.#page = page;
     this.#run = run;
     this.#opener = opener;
-    opener.history.reopen = async (kind, id, url) => {
-      await this.open(kind, id, true, this.#left?.id === id ? this.#left : undefined);
+    opener.history.reopen = async (id, url) => {
+      await this.open('lesson', id, true, this.#left?.id === id ? this.#left : undefined);
       // A finished lesson would start again.
       const { step } = readOptions(new URL(url).search).options;
-      if (step && page.guide?.kind === 'lesson') page.guide.go(step - 1);
+      if (step && page.guide?.kind === 'lesson') page.guide.visit(step - 1);
     };
     const ways: GuideActions = {
-      close: () => opener.leaveScenario(),
+      close: () => void opener.leaveScenario(),
       open: (kind, id) => void this.openAt(kind, id, 0, true),
       list: showList,
     };
@@ -45,13 +45,12 @@ export class LessonHost {
       page: ways,
       moved: () => page.requestUpdate(),
       experiment: (session) => {
-        const experiment = session.experiment();
-        this.#left = session;
-        opener.playLink(experiment.link);
-        amendEntry({ experiment });
-        void showMoment(run, experiment.tick);
+        void opener.try(session.id, async () => {
+          await opener.openWanted({ servers: 5, clients: 2, link: session.experiment() });
+          amendEntry({ left: 'lesson' });
+          return 'paused';
+        });
       },
-      file: () => run.engine?.export() ?? '',
     };
   }
 
@@ -65,10 +64,8 @@ export class LessonHost {
     const page = this.#page;
     const open = async (): Promise<void> => {
       const guide = await openGuide(this.#run, kind, id, page.language, left);
-      if (page.guide?.kind === 'challenge') page.guide.close();
       this.#opener.closeHistory();
-      page.guide = guide;
-      this.#identity = this.#run.identity;
+      this.#show(guide);
     };
     return this.#opener.try(id, open, tell);
   }
@@ -78,27 +75,50 @@ export class LessonHost {
     const error = await (kind === 'scenario' ? this.#opener.openScenario(id, tell) : this.open(kind, id, tell));
     if (error !== undefined || step === 0) return error;
     if (kind === 'scenario') this.#run.captions.go(step - 1);
-    else if (this.#page.guide?.kind === 'lesson') this.#page.guide.go(step - 1);
+    else if (this.#page.guide?.kind === 'lesson') this.#page.guide.visit(step - 1);
     return undefined;
   }
 
-  /** Keeps the guide in step with its run: restarting the run restarts a challenge, and another run closes any guide. */
-  follow(): void {
+  #show(guide: Guide | undefined): void {
+    const left = this.#page.guide;
+    if (left?.kind === 'challenge') left.close();
+    // A step that was only visited is not the reader's place.
+    else if (left !== undefined && (!left.isVisiting || this.#left?.id !== left.id)) this.#left = left;
+    this.#page.guide = guide;
+    this.#identity = this.#run.identity;
+  }
+
+  /**
+   * Keeps the guide in step with its run: a run of a challenge gets that challenge wherever it came from, and another
+   * run closes any guide. Resolves when the guide is shown.
+   */
+  follow(): Promise<void> | undefined {
     const { guide } = this.#page;
-    if (guide === undefined) return;
-    if (!this.#hasWarned && isProgressRefused()) {
+    const { identity, guide: { place, id = '' } = {} } = this.#run;
+    if (guide !== undefined && !this.#hasWarned && isProgressRefused()) {
       this.#hasWarned = true;
       this.#page.note = 'note.progress-refused';
     }
     // A lesson would hide a history that was dropped on it.
-    if (guide.kind === 'lesson' && this.#page.historyFile !== undefined) this.#opener.leaveScenario();
-    const { place, id } = this.#run.guide ?? {};
-    if (place !== guide.kind || id !== guide.id) {
-      if (guide.kind === 'challenge') guide.close();
-      this.#page.guide = undefined;
-    } else if (guide.kind === 'challenge' && this.#run.identity !== this.#identity) {
-      this.#identity = this.#run.identity;
-      if (!guide.isOwn(this.#identity)) guide.follow();
+    if (guide?.kind === 'lesson' && this.#page.historyFile !== undefined) void this.#opener.leaveScenario();
+    if (guide !== undefined && (place !== guide.kind || id !== guide.id)) this.#show(undefined);
+    else if (guide?.kind === 'challenge' && identity !== this.#identity) {
+      this.#identity = identity;
+      guide.follow();
+    }
+    if (place !== 'challenge' || this.#page.guide !== undefined || this.#run.rules !== undefined) return undefined;
+    if (this.#attached?.identity !== identity) this.#attached = { identity, done: this.#attach(id, identity) };
+    return this.#attached?.done;
+  }
+
+  async #attach(id: string, identity: unknown): Promise<void> {
+    try {
+      const session = await attachChallenge(this.#run, id);
+      if (this.#run.identity !== identity || this.#page.guide !== undefined) return session.close();
+      session.follow();
+      this.#show(session);
+    } catch (error) {
+      this.#page.trouble = { name: id, error: toLabError(error) };
     }
   }
 

@@ -4,38 +4,35 @@ import { loadTools } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import type { StartOptions } from '../engine/settings.ts';
 import { reducedMotion } from '../screen/controls.ts';
-import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import type { FollowWish } from '../simulation/follow-place.ts';
-import type { RunHash } from '../simulation/kept-run.ts';
+import { isEarlier, type KeptRun } from '../simulation/kept-run.ts';
 import type { Origin } from '../simulation/origin.ts';
-import { readFragment, readLink } from '../simulation/run-link.ts';
+import type { RunRecord } from '../simulation/run-record.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
-import { differs, openAt, showMoment } from '../simulation/shared-run.ts';
-import { linkIn, readSharedUrl } from '../simulation/url-options.ts';
+import type { OpenOptions, SimulatedRun } from '../simulation/simulated-run.ts';
+import { linkIn, readOptions } from '../simulation/url-options.ts';
+import { wantedIn, wantedRun, type Wanted } from '../simulation/wanted-run.ts';
 import type { PageState } from './page-state.ts';
 import { ScreenHistory } from './screen-history.ts';
 
 /** Shown in place of a file name if the error is in a link. */
 export const LINK = '#r=…';
-/** A short text with the beginning of a bar before any JSON may be a typed history. */
-const BARS = /^[^{]*?[|[│├｜][-─━—–－]/;
-const TYPED_MAX = 65_536;
 
 export class Opener {
-  /** Goes to the station that a pasted URL names. */
-  onfollow: (wish: FollowWish) => unknown = () => {};
-
   readonly history: ScreenHistory;
   readonly #page: PageState;
   readonly #run: SimulatedRun;
-  #differing: Origin | undefined;
+  /** The run that the page's note is about. */
+  #noted: unknown;
   #watched: Origin | undefined;
 
   constructor(page: PageState, run: SimulatedRun) {
     this.#page = page;
     this.#run = run;
-    this.history = new ScreenHistory(page, run);
-    run.adoptsRecordings = true;
+    this.history = new ScreenHistory(page, run, (kept, options) => this.openKept(kept, options));
+    run.open.ondiffer = () => {
+      this.#noted = run.identity;
+      page.note = 'note.differs';
+    };
     page.addController(this);
   }
 
@@ -46,22 +43,23 @@ export class Opener {
   }
 
   /**
-   * Opens something. If that fails, the error is shown here or returned to the caller, and the current run continues.
+   * Opens something, and lets time run unless `open` resolves to `'paused'`. If it fails, the error is
+   * shown here or returned to the caller, and the current run continues.
    */
-  async try(name: string, open: () => void | Promise<void>, tell = true): Promise<LabError | undefined> {
+  async try(name: string, open: () => unknown, tell = true): Promise<LabError | undefined> {
     const page = this.#page;
     if (this.#run.open.awaitsCore) await page.ready;
     try {
-      await open();
+      const result = await open();
+      page.trouble = undefined;
+      page.selection = undefined;
+      if (result !== 'paused') this.start();
+      return undefined;
     } catch (caught) {
       const error = toLabError(caught);
       if (tell) page.trouble = { name, error };
       return error;
     }
-    page.trouble = undefined;
-    page.selection = undefined;
-    this.start();
-    return undefined;
   }
 
   /** Plays the run that was opened, unless the reader should start it. */
@@ -72,35 +70,15 @@ export class Opener {
   }
 
   /** Opens dropped, pasted or typed content after recognising its kind. */
-  async open(brought: string | Uint8Array, name: string, tell: boolean): Promise<LabError | undefined> {
-    if (typeof brought !== 'string' && brought[0] === 0x1f) {
-      const { unpacked } = await import('../engine/unpack.ts');
-      brought = new Uint8Array(await (await unpacked(new Blob([brought as BlobPart]))).arrayBuffer());
-    }
-    let moment: number | undefined;
-    let follow: FollowWish | undefined;
-    const open = (): void | Promise<void> => {
-      const { kind, text, at } = this.#run.open.recognize(brought);
-      if (kind === 'address' || kind === 'link') follow = readSharedUrl(typed).options.follow;
-      if (kind === 'history') return this.#openHistory(brought, name);
-      if (kind === 'evidence') return this.#page.openOwnRaft(new File([brought as BlobPart], name));
-      if (kind === 'address') return this.#openNamed(text, at, brought);
-      this.closeHistory();
-      const play = (): void => this.#run.open.file(text);
-      if (kind !== 'link') return prepareFor(text)?.then(play) ?? play();
-      this.playLink(text);
-      moment = readLink(text).at;
+  open(brought: string | Uint8Array, name: string, tell: boolean): Promise<LabError | undefined> {
+    const open = async (): Promise<'paused' | void> => {
+      const { readBrought } = await import('./brought.ts');
+      const found = await readBrought(this.#run, brought, name);
+      if (found.kind === 'run') return this.openWanted(found.wanted);
+      if (found.kind === 'history') return this.#openHistory(found.bytes, name);
+      return this.#page.openOwnRaft(new File([found.bytes as BlobPart], name));
     };
-    const typed = typeof brought === 'string' ? brought : new TextDecoder().decode(brought.subarray(0, TYPED_MAX));
-    const openBars = async (): Promise<void> => {
-      const { historySlide } = await import('./typed-history.ts');
-      brought = (await historySlide(typed, name)) ?? brought;
-      return open();
-    };
-    const error = await this.try(name, brought.length <= TYPED_MAX && BARS.test(typed) ? openBars : open, tell);
-    if (moment !== undefined) await openAt(this.#run, moment);
-    if (error === undefined && follow !== undefined) await this.onfollow(follow);
-    return error;
+    return this.try(name, open, tell);
   }
 
   /** Opens a scenario by its id. */
@@ -108,22 +86,40 @@ export class Opener {
     return this.try(id, async () => this.#run.open.file(await fetchScenario(id), id), tell);
   }
 
-  async #openNamed(id: string, at: number | undefined, brought: string | Uint8Array): Promise<void> {
-    const text = typeof brought === 'string' ? brought : new TextDecoder().decode(brought);
-    const { options, fragment = '' } = readSharedUrl(text);
-    const { seed, revision, caption = 0 } = options;
-    const { bookmarks, hash } = readFragment(fragment);
-    this.#run.open.wanted({ ...this.#run.start, file: await fetchScenario(id), id, seed, revision });
+  /** The record of a URL, a link or a file. Throws a `LabError`. */
+  async recordOf(wanted: Wanted): Promise<RunRecord> {
+    const fetchChallenge = async (id: string): Promise<string> => (await import('../lessons/lesson-list.ts')).fetchChallenge(id);
+    const { record, note } = await wantedRun(this.#run, { ...wanted, fetchChallenge });
+    if (note !== undefined) this.#page.note = note;
+    return record;
+  }
+
+  async openWanted(wanted: Wanted): Promise<'paused' | void> {
+    const record = await this.recordOf(wanted);
+    const isOpen = await this.#show(record);
+    if (!isOpen || record.place?.at !== undefined || record.place?.follow !== undefined) return 'paused';
+  }
+
+  /** `wanted` is the URL's run, which release 0.1.5 did not keep. Returns false if the reader has opened another run meanwhile. */
+  async openKept(kept: KeptRun, options: OpenOptions = {}, wanted?: RunRecord): Promise<boolean> {
+    const { open, playback } = this.#run;
+    const record = isEarlier(kept)
+      ? await (await import('../simulation/earlier-format.ts')).earlierRecord(open.core, kept, wanted)
+      : kept;
+    const isOpen = await this.#show(record, options);
+    if (isOpen && kept.playing && !this.#page.own) playback.play();
+    return isOpen;
+  }
+
+  async #show(record: RunRecord, options?: OpenOptions): Promise<boolean> {
+    if (record.origin.kind === 'file') await prepareFor(record.origin.json);
+    this.#page.selection = undefined;
     this.closeHistory();
-    this.#run.bookmarks.adopt(bookmarks);
-    void this.compare(hash);
-    if (at !== undefined) await showMoment(this.#run, at);
-    else this.#run.captions.go(caption - 1);
+    return this.#run.open.record(record, options);
   }
 
   /** Shows a client history from a file, and pauses the run. */
-  async #openHistory(brought: string | Uint8Array, name: string): Promise<void> {
-    const bytes = typeof brought === 'string' ? new TextEncoder().encode(brought) : brought;
+  async #openHistory(bytes: Uint8Array, name: string): Promise<void> {
     const [{ historyFile }, { openedHistory }] = await Promise.all([loadTools(), import('./history-file.ts')]);
     this.#page.historyFile = openedHistory(historyFile(bytes), name);
     this.#run.playback.pause();
@@ -135,33 +131,17 @@ export class Opener {
     this.#run.playback.invalidate();
   }
 
-  playLink(text: string): void {
-    if (!this.#run.open.link(text)) this.#page.note = 'note.link-damaged';
-    void this.compare(readLink(text).hash);
-  }
-
-  /** Says so if the run that has just opened differs from the one that was shared. */
-  async compare(hash: RunHash | undefined): Promise<void> {
-    if (!(await differs(this.#run, hash))) return;
-    this.#differing = this.#run.origin;
-    this.#page.note = 'note.differs';
-  }
-
   /** That note ends with its run. */
   hostUpdate(): void {
-    if (this.#page.note === 'note.differs' && this.#run.origin !== this.#differing) this.#page.note = undefined;
+    if (this.#page.note === 'note.differs' && this.#run.identity !== this.#noted) this.#page.note = undefined;
   }
 
-  /** Follows a link that was typed into the address bar. */
+  /** Follows a link that was typed into the address bar. The query is still that of the run before, unless it has changed too. */
   readonly followAddress = (): void => {
     const link = linkIn(location.hash);
     if (link === undefined || this.history.hasReturned) return;
-    const open = async (): Promise<void> => {
-      const error = await this.try(LINK, () => this.playLink(link));
-      const { at } = readLink(link);
-      if (error === undefined && at !== undefined) await openAt(this.#run, at);
-    };
-    void open();
+    const { options } = readOptions(location.search);
+    void this.try(LINK, () => this.openWanted(wantedIn({ ...options, challenge: undefined, at: undefined }, { link })));
   };
 
   /** Restarts the run, possibly with another seed or number of servers. */
@@ -178,12 +158,12 @@ export class Opener {
   /** The run behind an answer leads back to its question. */
   closeSlides(): void {
     if (this.#run.origin === this.#watched) history.back();
-    else this.leaveScenario();
+    else void this.leaveScenario();
   }
 
   /** Leaves the scenario for the reader's own run. */
-  leaveScenario(): void {
-    this.history.close();
+  leaveScenario(): Promise<void> {
     this.#page.selection = undefined;
+    return this.history.close();
   }
 }

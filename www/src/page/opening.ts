@@ -1,8 +1,6 @@
 /** Decides what the page opens, from its URL and what the browser has kept. Pure. */
 import { isRoom } from '../ui/room-address.ts';
-import type { Bookmark } from '../simulation/bookmarks.ts';
-import { isLong, type KeptRun, type RunHash } from '../simulation/kept-run.ts';
-import { readFragment } from '../simulation/run-link.ts';
+import { isLong, type KeptRun } from '../simulation/kept-run.ts';
 import {
   linkIn,
   namesRun,
@@ -37,16 +35,14 @@ export type Return =
 export interface Opening {
   readonly options: PageOptions;
   readonly problems: readonly OptionProblem[];
-  /** The first run. A kept run then takes its place. */
+  /** The first run, unless a kept run is restored. */
   readonly source: Source;
   readonly kept: Return;
-  /** What the sender of the URL has added to the source: the moment, the bookmarks and the hash of the run. */
-  readonly at: number | undefined;
-  readonly bookmarks: readonly Bookmark[];
-  readonly hash: RunHash | undefined;
+  /** The URL's fragment. */
+  readonly fragment: string;
   /** Whether the URL was copied from a tab whose run is too long for it. */
   readonly lacksRun: boolean;
-  /** Whether time runs in the source, unless its first caption waits for the reader. */
+  /** Whether time runs in the source, unless that opens at a place. */
   readonly plays: boolean;
   /** Whether the first screen needs none of the texts and panels that load later. */
   readonly isBare: boolean;
@@ -55,9 +51,6 @@ export interface Opening {
 export function openingOf(visit: Visit): Opening {
   const { options, problems } = readOptions(visit.search);
   const source = sourceOf(visit, options);
-  const fragment = readFragment(visit.hash);
-  // Beside a bug, `at` is the moment of those two runs.
-  const at = fragment.at ?? (options.beside === undefined ? options.at : undefined);
   const mayPlay = !visit.prefersReducedMotion && !isRoom(visit.hash) && source.kind !== 'lesson';
   const kept = returnOf(visit.kept, source, mayPlay);
   const lacksRun = visit.hash === NO_LINK && visit.kept === undefined;
@@ -67,11 +60,9 @@ export function openingOf(visit: Visit): Opening {
     problems,
     source,
     kept,
-    at,
-    bookmarks: fragment.bookmarks,
-    hash: fragment.hash,
+    fragment: visit.hash,
     lacksRun,
-    plays: mayPlay && at === undefined && options.follow === undefined && kept.kind !== 'offer',
+    plays: mayPlay && kept.kind !== 'offer',
     isBare:
       isSimple && options.follow === undefined && !visit.hasPanels && !isRoom(visit.hash) && problems.length === 0,
   };

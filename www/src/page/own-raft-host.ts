@@ -6,7 +6,6 @@ import type { Handles } from '../own-raft/intake/intake.ts';
 import type { Pass } from '../own-raft/intake/opened.ts';
 import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { openAt } from '../simulation/shared-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
 
@@ -110,7 +109,7 @@ export class OwnRaftHost {
     const error = await this.#opener.open(new Uint8Array(await content.arrayBuffer()), name, false);
     if (error !== undefined) return error;
     this.#leave();
-    if (kind === 'scenario') this.#opener.start();
+    if (kind === 'scenario' && this.#run.now === 0) this.#opener.start();
     return 'opened';
   };
 
@@ -155,7 +154,7 @@ export class OwnRaftHost {
 
   readonly #play = (scenario: string, at: number): void => {
     this.#leave();
-    void this.#opener.open(scenario, '', true).then((error) => (error === undefined && at > 0 ? openAt(this.#run, at) : undefined));
+    void this.#opener.try('', () => this.#opener.openWanted({ servers: 5, clients: 2, file: scenario, place: { at: at || undefined } }));
   };
 
   /** A lesson, a scenario, a bug or a history that is opened from the header is to be seen. */

@@ -2,7 +2,7 @@
 import type { LitElement } from 'lit';
 import { ACTIONS, type ActionId } from '../player/actions.ts';
 import type { PaletteHost } from '../dialogs/command-palette.ts';
-import { PRESETS, chosenAfter, withBugs } from '../engine/settings.ts';
+import { PRESETS, chosenAfter } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import { loadLanguage } from '../i18n/translate.ts';
 import { fetchNotation, type Level } from '../narration/event-text.ts';
@@ -72,8 +72,7 @@ export class PageActions {
   readonly mendBugs = (): void => this.#setBugs([]);
 
   #setBugs(bugs: readonly string[]): void {
-    const run = this.#run;
-    void this.#opener.try('', () => run.open.configure(withBugs(run.settings, bugs)), false);
+    void this.#opener.try('', () => this.#run.open.setBugs(bugs), false);
   }
 
   /** Sets the audience of the narrator. */
@@ -182,7 +181,7 @@ export class PageActions {
       playing: this.#run.playback.playing,
       branches: this.#run.travel.branches,
       bookmarks: this.#run.bookmarks.list,
-      bugs: this.#run.bugs,
+      bugs: this.#run.shownBugs,
       language: this.#page.language,
       isCovered: this.#page.own || this.#page.guide?.kind === 'lesson',
     }),

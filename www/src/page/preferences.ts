@@ -1,7 +1,6 @@
 /** The reader's preferences, and how to delete what the browser keeps. Nothing leaves the browser. */
 import type { Language } from '../i18n/language.ts';
 import type { Level } from '../narration/event-text.ts';
-import { forgetBookmarks } from '../simulation/bookmarks.ts';
 import type { Theme } from '../simulation/url-options.ts';
 import { DATABASE } from '../storage/browser.ts';
 import { forget, forgetKind, recall } from '../storage/keeper.ts';
@@ -31,7 +30,6 @@ export function forgetAll(): void {
   for (const key of KEYS) forget(key);
   forgetKind('hunt');
   forgetRuns();
-  forgetBookmarks();
   try {
     indexedDB.deleteDatabase(DATABASE);
   } catch {

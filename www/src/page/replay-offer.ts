@@ -1,13 +1,12 @@
 /**
- * The strip for each kept run that the page has not restored: it belongs to an earlier visit of the URL, it is too
- * long to do that unasked, the reader has ended the wait, or the run now goes differently.
+ * The strip for each kept run that the page offers: another run has replaced it, it belongs to an earlier visit of the
+ * URL, it is too long to be restored unasked, the reader has ended the wait, or the core refuses it.
  */
 import { html, nothing, type TemplateResult } from 'lit';
+
 import { timeText } from '../i18n/translate.ts';
-import { isLong, type KeptRun } from '../simulation/kept-run.ts';
-import { writeLink } from '../simulation/run-link.ts';
+import { isLong, tickOf } from '../simulation/kept-run.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { TICK_MAX } from '../simulation/url-options.ts';
 import type { PageState } from './page-state.ts';
 import type { Aside, ScreenHistory } from './screen-history.ts';
 import { runOf } from './tab-runs.ts';
@@ -25,44 +24,49 @@ export class ReplayOffer {
     this.#history = history;
   }
 
-  render(): TemplateResult {
-    return html`${this.#history.asides.map((aside) => this.#strip(aside))}`;
+  /** Of the replaced runs, only the newest has a strip. Slides and a followed call have their own way back, so they `hideReplaced`. */
+  render(hidesReplaced: boolean): TemplateResult {
+    const { asides } = this.#history;
+    const newest = hidesReplaced ? undefined : asides.filter(({ replaced }) => replaced).at(-1);
+    return html`${asides.filter((aside) => !aside.replaced || aside === newest).map((aside) => this.#strip(aside))}`;
   }
 
-  #strip({ screen, hasFailed }: Aside): TemplateResult | typeof nothing {
+  #strip({ screen, hasFailed, replaced }: Aside): TemplateResult | typeof nothing {
     const kept = runOf(screen);
     if (kept === undefined) return nothing;
     const { t } = this.#run;
     const replay = this.#replay?.screen === screen ? this.#replay : undefined;
-    const { link, tick } = kept.moment;
-    const text = hasFailed
-      ? t('note.not-restored')
-      : t(replay ? 'kept.replaying' : isLong(kept) ? 'kept.long' : 'kept.earlier', { time: timeText(tick) });
+    const about = replaced ? 'kept.replaced' : isLong(kept) ? 'kept.long' : 'kept.earlier';
+    const text = t(hasFailed ? 'note.not-restored' : replay ? 'kept.replaying' : about, {
+      time: timeText(tickOf(kept)),
+    });
+    const label = t(replaced ? 'kept.back' : 'kept.replay');
     const way = replay
-      ? html`<progress max="100" .value=${replay.percent} aria-label=${t('kept.replay')}></progress>`
-      : html`<button data-testid="replay" @click=${() => void this.#start(screen, kept)}>${t('kept.replay')}</button>`;
-    const address = `${location.pathname}#r=${writeLink(link, { at: Math.min(tick, TICK_MAX), hash: kept.moment })}`;
+      ? html`<progress max="100" .value=${replay.percent} aria-label=${label}></progress>`
+      : html`<button data-testid="replay" @click=${() => void this.#start(screen, tickOf(kept))}>${label}</button>`;
+    const close = (): void => {
+      const closed = this.#history.asides.filter((aside) => aside.screen === screen || (replaced && aside.replaced));
+      for (const aside of closed) this.#history.dropAside(aside.screen);
+    };
     return html`<div class="notice" data-testid="kept-run">
-      <p><span role="status">${text}</span> <a href=${address} target="_blank">${t('kept.link')}</a></p>
+      <p role="status">${text}</p>
       ${hasFailed ? nothing : way}
-      <button class="plain" @click=${() => this.#history.dropAside(screen)}>${t('notice.close')}</button>
+      <button class="plain" @click=${close}>${t('notice.close')}</button>
     </div>`;
   }
 
-  async #start(screen: number, kept: KeptRun): Promise<void> {
+  async #start(screen: number, end: number): Promise<void> {
     const replay = { screen, percent: 0 };
     this.#replay = replay;
     this.#page.requestUpdate();
     const follow = (tick: number): boolean => {
-      const percent = Math.floor((100 * tick) / (kept.moment.tick || 1));
+      const percent = Math.floor((100 * tick) / (end || 1));
       if (replay.percent < percent) this.#page.requestUpdate();
       replay.percent = Math.max(replay.percent, percent);
       return this.#replay === replay && this.#history.asides.some((aside) => aside.screen === screen);
     };
-    const result = await this.#run.earlier.restore(kept, follow);
+    await this.#history.takeAside(screen, follow);
     if (this.#replay === replay) this.#replay = undefined;
-    if (result === 'failed') this.#history.failAside(screen);
-    if (result === 'restored') this.#history.dropAside(screen);
     this.#page.requestUpdate();
   }
 }

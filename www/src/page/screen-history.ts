@@ -1,25 +1,34 @@
 /**
- * Gives the reader's run, and each scenario, lesson and challenge, an entry in the browser's history. A URL has at most one
- * branch of a short run. So each entry names a `screen`, whose whole run the tab keeps.
+ * Gives the reader's run, and each scenario, lesson, challenge and followed call, an entry in the browser's history. A URL
+ * has at most one branch of a short run. So each entry names a `screen`, whose whole run the tab keeps.
  */
 import type { ReactiveController } from 'lit';
-import { prepareFor } from '../engine/answers.ts';
+import { LabError } from '../engine/errors.ts';
 import { nextTask } from '../engine/next-task.ts';
-import type { Experiment } from '../lessons/experiment.ts';
 import { isRoom } from '../ui/room-address.ts';
-import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
-import { isLong, type KeptRun } from '../simulation/kept-run.ts';
-import { guideOf } from '../simulation/origin.ts';
-import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { hasKeptWork, isLong, type KeptRun } from '../simulation/kept-run.ts';
+import { guideOf, type Origin } from '../simulation/origin.ts';
+import type { OpenOptions, SimulatedRun } from '../simulation/simulated-run.ts';
 import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
-import { forgetVisits, keepRun, lastScreen, noteVisit, runAtStart, runOf, screensOfVisit } from './tab-runs.ts';
+import {
+  deleteRun,
+  forgetVisits,
+  keepRun,
+  lastScreen,
+  noteVisit,
+  runAtStart,
+  runOf,
+  screensOfVisit,
+} from './tab-runs.ts';
 
-/** A kept run that was not restored. The page offers it. */
+/** A kept run that the page offers. */
 export interface Aside {
   readonly screen: number;
-  /** Whether the run now goes differently, so that a replay is of no use. */
-  readonly hasFailed: boolean;
+  /** Whether the core refuses the run, so that a replay is of no use. */
+  readonly hasFailed?: boolean;
+  /** Whether the present run has taken its place: `here` in this entry, or `before` by leaving the entry that has it. */
+  readonly replaced?: 'here' | 'before';
 }
 
 /** `history.state` of these entries. The room and the comparison of two runs have entries without `screen`. */
@@ -29,24 +38,18 @@ interface Entry {
   readonly home?: number | undefined;
   /** The oldest first. */
   readonly asides?: readonly Aside[];
-  /** The experiment of the lesson in the entry before. */
-  readonly experiment?: Experiment;
-  /** The slides, or the station of a call, that the entry before shows. Experiment has added this entry. */
-  readonly left?: 'slides' | FollowPlace | undefined;
-  /** Whether this entry was added to follow a call. */
-  readonly isFollowing?: boolean;
-  /** The station at which following was stopped. The URL loses it, and Forward returns to it. */
-  readonly station?: FollowWish | undefined;
+  /** What the entry before shows, if Experiment has added this entry. */
+  readonly left?: 'lesson' | 'slides' | 'request' | undefined;
+  /** Whether this entry was added to follow a call of the run in the entry before. */
+  readonly follows?: boolean;
   /** Whether the run is a figure that is being edited. */
   readonly isDraft?: boolean;
 }
 
+/** The most replaced runs that an entry keeps. */
+const REPLACED_MAX = 3;
+
 export const historyEntry = (): Entry => (history.state as Entry | null) ?? {};
-
-let isNew = false;
-
-/** Whether the code that is running has added the current entry, so that the reader has not seen it yet. */
-export const isEntryNew = (): boolean => isNew;
 
 export function amendEntry(more: Entry, how: 'replaceState' | 'pushState' = 'replaceState'): void {
   try {
@@ -56,16 +59,18 @@ export function amendEntry(more: Entry, how: 'replaceState' | 'pushState' = 'rep
   }
 }
 
+/** Throws a `LabError`, and returns false if the reader has opened another run meanwhile. */
+type OpenKept = (kept: KeptRun, options?: OpenOptions) => Promise<boolean>;
+
 export class ScreenHistory implements ReactiveController {
   /** Whether the browser has last moved to one of these entries, and not to a URL that was typed. */
   hasReturned = false;
-  /** Called before a run is kept for the way back, because another one takes its place. */
-  onleave: () => void = () => {};
-  /** Opens a lesson or a challenge again. `url` is that of its entry. */
-  reopen: (kind: 'lesson' | 'challenge', id: string, url: string) => unknown = () => {};
+  /** Opens a lesson again. `url` is that of its entry. */
+  reopen: (id: string, url: string) => unknown = () => {};
 
   readonly #page: PageState;
   readonly #run: SimulatedRun;
+  readonly #open: OpenKept;
   /** The URL at which the page was loaded. A frame is loaded there again, without its entries, when its notes are reloaded. */
   readonly #visited = location.pathname + location.search + location.hash;
   #screen = historyEntry().screen ?? (typeof history.state === 'string' ? lastScreen() : undefined) ?? Math.random();
@@ -80,16 +85,21 @@ export class ScreenHistory implements ReactiveController {
   #asides = historyEntry().asides ?? this.#earlierVisit();
   /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
   #isAbove = typeof history.state === 'string' || isRoom();
-  /** False while the page starts or returns to a run: those runs have their entries. */
+  /** False until the first run is shown, and while the page returns to a lesson or a new run of the reader. */
   #isRecording = false;
-  /** The screen whose kept run is not shown yet. The run in its place must not overwrite it. */
-  #awaited: number | undefined;
+  /** The screen whose kept run is not shown yet, and that run. The run in its place must not overwrite it. */
+  #awaited: { readonly screen: number; readonly kept: KeptRun | 'damaged' } | undefined;
   #moves: Promise<unknown> = Promise.resolve();
 
-  constructor(page: PageState, run: SimulatedRun) {
+  constructor(page: PageState, run: SimulatedRun, open: OpenKept) {
     this.#page = page;
     this.#run = run;
-    run.onleave = () => this.#isRecording && this.#add();
+    this.#open = open;
+    run.onleave = (next, isAgain) => this.#onLeave(next, isAgain);
+    run.takeBack = () => {
+      const aside = this.#asides.filter(({ replaced }) => replaced).at(-1);
+      return aside !== undefined && this.takeAside(aside.screen);
+    };
     page.addController(this);
   }
 
@@ -112,20 +122,13 @@ export class ScreenHistory implements ReactiveController {
     return { screen: this.#screen, home: this.#home, asides: this.#asides };
   }
 
-  /** Resolves when the run of the entry to which the browser has moved is shown. */
-  async returned(): Promise<void> {
-    await nextTask();
-    await this.#moves;
-  }
-
   get asides(): readonly Aside[] {
     return this.#asides;
   }
 
   /** A new entry opens what its URL says, and offers the last run with actions of each earlier visit of that URL. */
   #earlierVisit(): readonly Aside[] {
-    const screens = history.state === null ? screensOfVisit(this.#visited) : [];
-    return screens.map((screen) => ({ screen, hasFailed: false }));
+    return history.state === null ? screensOfVisit(this.#visited).map((screen) => ({ screen })) : [];
   }
 
   /** The address bar has had this URL until now. */
@@ -139,77 +142,120 @@ export class ScreenHistory implements ReactiveController {
     for (const screen of screens) noteVisit(this.#replaced, screen, undefined);
   };
 
-  /** Whether a later visit offers the present run. Lessons, challenges and figures keep their own progress. */
+  /** Whether a later visit offers the present run. Figures keep their own progress, and a followed call is only looked at. */
   get #isOffered(): boolean {
-    const { isReaders, guide, draft } = this.#run;
-    return isReaders && guide === undefined && draft === undefined;
+    return this.#run.isReaders && this.#run.draft === undefined && !historyEntry().follows;
   }
 
-  /** The run that is stored for this entry. Nothing overwrites it before `restore` or `setAside`. */
-  keptAtStart(): KeptRun | 'damaged' | undefined {
-    const kept = runAtStart(this.#screen, location.search + location.hash);
+  /**
+   * The run that is stored for this entry. Nothing overwrites it before `restore` or `setAside`. A new visit of a
+   * `challenge` goes on with the last attempt in this tab, as a frame needs when its notes are reloaded.
+   */
+  keptAtStart(challenge?: string): KeptRun | 'damaged' | undefined {
+    const isAttempt = ({ screen }: Aside): boolean => {
+      const { origin } = runOf(screen) ?? {};
+      return (
+        history.state === null && challenge !== undefined && origin !== undefined && guideOf(origin)?.id === challenge
+      );
+    };
+    const attempt = this.#asides.filter(isAttempt).at(-1);
+    if (attempt !== undefined)
+      [this.#noted, this.#asides] = [attempt.screen, this.#asides.filter((each) => each !== attempt)];
+    const kept = runOf(attempt?.screen) ?? runAtStart(this.#screen, location.search + location.hash);
     // A damaged run of release 0.1.5 may be that of any tab.
-    if (kept === 'damaged' ? history.state === null : kept?.isIntroduction) return undefined;
-    const isLesson = typeof kept === 'object' && kept.origin !== undefined && guideOf(kept.origin)?.place === 'lesson';
-    if (kept !== undefined && !isLesson) this.#awaited = this.#screen;
+    if (kept === undefined || (kept === 'damaged' ? history.state === null : kept.isIntroduction)) return undefined;
+    const isLesson = kept !== 'damaged' && kept.origin !== undefined && guideOf(kept.origin)?.place === 'lesson';
+    if (!isLesson) this.#awaited = { screen: this.#screen, kept };
     return kept;
   }
 
   /** Keeps the present run as that of this entry. */
   keep(playing = this.#run.playback.playing): OpenPiece<KeptRun> | undefined {
-    const { isIntroduction } = this.#run;
-    const present = this.#awaited === this.#screen ? undefined : this.#run.earlier.present();
+    const present = this.#awaited?.screen === this.#screen ? undefined : this.#present(playing);
     if (present === undefined) return undefined;
     if (this.#isOffered) {
       noteVisit(this.#visited, this.#screen, this.#noted);
       this.#noted = this.#screen;
     }
-    return keepRun(this.#screen, { ...present, playing, isIntroduction: isIntroduction || undefined });
+    return keepRun(this.#screen, present);
   }
 
-  /** Shows the kept run of this entry in place of the present one, and returns whether it could. */
-  async restore(kept: KeptRun): Promise<boolean> {
-    const screen = this.#screen;
-    this.#awaited = screen;
-    const result = await this.#run.earlier.restore(kept);
-    if (result !== 'restored' && screen === this.#screen) this.setAside(result === 'failed');
-    if (this.#awaited === screen) this.#awaited = undefined;
-    return result === 'restored';
+  #present(playing: boolean): KeptRun | undefined {
+    const { engine, isIntroduction } = this.#run;
+    return engine && { ...this.#run.record(), playing, isIntroduction: isIntroduction || undefined };
+  }
+
+  /** Shows the kept run of this entry in place of the present one, and returns whether it could. `open` replaces the usual way. */
+  async restore(kept: KeptRun, open = this.#open): Promise<boolean> {
+    const awaited = (this.#awaited = { screen: this.#screen, kept });
+    let hasFailed = false;
+    const isOpen = await open(kept).catch((error: unknown) => {
+      if (!(error instanceof LabError)) throw error;
+      hasFailed = true;
+      return false;
+    });
+    if (this.#awaited !== awaited) return isOpen;
+    if (isOpen) this.#awaited = undefined;
+    else if (awaited.screen === this.#screen) this.setAside(hasFailed);
+    return isOpen;
   }
 
   /** Gives the present run another screen, so that the kept run of this entry stays. */
   setAside(hasFailed = false): void {
     this.#asides = [...this.#asides, { screen: this.#screen, hasFailed }];
     this.#screen = Math.random();
+    this.#awaited = undefined;
     this.#amend();
   }
 
-  failAside(screen: number): void {
-    this.#asides = this.#asides.map((aside) => (aside.screen === screen ? { screen, hasFailed: true } : aside));
-    this.#amend();
+  /** Opens an offered run in this entry, and returns whether it could. */
+  async takeAside(screen: number, goesOn?: OpenOptions['goesOn']): Promise<boolean> {
+    const kept = runOf(screen);
+    try {
+      if (
+        kept === undefined ||
+        !(await this.#open({ ...kept, playing: false }, { isAgain: true, ...(goesOn && { goesOn }) }))
+      )
+        return false;
+    } catch (error) {
+      if (!(error instanceof LabError)) throw error;
+      this.#asides = this.#asides.map((aside) => (aside.screen === screen ? { screen, hasFailed: true } : aside));
+      this.#amend();
+      return false;
+    }
+    this.keep();
+    this.dropAside(screen);
+    return true;
   }
 
   /** Ends the offer of such a run. */
   dropAside(screen: number): void {
     forgetVisits(screen);
+    if (this.#asides.some((aside) => aside.screen === screen && aside.replaced === 'here')) deleteRun(screen);
     this.#asides = this.#asides.filter((aside) => aside.screen !== screen);
     this.#amend();
   }
 
-  /** Lets the run of the slides go on in a new entry. Back returns to the slide, whatever the reader does there. */
-  leaveSlides(): void {
-    this.#add();
-    amendEntry({ left: 'slides' });
+  /** Lets the run go on in a new entry. Back returns to it as it is now, and `playing`, whatever the reader does there. */
+  branchOff(entry: Pick<Entry, 'left' | 'follows'>, playing?: boolean): void {
+    this.#run.remember();
+    this.#add(false, playing);
+    amendEntry(entry);
   }
 
   /** Closes a scenario, a lesson or a challenge: back to the reader's run, or to a new one. */
-  close(): void {
+  async close(): Promise<void> {
     const home = runOf(this.#home);
-    this.#add();
+    this.#add(this.#run.guide === undefined);
     this.#home = undefined;
+    this.#amend();
+    if (home?.origin === undefined) this.#withoutScenario();
+    else await this.#returnTo(home);
+  }
+
+  #withoutScenario(): void {
     this.#isRecording = false;
-    if (home?.origin === undefined) this.#run.open.withoutScenario();
-    else this.#returnTo(home);
+    this.#run.open.withoutScenario();
     this.#isRecording = true;
   }
 
@@ -218,24 +264,50 @@ export class ScreenHistory implements ReactiveController {
     this.#page.requestUpdate();
   }
 
-  #add(): void {
-    const { screen, experiment } = historyEntry();
-    this.onleave();
-    const isReaders = this.#run.title === '' && this.#run.guide === undefined && experiment === undefined;
-    this.#leave();
-    if (isReaders) this.#home = this.#screen;
+  #onLeave(next: Origin, isAgain: boolean): void {
+    const { kept } = this.#awaited ?? {};
+    // The run in an earlier format gets another origin.
+    const isAwaited = typeof kept === 'object' && (kept.origin === next || 'moment' in kept);
+    if (isAwaited) this.#awaited = undefined;
+    if (isAwaited || !this.#isRecording) return;
+    if (isAgain) this.#replace();
+    // A lesson and a challenge have their own way back.
+    else this.#add(guideOf(next) === undefined);
+  }
+
+  /** Keeps and offers the present run, because another one takes its place in this entry. */
+  #replace(): void {
+    const present = this.#isOffered ? this.#present(false) : undefined;
+    if (present === undefined) return;
+    const screen = Math.random();
+    keepRun(screen, present)?.allowLeaving();
+    // A challenge goes on with its last attempt.
+    if (this.#run.guide === undefined) noteVisit(this.#visited, screen, undefined);
+    this.#asides = [...this.#asides, { screen, replaced: 'here' }];
+    for (const oldest of this.#asides.filter(({ replaced }) => replaced).slice(0, -REPLACED_MAX))
+      this.dropAside(oldest.screen);
+    this.#amend();
+  }
+
+  /** Adds an entry. It `offers` the run that is left, if that has the reader's work. */
+  #add(offers: boolean, playing?: boolean): void {
+    const { screen, follows } = historyEntry();
+    const { title, guide, lesson } = this.#run;
+    const left = follows ? this.#home : this.#screen;
+    const isOffered = offers && (follows ? hasWorkAt(left) : this.#isOffered);
+    this.#leave(playing);
+    if (title === '' && guide === undefined && lesson === undefined) this.#home = left;
     this.#screen = Math.random();
-    this.#asides = [];
+    this.#asides = isOffered && left !== undefined ? [{ screen: left, replaced: 'before' }] : [];
     this.#isAbove = false;
     // A typed URL has its new entry already, and the room adds one when it is left.
     if (screen !== undefined) amendEntry(this.#entry, 'pushState');
-    isNew = true;
-    queueMicrotask(() => (isNew = false));
+    else if (!this.#page.own && typeof history.state !== 'string') amendEntry(this.#entry);
   }
 
   /** The page has warned of a run that is not kept while it was shown. */
-  #leave(): void {
-    this.keep()?.allowLeaving();
+  #leave(playing?: boolean): void {
+    this.keep(playing)?.allowLeaving();
   }
 
   readonly #onMove = (): void => {
@@ -259,35 +331,35 @@ export class ScreenHistory implements ReactiveController {
   async #show(screen: number, entry: Entry, url: string): Promise<void> {
     if (screen === this.#screen) return;
     const kept = runOf(screen);
-    this.#leave();
+    // The browser has left the entry that says whether this run is offered.
+    const present = this.#awaited?.screen === this.#screen ? undefined : this.#present(this.#run.playback.playing);
+    if (present !== undefined) keepRun(this.#screen, present)?.allowLeaving();
     if (kept?.origin === undefined) {
       // The page may have written the URL of its present run by now.
       history.replaceState(history.state, '', url);
       return location.reload();
     }
     this.#enter(screen, entry);
-    this.#isRecording = false;
-    this.#awaited = screen;
     const guide = guideOf(kept.origin);
-    this.#page.historyFile = undefined;
-    const loading = kept.origin?.kind === 'file' ? prepareFor(kept.origin.json) : undefined;
-    if (loading !== undefined) await loading;
-    if (guide !== undefined) await this.reopen(guide.place, guide.id, url);
+    if (guide?.place !== 'lesson') return this.#returnTo(kept);
+    this.#isRecording = false;
+    this.#awaited = { screen, kept };
+    await this.reopen(guide.id, url);
     this.#awaited = undefined;
-    if (guide?.place !== 'lesson') this.#returnTo(kept);
     this.#isRecording = true;
   }
 
-  /** A challenge is open already. */
-  #returnTo(kept: KeptRun): void {
-    const run = this.#run;
-    const { origin = run.origin, start = run.start, settings = run.settings } = kept;
-    this.#page.selection = undefined;
-    if (run.earlier.fromMemory(kept)) return;
+  /** A long run is only offered, unless it is still in memory. */
+  async #returnTo(kept: KeptRun): Promise<void> {
     keepRun(this.#screen, kept)?.allowLeaving();
-    if (guideOf(origin) === undefined) run.open.like({ origin, start, settings });
-    run.playback.pause();
-    if (isLong(kept)) this.setAside();
-    else void this.restore(kept);
+    const { identity } = this.#run;
+    if (isLong(kept) && !this.#run.remembers(kept)) this.setAside();
+    else await this.restore(kept);
+    if (this.#run.identity === identity) this.#withoutScenario();
   }
+}
+
+function hasWorkAt(screen: number | undefined): boolean {
+  const kept = runOf(screen);
+  return kept !== undefined && !kept.isIntroduction && hasKeptWork(kept);
 }

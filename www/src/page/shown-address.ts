@@ -1,18 +1,16 @@
 /** The query and the fragment that the address bar has for what the page shows. No DOM. */
-import { UNASKED_EVENTS_MAX } from '../simulation/kept-run.ts';
-import { linkToShare } from '../simulation/run-address.ts';
-import { writeFragment, writeLink } from '../simulation/run-link.ts';
+import { followText } from '../simulation/follow-place.ts';
+import { additionsOf, LINK_MAX, linkAddress, placeToShare } from '../simulation/run-address.ts';
+import { writeFragment } from '../simulation/run-link.ts';
+import { UNASKED_EVENTS_MAX, type Place } from '../simulation/run-record.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { choicesFor, NO_LINK, TICK_MAX, writeOptions, type RunChoices } from '../simulation/url-options.ts';
+import { ADDITIONS, choicesFor, NO_LINK, TICK_MAX, writeOptions, type RunChoices } from '../simulation/url-options.ts';
 
-/** The most characters of Share's link that the address bar takes. Chat programs and web servers cut longer URLs. */
+/** The most characters of a link to the reader's actions that the address bar takes. Chat programs and web servers cut longer URLs. */
 const ADDRESS_MAX = 2000;
 
 /** Where the reader is, apart from the run. */
-export interface ShownPlace extends Pick<
-  RunChoices,
-  'caption' | 'isWholePage' | 'step' | 'beside' | 'follow' | 'lang' | 'theme'
-> {
+export interface ShownPlace extends Pick<RunChoices, 'caption' | 'isWholePage' | 'step' | 'beside' | 'lang' | 'theme'> {
   readonly isSlide: boolean;
   /** Whether Build or the debugger is shown. The fragment is then theirs. */
   readonly isInRoom: boolean;
@@ -27,7 +25,7 @@ const NO_RUN = { seed: undefined, servers: 5, clients: 2 };
  * | shown | address |
  * | --- | --- |
  * | the introduction | nothing |
- * | a run without actions | its name or its file, such as `?seed=7&at=600` |
+ * | a run without actions | its name, such as `?seed=7&at=600`, or a link with its file |
  * | a lesson, a challenge, a bug beside the correct run | its name |
  * | a run with actions | Share's link, or `NO_LINK` if that is long |
  *
@@ -36,18 +34,38 @@ const NO_RUN = { seed: undefined, servers: 5, clients: 2 };
 export function shownAddress(run: SimulatedRun, place: ShownPlace, present: Address): string {
   const { lang, theme, beside, isInRoom } = place;
   const looks = { ...NO_RUN, lang, theme };
-  const other = /^#[rbh]=/.test(present.hash) || present.hash === NO_LINK ? '' : present.hash;
+  const other = ADDITIONS.test(present.hash) || present.hash === NO_LINK ? '' : present.hash;
   if (run.isIntroduction) return writeOptions(present.search, { ...looks, beside }) + other;
 
-  const named = { ...choicesFor(run.origin, run.start, run.settings), ...place };
+  const station = run.station();
+  const named = {
+    ...choicesFor(run.origin, run.start, run.settings),
+    ...place,
+    follow: station && followText(station),
+  };
   if (isInRoom || beside !== undefined) return writeOptions(present.search, { ...named, follow: undefined }) + other;
   if (run.guide !== undefined) return writeOptions(present.search, named) + other;
-  if (!run.touched) return untouchedAddress(run, named, present.search, other);
+  const { origin, touched, until } = run;
+  if (touched) {
+    // A link that was opened stays a link.
+    const most = ADDRESS_MAX < present.hash.length ? LINK_MAX : ADDRESS_MAX;
+    return withLink(run, opensAtOnce(run) ? placeToShare(run) : undefined, writeOptions(present.search, looks), most);
+  }
 
-  const query = writeOptions(present.search, looks);
-  const link = opensAtOnce(run) ? linkToShare(run, place, 0 < run.now || place.follow !== undefined) : undefined;
-  if (link === undefined || ADDRESS_MAX < link.length) return query + NO_LINK;
-  return query + (query === '' ? link : link.replace(/^\?/, '&'));
+  const { playback, draft } = run;
+  // A slide has its own moment.
+  const hasMoment = !playback.playing && !named.isSlide && named.caption === undefined && draft === undefined;
+  const { at = 0, within } = run.place;
+  const moment = hasMoment && 0 < at && opensAtOnce(run) ? { at, within } : {};
+  if (origin.kind === 'options' ? until !== undefined : origin.id === undefined)
+    return withLink(
+      run,
+      moment,
+      writeOptions(present.search, { ...named, ...NO_RUN, revision: undefined, settings: {} }),
+      LINK_MAX,
+    );
+  const fragment = writeFragment({ ...additionsOf(run, moment), hash: undefined });
+  return writeOptions(present.search, { ...named, at: moment.at }) + (fragment || other);
 }
 
 /** Whether a URL can name the present moment, and reaches it without a long wait. */
@@ -55,13 +73,8 @@ function opensAtOnce({ now, view }: SimulatedRun): boolean {
   return now <= TICK_MAX && view.eventCount <= UNASKED_EVENTS_MAX;
 }
 
-function untouchedAddress(run: SimulatedRun, named: ShownPlace & RunChoices, search: string, other: string): string {
-  const { origin, now, playback, draft } = run;
-  // A slide has its own moment.
-  const hasMoment = !playback.playing && !named.isSlide && named.caption === undefined && draft === undefined;
-  const at = hasMoment && 0 < now && opensAtOnce(run) ? now : undefined;
-  const bookmarks = run.bookmarks.list;
-  const link = origin.kind === 'file' ? origin.link : undefined;
-  if (link !== undefined) return `${writeOptions(search, named)}#r=${writeLink(link, { at, bookmarks })}`;
-  return writeOptions(search, { ...named, at }) + (writeFragment({ bookmarks, hash: undefined }) || other);
+function withLink(run: SimulatedRun, place: Place | undefined, query: string, most: number): string {
+  const link = place && linkAddress(run, place);
+  if (link === undefined || most < link.length) return query + NO_LINK;
+  return query + (query === '' ? link : link.replace(/^\?/, '&'));
 }

@@ -4,9 +4,10 @@ import { LabError, toLabError } from '../engine/errors.ts';
 import { nextTask } from '../engine/next-task.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
 import { INTRODUCTION_START } from '../simulation/introduction.ts';
+import type { KeptRun } from '../simulation/kept-run.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
-import { openAt } from '../simulation/shared-run.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { fetchReader, wantedIn, type Wanted } from '../simulation/wanted-run.ts';
 import { firstInput } from './first-input.ts';
 import { firstPictureStart } from './first-picture.ts';
 import type { PageLayout } from './layout/page-layout.ts';
@@ -25,11 +26,11 @@ export interface PageParts {
 
 /** Resolves when the first run has begun, or loading has failed. */
 export async function startPage(opening: Opening, parts: PageParts): Promise<void> {
-  const { options, source, isBare } = opening;
-  const { page, run, layout, opener } = parts;
-  opener.onfollow = (wish) => layout.follower.resume(wish);
+  const { options, source, kept, isBare } = opening;
+  const { page, run, layout, lessons } = parts;
   // The core, the scenario and the texts load side by side. `run.open.first` reports a failure of the core.
   loadCore().catch(() => undefined);
+  if (source.kind === 'link' && kept.kind !== 'restore') fetchReader().catch(() => undefined);
   const file = source.kind === 'scenario' ? fetchScenario(source.id).catch(toLabError) : undefined;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   // The page renders in several tasks, and the start of the run is another one.
@@ -37,58 +38,71 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
   await nextTask();
   const { servers, clients } = options;
   const { seed, revision } = source.kind === 'introduction' ? INTRODUCTION_START : options;
-  await run.open.first({ servers, clients, revision }, seed, async () => openSource(opening, await file, parts));
+  let panels: Promise<void> | undefined;
+  const load = (): Promise<void> =>
+    (panels ??= loadPanels(page, run, isBare ? firstInput(page.ownerDocument) : undefined));
+  run.open.onstation = (wish) => load().then(() => layout.follower.resume(wish));
+  let plays = opening.plays;
+  await run.open.first({ servers, clients, revision }, seed, async () => {
+    // The way to a late moment takes a while.
+    if (!isBare) void load();
+    const result = await openFirst(opening, await file, parts);
+    plays = result === undefined ? plays : result.plays;
+    return result !== undefined;
+  });
   // The run waits for the rest of the start. Otherwise it could reach its end meanwhile, and then be started again.
   run.playback.pause();
-  if (layout.isSlide) await layout.fetchSlide();
-  if (options.view === 'page') layout.takeOver();
-  const panels = loadPanels(page, run, isBare ? firstInput(page.ownerDocument) : undefined);
+  await Promise.all([layout.isSlide && layout.fetchSlide(), lessons.follow()]);
   if (run.isReady) {
-    const plays = await goToMoment(opening, parts);
-    if (plays) run.playback.play();
-    else run.playback.pause();
+    if (plays && !page.own) run.playback.play();
     if (source.kind === 'introduction') run.narrator.introduce(!plays, firstPictureStart(page.ownerDocument));
   }
-  await panels;
-  if (run.isReady && options.follow !== undefined) await layout.follower.resume(options.follow);
+  await load();
 }
 
-/** Returns whether a run has begun. If not, a plain one begins. */
-async function openSource(opening: Opening, file: string | LabError | undefined, parts: PageParts): Promise<boolean> {
-  const { source, options } = opening;
+/** Opens the kept run, or else that of the URL. Undefined if a plain run should begin. */
+async function openFirst(
+  opening: Opening,
+  file: string | LabError | undefined,
+  parts: PageParts,
+): Promise<{ plays: boolean } | undefined> {
+  const { source, options, kept, fragment } = opening;
   const { page, run, opener, lessons } = parts;
-  if (source.kind === 'introduction' || source.kind === 'plain') return false;
-  if (source.kind === 'lesson' || source.kind === 'challenge') {
-    const error = await lessons.open(source.kind, source.id, true);
-    const { step } = options;
-    if (step !== undefined && page.guide?.kind === 'lesson' && !page.guide.go(step - 1)) complain(page, 'step', step);
-    return error === undefined;
-  }
   const link = source.kind === 'link' ? source.link : undefined;
-  const error = await opener.try(link === undefined ? (options.scenario ?? location.search) : LINK, () => {
+  const wanted = (): Wanted => {
     if (file instanceof LabError) throw file;
-    if (!run.open.wanted({ ...options, link, file, id: options.scenario })) page.note = 'note.link-damaged';
-  });
-  return error === undefined;
-}
-
-/** Goes to the kept moment, or else to the one that the URL names. Returns whether time should run from there. */
-async function goToMoment(opening: Opening, { page, run, opener }: PageParts): Promise<boolean> {
-  const { kept, at, options } = opening;
+    return wantedIn(options, { link, file, id: file && options.scenario, fragment });
+  };
   if (kept.kind === 'damaged') page.note = 'note.not-restored';
   if (kept.kind === 'damaged' || kept.kind === 'offer') opener.history.setAside();
-  const isBack = kept.kind === 'restore' && (await opener.history.restore(kept.run));
-  // A source that could not be opened has left another run.
-  if (!isBack && page.trouble === undefined) {
-    run.bookmarks.adopt(opening.bookmarks);
-    void opener.compare(opening.hash);
+  if (kept.kind === 'restore') {
+    const open = async (it: KeptRun): Promise<boolean> =>
+      opener.openKept(
+        { ...it, playing: false },
+        {},
+        it.origin === undefined ? await opener.recordOf(wanted()) : undefined,
+      );
+    // The reader may have opened another run meanwhile.
+    if ((await opener.history.restore(kept.run, open)) || run.engine !== undefined) return { plays: kept.plays };
   }
-  if (!isBack && at !== undefined) await openAt(run, at);
-  const { caption } = options;
-  // A reload keeps its moment, which may be later than the caption.
-  const isLater = isBack && run.captions.list[(caption ?? 0) - 1]?.tick !== run.view.now;
-  if (caption !== undefined && !isLater && !run.captions.go(caption - 1)) complain(page, 'caption', caption);
-  return !page.own && (isBack ? kept.plays : opening.plays && !run.captions.isChosen);
+  if (source.kind === 'introduction') return undefined;
+  const { step, caption } = options;
+  if (source.kind === 'lesson' || source.kind === 'challenge') {
+    if ((await lessons.open(source.kind, source.id, true)) !== undefined) return undefined;
+    if (step !== undefined && page.guide?.kind === 'lesson' && !page.guide.visit(step - 1))
+      complain(page, 'step', step);
+    if (source.kind === 'challenge' && options.at !== undefined) await run.reach(options.at);
+    return { plays: opening.plays && options.at === undefined };
+  }
+  let isPaused = false;
+  const name = link === undefined ? (options.scenario ?? location.search) : LINK;
+  const error = await opener.try(name, async () => {
+    isPaused = (await opener.openWanted(wanted())) === 'paused';
+    return 'paused';
+  });
+  if (error !== undefined) return undefined;
+  if (caption !== undefined && run.captions.list.length < caption) complain(page, 'caption', caption);
+  return { plays: opening.plays && !isPaused && !run.captions.isChosen };
 }
 
 function complain(page: PageState, name: 'step' | 'caption', value: number): void {

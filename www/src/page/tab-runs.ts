@@ -1,5 +1,5 @@
 /** The runs of this tab: one for each `screen` of its history. They outlast a reload and an update, and end with the tab. */
-import { parseKeptRun, type KeptRun } from '../simulation/kept-run.ts';
+import { hasKeptWork, parseKeptRun, type KeptRun } from '../simulation/kept-run.ts';
 import { fieldsIn, fieldsOf, inBrowser, inTab } from '../storage/browser.ts';
 import { forgetKind, Keeper, OpenPiece } from '../storage/keeper.ts';
 
@@ -11,6 +11,8 @@ const VISIT = 'tab-visit';
 /** Up to release 0.1.5, all tabs shared one key for the last run, and each tab had one for its other runs. */
 const OLD_LAST = 'run';
 const OLD_OTHERS = 'left';
+/** Up to release 0.1.7, bookmarks were kept apart from their runs. */
+const OLD_BOOKMARKS = 'bookmarks-of';
 
 /** What this page has kept or read. After `forgetRuns`, Back still finds these. */
 const known = new Map<number, KeptRun>();
@@ -38,7 +40,12 @@ export function keepRun(screen: number, run: KeptRun): OpenPiece<KeptRun> | unde
 
 function makeRoom(): void {
   if (keeper.ids().length < SCREENS_MAX) return;
-  for (const { id, moment } of keeper.all().slice(SCREENS_MAX - 1)) if (moment.record === undefined) keeper.delete(id);
+  for (const kept of keeper.all().slice(SCREENS_MAX - 1)) if (!hasKeptWork(kept)) keeper.delete(kept.id);
+}
+
+export function deleteRun(screen: number): void {
+  known.delete(screen);
+  keeper.delete(String(screen));
 }
 
 /** A later visit of this URL offers the run of `screen`, and no longer that of `replaced`. */
@@ -54,7 +61,7 @@ const notedAt = (url: string): readonly number[] => Object.values(fieldsIn(inTab
 
 /** Without those that the reader has started again since. */
 export function screensOfVisit(url: string): readonly number[] {
-  return notedAt(url).filter((screen) => runOf(screen)?.moment.record !== undefined);
+  return notedAt(url).filter((screen) => [runOf(screen)].some((kept) => kept && hasKeptWork(kept)));
 }
 
 /** No later visit offers the run of this screen. */
@@ -96,6 +103,7 @@ export function forgetRuns(): void {
   isForgotten = true;
   forgetKind(keeper.kind);
   forgetKind(VISIT);
+  forgetKind(OLD_BOOKMARKS);
   inBrowser.remove(OLD_LAST);
-  inTab.remove(OLD_OTHERS);
+  for (const key of [OLD_OTHERS, 'bookmarks']) inTab.remove(key);
 }

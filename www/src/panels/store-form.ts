@@ -1,6 +1,6 @@
 /** The form with which a client puts, appends or gets. It only collects the request; its host sends it. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
-import type { CallId, Command } from '../run/command.ts';
+import { FIRST_FORM, type CallId, type Command, type FormValues } from '../run/command.ts';
 import { isCommand } from '../ui/command-key.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
@@ -18,7 +18,8 @@ export class KvraftStoreForm extends Translated {
     clients: { attribute: false },
     key: { attribute: false },
     note: { attribute: false },
-    ownCall: { attribute: false },
+    calls: { attribute: false },
+    values: { attribute: false },
     allows: { attribute: false },
     client: { state: true },
   };
@@ -32,43 +33,44 @@ export class KvraftStoreForm extends Translated {
   declare note: string | undefined;
   declare allows: ((verb: Verb) => boolean) | undefined;
   declare send: (client: number, command: Command) => unknown;
-  /** The reader's latest call, in a run whose calls can be followed. */
-  declare ownCall: (() => CallId | undefined) | undefined;
+  /** A run whose calls can be followed. */
+  declare calls: { callToFollow(): CallId | undefined; unusedKey(wanted: string): string } | undefined;
+  /** The values of a run that keeps them. */
+  declare values: FormValues | undefined;
   declare choose: (key: string) => void;
   declare client: number;
-
-  /** Whether the value was changed since the last request. */
-  #isEdited = false;
 
   constructor() {
     super();
     this.client = 1;
   }
 
-  protected override willUpdate(): void {
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('values')) this.client = this.values?.client ?? this.client;
     if (this.clients < this.client) this.client = 1;
+    if (this.values !== undefined) this.values.client = this.client;
   }
 
   override render(): TemplateResult {
     const { t } = this;
-    const field = (name: 'key' | 'value', first: string): TemplateResult =>
+    const field = (name: 'key' | 'value'): TemplateResult =>
       html`<label class="field">
         <span>${t(`form.${name}`)}</span>
         <input
           name=${name}
-          value=${first}
+          value=${FIRST_FORM[name]}
           autocomplete="off"
           autocapitalize="off"
           autocorrect="off"
           spellcheck="false"
           enterkeyhint=${name === 'key' ? 'next' : 'send'}
-          @input=${() => (this.#isEdited ||= name === 'value')}
+          @input=${() => this.values && (this.values[name] = this.#field(name).value)}
           @keydown=${this.#onKey}
           @change=${name === 'key' ? this.#onKeyTyped : nothing}
         />
       </label>`;
     return html`<div class="form" role="group" aria-label=${t('form.label')}>
-      ${this.#clients()} ${field('key', 'x')} ${field('value', 'hello')}
+      ${this.#clients()} ${field('key')} ${field('value')}
       ${VERBS.map(
         (verb) =>
           html`<button
@@ -80,13 +82,15 @@ export class KvraftStoreForm extends Translated {
             ${t(`form.${verb}`)}
           </button>`,
       )}
-      ${this.ownCall && html`<button class="follow" data-testid="store-follow" title=${t('form.follow.hint')} @click=${this.#follow}>${t('form.follow')}</button>`}
+      ${this.calls && html`<button class="follow" data-testid="store-follow" title=${t('form.follow.hint')} @click=${this.#follow}>${t('form.follow')}</button>`}
       <p role="status">${this.note === undefined ? nothing : html`<span>${this.note}</span>`}</p>
     </div>`;
   }
 
   protected override updated(changed: PropertyValues<this>): void {
     if (changed.has('key') && this.key !== undefined) this.#field('key').value = this.key;
+    if (!changed.has('values') || this.values === undefined) return;
+    for (const name of ['key', 'value'] as const) this.#field(name).value = this.values[name];
   }
 
   #clients(): TemplateResult {
@@ -130,16 +134,15 @@ export class KvraftStoreForm extends Translated {
     void this.updateComplete.then(() => this.renderRoot.querySelector<HTMLElement>('.follow')?.focus(options));
   }
 
-  /** Sends a Put first if there is no call yet, or if the value in the form has changed. */
+  /** Sends a Put first if there is no call yet. That must overwrite nothing. */
   readonly #follow = (): void => {
-    if (this.#isEdited || this.ownCall?.() === undefined) this.#send('put');
-    const call = this.ownCall?.();
+    const { calls } = this;
+    if (calls?.callToFollow() === undefined) this.#send('put', calls?.unusedKey(this.#typedKey || FIRST_FORM.key));
+    const call = calls?.callToFollow();
     if (call !== undefined) signal(this, 'lab-follow', call);
   };
 
-  #send(verb: Verb): void {
-    const key = this.#typedKey;
-    this.#isEdited = false;
+  #send(verb: Verb, key = this.#typedKey): void {
     if (key === '') this.#field('key').focus();
     this.send(this.client, verb === 'get' ? { verb, key } : { verb, key, value: this.#field('value').value });
   }

@@ -29,9 +29,10 @@ export function teachingPartition(view: ClusterView, leader: number | undefined)
 /** The lines of a step at this moment, on the reader's key; undefined if it has to wait for a leader. */
 export function linesOf(
   step: Step,
-  { view, loss, isWorking, commands }: Pick<ClusterRun, 'view' | 'loss' | 'isWorking' | 'commands'>,
+  run: Pick<ClusterRun, 'view' | 'loss' | 'repairs' | 'isWorking' | 'commands'>,
   key?: string,
 ): readonly string[] | undefined {
+  const { view, loss, isWorking, commands } = run;
   const leader = leaderOf(view);
   const client = view.clients.find(({ waiting }) => !waiting)?.id ?? 1;
   const written = commands.filter(({ verb }) => verb === 'put' || verb === 'append');
@@ -64,7 +65,8 @@ export function linesOf(
     case 'restart':
       return restart;
     case 'repair':
-      return [...heal, ...restart, ...(loss === 0 ? [] : ['loss 0'])];
+      // A server with a full disk cannot restart.
+      return [...heal, ...run.repairs, ...restart];
     default:
       return [];
   }
@@ -84,6 +86,6 @@ export function repair(view: ClusterView): Step | undefined {
 
 /** Whether the button of a step can be pressed now. */
 export function canDo(step: Step, run: ClusterRun): boolean {
-  const isNeedless = step === 'repair' && repair(run.view) === undefined && run.loss === 0;
+  const isNeedless = step === 'repair' && repair(run.view) === undefined && run.repairs.length === 0;
   return run.isReady && !run.isBusy && !isNeedless && run.offers(step) && isPossible(step, run.view);
 }

@@ -32,11 +32,12 @@ export function stampOf({
   values,
   inPast,
   loss,
+  repairs,
   isWorking,
   branching,
 }: ClusterRun): Stamp {
   const [health, cuts] = [view.servers.map(({ status }) => status), view.cuts.map(({ from, to }) => `${from}>${to}`)];
-  const outline = [leaderOf(view)?.id, ...health, ...cuts, inPast, loss, isWorking, branching?.branch].join();
+  const outline = [leaderOf(view)?.id, ...health, ...cuts, inPast, loss, repairs, isWorking, branching?.branch].join();
   return { t, identity, jumps, acted, view, values, outline };
 }
 

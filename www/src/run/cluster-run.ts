@@ -2,7 +2,7 @@
 import type { LogsView } from '../engine/engine.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
-import type { Command, Call } from './command.ts';
+import type { Command, Call, FormValues } from './command.ts';
 import type { Headline } from './headline.ts';
 import type { Moment } from './playback.ts';
 import type { Run, Soon } from './run.ts';
@@ -32,10 +32,14 @@ export interface ClusterRun extends Run {
   readonly values: Values;
   /** The key that the servers show. */
   key: string | undefined;
+  /** Undefined if the form keeps its values by itself. */
+  readonly form?: FormValues | undefined;
   readonly clients: number;
   /** The percentage of lost messages, and whether all clients send requests by themselves. */
   readonly loss: number;
   readonly isWorking: boolean;
+  /** The lines that repair links, disks and clocks. */
+  readonly repairs: readonly string[];
   /** The commands of the actions up to this moment. */
   readonly commands: readonly Command[];
   readonly transcript: Transcript;

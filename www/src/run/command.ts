@@ -8,6 +8,15 @@ export type Answer = AnswerView | { readonly kind: 'error'; readonly value: stri
 
 export type CallId = Pick<OperationView, 'client' | 'number'>;
 
+/** What the reader has chosen and typed in the form. The form changes it in place. */
+export interface FormValues {
+  client: number;
+  key: string;
+  value: string;
+}
+
+export const FIRST_FORM: Readonly<FormValues> = { client: 1, key: 'x', value: 'hello' };
+
 export interface Call {
   /** Counted from 1. */
   readonly client: number;

@@ -23,7 +23,7 @@ import { requestLine } from '../player/steps.ts';
 import { changesOf, type Changes } from '../run/changes.ts';
 import type { CallId, Command } from '../run/command.ts';
 import type { Headline } from '../run/headline.ts';
-import type { FollowPlace } from '../simulation/follow-place.ts';
+import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import '../glossary/lab-words.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
@@ -73,6 +73,7 @@ export class OpenServer {
       };
     };
     screen.amendRows = (rows) => this.#read(rows);
+    screen.run.station = () => (this.following?.engine === screen.run.engine ? this.place : undefined);
   }
 
   get following(): Following | undefined {
@@ -94,12 +95,28 @@ export class OpenServer {
     this.#screen.refill();
   };
 
+  has(call: CallId): boolean {
+    return this.#find(call) !== undefined;
+  }
+
+  #find(call: CallId): Following | undefined {
+    const run = this.#run;
+    run.travel.lookAhead();
+    const following = run.engine && new Following(run, run.engine, call);
+    return following?.exists ? following : undefined;
+  }
+
+  /** Shows the station of a record. Returns false if the run has no such call. */
+  resume(wish: FollowWish): boolean {
+    const call = wish === 'write' ? this.sendWrite('put') : wish;
+    return call !== undefined && this.follow(call, wish === 'write' ? 1 : wish.station);
+  }
+
   /** Goes to a station of a call; they count from 1, and 0 stays at the present moment. Returns false if the run has no such call. */
   follow(call: CallId & Pick<FollowPlace, 'outcome'>, station = 1): boolean {
     const run = this.#run;
-    if (run.engine === undefined) return false;
-    const following = new Following(run, run.engine, call);
-    if (!following.exists) return false;
+    const following = this.#find(call);
+    if (following === undefined) return false;
     run.playback.pause();
     this.#whatIf = new WhatIf(run, following);
     if (station === 0) following.update(false);
@@ -125,7 +142,7 @@ export class OpenServer {
   }
 
   /** Sends a write straight to the leader, so that its way is the plain one. Links with `follow=write` send the Put. */
-  followNewWrite(verb: 'put' | 'append' = 'put'): boolean {
+  sendWrite(verb: 'put' | 'append'): CallId | undefined {
     const run = this.#run;
     run.playback.pause();
     awaitLeader(run);
@@ -133,9 +150,13 @@ export class OpenServer {
     const client = view.clients.find(({ waiting }) => !waiting)?.id ?? 1;
     const leader = serverAmong([], view);
     const command: Command =
-      verb === 'put' ? { verb, key: run.key ?? 'x', value: 'hello' } : { verb, key: 'sky', value: 'rain' };
-    void runLine(run, requestLine(view, client, command, leader));
-    return run.ownCall !== undefined && this.follow(run.ownCall);
+      verb === 'put'
+        ? { verb, key: run.key ?? 'x', value: 'hello' }
+        : { verb, key: run.unusedKey('sky'), value: 'rain' };
+    const sent = runLine(run, requestLine(view, client, command, leader));
+    return sent !== undefined && 'kind' in sent && sent.kind === 'request'
+      ? { client, number: sent.number }
+      : undefined;
   }
 
   focus(): void {

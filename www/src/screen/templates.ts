@@ -23,15 +23,12 @@ const FORK = 'M3.5 14V2.5M3.5 10.5c0 -4 8 -1.5 8 -8M8.7 5L11.5 2.2L14.3 5';
 
 export const announcer = html`<div class="hidden-text" role="status" data-testid="announcer"></div>`;
 
-/** With `ownCall`, the reader's latest call, it has a button that follows that call. */
-export function storeForm(
-  player: ClusterPlayer,
-  ownCall?: KvraftStoreForm['ownCall'],
-): TemplateResult | typeof nothing {
+/** With `calls`, it has a button that follows one. */
+export function storeForm(player: ClusterPlayer, calls?: KvraftStoreForm['calls']): TemplateResult | typeof nothing {
   const { run, note, choose, send } = player;
   const allows = (verb: Verb): boolean => run.allows(verb === 'get' ? 'get x' : `${verb} x 1`);
   if (run.clients === 0 || !VERBS.some(allows)) return nothing;
-  return html`<kvraft-store-form .clients=${run.clients} .allows=${VERBS.every(allows) ? undefined : allows} .note=${note} .send=${send} .ownCall=${ownCall} .choose=${choose}></kvraft-store-form>`;
+  return html`<kvraft-store-form .clients=${run.clients} .allows=${VERBS.every(allows) ? undefined : allows} .note=${note} .send=${send} .calls=${calls} .values=${run.form} .choose=${choose}></kvraft-store-form>`;
 }
 
 /** The servers' rows. Their screen gives them the run. */

@@ -2,8 +2,8 @@
 import type { Core, Engine, EngineReader, ExpectationView, LogsView, MissingView, Trouble } from '../engine/engine.ts';
 import type { Language } from '../i18n/language.ts';
 import { spreadAt } from './caption-moment.ts';
-import { hashAt, type RunHash } from './kept-run.ts';
-import { textIn, type Texts } from './scenario.ts';
+import { hashAt, type RunHash } from './run-record.ts';
+import { textIn, USUAL_END, type Texts } from './scenario.ts';
 
 export interface Caption {
   readonly tick: number;
@@ -38,8 +38,6 @@ export interface CaptionedRun {
 
 /** Real ms for playing a reader's own file in advance. It may be a day long. */
 const PATIENCE = 300;
-/** A file without `until` is played in advance up to this tick, as `kvraft-lab run` plays it. */
-const USUAL_END = 60_000;
 /** The captions after so many stay at the ticks of their steps, because moving them would take too long. */
 const SPREAD_MAX = 40;
 /** The number of indexes that a caption keeps of the logs. */

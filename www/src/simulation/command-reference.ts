@@ -45,6 +45,7 @@ export const COMMANDS: readonly (readonly [syntax: string, meaning: ReferenceKey
   ['wipe 3', 'help.wipe'],
   ['option 3 pre_vote on', 'help.option'],
   ['clock 3 50', 'help.clock'],
+  ['timers 1000', 'help.timers'],
   ['calm', 'help.calm'],
   ['c2 detach 3 · c2 attach 3', 'help.reach'],
   ['c2 work 20 50 · c2 rest', 'help.work'],

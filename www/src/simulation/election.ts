@@ -62,7 +62,6 @@ export function candidacies(engine: EngineReader): readonly Candidacy[] {
 export function playElection(run: SimulatedRun, candidate: number): Election | undefined {
   let election: Election | undefined;
   run.playback.pause();
-  run.prepareAction();
   run.travel.moved((engine) => (election = elect(run, engine, candidate)));
   return election;
 }

@@ -23,6 +23,8 @@ export function parseFollow(text: string): FollowWish | undefined {
   return name === undefined ? place : { ...place, outcome: { name, first: Number(first), own: Number(own) } };
 }
 
-export function followText({ client, number, station, outcome }: FollowPlace): string {
+export function followText(wish: FollowWish): string {
+  if (wish === 'write') return wish;
+  const { client, number, station, outcome } = wish;
   return [client, number, station, ...(outcome ? [outcome.name, outcome.first, outcome.own] : [])].join('.');
 }

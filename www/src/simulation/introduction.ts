@@ -70,7 +70,6 @@ export class Introduction {
     if (next.line !== undefined) void runLine(this.#run, next.line);
     // Only the reader chooses a key.
     this.#run.key = key;
-    this.#run.disownCall();
     this.#beat++;
     this.#own = this.#counts();
   }

@@ -159,8 +159,8 @@ export class Narrator {
   }
 
   #next(usual: Step | undefined, playing: boolean, isWaiting: boolean): Step | undefined {
-    const { bugs, story, view, guide, touched, actedAt } = this.#run;
-    const isScripted = view.now < (story?.until ?? 0);
+    const { bugs, story, view, guide, touched, actedAt, until = 0 } = this.#run;
+    const isScripted = view.now < until;
     if (usual === 'disks') return usual;
     if (this.violation !== undefined) return bugs.length === 1 ? 'beside' : usual;
     if (!playing && (isScripted || view.now === 0 || view.now === actedAt)) return 'play';

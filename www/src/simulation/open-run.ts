@@ -1,38 +1,47 @@
-/** Loads the core, and begins runs from options, files and links. If a run is invalid, a method throws a `LabError`, and the present run goes on. */
+/**
+ * Loads the core, and opens runs. `record` is the one way in; the other methods only make a record for it. If a run is
+ * invalid, a method throws a `LabError`, and the present run goes on.
+ */
 import { loadCore, type Core, type DocumentView, type Engine } from '../engine/engine.ts';
 import { mistake, toLabError } from '../engine/errors.ts';
+import { inTasks } from '../engine/portions.ts';
 import {
-  FIRST_REVISION,
   LATEST_REVISION,
   trimmed,
+  withBugs,
   withSettings,
   type Settings,
   type StartOptions,
 } from '../engine/settings.ts';
+import { FIRST_FORM } from '../run/command.ts';
+import { after, type Soon } from '../run/run.ts';
+import { reconfigured, reseeded } from './changed-origin.ts';
+import type { FollowWish } from './follow-place.ts';
 import { OpenedRun, type RunSlot } from './opened-run.ts';
-import type { Beginning, Collection, FileOrigin, Origin } from './origin.ts';
-import { readLink } from './run-link.ts';
-import { withSeed, withoutCaptions } from './scenario.ts';
+import type { Collection, FileOrigin, Origin } from './origin.ts';
+import { repeats, replay } from './replay.ts';
+import { UNASKED_EVENTS_MAX, type RunRecord } from './run-record.ts';
 import type { LoadState, Simulation } from './simulation.ts';
 import { CLIENTS_MAX, SERVERS_MAX } from './url-options.ts';
-
-/** The request of a URL or an element. */
-export interface Wanted {
-  readonly link?: string | undefined;
-  /** A scenario file, and its name in the page's collection. */
-  readonly file?: string | Uint8Array | undefined;
-  readonly id?: string | undefined;
-  readonly settings?: Settings;
-  readonly seed?: string | undefined;
-  readonly revision?: number | undefined;
-  readonly servers: number;
-  readonly clients: number;
-}
 
 /** A placeholder until the core can choose a random seed. */
 export const SEED_UNTIL_LOADED = '1';
 
+export interface OpenOptions {
+  /** Whether the run takes the place of the present one, as after a restart. Otherwise the reader leaves that one. */
+  readonly isAgain?: boolean;
+  /** Gets the tick that is reached while several branches are simulated, and may end that. */
+  readonly goesOn?: (tick: number) => boolean;
+}
+
 export class RunOpener {
+  /** Shows the station of a record that has been opened. */
+  onstation: (wish: FollowWish) => unknown = () => {};
+  /** Called if the present run is not the one that was recorded. */
+  ondiffer: () => void = () => {};
+  /** What a plain restart opens, in place of the present run without its actions. */
+  restartsWith: RunRecord | undefined;
+
   readonly #run: Simulation;
   readonly #slot: RunSlot;
   /** The revisions that seeds have had here, so that the reader can type such a seed again. */
@@ -72,9 +81,9 @@ export class RunOpener {
     try {
       this.#core = await loadCore();
       const hasBegun = (await first?.()) ?? false;
-      this.#state = { kind: 'ready' };
+      if (this.#state.kind === 'loading') this.#state = { kind: 'ready' };
       if (hasBegun) playback.changed();
-      else this.restart({ ...size, ...this.seeded(seed, size.revision) });
+      else void this.record({ origin: { kind: 'options', ...size, ...this.seeded(seed, size.revision) } });
     } catch (error) {
       this.fail('load', error);
     }
@@ -109,59 +118,90 @@ export class RunOpener {
     return this.core.recognize(typeof brought === 'string' ? new TextEncoder().encode(brought) : brought);
   }
 
-  /** Begins the requested run: a link, a file, or a run with settings. Returns whether all of a link could be read. */
-  wanted({ link, file, id, settings = {}, seed, revision, servers, clients }: Wanted): boolean {
-    if (link !== undefined) return this.link(link);
-    if (file === undefined) {
-      this.#options({ servers, clients, ...this.seeded(seed, revision), settings: trimmed(settings) });
-      return true;
-    }
-    const found = typeof file === 'string' ? { kind: 'scenario', text: file } : this.recognize(file);
-    if (found.kind === 'link') return this.link(found.text);
-    if (found.kind !== 'scenario') {
-      throw mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.');
-    }
-    this.file(found.text, id);
-    const hasSettings = 0 < Object.keys(settings).length;
-    if (seed !== undefined || revision !== undefined || (hasSettings && id !== undefined)) {
-      this.restart(this.seeded(seed ?? this.#run.start.seed, revision));
-    }
-    if (hasSettings) this.configure({ ...this.#run.settings, ...settings });
-    return true;
+  /**
+   * Opens a run at its place, and pauses there if the record has a moment. A short run opens at once. The result is
+   * false if the reader has opened another run meanwhile.
+   */
+  record(record: RunRecord, { isAgain = false, goesOn }: OpenOptions = {}): Soon<boolean> {
+    return after(this.#slot.recall(record) ?? this.#replay(record, goesOn), (opened) => {
+      if (opened === undefined) return false;
+      this.#show(opened, record, isAgain);
+      const isShown = (): boolean => this.#slot.opened() === opened;
+      return after(this.#goToPlace(record), () => {
+        if (!isShown()) return false;
+        void after(this.differs(record), (differs) => differs && isShown() && this.ondiffer());
+        const follow = record.place?.follow;
+        return follow === undefined || Promise.resolve(this.onstation(follow)).then(isShown);
+      });
+    });
+  }
+
+  /** Whether a record is known to give another run than when it was made. A hash that is too far into the run is not compared. */
+  differs(record: RunRecord): Soon<boolean> {
+    const { hash, origin } = record;
+    if (hash === undefined || UNASKED_EVENTS_MAX < hash.events) return false;
+    const run = this.#run;
+    const { identity } = run;
+    const known = origin === run.origin ? run.furthestHash() : undefined;
+    if (known?.tick === hash.tick && known.events === hash.events) return !known.hash.startsWith(hash.hash);
+    const isSame = inTasks(repeats(this.core, record, hash), (portion) => {
+      if (run.identity === identity) portion();
+    });
+    return after(isSame, (result) => result === false);
+  }
+
+  #replay(record: RunRecord, goesOn: OpenOptions['goesOn']): Soon<OpenedRun | undefined> {
+    const { identity } = this.#run;
+    let begun: Engine | undefined;
+    const work = replay(this.core, record, (engine) => (begun = engine));
+    const replayed = inTasks(work, (portion) => {
+      if (this.#run.identity === identity && goesOn?.(begun?.now() ?? 0) !== false) portion();
+    });
+    return after(replayed, (engine) => engine && new OpenedRun(engine, record.origin));
+  }
+
+  #show(opened: OpenedRun, { origin, place = {}, form, key, bookmarks }: RunRecord, isAgain: boolean): void {
+    const { captions, travel, playback } = this.#run;
+    const { engine, start, story } = opened;
+    [opened.origin, opened.key, opened.form] = [origin, key, { ...FIRST_FORM, ...form }];
+    this.#slot.show(opened, isAgain);
+    if (this.#state.kind === 'loading') this.#state = { kind: 'ready' };
+    if (origin.kind === 'options') this.#revisions.set(start.seed, start.revision);
+    this.#run.bookmarks.open(bookmarks);
+    captions.isPresented = place.isPresented ?? (place.at === undefined && place.follow === undefined);
+    // The first picture belongs to the first words. Without words, it has what a file does at 0 ms, such as a given leader.
+    const [first, second] = captions.list;
+    const isAtStart = place.at === undefined;
+    if (isAtStart && (origin.kind === 'file' || this.#run.touched)) engine.seek(first?.tick ?? 0);
+    travel.begin();
+    // A question waits for the reader, and so does a single picture.
+    if (isAtStart && first !== undefined && first.tick === (second?.tick ?? story?.until)) captions.go(0);
+    playback.changed();
+  }
+
+  #goToPlace({ branches, branch = 0, place = {} }: RunRecord): Soon<void> {
+    const { captions, travel } = this.#run;
+    const { at, within, slide = 0 } = place;
+    const arrived = at === undefined ? undefined : travel.reach(at, within, branches?.[branch]?.seen);
+    return after(arrived, () => {
+      // A kept run may have played on since its slide.
+      const isAtSlide = at === undefined || (within === undefined && captions.list[slide - 1]?.tick === at);
+      if (isAtSlide) captions.go(slide - 1);
+    });
   }
 
   /** Plays a scenario file. */
-  file(json: string, id?: string, place: Collection = 'scenario'): void {
-    if (this.#core !== undefined) this.#begin(this.#core.play(json), { kind: 'file', json, id, place });
-  }
-
-  /** Replays a link. Returns whether all that follows its run could be read. */
-  link(text: string): boolean {
-    if (this.#core === undefined) return true;
-    // The link may be followed by the full stop of a sentence, even in a URL.
-    const { run, bookmarks, damaged } = readLink(this.recognize(`#r=${text}`).text);
-    const engine = this.#core.openLink(run);
-    this.#begin(engine, { kind: 'file', json: engine.script() ?? '', link: run });
-    this.#run.bookmarks.adopt(bookmarks);
-    return !damaged;
-  }
-
-  /** Begins a run as an earlier one began. */
-  like({ origin, start, settings }: Beginning): void {
-    if (origin.kind === 'options') this.#options({ ...start, settings });
-    else if (this.#core !== undefined) this.#begin(this.#core.play(origin.json), origin);
+  file(json: string, id?: string, place: Collection = 'scenario', isAgain = false): void {
+    void this.record({ origin: { kind: 'file', json, id, place } }, { isAgain });
   }
 
   /** Plays a file that the reader is editing, in place of its last version. */
   draft(json: string): void {
-    const engine = this.#core?.play(json);
-    if (engine === undefined) return;
-    const opened = this.#slot.opened();
-    const isAgain = this.#run.draft !== undefined;
-    // The editor has its own Undo.
-    if (isAgain && opened !== undefined) opened.touched = false;
-    const kept = isAgain && opened?.origin.kind === 'file' ? opened.origin.kept : undefined;
-    this.#begin(engine, { kind: 'file', json, link: engine.scriptLink(), isDraft: true, kept }, {}, isAgain);
+    const { origin, draft, captions } = this.#run;
+    const isAgain = draft !== undefined;
+    const kept = isAgain && origin.kind === 'file' ? origin.kept : undefined;
+    const place = { isPresented: !isAgain || captions.isPresented };
+    void this.record({ origin: { kind: 'file', json, isDraft: true, kept }, place }, { isAgain });
   }
 
   /** Says whether the file of the present run is a draft, and which one. `json` is another spelling of that file. */
@@ -173,69 +213,67 @@ export class RunOpener {
   /** Begins again without actions, with the same seed unless another is given. A given seed brings its own revision. */
   restart(change: Partial<StartOptions> = {}): void {
     if (this.#core === undefined) return;
-    const { origin, start, settings } = this.#run;
+    const { origin, start, settings, story, lesson } = this.#run;
     const { servers, seed } = change;
+    if (this.restartsWith && servers === undefined && seed === undefined)
+      return void this.record(this.restartsWith, { isAgain: true });
     const ofSeed = change.revision ?? this.#revisions.get(seed ?? '');
-    if (origin.kind === 'file' && servers === undefined) {
-      if (seed === undefined) return this.#beginAgain(this.#core.play(origin.json), origin);
-      // Before the page's files had a revision, a URL could name one of them with any seed or settings.
-      const revision = origin.id === undefined ? change.revision : (ofSeed ?? FIRST_REVISION);
-      const json = withSeed(origin.json, seed, revision);
-      const engine = this.#core.play(json);
-      const link = origin.id === undefined ? engine.scriptLink() : undefined;
-      const reseeded = origin.reseeded === true || engine.seed() !== start.seed;
-      const revised = origin.revised === true || engine.revision() !== start.revision;
-      return this.#beginAgain(engine, { ...origin, json, link, reseeded, revised });
+    if (origin.kind === 'file' && servers === undefined && lesson === undefined) {
+      const revision = origin.id === undefined ? change.revision : ofSeed;
+      return this.#again(seed === undefined ? origin : reseeded(this.#core, origin, seed, revision));
     }
     // A scenario's settings end with it. The number of members is dropped, because it must fit the number of servers.
-    const { members, ...others } = origin.kind === 'file' ? {} : settings;
+    const { members, ...others } = story === undefined ? settings : {};
     const kept = members === undefined || servers !== undefined ? others : settings;
-    const own = origin.kind === 'file' ? LATEST_REVISION : start.revision;
-    this.#options({ ...start, settings: kept, ...change, revision: seed === undefined ? own : ofSeed });
+    const own = story === undefined ? start.revision : LATEST_REVISION;
+    const options = { ...start, settings: kept, ...change, revision: seed === undefined ? own : ofSeed };
+    this.#again({ kind: 'options', ...options });
   }
 
   /** Leaves the scenario, and begins a run without one. */
   withoutScenario(): void {
-    const { servers, clients } = this.#run.start;
-    this.restart({ servers: Math.min(SERVERS_MAX, servers), clients: Math.min(CLIENTS_MAX, clients) });
+    const { servers, clients, seed } = this.#run.start;
+    const size = { servers: Math.min(SERVERS_MAX, servers), clients: Math.min(CLIENTS_MAX, clients) };
+    void this.record({ origin: { kind: 'options', ...size, seed, revision: LATEST_REVISION } });
   }
 
   /** Begins again with the same seed and other settings. An error names the setting. */
   configure(settings: Settings, size: Partial<StartOptions> = {}): void {
     if (this.#core === undefined) return;
-    const { origin, start, captions, t } = this.#run;
-    if (origin.kind === 'options') return this.#options({ ...start, ...size, settings: trimmed(settings) });
-    const changed = withSettings(origin.json, settings);
-    if (origin.isDraft) return this.draft(changed);
-    if (changed === withSettings(origin.json, this.#run.settings)) return this.restart();
-    // The captions tell another run now, and a step may wait for something that no longer happens.
-    const json = withoutCaptions(withSettings(captions.recording ?? changed, settings), t('scenario.changed'));
-    const engine = this.#core.play(json);
-    this.#beginAgain(engine, { kind: 'file', json, link: engine.scriptLink() });
+    const { origin, start, captions, story, lesson, t } = this.#run;
+    if (origin.kind === 'options' || lesson !== undefined)
+      return this.#again({ kind: 'options', ...start, ...size, settings: trimmed(settings) });
+    if (origin.isDraft) return this.draft(withSettings(origin.json, settings));
+    if (story !== undefined)
+      return this.#again(reconfigured(origin, settings, t('scenario.changed'), captions.recording));
+    this.#again({
+      kind: 'file',
+      json: JSON.stringify({ ...JSON.parse(withSettings(origin.json, settings)), ...size }),
+    });
   }
 
-  #options(options: StartOptions): void {
-    if (this.#core !== undefined) this.#begin(this.#core.start(options), { kind: 'options' }, options.settings);
+  /**
+   * Begins again with these bugs. A scenario, a lesson and a challenge have setups for their own purpose, so there a
+   * further bug gets a plain cluster for itself.
+   */
+  setBugs(bugs: readonly string[]): void {
+    const { settings, story, guide, lesson, shownBugs } = this.#run;
+    const added = bugs.filter((bug) => !shownBugs.includes(bug));
+    if (added.length === 0 || (story ?? guide ?? lesson) === undefined) return this.configure(withBugs(settings, bugs));
+    const options = { servers: 5, clients: 2, ...this.seeded(), settings: withBugs({}, added) };
+    void this.record({ origin: { kind: 'options', ...options } });
   }
 
-  /** Begins the same scenario again. If the reader has left the presentation, it does not start again. */
-  #beginAgain(engine: Engine, origin: Origin): void {
-    const { captions } = this.#run;
-    const { isPresented } = captions;
-    this.#begin(engine, origin, {}, true);
-    captions.isPresented = isPresented;
-  }
-
-  #begin(engine: Engine, origin: Origin, settings: Settings = {}, isAgain = false): void {
-    const opened = new OpenedRun(engine, origin, settings);
-    const { captions, travel, playback } = this.#run;
-    this.#slot.show(opened, isAgain);
-    // The first picture belongs to the first words. Without words, it has what a file does at 0 ms, such as a given leader.
-    const [first, second] = captions.list;
-    if (origin.kind === 'file') engine.seek(first?.tick ?? 0);
-    travel.begin();
-    // A question waits for the reader, and so does a single picture.
-    if (first !== undefined && first.tick === (second?.tick ?? opened.story?.until)) captions.go(0);
-    playback.changed();
+  /** The form stays. The bookmarks stay if the run does, and slides that the reader has left do not start again. */
+  #again(origin: Origin): void {
+    const { origin: before, story, form, bookmarks, captions } = this.#run;
+    const isSame = origin === before || JSON.stringify(origin) === JSON.stringify(before);
+    const record = {
+      origin,
+      form,
+      bookmarks: isSame ? bookmarks.list : [],
+      place: { isPresented: captions.isPresented },
+    };
+    void this.record(record, { isAgain: story === undefined || origin.kind === 'file' });
   }
 }

@@ -1,45 +1,55 @@
 /** One run from its beginning: its engine, and what the reader has done in it. `SimulatedRun` shows one at a time. */
-import type { Engine } from '../engine/engine.ts';
-import { settingsOf, type Settings, type StartOptions } from '../engine/settings.ts';
-import type { CallId } from '../run/command.ts';
-import type { Bookmark } from './bookmarks.ts';
-import { guideOf, type Beginning, type Origin } from './origin.ts';
+import type { Core, Engine } from '../engine/engine.ts';
+import { settingsOf, withRunningTimers, type Settings, type StartOptions } from '../engine/settings.ts';
+import { FIRST_FORM, type FormValues } from '../run/command.ts';
+import { guideOf, type Origin } from './origin.ts';
+import type { RunRecord } from './run-record.ts';
 import { storyOf, type Story } from './scenario.ts';
 
-export class OpenedRun implements Beginning {
+function startOf(engine: Engine): StartOptions {
+  return { servers: engine.servers(), clients: engine.clients(), seed: engine.seed(), revision: engine.revision() };
+}
+
+/** The size, the seed and the revision of a run. Throws a `LabError`. */
+export function startIn(core: Core, origin: Origin): StartOptions {
+  const engine = engineFor(core, origin);
+  const start = startOf(engine);
+  engine.free();
+  return start;
+}
+
+/** An engine at the beginning of a run. Throws a `LabError`. */
+export function engineFor(core: Core, origin: Origin): Engine {
+  const { kind: _, ...start } = origin;
+  const engine = origin.kind === 'file' ? core.play(origin.json) : core.start(start as StartOptions);
+  // A challenge counts every action.
+  if (guideOf(origin)?.place === 'challenge') engine.keepWhole();
+  return engine;
+}
+
+export class OpenedRun {
   readonly engine: Engine;
   readonly start: StartOptions;
+  /** The settings of the run besides its size and seed. */
   readonly settings: Settings;
   /** The narration of its scenario. */
   readonly story: Story | undefined;
   origin: Origin;
 
-  /** Whether it contains actions that its origin does not. */
-  touched = false;
-  /** The tick of the reader's latest action, and the reader's latest call. */
-  actedAt: number | undefined;
-  ownCall: CallId | undefined;
   /** The key that the servers show. */
   key: string | undefined;
-  /** The bookmarks that it has when it is shown. */
-  bookmarks: readonly Bookmark[] = [];
+  form: FormValues = { ...FIRST_FORM };
   /** The number of lines in each action, by its tick and its last line. They are undone together. */
-  readonly linesOfActions = new Map<string, number>();
+  readonly linesOfActions: Map<string, number>;
 
-  /** A file has its own settings. */
-  constructor(engine: Engine, origin: Origin, settings: Settings = {}) {
+  constructor(engine: Engine, origin: Origin, linesOfActions?: ReadonlyMap<string, number>) {
     this.engine = engine;
     this.origin = origin;
-    this.start = {
-      servers: engine.servers(),
-      clients: engine.clients(),
-      seed: engine.seed(),
-      revision: engine.revision(),
-    };
-    this.settings = origin.kind === 'file' ? settingsOf(origin.json) : settings;
-    this.story = origin.kind === 'file' ? storyOf(engine) : undefined;
-    // A challenge counts every action.
-    if (guideOf(origin)?.place === 'challenge') engine.keepWhole();
+    this.start = startOf(engine);
+    const settings = origin.kind === 'file' ? settingsOf(origin.json) : (origin.settings ?? {});
+    this.settings = origin.kind === 'file' && origin.lesson ? withRunningTimers(settings) : settings;
+    this.story = origin.kind === 'file' ? storyOf(engine, origin.isDraft) : undefined;
+    this.linesOfActions = new Map(linesOfActions);
   }
 }
 
@@ -49,4 +59,6 @@ export interface RunSlot {
   opened(): OpenedRun | undefined;
   /** Shows another run at its present moment. It `isAgain` if the reader has not left the present run for it. */
   show(run: OpenedRun, isAgain: boolean): void;
+  /** Takes a run out of memory, if one has this origin and these branches. */
+  recall(record: RunRecord): OpenedRun | undefined;
 }

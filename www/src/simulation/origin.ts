@@ -1,8 +1,14 @@
-/** Where a simulated run comes from, and how it begins. Pure. */
-import type { Settings, StartOptions } from '../engine/settings.ts';
+/** How a simulated run begins, and what it belongs to. Pure. */
+import type { StartOptions } from '../engine/settings.ts';
 
 /** The page's collections of files. */
 export type Collection = 'scenario' | 'lesson' | 'challenge';
+
+/** A step of a lesson; they count from 1. */
+export interface LessonStep {
+  readonly id: string;
+  readonly step: number;
+}
 
 export interface FileOrigin {
   readonly kind: 'file';
@@ -11,8 +17,8 @@ export interface FileOrigin {
   readonly id?: string | undefined;
   /** The collection that the name belongs to. */
   readonly place?: Collection;
-  /** The link that contained the file. */
-  readonly link?: string | undefined;
+  /** The lesson's step at which Experiment has begun this run. */
+  readonly lesson?: LessonStep | undefined;
   /** Whether the run uses another seed than the file. */
   readonly reseeded?: boolean;
   /** Whether the run uses another revision than the file. */
@@ -23,16 +29,8 @@ export interface FileOrigin {
   readonly kept?: { readonly id: string; readonly json: string | undefined } | undefined;
 }
 
-/** The source of a run: options, or a file, which may have a name or come from a link. */
-export type Origin = { readonly kind: 'options' } | FileOrigin;
-
-/** All that is needed to begin a run again. */
-export interface Beginning {
-  readonly origin: Origin;
-  readonly start: StartOptions;
-  /** The settings of the run besides its size and seed. */
-  readonly settings: Settings;
-}
+/** A setup that a URL can name, or a scenario file. */
+export type Origin = ({ readonly kind: 'options' } & StartOptions) | FileOrigin;
 
 export interface GuideName {
   readonly place: 'lesson' | 'challenge';
@@ -44,7 +42,7 @@ export function isVaried({ reseeded, revised }: FileOrigin): boolean {
   return reseeded === true || revised === true;
 }
 
-/** The lesson or challenge that a run belongs to, if any. */
+/** The lesson or challenge that is played, if any. */
 export function guideOf(origin: Origin): GuideName | undefined {
   if (origin.kind !== 'file' || origin.id === undefined) return undefined;
   const { place = 'scenario', id } = origin;
@@ -54,10 +52,4 @@ export function guideOf(origin: Origin): GuideName | undefined {
 /** The id of the scenario of the gallery or the museum that a run plays, if any. */
 export function scenarioIdOf(origin: Origin): string | undefined {
   return origin.kind === 'file' && guideOf(origin) === undefined ? origin.id : undefined;
-}
-
-/** Whether two runs belong to one entry of the browser's history. All runs without a file do. */
-export function isSameSource(one: Origin, other: Origin): boolean {
-  if (one.kind === 'options' || other.kind === 'options') return one.kind === other.kind;
-  return one.place === other.place && (one.id ?? one.json) === (other.id ?? other.json);
 }

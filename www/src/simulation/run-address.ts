@@ -1,80 +1,100 @@
-/** Creates URLs that open a run again. */
-import type { Language } from '../i18n/language.ts';
-import { hashAt, UNASKED_EVENTS_MAX, type RunHash } from './kept-run.ts';
+/** Writes a run as a URL. `wanted-run.ts` reads it. */
+import type { EngineReader } from '../engine/engine.ts';
+import { followText } from './follow-place.ts';
 import { isVaried, scenarioIdOf } from './origin.ts';
-import { writeFragment, writeLink } from './run-link.ts';
-import { withoutTexts } from './scenario.ts';
+import { writeFragment, writeLink, type Additions } from './run-link.ts';
+import type { Place } from './run-record.ts';
+import { hasScript, isBare, isRecording, withoutTexts } from './scenario.ts';
 import type { SimulatedRun } from './simulated-run.ts';
-import { choicesFor, writeOptions } from './url-options.ts';
+import { choicesFor, TICK_MAX, writeOptions } from './url-options.ts';
 
-/**
- * The URL of a run, at the present moment if `atMoment`. An untouched run is described by its name and options, and
- * others contain the run itself.
- */
-export function addressOf(run: SimulatedRun, page: string, language: Language, atMoment = true): string {
+/** The most characters of a URL that Share gives. Every supported browser opens that many. */
+export const LINK_MAX = 64_000;
+
+/** The reader's place as a URL can name it, or else the start. A slide is named by its number, and waits for the reader. */
+export function placeToShare({ place }: SimulatedRun, atMoment = true): Place {
+  const { at = 0, within, slide = 1, isPresented, follow } = place;
+  if (isPresented) return atMoment || slide === 1 ? { slide } : {};
+  return atMoment && at <= TICK_MAX && (0 < at || follow !== undefined) ? { at, within, follow } : {};
+}
+
+/** The query and the fragment that Share gives. `kvraft-lab` also reads the name of a scenario from it, but no seed. */
+export function sharedAddress(run: SimulatedRun, place: Place): string {
   const { origin, touched } = run;
-  const lang = `?lang=${language}`;
-  const hasName = !touched && (origin.kind === 'options' || origin.id !== undefined);
-  return page + (hasName ? namedAddress(run, lang, atMoment) : lang + scenarioAddress(run, atMoment));
-}
-
-/** How the page shows a run. `follow` is the station of a followed call, as in a URL. */
-export interface SharedView {
-  readonly follow?: string | undefined;
-  readonly isSlide: boolean;
-  /** The number of the step, if the run is that of a lesson. */
-  readonly step?: number | undefined;
-}
-
-/** The query and the fragment that Share gives. */
-export function linkToShare(run: SimulatedRun, { follow, isSlide, step }: SharedView, atMoment: boolean): string {
-  if (step !== undefined) return writeOptions('', { ...choicesFor(run.origin, run.start), step });
-  if (follow !== undefined && atMoment) return `?follow=${follow}${scenarioAddress(run, true)}`;
-  // A link to a moment would open the whole page, so a slide is named by its step. It then waits for the reader.
-  const { index } = run.captions;
-  return sharedAddress(run, atMoment, isSlide && (atMoment || index === 0) ? Math.max(1, index + 1) : undefined);
-}
-
-/** The same for a run in which no call is followed. `caption` is the number of the slide at which the run opens. */
-export function sharedAddress(run: SimulatedRun, atMoment: boolean, caption?: number): string {
-  const { origin, touched } = run;
-  const isAtTick = atMoment && caption === undefined;
-  // `kvraft-lab` also reads such a URL from a text, but without its seed.
   const hasName = !touched && origin.kind === 'file' && scenarioIdOf(origin) !== undefined && !isVaried(origin);
-  if (hasName) return namedAddress(run, '', isAtTick, caption);
-  // A link from the gallery has no captions.
-  if (scenarioIdOf(origin) !== undefined || caption === undefined) return scenarioAddress(run, atMoment);
-  return `?caption=${caption}${scenarioAddress(run, false)}`;
+  return hasName ? namedAddress(run, place) : linkAddress(run, place);
 }
 
-/** The fragment that contains the run; an embedded figure accepts it as its scenario. */
-export function scenarioAddress(run: SimulatedRun, atMoment = true): string {
-  const at = atMoment ? run.view.now : undefined;
-  return `#r=${writeLink(linkOf(run), { at, bookmarks: run.bookmarks.list, hash: furthestHash(run) })}`;
+/** The shortest URL of a run: its name and options if it is untouched, and otherwise the run itself. */
+export function addressOf(run: SimulatedRun, page: string, place: Place): string {
+  const { origin, touched, until, language } = run;
+  const hasName = !touched && (origin.kind === 'options' ? until === undefined : origin.id !== undefined);
+  const address = hasName ? namedAddress(run, place) : linkAddress(run, place);
+  return `${page}?lang=${language}${address.replace(/^\?/, '&')}`;
 }
 
-function namedAddress(run: SimulatedRun, search: string, atMoment: boolean, caption?: number): string {
-  const query = writeOptions(search, { ...choicesFor(run.origin, run.start, run.settings), caption });
-  const moment = atMoment ? `&at=${run.view.now}` : '';
-  return query + moment + writeFragment({ bookmarks: run.bookmarks.list, hash: furthestHash(run) });
+/** The query of a place, and the fragment that contains the run. An embedded figure accepts it as its scenario. */
+export function linkAddress(run: SimulatedRun, place: Place): string {
+  const { link, additions } = linkOf(run);
+  return `${queryOf(place)}#r=${writeLink(link, { ...additionsOf(run, place), ...additions })}`;
 }
 
-/** The texts of the page's own scenarios are most of their length, and they tell another run after an action. */
-function linkOf({ engine, origin, touched, captions, open }: SimulatedRun): string {
-  if (engine === undefined) return '';
-  if (origin.kind === 'options' || origin.id === undefined)
-    return (touched ? undefined : engine.scriptLink()) ?? engine.link();
-  return open.core.linkOf(withoutTexts((touched ? undefined : captions.recording) ?? engine.export()));
+export function queryOf({ slide, follow }: Place): string {
+  if (follow !== undefined) return `?follow=${followText(follow)}`;
+  return slide === undefined ? '' : `?caption=${slide}`;
+}
+
+export function additionsOf(run: SimulatedRun, { at, within }: Place): Additions {
+  const { form, key, bookmarks } = run;
+  return { at, within, form, key, bookmarks: bookmarks.list, hash: run.hashToShare() };
+}
+
+function namedAddress(run: SimulatedRun, place: Place): string {
+  const { at, slide: caption, follow } = place;
+  const choices = {
+    ...choicesFor(run.origin, run.start, run.settings),
+    caption,
+    at,
+    follow: follow && followText(follow),
+  };
+  return writeOptions('', choices) + writeFragment(additionsOf(run, place));
+}
+
+function linkOf(run: SimulatedRun): { readonly link: string; readonly additions: Additions } {
+  const { engine, origin, touched, open } = run;
+  if (engine === undefined) return { link: '', additions: {} };
+  if (origin.kind === 'options') return { link: engine.link(), additions: {} };
+  const script = engine.script() ?? '';
+  if (origin.id === undefined && !touched && !isRecording(script))
+    return { link: engine.scriptLink() ?? '', additions: {} };
+  const { recording, additions } = recordingOf(run, engine);
+  return { link: open.core.linkOf(recording), additions };
 }
 
 /**
- * The hash at the latest place that is known of the run; none before its first event. If that place is too far to be
- * compared, the hash is that of the present moment.
+ * The current branch as a file of actions, which `kvraft-lab` can play, and what it belongs to. The texts of a scenario
+ * are left out, because they tell another run after an action.
  */
-function furthestHash({ engine, branches, branch, touched, captions, guide }: SimulatedRun): RunHash | undefined {
-  const { end = 0, events = 0, hash = '' } = branches[branch] ?? {};
-  if (!touched && events < (captions.end?.events ?? 0)) return captions.end;
-  // A lesson has a random seed.
-  if (events === 0 || guide?.place === 'lesson') return undefined;
-  return engine !== undefined && UNASKED_EVENTS_MAX < events ? hashAt(engine) : { tick: end, events, hash };
+export function recordingOf(run: SimulatedRun, engine: EngineReader): { recording: string; additions: Additions } {
+  const { origin, touched, captions, story, lesson } = run;
+  const script = origin.kind === 'file' ? (engine.script() ?? '') : '{}';
+  const { id, place = 'scenario' } = origin.kind === 'file' ? origin : {};
+  const of = lesson ? { place: 'lesson' as const, ...lesson } : id === undefined ? undefined : { place, id };
+  if (story === undefined || isBare(script)) return { recording: withoutTexts(engine.export()), additions: { of } };
+
+  // The scenario's actions are known only as far as the run has been simulated.
+  const ahead = engine.copy();
+  const end = ahead.plannedEnd();
+  if (end !== undefined && hasScript(script)) ahead.seek(Math.min(end, story.until ?? end));
+  const whole = (touched ? undefined : captions.recording) ?? ahead.export();
+  const positions = new Set(ahead.ownSteps().map(({ position }) => position));
+  ahead.free();
+  const recording = withoutTexts(whole);
+  const { steps } = JSON.parse(recording) as { steps: readonly { do: string | string[] }[] };
+  const own = [0];
+  for (const position of steps.flatMap((step) => step.do).keys()) {
+    if (positions.has(position) !== (own.length % 2 === 0)) own.push(0);
+    own.push((own.pop() ?? 0) + 1);
+  }
+  return { recording, additions: { of, script: id === undefined ? engine.scriptLink() : undefined, own } };
 }

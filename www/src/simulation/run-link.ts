@@ -1,18 +1,30 @@
 /**
- * Reads and writes links: `#r=RUN&at=1200&b=1200:first%20leader,3400:lost&h=3400.812.5e1f03c7`. They contain the run as
- * written by the core, the moment to open, bookmarks with a tick and a name each, and the run's hash with its tick and
- * its number of events. A URL that names its run in the query has the last two in its fragment. Pure.
+ * Reads and writes links: `#r=RUN&at=1200&b=1200:first%20leader&h=3400.812.5e1f03c7`. `RUN` is the current branch as
+ * the core writes it. A URL that names its run in the query has only the additions in its fragment. Pure.
+ *
+ * | addition | what |
+ * | --- | --- |
+ * | `at=1200` | the moment to open |
+ * | `e=812.3` | the numbers of events and actions so far, if that moment is within its millisecond |
+ * | `b=1200:name,…` | bookmarks |
+ * | `f=1,city,Oslo,city` | the form's client, key and value, and the key that the servers show |
+ * | `of=scenario:figure-8` | what the run belongs to; also `challenge:two-leaders` and `lesson:elections:3` |
+ * | `s=SCRIPT` | the sender's own scenario that the run belongs to, written like `RUN` |
+ * | `own=2.3.1` | in turn, the numbers of the scenario's actions and of the sender's in `RUN` |
+ * | `h=3400.812.5e1f03c7` | the run's hash, after its tick and its number of events |
  */
-import { BOOKMARKS_MOST, NAME_MOST, type Bookmark } from './bookmarks.ts';
-import type { RunHash } from './kept-run.ts';
-import { parseTick } from './url-options.ts';
+import { FIRST_FORM } from '../run/command.ts';
+import { BOOKMARKS_MOST, NAME_MOST, wellFormed, type Bookmark } from './bookmarks.ts';
+import type { Collection } from './origin.ts';
+import type { Place, RunHash, RunRecord } from './run-record.ts';
+import { ADDITIONS, parseTick } from './url-options.ts';
 
 /** What the sender has added to a run. */
-export interface Additions {
-  /** The tick at which the run opens. */
-  readonly at: number | undefined;
-  readonly bookmarks: readonly Bookmark[];
-  readonly hash: RunHash | undefined;
+export interface Additions
+  extends Pick<Place, 'at' | 'within'>, Pick<RunRecord, 'bookmarks' | 'form' | 'key' | 'hash'> {
+  readonly of?: { readonly place: Collection; readonly id: string; readonly step?: number | undefined } | undefined;
+  readonly script?: string | undefined;
+  readonly own?: readonly number[] | undefined;
 }
 
 export interface Link extends Additions {
@@ -22,56 +34,92 @@ export interface Link extends Additions {
   readonly damaged: boolean;
 }
 
-const MOMENT = 'at';
-const BOOKMARKS = 'b';
-const HASH = 'h';
 /** The digits of the hash that a link has. */
 const DIGITS = 8;
 
-/** Parses the text after `#r=`. */
+/** Each returns undefined for a text that it cannot read. */
+const READERS = new Map<string, (text: string) => (Additions & { damaged?: true }) | undefined>(
+  Object.entries({
+    at: (text: string) => (parseTick(text) === undefined ? undefined : { at: Number(text) }),
+    e: (text: string) => {
+      const [events, actions] = numbersIn(text) ?? [];
+      return events === undefined || actions === undefined ? undefined : { within: { events, actions } };
+    },
+    b: (text: string) => {
+      const read = text.split(',').map(readBookmark);
+      const bookmarks = read.filter((each) => each !== undefined).slice(0, BOOKMARKS_MOST);
+      return { bookmarks, ...(bookmarks.length < read.length && { damaged: true as const }) };
+    },
+    f: (text: string) => {
+      const [client = '', key, value, shown] = text.split(',').map(decoded);
+      if (!/^[1-9]\d?$/.test(client) || key === undefined || value === undefined) return undefined;
+      return { form: { client: Number(client), key, value }, key: shown };
+    },
+    of: (text: string) => {
+      const [, place, id, step] =
+        /^(scenario|challenge|lesson):((?:bugs\/)?[a-z0-9-]{1,64})(?::([1-9]\d{0,3}))?$/.exec(text) ?? [];
+      return id === undefined ? undefined : { of: { place: place as Collection, id, step: Number(step) || undefined } };
+    },
+    s: (script: string) => ({ script }),
+    own: (text: string) => numbersIn(text) && { own: numbersIn(text) },
+    h: (text: string) => readHash(text) && { hash: readHash(text) },
+  }),
+);
+
+/** Parses the text after `#r=`. An unknown addition may be from a later release. */
 export function readLink(text: string): Link {
   const [run = '', ...parameters] = text.split(/&(?:amp;)?/);
-  const bookmarks: Bookmark[] = [];
-  let at: number | undefined;
-  let hash: RunHash | undefined;
-  let damaged = false;
-  for (const parameter of parameters) {
+  const parts = parameters.map((parameter) => {
     const [name, value = ''] = halves(parameter, '=');
-    if (name === MOMENT) {
-      at = parseTick(value);
-      damaged ||= at === undefined;
-    } else if (name === HASH) {
-      hash = readHash(value);
-      damaged ||= hash === undefined;
-    } else if (name === BOOKMARKS) {
-      const read = value.split(',').map(readBookmark);
-      bookmarks.push(...read.filter((each) => each !== undefined));
-      damaged ||= read.includes(undefined) || BOOKMARKS_MOST < bookmarks.length;
-    } else {
-      // Perhaps it is from a later version. The run is complete.
-      damaged = true;
-    }
-  }
-  return { run, at, bookmarks: bookmarks.slice(0, BOOKMARKS_MOST), hash, damaged };
+    return READERS.get(name)?.(value) ?? { damaged: true };
+  });
+  return Object.assign({ run, damaged: false }, ...parts) as Link;
 }
 
 /** The additions in the fragment of a URL, with or without a link. */
-export function readFragment(fragment: string): Additions {
-  return readLink(/^#[rbh]=/.test(fragment) ? fragment.replace('#', '&') : '');
+export function readFragment(fragment: string): Link {
+  return readLink(ADDITIONS.test(fragment) ? fragment.replace(/^#(r=)?/, (_, mark) => (mark ? '' : '&')) : '');
 }
 
-export function writeLink(run: string, { at, bookmarks = [], hash }: Partial<Additions>): string {
-  const parts = [run];
-  if (at !== undefined) parts.push(`${MOMENT}=${at}`);
-  const names = bookmarks.map(({ tick, name }) => `${tick}:${encodeURIComponent(name)}`);
-  if (0 < names.length) parts.push(`${BOOKMARKS}=${names.join(',')}`);
-  if (hash !== undefined) parts.push(`${HASH}=${hash.tick}.${hash.events}.${hash.hash.slice(0, DIGITS)}`);
-  return parts.join('&');
+export function writeLink(run: string, additions: Additions): string {
+  const { at, within, bookmarks = [], form = FIRST_FORM, key, of, script, own, hash } = additions;
+  const fields = [String(form.client), form.key, form.value, ...(key === undefined ? [] : [key])].map(encoded).join();
+  const values = {
+    at,
+    e: within && `${within.events}.${within.actions}`,
+    b: bookmarks.map(({ tick, name }) => `${tick}:${encodeURIComponent(name)}`).join() || undefined,
+    f: fields === Object.values(FIRST_FORM).join() ? undefined : fields,
+    of: of && [of.place, of.id, of.step ?? []].flat().join(':'),
+    s: script,
+    own: own?.join('.'),
+    h: hash && `${hash.tick}.${hash.events}.${hash.hash.slice(0, DIGITS)}`,
+  };
+  return [
+    run,
+    ...Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : `${name}=${value}`)),
+  ].join('&');
 }
 
 /** The fragment of a URL that names its run; empty without additions. */
 export function writeFragment(additions: Omit<Additions, 'at'>): string {
-  return writeLink('', additions).replace('&', '#');
+  return writeLink('', { ...additions, at: undefined }).replace('&', '#');
+}
+
+/** Also the signs that mail and Markdown take for the end of a link. */
+function encoded(text: string): string {
+  return encodeURIComponent(wellFormed(text)).replace(/[.!'()*]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`);
+}
+
+function decoded(text: string): string | undefined {
+  try {
+    return decodeURIComponent(text);
+  } catch {
+    return undefined; // an incomplete escape sequence
+  }
+}
+
+function numbersIn(text: string): readonly number[] | undefined {
+  return /^\d{1,15}(\.\d{1,15})*$/.test(text) ? text.split('.').map(Number) : undefined;
 }
 
 /** Signs of a sentence may follow it. A hash that was cut short is none, so that it accuses no run. */
@@ -82,13 +130,10 @@ function readHash(text: string): RunHash | undefined {
 }
 
 function readBookmark(text: string): Bookmark | undefined {
-  const [tick, name] = halves(text, ':');
+  const [tick, written] = halves(text, ':');
+  const name = written === undefined ? undefined : decoded(written);
   if (!/^\d{1,15}$/.test(tick) || name === undefined) return undefined;
-  try {
-    return { tick: Number(tick), name: [...decodeURIComponent(name)].slice(0, NAME_MOST).join('') };
-  } catch {
-    return undefined; // an incomplete escape sequence
-  }
+  return { tick: Number(tick), name: [...name].slice(0, NAME_MOST).join('') };
 }
 
 function halves(text: string, separator: string): readonly [string, string | undefined] {

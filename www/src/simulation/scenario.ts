@@ -1,5 +1,5 @@
 /** The narration of a scenario. Pure. */
-import type { EngineReader } from '../engine/engine.ts';
+import type { Core, EngineReader } from '../engine/engine.ts';
 import { parseLanguage, type Language } from '../i18n/language.ts';
 import { SPEED_DEFAULT, SPEED_MIN } from '../run/playback.ts';
 import type { Expectation } from '../narration/condition-text.ts';
@@ -30,11 +30,12 @@ export function isProof({ expect }: Story): boolean {
   return expect.length > 0 && expect.every(({ end }) => typeof end === 'object' && end !== null && !('violation' in end));
 }
 
-/** The current scenario's narration; undefined if the run has no scenario. */
-export function storyOf(engine: EngineReader): Story | undefined {
+/** The current scenario's narration; undefined if the run has no scenario, as with a file that is only a setup and no draft. */
+export function storyOf(engine: EngineReader, isDraft = false): Story | undefined {
   const told = engine.scenario();
   const script = engine.script();
   if (told === undefined || script === undefined) return undefined;
+  if (!isDraft && isBare(script) && !script.includes('"logs":')) return undefined;
   const { expect = [], network, logs, first_index: firstIndex } = JSON.parse(script) as {
     readonly expect?: readonly Expectation[];
     readonly logs?: Story['logs'];
@@ -60,6 +61,44 @@ export function textIn(texts: Texts, language: Language): string {
   const told = (wanted: Language): string | undefined =>
     texts.get(wanted) ?? [...texts].find(([tag]) => parseLanguage(tag) === wanted)?.[1];
   return told(language) ?? told('en') ?? [...texts.values()][0] ?? '';
+}
+
+/** A file without `until` is played in advance up to this tick, as `kvraft-lab run` plays it. */
+export const USUAL_END = 60_000;
+
+/** The fields of a scenario file that are not its setup, besides `until`. */
+const TEXTS = ['id', 'title', 'caption', 'source'];
+const SCRIPT = ['steps', 'rules', 'expect'];
+
+/** How a file that the core has written begins. */
+export function setupOf(json: string): string {
+  const fields = Object.entries(JSON.parse(json) as object);
+  return JSON.stringify(Object.fromEntries(fields.filter(([key]) => ![...TEXTS, ...SCRIPT, 'until'].includes(key))));
+}
+
+export const isBare = (json: string): boolean => json === setupOf(json);
+
+/** Whether such a file does something by itself. */
+export function hasScript(json: string): boolean {
+  const file = JSON.parse(json) as object;
+  return SCRIPT.some((key) => key in file);
+}
+
+/** Whether such a file has only a setup, and actions at fixed times. */
+export function isRecording(json: string): boolean {
+  const { steps = [], ...file } = JSON.parse(json) as { readonly steps?: readonly object[] };
+  const isTimed = (step: object): boolean => 'at' in step && Object.keys(step).every((key) => /^(at|after|do)$/.test(key));
+  return ![...TEXTS, ...SCRIPT].some((key) => key in file) && steps.every(isTimed);
+}
+
+/** A scenario with each action at a fixed time; undefined if it has no end. */
+export function playedRecording(core: Core, json: string): string | undefined {
+  const engine = core.play(json);
+  const until = engine.scenario()?.until;
+  if (until) engine.seek(until);
+  const recording = until ? engine.export() : undefined;
+  engine.free();
+  return recording;
 }
 
 /** A scenario file with another seed, and with this revision for servers and Clerks if one is given. */

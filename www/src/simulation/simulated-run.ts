@@ -10,7 +10,7 @@ import type { Language } from '../i18n/language.ts';
 import { translator, type Translate } from '../i18n/translate.ts';
 import { linesOf } from '../player/steps.ts';
 import type { Branching, Logs, Waiting, Accepted } from '../run/cluster-run.ts';
-import { callsIn, type Command, type Call, type CallId } from '../run/command.ts';
+import { callsIn, type Command, type Call, type CallId, type FormValues } from '../run/command.ts';
 import type { Headline } from '../run/headline.ts';
 import { Playback, SPEED_DEFAULT, type Moment } from '../run/playback.ts';
 import { after, type Soon, type Way, type Turn } from '../run/run.ts';
@@ -20,17 +20,27 @@ import { NO_VALUES, readValues, callsOf, comingEntry } from '../run/values.ts';
 import { Bookmarks } from './bookmarks.ts';
 import { Captions } from './captions.ts';
 import { EarlierRuns } from './earlier-runs.ts';
+import type { FollowPlace } from './follow-place.ts';
+import { isEarlier, type KeptRun } from './kept-run.ts';
 import { Narrator } from './narrator.ts';
-import { RunOpener, SEED_UNTIL_LOADED } from './open-run.ts';
+import { RunOpener, SEED_UNTIL_LOADED, type OpenOptions } from './open-run.ts';
 import type { OpenedRun, RunSlot } from './opened-run.ts';
-import { guideOf, isSameSource, type Beginning, type GuideName, type Origin } from './origin.ts';
+import { guideOf, type GuideName, type LessonStep, type Origin } from './origin.ts';
 import { SimulatorPace } from './pace.ts';
-import { adoptedRecording } from './recording.ts';
+import {
+  hashAt,
+  hasWork,
+  momentOf,
+  UNASKED_EVENTS_MAX,
+  type Place,
+  type RunHash,
+  type RunRecord,
+} from './run-record.ts';
 import { isProof, textIn, type Story } from './scenario.ts';
 import type { LoadState, Simulation } from './simulation.ts';
 import { Travel } from './time-travel.ts';
 
-export type { LoadState };
+export type { LoadState, OpenOptions };
 
 /** The rules of a challenge. `check` throws an error if a line is not allowed now. */
 export interface Rules {
@@ -38,21 +48,23 @@ export interface Rules {
   check(line: string): void;
 }
 
-const BEFORE_FIRST: Beginning = {
-  origin: { kind: 'options' },
-  start: { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED },
-  settings: {},
-};
+const FIRST_START = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
+const BEFORE_FIRST = { origin: { kind: 'options', ...FIRST_START }, start: FIRST_START, settings: {} } as const;
 
 export class SimulatedRun implements Simulation, Branching {
   /** The reader's language. */
   t: Translate = translator('en');
   /** They end with the challenge. */
   rules: Rules | undefined;
-  /** Whether an action makes the actions of a shared recording the reader's own; see `recording.ts`. */
-  adoptsRecordings = false;
-  /** Called before a run from another file, or without one, takes the place of this one. */
-  onleave: () => void = () => {};
+  /** Called before another run takes the place of this one; see `OpenOptions` for `isAgain`. */
+  onleave: (next: Origin, isAgain: boolean) => void = () => {};
+  /** Opens the run that this one has replaced, for an Undo without an action to undo. False if there is none. */
+  takeBack = (): Soon<boolean> => {
+    const { previous } = this.#earlier;
+    return previous !== undefined && this.open.record(previous, { isAgain: true });
+  };
+  /** The station of the call that the screen follows. */
+  station: () => FollowPlace | undefined = () => undefined;
   /** Called before the core executes a line. */
   onaction: () => void = () => {};
 
@@ -68,13 +80,14 @@ export class SimulatedRun implements Simulation, Branching {
   readonly #slot: RunSlot = {
     opened: () => (this.#hasCrashed ? undefined : this.#opened),
     show: (opened, isAgain) => this.#show(opened, isAgain),
+    recall: (record) => this.#earlier.recall(record),
   };
+  readonly #earlier = new EarlierRuns();
   readonly playback = new Playback();
   readonly transcript = new Transcript();
   readonly bookmarks = new Bookmarks();
   readonly branching = this;
   readonly open: RunOpener = new RunOpener(this, this.#slot);
-  readonly earlier: EarlierRuns = new EarlierRuns(this, this.#slot, () => this.open.core);
   readonly travel: Travel = new Travel(this, this.#slot, (error) => this.open.fail('run', error));
   readonly captions: Captions = new Captions(this);
   readonly narrator: Narrator = new Narrator(this);
@@ -127,10 +140,15 @@ export class SimulatedRun implements Simulation, Branching {
   get bugs(): readonly string[] {
     return bugsOf(this.settings);
   }
-  /** The bugs to warn of. A proof may need a leader without a no-op, which Raft allows. Only the museum shows that as a bug. */
+  get shownBugs(): readonly string[] {
+    return this.guide?.place === 'lesson' ? [] : this.lesson ? this.faults : this.bugs;
+  }
+  /** The bugs to warn of. A proof or a lesson may need a leader without a no-op, which Raft allows. Only the museum shows that as a bug. */
   get faults(): readonly string[] {
-    const { story, settings } = this;
-    return story !== undefined && isProof(story) ? faultsOf(settings, true) : faultsOf(settings);
+    const { story, settings, lesson } = this;
+    return lesson !== undefined || (story !== undefined && isProof(story))
+      ? faultsOf(settings, true)
+      : faultsOf(settings);
   }
   get story(): Story | undefined {
     return this.#opened?.story;
@@ -140,10 +158,13 @@ export class SimulatedRun implements Simulation, Branching {
     return this.story === undefined ? '' : textIn(this.story.title, this.language);
   }
   get until(): number | undefined {
-    return this.story?.until;
+    return this.engine?.plannedEnd() ?? this.story?.until;
   }
   get guide(): GuideName | undefined {
     return guideOf(this.origin);
+  }
+  get lesson(): LessonStep | undefined {
+    return this.origin.kind === 'file' ? this.origin.lesson : undefined;
   }
   get draft(): string | undefined {
     const { origin } = this;
@@ -183,12 +204,17 @@ export class SimulatedRun implements Simulation, Branching {
   get loss(): number {
     return this.engine?.loss() ?? 0;
   }
+  get repairs(): readonly string[] {
+    if (!this.engine?.needsCalming() || !this.allows('calm')) return [];
+    // `calm` brings back the loss of the settings, which the reader may have switched off.
+    return ['calm', ...(this.loss < Number(this.settings['network.loss'] ?? 0) ? [`loss ${this.loss}`] : [])];
+  }
   get isWorking(): boolean {
     return this.engine?.working() ?? false;
   }
 
   get touched(): boolean {
-    return this.#opened?.touched ?? false;
+    return this.engine?.hasOwnActions() ?? false;
   }
   /** Whether this is the introduction, to which the reader has added nothing. */
   get isIntroduction(): boolean {
@@ -196,17 +222,18 @@ export class SimulatedRun implements Simulation, Branching {
   }
   /** Whether the reader has added an action or a bookmark. */
   get isReaders(): boolean {
-    return (this.touched && !this.isIntroduction) || 0 < this.bookmarks.list.length;
+    const hasActed = this.touched || 1 < this.travel.branches;
+    return (hasActed && !this.isIntroduction) || 0 < this.bookmarks.list.length;
   }
   get acted(): number {
     return this.#acted;
   }
   get actedAt(): number | undefined {
-    return this.#opened?.actedAt;
+    return this.engine?.actedAt();
   }
-  /** The reader's latest call. */
+  /** The latest call in this branch that a person has made. */
   get ownCall(): CallId | undefined {
-    return this.#opened?.ownCall;
+    return this.engine?.ownCall();
   }
   get commands(): readonly Command[] {
     return this.engine?.actions().flatMap(({ command }) => command ?? []) ?? [];
@@ -215,27 +242,82 @@ export class SimulatedRun implements Simulation, Branching {
     return this.#opened?.key;
   }
   set key(key: string | undefined) {
-    if (this.#opened !== undefined) this.#opened.key = key;
+    if (this.#opened === undefined) return;
+    this.#opened.key = key;
+    this.#opened.form.key = key ?? this.#opened.form.key;
+  }
+  get form(): FormValues | undefined {
+    return this.#opened?.form;
   }
 
-  /** The reader's latest call; without one, a call of the scenario that is under way. */
+  /** The latest call in this branch that a person has made. Without one, a call that is under way, or else the newest. */
   callToFollow(): CallId | undefined {
-    const client = this.story && this.view.clients.find(({ waiting }) => waiting);
-    return this.ownCall ?? (client && { client: client.id, number: client.number });
+    this.travel.lookAhead();
+    const calls = this.view.clients.flatMap(({ id, number }) => this.engine?.operation(id, number) ?? []);
+    const call = calls.find(({ returned }) => returned === undefined) ?? calls.sort((a, b) => b.call - a.call)[0];
+    return this.ownCall ?? (call && { client: call.client, number: call.number });
   }
 
-  disownCall(): void {
-    if (this.#opened !== undefined) this.#opened.ownCall = undefined;
+  /** This key if no log, store or request has it, and otherwise the first such key with a number after it. */
+  unusedKey(wanted: string): string {
+    const { engine, view, commands } = this;
+    const given = JSON.stringify(this.story?.logs ?? {});
+    const isUsed = (key: string): boolean =>
+      commands.some((command) => command.key === key) ||
+      given.includes(`"key":${JSON.stringify(key)}`) ||
+      view.servers.some(({ id }) => engine?.hasKey(id, key));
+    let key = wanted;
+    for (let number = 2; isUsed(key); number++) key = wanted + number;
+    return key;
   }
 
-  /** Lets the headline tell the result of the last action so far, as it does for the reader's own. */
-  tellLastAction(): void {
-    if (this.#opened !== undefined) this.#opened.actedAt = this.engine?.actions().at(-1)?.tick;
+  get place(): Place {
+    const { engine, captions } = this;
+    const follow = this.station();
+    const isPresented = captions.isPresented && 0 < captions.list.length && follow === undefined;
+    const slide = (isPresented || captions.isChosen) && 0 <= captions.index ? captions.index + 1 : undefined;
+    return { ...(engine && momentOf(engine)), slide, isPresented, follow };
   }
 
-  /** The run as a scenario file. An untouched scenario keeps its own file, with its narration. */
-  file(): string {
-    return (this.touched ? undefined : this.engine?.script()) ?? this.engine?.export() ?? '';
+  /** The present run as plain data. */
+  record(): RunRecord {
+    const { engine, origin, branch, place, form, key, bookmarks } = this;
+    const branches = engine?.records();
+    return {
+      origin,
+      branches,
+      branch,
+      place,
+      form: form && { ...form },
+      key,
+      bookmarks: bookmarks.list,
+      hash: this.hashToShare(),
+    };
+  }
+
+  /** Keeps the run in memory as it is now, so that opening its record needs no replay. */
+  remember(): void {
+    const opened = this.#slot.opened();
+    if (opened !== undefined) this.#earlier.stashCopy(opened, this.record());
+  }
+
+  remembers(kept: KeptRun): boolean {
+    return !isEarlier(kept) && this.#earlier.has(kept);
+  }
+
+  furthestHash(): RunHash | undefined {
+    const { branches, branch, touched, captions } = this;
+    const { end: tick = 0, events = 0, hash = '' } = branches[branch] ?? {};
+    if (!touched && events < (captions.end?.events ?? 0)) return captions.end;
+    return events === 0 ? undefined : { tick, events, hash };
+  }
+
+  /** That hash, or the one of the present moment if that is too far to be compared. A lesson has a random seed, so it has none. */
+  hashToShare(): RunHash | undefined {
+    const { engine, guide } = this;
+    const furthest = this.furthestHash();
+    if (engine === undefined || guide?.place === 'lesson') return undefined;
+    return UNASKED_EVENTS_MAX < (furthest?.events ?? 0) ? hashAt(engine) : furthest;
   }
 
   frame(moment: Moment, draw: (moment: Moment) => void): void {
@@ -303,20 +385,9 @@ export class SimulatedRun implements Simulation, Branching {
     return this.engine === undefined ? [text] : this.open.core.typedLines(text);
   }
 
-  /** Does what must come before an action of the reader. It may replace the engine. */
-  prepareAction(): void {
+  act(line: string, joins: boolean): Accepted {
     this.travel.stop();
     this.onaction();
-    const opened = this.#slot.opened();
-    const adopted = opened && this.adoptsRecordings ? adoptedRecording(this.open.core, opened) : undefined;
-    if (adopted === undefined) return;
-    adopted.bookmarks = this.bookmarks.list;
-    this.#show(adopted, true);
-    this.travel.continueHere();
-  }
-
-  act(line: string, joins: boolean): Accepted {
-    this.prepareAction();
     const opened = this.#slot.opened();
     if (opened === undefined) throw mistake('load', 'The core is not there yet.');
     const { engine } = opened;
@@ -324,8 +395,6 @@ export class SimulatedRun implements Simulation, Branching {
     this.rules?.check(line);
     const outcome = engine.run(line);
     const { now } = this.travel.readView();
-    opened.touched = true;
-    opened.actedAt = now;
     this.playback.hasStepped = false;
     this.#acted++;
     if (engine.branch() !== branch) this.transcript.abandon(now);
@@ -334,8 +403,7 @@ export class SimulatedRun implements Simulation, Branching {
       opened.linesOfActions.set(`${now} ${outcome.line}`, this.#lines);
       return outcome;
     }
-    opened.ownCall = outcome;
-    opened.key = engine.actions().at(-1)?.command?.key;
+    this.key = engine.actions().at(-1)?.command?.key;
     const { patience } = engine.client(outcome.client);
     const note = leaderOf(this.view) === undefined ? 'no-leader' : this.playback.playing ? undefined : 'paused';
     return {
@@ -360,7 +428,7 @@ export class SimulatedRun implements Simulation, Branching {
     return after(this.travel.undo(this.#opened?.linesOfActions), (undone) => {
       if (undone === undefined || this.identity !== identity) return 'interrupted';
       if (undone.line !== undefined) return { line: undone.line, time: this.now };
-      return this.earlier.previous() ? { time: this.now } : undefined;
+      return after(this.takeBack(), (isBack) => (isBack ? { time: this.now } : undefined));
     });
   }
 
@@ -378,6 +446,12 @@ export class SimulatedRun implements Simulation, Branching {
 
   reach(time: number): Soon<void> {
     return this.travel.reach(time);
+  }
+
+  /** Goes to a moment that somebody has named. It need not be the moment of a step, so the slides end. */
+  async showMoment(tick: number): Promise<void> {
+    this.captions.isPresented = false;
+    await this.reach(tick);
   }
 
   step(way: Way): boolean {
@@ -408,16 +482,18 @@ export class SimulatedRun implements Simulation, Branching {
     this.playback.stop();
     this.#engine?.free();
     this.#opened = undefined;
-    this.earlier.free();
+    this.#earlier.free();
   }
 
   #show(opened: OpenedRun, isAgain: boolean): void {
-    const { engine, origin, start, settings, story } = opened;
+    const { engine, origin, story } = opened;
     const left = this.#slot.opened();
-    const isLeft = !isAgain && !isSameSource(origin, this.origin);
-    if (isLeft) this.onleave();
-    if (left !== undefined) left.bookmarks = this.bookmarks.list;
-    const isStashed = left !== undefined && this.earlier.stash(left, isLeft);
+    if (left !== undefined) this.onleave(origin, isAgain);
+    // The editor has its own Undo, and the introduction is nobody's work.
+    const record = left && this.draft === undefined && this.isReaders ? this.record() : undefined;
+    if (left && record && hasWork(record)) this.#earlier.stash(left, record);
+    else left?.engine.free();
+    const isKept = record !== undefined && this.guide === undefined;
 
     this.#opened = opened;
     this.travel.attach(engine);
@@ -429,12 +505,7 @@ export class SimulatedRun implements Simulation, Branching {
       hasCaptions ? { core, json: origin.json, until, delay, isTrusted: origin.id !== undefined } : undefined,
     );
     this.playback.usualSpeed = story?.pace ?? SPEED_DEFAULT;
-    // Earlier releases have stored bookmarks without a revision.
-    this.bookmarks.open(
-      JSON.stringify([{ ...start, revision: undefined }, origin.kind === 'file' ? origin.json : settings]),
-    );
-    this.bookmarks.adopt(opened.bookmarks);
     this.transcript.abandon();
-    if (isStashed && !opened.touched) this.transcript.add({ kind: 'info', text: this.t('console.kept') });
+    if (isKept && !this.touched) this.transcript.add({ kind: 'info', text: this.t('console.kept') });
   }
 }

@@ -1,10 +1,12 @@
 /** What the parts of `SimulatedRun` may ask of it. */
 import type { EngineReader } from '../engine/engine.ts';
+import type { Settings, StartOptions } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import type { ClusterRun } from '../run/cluster-run.ts';
 import type { Bookmarks } from './bookmarks.ts';
 import type { Captions } from './captions.ts';
-import type { Beginning, GuideName } from './origin.ts';
+import type { GuideName, LessonStep, Origin } from './origin.ts';
+import type { RunHash } from './run-record.ts';
 import type { Story } from './scenario.ts';
 import type { Travel } from './time-travel.ts';
 
@@ -14,7 +16,11 @@ export type LoadState =
   /** The core could not be loaded, or it stopped while running. */
   | { readonly kind: 'failed'; readonly stage: 'load' | 'run'; readonly detail: string };
 
-export interface Simulation extends ClusterRun, Beginning {
+export interface Simulation extends ClusterRun {
+  readonly origin: Origin;
+  readonly start: StartOptions;
+  /** The settings of the run besides its size and seed. */
+  readonly settings: Settings;
   readonly load: LoadState;
   readonly language: Language;
   /** For reading. Actions go through `act`, and moves in time through `travel`. */
@@ -24,11 +30,15 @@ export interface Simulation extends ClusterRun, Beginning {
   readonly bookmarks: Bookmarks;
   readonly story: Story | undefined;
   readonly guide: GuideName | undefined;
+  /** The lesson's step at which Experiment has begun this run. */
+  readonly lesson: LessonStep | undefined;
   readonly bugs: readonly string[];
+  /** Without those that a lesson needs for itself. */
+  readonly shownBugs: readonly string[];
   /** The file of the run, if the reader is editing it. */
   readonly draft: string | undefined;
-  /** Whether the run contains actions that its origin does not. */
+  /** Whether the current branch contains actions that its origin does not. */
   readonly touched: boolean;
-  /** Forgets that the latest call was the reader's, because the introduction has made it. */
-  disownCall(): void;
+  /** The hash at the latest place that is known of the current branch. */
+  furthestHash(): RunHash | undefined;
 }

@@ -2,13 +2,15 @@
  * Moves a simulated run in time and between branches, and keeps what the page shows of its present moment. A long jump
  * takes several tasks, and the clock shows the moments on its way. Any other move, and any action, ends it there.
  */
+import type { Spot } from '../engine/branch-record.ts';
 import type { Engine, EngineReader, MarkView, TimeCursor } from '../engine/engine.ts';
 import { EMPTY_VIEW, type ClusterView } from '../engine/frame.ts';
-import { inTasks, type Portions } from '../engine/portions.ts';
+import { atOnce, inTasks, type Portions } from '../engine/portions.ts';
 import type { ClusterRun } from '../run/cluster-run.ts';
 import { after, type Soon, type Turn, type Way } from '../run/run.ts';
 import { Feed } from './event-feed.ts';
 import type { RunSlot } from './opened-run.ts';
+import { AHEAD_MAX, momentOf, type Place } from './run-record.ts';
 import { toMark, toTurn } from './turns.ts';
 
 type TravellingRun = Pick<ClusterRun, 'playback' | 'transcript' | 'until' | 't'>;
@@ -114,12 +116,6 @@ export class Travel {
     this.#arrived(new Feed());
   }
 
-  /** Shows the present moment of a run that has a past, as after a jump. */
-  continueHere(): void {
-    this.#watched(() => this.#arrived(new Feed(true)));
-    this.#run.playback.moved();
-  }
-
   /** Ends the jump that is under way. */
   stop(): void {
     this.#jump = undefined;
@@ -174,15 +170,33 @@ export class Travel {
     this.#run.playback.invalidate();
   }
 
-  /** Pauses at a tick, and simulates up to it if necessary. That simulation ends early if time starts to run. */
-  reach(tick: number): Soon<void> {
+  /**
+   * Pauses at a tick, and simulates up to it if necessary. That simulation ends early if time starts to run. It goes on
+   * to `seen` first, so that the time line shows that part, too.
+   */
+  reach(tick: number, within?: Place['within'], seen?: Spot): Soon<void> {
     const { playback } = this.#run;
     playback.pause();
     return this.#go(function* (engine) {
-      for (const _ of engine.toTick(tick)) {
-        yield;
-        if (playback.playing && !engine.inPast()) return;
+      const { end = 0, events = 0 } = engine.branches()[engine.branch()] ?? {};
+      const isNew = seen !== undefined && (end < seen.tick || events < (seen.events ?? 0));
+      for (const spot of [...(isNew ? [seen] : []), { tick, ...within }]) {
+        for (const _ of engine.toPlace(spot)) {
+          yield;
+          if (playback.playing && !engine.inPast()) return;
+        }
       }
+    });
+  }
+
+  /** Simulates the planned actions of a run that was opened at its start, unless that takes long, and stays at this moment. */
+  lookAhead(): void {
+    const end = this.#engine?.plannedEnd();
+    if (end === undefined) return;
+    this.#move((engine) => {
+      const { at: tick = 0, within } = momentOf(engine);
+      engine.seek(Math.min(end, tick + AHEAD_MAX));
+      atOnce(engine.toPlace({ tick, ...within }));
     });
   }
 

@@ -54,7 +54,7 @@ export function* toTurn(engine: Engine, marks: readonly MarkView[], turn: Turn, 
     if (0 < way || engine.view().eventCount < here) return true;
     to = found;
   }
-  yield* engine.toPlace(tick, here);
+  yield* engine.toPlace({ tick, events: here });
   return false;
 }
 

@@ -9,6 +9,7 @@ import { FIRST_REVISION, LATEST_REVISION, PRESETS, SETTING_NAMES, settingParamet
 import { type Language, parseLanguage } from '../i18n/language.ts';
 import { isVaried, type Origin } from './origin.ts';
 import { parseFollow, type FollowWish } from './follow-place.ts';
+import type { Place } from './run-record.ts';
 
 export type Theme = 'auto' | 'light' | 'dark';
 
@@ -19,6 +20,9 @@ export const TICK_MAX = 86_400_000;
 
 /** The fragment of a tab whose run is too long for the address bar. */
 export const NO_LINK = '#only-in-this-tab';
+
+/** The start of a fragment with a link, or with the additions of one; see `run-link.ts`. */
+export const ADDITIONS = /^#[rbefh]=/;
 
 export interface PageOptions {
   /** Undefined: a random seed. */
@@ -143,7 +147,7 @@ export function readOptions(search: string): {
     lesson: read('lesson', undefined as string | undefined, parseId, 'expected.lesson'),
     challenge: read('challenge', undefined as string | undefined, parseId, 'expected.challenge'),
     at: read('at', undefined as number | undefined, parseTick, 'expected.at'),
-    caption: read('caption', undefined as number | undefined, integer(1, Infinity), 'expected.caption'),
+    caption: read('caption', undefined as number | undefined, parseSlide, 'expected.caption'),
     view: read('view', undefined as 'page' | undefined, (text) => (text === 'page' ? text : undefined), 'expected.view'),
     step: read('step', undefined as number | undefined, integer(1, Infinity), 'expected.step'),
     beside: read('beside', undefined as string | undefined, parseId, 'expected.beside'),
@@ -165,7 +169,7 @@ export function readOptions(search: string): {
 export function readSharedUrl(text: string): { readonly options: PageOptions; readonly fragment: string | undefined } {
   const search = /\?\w[\w=&;%/.,:~*+-]*\w/.exec(text)?.[0] ?? '';
   const { options } = readOptions(search.replaceAll('&amp;', '&'));
-  return { options, fragment: /#[bh]=[^\s"<>]*/.exec(text)?.[0] };
+  return { options, fragment: /#[befh]=[^\s"<>]*/.exec(text)?.[0] };
 }
 
 function integer(low: number, high: number): (text: string) => number | undefined {
@@ -176,6 +180,7 @@ function integer(low: number, high: number): (text: string) => number | undefine
 }
 
 export const parseServers = integer(1, SERVERS_MAX);
+export const parseSlide = integer(1, Infinity);
 export const parseRevision = integer(1, LATEST_REVISION);
 /** Parses a moment in virtual ms. */
 export const parseTick = integer(0, TICK_MAX);
@@ -267,3 +272,10 @@ export function writeOptions(search: string, run: RunChoices): string {
   const text = query.toString().replaceAll('%2C', ',').replaceAll('%2F', '/');
   return text === '' ? '' : `?${text}`;
 }
+
+export const placeIn = ({ at, caption, view, follow }: Partial<PageOptions>): Place => ({
+  at,
+  slide: caption,
+  follow,
+  isPresented: view === 'page' ? false : undefined,
+});

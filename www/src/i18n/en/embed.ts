@@ -78,6 +78,7 @@ export const embed = {
   'expected.autoplay': 'the attribute takes no value',
   'expected.speed': 'a speed from 0.01 to 100, such as 0.05 or 1/20',
   'expected.at': 'a moment from 0 to 86400000, in virtual ms',
+  'expected.slide': 'the number of a caption, from 1',
   'expected.until': 'a moment from 0 to 86400000, in virtual ms',
   'expected.lang': 'en or zh-CN',
   'expected.theme': 'auto, light or dark',

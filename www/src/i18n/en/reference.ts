@@ -51,6 +51,7 @@ export const reference = {
   'help.lie': 'its disk reports writes before they are safe',
   'help.disorder': 'its disk finishes writes out of order',
   'help.full': 'its disk refuses writes; has room again',
+  'help.timers': 'election timeouts take from this many ms to twice as many',
   'help.clock': 'its clock runs at this percentage of true time',
   'help.calm': 'reset links, disks and clocks to the start',
   'help.all': 'all clients; which keys and calls',

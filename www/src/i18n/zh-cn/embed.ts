@@ -76,6 +76,7 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'expected.autoplay': '此属性不带值',
   'expected.speed': '速度应为 0.01 到 100，例如 0.05 或 1/20',
   'expected.at': '应为 0 到 86400000 之间的时刻（虚拟 ms）',
+  'expected.slide': '应为解说的序号，从 1 起',
   'expected.until': '应为 0 到 86400000 之间的时刻（虚拟 ms）',
   'expected.lang': '应为 en 或 zh-CN',
   'expected.theme': '应为 auto、light 或 dark',

@@ -82,7 +82,7 @@ export const errors: ErrorTexts = {
     'history-line': '无法读取这份历史：第 {line}行：{reason}。',
     'scenario-missing': '没有名为“{id}”的场景。',
     'scenario-unreachable': ['{url}处没有文件。', '“{found}”不是 URL。', '未能取得场景。'],
-    'too-many-steps': '同一时刻超过 {max}个步骤；其余的略去。',
+    'too-many-steps': '规则在同一时刻执行了超过 {max} 次；其余的略去。',
 
     // Sizes and settings.
     'bad-servers': '{what}不能是 {value}；应为 {least}到 {greatest}。',
@@ -176,6 +176,7 @@ export const errors: ErrorTexts = {
     'option-value': '选项的值',
     'raw-client': '没有 Clerk 的客户端的 id',
     'sessions': '会话数上限',
+    'election-timeout': '选举超时',
     'disk-latency': '磁盘延迟',
     'duplication': '重复率',
     'held-back': '乱序率',

@@ -52,6 +52,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'help.lie': '它的磁盘谎报已写入',
   'help.disorder': '它的磁盘乱序完成写入',
   'help.full': '它的磁盘拒绝写入；又有空间',
+  'help.timers': '选举超时改为这个值（ms）到它的两倍',
   'help.clock': '它的时钟按此百分比走',
   'help.calm': '链路、磁盘、时钟恢复到初始状态',
   'help.all': '全部客户端；哪些键和请求',

@@ -99,11 +99,17 @@ export class LiveRun implements ClusterRun {
     return this.feed.clients;
   }
   get loss(): number {
-    return (
-      this.branching?.actions
-        .filter(({ at, loss }) => loss !== undefined && (!this.inPast || Math.floor(at) <= this.now))
-        .at(-1)?.loss ?? 0
-    );
+    return this.#setSoFar('loss') ?? 0;
+  }
+  get repairs(): readonly string[] {
+    const isFaulty = 0 < this.loss || this.#setSoFar('tunes') || this.view.messages.some(({ held }) => held);
+    return isFaulty && this.allows('calm') ? ['calm'] : [];
+  }
+  /** The value of the latest action that has one, up to the moment that is shown. */
+  #setSoFar<Key extends 'loss' | 'tunes'>(key: Key): Steering['actions'][number][Key] | undefined {
+    return this.branching?.actions
+      .filter((action) => action[key] !== undefined && (!this.inPast || Math.floor(action.at) <= this.now))
+      .at(-1)?.[key];
   }
   get commands(): readonly Command[] {
     return (this.inPast ? this.calls() : this.feed.calls).map(({ command }) => command);

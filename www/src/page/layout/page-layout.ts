@@ -50,8 +50,7 @@ export class PageLayout implements ReactiveController {
     [this.#page, this.screen, this.#run, this.#open] = [page, screen, screen.run, open];
     this.choices = new ViewChoices(() => page.requestUpdate());
     this.shown = new SimulatedPanels(page, this.choices);
-    this.follower = new FollowHost(page, screen, () => open.history.returned());
-    open.history.onleave = () => this.follower.leave();
+    this.follower = new FollowHost(page, screen, open.history);
     this.shown.onserver = (id) => void this.follower.open(id);
     this.shown.onreveal = () => {
       this.follower.close();
@@ -101,7 +100,7 @@ export class PageLayout implements ReactiveController {
 
   /** Leaves the slides. A figure that is being edited stays in its entry of the history, which has no copy of the draft. */
   readonly experiment = (): void => {
-    if (this.#run.draft === undefined) this.#open.history.leaveSlides();
+    if (this.#run.draft === undefined) this.#open.history.branchOff({ left: 'slides' });
     this.takeOver();
   };
 
@@ -131,10 +130,9 @@ export class PageLayout implements ReactiveController {
 
   /** The number of the caption that the address names: the current one while the scenario is paused before its end. */
   get caption(): number | undefined {
-    const { captions, playback, view, story, origin } = this.#run;
-    const hasAddress = origin.kind === 'file' && (origin.id ?? origin.link) !== undefined;
+    const { captions, playback, view, story } = this.#run;
     const isInside = this.isSlide || captions.isChosen || (0 < view.now && view.now < (story?.until ?? 0));
-    return hasAddress && isInside && !playback.playing && 0 <= captions.index ? captions.index + 1 : undefined;
+    return isInside && !playback.playing && 0 <= captions.index ? captions.index + 1 : undefined;
   }
 
   readonly act = (step: Step): void => {

@@ -48,7 +48,7 @@ export function wholePage(
         picture: [contents.cluster, shown.isTabbed ? nothing : cornerButtons(player, true)],
         past: pastNotice(player),
         legend: choices.has('signs') ? ringKey(t) : nothing,
-        form: storeForm(player, () => run.callToFollow()),
+        form: storeForm(player, run),
         // The form writes.
         actions: actionBar(player, (step) => step !== 'write', shown.isTabbed),
       },

@@ -19,7 +19,7 @@ import { readWhereabouts, type Whereabouts } from './whereabouts.ts';
 
 export class Following {
   readonly call: CallId;
-  engine: EngineReader;
+  readonly engine: EngineReader;
   stops: readonly Stop[] = [];
   /** The position of the latest stop up to this moment; -1 before the call. */
   at = -1;

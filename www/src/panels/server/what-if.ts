@@ -122,7 +122,6 @@ export class WhatIf {
     // Undo may have removed the branch.
     if (home === undefined || this.#run.branches[home.branch] === undefined) return;
     [this.following, this.summary] = [home.following, home.summary];
-    this.following.engine = this.#own.engine;
     this.#toBranch(home.branch);
     this.following.go(Math.max(0, Math.min(home.at, this.following.stops.length - 1)));
   }
@@ -249,11 +248,12 @@ export class WhatIf {
       this.hasSwitchedLeasesOn = true;
       awaitLeader(run, client);
     }
-    const earlier = run.ownCall;
+    const earlier = run.acted;
     this.#caused = run.view.eventCount;
     this.#act(requestLine(run.view, client, command, to(run.view)));
-    if (run.engine === undefined || run.ownCall === undefined || run.ownCall === earlier) return false;
-    this.following = new Following(run, run.engine, run.ownCall);
+    const { engine, ownCall } = run;
+    if (engine === undefined || ownCall === undefined || run.acted === earlier) return false;
+    this.following = new Following(run, engine, ownCall);
     this.following.go(this.following.stops.length - 1);
     return true;
   }
@@ -275,14 +275,7 @@ export class WhatIf {
   }
 
   #act(...lines: readonly string[]): void {
-    const run = this.#run;
-    void runLines(run, lines);
-    // The first action in a shared recording replaces its engine.
-    if (run.engine !== undefined && run.engine !== this.following.engine) {
-      this.following.engine = this.#own.engine = run.engine;
-      this.#plain = this.#repaired = undefined;
-      this.#home &&= { ...this.#home, branch: run.branches[run.branch]?.origin ?? 0 };
-    }
+    void runLines(this.#run, lines);
     this.following.update(true);
   }
 }

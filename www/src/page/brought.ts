@@ -1,0 +1,82 @@
+/** Recognises what the reader has dropped, pasted or chosen. Fetched for the first such thing. */
+import { readAttributes, wantedBy, type AttributeName } from '../embed/attributes.ts';
+import { readBlock } from '../embed/block-text.ts';
+import { readSource } from '../embed/scenario-source.ts';
+import { loadAnswers } from '../engine/answers.ts';
+import { historyText } from '../plain/answer-texts.ts';
+import { fetchScenario } from '../simulation/scenario-files.ts';
+import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { placeIn, readSharedUrl } from '../simulation/url-options.ts';
+import type { Wanted } from '../simulation/wanted-run.ts';
+import { textOf } from '../storage/file-text.ts';
+
+export type Brought =
+  | { readonly kind: 'history' | 'evidence'; readonly bytes: Uint8Array }
+  | { readonly kind: 'run'; readonly wanted: Wanted };
+
+/** A short text with the beginning of a bar before any JSON may be a typed history. */
+const BARS = /^[^{]*?[|[│├｜][-─━—–－]/;
+const TYPED_MAX = 65_536;
+const SIZE = { servers: 5, clients: 2 };
+
+/** Throws a `LabError`. */
+export async function readBrought(run: SimulatedRun, brought: string | Uint8Array, name: string): Promise<Brought> {
+  const bytes = typeof brought === 'string' ? new TextEncoder().encode(brought) : await unpackedBytes(brought);
+  const head = textOf(bytes.subarray(0, TYPED_MAX));
+  // JSON may quote a tag.
+  const figure =
+    /^\s*[{[]/.test(head) || !/<kvraft-lab\b|```kvraft\b/.test(head) ? undefined : await figureIn(textOf(bytes));
+  if (figure !== undefined) return { kind: 'run', wanted: figure };
+  const slide = bytes.length <= TYPED_MAX && BARS.test(head) ? await historySlide(head, name) : undefined;
+  const { kind, text, at } = run.open.recognize(slide ?? bytes);
+  if (kind === 'history' || kind === 'evidence') return { kind, bytes };
+  if (kind === 'scenario') return { kind: 'run', wanted: { ...SIZE, file: text, opensAtEnd: true } };
+  const { options, fragment } = readSharedUrl(head);
+  const { seed, revision, challenge } = options;
+  const source =
+    kind === 'link'
+      ? { link: text, challenge }
+      : { file: await fetchScenario(text), id: text, seed, revision, fragment };
+  return { kind: 'run', wanted: { ...SIZE, ...source, place: placeIn({ ...options, at }) } };
+}
+
+async function unpackedBytes(bytes: Uint8Array): Promise<Uint8Array> {
+  if (bytes[0] !== 0x1f) return bytes;
+  const { unpacked } = await import('../engine/unpack.ts');
+  return new Uint8Array(await (await unpacked(new Blob([bytes as BlobPart]))).arrayBuffer());
+}
+
+/** The run of the first tag or block in a text, as Share writes them. Undefined for a figure that needs another file. */
+async function figureIn(text: string): Promise<Wanted | undefined> {
+  const get = attributesIn(text);
+  const options = get && readAttributes(get).options;
+  if (options === undefined || options.isTyped || options.lesson !== undefined) return undefined;
+  const { source, seed } = options;
+  if (source.kind === 'url' || (source.kind === 'own' && seed === undefined)) return undefined;
+  return wantedBy(options, await readSource(source));
+}
+
+function attributesIn(text: string): ((name: string) => string | null) | undefined {
+  const [, block] = /```kvraft[^\n]*\n(.*?)\n\s*```/s.exec(text) ?? [];
+  const start = text.search(/<kvraft-lab\b/);
+  if (block !== undefined && (start < 0 || text.indexOf('```kvraft') < start)) {
+    const { attributes } = readBlock(block);
+    return (name) => attributes.get(name as AttributeName) ?? null;
+  }
+  const tag = text.slice(start, text.indexOf('</kvraft-lab>', start) + 1 || undefined);
+  const element = new DOMParser().parseFromString(tag, 'text/html').querySelector('kvraft-lab');
+  return element === null ? undefined : (name) => element.getAttribute(name);
+}
+
+/** A scenario file with a history that was typed as bars, and its verdict; undefined for another text. */
+async function historySlide(history: string, title: string): Promise<string | undefined> {
+  const answers = await loadAnswers();
+  if (!answers.isTypedHistory(history)) return undefined;
+  const answer = answers.judgeHistory(history);
+  const sentences = (['en', 'zh-CN'] as const).map((language) => {
+    const { verdict, details, premises } = historyText(answer, language);
+    return [language, [verdict, ...details, ...premises].join(' ')] as const;
+  });
+  const step = { at: 0, say: Object.fromEntries(sentences), show: { history, violations: true, wait: 0 } };
+  return JSON.stringify({ format: 1, title, clients: 0, steps: [step], until: 0 });
+}

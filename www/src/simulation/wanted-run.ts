@@ -1,0 +1,77 @@
+/** Makes a record of the run that a URL or an element asks for. No DOM. */
+import { prepareFor } from '../engine/answers.ts';
+import { mistake } from '../engine/errors.ts';
+import { settingsOf, trimmed, type Settings } from '../engine/settings.ts';
+import { FIRST_FORM } from '../run/command.ts';
+import { reconfigured, reseeded } from './changed-origin.ts';
+import type { FileOrigin, Origin } from './origin.ts';
+import type { Context, Received } from './received-run.ts';
+import { readFragment } from './run-link.ts';
+import { playedRecording } from './scenario.ts';
+import type { SimulatedRun } from './simulated-run.ts';
+import { placeIn, type PageOptions } from './url-options.ts';
+
+export interface Wanted extends Context, Partial<Pick<PageOptions, 'seed' | 'revision' | 'settings'>> {
+  /** The text after `#r=`. */
+  readonly link?: string | undefined;
+  /** A scenario file, and its name in the page's collection. */
+  readonly file?: string | Uint8Array | undefined;
+  readonly id?: string | undefined;
+  /** The size of a run without a link or a file. */
+  readonly servers: number;
+  readonly clients: number;
+  /** The fragment of a URL that names its run. */
+  readonly fragment?: string | undefined;
+  /** The key that the servers show; it overrides that of a link or a file. */
+  readonly key?: string | undefined;
+}
+
+/** What a URL with these options asks for. A link has its own setup. */
+export function wantedIn(options: PageOptions, source: Pick<Wanted, 'link' | 'file' | 'id' | 'fragment'>): Wanted {
+  // Beside a bug, `at` is the moment of those two runs.
+  const hasMoment = options.beside === undefined && !/&(amp;)?at=/.test(source.link ?? '');
+  return { ...options, ...source, place: placeIn({ ...options, at: hasMoment ? options.at : undefined }) };
+}
+
+/** Links and the reader's files need code that the first load does without. */
+export const fetchReader = (): Promise<typeof import('./received-run.ts')> => import('./received-run.ts');
+
+/** Throws a `LabError`. */
+export async function wantedRun(run: SimulatedRun, wanted: Wanted): Promise<Received> {
+  const { record, note } = await readSource(run, wanted);
+  const { key = record.key } = wanted;
+  const form = key === undefined || key === record.key ? record.form : { ...FIRST_FORM, ...record.form, key };
+  return { record: { ...record, key, form }, note };
+}
+
+async function readSource(run: SimulatedRun, wanted: Wanted): Promise<Received> {
+  const { open } = run;
+  const { link, file, id, servers, clients, seed, revision, settings = {}, place } = wanted;
+  const given = link === undefined ? file : `#r=${link}`;
+  const named = (origin: Origin): Received => {
+    const { within, bookmarks, form, key, hash } = readFragment(wanted.fragment ?? '');
+    return { record: { origin, place: { within, ...place }, bookmarks, form, key, hash } };
+  };
+  if (given === undefined)
+    return named({ kind: 'options', servers, clients, ...open.seeded(seed, revision), settings: trimmed(settings) });
+  // A link may be followed by the full stop of a sentence, even in a URL.
+  const { kind, text } =
+    link === undefined && typeof given === 'string' ? { kind: 'scenario', text: given } : open.recognize(given);
+  if (kind === 'link') return (await fetchReader()).linkedRun(open.core, text, wanted);
+  if (kind !== 'scenario')
+    throw mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.');
+
+  await prepareFor(text);
+  const origin: FileOrigin = { kind: 'file', json: text, id, place: 'scenario' };
+  const isVaried = seed !== undefined || revision !== undefined || 0 < Object.keys(settings).length;
+  if (isVaried) return named(varied(run, origin, wanted, settings));
+  return id === undefined ? (await fetchReader()).savedRun(open.core, text, wanted) : named(origin);
+}
+
+function varied({ open, t }: SimulatedRun, origin: FileOrigin, { seed, revision }: Wanted, settings: Settings): Origin {
+  if (seed !== undefined) open.seeded(seed, revision);
+  const seeded = reseeded(open.core, origin, seed, revision);
+  if (Object.keys(settings).length === 0) return seeded;
+  const all = { ...settingsOf(seeded.json), ...settings };
+  return reconfigured(seeded, all, t('scenario.changed'), playedRecording(open.core, seeded.json));
+}
