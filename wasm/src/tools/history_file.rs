@@ -7,9 +7,10 @@ use crate::session::history::what;
 use crate::session::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
 use kvraft_sim::check::linearizability::{
-    Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics, judge_keys_as,
+    ANSWERS_MAX, Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics,
+    judge_keys_as,
 };
-use kvraft_sim::history::{History, Limits, Reader};
+use kvraft_sim::history::{History, Limits, Parsed, Reader};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -31,8 +32,10 @@ pub struct HistoryFile {
     lines: Vec<u64>,
     /// All times in the file, in ascending order.
     moments: Vec<u64>,
-    /// The processes in the order of their first calls, which are the rows of the picture.
+    /// The processes in ascending order, which are the rows of the picture.
     clients: Vec<u64>,
+    /// The name of each of them.
+    names: Vec<String>,
     keys: Vec<JudgedKey>,
     key_of: Vec<u32>,
     points: Vec<Option<u64>>,
@@ -51,13 +54,14 @@ impl HistoryFile {
         let semantics = parsed.semantics(MissingKey::AsShown);
         let file = Self::judged_as(&parsed.history, semantics);
         let found = (0..).take(file.keys.len()).find_map(|key| file.found(key));
-        Ok(match found.and_then(|found| parsed.with_other_beginning(&found.key, STEPS)) {
+        let file = match found.and_then(|found| parsed.with_other_beginning(&found.key, STEPS)) {
             Some((value, other)) => Self {
                 initial: Some(value.to_string()),
                 ..Self::judged_as(&other.history, semantics)
             },
             None => file,
-        })
+        };
+        Ok(file.named_as(&parsed))
     }
 
     /// The value with which every register of a Jepsen history was assumed to begin, because the
@@ -69,6 +73,20 @@ impl HistoryFile {
     /// The number of clients. They are numbered from 1.
     pub fn clients(&self) -> u32 {
         u32::try_from(self.clients.len()).unwrap_or(u32::MAX)
+    }
+
+    /// The names of the clients from 1 on: `C` and the number that the file gives the client, or the
+    /// name of its row of bars.
+    pub fn client_names(&self) -> Vec<String> {
+        self.names.clone()
+    }
+
+    /// The times of an operation as `kvraft-lab check` prints them: its call, and its return if it
+    /// has one. They are texts, because nanoseconds since 1970 do not fit into a number.
+    pub fn written_times(&self, operation: &Number) -> Result<Vec<String>, JsValue> {
+        let call = self.calls.get(operation.item("operation")?);
+        let times = call.into_iter().flat_map(|call| [Some(call.call), call.returned]);
+        Ok(times.flatten().map(|time| time.to_string()).collect())
     }
 
     /// The tick of the last return or call.
@@ -186,6 +204,28 @@ impl HistoryFile {
         let answers: &[Answer] = culprit.map_or(&[], |culprit| &culprit.could_have_seen);
         Ok(answers.iter().map(view::answer).collect())
     }
+
+    /// The answer of such a call and those that it could have had, whole, as `kvraft-lab check`
+    /// prints them. Empty for a call without an answer.
+    pub fn written_answers(&self, key: &Number, culprit: &Number) -> Result<Vec<String>, JsValue> {
+        let key = key.item("key")?;
+        let culprit = culprit.item("culprit")?;
+        let Some(culprit) = self.found(key).and_then(|found| found.culprits.get(culprit)) else {
+            return Ok(Vec::new());
+        };
+        let seen = match &self.calls[culprit.operation].outcome {
+            Outcome::Answered(answer) => answer.to_string(),
+            Outcome::Refused => "refused".to_owned(),
+            Outcome::Unknown => return Ok(Vec::new()),
+        };
+        let others = culprit.could_have_seen.iter().map(ToString::to_string);
+        Ok([seen].into_iter().chain(others).collect())
+    }
+
+    /// The most answers that `could_have_seen` gives. With so many, there may be more.
+    pub fn answers_max(&self) -> usize {
+        ANSWERS_MAX
+    }
 }
 
 impl HistoryFile {
@@ -222,7 +262,23 @@ impl HistoryFile {
                 points[point.operation] = Some(point.at);
             }
         }
-        Self { calls, lines, moments, clients, keys, key_of, points, semantics, initial: None }
+        let names = clients.iter().map(|process| format!("C{process}")).collect();
+        let initial = None;
+        Self { calls, lines, moments, clients, names, keys, key_of, points, semantics, initial }
+    }
+
+    /// Takes the clients' names from the file: Porcupine's page has negative numbers, and bars have
+    /// any names.
+    fn named_as(mut self, parsed: &Parsed) -> Self {
+        // A first value has no bar, and comes after the calls of the client that it is given to.
+        for (at, call) in parsed.history.calls.iter().enumerate().rev() {
+            let Ok(row) = self.clients.binary_search(&call.process) else { continue };
+            self.names[row] = match parsed.bars().get(at) {
+                Some(bar) if !bar.client.is_empty() => bar.client.clone(),
+                Some(_) | None => format!("C{}", parsed.client(call)),
+            };
+        }
+        self
     }
 
     fn found(&self, key: usize) -> Option<&Counterexample> {
