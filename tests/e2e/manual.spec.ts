@@ -124,8 +124,8 @@ for (const language of ['en', 'zh-CN']) {
       },
       guide.find((step) => step.kind === 'file')!,
     );
-    await expect(page.getByTestId('history-file')).toBeVisible();
-    await expectPicture(page, language, 'history', page.locator('.pane#history'));
+    await expect(page.getByTestId('history-kept')).not.toBeEmpty();
+    await expectPicture(page, language, 'history', page.locator('kvraft-history-screen'));
   });
 
   test(`a failed check of a stage, ${language} @notes`, async ({ page }) => {

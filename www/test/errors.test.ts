@@ -13,7 +13,6 @@ import { errorText, loadLanguage } from '../src/i18n/translate.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
 import { notWatching, requestOf } from '../src/own-raft/watch/request.ts';
 import { conditionIn } from '../src/simulation/run-until.ts';
-import { openedHistory } from '../src/page/history-file.ts';
 
 // Every error is explained completely in the reader's language: the examples below cause one error of each kind.
 
@@ -348,10 +347,4 @@ test('a reason that is another error is translated, too', () => {
     '`crash 1` at 9 ms cannot be done: S1 has already crashed.',
   );
   expect(errorText(error, 'zh-CN')).toBe('9 ms 时的“crash 1”无法执行：S1 已经崩溃。');
-});
-
-test('a register that begins with a value is no error, and the caption names the value', () => {
-  const file = new HistoryFile(bytes('0 :invoke :cas [0 1]\n0 :ok :cas [0 1]'));
-  expect([...file.rulings()]).toEqual([1]);
-  expect(openedHistory(file, 'h.txt').caption('en')).toContain('only if every register begins as 0');
 });

@@ -26,13 +26,15 @@ export interface Contradiction {
   readonly stuck: number;
   readonly minimal: boolean;
   readonly culprits: readonly number[];
+  /** The same calls. If they are not minimal, there may be thousands. */
+  readonly marked: ReadonlySet<number>;
 }
 
 /** Reads a contradiction from the core's numbers; undefined if the key has a valid order. */
 export function contradictionOf(key: number, words: Float64Array): Contradiction | undefined {
   const [stuck, minimal, ...culprits] = words;
   if (stuck === undefined) return undefined;
-  return { key, stuck, minimal: minimal === 1, culprits };
+  return { key, stuck, minimal: minimal === 1, culprits, marked: new Set(culprits) };
 }
 
 export class CallStore {

@@ -4,16 +4,16 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { EngineReader, OperationView } from '../engine/engine.ts';
 import { timeText } from '../i18n/translate.ts';
 import { OUTCOME, RULING, CallStore, contradictionOf, type Contradiction } from './client-calls.ts';
-import { laneAt, rowsOf, xOf, type Plot } from './lanes.ts';
+import { gutterFor, heightFor, laneAt, rowsOf, xOf, type Plot } from './lanes.ts';
 import { historySigns } from './legend.ts';
 import { barHeight, paintFocus, paintHistory, type HistoryPicture } from './paint-calls.ts';
 import type { Pen } from './canvas-and-svg-pen.ts';
 import { historyOf, type OwnedHistory } from './run-reader.ts';
-import type { Span } from './viewport.ts';
+import { within, type Span } from './viewport.ts';
 import { plotStyles } from './diagrams.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { signal } from '../ui/view-events.ts';
-import type { Sign } from './slide.ts';
+import type { Heading, Sign, Slide } from './slide.ts';
 import { RACING_FROM, TimePlot, type Look } from './time-plot.ts';
 
 /** While time runs, keys are judged at this interval in real ms, and only if they have grown by this share. */
@@ -29,6 +29,11 @@ const NEAR = 6;
 const FAR = 1e12;
 /** The most calls that are described in words. */
 const WORDS_MAX = 220;
+/** The ticks of a file that are shown at first, and those around its ends. One call after another takes 20. */
+const FILE_SPAN = 320;
+const FILE_ROOM = 5;
+/** The least height of the lanes in an exported picture of a file. */
+const FILE_HEIGHT = 360;
 
 const TICK = 'M2.5 8.5l3.5 3.5L13.5 4';
 const DIAMOND = 'M8 1.5L14.5 8L8 14.5L1.5 8Z';
@@ -42,6 +47,7 @@ type Verdict =
 export class KvraftHistory extends TimePlot {
   static override properties = {
     ...TimePlot.properties,
+    heading: { attribute: false },
     shown: { state: true },
     keys: { state: true },
     verdict: { state: true },
@@ -49,6 +55,8 @@ export class KvraftHistory extends TimePlot {
   };
   static override styles = [shared, plotStyles];
 
+  /** The words of a screen that gives the verdict itself. An exported picture has them too. */
+  declare heading: Heading | undefined;
   /** The key that is shown; undefined shows all. */
   declare shown: number | undefined;
   declare keys: readonly string[];
@@ -162,15 +170,26 @@ export class KvraftHistory extends TimePlot {
   #accuse({ key, culprits }: Contradiction): void {
     this.shown = key;
     const [first] = culprits;
-    const last = culprits.at(-1);
-    if (first === undefined || last === undefined) return;
-    const from = this.store.call[first] ?? 0;
-    const to = Math.max(from, this.store.returned[last] ?? from);
+    if (first === undefined) return;
+    const { call, returned } = this.store;
+    const from = culprits.reduce((least, at) => Math.min(least, call[at] ?? 0), call[first] ?? 0);
+    const to = culprits.reduce((most, at) => Math.max(most, call[at] ?? 0, returned[at] ?? 0), from);
     const room = Math.max(40, (to - from) * 0.25);
     if (to <= this.look.end) this.move({ from: from - room, to: to + room });
   }
 
+  /** Brings a call into sight, at a size at which its neighbours can be read, and describes it. */
+  async showCall(at: number): Promise<void> {
+    const { store, span } = this;
+    const from = store.call[at] ?? 0;
+    if (FILE_SPAN < span.to - span.from) this.move(within({ from: from - FILE_SPAN / 2, to: from + FILE_SPAN / 2 }, this.bounds()));
+    this.#focus(at);
+    await this.updateComplete;
+    this.renderRoot.querySelector('.tip')?.scrollIntoView({ block: 'nearest' });
+  }
+
   protected bounds(): Span {
+    if (this.look.file !== undefined) return { from: -FILE_ROOM, to: this.look.end };
     const end = Math.max(this.look.end, this.look.now);
     const from = this.#window === 0 || this.store.count === 0 ? 0 : Math.min(this.look.now, this.store.call[0] ?? 0);
     return { from, to: Math.max(from + 400, end + this.room(from, end)) };
@@ -178,6 +197,7 @@ export class KvraftHistory extends TimePlot {
 
   /** The latest calls. */
   protected override firstSpan(now: number): Span {
+    if (this.look.file !== undefined) return { from: now - FILE_SPAN, to: now };
     const plain = super.firstSpan(now);
     const first = this.store.call[Math.max(0, this.store.count - 12)];
     if (this.store.count === 0 || first === undefined) return plain;
@@ -194,15 +214,23 @@ export class KvraftHistory extends TimePlot {
   }
 
   protected left(): number {
-    return 40;
+    return this.#gutter(this.width);
   }
   protected right(): number {
     return this.width - 10;
   }
 
+  #gutter(width: number): number {
+    return gutterFor(this.look.file?.names ?? [], width);
+  }
+
   protected plot(): Plot {
-    const clients = this.look.file?.clients ?? this.look.view.clients.length;
-    return rowsOf(clients, this.width, this.height, this.span, 0, this.folding.folds);
+    return this.#plotIn(this.width, this.height, 0);
+  }
+
+  #plotIn(width: number, height: number, roof: number): Plot {
+    const clients = (this.look.file?.names ?? this.look.view.clients).length;
+    return rowsOf(clients, width, height, this.span, roof, this.folding.folds, this.#gutter(width));
   }
 
   #picture(plot = this.plot()): HistoryPicture | undefined {
@@ -223,20 +251,21 @@ export class KvraftHistory extends TimePlot {
       text: this.#texter(source, from, to),
       opened: this.folding.opened,
       timeless: this.look.file !== undefined,
+      names: this.look.file?.names,
     };
   }
 
   /** The labels of the visible calls, read once for a span of time. */
   #texter(source: OwnedHistory, from: number, to: number): (at: number) => string {
-    if (WORDS_MAX < to - from) return () => '';
-    const key = `${from} ${to} ${this.store.version}`;
-    if (key !== this.#texts.key) this.#texts = { key, from, all: source.operations(from, to) };
-    return (at) => {
-      const operation = this.#texts.all[at - this.#texts.from];
+    const label = (operation: OperationView | undefined): string => {
       if (operation === undefined) return '';
       const command = operation.request ? signsOf(operation.request) : operation.command;
       return operation.result === '' ? command : `${command} → ${operation.result}`;
     };
+    if (WORDS_MAX < to - from) return (at) => (this.#isCulprit(at) ? label(source.operations(at, at + 1)[0]) : '');
+    const key = `${from} ${to} ${this.store.version}`;
+    if (key !== this.#texts.key) this.#texts = { key, from, all: source.operations(from, to) };
+    return (at) => label(this.#texts.all[at - this.#texts.from] ?? source.operations(at, at + 1)[0]);
   }
 
   protected paintBase(pen: Pen): void {
@@ -272,7 +301,7 @@ export class KvraftHistory extends TimePlot {
   }
 
   #isCulprit(at: number): boolean {
-    return this.verdict.kind === 'illegal' && this.verdict.found.culprits.includes(at);
+    return this.verdict.kind === 'illegal' && this.verdict.found.marked.has(at);
   }
 
   protected hover(x: number, y: number): void {
@@ -386,7 +415,7 @@ export class KvraftHistory extends TimePlot {
     const operation = this.#source?.operations(at, at + 1)[0];
     if (operation === undefined) return [];
     const facts = {
-      client: `C${operation.client}`,
+      client: this.look.file?.names[operation.client - 1] ?? `C${operation.client}`,
       number: operation.number,
       command: operation.command,
       result: operation.result,
@@ -440,7 +469,7 @@ export class KvraftHistory extends TimePlot {
   }
 
   protected extraTools(): TemplateResult {
-    const { say, keys, shown, verdict } = this;
+    const { say, keys, shown } = this;
     const choices = [...keys.entries()];
     // Each window has the keys in another order.
     if (this.#window !== 0) choices.sort(([, a], [, b]) => (a < b ? -1 : 1));
@@ -453,6 +482,13 @@ export class KvraftHistory extends TimePlot {
               ${choices.map(([key, name]) => html`<option value=${key} .selected=${shown === key}>${name}</option>`)}
             </select>`
       }
+      ${this.heading === undefined ? this.#verdictView() : nothing}
+    `;
+  }
+
+  #verdictView(): TemplateResult {
+    const { verdict } = this;
+    return html`
       <div class="verdict ${verdict.kind === 'illegal' ? 'broken' : ''}" role="status" data-testid="verdict">
         ${
           verdict.kind === 'linearizable' || verdict.kind === 'illegal'
@@ -494,20 +530,21 @@ export class KvraftHistory extends TimePlot {
     return this.say('hi.label');
   }
   protected hint(): string {
-    return this.say('hi.hint');
+    return this.say(this.look.file === undefined ? 'hi.hint' : 'hi.hint.file');
   }
   protected emptyText(): string {
-    return this.say('hi.empty');
+    return this.say(this.look.file === undefined ? 'hi.empty' : 'hi.none');
   }
   protected signs(): readonly Sign[] {
-    return historySigns(this.say, this.folded);
+    return historySigns(this.say, this.folded, this.look.file !== undefined);
   }
   protected fileName(): string {
     return 'kvraft-history';
   }
   protected about(): string {
     const { file } = this.look;
-    if (file !== undefined) return this.say('hi.about.file', { count: this.store.count, name: file.name });
+    if (this.heading !== undefined) return `${this.heading.subtitle} · ${this.heading.title}`;
+    if (file !== undefined) return this.say('hi.about.file', { count: file.count, name: file.name });
     return this.say('hi.about', {
       count: this.store.count,
       seed: this.look.seed,
@@ -516,12 +553,21 @@ export class KvraftHistory extends TimePlot {
     });
   }
 
+  /** The ticks of a file are no times. */
+  protected override slideHead(): Omit<Slide, 'signs' | 'paint'> {
+    const { file } = this.look;
+    if (file === undefined) return super.slideHead();
+    const { title, subtitle, notes = [] } = this.heading ?? { title: file.name, subtitle: this.label() };
+    const key = this.keys.length < 2 ? undefined : this.keys[this.shown ?? -1];
+    const parts = [subtitle, ...(key === undefined ? [] : [this.say('hi.key.only', { key })]), this.say('st.title')];
+    return { title, subtitle: parts.join(' · '), notes, needs: Math.max(FILE_HEIGHT, heightFor(file.names.length)) };
+  }
+
   protected paintFile(pen: Pen, box: { top: number; width: number; height: number }): void {
-    const clients = this.look.view.clients.length;
-    const plot = rowsOf(clients, box.width - 30, box.height, this.span, box.top, this.folding.folds);
+    const plot = this.#plotIn(box.width - 30, box.height, box.top);
     const picture = this.#picture(plot);
     if (picture !== undefined) paintHistory(pen, picture);
-    if (picture === undefined || this.palette === undefined) return;
+    if (picture === undefined || this.palette === undefined || this.heading !== undefined) return;
     const { colors } = this.palette;
     const color = this.verdict.kind === 'illegal' ? colors.broken : colors.ink;
     pen.text(this.#verdictText(), plot.right - 6, box.top + 14, { color, size: 14, weight: 600, anchor: 'end' });

@@ -58,17 +58,36 @@ export function plotOf(cast: Cast, width: number, height: number, span: Span, ro
   return { ...plotted(shown, width, height, span, roof, folds), clock: cast.clock };
 }
 
-/** The same with a lane for each client, however many there are. */
-export function rowsOf(clients: number, width: number, height: number, span: Span, roof = 0, folds = Folds.NONE): Plot {
+/** The same with a lane for each client, however many there are. `left` is the room for their names. */
+export function rowsOf(clients: number, width: number, height: number, span: Span, roof = 0, folds = Folds.NONE, left = GUTTER): Plot {
   const parties = Array.from({ length: clients }, (_, i) => -(i + 1));
-  return plotted(parties, width, height, span, roof, folds);
+  return plotted(parties, width, height, span, roof, folds, left);
 }
+
+/** The width of a letter in a lane's name, at most. */
+export const NAME_LETTER = 9;
+/** The room beside a name. */
+export const NAME_MARGIN = 14;
+
+/** The room for these names in a box: a third of it at most. */
+export function gutterFor(names: readonly string[], width: number): number {
+  const longest = names.reduce((most, name) => Math.max(most, name.length), 0);
+  return Math.max(GUTTER, Math.ceil(Math.min(width / 3, longest * NAME_LETTER + NAME_MARGIN)));
+}
+
+/** The least distance between lanes at which each has its name. */
+export const NAMED_PITCH = 12;
+/** A picture grows for this many lanes. With more, it would be too large for Safari's canvas. */
+const GROWN_LANES = 220;
+
+/** The height of a box in which each of so many lanes has its name. */
+export const heightFor = (lanes: number): number => ROOF + FLOOR + NAMED_PITCH * Math.min(GROWN_LANES, lanes);
 
 /** The left and right ends of the time axis in a box. */
 export const sidesOf = (width: number): readonly [number, number] => [GUTTER, width - MARGIN];
 
-function plotted(parties: readonly number[], width: number, height: number, span: Span, roof: number, folds: Folds): Plot {
-  const [left, right] = sidesOf(width);
+function plotted(parties: readonly number[], width: number, height: number, span: Span, roof: number, folds: Folds, left = GUTTER): Plot {
+  const [, right] = sidesOf(width);
   const top = roof + ROOF;
   const bottom = Math.max(top + 40, height - FLOOR);
   const pitch = Math.min(PITCH_MAX, (bottom - top) / Math.max(1, parties.length));

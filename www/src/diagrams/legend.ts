@@ -160,12 +160,27 @@ export function spacetimeSigns(say: Say, searching = false, folding = false): re
   ];
 }
 
-export function historySigns(say: Say, folding = false): readonly Sign[] {
+/** A file has no servers. */
+export function historySigns(say: Say, folding = false, isFile = false): readonly Sign[] {
   const frame = (pen: Pen, x: number, y: number, color: string, width: number, dash: readonly number[]): void => {
     pen.line(x - 18, y - 7, x + 18, y - 7, { color, width, dash });
     pen.line(x - 18, y + 7, x + 18, y + 7, { color, width, dash });
     pen.line(x - 18, y - 7, x - 18, y + 7, { color, width });
   };
+  const ofServers: readonly Sign[] = [
+    {
+      means: say('hi.sign.faults'),
+      draw: (pen, x, y, palette) => {
+        paintSign(pen, palette, 'crashed', 0, x - 15, y);
+        paintSign(pen, palette, 'restarted', 0, x, y);
+        pen.line(x + 14, y - 9, x + 14, y + 9, { color: palette.colors.ink, width: 2, dash: [9, 3] });
+      },
+    },
+    {
+      means: say('hi.sign.elected'),
+      draw: (pen, x, y, palette) => paintSign(pen, palette, 'leader', 1, x, y),
+    },
+  ];
   return [
     {
       means: say('hi.sign.write'),
@@ -189,18 +204,7 @@ export function historySigns(say: Say, folding = false): readonly Sign[] {
       means: say('hi.sign.unknown'),
       draw: (pen, x, y, palette) => frame(pen, x, y, palette.colors.muted, 1.25, [4, 3]),
     },
-    {
-      means: say('hi.sign.faults'),
-      draw: (pen, x, y, palette) => {
-        paintSign(pen, palette, 'crashed', 0, x - 15, y);
-        paintSign(pen, palette, 'restarted', 0, x, y);
-        pen.line(x + 14, y - 9, x + 14, y + 9, { color: palette.colors.ink, width: 2, dash: [9, 3] });
-      },
-    },
-    {
-      means: say('hi.sign.elected'),
-      draw: (pen, x, y, palette) => paintSign(pen, palette, 'leader', 1, x, y),
-    },
+    ...(isFile ? [] : ofServers),
     {
       means: say('hi.sign.culprit'),
       draw: (pen, x, y, palette) => pen.rect(x - 18, y - 7, 36, 14, palette.colors.broken),

@@ -1,9 +1,9 @@
 /** Paints the clients' history: a lane for each client, a bar for each call. */
-import { fitted } from '../run/letters.ts';
+import { cutEnd, fitted } from '../run/letters.ts';
 import { paintAxis, paintGrid } from './axis.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { OUTCOME, READ, type CallStore, type Contradiction } from './client-calls.ts';
-import { xOf, type Plot } from './lanes.ts';
+import { NAME_LETTER, NAME_MARGIN, NAMED_PITCH, xOf, type Plot } from './lanes.ts';
 import { paintFaults } from './paint-faults.ts';
 import { paintFolds } from './paint-folds.ts';
 import type { Palette } from './canvas-colors.ts';
@@ -23,7 +23,9 @@ export interface HistoryPicture {
   readonly points: Float64Array;
   /** Crashes, cuts and elections during the calls. */
   readonly marks: readonly MarkView[];
-  /** The label of a call; empty if there are too many calls to read. */
+  /** The names of the clients from 1 on, if they are not C1, C2 and so on. */
+  readonly names?: readonly string[] | undefined;
+  /** The label of a call; empty if there are too many calls to read, unless it contradicts others. */
   readonly text: (at: number) => string;
   /** The quiet stretches that the reader unfolded. */
   readonly opened?: readonly Span[];
@@ -42,6 +44,9 @@ const TEXT_PITCH = 44;
 const LINE = 10;
 /** The least distance between lanes for text above its bar. In lower lanes, the text is on the bar. */
 const ABOVE_PITCH = 26;
+const TEXT_HEIGHT = 13;
+/** The most contradicting calls in sight that get labels. */
+const CULPRIT_TEXTS = 220;
 
 export function barHeight(plot: Plot): number {
   return Math.max(4, Math.min(22, Math.round(plot.pitch * 0.4)));
@@ -56,6 +61,7 @@ export function paintHistory(pen: Pen, picture: HistoryPicture): void {
   paintFaults(pen, plot, palette, picture.marks);
   for (const lane of plot.lanes) paintRow(pen, picture, -lane.party, lane.y);
   paintPoints(pen, picture);
+  if (picture.timeless) paintCulpritTexts(pen, picture);
   pen.unclip();
   paintEdges(pen, picture);
 }
@@ -79,7 +85,7 @@ function paintRow(pen: Pen, picture: HistoryPicture, client: number, y: number):
     const at = row[place] ?? 0;
     const call = store.call[at] ?? 0;
     if (plot.span.to < call) break;
-    if (contradiction?.culprits.includes(at) === true) {
+    if (contradiction?.marked.has(at) === true) {
       culprits.push(at);
       continue;
     }
@@ -103,7 +109,35 @@ function paintRow(pen: Pen, picture: HistoryPicture, client: number, y: number):
     const x2 = Math.min(plot.right + 4, xOf(plot, Math.min(1e12, store.endOf(at))));
     if (x2 < plot.left) continue;
     paintBar(pen, picture, at, x1, Math.max(x1 + 5, x2), y);
-    paintText(pen, picture, at, x1, roomUntil(picture, row[row.indexOf(at) + 1]), y);
+    if (!picture.timeless) paintText(pen, picture, at, x1, roomUntil(picture, row[row.indexOf(at) + 1]), y);
+  }
+}
+
+/**
+ * Labels the contradicting calls of a file however narrow their bars are. A label that would cover another one moves to
+ * the nearest free line, and a stroke leads to its bar.
+ */
+function paintCulpritTexts(pen: Pen, picture: HistoryPicture): void {
+  const { store, plot, palette, contradiction } = picture;
+  const { colors } = palette;
+  const visible = (contradiction?.culprits ?? []).filter((at) => (store.call[at] ?? 0) <= plot.span.to && plot.span.from <= store.endOf(at));
+  if (CULPRIT_TEXTS < visible.length) return;
+  const taken: { left: number; right: number; base: number }[] = [];
+  for (const at of visible) {
+    const y = plot.lanes[(store.client[at] ?? 0) - 1]?.y ?? 0;
+    const x = Math.max(plot.left + 2, xOf(plot, store.call[at] ?? 0));
+    const { text, width } = fitted(picture.text(at), Math.min(48, (plot.right - plot.left) / LETTER));
+    const left = Math.max(plot.left, Math.min(x, plot.right - width * LETTER));
+    const right = left + width * LETTER + 6;
+    const above = y - barHeight(plot) / 2 - 7;
+    const isFree = (base: number): boolean =>
+      plot.top - 16 <= base && base <= plot.bottom - 2 && !taken.some((other) => other.left < right && left < other.right && Math.abs(other.base - base) < TEXT_HEIGHT);
+    const below = y + barHeight(plot) / 2 + TEXT_HEIGHT + 2;
+    const base = [0, 1, 2, 3, 4, 5].flatMap((line) => [above - line * TEXT_HEIGHT, below + line * TEXT_HEIGHT]).find(isFree);
+    if (base === undefined) continue;
+    taken.push({ left, right, base });
+    if (base !== above) pen.line(x, y, x, base < y ? base + 2 : base - TEXT_HEIGHT + 2, { color: colors.broken, width: 1 });
+    pen.text(text, left, base, { color: colors.broken, size: 11.5, weight: 650, halo: colors.surface });
   }
 }
 
@@ -124,7 +158,7 @@ function paintBar(pen: Pen, picture: HistoryPicture, at: number, x1: number, x2:
   const high = barHeight(plot);
   const top = y - high / 2;
   const width = x2 - x1;
-  const guilty = contradiction?.culprits.includes(at) === true;
+  const guilty = contradiction?.marked.has(at) === true;
   const edge = guilty ? colors.broken : colors.muted;
   const reads = store.what[at] === READ;
   const open = store.outcome[at] !== OUTCOME.done;
@@ -153,7 +187,7 @@ function paintText(pen: Pen, picture: HistoryPicture, at: number, x1: number, ro
   const letters = Math.floor((room - left - 6) / LETTER);
   const hasRoom = (timeless ? LINE : TEXT_PITCH) <= plot.pitch;
   if (words === '' || !hasRoom || letters < Math.min(7, words.length)) return;
-  const guilty = contradiction?.culprits.includes(at) === true;
+  const guilty = contradiction?.marked.has(at) === true;
   const shown = fitted(words, 1.05 * letters).text;
   const isAbove = ABOVE_PITCH <= plot.pitch;
   const above = barHeight(plot) / 2 + (plot.pitch < TEXT_PITCH ? 4 : 7);
@@ -198,13 +232,20 @@ function paintPoints(pen: Pen, picture: HistoryPicture): void {
 }
 
 /** The lane names and the axis. */
-function paintEdges(pen: Pen, { plot, palette: { colors }, timeless }: HistoryPicture): void {
+function paintEdges(pen: Pen, { store, plot, palette: { colors }, timeless, names, contradiction }: HistoryPicture): void {
   pen.rect(0, plot.top - 20, plot.left - 6, plot.bottom - plot.top + 20, colors.surface);
   const size = plot.pitch < 24 ? 10 : 13;
-  for (const { party, y } of plot.lanes) {
-    if (plot.pitch < 11 && party % 5 !== 0) continue;
-    const style = { color: colors.ink, size, weight: 650, anchor: 'end' as const };
-    pen.text(`C${-party}`, plot.left - 9, y + size * 0.36, style);
+  const letters = Math.floor((plot.left - NAME_MARGIN) / NAME_LETTER);
+  const style = { color: colors.ink, size, weight: 650, anchor: 'end' as const };
+  // If not all names fit, those of the contradicting clients come first, and then every fifth.
+  const isDense = plot.pitch < NAMED_PITCH - 1;
+  const accused = new Set(isDense && timeless ? contradiction?.culprits.map((at) => -(store.client[at] ?? 0)) : []);
+  const lanes = isDense ? [...plot.lanes.filter(({ party }) => accused.has(party)), ...plot.lanes.filter(({ party }) => party % 5 === 0)] : plot.lanes;
+  const taken: number[] = [];
+  for (const { party, y } of lanes) {
+    if (isDense && taken.some((other) => Math.abs(other - y) < size)) continue;
+    taken.push(y);
+    pen.text(cutEnd(names?.[-party - 1] ?? `C${-party}`, names ? letters : Infinity), plot.left - 9, y + size * 0.36, style);
   }
   if (!timeless) paintAxis(pen, plot, colors);
 }

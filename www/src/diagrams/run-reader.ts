@@ -1,7 +1,7 @@
 /** What these views read from a run. */
 import type { EngineReader, HistoryFile, OperationView } from '../engine/engine.ts';
 import { RECORD } from '../engine/event-codes.ts';
-import type { CallSource } from './client-calls.ts';
+import { CALL, type CallSource } from './client-calls.ts';
 import type { Source } from './event-store.ts';
 
 export interface OwnedSource extends Source {
@@ -60,7 +60,10 @@ export function historyOf(engine: EngineReader): OwnedHistory {
 export interface FileHistory {
   /** The file. */
   readonly name: string;
-  readonly clients: number;
+  /** The names of the clients from 1 on. */
+  readonly names: readonly string[];
+  /** The number of calls, without the first values of registers. */
+  readonly count: number;
   /** The last moment; moments stand ten ticks apart, since every tool has another unit. */
   readonly end: number;
   /** Reads it from the beginning. */
@@ -90,5 +93,6 @@ export function fileHistory(record: HistoryFile, name: string): FileHistory {
       free: () => {},
     };
   };
-  return { name, clients: record.clients(), end: record.end(), open };
+  const count = record.calls(0, record.count()).filter((line, at) => at % CALL === 1 && 0 < line).length;
+  return { name, names: record.client_names(), count, end: record.end(), open };
 }

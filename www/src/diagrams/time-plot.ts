@@ -16,7 +16,7 @@ import { foldAt, lengthText, paintFoldFocus } from './paint-folds.ts';
 import { readPalette, type Palette } from './canvas-colors.ts';
 import { CanvasPen, type Pen } from './canvas-and-svg-pen.ts';
 import { PlotGestures } from './plot-gestures.ts';
-import { paintSlide, slideAsPng, slideAsSvg, type Sign } from './slide.ts';
+import { slideAsPng, slideAsSvg, type Sign, type Slide } from './slide.ts';
 import type { FileHistory } from './run-reader.ts';
 import { sayIn, type Say } from './diagram-texts.ts';
 import { SPAN_MIN, lengthOf, paged, panned, showing, within, zoomed, type Span } from './viewport.ts';
@@ -288,7 +288,8 @@ export abstract class TimePlot extends Translated {
     }
     if (this.unsettled) this.#refold(now);
     this.span = this.#along(within);
-    if (!this.following) return;
+    // A file has no present moment.
+    if (!this.following || this.look.file !== undefined) return;
     const follows = (span: Span, bounds: Span, ruler: Ruler): Span =>
       playing
         ? paged(span, ruler.place(now), 1000 <= lengthOf(span) || speed < 1 ? speed : 0, bounds)
@@ -365,6 +366,7 @@ export abstract class TimePlot extends Translated {
 
   /** Switches folding on or off. */
   fold(on: boolean): void {
+    if (this.look.file !== undefined) return;
     this.folded = on;
     this.folding.turn(on);
     this.unfocus();
@@ -575,17 +577,18 @@ export abstract class TimePlot extends Translated {
 
   override render(): TemplateResult {
     const { say } = this;
+    const isFile = this.look.file !== undefined;
     return html`
       <div class="tools" role="toolbar" aria-label=${this.label()}>
         ${this.extraTools()}
-        <button class="plain fold" aria-pressed=${this.folded} aria-label=${say('st.fold')} title=${say('st.fold.label', { what: this.quietText() })} @click=${() => this.fold(!this.folded)} data-testid="fold">
+        <button class="plain fold" ?hidden=${isFile} aria-pressed=${this.folded} aria-label=${say('st.fold')} title=${say('st.fold.label', { what: this.quietText() })} @click=${() => this.fold(!this.folded)} data-testid="fold">
           <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${FOLD_SIGN}></path></svg>
         </button>
         <span class="gap"></span>
         <span class="pair"><button class="plain" @click=${() => this.zoom(1.6)} aria-label=${say('st.out')} title=${say('st.out')} data-testid="zoom-out">−</button>
         <button class="plain" @click=${() => this.zoom(1 / 1.6)} aria-label=${say('st.in')} title=${say('st.in')} data-testid="zoom-in">+</button></span>
         <button class="plain all" @click=${() => this.all()} title=${say('st.all.label')} data-testid="zoom-all">${say('st.all')}</button>
-        <button class="plain" aria-pressed=${this.following} @click=${() => (this.following ? (this.following = false) : this.follow())} title=${say('st.follow.label')} data-testid="follow">${say('st.follow')}</button>
+        <button class="plain" ?hidden=${isFile} aria-pressed=${this.following} @click=${() => (this.following ? (this.following = false) : this.follow())} title=${say('st.follow.label')} data-testid="follow">${say('st.follow')}</button>
         <button class="plain" aria-expanded=${this.sheet === 'legend'} @click=${() => this.toggle('legend')} title=${say('st.legend.label')} data-testid="legend-button">${say('st.legend')}</button>
         <button class="plain" aria-expanded=${this.sheet === 'export'} @click=${() => this.toggle('export')} title=${say('st.export.label')} data-testid="export-button">${say('st.export')}</button>
  ${this.modest ? nothing : html`<button class="plain widen" aria-pressed=${this.wide} aria-label=${say('st.wide')} title=${say(this.wide ? 'st.narrow' : 'st.wide')} @click=${() => signal(this, 'lab-widen', null)} data-testid="widen">
@@ -681,27 +684,29 @@ export abstract class TimePlot extends Translated {
 
   // Export.
 
-  #slide(pen: Pen): void {
-    const { palette, say, look, span } = this;
-    if (palette === undefined) return;
+  /** The words of an exported picture, and the height that it needs. */
+  protected slideHead(): Omit<Slide, 'signs' | 'paint'> {
+    const { say, look, span } = this;
     const times = { from: this.timeText(span.from), to: this.timeText(span.to), now: this.timeText(look.now) };
-    paintSlide(pen, palette, {
+    return {
       title: look.story === '' ? `${this.label()} · ${this.t('header.seed')} ${look.seed}` : look.story,
       subtitle: `${say('st.title.part', times)} · ${say('st.title')}`,
-      signs: this.slideSigns(),
-      paint: (box) => this.paintFile(pen, box),
-    });
+    };
+  }
+
+  #slide(): Slide {
+    return { ...this.slideHead(), signs: this.slideSigns(), paint: (pen, box) => this.paintFile(pen, box) };
   }
 
   /** The picture as an SVG file. */
   svg(): string {
-    return slideAsSvg((pen) => this.#slide(pen), this.label(), this.about());
+    return slideAsSvg(this.#slide(), this.palette ?? readPalette(this.renderRoot, undefined), this.label(), this.about());
   }
 
   async #export(kind: 'svg' | 'png'): Promise<void> {
     this.sheet = undefined;
     const file = `${this.fileName()}.${kind}`;
-    const blob = kind === 'svg' ? new Blob([this.svg()], { type: 'image/svg+xml' }) : await slideAsPng((pen) => this.#slide(pen));
+    const blob = kind === 'svg' ? new Blob([this.svg()], { type: 'image/svg+xml' }) : await slideAsPng(this.#slide(), this.palette ?? readPalette(this.renderRoot, undefined));
     if (blob === null) return;
     download(blob, file);
     this.says = this.say('st.exported', { file });

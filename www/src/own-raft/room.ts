@@ -4,7 +4,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import type { ActionRuns } from '../player/actions.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
-import { ADDRESS, NO_SOLUTIONS, showInAddress } from '../ui/room-address.ts';
+import { ADDRESS, isRoom, NO_SOLUTIONS, showInAddress } from '../ui/room-address.ts';
 import { commonStyles } from './common.styles.ts';
 import { door, type DoorActions } from './intake/door.ts';
 import { isScript } from './program/dropped.ts';
@@ -127,6 +127,7 @@ export class KvraftOwnRaft extends Translated {
     const trial = this.#live.isShown ? undefined : await trialOf(this.#intake);
     const [script, editor] = [given.length === 1 ? given.find(({ name }) => isScript(name)) : undefined, this.#editor];
     if (editor !== undefined && script !== undefined) return this.#editDropped(editor, script, trial);
+    const showedRun = editor?.showsRun === true;
     if (editor !== undefined && given.length > 0) editor.showsRun = true;
     const others = await this.#live.sift(given);
     const isAskedFor = this.#live.wish !== undefined;
@@ -135,6 +136,8 @@ export class KvraftOwnRaft extends Translated {
       await (others === given ? this.#intake.open(files, handles) : this.#intake.open(others));
       this.#openings--;
     }
+    // The file has opened outside the room, which stays as it was.
+    if (editor !== undefined && !isRoom()) editor.showsRun = showedRun;
     const { program } = this.#intake.program ?? {};
     // The editor must not show one text while another one runs.
     if (this.#editor !== undefined && program !== undefined && program !== before) {

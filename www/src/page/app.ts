@@ -20,7 +20,8 @@ import { bugName, fetchExhibits, storyId, type Exhibit } from '../dialogs/bug-ca
 import { readOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import { paintInWorker } from '../cluster/painter-thread.ts';
 import { textsContext } from '../ui/translated.ts';
-import type { OpenedHistory } from './history-file.ts';
+import type { HistoryHost } from './history-host.ts';
+import { isHistory } from '../ui/room-address.ts';
 import { appStyles } from './app.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { printStyles } from './print.styles.ts';
@@ -87,7 +88,7 @@ export class KvraftApp extends LitElement implements PageState {
     wide: { state: true },
     problems: { state: true },
     trouble: { state: true },
-    historyFile: { state: true },
+    showsHistory: { reflect: true, type: Boolean },
     selection: { state: true },
     allEvents: { state: true },
     searching: { state: true },
@@ -108,7 +109,7 @@ export class KvraftApp extends LitElement implements PageState {
   declare problems: readonly OptionProblem[];
   declare trouble: Trouble | undefined;
   declare note: TextKey | undefined;
-  declare historyFile: OpenedHistory | undefined;
+  declare showsHistory: boolean;
   declare selection: Selection | undefined;
   declare allEvents: boolean;
   declare searching: boolean;
@@ -148,6 +149,7 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #address = new AddressBar(this, this.#screen, () => this.#place());
   #editor: FigureHost | undefined;
   #offer: ReplayOffer | undefined;
+  #history: HistoryHost | undefined;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
   /** The bugs whose names were last requested. */
@@ -172,7 +174,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.wide = false;
     this.problems = problems;
     this.trouble = undefined;
-    this.historyFile = undefined;
+    this.showsHistory = false;
     this.selection = undefined;
     this.allEvents = false;
     this.searching = false;
@@ -260,6 +262,30 @@ export class KvraftApp extends LitElement implements PageState {
     return file === undefined ? this.#ownRaft.openPlace(false) : this.#ownRaft.open([file]);
   }
 
+  async openHistory(bytes: Uint8Array, name: string): Promise<void> {
+    await (await this.#fetchHistory()).open(bytes, name);
+  }
+
+  async #fetchHistory(): Promise<HistoryHost> {
+    const { HistoryHost } = await import('./history-host.ts');
+    return (this.#history ??= new HistoryHost(this, this.#run, () => {
+      this.#ownRaft.hide();
+      this.#beside.close();
+    }));
+  }
+
+  /** Once it is fetched, the host follows the address itself. The page has a note for a part that cannot be fetched. */
+  readonly #followHistory = (): void => {
+    if (!isHistory()) return;
+    // Otherwise the address bar would replace the fragment meanwhile.
+    this.showsHistory = true;
+    this.#fetchHistory().catch(() => (this.showsHistory = false));
+  };
+
+  get isCovered(): boolean {
+    return this.own || this.showsHistory;
+  }
+
   openBuild(): Promise<void> {
     return this.#ownRaft.openPlace(true);
   }
@@ -267,6 +293,7 @@ export class KvraftApp extends LitElement implements PageState {
   async followWrite(): Promise<void> {
     await this.ready;
     if (this.own) this.#ownRaft.back();
+    this.#history?.leave();
     if (this.#run.title !== '' || this.#run.guide !== undefined) await this.#opener.leaveScenario();
     if (this.#run.clients === 0) this.#run.open.restart({ servers: this.#run.start.servers, clients: 2 });
     await this.#layout.follower.begin('append');
@@ -287,6 +314,8 @@ export class KvraftApp extends LitElement implements PageState {
     this.addEventListener('keydown', redirectStrayKey, { signal, capture: true });
     window.addEventListener('hashchange', this.#ownRaft.followAddress, { signal });
     window.addEventListener('popstate', this.#ownRaft.followHistory, { signal });
+    window.addEventListener('popstate', this.#followHistory, { signal });
+    this.#followHistory();
     window.addEventListener('beforeprint', this.#onPrint, { signal });
   }
 
@@ -322,15 +351,16 @@ export class KvraftApp extends LitElement implements PageState {
     const isLesson = !this.#layout.isShown;
     const title = this.#layout.titleOfSteps;
     return html`
-      ${title === undefined ? this.#header(t) : stepsBar(title, this.#leaveSteps, this.#actions.header, t)}
+      ${this.showsHistory ? this.#history?.bar(this.#actions.header) : title === undefined ? this.#header(t) : stepsBar(title, this.#leaveSteps, this.#actions.header, t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
-        ${this.own ? nothing : [title === undefined ? wayBack(run, this.#openLesson) : nothing, this.#offer?.render(title !== undefined), this.#keeper.render()]}
+        ${this.isCovered ? nothing : [title === undefined ? wayBack(run, this.#openLesson) : nothing, this.#offer?.render(title !== undefined), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${isLesson || this.own ? nothing : brokenBar(run.faults.map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
+        ${isLesson || this.isCovered ? nothing : brokenBar(run.faults.map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
       </div>
       ${announcer}
       <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#layout.slide?.render() : this.#layout.follower.isFollowing ? followedCall(this.#layout) : wholePage(this, this.#layout, this.#contents(t))}</main>
+      ${this.showsHistory ? this.#history?.render() : nothing}
       ${this.#parts < PARTS ? nothing : this.#above(t)}
     `;
   }
@@ -397,7 +427,7 @@ export class KvraftApp extends LitElement implements PageState {
         view: loaded(html`<kvraft-inspector class="scroll more" tabindex="0" role="group" aria-label=${t('inspect.label')} opens ?closable=${!this.#layout.choices.has('inspect')}></kvraft-inspector>`),
       },
       'space-time': { view: html`<kvraft-spacetime .theme=${theme} .wide=${wide} .found=${this.found}></kvraft-spacetime>` },
-      history: { view: html`${this.#fileBar(t)}<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },
+      history: { view: html`<kvraft-history .theme=${theme} .wide=${wide}></kvraft-history>` },
       events: { view: html`${this.searching ? search : nothing} ${loaded(html`<kvraft-events></kvraft-events>`)}`, beside: this.#eventTools(t) },
       console: { view: loaded(html`<kvraft-console></kvraft-console>`) },
       judges: { view: loaded(html`<kvraft-judges class="more" .act=${this.#actions.judges} .hasGivenLogs=${!!this.#run.story?.logs}></kvraft-judges>`) },
@@ -461,16 +491,6 @@ export class KvraftApp extends LitElement implements PageState {
     this.#layout.shown.open(panel === 'stores' ? 'logs' : panel);
   }
 
-  /** The name of the history file, and the way back to the run. */
-  #fileBar(t: Translate): TemplateResult | typeof nothing {
-    const file = this.historyFile;
-    if (file === undefined) return nothing;
-    return html`<p class="file" data-testid="history-file">
-      <span>${file.caption(this.language)}</span>
-      <button @click=${() => this.#opener.closeHistory()}>${t('history.back')}</button>
-    </p>`;
-  }
-
   /** Fetches the names of the run's bugs once for each set of them. Until then, their ids are shown. */
   protected override willUpdate(): void {
     this.#provider.setValue((this.#run.t = translator(this.language)));
@@ -527,12 +547,12 @@ export class KvraftApp extends LitElement implements PageState {
     const { caption, isSlide } = this.#layout;
     const isWholePage = 0 < captions.list.length && !captions.isPresented;
     const inRun = { caption, isSlide, isWholePage, step: this.#lessons.step };
-    return { ...inRun, beside: this.#beside.shown, isInRoom: this.own, lang: this.language, theme: this.theme };
+    return { ...inRun, beside: this.#beside.shown, isInRoom: this.isCovered, lang: this.language, theme: this.theme };
   }
 
   /** What Space does; undefined where it is not the page's key. */
   #spaceRun(): (() => void) | undefined {
-    if (this.own) return undefined;
+    if (this.isCovered) return undefined;
     // Playing would end following.
     if (this.#layout.follower.isFollowing) return () => this.#actions.run('next-caption');
     return this.guided === 'lesson' ? () => this.shownActions().play?.(1) : () => this.#actions.run('play');
@@ -541,6 +561,7 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #alwaysActions: ActionRuns = { palette: () => this.#actions.run('palette'), help: () => this.#actions.run('help') };
 
   shownActions(): ActionRuns {
+    if (this.showsHistory) return this.#alwaysActions;
     if (!this.own && this.guided !== 'lesson') return this.#screen.actions;
     const shown = this.renderRoot.querySelector<KvraftOwnRaft | KvraftLesson>(this.own ? 'kvraft-own-raft' : 'kvraft-lesson');
     return { ...this.#alwaysActions, ...shown?.actions };
@@ -548,7 +569,7 @@ export class KvraftApp extends LitElement implements PageState {
 
   readonly #onKey = (event: KeyboardEvent): void => {
     if (this.#dialogs.isModalOpen) return;
-    if (!this.own && this.guided !== 'lesson') return onPageKey(event, this, this.#screen.actions, this.#actions.run);
+    if (!this.isCovered && this.guided !== 'lesson') return onPageKey(event, this, this.#screen.actions, this.#actions.run);
     // The reader's own Raft has its own keys. A lesson has none while a dialog covers it.
     const isInLesson = !this.own && this.renderRoot.querySelector(':popover-open') === null;
     onPageKey(event, this, isInLesson ? this.shownActions() : this.#alwaysActions);

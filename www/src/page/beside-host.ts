@@ -71,6 +71,10 @@ export class BesideHost implements ReactiveController {
     if (error !== undefined) this.#page.trouble = { name: bug, error };
   }
 
+  close(): void {
+    this.#dialog?.close();
+  }
+
   #show(shown: RunChoices['beside']): void {
     this.shown = shown;
     this.#page.requestUpdate();
@@ -87,7 +91,7 @@ export class BesideHost implements ReactiveController {
     if (beside !== undefined && history.state === ENTRY) return void this.openOrTell(beside, at);
     // An update would rewrite the address, before the page has read a link that was typed there.
     if (this.shown === undefined) return;
-    this.#dialog?.close();
+    this.close();
     this.#show(undefined);
   };
 }

@@ -56,7 +56,9 @@ export class FigureHost implements ReactiveController {
   }
 
   get #isShown(): boolean {
-    return (this.#asks || this.#run.draft !== undefined) && !this.#page.own && this.#page.guide?.kind !== 'lesson';
+    return (
+      (this.#asks || this.#run.draft !== undefined) && !this.#page.isCovered && this.#page.guide?.kind !== 'lesson'
+    );
   }
 
   get #editor(): KvraftFigureEditor | null {

@@ -64,7 +64,6 @@ export class LessonHost {
     const page = this.#page;
     const open = async (): Promise<void> => {
       const guide = await openGuide(this.#run, kind, id, page.language, left);
-      this.#opener.closeHistory();
       this.#show(guide);
     };
     return this.#opener.try(id, open, tell);
@@ -99,8 +98,6 @@ export class LessonHost {
       this.#hasWarned = true;
       this.#page.note = 'note.progress-refused';
     }
-    // A lesson would hide a history that was dropped on it.
-    if (guide?.kind === 'lesson' && this.#page.historyFile !== undefined) void this.#opener.leaveScenario();
     if (guide !== undefined && (place !== guide.kind || id !== guide.id)) this.#show(undefined);
     else if (guide?.kind === 'challenge' && identity !== this.#identity) {
       this.#identity = identity;

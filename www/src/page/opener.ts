@@ -1,6 +1,5 @@
 /** Opens what the reader provides or chooses: files, links, scenarios, client histories. */
 import { prepareFor } from '../engine/answers.ts';
-import { loadTools } from '../engine/engine.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import type { StartOptions } from '../engine/settings.ts';
 import { reducedMotion } from '../screen/controls.ts';
@@ -65,7 +64,7 @@ export class Opener {
   /** Plays the run that was opened, unless the reader should start it. */
   start(): void {
     const page = this.#page;
-    const waits = reducedMotion.matches || page.own || page.historyFile !== undefined || this.#run.guide?.place === 'lesson';
+    const waits = reducedMotion.matches || page.own || this.#run.guide?.place === 'lesson';
     if (!waits && !this.#run.captions.isChosen) this.#run.playback.play();
   }
 
@@ -75,7 +74,7 @@ export class Opener {
       const { readBrought } = await import('./brought.ts');
       const found = await readBrought(this.#run, brought, name);
       if (found.kind === 'run') return this.openWanted(found.wanted);
-      if (found.kind === 'history') return this.#openHistory(found.bytes, name);
+      if (found.kind === 'history') return this.#page.openHistory(found.bytes, name).then(() => 'paused');
       return this.#page.openOwnRaft(new File([found.bytes as BlobPart], name));
     };
     return this.try(name, open, tell);
@@ -114,21 +113,7 @@ export class Opener {
   async #show(record: RunRecord, options?: OpenOptions): Promise<boolean> {
     if (record.origin.kind === 'file') await prepareFor(record.origin.json);
     this.#page.selection = undefined;
-    this.closeHistory();
     return this.#run.open.record(record, options);
-  }
-
-  /** Shows a client history from a file, and pauses the run. */
-  async #openHistory(bytes: Uint8Array, name: string): Promise<void> {
-    const [{ historyFile }, { openedHistory }] = await Promise.all([loadTools(), import('./history-file.ts')]);
-    this.#page.historyFile = openedHistory(historyFile(bytes), name);
-    this.#run.playback.pause();
-    this.#page.choose('history');
-  }
-
-  closeHistory(): void {
-    this.#page.historyFile = undefined;
-    this.#run.playback.invalidate();
   }
 
   /** That note ends with its run. */

@@ -33,7 +33,7 @@ export class OwnRaftHost {
   /** Whether the last step through the history has been followed already. */
   #isFollowed = false;
   /** What the laboratory showed at the last update, and whether its first run has begun. */
-  #seen: { readonly engine?: unknown; readonly historyFile?: unknown } = {};
+  #seen: unknown;
   #hasStarted = false;
 
   constructor(page: PageState, run: SimulatedRun, opener: Opener) {
@@ -68,7 +68,7 @@ export class OwnRaftHost {
     page.own = true;
     this.#run.playback.pause();
     if (!isRoom()) {
-      this.#before = location.hash;
+      this.#before = page.showsHistory ? '' : location.hash;
       history.pushState(ENTRY, '', files === undefined ? this.#inside : ADDRESS);
     }
     this.#inside = ADDRESS;
@@ -127,7 +127,7 @@ export class OwnRaftHost {
     if (this.#isFollowed) return;
     if (isRoom()) return void this.open();
     const isBack = this.#page.own && location.hash === this.#before;
-    this.#hide();
+    this.hide();
     if (!isBack) this.#opener.followAddress();
   };
 
@@ -140,14 +140,15 @@ export class OwnRaftHost {
 
   #leave(): void {
     if (!this.#page.own) return;
-    if (isRoom()) this.#inside = location.hash;
-    this.#hide();
+    this.hide();
     history.pushState(null, '', location.pathname + location.search + this.#before);
   }
 
-  #hide(): void {
+  /** Leaves the entries of the history as they are. */
+  hide(): void {
     const page = this.#page;
     if (!page.own) return;
+    if (isRoom()) this.#inside = location.hash;
     page.own = false;
     void page.updateComplete.then(() => page.renderRoot.querySelector<HTMLElement>('button.own')?.focus());
   }
@@ -157,12 +158,11 @@ export class OwnRaftHost {
     void this.#opener.try('', () => this.#opener.openWanted({ servers: 5, clients: 2, file: scenario, place: { at: at || undefined } }));
   };
 
-  /** A lesson, a scenario, a bug or a history that is opened from the header is to be seen. */
+  /** A lesson, a scenario or a bug that is opened from the header is to be seen. */
   hostUpdate(): void {
     const { engine } = this.#run;
-    const { historyFile } = this.#page;
-    const isNew = this.#hasStarted && (engine !== this.#seen.engine || historyFile !== this.#seen.historyFile);
-    this.#seen = { engine, historyFile };
+    const isNew = this.#hasStarted && engine !== this.#seen;
+    this.#seen = engine;
     if (!isNew || !this.#page.own) return;
     this.#leave();
     this.#opener.start();

@@ -183,7 +183,7 @@ export class PageActions {
       bookmarks: this.#run.bookmarks.list,
       bugs: this.#run.shownBugs,
       language: this.#page.language,
-      isCovered: this.#page.own || this.#page.guide?.kind === 'lesson',
+      isCovered: this.#page.isCovered || this.#page.guide?.kind === 'lesson',
     }),
     complete: (line, cursor) => this.#screen.run.complete(line, cursor),
     run: this.run,

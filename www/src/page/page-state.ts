@@ -11,7 +11,6 @@ import type { OptionProblem, Theme } from '../simulation/url-options.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
 import type { PagePanel } from '../screen/panels.ts';
 import type { Selection } from '../ui/view-events.ts';
-import type { OpenedHistory } from './history-file.ts';
 
 export interface PageState extends LitElement {
   /** Resolves when the first run has begun, or loading has failed. */
@@ -29,8 +28,6 @@ export interface PageState extends LitElement {
   trouble: Trouble | undefined;
   /** A short note for the reader. */
   note: TextKey | undefined;
-  /** A client history from a file, shown in place of the run's. */
-  historyFile: OpenedHistory | undefined;
   selection: Selection | undefined;
   /** Whether the list shows all events, not only important ones. */
   allEvents: boolean;
@@ -52,6 +49,12 @@ export interface PageState extends LitElement {
   /** Shows that room, with a file if one is given. */
   openOwnRaft(file?: File): Promise<void>;
   openBuild(): Promise<void>;
+  /** Whether a history from a file is shown in place of the simulator. */
+  showsHistory: boolean;
+  /** Shows such a history. Throws a `LabError`. */
+  openHistory(bytes: Uint8Array, name: string): Promise<void>;
+  /** Whether the room or a history is shown. */
+  readonly isCovered: boolean;
   /** Leaves what has no store of the reader's, sends a Put, and follows it. */
   followWrite(): Promise<void>;
   /** Opens the editor of figures. */

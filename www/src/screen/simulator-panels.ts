@@ -1,5 +1,4 @@
 /** Fills the views that need the simulator: its events, its checkers, the inspector and the diagrams. */
-import type { FileHistory } from '../diagrams/run-reader.ts';
 import type { Look } from '../diagrams/time-plot.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Selection } from '../ui/view-events.ts';
@@ -11,8 +10,6 @@ const COUNTED = 500;
 
 interface Choices {
   readonly selection: Selection | undefined;
-  /** A client history from a file, shown in place of the run's. */
-  readonly historyFile?: FileHistory | undefined;
 }
 
 export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices: Choices): void {
@@ -50,11 +47,7 @@ export function addSimulatorPanels(screen: ClusterScreen<SimulatedRun>, choices:
   screen.lists.push(together(events, checkers), inspector);
   screen.eachFrame.push(
     screen.part('kvraft-spacetime', (view, { jump }) => view.show(lookOf(run, screen.moment), jump)),
-    screen.part('kvraft-history', (view, { jump }) => {
-      const [look, file] = [lookOf(run, screen.moment), choices.historyFile];
-      if (file === undefined) view.show(look, jump);
-      else view.show({ ...look, file, now: file.end, end: file.end, playing: false, marks: [], story: file.name });
-    }),
+    screen.part('kvraft-history', (view, { jump }) => view.show(lookOf(run, screen.moment), jump)),
   );
 }
 

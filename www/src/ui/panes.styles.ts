@@ -15,7 +15,7 @@ export const paneStyles = css`
     font-size: var(--size-1);
     line-height: 1.25;
   }
-  .pane > :not(.head, .file, .stores-note, kvraft-search) {
+  .pane > :not(.head, .stores-note, kvraft-search) {
     flex: 1 1 0;
     min-height: 0;
   }
@@ -97,13 +97,6 @@ export const paneStyles = css`
   }
   kvraft-search[active] + kvraft-events {
     display: none;
-  }
-  .file {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--gap-2);
-    align-items: center;
-    padding-block: 0.25rem;
   }
   .time {
     position: sticky;

@@ -1,14 +1,18 @@
-/** The addresses of the room. A link to the run of a program has more after them. */
+/** The addresses of the room, and of a history from a file. A link to the run of a program has more after them. */
 
 export const ADDRESS = '#own-raft';
 /** The room with its editor. */
 export const BUILD = '#build';
+
+/** Before the id of a kept history. It is no link, and says so. */
+export const HISTORY = '#only-in-this-browser=';
 
 /** The state of an entry that the room has added. As with every text as a state, the tab's last run lies below it. */
 const INNER_ENTRY = 'in-own-raft';
 
 export const isBuild = (hash = location.hash): boolean => hash.split('&')[0] === BUILD;
 export const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS || isBuild(hash);
+export const isHistory = (): boolean => location.hash.startsWith(HISTORY);
 
 /** A teacher's link with this offers no solutions. Each later address of the room keeps it. */
 export const NO_SOLUTIONS = '&solutions=off';

@@ -80,6 +80,9 @@ export const diagram = {
   'hi.label': "Clients' history",
   'hi.hint':
     'A lane for each client, a bar for each call. Left and right arrows go from call to call, up and down to another client. Enter goes to the start of the call, Shift Enter to its end. Plus and minus zoom, Page Up and Page Down scroll, F follows the current moment. Q folds the times without calls: arrows stop at a fold, Enter unfolds it, Shift Q folds it again.',
+  'hi.hint.file':
+    'A lane for each client, a bar for each call. Left and right arrows go from call to call, up and down to another client. Plus and minus zoom, Page Up and Page Down scroll.',
+  'hi.key.only': 'only the key {key}',
   'hi.empty': 'No client has called yet. Try: put x 1',
   'hi.key.all': 'All keys',
   'hi.key.label': 'Keys',
@@ -109,7 +112,7 @@ export const diagram = {
   'hi.sign.faults': 'a server crashes, restarts; a cut',
   'hi.sign.elected': 'a server becomes leader',
   'hi.sign.culprit': 'cannot be ordered',
-  'hi.line': 'Line {number}: {command} → {result}',
+  'hi.line': '{client}, line {number}: {command} → {result}',
   'hi.about.file': 'History of {count, plural, one {{count} call} other {{count} calls}} in {name}.',
   'hi.about': 'History of {count, plural, one {{count} call} other {{count} calls}}, seed {seed}, {from} to {to}.',
 } as const;

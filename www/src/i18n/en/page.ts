@@ -271,5 +271,4 @@ export const page = {
   'console.reset': 'Back to the start, with seed {seed}.',
   'console.not-ready': 'The simulation is not loaded yet.',
   'story.drop-here': 'Drop the scenario, link, history, trace or log to open it',
-  'history.back': 'Back to the run',
 } as const;

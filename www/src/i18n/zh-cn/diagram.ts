@@ -81,6 +81,8 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'hi.label': '客户端历史',
   'hi.hint':
     '每个客户端一条泳道，每次调用一个条。左右方向键逐个调用移动，上下方向键换客户端。回车前往其开始，Shift 加回车前往其结束。加减号缩放，Page Up、Page Down 移动，F 跟随。Q 折叠没有调用的时段：方向键会停在折叠处，回车展开，Shift Q 重新折叠。',
+  'hi.hint.file': '每个客户端一条泳道，每次调用一个条。左右方向键逐个调用移动，上下方向键换客户端。加减号缩放，Page Up、Page Down 移动。',
+  'hi.key.only': '只显示键 {key}',
   'hi.empty': '还没有客户端调用。试试：put x 1',
   'hi.key.all': '所有键',
   'hi.key.label': '键',
@@ -109,7 +111,7 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'hi.sign.faults': '服务器崩溃、重启；网络被切断',
   'hi.sign.elected': '一台服务器成为领导者',
   'hi.sign.culprit': '无法排序',
-  'hi.line': '第 {number} 行：{command} → {result}',
+  'hi.line': '{client}，第 {number} 行：{command} → {result}',
   'hi.about.file': '{name} 中 {count} 次调用的历史。',
   'hi.about': '{count} 次调用的历史，种子 {seed}，{from} 至 {to}。',
 };

@@ -268,5 +268,4 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'console.reset': '回到起点，种子 {seed}。',
   'console.not-ready': '模拟器尚未加载。',
   'story.drop-here': '松开以打开场景、链接、历史、轨迹或日志',
-  'history.back': '回到这次模拟',
 };

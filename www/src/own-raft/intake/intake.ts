@@ -175,10 +175,15 @@ export class Intake {
     this.#end(signal);
   }
 
-  /** Opens a file that the browser has kept. It is read as a trace or a log, whatever its name. */
+  /** Opens a file that the browser has kept. Unless it is a history, it is read as a trace or a log, whatever its name. */
   async restore(file: KeptFile, spot?: Spot): Promise<void> {
     const signal = this.#begin();
     try {
+      if (file.isHistory === true) {
+        const passed = await this.#pass(file.blob, file.name);
+        if (typeof passed !== 'string') throw passed;
+        return this.#end(signal);
+      }
       const found = await read({ ...file, time: Date.now() }, this.#reporter(file.name, signal), signal);
       this.program = undefined;
       this.#hold(found, undefined);

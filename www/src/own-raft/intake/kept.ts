@@ -18,11 +18,13 @@ export interface Spot {
   readonly at?: string | undefined;
 }
 
-/** A trace or a log as it was dropped, with the source that has joined it. None of it is ever run. */
+/** A trace, a log or a history as it was dropped, with the source that has joined it. None of it is ever run. */
 export interface KeptFile {
   readonly id: string;
   readonly name: string;
   readonly blob: Blob;
+  /** Whether it is a history, which has a screen outside the room. */
+  readonly isHistory?: boolean | undefined;
   readonly isOneCluster: boolean;
   readonly sources: readonly File[];
   /** For the trace of a live run in this page: how a program of the same kind repeats that run. */
@@ -90,7 +92,7 @@ export type Refusal = 'too-large' | 'refused' | 'deleted';
  * If it `wasKept` and is gone, the reader has deleted it, here or in another tab.
  */
 export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal | undefined> {
-  const { id, name, blob, isOneCluster, sources, again, time } = file;
+  const { id, name, blob, isHistory, isOneCluster, sources, again, time } = file;
   const size = sources.reduce((sum, source) => sum + source.size, blob.size);
   let refusal: Refusal | undefined;
   const put = (store: IDBObjectStore): IDBRequest => {
@@ -105,7 +107,8 @@ export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal
       const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
       const places = isSample(name) ? 0 : KEPT_MAX - 1;
       for (const other of others) if (!staying.slice(0, places).includes(other)) store.delete(other.id);
-      store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time, ...(again && { again }) });
+      const more = { ...(again && { again }), ...(isHistory === true && { isHistory }) };
+      store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time, ...more });
     };
     return all;
   };
