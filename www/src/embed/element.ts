@@ -391,14 +391,17 @@ export class KvraftLab extends Base implements KvraftApi {
     else this.#figure?.suspend();
   }
 
-  /** Printing may start the figure at any moment, and then waits for no file. So typed text fetches its reader now. */
+  /** Printing may start the figure at any moment, and then waits for no file. So typed text, a link or a file fetches its reader now. */
   #awaitIdle(): void {
     whenIdle(this.#loadForPrint);
     const isPlain = ['history', 'plain', 'ask'].some((name) => this.hasAttribute(name));
-    if (this.#text('loading') === 'lazy' || !(isPlain || this.hasAttribute('logs'))) return;
+    const isTyped = isPlain || this.hasAttribute('logs');
+    const isNamed = ['own', 'name'].includes(this.#currentOptions().source.kind);
+    if (this.#text('loading') === 'lazy' || (isNamed && !isTyped)) return;
     // The figure reports a failure when it starts.
     const fetchParts = async (): Promise<void> => {
-      await (await import('./typed-parts.ts')).loadAnswers();
+      const { fetchReader, loadAnswers } = await import('./typed-parts.ts');
+      await Promise.all([isPlain || fetchReader(), isTyped && loadAnswers()]);
       if (isPlain) plainModule ??= await import('./plain-figure.ts');
     };
     fetchParts().catch(() => undefined);

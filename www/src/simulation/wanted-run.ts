@@ -1,6 +1,6 @@
 /** Makes a record of the run that a URL or an element asks for. No DOM. */
 import { prepareFor } from '../engine/answers.ts';
-import { mistake } from '../engine/errors.ts';
+import { mistake, once } from '../engine/errors.ts';
 import { settingsOf, trimmed, type Settings } from '../engine/settings.ts';
 import { FIRST_FORM } from '../run/command.ts';
 import { reconfigured, reseeded } from './changed-origin.ts';
@@ -34,7 +34,7 @@ export function wantedIn(options: PageOptions, source: Pick<Wanted, 'link' | 'fi
 }
 
 /** Links and the reader's files need code that the first load does without. */
-export const fetchReader = (): Promise<typeof import('./received-run.ts')> => import('./received-run.ts');
+export const fetchReader = once(() => import('./received-run.ts'));
 
 /** Throws a `LabError`. */
 export async function wantedRun(run: SimulatedRun, wanted: Wanted): Promise<Received> {
