@@ -13,7 +13,7 @@ const core = await loadCore();
 test('random requests write short words, which a link repeats; a number of keys brings the unique values back', () => {
   const engine = core.start({ seed: '42', servers: 5, clients: 2 });
   const commands = () => engine.operations().map(({ command }) => command);
-  engine.run(linesOf('work', { view: EMPTY_VIEW, loss: 0, isWorking: false, commands: [] })![0]!);
+  engine.run(linesOf('work', { view: EMPTY_VIEW, loss: 0, repairs: [], isWorking: false, commands: [] })![0]!);
   engine.seek(1500);
   engine.run('all work 10 20');
   engine.seek(3000);

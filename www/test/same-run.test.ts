@@ -143,7 +143,7 @@ async function actAtRandom(run: SimulatedRun, dice: Dice) {
     () => (run.key = dice.pick(WORDS)),
     () => run.captions.go(dice.below(run.captions.list.length)) && (run.captions.isPresented = true),
   ];
-  for (let left = dice.below(14); 0 < left; left--) await dice.pick(actions)();
+  for (let left = dice.below(14); 0 < left; left--) await Promise.resolve(dice.pick(actions)());
   run.travel.readView();
 }
 
@@ -156,7 +156,9 @@ function facts(run: SimulatedRun, withPlace = true) {
     setup: { members: start.servers, ...JSON.parse(setupOf(engine!.export())) },
     belongsTo: { id, reseeded, title, guide, lesson, slides: run.captions.list.length },
     steps: engine!.ownSteps().map(({ at, after, line }) => [at, after, line]),
-    ...{ form, key, bookmarks: bookmarks.list },
+    form,
+    key,
+    bookmarks: bookmarks.list,
     ...(withPlace && {
       place: placeToShare(run),
       now: [run.now, engine!.hash(), engine!.actionCount(), run.actedAt],

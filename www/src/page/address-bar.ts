@@ -69,7 +69,7 @@ export class AddressBar implements ReactiveController {
       run.branch,
       run.playback.playing,
       run.narrator.introduction,
-      JSON.stringify([this.#place(), run.bookmarks.list, run.key]),
+      JSON.stringify([this.#place(), run.station(), run.bookmarks.list, run.key]),
     ];
     const isSame = subject.every((each, i) => each === this.#subject[i]) && location.href === this.#url;
     if (isSame) return this.#followMoment();

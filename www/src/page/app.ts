@@ -294,9 +294,10 @@ export class KvraftApp extends LitElement implements PageState {
     await this.ready;
     if (this.own) this.#ownRaft.back();
     this.#history?.leave();
-    if (this.#run.title !== '' || this.#run.guide !== undefined) await this.#opener.leaveScenario();
+    const leaves = this.#run.title !== '' || this.#run.guide !== undefined;
+    if (leaves) await this.#opener.leaveScenario();
     if (this.#run.clients === 0) this.#run.open.restart({ servers: this.#run.start.servers, clients: 2 });
-    await this.#layout.follower.begin('append');
+    await this.#layout.follower.begin('append', leaves);
   }
 
   async makeFigure(): Promise<void> {

@@ -28,6 +28,10 @@ export class FollowHost implements ReactiveController {
     this.#history = history;
     onSignal(page, 'lab-follow', (call) => void this.begin({ ...call, station: 1 }));
     onSignal(page, 'lab-open', ({ server }) => void this.open(server));
+    history.onstation = (wish) => {
+      if (wish === undefined) this.close();
+      else if (!this.isFollowing) void this.resume(wish);
+    };
     page.addController(this);
   }
 
@@ -45,8 +49,11 @@ export class FollowHost implements ReactiveController {
     (await this.fetch())?.open(server);
   }
 
-  /** Follows a call in a new entry of the history. The page's buttons send an Append, because it would show if that ran twice. */
-  async begin(wish: FollowPlace | 'append'): Promise<void> {
+  /**
+   * Follows a call in a new entry of the history, unless leaving a lesson for it has added one. The page's buttons send
+   * an Append, because it would show if that ran twice.
+   */
+  async begin(wish: FollowPlace | 'append', hasEntry = false): Promise<void> {
     const { playback } = this.#screen.run;
     const plays = playback.playing || wish === 'append';
     playback.pause();
@@ -54,7 +61,7 @@ export class FollowHost implements ReactiveController {
     if (rows === undefined) return;
     const call = wish === 'append' ? rows.sendWrite(wish) : wish;
     if (call === undefined || !rows.has(call)) return this.#begun(false);
-    if (!this.isFollowing) this.#history.branchOff({ follows: true }, plays);
+    if (!this.isFollowing && !hasEntry) this.#history.branchOff({ follows: true }, plays);
     this.#begun(rows.follow(call));
   }
 

@@ -23,6 +23,8 @@ export class Opener {
   /** The run that the page's note is about. */
   #noted: unknown;
   #watched: Origin | undefined;
+  /** That of the last run that was opened at a moment or a station. */
+  #placed: Origin | undefined;
 
   constructor(page: PageState, run: SimulatedRun) {
     this.#page = page;
@@ -95,8 +97,16 @@ export class Opener {
 
   async openWanted(wanted: Wanted): Promise<'paused' | void> {
     const record = await this.recordOf(wanted);
+    const isPlaced = record.place?.at !== undefined || record.place?.follow !== undefined;
+    this.#placed = isPlaced ? record.origin : undefined;
     const isOpen = await this.#show(record);
-    if (!isOpen || record.place?.at !== undefined || record.place?.follow !== undefined) return 'paused';
+    if (isOpen) this.history.noteBrought();
+    if (!isOpen || isPlaced) return 'paused';
+  }
+
+  /** Whether the present run was opened to stay at its place. */
+  get isPlaced(): boolean {
+    return this.#placed === this.#run.origin;
   }
 
   /** `wanted` is the URL's run, which release 0.1.5 did not keep. Returns false if the reader has opened another run meanwhile. */

@@ -109,7 +109,6 @@ export class OwnRaftHost {
     const error = await this.#opener.open(new Uint8Array(await content.arrayBuffer()), name, false);
     if (error !== undefined) return error;
     this.#leave();
-    if (kind === 'scenario' && this.#run.now === 0) this.#opener.start();
     return 'opened';
   };
 
@@ -154,7 +153,6 @@ export class OwnRaftHost {
   }
 
   readonly #play = (scenario: string, at: number): void => {
-    this.#leave();
     void this.#opener.try('', () => this.#opener.openWanted({ servers: 5, clients: 2, file: scenario, place: { at: at || undefined } }));
   };
 
@@ -165,7 +163,7 @@ export class OwnRaftHost {
     this.#seen = engine;
     if (!isNew || !this.#page.own) return;
     this.#leave();
-    this.#opener.start();
+    if (!this.#opener.isPlaced) this.#opener.start();
   }
 
   readonly #moved = (): void => this.#page.requestUpdate();

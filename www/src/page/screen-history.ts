@@ -6,9 +6,11 @@ import type { ReactiveController } from 'lit';
 import { LabError } from '../engine/errors.ts';
 import { nextTask } from '../engine/next-task.ts';
 import { isRoom } from '../ui/room-address.ts';
-import { hasKeptWork, isLong, type KeptRun } from '../simulation/kept-run.ts';
+import type { FollowPlace } from '../simulation/follow-place.ts';
+import { hasKeptWork, isEarlier, isLong, type KeptRun } from '../simulation/kept-run.ts';
 import { guideOf, type Origin } from '../simulation/origin.ts';
 import type { OpenOptions, SimulatedRun } from '../simulation/simulated-run.ts';
+import { readOptions } from '../simulation/url-options.ts';
 import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
 import {
@@ -29,6 +31,8 @@ export interface Aside {
   readonly hasFailed?: boolean;
   /** Whether the present run has taken its place: `here` in this entry, or `before` by leaving the entry that has it. */
   readonly replaced?: 'here' | 'before';
+  /** The number of actions with which the present run came, if it was brought as a link or a file. */
+  readonly brought?: number;
 }
 
 /** `history.state` of these entries. The room and the comparison of two runs have entries without `screen`. */
@@ -67,6 +71,8 @@ export class ScreenHistory implements ReactiveController {
   hasReturned = false;
   /** Opens a lesson again. `url` is that of its entry. */
   reopen: (id: string, url: string) => unknown = () => {};
+  /** Shows the station of an entry that has the same run as the one before, or none. */
+  onstation: (place: FollowPlace | undefined) => void = () => {};
 
   readonly #page: PageState;
   readonly #run: SimulatedRun;
@@ -96,6 +102,7 @@ export class ScreenHistory implements ReactiveController {
     this.#run = run;
     this.#open = open;
     run.onleave = (next, isAgain) => this.#onLeave(next, isAgain);
+    run.isReplacedLast = () => this.#asides.at(-1)?.brought === this.#actionCount;
     run.takeBack = () => {
       const aside = this.#asides.filter(({ replaced }) => replaced).at(-1);
       return aside !== undefined && this.takeAside(aside.screen);
@@ -116,6 +123,18 @@ export class ScreenHistory implements ReactiveController {
 
   hostUpdated(): void {
     if (history.state === null && !this.#page.own) amendEntry(this.#entry);
+  }
+
+  get #actionCount(): number {
+    return this.#run.engine?.records().reduce((sum, { steps }) => sum + steps.length, 0) ?? 0;
+  }
+
+  /** A link or a file has opened, so Undo goes back to the run before it until the reader acts. */
+  noteBrought(): void {
+    const newest = this.#asides.at(-1);
+    if (newest?.replaced === undefined) return;
+    this.#asides = [...this.#asides.slice(0, -1), { ...newest, brought: this.#actionCount }];
+    this.#amend();
   }
 
   get #entry(): Entry {
@@ -161,7 +180,8 @@ export class ScreenHistory implements ReactiveController {
     const attempt = this.#asides.filter(isAttempt).at(-1);
     if (attempt !== undefined)
       [this.#noted, this.#asides] = [attempt.screen, this.#asides.filter((each) => each !== attempt)];
-    const kept = runOf(attempt?.screen) ?? runAtStart(this.#screen, location.search + location.hash);
+    const stored = runOf(attempt?.screen) ?? runAtStart(this.#screen, location.search + location.hash);
+    const kept = typeof stored === 'object' ? withStation(stored, location.href) : stored;
     // A damaged run of release 0.1.5 may be that of any tab.
     if (kept === undefined || (kept === 'damaged' ? history.state === null : kept.isIntroduction)) return undefined;
     const isLesson = kept !== 'damaged' && kept.origin !== undefined && guideOf(kept.origin)?.place === 'lesson';
@@ -208,15 +228,13 @@ export class ScreenHistory implements ReactiveController {
     this.#amend();
   }
 
-  /** Opens an offered run in this entry, and returns whether it could. */
+  /** Opens an offered run, and returns whether it could. A run that was left comes back in a new entry, so that Back stays. */
   async takeAside(screen: number, goesOn?: OpenOptions['goesOn']): Promise<boolean> {
     const kept = runOf(screen);
+    const isAgain = !this.#asides.some((aside) => aside.screen === screen && aside.replaced === 'before');
+    const options = { isAgain, ...(goesOn && { goesOn }) };
     try {
-      if (
-        kept === undefined ||
-        !(await this.#open({ ...kept, playing: false }, { isAgain: true, ...(goesOn && { goesOn }) }))
-      )
-        return false;
+      if (kept === undefined || !(await this.#open({ ...kept, playing: false }, options))) return false;
     } catch (error) {
       if (!(error instanceof LabError)) throw error;
       this.#asides = this.#asides.map((aside) => (aside.screen === screen ? { screen, hasFailed: true } : aside));
@@ -329,8 +347,9 @@ export class ScreenHistory implements ReactiveController {
   }
 
   async #show(screen: number, entry: Entry, url: string): Promise<void> {
-    if (screen === this.#screen) return;
-    const kept = runOf(screen);
+    if (screen === this.#screen) return this.onstation(stationIn(url));
+    const stored = runOf(screen);
+    const kept = stored && withStation(stored, url);
     // The browser has left the entry that says whether this run is offered.
     const present = this.#awaited?.screen === this.#screen ? undefined : this.#present(this.#run.playback.playing);
     if (present !== undefined) keepRun(this.#screen, present)?.allowLeaving();
@@ -358,6 +377,15 @@ export class ScreenHistory implements ReactiveController {
     if (this.#run.identity === identity) this.#withoutScenario();
   }
 }
+
+function stationIn(url: string): FollowPlace | undefined {
+  const { follow } = readOptions(new URL(url).search).options;
+  return follow === 'write' ? undefined : follow;
+}
+
+/** Up to release 0.1.7, a followed call had the `screen` of its run, and its station was only in the URL. */
+const withStation = (kept: KeptRun, url: string): KeptRun =>
+  isEarlier(kept) ? { ...kept, follow: stationIn(url) } : kept;
 
 function hasWorkAt(screen: number | undefined): boolean {
   const kept = runOf(screen);

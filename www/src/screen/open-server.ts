@@ -73,11 +73,13 @@ export class OpenServer {
       };
     };
     screen.amendRows = (rows) => this.#read(rows);
-    screen.run.station = () => (this.following?.engine === screen.run.engine ? this.place : undefined);
+    screen.run.station = () => this.following && this.place;
   }
 
+  /** A call of an earlier run is no longer followed. */
   get following(): Following | undefined {
-    return this.#whatIf?.following;
+    const following = this.#whatIf?.following;
+    return following?.engine === this.#run.engine ? following : undefined;
   }
 
   get place(): FollowPlace | undefined {
@@ -250,7 +252,7 @@ export class OpenServer {
   }
 
   #update(): void {
-    const { following } = this;
+    const following = this.#whatIf?.following;
     const { engine, playback } = this.#run;
     const { run, action, jump, events } = this.#changes();
     if (run) this.#chosen = undefined;

@@ -24,7 +24,7 @@ export class Bookmarks {
    */
   add(tick: number, name: string): void {
     const others = this.list.filter((each) => each.tick !== tick);
-    const added = [...others, { tick, name: wellFormed([...name].slice(0, NAME_MOST).join('')) }];
+    const added = [...others, { tick, name: wellFormed(Array.from(name).slice(0, NAME_MOST).join('')) }];
     this.list = added.sort((a, b) => a.tick - b.tick).slice(-BOOKMARKS_MOST);
   }
 

@@ -32,17 +32,18 @@ interface PlacedLine {
  * Throws a `LabError`.
  */
 export async function earlierRecord(core: Core, kept: EarlierRun, wanted?: RunRecord): Promise<RunRecord> {
-  const { moment, key, isPresented } = kept;
+  const { moment, key, isPresented, follow } = kept;
   const base = kept.origin === undefined ? wanted : { origin: originOf(kept.origin, kept) };
   if (base?.origin.kind === 'file') await prepareFor(base.origin.json);
   const common = { key, form: key === undefined ? undefined : { client: 1, key, value: 'hello' } };
   const bookmarks = base && bookmarksOf(core, base.origin);
   for (const beginning of base === undefined ? [] : await beginningsOf(core, base, moment.link)) {
     const record = await inTasks(repeat(core, beginning, moment), (portion) => portion());
-    if (record !== undefined) return { ...record, ...common, bookmarks, place: { ...record.place, isPresented } };
+    if (record !== undefined)
+      return { ...record, ...common, bookmarks, place: { ...record.place, isPresented, follow } };
   }
   const { place, id } = (base && guideOf(base.origin)) ?? {};
-  const { record } = await linkedRun(core, moment.link, { place: { at: moment.tick }, challenge: place && id });
+  const { record } = await linkedRun(core, moment.link, { place: { at: moment.tick, follow }, challenge: place && id });
   const { link: _link, record: _record, ...hash } = moment;
   return { ...record, ...common, bookmarks, hash };
 }
@@ -89,8 +90,15 @@ function* repeat(core: Core, beginning: RunRecord, moment: EarlierRun['moment'])
     if (record !== undefined) yield* runLines(engine, record);
     const hashes = engine.branches().map(({ hash }) => hash);
     if (record !== undefined && hashes.join() !== record.branches.map(({ hash }) => hash).join()) return undefined;
+    // The way to the moment completes its tick, within which the branch may end.
+    const seen = record && engine.records();
     if (!(yield* reaches(engine, moment))) return undefined;
-    return { origin: beginning.origin, branches: engine.records(), branch: engine.branch(), place: momentOf(engine) };
+    return {
+      origin: beginning.origin,
+      branches: seen ?? engine.records(),
+      branch: engine.branch(),
+      place: momentOf(engine),
+    };
   } catch (error) {
     if (error instanceof LabError) return undefined;
     throw error;

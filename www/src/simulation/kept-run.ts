@@ -2,7 +2,7 @@
 import type { BranchRecord } from '../engine/branch-record.ts';
 import type { BranchView } from '../engine/engine.ts';
 import { fieldsOf, type Fields } from '../storage/browser.ts';
-import { hasWork, UNASKED_EVENTS_MAX, type RunHash, type RunRecord } from './run-record.ts';
+import { hasWork, UNASKED_EVENTS_MAX, type Place, type RunHash, type RunRecord } from './run-record.ts';
 
 interface Playing {
   readonly playing: boolean;
@@ -24,6 +24,8 @@ export interface EarlierRun extends Playing {
   readonly settings?: Fields | undefined;
   readonly key?: string | undefined;
   readonly isPresented?: boolean | undefined;
+  /** From the URL of its entry. */
+  readonly follow?: Place['follow'];
 }
 
 export type KeptRun = (RunRecord & Playing) | EarlierRun;

@@ -58,6 +58,9 @@ export async function savedRun(core: Core, json: string, context: Context): Prom
   const script = core.normalised(json);
   const { page, ...rest } = fieldsOf(JSON.parse(json.trim()));
   const { opens, checksum, branches, branch } = fieldsOf(page);
+  // Without actions, an end belongs to the scenario.
+  if (page === undefined && 'until' in rest && !('steps' in rest))
+    return { record: { origin: { kind: 'file', json }, place: context.place } };
   if (typeof opens !== 'string' || checksum !== checksumOf(rest)) {
     const record = await recordOf(core, script, readLink(''), context, page === undefined ? json : script);
     return { record, note: branches === undefined ? undefined : 'note.file-edited' };

@@ -133,7 +133,7 @@ function readBookmark(text: string): Bookmark | undefined {
   const [tick, written] = halves(text, ':');
   const name = written === undefined ? undefined : decoded(written);
   if (!/^\d{1,15}$/.test(tick) || name === undefined) return undefined;
-  return { tick: Number(tick), name: [...name].slice(0, NAME_MOST).join('') };
+  return { tick: Number(tick), name: Array.from(name).slice(0, NAME_MOST).join('') };
 }
 
 function halves(text: string, separator: string): readonly [string, string | undefined] {

@@ -63,6 +63,8 @@ export class SimulatedRun implements Simulation, Branching {
     const { previous } = this.#earlier;
     return previous !== undefined && this.open.record(previous, { isAgain: true });
   };
+  /** Whether the reader's last step has replaced another run by this one. */
+  isReplacedLast = (): boolean => false;
   /** The station of the call that the screen follows. */
   station: () => FollowPlace | undefined = () => undefined;
   /** Called before the core executes a line. */
@@ -425,10 +427,13 @@ export class SimulatedRun implements Simulation, Branching {
 
   #undoNow(): ReturnType<Branching['undo']> {
     const { identity } = this;
+    const goBack = (): ReturnType<Branching['undo']> =>
+      after(this.takeBack(), (isBack) => (isBack ? { time: this.now } : undefined));
+    if (this.isReplacedLast()) return goBack();
     return after(this.travel.undo(this.#opened?.linesOfActions), (undone) => {
       if (undone === undefined || this.identity !== identity) return 'interrupted';
       if (undone.line !== undefined) return { line: undone.line, time: this.now };
-      return after(this.takeBack(), (isBack) => (isBack ? { time: this.now } : undefined));
+      return goBack();
     });
   }
 
