@@ -9,6 +9,7 @@ import { codeOf, editorOf, write } from './editor.ts';
 import { kept, test, update } from './host.ts';
 import { expect, type Locator, type Page } from './lab.ts';
 import { examine } from './live.ts';
+import { formOf, momentOf, openFile, reload, started, workOf } from './run-ways.ts';
 import { hunting } from './wasm-modules.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -43,9 +44,11 @@ const FAILING_RUN = [
 /** Hunts a program that always fails, and returns the line of its finding. */
 async function hunt(page: Page, version: number) {
   const panel = page.locator('kvraft-hunt');
+  const isOnFinding = await panel.getByRole('listitem').first().isVisible();
   await giveFile(page, `${version}.wasm`, hunting(FAILING_RUN));
-  await examine(page);
-  await panel.getByRole('button', { name: 'Hunt' }).click();
+  // A build that is dropped on a finding hunts at once.
+  if (!isOnFinding) await examine(page);
+  if (!isOnFinding) await panel.getByRole('button', { name: 'Hunt' }).click();
   await expect(panel).toContainText(/[1-9]\d* runs, /);
   await panel.getByRole('button', { name: 'Stop' }).click();
   await expect(panel.getByRole('status')).toContainText('1 bug in');
@@ -488,4 +491,112 @@ test('what release 0.1.6 stored opens whole @tools @journey', async ({ context, 
   }
   await visit('embed.html?seed=5&session=mine&lang=en');
   expect(await ask(page, 'return { time: it.time, hash: it.state.hash }')).toEqual(stored.figure);
+});
+
+test.describe('what release 0.1.7 stored opens whole:', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  /** `run` and `key` are what that release showed. An entry without a run is the one before Follow or Experiment. */
+  type Entry = { about: string; url: string; state: object; run?: object; key?: string; words?: string };
+  const stored = JSON.parse(readFileSync(new URL('./stored-0.1.7.json', import.meta.url), 'utf8'));
+  const all: readonly Entry[] = stored.entries;
+
+  /** Gives the tab all of the storage and these entries of its history, and loads the last one. */
+  async function load(page: Page, entries: readonly Entry[]) {
+    await page.goto('./icon.svg');
+    await page.evaluate(
+      (given) => {
+        Object.assign(localStorage, given.local);
+        Object.assign(sessionStorage, given.session);
+        for (const { state, url } of given.entries) history.pushState(state, '', `./${url}`);
+      },
+      { local: stored.local, session: stored.session, entries },
+    );
+    if (0 < entries.length) await reload(page);
+  }
+
+  async function expectShown(page: Page, { about, run, key, words }: Entry) {
+    await expect.poll(async () => ({ ...(await momentOf(page)), ...(await workOf(page)) }), about).toEqual(run);
+    if (key !== undefined) await expect.poll(() => formOf(page), about).toMatchObject({ key });
+    if (words !== undefined) await expect(page.getByTestId('headline'), about).toHaveText(words);
+    if (about === 'a challenge') await expect(page.getByTestId('moves')).toContainText('Actions: 2');
+    await expect(page.getByTestId('note').or(page.getByTestId('kept-run')), about).toHaveCount(0);
+  }
+
+  for (const [i, entry] of all.entries()) {
+    if (entry.run === undefined) continue;
+    test(`${entry.about}, also after a second reload`, async ({ page }) => {
+      await load(page, all.slice(0, i + 1));
+      await expectShown(page, entry);
+      await reload(page);
+      await expectShown(page, entry);
+    });
+  }
+
+  test('each entry behind Back @journey', async ({ page }) => {
+    await load(page, all);
+    for (const entry of all.slice(0, -1).reverse()) {
+      await page.goBack();
+      if (entry.about === 'before Experiment') await expect(page.getByTestId('lesson-words')).toBeVisible();
+      else if (entry.about === 'before Follow') {
+        await expect(page.getByTestId('store-put'), 'Back ends following').toBeVisible();
+        expect(await workOf(page)).toMatchObject({ branches: [{ end: 900 }] });
+      } else await expectShown(page, entry);
+    }
+  });
+
+  test('the sessions of figures, also after a second reload', async ({ page }) => {
+    await load(page, []);
+    const shown = () => ask(page, 'return { time: it.time, hash: it.state.hash }');
+    for (const { url, ...figure } of stored.figures) {
+      await page.goto(`./${url}`);
+      expect(await shown(), url).toEqual(figure);
+      await page.reload();
+      expect(await shown(), url).toEqual(figure);
+    }
+  });
+
+  test('a text in Build, a stage, a hunt and a lesson @tools @journey', async ({ page }) => {
+    await load(page, []);
+    const versions = {
+      'a text in Build': 2,
+      'a passed stage': 1,
+      'the findings of a hunt': 1,
+      'the progress in a lesson': 1,
+    };
+    for (const [name, version] of Object.entries(versions)) {
+      await page.goto('./icon.svg');
+      await page.goto(`./${WORK[name]!.url}`);
+      await started(page);
+      await expect.poll(() => WORK[name]!.read(page, version), name).toBe(version);
+    }
+  });
+
+  test('a link, a file and the tag of an HTML file', async ({ page }) => {
+    const { link, file, tag } = stored;
+    const bookmarks = [{ tick: 900, name: 'sent' }];
+    await page.goto(`./${link.link}`);
+    await started(page);
+    expect(await momentOf(page)).toEqual(link.run);
+    expect(await workOf(page)).toMatchObject({ bookmarks });
+    await openFile(page, { name: 'kvraft-figure.html', buffer: Buffer.from(tag.text) });
+    await expect.poll(() => momentOf(page)).toEqual(tag.run);
+    expect(await workOf(page)).toMatchObject({ bookmarks, branches: [{ end: 1500, hash: link.run.hash }] });
+    await openFile(page, { name: 'kvraft-session.json', buffer: Buffer.from(file.text) });
+    await expect.poll(() => momentOf(page)).toEqual(file.run);
+
+    await page.goto('./404.html');
+    await page.setContent(`<script type="module" src="embed/kvraft-lab.js"></script>${tag.text}`);
+    expect(tag.run).toMatchObject(await ask(page, 'return { time: it.time, hash: it.state.hash }'));
+  });
+
+  test('a hand-in, which is judged if the URL names its challenge', async ({ page }) => {
+    const { link, run } = stored.handIn;
+    await page.goto(`./?lang=en${link}`);
+    await ask(page, `it.seek(${run.time})`);
+    expect(await momentOf(page)).toEqual(run);
+    await page.goto(`./?challenge=two-leaders&lang=en${link}`);
+    await expect(page.getByTestId('solved')).toBeVisible();
+    expect(await momentOf(page)).toEqual(run);
+  });
 });
