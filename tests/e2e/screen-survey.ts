@@ -18,6 +18,12 @@ export interface Survey {
   readonly isPlaying: boolean;
   readonly time: number;
   readonly hash: string;
+  /** The number of the slide that is shown. */
+  readonly slide: number | undefined;
+  /** Whether the run belongs to no scenario, lesson or challenge. */
+  readonly isPlain: boolean;
+  /** Whether Follow finds a request, and so sends none. */
+  readonly hasCall: boolean;
   readonly controls: readonly Control[];
   /** The number of drawn facts that were compared with the run, and those that differ. */
   readonly compared: number;
@@ -112,6 +118,9 @@ export function survey(app: KvraftApp): Survey {
     isPlaying: app.playing,
     time: app.time,
     hash: app.hash,
+    slide: mode === 'slide' ? run.captions.index + 1 : undefined,
+    isPlain: run.title === '' && run.guide === undefined && run.lesson === undefined,
+    hasCall: mode !== 'own' && run.callToFollow() !== undefined,
     controls,
     compared: facts.length,
     differences,
