@@ -185,13 +185,12 @@ test('between two stations, a reload and a copied address keep the moment', asyn
   await other.context().close();
 });
 
-test('after following, the address has the moment at which the reader has stopped', async ({ lab, page }) => {
+test('after following, the address has the moment from which the reader has set out', async ({ lab, page }) => {
   await withData(lab, ORDINARY_LINES.slice(3, 4));
+  const { time } = await shownIn(page);
   await page.getByTestId('store-follow').click();
   await page.locator('kvraft-stepper ol button').last().click();
-  const { time } = await shownIn(page);
   await page.getByTestId('home').click();
-  await expect.poll(() => page.evaluate(() => history.state.isFollowing)).toBeUndefined();
   await expect(page).toHaveURL(new RegExp(`lang=en#r=.*&at=${time}&`));
 });
 

@@ -30,14 +30,14 @@ test('a shared link opens at its moment with the whole run, and an action there 
   const moment = () => lab.ask((app) => [app.time, app.hash, app.playing]);
   const shared = await moment();
   await lab.dialog('share');
-  await expect(page.getByTestId('link')).toHaveValue(/&at=700&h=/);
+  await expect(page.getByTestId('link')).toHaveValue(/&at=700&f=.*&h=/);
   const link = await page.getByTestId('link').inputValue();
   await page.getByTestId('link-at-moment').uncheck();
-  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+&h=[\w.]+$/);
+  await expect(page.getByTestId('link')).toHaveValue(/#r=[\w-]+&f=[^&]+&h=[\w.]+$/);
   await page.goto('about:blank');
   await lab.open(new URL(link).hash);
   expect(await moment()).toEqual(shared);
-  await expect(page.getByTestId('story-length')).toHaveText('1 500 ms');
+  await expect(page.getByTestId('scrubber')).toHaveAttribute('aria-valuemax', '1500');
   await expect(page.locator('[data-sign=crashed]')).toHaveCount(1);
 
   await lab.ask((app) => {

@@ -132,6 +132,7 @@ for (const [place, address, part] of [
 
 test('a pasted or packed history is among the kept files, and only in this browser @details', async ({
   browser,
+  uncaught,
   lab,
   page,
 }) => {
@@ -151,7 +152,7 @@ test('a pasted or packed history is among the kept files, and only in this brows
   await expect(culprits(page)).toHaveCount(3);
   await expect(page).toHaveURL(url);
 
-  const other = await browser.newPage();
+  const other = await uncaught.watch(await browser.newContext()).newPage();
   await other.goto(url);
   await expect(other.getByText('ask the sender for the file')).toBeVisible();
   await other.getByTestId('history-back').click();

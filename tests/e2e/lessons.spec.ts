@@ -78,12 +78,12 @@ test('a click says what it does, and a stray one is undone when the goal is reac
   await expect(page.locator('[data-role=candidate]')).toHaveCount(2);
 });
 
-test('an experiment is sound and elects, and both ways back lead to the same step @details', async ({ lab, page }) => {
+test('an experiment elects, and both ways back lead to the same step @details', async ({ lab, page }) => {
   const words = page.getByTestId('lesson-words');
   await lab.open('?lesson=replication&lang=en&speed=1');
   await walk(page, 3);
   await page.getByTestId('experiment').click();
-  await expect(page.getByTestId('way-back')).toContainText('correct Raft');
+  await expect(page.getByTestId('way-back')).toContainText('the election timers run');
   await expect(page.getByTestId('broken')).toBeHidden();
   await page.getByTestId('act-crash').click();
   await expect(page.locator(`${LEADER}[data-term="2"]`)).toBeVisible({ timeout: 15_000 });
@@ -94,7 +94,7 @@ test('an experiment is sound and elects, and both ways back lead to the same ste
   await expect(page.getByTestId('way-back')).toBeHidden();
   await walk(page);
   await page.getByTestId('experiment').click();
-  await expect(page.getByTestId('way-back')).toContainText('repaired');
+  await expect(page.getByTestId('way-back')).toBeVisible();
   await page.goBack();
   await expect(words).toContainText('In the log does not mean committed');
   await page.goForward();

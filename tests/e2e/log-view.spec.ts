@@ -7,7 +7,7 @@ const AN_HOUR = 'AaQYP3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJjbGllbnRzIjo1MCwic2VlZCI
 /** A log of more than `entries` entries, quickly made by busy clients. */
 async function longLog(lab: LabPage, entries: number): Promise<number> {
   await lab.page.goto('about:blank'); // opening the same address again would not load the page
-  await lab.open(`?lang=en#r=${AN_HOUR}`);
+  await lab.open(`?lang=en#r=${AN_HOUR}&s=${AN_HOUR}&own=0`);
   await lab.leader();
   await lab.ask((app) => {
     app.pause();

@@ -54,7 +54,7 @@ test('a newly opened page starts a new run, and so does one whose stored data we
 
 for (const [name, strip, spoil] of [
   ['no record', 'note', `'{'`],
-  ['damaged', 'kept-run', `kept.replace(/"link":"...../, '"link":"AAAAA').replace(/"hash":"...../, '"hash":"00000')`],
+  ['damaged', 'kept-run', `kept.replace('"servers":5', '"servers":99')`],
 ] as const) {
   test(`a run that cannot be restored stays stored, and the page says so: ${name}`, async ({ lab, page }) => {
     await lab.open('?seed=42&lang=en&speed=1/4');

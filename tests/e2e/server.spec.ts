@@ -126,7 +126,10 @@ for (const [kind, id] of [
   });
 }
 
-test('a blocked request says what it waits for, and a new value is a new request @details', async ({ lab, page }) => {
+test('a blocked request says what it waits for, and an unsent value is not followed @details', async ({
+  lab,
+  page,
+}) => {
   await lab.open(PAUSED);
   await page.getByTestId('store-follow').click();
   await whatIf(page, 'no-majority');
@@ -140,7 +143,7 @@ test('a blocked request says what it waits for, and a new value is a new request
   await page.getByTestId('experiment').click();
   await page.getByRole('textbox', { name: 'Value' }).fill('other');
   await page.getByTestId('store-follow').click();
-  await expect(page.getByTestId('server-clerk')).toContainText('x=other');
+  await expect(page.getByTestId('server-clerk')).toContainText('x=hello');
 });
 
 test('a row opens in place, keeps the other rows, and has all fields one click away @details', async ({

@@ -165,9 +165,9 @@ test('a scenario is embedded by its name, also in a frame', async ({ lab, page }
   });
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" at="9000">/);
+  await expect(code).toHaveValue(/<kvraft-lab scenario="figure-8" slide="5">/);
   await page.getByTestId('form-markdown').check();
-  await expect(code).toHaveValue(/^\[图 8[\s\S]*caption=5&scenario=figure-8&lang=zh-CN#h=[\w.]+>\)$/);
+  await expect(code).toHaveValue(/^\[图 8[\s\S]*lang=zh-CN&scenario=figure-8&caption=5#h=[\w.]+>\)$/);
   await page.getByTestId('form-json').check();
   expect(JSON.parse(await code.inputValue())).toMatchObject({ id: 'figure-8', title: { en: expect.any(String) } });
   await page.getByTestId('form-frame').check();
@@ -237,7 +237,7 @@ test('a QR reader gets the address of the run, and the code can fill the screen'
     return { width: size, height: size, data: [...on.getImageData(0, 0, size, size).data] };
   });
   const read = decode({ ...image, data: Uint8Array.from(image.data) });
-  expect(read?.split('#h=')).toEqual([`${named(page)}?caption=5&scenario=figure-8&lang=en`, expect.any(String)]);
+  expect(read?.split('#h=')).toEqual([`${named(page)}?lang=en&scenario=figure-8&caption=5`, expect.any(String)]);
   await screenshot(page, 'share-qr');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();

@@ -253,7 +253,7 @@ test('the link in its corner names the scenario and the moment', async ({ notes,
   await notes.ask((figure) => figure.seek(9000));
   const link = page.locator(FIGURE).getByTestId('open');
   await link.focus();
-  await expect(link).toHaveAttribute('href', /\/some\/course\/\?scenario=figure-8&lang=en&at=9000#h=[\w.]+$/);
+  await expect(link).toHaveAttribute('href', /\/some\/course\/\?lang=en&scenario=figure-8&at=9000#h=[\w.]+$/);
   await notes.ask((figure) => (figure.page = 'none'));
   await expect(link).toHaveCount(0);
 });
