@@ -130,9 +130,9 @@ for (const [from, query] of Object.entries({
     await expect(page.getByTestId('broken')).toContainText(/Broken on purpose: A second vote\s*This is not/);
     await goTo(page, 2000);
     await put(page, 'sky', 'rain');
-    // The seed is random, so the client may need retries.
+    // The seed is random. With this bug, a second leader may be elected, which never gets the write.
     await goTo(page, 6000);
-    expect((await momentOf(page)).stores).toEqual(Array(5).fill('sky=rain'));
+    expect((await momentOf(page)).stores.filter((store) => store === 'sky=rain').length).toBeGreaterThanOrEqual(3);
     await press(page, 'Trigger it');
     await expect(page).toHaveURL(/scenario=bugs\/vote-twice/);
   });
