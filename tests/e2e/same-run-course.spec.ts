@@ -3,6 +3,7 @@ import type { KvraftApp } from '../../www/src/page/app.ts';
 import { drop } from './drop.ts';
 import { expect, type Page } from './lab.ts';
 import {
+  actBy,
   downloaded,
   goTo,
   isolateLeader,
@@ -67,6 +68,32 @@ test.describe('a hand-in', () => {
     });
   }
 
+  test('gives its receiver no credit for an added action, and offers the attempt that it replaced', async ({
+    page,
+    visit,
+  }) => {
+    await solve(page);
+    const solution = String((await downloaded(page.getByTestId('solved-save'))).buffer);
+    const reader = await visit(`./${CHALLENGE}`);
+    await goTo(reader, 2500);
+    await isolateLeader(reader);
+    const attempt = await momentOf(reader);
+    await drop(reader, 'solution.json', solution);
+    await expect(reader.getByTestId('solved')).toBeVisible();
+    await actBy(reader.getByRole('button', { name: 'Repair all' }));
+    await press(reader, 'Back to the previous run');
+    await expect.poll(() => momentOf(reader)).toEqual(attempt);
+    await expectNotSolvedBefore(reader);
+  });
+
+  test('keeps its goals if the end of its link is cut off', async ({ page, visit }) => {
+    await solve(page);
+    const link = await copiedLink(page);
+    const reader = await visit(link.slice(0, link.indexOf('&own=') + '&own=0'.length));
+    await goTo(reader, 9000);
+    await expect(reader.getByTestId('solved')).toBeVisible();
+  });
+
   type Solution = { steps: object[]; network: object };
   const FORGED: Record<string, (solution: Solution) => Solution> = {
     'a forbidden action': (solution) => ({ ...solution, steps: [...solution.steps, { at: 8900, do: 'put sky rain' }] }),
@@ -113,6 +140,45 @@ test('a challenge in an iframe outlasts a reload of its host', async ({ page, ba
     await expect(frame.getByTestId('moves')).toContainText('Actions: 1');
     expect(await shown()).toEqual(attempt);
   }
+
+  await app.evaluate((it: KvraftApp) => it.seek(9000));
+  await frame.getByTestId('challenge-next').click();
+  await expect(frame.getByTestId('moves')).toContainText('Actions: 0');
+  await app.evaluate((it: KvraftApp) => (it.seek(100), it.run('timeout S1'), it.pause(), it.seek(110)));
+  const next = await shown();
+  await page.reload();
+  await expect(frame.locator('kvraft-challenge h2')).toHaveText('An election nobody wins');
+  expect(await shown()).toEqual(next);
+});
+
+test('a new seed leaves a challenge', async ({ lab, page }) => {
+  await lab.open('?challenge=two-leaders&lang=en');
+  await press(page, 'More');
+  await press(page, /new seed/i);
+  await expect(page.locator('kvraft-challenge')).toBeHidden();
+  await expect(page).toHaveURL(/seed=/);
+});
+
+test('closing a challenge offers the work in the scenario before it', async ({ lab, page }) => {
+  await lab.open('?scenario=lost-reply&view=page&at=600&lang=en');
+  await put(page, 'mine', '1');
+  const work = await momentOf(page);
+  await (await lab.topic('elections')).locator('[data-entry="challenge/two-leaders"]').click();
+  await expect(page.getByTestId('goals')).toBeVisible();
+  await reload(page);
+  await page.getByTestId('guide-close').click();
+  await press(page, 'Back to the previous run');
+  await expect.poll(() => momentOf(page)).toEqual(work);
+});
+
+test('Follow avoids a key that the scenario writes later', async ({ lab, page }) => {
+  await lab.open('?scenario=lost-reply&view=page&at=1&lang=en');
+  await page.getByTestId('store-follow').click();
+  await expect(page).toHaveURL(/follow=/);
+  await page.goBack();
+  await expect(page.getByTestId('store-put')).toBeVisible();
+  await goTo(page, 15_000);
+  expect((await momentOf(page)).stores[0]).toBe('x=A x2=hello');
 });
 
 for (const [from, query] of Object.entries({
@@ -152,6 +218,33 @@ test.describe('Experiment', () => {
     await experiment(page);
     expect((await momentOf(page)).stores).toContain('sky=fog');
     await expect(page.getByTestId('promises')).toContainText('violated');
+  });
+
+  test('offers the last experiment of the lesson, if the reader has acted in it', async ({ lab, page }) => {
+    await lab.open('?lesson=replication&step=3&lang=en');
+    const again = async () => {
+      await page.getByTestId('back-to-steps').click();
+      await page.getByTestId('experiment').click();
+      await expect(page.getByTestId('way-back')).toBeVisible();
+    };
+    await page.getByTestId('experiment').click();
+    await again();
+    await expect(page.getByTestId('kept-run')).toBeHidden();
+    await put(page, 'mine', '1');
+    const work = await momentOf(page);
+    await again();
+    await page.getByTestId('replay').click();
+    await expect.poll(() => momentOf(page)).toEqual(work);
+  });
+
+  test("does not pass the lesson's missing no-op on to a new run as a bug", async ({ lab, page }) => {
+    await lab.open('?lesson=replication&step=3&lang=en');
+    await page.getByTestId('experiment').click();
+    await expect(page.getByTestId('way-back')).toBeVisible();
+    await press(page, 'More');
+    await press(page, /new seed/i);
+    await expect(page).toHaveURL(/seed=/);
+    await expect(page.getByTestId('broken')).toBeHidden();
   });
 
   test('has a link that leads its receiver to the step of the lesson', async ({ lab, page, visit }) => {

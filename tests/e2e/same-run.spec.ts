@@ -399,3 +399,11 @@ test.describe('a large run', () => {
     expect(downloads).toEqual([]);
   });
 });
+
+test('a run that was saved at 0 ms opens there, with its whole time line', async ({ page, visit }) => {
+  await threePuts(page);
+  await goTo(page, 0);
+  const byFile = await visit('./');
+  await openFile(byFile, await savedFile(page));
+  await expect.poll(() => wholeRunOf(byFile)).toEqual(await wholeRunOf(page));
+});

@@ -30,7 +30,7 @@ export class ChallengeSession {
   readonly #own: number;
   #closed = false;
   /** The run as it was opened, and the verdict on all of its actions. */
-  #opened: { readonly acted: number; readonly branch: number; readonly attempt: AttemptView | undefined } | undefined;
+  #opened: { readonly move: string; readonly branch: number; readonly attempt: AttemptView | undefined } | undefined;
 
   constructor(run: SimulatedRun, core: ReturnType<Core['challenge']>) {
     this.#run = run;
@@ -51,10 +51,9 @@ export class ChallengeSession {
 
   /** Takes the present run as the attempt. It may come from a link, so all of it is judged here first. */
   follow(): void {
-    const { acted, branch } = this.#run;
     this.#run.rules = this;
     this.solvedBefore = isSolved(this.id);
-    this.#opened = { acted, branch, attempt: this.#judged() };
+    this.#opened = { move: this.#firstMove(), branch: this.#run.branch, attempt: this.#judged() };
     this.attempt = undefined;
     this.look();
     this.onchange();
@@ -86,17 +85,21 @@ export class ChallengeSession {
     const failed = engine.expectations().findIndex(({ verdict }) => verdict === 'failed');
     this.spoiled = failed < 0 ? undefined : failed;
     this.moves = Math.max(0, this.#count());
-    const { acted, branch, attempt: first } = this.#opened ?? {};
+    const { move, branch, attempt: first } = this.#opened ?? {};
     if (first?.verdict === 'refused' && branch === this.#run.branch) this.attempt = first;
     else if (this.reached < this.view.goals.length) this.attempt = undefined;
     else if (this.attempt === undefined || this.attempt === first) this.attempt = this.#judged();
-    // A solution that was only opened may be somebody else's.
-    const isLookedAt = first?.verdict === 'solved' && acted === this.#run.acted;
+    // A solution that was opened may be somebody else's, also if the reader has added actions to it.
+    const isLookedAt = first?.verdict === 'solved' && move === this.#firstMove();
     if (this.attempt?.verdict === 'solved' && !isLookedAt) keepSolved(this.id);
     if (before === `${this.reached} ${this.spoiled} ${this.moves}`) return;
     this.onchange();
     // The headline reports the verdict, also while time is paused.
     this.#run.playback.invalidate();
+  }
+
+  #firstMove(): string {
+    return JSON.stringify(this.#run.engine?.ownSteps().slice(0, 1));
   }
 
   #judged(): AttemptView | undefined {

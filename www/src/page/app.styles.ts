@@ -96,12 +96,16 @@ export const appStyles = css`
     font-weight: 650;
   }
   .notice {
+    flex-wrap: wrap;
+    justify-content: end;
+    row-gap: 0;
     padding: 0.25rem 0.375rem 0.25rem 0.875rem;
     border: 1px solid var(--faint);
     background: var(--tint);
   }
-  .notice p {
-    flex: 1;
+  .notice p,
+  .notice > div {
+    flex: 1 1 12rem;
   }
   .notice button {
     flex: none;

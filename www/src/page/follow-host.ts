@@ -86,7 +86,7 @@ export class FollowHost implements ReactiveController {
     if (this.isFollowing) this.rows?.stop();
   }
 
-  /** Returns to the reader's run. After a link to a station, that is the latest moment without the faults of "What if?". */
+  /** Returns to the reader's run. A link to a station has only one branch, so there this goes to its latest moment. */
   leave(): void {
     if (!this.isFollowing) return;
     if (historyEntry().follows) return history.back();

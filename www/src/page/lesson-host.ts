@@ -10,7 +10,6 @@ import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { readOptions } from '../simulation/url-options.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
-import { amendEntry } from './screen-history.ts';
 
 export class LessonHost {
   readonly #page: PageState;
@@ -47,7 +46,7 @@ export class LessonHost {
       experiment: (session) => {
         void opener.try(session.id, async () => {
           await opener.openWanted({ servers: 5, clients: 2, link: session.experiment() });
-          amendEntry({ left: 'lesson' });
+          opener.history.noteExperiment('lesson');
           return 'paused';
         });
       },

@@ -44,10 +44,26 @@ interface Entry {
   readonly asides?: readonly Aside[];
   /** What the entry before shows, if Experiment has added this entry. */
   readonly left?: 'lesson' | 'slides' | 'request' | undefined;
+  /** The number of actions with which that experiment began. */
+  readonly began?: number | undefined;
+  /** The `screen` of an experiment with the reader's actions, which the reader has left for this entry. */
+  readonly experiment?: number | undefined;
+  /** The `screen` of the reader's work that was left for this lesson or challenge. */
+  readonly behind?: number | undefined;
   /** Whether this entry was added to follow a call of the run in the entry before. */
   readonly follows?: boolean;
   /** Whether the run is a figure that is being edited. */
   readonly isDraft?: boolean;
+}
+
+/** How an entry is added. */
+interface Added {
+  /** Whether it offers the run that is left, if that has the reader's work. */
+  readonly offers?: boolean;
+  /** Whether it is for a lesson or a challenge. */
+  readonly isGuide?: boolean;
+  /** Whether the run that is left plays when the reader returns. */
+  readonly playing?: boolean | undefined;
 }
 
 /** The most replaced runs that an entry keeps. */
@@ -88,6 +104,10 @@ export class ScreenHistory implements ReactiveController {
    */
   #replaced: string | undefined;
   #home = historyEntry().home;
+  #behind = historyEntry().behind;
+  #began = historyEntry().began;
+  /** The screen of the run or the attempt that was left last, if it has the reader's work. */
+  #leftWork: number | undefined;
   #asides = historyEntry().asides ?? this.#earlierVisit();
   /** Whether the page was loaded in the room or the comparison, so that its run may be that of another entry. */
   #isAbove = typeof history.state === 'string' || isRoom();
@@ -129,16 +149,24 @@ export class ScreenHistory implements ReactiveController {
     return this.#run.engine?.records().reduce((sum, { steps }) => sum + steps.length, 0) ?? 0;
   }
 
-  /** A link or a file has opened, so Undo goes back to the run before it until the reader acts. */
+  /** A link or a file has opened, so Undo goes back to the run before it until the reader acts. That includes a hand-in. */
   noteBrought(): void {
+    if (this.#leftWork !== undefined && this.#run.guide !== undefined)
+      this.#asides = [{ screen: this.#leftWork, replaced: 'before' }];
     const newest = this.#asides.at(-1);
     if (newest?.replaced === undefined) return;
     this.#asides = [...this.#asides.slice(0, -1), { ...newest, brought: this.#actionCount }];
     this.#amend();
   }
 
+  /** Experiment has added this entry. */
+  noteExperiment(left: Entry['left']): void {
+    this.#began = this.#actionCount;
+    amendEntry({ left, began: this.#began });
+  }
+
   get #entry(): Entry {
-    return { screen: this.#screen, home: this.#home, asides: this.#asides };
+    return { screen: this.#screen, home: this.#home, behind: this.#behind, asides: this.#asides };
   }
 
   get asides(): readonly Aside[] {
@@ -168,14 +196,15 @@ export class ScreenHistory implements ReactiveController {
 
   /**
    * The run that is stored for this entry. Nothing overwrites it before `restore` or `setAside`. A new visit of a
-   * `challenge` goes on with the last attempt in this tab, as a frame needs when its notes are reloaded.
+   * `challenge` goes on with the last attempt in this tab. A frame, whose notes were reloaded, may have moved on to
+   * another challenge.
    */
   keptAtStart(challenge?: string): KeptRun | 'damaged' | undefined {
     const isAttempt = ({ screen }: Aside): boolean => {
       const { origin } = runOf(screen) ?? {};
-      return (
-        history.state === null && challenge !== undefined && origin !== undefined && guideOf(origin)?.id === challenge
-      );
+      const guide = origin && guideOf(origin);
+      const isWanted = guide?.id === challenge || (parent !== window && guide?.place === 'challenge');
+      return history.state === null && challenge !== undefined && isWanted;
     };
     const attempt = this.#asides.filter(isAttempt).at(-1);
     if (attempt !== undefined)
@@ -255,16 +284,19 @@ export class ScreenHistory implements ReactiveController {
   }
 
   /** Lets the run go on in a new entry. Back returns to it as it is now, and `playing`, whatever the reader does there. */
-  branchOff(entry: Pick<Entry, 'left' | 'follows'>, playing?: boolean): void {
+  branchOff({ left, ...entry }: Pick<Entry, 'left' | 'follows'>, playing?: boolean): void {
     this.#run.remember();
-    this.#add(false, playing);
-    amendEntry(entry);
+    this.#add({ playing });
+    if (left === undefined) amendEntry(entry);
+    else this.noteExperiment(left);
   }
 
   /** Closes a scenario, a lesson or a challenge: back to the reader's run, or to a new one. */
   async close(): Promise<void> {
     const home = runOf(this.#home);
-    this.#add(this.#run.guide === undefined);
+    const behind = this.#behind === this.#home ? undefined : this.#behind;
+    this.#add({ offers: this.#run.guide === undefined });
+    if (behind !== undefined) this.#asides = [...this.#asides, { screen: behind, replaced: 'before' }];
     this.#home = undefined;
     this.#amend();
     if (home?.origin === undefined) this.#withoutScenario();
@@ -290,7 +322,7 @@ export class ScreenHistory implements ReactiveController {
     if (isAwaited || !this.#isRecording) return;
     if (isAgain) this.#replace();
     // A lesson and a challenge have their own way back.
-    else this.#add(guideOf(next) === undefined);
+    else this.#add(guideOf(next) === undefined ? { offers: true } : { isGuide: true });
   }
 
   /** Keeps and offers the present run, because another one takes its place in this entry. */
@@ -307,16 +339,21 @@ export class ScreenHistory implements ReactiveController {
     this.#amend();
   }
 
-  /** Adds an entry. It `offers` the run that is left, if that has the reader's work. */
-  #add(offers: boolean, playing?: boolean): void {
-    const { screen, follows } = historyEntry();
+  #add({ offers, isGuide, playing }: Added): void {
+    const { screen, follows, experiment } = historyEntry();
     const { title, guide, lesson } = this.#run;
     const left = follows ? this.#home : this.#screen;
-    const isOffered = offers && (follows ? hasWorkAt(left) : this.#isOffered);
+    const work = (follows ? hasWorkAt(left) : this.#isOffered) ? left : undefined;
+    // The browser drops the entry of that experiment now.
+    const dropped = experiment === undefined || isGuide ? [] : [{ screen: experiment }];
+    if (0 < dropped.length) amendEntry({ experiment: undefined });
     this.#leave(playing);
     if (title === '' && guide === undefined && lesson === undefined) this.#home = left;
     this.#screen = Math.random();
-    this.#asides = isOffered && left !== undefined ? [{ screen: left, replaced: 'before' }] : [];
+    this.#asides = offers && work !== undefined ? [...dropped, { screen: work, replaced: 'before' }] : dropped;
+    this.#leftWork = guide?.place === 'lesson' ? undefined : work;
+    this.#behind = isGuide ? (guide === undefined ? work : this.#behind) : undefined;
+    this.#began = undefined;
     this.#isAbove = false;
     // A typed URL has its new entry already, and the room adds one when it is left.
     if (screen !== undefined) amendEntry(this.#entry, 'pushState');
@@ -340,7 +377,8 @@ export class ScreenHistory implements ReactiveController {
     this.#moves = this.#moves.then(nextTask).then(() => this.#show(screen, entry, href));
   };
 
-  #enter(screen: number, { home, asides = [] }: Entry): void {
+  #enter(screen: number, { home, behind, began, asides = [] }: Entry): void {
+    [this.#behind, this.#began, this.#leftWork] = [behind, began, undefined];
     this.#screen = screen;
     this.#home = home;
     this.#asides = asides;
@@ -353,6 +391,7 @@ export class ScreenHistory implements ReactiveController {
     // The browser has left the entry that says whether this run is offered.
     const present = this.#awaited?.screen === this.#screen ? undefined : this.#present(this.#run.playback.playing);
     if (present !== undefined) keepRun(this.#screen, present)?.allowLeaving();
+    if (this.#began !== undefined && this.#began < this.#actionCount) amendEntry({ experiment: this.#screen });
     if (kept?.origin === undefined) {
       // The page may have written the URL of its present run by now.
       history.replaceState(history.state, '', url);

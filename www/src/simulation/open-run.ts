@@ -6,7 +6,9 @@ import { loadCore, type Core, type DocumentView, type Engine } from '../engine/e
 import { mistake, toLabError } from '../engine/errors.ts';
 import { inTasks } from '../engine/portions.ts';
 import {
+  faultsOf,
   LATEST_REVISION,
+  presetOf,
   trimmed,
   withBugs,
   withSettings,
@@ -213,12 +215,15 @@ export class RunOpener {
   /** Begins again without actions, with the same seed unless another is given. A given seed brings its own revision. */
   restart(change: Partial<StartOptions> = {}): void {
     if (this.#core === undefined) return;
-    const { origin, start, settings, story, lesson } = this.#run;
+    const { origin, start, story, guide, lesson } = this.#run;
+    const settings = this.#withoutLesson(this.#run.settings);
     const { servers, seed } = change;
     if (this.restartsWith && servers === undefined && seed === undefined)
       return void this.record(this.restartsWith, { isAgain: true });
     const ofSeed = change.revision ?? this.#revisions.get(seed ?? '');
-    if (origin.kind === 'file' && servers === undefined && lesson === undefined) {
+    // A challenge counts only with its own seed.
+    const staysFile = servers === undefined && lesson === undefined && (guide === undefined || seed === undefined);
+    if (origin.kind === 'file' && staysFile) {
       const revision = origin.id === undefined ? change.revision : ofSeed;
       return this.#again(seed === undefined ? origin : reseeded(this.#core, origin, seed, revision));
     }
@@ -242,7 +247,7 @@ export class RunOpener {
     if (this.#core === undefined) return;
     const { origin, start, captions, story, lesson, t } = this.#run;
     if (origin.kind === 'options' || lesson !== undefined)
-      return this.#again({ kind: 'options', ...start, ...size, settings: trimmed(settings) });
+      return this.#again({ kind: 'options', ...start, ...size, settings: trimmed(this.#withoutLesson(settings)) });
     if (origin.isDraft) return this.draft(withSettings(origin.json, settings));
     if (story !== undefined)
       return this.#again(reconfigured(origin, settings, t('scenario.changed'), captions.recording));
@@ -262,6 +267,12 @@ export class RunOpener {
     if (added.length === 0 || (story ?? guide ?? lesson) === undefined) return this.configure(withBugs(settings, bugs));
     const options = { servers: 5, clients: 2, ...this.seeded(), settings: withBugs({}, added) };
     void this.record({ origin: { kind: 'options', ...options } });
+  }
+
+  /** A lesson leaves out the leader's no-op, which would be a bug in a run of the reader. */
+  #withoutLesson(settings: Settings): Settings {
+    const hides = this.#run.lesson !== undefined && presetOf(settings) !== 'lab';
+    return hides ? withBugs(settings, faultsOf(settings, true)) : settings;
   }
 
   /** The form stays. The bookmarks stay if the run does, and slides that the reader has left do not start again. */

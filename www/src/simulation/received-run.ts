@@ -122,8 +122,9 @@ function actionsIn({ steps = [] }: File): readonly OwnStep[] {
 /** The positions of the scenario's actions; undefined if they are not known. Those of a challenge come first. */
 function scriptedIn({ own }: Link, origin: FileOrigin, count: number): ReadonlySet<number> | undefined {
   const first = origin.place === 'challenge' ? actionsIn(JSON.parse(origin.json) as File).length : undefined;
-  const turns = own ?? (first === undefined || count < first ? undefined : [first, count - first]);
-  if (turns?.reduce((sum, turn) => sum + turn, 0) !== count) return undefined;
+  const ofChallenge = first === undefined || count < first ? undefined : [first, count - first];
+  const turns = own?.reduce((sum, turn) => sum + turn, 0) === count ? own : ofChallenge;
+  if (turns === undefined) return undefined;
   const isOwn = turns.flatMap((turn, i) => Array<boolean>(turn).fill(i % 2 === 1));
   return new Set([...isOwn.keys()].filter((position) => !isOwn[position]));
 }

@@ -12,10 +12,10 @@ import { choicesFor, TICK_MAX, writeOptions } from './url-options.ts';
 export const LINK_MAX = 64_000;
 
 /** The reader's place as a URL can name it, or else the start. A slide is named by its number, and waits for the reader. */
-export function placeToShare({ place }: SimulatedRun, atMoment = true): Place {
+export function placeToShare({ place, touched }: SimulatedRun, atMoment = true): Place {
   const { at = 0, within, slide = 1, isPresented, follow } = place;
   if (isPresented) return atMoment || slide === 1 ? { slide } : {};
-  return atMoment && at <= TICK_MAX && (0 < at || follow !== undefined) ? { at, within, follow } : {};
+  return atMoment && at <= TICK_MAX && (0 < at || touched || follow !== undefined) ? { at, within, follow } : {};
 }
 
 /** The query and the fragment that Share gives. `kvraft-lab` also reads the name of a scenario from it, but no seed. */

@@ -91,6 +91,14 @@ export function isRecording(json: string): boolean {
   return ![...TEXTS, ...SCRIPT].some((key) => key in file) && steps.every(isTimed);
 }
 
+/** The words of all actions in such a file. Its keys are among them. */
+export function wordsOfActions(json = '{}'): ReadonlySet<string> {
+  const lines: string[] = [];
+  JSON.parse(json, (key, value: string | string[]) => (key === 'do' ? lines.push(...[value].flat()) : value));
+  const words = lines.join(' ').match(/"(?:[^"\\]|\\.)*"|[^\s;]+/g) ?? [];
+  return new Set(words.map((word) => word.replace(/^"(.*)"$/, '$1').replace(/\\(["\\])/g, '$1')));
+}
+
 /** A scenario with each action at a fixed time; undefined if it has no end. */
 export function playedRecording(core: Core, json: string): string | undefined {
   const engine = core.play(json);

@@ -36,7 +36,7 @@ import {
   type RunHash,
   type RunRecord,
 } from './run-record.ts';
-import { isProof, textIn, type Story } from './scenario.ts';
+import { isProof, textIn, wordsOfActions, type Story } from './scenario.ts';
 import type { LoadState, Simulation } from './simulation.ts';
 import { Travel } from './time-travel.ts';
 
@@ -260,11 +260,13 @@ export class SimulatedRun implements Simulation, Branching {
     return this.ownCall ?? (call && { client: call.client, number: call.number });
   }
 
-  /** This key if no log, store or request has it, and otherwise the first such key with a number after it. */
+  /** This key if no log, store, request or later step of the scenario has it, and otherwise the first such key with a number after it. */
   unusedKey(wanted: string): string {
     const { engine, view, commands } = this;
     const given = JSON.stringify(this.story?.logs ?? {});
+    const words = wordsOfActions(engine?.script());
     const isUsed = (key: string): boolean =>
+      words.has(key) ||
       commands.some((command) => command.key === key) ||
       given.includes(`"key":${JSON.stringify(key)}`) ||
       view.servers.some(({ id }) => engine?.hasKey(id, key));

@@ -103,5 +103,5 @@ export const learn = {
   'solved.copied': 'Link copied. It replays your solution.',
   'solved.by-hand': 'Copying is not allowed here. Use Share.',
   'undo.note': 'Something forbidden has happened. Go back to a moment before it, or begin again.',
-  refused: 'All goals are reached, but it does not count: {reason}',
+  refused: 'This attempt does not count: {reason}',
 } as const;

@@ -104,5 +104,5 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   'solved.copied': '链接已复制。打开它会重放你的解法。',
   'solved.by-hand': '这里不允许复制，请用“分享”。',
   'undo.note': '发生了不该发生的事。回到它之前的时刻，或重新开始。',
-  refused: '目标都已达成，但不算数：{reason}',
+  refused: '这次尝试不算数：{reason}',
 };
