@@ -126,7 +126,7 @@ fn each_verb_is_offered_or_refused_with_its_reason() {
         ("transfer 1; members 1 2", "live-members"),
         ("wipe 1; disk 1 2; lie 1 on; disorder 1 on; full 1 on", "live-disks"),
         ("clock 1 50", "live-clocks"),
-        ("option 1 pre_vote on; sessions 1 5", "live-options"),
+        ("option 1 pre_vote on; sessions 1 5; timers 500", "live-options"),
         ("duplicate 5; late 5; reorder 5; order fifo; bandwidth 5", "live-network"),
         ("detach 1; attach 1", "live-client-links"),
         ("work 1 2; rest; patience 5; retry 5; again; request 1 101 7", "live-clerks"),
