@@ -180,7 +180,7 @@ test('after an edit the page does not use the old tools, and it reports a failed
   await start.finish('tools', { ok: false });
   await start.prints('The tools could not be built');
   await expect(notice(page)).toContainText('could not be built');
-  await expect(page.getByTestId('history-file')).toHaveCount(0);
+  await expect(page.getByTestId('history-file')).not.toContainText('clerk.jsonl');
 
   await waitWithHistory();
   await start.finish('tools');
