@@ -1,10 +1,8 @@
 //! Tests guarantees that a program which drives servers itself relies on, besides the two step
 //! functions.
 
-use kvraft_engine::kv::KvConfig;
 use kvraft_engine::raft::{
-    Change, ChangeRefused, Config, ConfigError, Durable, Effect, Effects, Event, Input, Membership,
-    Server,
+    Change, ChangeRefused, Config, Durable, Effect, Effects, Event, Input, Membership, Server,
 };
 use kvraft_engine::types::NodeId;
 use std::error::Error;
@@ -41,9 +39,6 @@ fn a_server_does_not_start_with_a_configuration_that_cannot_work() {
     let told = "`heartbeat_interval` (150) must be smaller than `election_timeout_min` (150), \
                 best several times";
     assert_eq!(error.to_string(), told);
-    let service = KvConfig { sessions_max: Some(0), ..KvConfig::default() };
-    assert_eq!(service.validate(), Err(ConfigError::Zero { field: "sessions_max" }));
-    assert_eq!(KvConfig::default().validate(), Ok(()));
 }
 
 #[test]
@@ -54,6 +49,7 @@ fn a_leader_says_how_much_it_has_not_committed() {
     assert_eq!((alone.log().last_index().0, alone.uncommitted()), (2, 0));
 
     let of_two = Durable {
+        current_term: alone.current_term(),
         log: alone.log().after(alone.log().base().index, 9).to_vec().into(),
         ..Durable::default()
     };

@@ -1,37 +1,17 @@
-//! How a cluster gets its session rule: from its first leader, or by a call.
+//! How a cluster gets its session rule: from a leader that finds none, or by a call.
 
 use super::effects::{KvSink, requests_after};
 use super::server::KvServer;
 use super::session_rule::{SessionRule, SessionRuleRefused};
 use crate::raft::{Input, NotLeader, Role};
 
-impl KvServer {
-    /// Before the first step: chooses the session rule of a new cluster, like
-    /// [`KvOptions::session_rule`](super::KvOptions::session_rule). Give the same rule to all servers,
-    /// at every start. The first leader writes it into the log, after its no-op.
-    ///
-    /// This does nothing in a cluster that has a rule or any other data, and
-    /// [`KvServer::take_warnings`] says so. Such a cluster gets its rule from
-    /// [`KvServer::propose_session_rule`]. A running cluster without any data counts as new, so its
-    /// servers of earlier releases then stop following until they are upgraded.
-    ///
-    /// A limit cannot end. So a leader with `sessions_max` writes that limit in place of
-    /// [`SessionRule::KEEP_ALL`].
-    #[must_use]
-    pub fn with_session_rule(self, rule: SessionRule) -> Self {
-        Self { first_rule: Some(rule), ..self }
-    }
+/// The number of sessions that a new cluster keeps by default.
+const SESSIONS: u32 = 10_000;
 
+impl KvServer {
     /// Proposes a session rule at the leader. It is in force once [`KvServer::session_rule`] returns
     /// it. The entry may be lost with its leader, so repeat the call until then. Clients may go on
     /// calling.
-    ///
-    /// **All servers must have release 0.1.6 or later, and cannot go back afterwards.** Keep a
-    /// server's `sessions_max` until that server has the rule, and has stored the snapshot that it then
-    /// takes.
-    ///
-    /// On a leader of [`KvServer::new`] with `sessions_max`, the first rule ends all open sessions. The
-    /// next write of each Clerk then has an unknown outcome.
     pub fn propose_session_rule(
         &mut self,
         rule: SessionRule,
@@ -56,7 +36,7 @@ impl KvServer {
                 return not_leader(self.raft.leader());
             }
         }
-        let is_allowed = rule.may_follow(self.last_rule_in_log.unwrap_or(self.rule_of_options()));
+        let is_allowed = rule.may_follow(self.last_rule_in_log.unwrap_or(self.rule_before_first()));
         if is_allowed { Ok(()) } else { Err(SessionRuleRefused::LimitCannotEnd) }
     }
 
@@ -65,21 +45,24 @@ impl KvServer {
         self.service.sessions.rule()
     }
 
-    /// A new leader finds the last rule in its log. In a new cluster, it writes the first rule.
+    /// A new leader finds the last rule in its log, or writes the first one.
     #[cold]
     pub(super) fn begin_term(&mut self, effects: &mut impl KvSink) {
         self.last_rule_in_log = self.last_known_rule();
         if self.last_rule_in_log.is_some() {
             return;
         }
-        match self.first_rule {
-            Some(rule) if self.is_new_cluster() => {
-                let of_options = self.rule_of_options();
-                let allowed = if rule.may_follow(of_options) { rule } else { of_options };
-                self.append_rule(allowed, effects);
-            }
-            Some(_) | None => self.begin_term_before_rule(),
+        #[cfg(feature = "lab")]
+        if self.begins_term_without_rule() {
+            return;
         }
+        let earlier = self.rule_before_first();
+        let is_free = earlier == SessionRule::KEEP_ALL && self.is_new_cluster();
+        let chosen = self.rule_option.or(is_free.then(|| SessionRule::from_number(SESSIONS)));
+        self.append_rule(
+            chosen.filter(|rule| rule.may_follow(earlier)).unwrap_or(earlier),
+            effects,
+        );
     }
 
     /// The last rule in its log or its state, applied or not.
@@ -88,9 +71,9 @@ impl KvServer {
         unapplied.filter_map(|(_, request)| request.session_rule()).last().or(self.session_rule())
     }
 
-    /// The rule with the limit of its `sessions_max`.
-    pub(super) fn rule_of_options(&self) -> SessionRule {
-        let limit = self.service.config.sessions_max.unwrap_or(0);
+    /// The rule with the limit that the entries before the first rule have.
+    pub(super) fn rule_before_first(&self) -> SessionRule {
+        let limit = self.service.legacy.sessions_max.unwrap_or(0);
         SessionRule::from_number(u32::try_from(limit).unwrap_or(u32::MAX))
     }
 

@@ -2,7 +2,7 @@
 //! follows hints. Without a hint it tries the next server, and also if the hint names a server that has
 //! timed out in this call. It retries with the same request number until it has an answer or gives up.
 
-use super::clerk_call::{Call, Mode, Query, Session};
+use super::clerk_call::{Call, Mode, Session};
 use super::command::{Answer, Command, ReadMode, Reply, Request};
 use super::effects::Op;
 use super::session_id::SessionId;
@@ -89,7 +89,7 @@ pub struct Clerk {
     last_number: RequestNumber,
     pub(super) session: Session,
     pub(super) mode: Mode,
-    /// Whether a reply has shown that another Clerk has had its id.
+    /// Whether a reply has shown that another Clerk uses its id.
     pub(super) is_id_reused: bool,
     /// The positions of the servers that were asked since a call last got a definite reply.
     asked: Vec<usize>,
@@ -105,35 +105,17 @@ impl Clerk {
     ///
     /// Its first call opens a new session, which costs two more round trips. So a program may use the
     /// same `id` each time that it runs. **Two Clerks must not use one id at the same time.**
-    ///
-    /// A used id needs servers of release 0.1.7 or later. With earlier ones, calls return without an
-    /// answer, and the first one may get the answer to the earlier Clerk's first write.
-    ///
-    /// **Use it only after the last server of 0.1.3 or 0.1.4 has been upgraded.** A server of 0.1.3
-    /// stores a session without its id, so it can later refuse a write that the other servers execute.
-    /// While it leads, calls return without an answer. A leader of 0.1.4 logs requests of sessions that
-    /// it does not know, and a server with such an entry can refuse to start after its upgrade.
     pub fn open(id: ClientId, servers: &[NodeId], config: ClerkConfig) -> Self {
-        Self { mode: Mode::OpensFirst, ..Self::new(id, servers.to_vec(), config) }
-    }
-
-    /// A Clerk that opens a session only if the cluster demands one. **Prefer [`Clerk::open`].**
-    ///
-    /// **No other Clerk may ever have had `id` in this cluster,** also not in an earlier run of your
-    /// program. Otherwise the servers can take a new call for a retry: it then returns the earlier
-    /// call's answer, and is not executed. If a reply shows that the id was used, the call may return
-    /// without an answer, and the Clerk then works like one of `open`.
-    pub fn new(id: ClientId, servers: Vec<NodeId>, config: ClerkConfig) -> Self {
         assert!(!servers.is_empty(), "a Clerk needs a server");
         Self {
             id,
-            servers,
+            servers: servers.to_vec(),
             config,
             target: 0,
             round: 0,
             last_number: RequestNumber(0),
             session: Session::NEVER_OPENED,
-            mode: Mode::TrustsId,
+            mode: Mode::OpensFirst,
             is_id_reused: false,
             asked: Vec::new(),
             silent: Vec::new(),
@@ -142,15 +124,16 @@ impl Clerk {
         }
     }
 
-    /// The Clerk of a simulation, which gives it a new id and all servers.
+    /// The Clerk of a simulation, which gives it a new id and all servers. As in the lab, it opens a
+    /// session only if the cluster demands one.
+    #[cfg(feature = "lab")]
     #[doc(hidden)]
     #[must_use]
     pub fn simulated(self, revision: Revision) -> Self {
         Self { revision, mode: Mode::Simulated, ..self }
     }
 
-    /// Whether a reply has shown that another Clerk has had its id. [`Clerk::open`] expects earlier
-    /// Clerks, so for such a Clerk this is only true if it cannot get a session of its own.
+    /// Whether a reply has shown that another Clerk uses its id at the same time.
     pub fn is_id_reused(&self) -> bool {
         self.is_id_reused
     }
@@ -265,7 +248,7 @@ impl Clerk {
         let call = self.call.insert(Call {
             request,
             instead: None,
-            query: Query::NotAnswered,
+            found: None,
             asked_before: self.asked.len(),
             age: 0,
             retry_in: 0,
@@ -299,7 +282,7 @@ impl Clerk {
         effects: &mut Vec<ClerkEffect>,
     ) -> Reason {
         if let Reply::WrongLeader { hint: Some(leader) } = reply
-            && self.mode != Mode::Simulated
+            && self.mode == Mode::OpensFirst
         {
             self.add_server(leader);
         }
@@ -329,7 +312,7 @@ impl Clerk {
                     self.read_again_or_finish(None, effects)
                 }
             },
-            // A server of an earlier release does not read again by itself.
+            // A snapshot has dropped the value of this Get.
             Reply::Executed(Answer::Maybe) => {
                 self.read_again_or_finish(Some(Answer::Maybe), effects)
             }
@@ -364,7 +347,7 @@ impl Clerk {
                 self.ask(effects);
                 reason
             }
-            Reply::Outdated if self.mode != Mode::Simulated => self.handle_outdated(effects),
+            Reply::Outdated if self.mode == Mode::OpensFirst => self.handle_outdated(effects),
             // The reply comes from a server asked earlier, or says that the answer was forgotten.
             // With a new id, only a former leader says that, to an opening.
             Reply::WrongLeader { .. } | Reply::Outdated => Reason::LateReply,
@@ -484,9 +467,10 @@ impl Clerk {
 mod tests {
     use super::*;
 
+    /// A Clerk whose first request needs no session.
     fn clerk(give_up_after: Option<u64>) -> Clerk {
         let config = ClerkConfig { retry_after: 100, pause: 30, give_up_after };
-        Clerk::new(ClientId(1), vec![NodeId(1), NodeId(2), NodeId(3)], config)
+        Clerk { mode: Mode::Simulated, ..Clerk::open(ClientId(1), &[1, 2, 3].map(NodeId), config) }
     }
 
     fn step(clerk: &mut Clerk, input: ClerkInput) -> Vec<String> {
@@ -543,10 +527,11 @@ mod tests {
 
     #[test]
     fn follows_a_hint_to_a_server_that_was_added() {
-        let mut clerk = clerk(None);
+        let mut clerk = Clerk { mode: Mode::OpensFirst, ..clerk(None) };
         call(&mut clerk);
-        assert_eq!(wrong_leader(&mut clerk, 1, Some(4)), ["C1#1 get x to S4"]);
-        let mut clerk = self::clerk(None).simulated(Revision::LATEST);
+        reply(&mut clerk, Reply::WrongLeader { hint: Some(NodeId(4)) });
+        assert_eq!(clerk.target(), NodeId(4));
+        let mut clerk = self::clerk(None);
         call(&mut clerk);
         assert_eq!(wrong_leader(&mut clerk, 1, Some(4)), ["C1#1 get x to S2"]);
         clerk.add_server(NodeId(4));

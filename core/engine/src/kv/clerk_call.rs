@@ -12,10 +12,9 @@ pub(super) enum Mode {
     /// An earlier Clerk may have had the id. So each request names a session that this Clerk has opened
     /// after a query (`session_query.rs`).
     OpensFirst,
-    /// No other Clerk has had the id, until a reply shows that one has.
-    TrustsId,
     /// A simulation has given it a new id and all servers. It does not doubt either, because the
     /// replies of a server with a bug prove nothing.
+    #[cfg_attr(not(any(test, feature = "lab")), expect(dead_code, reason = "only for `lab`"))]
     Simulated,
 }
 
@@ -40,22 +39,14 @@ impl Session {
     }
 }
 
-/// What a call has learnt from its last query.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) enum Query {
-    NotAnswered,
-    /// The server is of a release that does not know the query.
-    NotUnderstood,
-    Found(Found),
-}
-
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Call {
     pub(super) request: Op,
     /// What is sent instead of `request`: the query for a session, its opening, the request with the id
     /// of its session, or a Get by ReadIndex. A write that was sent in one session is never sent in another.
     pub(super) instead: Option<Op>,
-    pub(super) query: Query,
+    /// The result of its last query.
+    pub(super) found: Option<Found>,
     /// The length of the Clerk's list `asked` when the call began.
     pub(super) asked_before: usize,
     /// Ticks since the call began.

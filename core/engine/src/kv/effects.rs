@@ -1,7 +1,7 @@
-//! The inputs and outputs of a KV server, and the options of the service.
+//! The inputs and outputs of a KV server.
 
 use super::command::{Reply, Request};
-use crate::raft::{self, ConfigError, Input, Log, Payload, Write, WriteId};
+use crate::raft::{self, Input, Log, Payload, Write, WriteId};
 use crate::reason::Reason;
 use crate::types::{ClientId, EntryId, LogIndex, RequestNumber, Term};
 use std::sync::Arc;
@@ -14,7 +14,7 @@ pub(super) fn requests_after(
     log: &Log<Op>,
     index: LogIndex,
 ) -> impl Iterator<Item = (LogIndex, &Request)> + Clone {
-    (index.0 + 1..=log.last_index().0).map(LogIndex).filter_map(|at| {
+    (index.0..log.last_index().0).map(|before| LogIndex(before + 1)).filter_map(|at| {
         match &log.entry(at)?.payload {
             Payload::Command(request) => Some((at, &**request)),
             Payload::Noop | Payload::Membership(_) => None,
@@ -31,37 +31,6 @@ pub enum KvInput {
     Request(Op),
     /// Takes a snapshot now, whatever the size of the log.
     Compact,
-}
-
-/// The options of the service, for [`KvServer::start`](super::KvServer::start). New programs use
-/// [`KvOptions`](super::KvOptions).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct KvConfig {
-    /// The server takes a snapshot when the entries applied since the last one exceed this many
-    /// bytes (`maxraftstate` of the lab). None: never.
-    pub max_raft_state: Option<u64>,
-    /// The maximum number of sessions, until the cluster has a [`SessionRule`](super::SessionRule).
-    /// A new cluster should have that rule instead. A cluster with data keeps this option, and gets its
-    /// rule from [`KvServer::propose_session_rule`](super::KvServer::propose_session_rule).
-    ///
-    /// With a limit, the sessions unused for longest are removed, and a client must open a session
-    /// before it writes. None: every client that ever wrote has a session (the lab's way). The number
-    /// may differ between servers, and one above 2^26 - 1 counts as that.
-    ///
-    /// Set it on all servers or on none, and do not switch it on or off: a write could be executed
-    /// twice. A server refuses to start if its log shows such a change, but a snapshot hides it.
-    pub sessions_max: Option<usize>,
-}
-
-impl KvConfig {
-    /// Checks that a service can work with this configuration, like [`raft::Config::validate`].
-    pub fn validate(&self) -> Result<(), ConfigError> {
-        match self.sessions_max {
-            // Each client would open a session that is removed immediately.
-            Some(0) => Err(ConfigError::Zero { field: "sessions_max" }),
-            _ => Ok(()),
-        }
-    }
 }
 
 /// What a KV server's driver must do, in this order.

@@ -20,8 +20,8 @@
 //!
 //! The log also holds a [`SessionRule`], which may limit the number of sessions (`session_rule.rs`).
 //! Then a Clerk must open a session before it writes. Each opening has an id that the requests carry
-//! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` and `before_rule.rs`
-//! are only for the entries before that rule.
+//! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` is only for
+//! the entries that earlier releases wrote before that rule.
 
 mod command;
 
@@ -64,11 +64,11 @@ mod start;
 
 mod warning;
 
+mod warn;
+
 mod choose_rule;
 
 mod legacy;
-
-mod before_rule;
 
 mod clerk_call;
 
@@ -87,8 +87,11 @@ pub use clerk::{Clerk, ClerkConfig, ClerkEffect, ClerkInput};
 pub use command::{
     Answer, Command, CommandError, KEY_MAX, ReadMode, Reply, Request, Text, VALUE_MAX, Word,
 };
-pub use effects::{Applied, Execution, KvConfig, KvEffect, KvInput, KvSink, Op, Waiting};
+pub use effects::{Applied, Execution, KvEffect, KvInput, KvSink, Op, Waiting};
 pub use error::KvError;
+#[cfg(feature = "lab")]
+pub use legacy::KvConfig;
+pub use legacy::{OldLog, OldWriter};
 pub use options::{Compaction, KvOptions};
 pub use server::KvServer;
 pub use session_rule::{SessionRule, SessionRuleRefused};

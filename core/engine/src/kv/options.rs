@@ -1,37 +1,33 @@
 //! The options of [`KvServer::open`](super::KvServer::open).
 
+use super::legacy::OldLog;
 use super::session_rule::SessionRule;
 use crate::raft::{Config, Limits};
-
-/// The number of sessions that a cluster keeps by default.
-const SESSIONS: u32 = 10_000;
 
 /// How a server starts. The defaults suit a real program, with a millisecond as a tick.
 ///
 /// ```
-/// use kvraft_engine::kv::KvOptions;
+/// use kvraft_engine::kv::{Compaction, KvOptions};
 ///
 /// let mut options = KvOptions::default();
-/// options.raft.election_timeout_min = 500;
-/// options.raft.election_timeout_max = 1000;
+/// options.compaction = Compaction::AfterBytes(1 << 20);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct KvOptions {
-    /// The timing and the options of Raft. By default [`Config::production`].
+    /// The timing and the options of Raft. By default [`Config::production`], which has leases. So
+    /// give all servers the same `election_timeout_min`.
     pub raft: Config,
     /// By default a message has at most 1 MiB of entries. A follower that is behind at a compaction
     /// gets entries instead of the snapshot, if those fit into [`Limits::kept_bytes`].
     pub limits: Limits,
     /// When the server takes a snapshot. By default [`Compaction::Proportional`], from 64 KiB on.
     pub compaction: Compaction,
-    /// The session rule of a new cluster, which its first leader writes into the log. By default the
+    /// The session rule that a leader writes into the log, if the cluster has none. By default a new
     /// cluster keeps the 10,000 sessions that were used last, so writes must come from a
-    /// [`Clerk`](super::Clerk). With none, this server writes no rule, but follows one that the
-    /// cluster has. Choose that only while a server has a release before 0.1.6.
+    /// [`Clerk`](super::Clerk). A cluster with data of an earlier release keeps the limit that it had.
     ///
-    /// In a cluster that has data or another rule, the option has no effect, and the server gives a
-    /// [`KvWarning`](super::KvWarning).
+    /// If the cluster has another rule, the server gives a [`KvWarning`](super::KvWarning).
     pub session_rule: Option<SessionRule>,
     /// The seed of the election timeouts; 1 by default. The server mixes its id into the seed, so all
     /// servers may have the same one.
@@ -40,9 +36,8 @@ pub struct KvOptions {
     /// [`Server::with_start_id`](crate::raft::Server::with_start_id). By default the server counts
     /// its starts on its disk. A server that has had an id other than 0 needs one at every later start.
     pub start_id: Option<u64>,
-    /// [`KvConfig::sessions_max`](super::KvConfig::sessions_max), which the bindings have released.
-    #[doc(hidden)]
-    pub sessions_max: Option<usize>,
+    /// Only for a cluster that a release before 0.2.0 has run without a session rule.
+    pub log_before_rule: OldLog,
 }
 
 impl Default for KvOptions {
@@ -55,10 +50,10 @@ impl Default for KvOptions {
                 ..Limits::default()
             },
             compaction: Compaction::Proportional { at_least: 64 << 10 },
-            session_rule: Some(SessionRule::from_number(SESSIONS)),
+            session_rule: None,
             seed: 1,
             start_id: None,
-            sessions_max: None,
+            log_before_rule: OldLog::default(),
         }
     }
 }
@@ -82,12 +77,6 @@ pub enum Compaction {
 }
 
 impl Compaction {
-    /// The same as the lab's option.
-    #[doc(hidden)]
-    pub fn of_max_raft_state(bytes: Option<u64>) -> Self {
-        bytes.map_or(Self::Manual, Self::AfterBytes)
-    }
-
     /// The most bytes of entries that may follow a snapshot of this size; none if there is no limit.
     pub(super) fn bytes_after(self, snapshot_bytes: usize) -> Option<u64> {
         match self {

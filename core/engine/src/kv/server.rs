@@ -3,7 +3,6 @@
 use super::command::{ReadMode, Reply, Request};
 use super::effects::{KvEffect, KvInput, KvSink, Op, Waiting};
 use super::error::KvError;
-use super::legacy::Unapplied;
 use super::rules;
 use super::service::{Read, Relay, Service};
 use super::session_rule::SessionRule;
@@ -26,12 +25,13 @@ pub struct KvServer {
     /// The term this server led when it last released waiting requests; none if it was not leader.
     pub(super) led: Option<Term>,
     pub(super) last_read: ReadId,
-    /// The session rule that it writes if it leads a new cluster.
-    pub(super) first_rule: Option<SessionRule>,
+    /// The option `session_rule`.
+    pub(super) rule_option: Option<SessionRule>,
     /// While it leads: the rule by which its next entry will be applied.
     pub(super) last_rule_in_log: Option<SessionRule>,
-    /// While it leads without a rule.
-    pub(super) unapplied: Unapplied,
+    /// What a simulated server needs to lead without a rule. None for any other server.
+    #[cfg(feature = "lab")]
+    pub(super) without_rule: Option<super::legacy::Unapplied>,
     /// Whether it has compared its options with the state of its cluster, see `warning.rs`.
     pub(super) has_checked_options: bool,
 }
@@ -42,7 +42,7 @@ impl KvServer {
     /// certain. From then on it refuses every request and ignores all other inputs, so it neither
     /// votes nor writes. Its store is not to be read.
     pub fn error(&self) -> Option<KvError> {
-        self.service.error
+        self.service.error.clone()
     }
 
     /// [`KvServer::step`] that returns the error if the server has stopped, now or before. The
@@ -175,6 +175,7 @@ impl KvServer {
 
     #[inline]
     fn propose(&mut self, request: Op, effects: &mut impl KvSink) {
+        #[cfg(feature = "lab")]
         if self.is_proposal_before_rule(&request) {
             return self.propose_before_rule(request, effects);
         }

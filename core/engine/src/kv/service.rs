@@ -1,14 +1,15 @@
 //! The replicated state of the service, and the requests that wait for it.
 
 use super::command::{Answer, Reply, Request};
-use super::effects::{Execution, KvConfig, KvEffect, KvSink, Op, Waiting};
+use super::effects::{Execution, KvEffect, KvSink, Op, Waiting};
 use super::error::KvError;
-use super::legacy::{Admission, Decides};
+use super::legacy::{Admission, Decides, OldLog};
 use super::options::Compaction;
 use super::rules;
 use super::sessions::{Seen, Sessions};
 use super::snapshot;
 use super::store::Store;
+use super::warning::KvWarning;
 use crate::raft::{
     BugSet, Effect, NotLeader, Payload, ReadId, Server, Sink, Snapshot, Write, WriteId,
 };
@@ -22,7 +23,6 @@ use std::hint::cold_path;
 /// The service that Raft replicates.
 #[derive(Clone, Debug)]
 pub(super) struct Service {
-    pub(super) config: KvConfig,
     /// What the entries before the session rule mean.
     pub(super) legacy: Admission,
     pub(super) bugs: BugSet,
@@ -49,6 +49,10 @@ pub(super) struct Service {
     decoded: Option<Box<(Store, Sessions)>>,
     /// Why the server has stopped; none while it works.
     pub(super) error: Option<KvError>,
+    /// The warnings that the driver has not taken yet, each once.
+    pub(super) warnings: Vec<KvWarning>,
+    /// The sender of the last impossible message. It repeats that message, which is reported once.
+    pub(super) impossible_from: Option<NodeId>,
 }
 
 /// The requests that wait for their entry to be applied, by client and number.
@@ -81,7 +85,7 @@ fn name(client: ClientId, number: RequestNumber) -> u64 {
     u64::from(client.0).rotate_left(32) ^ number.0
 }
 
-/// A read outside the log: a Get, or a request that gets no entry (`before_rule.rs`).
+/// A read outside the log: a Get, or a request that gets no entry (`legacy/leading.rs`).
 #[derive(Clone, Debug)]
 pub(super) struct Read {
     pub(super) request: Op,
@@ -94,16 +98,20 @@ pub(super) struct Read {
 impl Service {
     /// The state that a snapshot holds; empty without one. If the server cannot start from its
     /// disk, the service has an `error`.
-    pub(super) fn new(config: KvConfig, decides: Decides, raft: &Server<Op>) -> Self {
+    pub(super) fn new(
+        compaction: Compaction,
+        old_log: OldLog,
+        decides: Decides,
+        raft: &Server<Op>,
+    ) -> Self {
         let ((store, sessions), error) = match raft.snapshot().map(|it| decode(it)).transpose() {
             Ok(state) => (state.unwrap_or_default(), None),
             Err(error) => (Default::default(), Some(error)),
         };
-        let legacy = Admission::new(decides, config.sessions_max, &sessions, raft.log());
+        let legacy = Admission::new(old_log, decides, &sessions, raft.log());
         let error = error.or_else(|| legacy.check_options(&sessions, raft.log()).err());
         Self {
             legacy,
-            config,
             bugs: raft.bugs(),
             store,
             sessions,
@@ -111,19 +119,16 @@ impl Service {
             under_way: UnderWay::default(),
             displaced: Vec::new(),
             reads: SortedMap::new(),
-            compaction: Compaction::Manual,
+            compaction,
             applied_bytes: 0,
-            applied_bytes_max: None,
+            applied_bytes_max: compaction
+                .bytes_after(raft.snapshot().map_or(0, |it| it.data.len())),
             needs_snapshot: false,
             decoded: None,
             error,
+            warnings: Vec::new(),
+            impossible_from: None,
         }
-    }
-
-    /// Before the first step: `snapshot` is the one that it has started from.
-    pub(super) fn set_compaction(&mut self, compaction: Compaction, snapshot: Option<&Snapshot>) {
-        self.compaction = compaction;
-        self.note_snapshot(snapshot.map_or(0, |it| it.data.len()));
     }
 
     /// Its latest snapshot has this many bytes.
@@ -300,8 +305,13 @@ impl Service {
             } else if is_ready && command.bypasses_log() {
                 Reply::Executed(self.store.execute(command))
             } else if is_ready {
-                let at = raft.log().last_index().next();
-                self.reply_without_entry(&read.request, at).unwrap_or(retry)
+                cfg_select! {
+                    feature = "lab" => {
+                        let at = raft.log().last_index().next();
+                        self.reply_without_entry(&read.request, at).unwrap_or(retry)
+                    }
+                    _ => { retry }
+                }
             } else if has_stopped || read.due <= raft.uptime() {
                 retry
             } else {
@@ -412,7 +422,10 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
                     }
                 }
             }
-            Effect::Event(event) => effects.push(KvEffect::RaftEvent(event)),
+            Effect::Event(event) => {
+                service.note_warning(&event);
+                effects.push(KvEffect::RaftEvent(event));
+            }
         }
     }
 

@@ -26,7 +26,7 @@ const NAMES_SESSION: u64 = 1 << (2 * BITS);
 pub(super) struct SessionId(pub(super) u64);
 
 impl SessionId {
-    /// The log gives this id to no session. A Clerk names it if a server of 0.1.3 has given none.
+    /// The log gives this id to no session.
     pub(super) const NONE: Self = Self(0);
 
     /// The id of a session that the entry at `index` opens.
@@ -55,7 +55,7 @@ impl SessionId {
         Answer::Versioned { value: "".into(), version: self.0 }
     }
 
-    /// The id in the answer to an opening. A server of 0.1.3 gives none.
+    /// The id in the answer to an opening.
     pub(super) fn in_answer(answer: &Answer) -> Option<Self> {
         let Answer::Versioned { version, .. } = answer else { return None };
         Some(Self(version & FIELD))

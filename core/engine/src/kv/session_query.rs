@@ -8,8 +8,7 @@
 //! later entry opens, and none of its requests names such a session. The new Clerk accepts only such an
 //! id: a former leader may reply to the opening with an older one.
 //!
-//! The query is a Get of a reserved key with a reserved number. A server before release 0.1.7 replies
-//! to it as to any Get.
+//! The query is a Get of a reserved key with a reserved number.
 
 use super::command::{Answer, Command, ReadMode, Request};
 use super::session_id::{FIELD, SessionId};
@@ -58,7 +57,7 @@ impl Found {
         Answer::Versioned { value: "".into(), version: self.next.0 * (FIELD + 1) + self.session.0 }
     }
 
-    /// None if the server has taken the query for a Get.
+    /// None if this is no answer to a query.
     pub(super) fn in_answer(answer: &Answer) -> Option<Self> {
         let Answer::Versioned { version, .. } = *answer else { return None };
         let (session, next) = (version & FIELD, (version / (FIELD + 1)) & FIELD);

@@ -32,28 +32,18 @@
 //!
 //! # Entries before the rule
 //!
-//! A cluster without a rule works as in release 0.1.5, see `legacy/`. If a server has state when it
-//! applies the first rule, it takes a snapshot. So it never reads the earlier entries again.
+//! Earlier releases wrote such entries, see `legacy/`. If a server has state when it applies the first
+//! rule, it takes a snapshot. So it never reads the earlier entries again.
 //!
 //! The rule needs equal tables to begin with. A server of 0.1.3 stored an opening under another number
-//! than later releases do. Such a cluster runs with `KvServer::new` and a limit, so the first rule of
-//! such a leader also removes all sessions with an id. The entry's number says so.
+//! than later releases do. So after `KvServer::new` with a limit, the first rule also removes
+//! all sessions with an id. The entry's number says so.
 //!
-//! # Servers of earlier releases
+//! # The entry
 //!
-//! [`Request`] and [`Command`] are released and cannot gain a variant. So the entry is a Get of a
-//! reserved key, by a reserved client. A leader refuses that request from a client. A server of an
-//! earlier release must not take the entry for a Get:
-//!
-//! | the rule arrives | an earlier release |
-//! | --- | --- |
-//! | as an entry, through serde | cannot decode the message, because the Get has a new mode (`wire.rs`) |
-//! | as an entry, through the bindings | refuses the message, because the entry has a new field, from 0.1.4 on |
-//! | in a snapshot, which then begins with `KV2` | stops, from 0.1.4 on |
-//!
-//! Two cases remain that no entry or snapshot can prevent. Release 0.1.3 takes every snapshot that it
-//! cannot decode for an empty store, and its bindings ignore new fields. And a driver's own encoding
-//! shows a Get, unless that driver asks [`Request::session_rule`].
+//! Stored logs have the rule as a Get of a reserved key, by a reserved client. A leader refuses that
+//! request from a client. As serde's data the Get has a mode of its own (`wire.rs`), and a snapshot with a
+//! rule begins with `KV2`. So a release before 0.1.6 refuses both.
 
 use super::command::{Command, ReadMode, Request};
 use super::effects::Op;
@@ -72,10 +62,10 @@ const KEEPS_SESSIONS: RequestNumber = RequestNumber(0);
 const REMOVES_SESSIONS: RequestNumber = RequestNumber(1);
 
 /// Which sessions a cluster keeps. All servers learn it from the log, so it can change while clients
-/// call, and [`KvConfig::sessions_max`](super::KvConfig::sessions_max) no longer matters.
+/// call.
 ///
-/// A new cluster gets its rule from [`KvOptions::session_rule`](super::KvOptions::session_rule),
-/// and an existing one from [`KvServer::propose_session_rule`](super::KvServer::propose_session_rule).
+/// A cluster gets its first rule from [`KvOptions::session_rule`](super::KvOptions::session_rule), and
+/// a later one from [`KvServer::propose_session_rule`](super::KvServer::propose_session_rule).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SessionRule {
     sessions_max: Option<NonZeroU32>,

@@ -4,17 +4,19 @@
 
 use std::fmt;
 
-/// Declares an enum of bugs, with their ids.
-macro_rules! bug_enum {
-    ($(#[$about:meta])* $kind:ident { $($(#[$doc:meta])* $name:ident = $id:literal,)* }) => {
-        $(#[$about])*
+/// Declares [`BugId`], with the id of each bug.
+macro_rules! catalogue {
+    ($($(#[doc = $doc:literal])* $name:ident = $id:literal,)*) => {
+        /// One bug of the catalogue. The documentation of each variant says which rule it breaks and
+        /// which checker reports it.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-        pub enum $kind {
-            $($(#[$doc])* $name,)*
+        #[non_exhaustive]
+        pub enum BugId {
+            $($(#[doc = $doc])* $name,)*
         }
 
-        impl $kind {
-            /// All variants.
+        impl BugId {
+            /// All bugs.
             pub const ALL: &[Self] = &[$(Self::$name,)*];
 
             /// The name in scenarios and on the page.
@@ -23,54 +25,21 @@ macro_rules! bug_enum {
                     $(Self::$name => $id,)*
                 }
             }
-        }
 
-        impl fmt::Display for $kind {
-            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str(self.id())
-            }
-        }
-    };
-}
-
-/// Declares [`BugId`] with all bugs, and an enum for each part of the catalogue.
-macro_rules! catalogue {
-    ($($(#[$about:meta])* $part:ident { $($(#[doc = $doc:literal])* $name:ident = $id:literal,)* })*) => {
-        bug_enum! {
-            /// One bug of the catalogue. The documentation of each variant says which rule it
-            /// breaks and which judge reports it.
-            #[non_exhaustive]
-            BugId { $($($(#[doc = $doc])* $name = $id,)*)* }
-        }
-
-        impl BugId {
             /// The id of the checker that its documentation names, for the tests of the museum.
             #[doc(hidden)]
             pub fn documented_judge(self) -> Option<&'static str> {
                 let documentation = match self {
-                    $($(Self::$name => concat!($($doc),*),)*)*
+                    $(Self::$name => concat!($($doc),*),)*
                 };
                 documentation.split_once("Judge:")?.1.split('`').nth(1)
             }
         }
-        $(
-            bug_enum! { $(#[$about])* $part { $($(#[doc = $doc])* $name = $id,)* } }
-
-            impl From<$part> for BugId {
-                fn from(bug: $part) -> Self {
-                    match bug {
-                        $($part::$name => Self::$name,)*
-                    }
-                }
-            }
-        )*
     };
 }
 
+// A new bug goes at the end.
 catalogue! {
-/// The first part of the catalogue. Programs may match all variants, so it cannot grow:
-/// prefer [`BugId`], which has every bug.
-Bug {
     /// Votes again in a term in which it has voted (paper §5.2). Judge: `one-vote`.
     VoteTwice = "vote-twice",
     /// Grants votes without comparing logs (paper §5.4.1). Judge: `leader-completeness`.
@@ -234,11 +203,6 @@ Bug {
     /// rounds from 1, so if the same server leads again, the response confirms a round that nobody
     /// has heard. Judge: `leader-knowledge`.
     EchoOldRound = "echo-old-round",
-}
-
-/// The bugs of [`BugId`] that [`Bug`] lacks. A new bug is added at the end of this list.
-#[non_exhaustive]
-ExtraBug {
     /// Restarts the election timer when it refuses a vote, so a candidate that cannot win delays
     /// those that can (Figure 2, Followers). Judge: `quiet-terms`.
     RefusalRestartsTimer = "refusal-restarts-timer",
@@ -252,6 +216,11 @@ ExtraBug {
     /// one that was removed (diss. §6.3; this project had it). Judge: `exactly-once`.
     ReopenSession = "reopen-session",
 }
+
+impl fmt::Display for BugId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.id())
+    }
 }
 
 impl BugId {
@@ -312,35 +281,5 @@ impl BugSet {
     /// The ids of all bugs in the set.
     pub fn ids(self) -> impl Iterator<Item = &'static str> {
         self.members().map(BugId::id)
-    }
-
-    /// [`Self::plus`] for a [`Bug`].
-    #[cfg(feature = "lab")]
-    pub fn with(self, bug: Bug) -> Self {
-        self.plus(bug.into())
-    }
-
-    /// [`Self::contains`] for a [`Bug`].
-    pub fn has(self, bug: Bug) -> bool {
-        self.contains(bug.into())
-    }
-
-    /// [`Self::contains`] for an [`ExtraBug`].
-    #[deprecated(note = "use `contains`, which takes every bug")]
-    pub fn has_extra(self, bug: ExtraBug) -> bool {
-        self.contains(bug.into())
-    }
-
-    /// The [`Bug`]s in the set, without its [`ExtraBug`]s.
-    #[deprecated(note = "use `members`, which leaves no bug out")]
-    pub fn iter(self) -> impl Iterator<Item = Bug> {
-        Bug::ALL.iter().copied().filter(move |&bug| self.has(bug))
-    }
-}
-
-#[cfg(feature = "lab")]
-impl FromIterator<Bug> for BugSet {
-    fn from_iter<I: IntoIterator<Item = Bug>>(bugs: I) -> Self {
-        Self::of(bugs.into_iter().map(BugId::from))
     }
 }

@@ -8,7 +8,8 @@ use super::membership::Membership;
 use super::message::{Campaign, Envelope, Message, Mismatch, ReadId};
 use super::progress::{CatchUp, Pace, Progress};
 use super::role::{Leader, Role};
-use super::server::{Durable, Server, Start, Unsaved};
+use super::server::{Server, Start, Unsaved};
+use super::stored::Durable;
 use crate::canon::{Canonical, Writer};
 use crate::types::NodeId;
 
@@ -228,6 +229,10 @@ impl<C: Canonical> Canonical for Write<C> {
                 out.tag(2);
                 first.write(out);
                 out.list(entries.iter(), |out, entry| entry.write(out));
+            }
+            Self::Founders(founders) => {
+                out.tag(3);
+                founders.write(out);
             }
         }
     }

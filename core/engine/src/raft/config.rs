@@ -67,8 +67,7 @@ impl Config {
         }
     }
 
-    /// Checks that a cluster can work with this configuration. Call it before you start a server:
-    /// [`Server::new`](super::Server::new) does not check.
+    /// Checks that a cluster can work with this configuration. A server does not start otherwise.
     pub fn validate(&self) -> Result<(), ConfigError> {
         self.validate_values()?;
         let (heartbeat, least_timeout) = (self.heartbeat_interval, self.election_timeout_min);

@@ -136,10 +136,17 @@ impl<C: Clone> Server<C> {
     #[inline]
     pub(super) fn save_hard_state(&mut self, effects: &mut impl Sink<C>) {
         if std::mem::take(&mut self.unsaved.hard_state) {
-            let write =
-                Write::HardState { current_term: self.current_term, voted_for: self.voted_for };
-            self.last_hard_state_write = self.persist(write, effects);
+            self.write_hard_state(effects);
         }
+    }
+
+    #[cold]
+    fn write_hard_state(&mut self, effects: &mut impl Sink<C>) {
+        if let Some(founders) = self.unsaved_founders.take() {
+            self.persist(Write::Founders(founders), effects);
+        }
+        let write = Write::HardState { current_term: self.current_term, voted_for: self.voted_for };
+        self.last_hard_state_write = self.persist(write, effects);
     }
 
     /// Emits a write that makes the log durable up to `index`.

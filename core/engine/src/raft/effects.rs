@@ -102,6 +102,8 @@ pub enum Write<C> {
         /// The new entries. All previous ones from `first` on are removed.
         entries: Entries<C>,
     },
+    /// The founders with which the server started. It is written once, and no snapshot replaces it.
+    Founders(Arc<Membership>),
 }
 
 /// What a server's driver must do, in this order.
@@ -319,6 +321,14 @@ pub enum Event {
         /// Why.
         reason: Ignored,
     },
+    /// A follower has lost entries that it had acknowledged, so its disk has failed. The leader sends
+    /// them again.
+    FollowerLostEntries {
+        /// The follower.
+        follower: NodeId,
+        /// The last index that it had acknowledged.
+        acknowledged: LogIndex,
+    },
 }
 
 /// Why a vote was refused.
@@ -353,7 +363,8 @@ pub enum Ignored {
     LeaderAlive,
     /// The sender claims to lead the term that this server leads. This cannot happen without bugs.
     RivalLeader,
-    /// It acknowledges entries beyond the end of the leader's log.
+    /// No server of this cluster can send it. For example, it acknowledges entries beyond the end of
+    /// the leader's log, or would replace a committed entry.
     Impossible,
     /// It is a request of an earlier term.
     OldRequest,

@@ -47,6 +47,7 @@ impl Reason {
             | Event::ChangeAbandoned
             | Event::Compacted { .. }
             | Event::AppendRefused { .. }
+            | Event::FollowerLostEntries { .. }
             | Event::Committed { .. } => return None,
         })
     }

@@ -12,9 +12,11 @@ impl<C: Clone> Server<C> {
     /// it was given.
     pub(crate) fn assume(&mut self, commit: LogIndex, is_leader: bool, effects: &mut impl Sink<C>) {
         if self.commit_index < commit {
+            self.is_sound &= commit <= self.log.last_index();
             self.commit_up_to(commit, effects);
         }
         if is_leader {
+            self.is_sound &= self.voted_for == Some(self.id);
             effects.event(Event::BecameLeader { term: self.current_term });
             self.take_lead(Leader { owes_noop: true, ..Leader::default() });
             self.timer = self.config.heartbeat_interval;

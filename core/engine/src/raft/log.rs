@@ -121,11 +121,8 @@ pub struct Conflict {
     pub index: LogIndex,
 }
 
-/// The log after the last entry that a snapshot covers. Invariants, for a server without bugs:
-/// 1. terms never decrease from one entry to the next;
-/// 2. an entry is only removed together with all entries after it;
-/// 3. entries up to `commit_index` are never removed (checked by judges, not asserted: a lesson may
-///    break it).
+/// The log after the last entry that a snapshot covers. Its terms never decrease, and an entry is
+/// only removed together with all entries after it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log<C> {
     /// The last compacted entry; [`EntryId::ZERO`] if none is compacted.

@@ -30,7 +30,7 @@
 //!     }
 //! }
 //! assert_eq!(sum, 42);
-//! # Ok::<(), kvraft_engine::raft::ConfigError>(())
+//! # Ok::<(), kvraft_engine::raft::StartError>(())
 //! ```
 //!
 //! # A term in the life of a cluster
@@ -53,7 +53,7 @@
 //!
 //! # Durability
 //!
-//! `current_term`, `voted_for` and the log must survive a crash. Each change is emitted as an
+//! The founders, `current_term`, `voted_for` and the log must survive a crash. Each change is emitted as an
 //! [`Effect::Persist`] with a number, and each [`Effect::Send`] names the write it relies on. The
 //! driver must not send the message before that write is durable: otherwise a crash could take back a
 //! vote or an acknowledgement that another server already counts. Only a leader may send entries while
@@ -128,13 +128,14 @@
 //! # Where to find what
 //!
 //! Types come first: `log`, `message`, `membership`, `progress`, `config`, `revision`, `limits`,
-//! `effects`, `role`. `rules` has the conditions that decide safety, and `switches` the functions that only
+//! `effects`, `role`, `stored`. `rules` has the conditions that decide safety, and `switches` the functions that only
 //! switch a teaching bug. [`Server`] and its `step` are in `server`. Then there is one file per
 //! subject: `receive` (what each message means), `election`, `replication`, `sending` (batches of
 //! entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids` (of requests,
 //! across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted entries for
 //! followers), `durability` and `slow_write` (of a snapshot). `reasons` collects the values that
-//! explain a decision.
+//! explain a decision. `invariants` has what holds between steps, and `impossible` the messages that
+//! would break it.
 
 pub mod log;
 
@@ -170,7 +171,18 @@ mod bytes;
 #[cfg(feature = "lab")]
 mod canonical;
 
+mod stored;
+
+#[cfg(feature = "serde")]
+mod stored_form;
+
 mod server;
+
+mod start;
+
+mod invariants;
+
+mod impossible;
 
 mod receive;
 
@@ -210,7 +222,7 @@ mod getters;
 
 mod quiet;
 
-pub use bug::{Bug, BugId, BugSet, ExtraBug};
+pub use bug::{BugId, BugSet};
 pub use config::{Config, ConfigError};
 pub use effects::{
     Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,
@@ -225,4 +237,6 @@ pub use message::{Campaign, Envelope, Message, Mismatch, ReadId};
 pub use progress::{Pace, Progress};
 pub use revision::Revision;
 pub use role::{Leader, Role};
-pub use server::{Durable, Server};
+pub use server::Server;
+pub use start::StartError;
+pub use stored::{BadState, Durable};

@@ -1,8 +1,7 @@
-//! What the driver of real servers needs beyond [`Input`](super::Input), which is closed.
+//! What the driver of real servers needs beyond [`Input`](super::Input).
 
 use super::effects::Sink;
 use super::log::Payload;
-use super::progress::Progress;
 use super::role::Role;
 use super::server::Server;
 use crate::types::{LogIndex, NodeId};
@@ -42,18 +41,6 @@ impl<C: Clone> Server<C> {
             && let Some(latest) = &self.snapshot
         {
             leader.progress[at].start_snapshot(latest.clone());
-        }
-    }
-
-    /// A leader forgets what a follower has acknowledged, as if it were removed and added again.
-    pub fn forget_progress(&mut self, follower: NodeId) {
-        if let Role::Leader(leader) = &mut self.role
-            && let Some(at) = leader.position(follower)
-        {
-            leader.begin_round();
-            let (since, leaves) = (leader.round, leader.progress[at].leaves);
-            let unknown = Progress::new(follower, self.log.last_index());
-            leader.progress[at] = Progress { since, leaves, ..unknown };
         }
     }
 }

@@ -30,15 +30,16 @@ pub enum Pace {
     },
 }
 
-/// The progress of one follower (`nextIndex[]` and `matchIndex[]` of Figure 2). Invariant:
-/// `match_index < next_index`.
+/// The progress of one follower (`nextIndex[]` and `matchIndex[]` of Figure 2).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Progress {
     /// The follower.
     pub server: NodeId,
-    /// The highest index up to which the follower's log is known to equal the leader's. Never
-    /// decreases within a term.
+    /// The highest index up to which the follower's log is known to equal the leader's. It decreases
+    /// only if the follower has lost entries.
     pub match_index: LogIndex,
+    /// The leader's round when `match_index` last increased.
+    pub(super) match_round: u64,
     /// Index of the next entry to send. Always above `match_index`, never above the leader's last
     /// index plus one.
     pub next_index: LogIndex,
@@ -98,6 +99,7 @@ impl Progress {
         Self {
             server,
             match_index: LogIndex::ZERO,
+            match_round: 0,
             next_index: last_index.next(),
             pace: Pace::Probe { waiting: false },
             // Every follower has time to respond before the leader counts responses for the first

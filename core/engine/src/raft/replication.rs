@@ -32,14 +32,17 @@ impl<C: Clone> Server<C> {
         if self.snapshot_write.is_some() && round > self.answered_round {
             self.respond_during_snapshot_write(leader, round, effects);
         }
-        let outcome = self.append_entries(leader, prev, entries, leader_commit, effects);
+        let Some(outcome) = self.append_entries(leader, prev, entries, leader_commit, effects)
+        else {
+            return;
+        };
         if !(outcome.is_ok() && self.is_notice(entries, round)) {
             self.answered_round = self.answered_round.max(round);
             self.send(leader, Message::AppendEntriesResponse { outcome, round }, effects);
         }
     }
 
-    /// Rules 2 to 5. Returns the outcome to respond with.
+    /// Rules 2 to 5. Returns the outcome to respond with; none if the message is ignored.
     #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
     #[inline(always)]
     fn append_entries(
@@ -49,7 +52,7 @@ impl<C: Clone> Server<C> {
         received: &Entries<C>,
         leader_commit: LogIndex,
         effects: &mut impl Sink<C>,
-    ) -> Result<LogIndex, Mismatch> {
+    ) -> Option<Result<LogIndex, Mismatch>> {
         let verified = prev.index.plus(received.len());
         // Compacted entries are committed, and the leader has all committed entries, so the logs
         // agree up to the base.
@@ -66,7 +69,10 @@ impl<C: Clone> Server<C> {
         // Rule 2: refuse if the log has no entry that matches `prev`.
         if !rules::prev_matches(self.bugs, &self.log, prev) {
             effects.reason(|| self.why_mismatch(prev));
-            return Err(self.mismatch(leader, prev, effects));
+            return Some(Err(self.mismatch(leader, prev, effects)));
+        }
+        if !self.are_possible(prev, entries) && self.ignores_impossible(leader, effects) {
+            return None;
         }
         // Rules 3 and 4: remove entries that conflict, and append the new ones.
         if entries.is_empty() {
@@ -90,7 +96,7 @@ impl<C: Clone> Server<C> {
             effects.reason(|| Reason::LearnsCommit { first, index: limit, commit: leader_commit });
             self.commit_up_to(limit, effects);
         }
-        Ok(switches::acknowledged(self.bugs, verified, last))
+        Some(Ok(switches::acknowledged(self.bugs, verified, last)))
     }
 
     /// AppendEntries rules 3 and 4: skip entries that are already there, remove everything from the
@@ -223,12 +229,18 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         let last = self.log.last_index();
+        let ignored = |reason| Event::Ignored { from: follower, reason };
+        if let Err(mismatch) = outcome
+            && self.handle_impossible_refusal(follower, mismatch, round, effects)
+        {
+            return;
+        }
         let Role::Leader(leader) = &mut self.role else {
             effects.reason(|| Reason::OnlyForLeader);
-            return effects.event(Event::Ignored { from: follower, reason: Ignored::OldAnswer });
+            return effects.event(ignored(Ignored::OldAnswer));
         };
         let Some(at) = leader.position(follower) else {
-            return effects.event(Event::Ignored { from: follower, reason: Ignored::Stranger });
+            return effects.event(ignored(Ignored::Stranger));
         };
         let one = &mut leader.progress[at];
         match one.weigh(outcome, round) {
@@ -241,8 +253,7 @@ impl<C: Clone> Server<C> {
             }
             Proof::None => {
                 effects.reason(|| Reason::LateResponse);
-                let reason = Ignored::OldAnswer;
-                return effects.event(Event::Ignored { from: follower, reason });
+                return effects.event(ignored(Ignored::OldAnswer));
             }
         }
         one.heard = true;
@@ -252,15 +263,13 @@ impl<C: Clone> Server<C> {
             one.round = one.round.max(round);
         }
         match outcome {
-            Ok(index) if index > last => {
-                return effects
-                    .event(Event::Ignored { from: follower, reason: Ignored::Impossible });
-            }
+            Ok(index) if index > last => return effects.event(ignored(Ignored::Impossible)),
             Ok(index) => {
                 let news = one.accepted(index);
                 // A snapshot continues when the follower responds to its chunks.
                 let takes_snapshot = matches!(one.pace, Pace::Snapshot { .. });
                 if news {
+                    one.match_round = leader.round;
                     effects.reason(|| Reason::Matched { index });
                     // It has installed an earlier snapshot. It must get the end of this one, too.
                     one.catch_up.is_receiving |= takes_snapshot;
@@ -284,8 +293,7 @@ impl<C: Clone> Server<C> {
                     one.set_back(hint);
                 } else if !(is_trusted && one.refused(mismatch, hint)) {
                     effects.reason(|| Reason::LateResponse);
-                    let reason = Ignored::OldAnswer;
-                    return effects.event(Event::Ignored { from: follower, reason });
+                    return effects.event(ignored(Ignored::OldAnswer));
                 }
                 effects.reason(|| Reason::BacksUp { index: one.next_index });
             }

@@ -11,14 +11,16 @@
 pub enum Revision {
     /// The behaviour of release 0.1.5.
     R1,
-    /// The behaviour from release 0.1.6 on.
-    #[default]
+    /// The behaviour of releases 0.1.6 and 0.1.7.
     R2,
+    /// The behaviour from release 0.2.0 on.
+    #[default]
+    R3,
 }
 
 impl Revision {
     /// The behaviour of this release.
-    pub const LATEST: Self = Self::R2;
+    pub const LATEST: Self = Self::R3;
 
     /// Its number in files, links and options, from 1.
     pub const fn number(self) -> u32 {
@@ -27,7 +29,7 @@ impl Revision {
 
     /// The revision with this number; none if this release does not have it.
     pub fn from_number(number: u64) -> Option<Self> {
-        [Self::R1, Self::R2].into_iter().find(|it| u64::from(it.number()) == number)
+        [Self::R1, Self::R2, Self::R3].into_iter().find(|it| u64::from(it.number()) == number)
     }
 
     /// A follower whose disk hangs in a snapshot stops responding, and such a leader no longer counts
@@ -51,20 +53,15 @@ impl Revision {
         self >= Self::R2
     }
 
+    /// A leader refills a follower that has lost entries, and a server ignores a message that would
+    /// break its invariants (`impossible.rs`).
+    pub(crate) fn distrusts_peers(self) -> bool {
+        self >= Self::R3
+    }
+
     /// A leader without a session rule writes the requests that it refuses into the log (`kv/legacy/`).
+    #[cfg(feature = "lab")]
     pub(crate) fn logs_refused_requests(self) -> bool {
         self < Self::R2
-    }
-
-    /// A run from typed logs has the stated size, and a server that is marked as down begins crashed.
-    #[doc(hidden)]
-    pub fn plays_typed_premises(self) -> bool {
-        self >= Self::R2
-    }
-
-    /// The checkers allow a large cluster more split votes than a small one.
-    #[doc(hidden)]
-    pub fn allows_more_split_votes(self) -> bool {
-        self >= Self::R2
     }
 }

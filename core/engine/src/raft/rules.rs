@@ -8,9 +8,6 @@ use super::membership::Membership;
 use crate::sorted::sort_few;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
 
-// Release 0.1.0 had these functions in this module.
-pub use super::switches::*;
-
 // Figure 2, RequestVote and candidates.
 
 /// A server votes for one candidate per term, the first that asks. If the same candidate asks

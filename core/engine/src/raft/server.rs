@@ -2,87 +2,20 @@
 //! of term and role.
 
 use super::bug::BugSet;
-use super::config::{Config, ConfigError};
-use super::effects::{Effect, Event, Input, NotLeader, Sink, Write, WriteId};
+use super::config::Config;
+use super::effects::{Effect, Event, Input, NotLeader, Sink, WriteId};
 use super::limits::{Limits, SizeOf};
 use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::message::Envelope;
 use super::role::{Forwarded, Leader, Role};
+use super::stored::Durable;
 use super::switches;
 use crate::reason::Reason;
 use crate::rng::Rng;
-use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
 use std::collections::VecDeque;
 use std::sync::Arc;
-
-/// What a server reads from its disk when it starts. Empty for a new server.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
-#[cfg_attr(feature = "serde", serde(bound(deserialize = "C: Clone + serde::Deserialize<'de>")))]
-pub struct Durable<C> {
-    /// `currentTerm`.
-    pub current_term: Term,
-    /// `votedFor`. It need not be a member, see [`Server::with_start_id`].
-    pub voted_for: Option<NodeId>,
-    /// The latest snapshot.
-    pub snapshot: Option<Arc<Snapshot>>,
-    /// `log[]`: the entries after the snapshot, or from index 1 on without one.
-    pub log: Tape<Entry<C>>,
-}
-
-impl<C> Default for Durable<C> {
-    fn default() -> Self {
-        Self { current_term: Term(0), voted_for: None, snapshot: None, log: Tape::default() }
-    }
-}
-
-impl<C: Clone> Durable<C> {
-    /// Whether nothing has been written, as for a new server.
-    pub fn is_empty(&self) -> bool {
-        let has_entries = self.snapshot.is_some() || !self.log.is_empty();
-        self.current_term == Term(0) && self.voted_for.is_none() && !has_entries
-    }
-
-    /// The index of the last entry, in the log or in the snapshot.
-    pub fn last_index(&self) -> LogIndex {
-        self.base().plus(self.log.len())
-    }
-
-    /// Changes it as a write changes a disk. The entries of a write must begin at most one after
-    /// [`Durable::last_index`], as those of a server do.
-    pub fn apply(&mut self, write: &Write<C>) {
-        match write {
-            Write::HardState { current_term, voted_for } => {
-                (self.current_term, self.voted_for) = (*current_term, *voted_for);
-            }
-            Write::Snapshot(snapshot) => {
-                let covered = self.entries_up_to(snapshot.last.index);
-                let last = covered.checked_sub(1).and_then(|at| self.log.get(at));
-                // Entries after the snapshot's last one belong to the same log only if the log
-                // contains that entry, or begins right after it.
-                let continues = last.is_some_and(|entry| entry.term == snapshot.last.term)
-                    || self.snapshot.as_ref().is_some_and(|held| held.last == snapshot.last);
-                self.log.free_first(if continues { covered } else { self.log.len() });
-                self.snapshot = Some(snapshot.clone());
-            }
-            Write::Log { first, entries } => {
-                self.log.truncate(self.entries_up_to(first.previous()));
-                self.log.extend_from_slice(entries);
-            }
-        }
-    }
-
-    fn base(&self) -> LogIndex {
-        self.snapshot.as_ref().map_or(LogIndex::ZERO, |snapshot| snapshot.last.index)
-    }
-
-    /// The number of entries after the snapshot, up to `index`.
-    fn entries_up_to(&self, index: LogIndex) -> usize {
-        usize::try_from(index.0.saturating_sub(self.base().0)).unwrap_or(usize::MAX)
-    }
-}
 
 /// The consensus of one server. `C` is the type of commands, which are opaque here and should be
 /// cheap to clone (an `Arc`, for example).
@@ -95,6 +28,8 @@ pub struct Server<C> {
     pub(super) size_of: SizeOf<C>,
     pub(super) bugs: BugSet,
     pub(super) rng: Rng,
+    /// Whether its invariants must hold, see `invariants.rs`.
+    pub(super) is_sound: bool,
 
     // Persistent state on all servers (Figure 2). Every change is noted in `unsaved`, and written
     // before the messages that rely on it.
@@ -136,6 +71,8 @@ pub struct Server<C> {
 
     // Durability: what is known about the disk.
     pub(super) unsaved: Unsaved,
+    /// The founders, if the disk lacks them. They are written before the next term and vote.
+    pub(super) unsaved_founders: Option<Arc<Membership>>,
     pub(super) last_write: WriteId,
     /// The last write of term and vote. Never above `last_write`. A leader's messages rely only on
     /// this one: it may send entries while its own disk is still writing them (diss. §10.2.1).
@@ -192,9 +129,8 @@ pub(super) enum Start {
 }
 
 impl<C: Clone> Server<C> {
-    /// Starts or restarts a server from the contents of its disk. It begins as a follower and waits
-    /// for a whole election timeout first. Nothing after the snapshot counts as committed or
-    /// applied yet, and the state machine starts from [`Server::snapshot`].
+    /// [`Server::start`] with teaching bugs, and without its checks. It stores no founders.
+    #[doc(hidden)]
     pub fn new(
         id: NodeId,
         membership: Membership,
@@ -204,6 +140,7 @@ impl<C: Clone> Server<C> {
         rng: Rng,
     ) -> Self {
         let base = durable.snapshot.as_ref().map_or(EntryId::ZERO, |snapshot| snapshot.last);
+        let is_sound = switches::is_correct(bugs) && durable.check().is_ok();
         let log = Log::after_base(base, durable.log);
         let first = match &durable.snapshot {
             Some(snapshot) => snapshot.membership.clone(),
@@ -223,6 +160,7 @@ impl<C: Clone> Server<C> {
             size_of: SizeOf::default(),
             bugs,
             rng,
+            is_sound,
             current_term: durable.current_term,
             voted_for: durable.voted_for,
             durable_index: log.last_index(),
@@ -244,6 +182,7 @@ impl<C: Clone> Server<C> {
             pre_votes: 0,
             forwards: 0,
             unsaved: Unsaved::default(),
+            unsaved_founders: None,
             last_write: WriteId(0),
             last_hard_state_write: WriteId(0),
             saved_at_once: None,
@@ -256,33 +195,6 @@ impl<C: Clone> Server<C> {
             server.vote_lockout = server.config.election_timeout_min;
         }
         server
-    }
-
-    /// [`Server::new`] without teaching bugs. It mixes `id` into `seed`, so all servers may have one seed.
-    pub(crate) fn with_shared_seed(
-        id: NodeId,
-        membership: Membership,
-        config: Config,
-        durable: Durable<C>,
-        seed: u64,
-    ) -> Self {
-        Self::new(id, membership, config, BugSet::NONE, durable, Rng::new(seed).fork(id.0.into()))
-    }
-
-    /// Starts or restarts a server like [`Server::new`], without teaching bugs, and only with a
-    /// valid configuration. Election timeouts are drawn from `seed`, which must be different for
-    /// every server: servers that time out at the same moment split their votes.
-    ///
-    /// This is for a state machine of your own. The key/value service starts with `KvServer::open`.
-    pub fn start(
-        id: NodeId,
-        membership: Membership,
-        config: Config,
-        durable: Durable<C>,
-        seed: u64,
-    ) -> Result<Self, ConfigError> {
-        config.validate()?;
-        Ok(Self::new(id, membership, config, BugSet::NONE, durable, Rng::new(seed)))
     }
 
     /// Before the first step: sets the limits. `size_of` gives the bytes of a command in a message.
@@ -356,6 +268,7 @@ impl<C: Clone> Server<C> {
             self.persisted(id, effects);
             self.save(effects);
         }
+        debug_assert_eq!(self.check_invariants(), Ok(()), "an invariant of {}", self.id);
     }
 
     fn tick(&mut self, elapsed: u64, effects: &mut impl Sink<C>) {

@@ -57,6 +57,9 @@ impl<C: Clone> Server<C> {
         }
         self.respond_during_snapshot_write(leader, 0, effects);
         let Part { last, membership, offset, chunk, done } = *part;
+        if last.term > self.current_term && self.ignores_impossible(leader, effects) {
+            return;
+        }
         if !rules::is_news(self.bugs, last.index, self.commit_index) {
             // This server was not behind, or has caught up by entries in the meantime. Everything
             // the snapshot covers is already committed here.

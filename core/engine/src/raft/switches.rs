@@ -7,6 +7,12 @@ use super::membership::Membership;
 use crate::types::{LogIndex, NodeId};
 use std::borrow::Cow;
 
+/// Whether no bug is switched on. A server with a bug checks neither its own state nor the messages
+/// of its peers, so that the bug shows its whole effect.
+pub fn is_correct(bugs: BugSet) -> bool {
+    bugs == BugSet::NONE
+}
+
 /// A leader never removes entries from its own log (Figure 3, Leader Append-Only).
 pub fn starts_with_whole_log(bugs: BugSet) -> bool {
     !bugs.contains(BugId::LeaderDropsTail)

@@ -42,6 +42,9 @@ impl fmt::Display for Event {
             Self::AppendRefused { leader, prev, conflict } => {
                 write!(f, "refuses append from {leader} prev={prev} {conflict}")
             }
+            Self::FollowerLostEntries { follower, acknowledged } => {
+                write!(f, "notices that {follower} has lost entries up to {acknowledged}")
+            }
             Self::Committed { to, .. } => write!(f, "commits {to}"),
             Self::Ignored { from, reason } => write!(f, "ignores message from {from}: {reason}"),
         }

@@ -14,10 +14,12 @@
 //! | names another id, in a cluster that has given none | an ordinary number of 0.1.3 |
 //! | names another id, and the cluster may have given ids | ambiguous: the server stops |
 //!
-//! A leader proposes only requests that every server is going to execute, see [`Admission::accepts`].
+//! That is how releases 0.1.5 to 0.1.7 read a log. If the option names 0.1.3 or 0.1.4, a server does
+//! exactly what that release did. If it names no release, the second row is ambiguous too.
 
 use super::doubts::{Doubts, Verdict};
-use super::numbers::{is_below_session, limit_in};
+use super::numbers::limit_in;
+use super::old_log::{OldLog, OldWriter};
 use crate::kv::command::Request;
 use crate::kv::effects::{Op, requests_after};
 use crate::kv::session_id::SessionId;
@@ -38,6 +40,25 @@ pub(in crate::kv) enum Decides {
     LeaderInLog,
 }
 
+impl Decides {
+    /// What has decided in the log of a program.
+    pub(in crate::kv) fn of(old: OldLog, log: &Log<Op>) -> Self {
+        match old.writer {
+            OldWriter::UpTo013 | OldWriter::New014 | OldWriter::NewFrom015 => Self::EachServer,
+            OldWriter::Unknown if opening_of_013(log).is_some() => Self::EachServer,
+            OldWriter::Unknown | OldWriter::Start014 | OldWriter::StartFrom015 => Self::Leader,
+        }
+    }
+}
+
+/// An opening that a Clerk of 0.1.3 has sent after a refusal. It shows `KvServer::new` with a limit,
+/// because `start` gives such an opening another number.
+fn opening_of_013(log: &Log<Op>) -> Option<LogIndex> {
+    let mut requests = requests_after(log, log.base().index)
+        .take_while(|(_, request)| request.session_rule().is_none());
+    requests.find(|(_, it)| it.is_opening() && it.number == RequestNumber(0)).map(|(at, _)| at)
+}
+
 /// Whether the cluster has given ids to sessions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Ids {
@@ -49,8 +70,9 @@ enum Ids {
 
 #[derive(Clone, Debug)]
 pub(in crate::kv) struct Admission {
-    decides: Decides,
-    sessions_max: Option<usize>,
+    pub(super) writer: OldWriter,
+    pub(super) decides: Decides,
+    pub(in crate::kv) sessions_max: Option<usize>,
     ids: Ids,
     doubts: Doubts,
     /// Whether a request with a plain number needs more than the lab's check. It does if there is a
@@ -61,8 +83,8 @@ pub(in crate::kv) struct Admission {
 impl Admission {
     /// For a server that starts with this log, and with these sessions from its snapshot.
     pub(in crate::kv) fn new(
+        OldLog { writer, sessions_max }: OldLog,
         decides: Decides,
-        sessions_max: Option<usize>,
         sessions: &Sessions,
         log: &Log<Op>,
     ) -> Self {
@@ -74,7 +96,7 @@ impl Admission {
             || requests_after(log, log.base().index).any(gives_id);
         let ids = if gives_ids { Ids::Given } else { Ids::NeverGiven };
         let (doubts, checks_all) = (Doubts::default(), sessions_max.is_some());
-        let mut admission = Self { decides, sessions_max, ids, doubts, checks_all };
+        let mut admission = Self { writer, decides, sessions_max, ids, doubts, checks_all };
         admission.restore(sessions);
         admission
     }
@@ -105,36 +127,13 @@ impl Admission {
         }
         // Without this hint, the compiler evaluates the next condition for every request.
         std::hint::cold_path();
-        sessions.rule().is_none() && !self.is_in_session(request, at, sessions)
-    }
-
-    /// Whether a leader must know what this entry has done, before it accepts another kind of request
-    /// from its client. With `KvServer::start` and a limit, every server refuses what finds no session.
-    pub(in crate::kv) fn watches(
-        &self,
-        request: &Request,
-        at: LogIndex,
-        sessions: &Sessions,
-    ) -> bool {
-        let may_be_ambiguous = match self.decides {
-            Decides::Leader => self.sessions_max.is_none(),
-            Decides::EachServer => true,
-            Decides::LeaderInLog => false,
-        };
-        may_be_ambiguous && request.command.uses_session() && self.concerns(request, at, sessions)
+        sessions.rule().is_none()
+            && (self.writer == OldWriter::UpTo013 || !self.is_in_session(request, at, sessions))
     }
 
     /// Whether the store is that of the leader. It is not while a refused call waits to be repeated.
     pub(in crate::kv) fn is_certain(&self) -> bool {
         !self.doubts.awaits_repeat
-    }
-
-    pub(in crate::kv) fn decides(&self) -> Decides {
-        self.decides
-    }
-
-    pub(super) fn has_sessions_max(&self) -> bool {
-        self.sessions_max.is_some()
     }
 
     /// Whether this request is ambiguous only because a snapshot hides that the cluster gives ids.
@@ -163,49 +162,6 @@ impl Admission {
         self.decides == Decides::EachServer && self.sessions_max.is_some()
     }
 
-    /// Whether a leader proposes this request as entry `at`. Otherwise its client has no session.
-    pub(in crate::kv) fn accepts(
-        &self,
-        request: &Request,
-        at: LogIndex,
-        sessions: &Sessions,
-    ) -> bool {
-        let Request { client, number, ref command } = *request;
-        if self.decides == Decides::LeaderInLog || !command.uses_session() || request.is_opening() {
-            return true;
-        }
-        let last = sessions.last_number(client);
-        if self.limits_locally() {
-            return self.of_request(number, last, at) == Verdict::Execute;
-        }
-        match number.session_before(at) {
-            Some(named) => named.continues(last, at),
-            None if number.session().is_some() => self.sessions_max.is_none(),
-            None => self.sessions_max.is_none() && !is_below_session(number, last),
-        }
-    }
-
-    /// The entry for a request that the leader accepts. An opening gets the leader's limit, so that
-    /// every server removes the same sessions, whatever its own options.
-    pub(in crate::kv) fn entry_for(&self, request: Op) -> Op {
-        let needs_id = self.sessions_max.is_some() && !self.limits_locally();
-        let limit = self.sessions_max.unwrap_or(usize::MAX);
-        let number = match request.number.session() {
-            Some(id)
-                if request.is_opening()
-                    && (request.number == id.opening() || !self.limits_locally()) =>
-            {
-                id.opening_with_limit(limit)
-            }
-            None if needs_id && request.is_opening() => SessionId::NONE.opening_with_limit(limit),
-            None if needs_id && request.command.uses_session() => {
-                SessionId::NONE.number_of(request.number)
-            }
-            Some(_) | None => return request,
-        };
-        Op::new(Request { number, ..Request::clone(&request) })
-    }
-
     /// What a server does with the request in the committed entry `at`.
     pub(in crate::kv) fn verdict(
         &mut self,
@@ -215,6 +171,14 @@ impl Admission {
     ) -> Verdict {
         let Request { client, number, ref command } = *request;
         self.checks_all |= number.session().is_some();
+        match self.writer {
+            OldWriter::UpTo013 => return self.verdict_of_013(request, sessions),
+            OldWriter::New014 | OldWriter::Start014 => {
+                return self.verdict_of_014(request, sessions);
+            }
+            OldWriter::Unknown if is_large(request, at) => return Verdict::Ambiguous,
+            OldWriter::Unknown | OldWriter::NewFrom015 | OldWriter::StartFrom015 => {}
+        }
         let mut verdict = if request.is_opening() {
             self.of_opening(number, at)
         } else if command.uses_session() {
@@ -223,7 +187,9 @@ impl Admission {
             Verdict::Execute
         };
         if self.decides != Decides::LeaderInLog && !self.limits_locally() {
-            self.note_large_number(request, at, sessions);
+            if is_large(request, at) {
+                self.doubts.note_large_number(client, sessions);
+            }
             if self.doubts.follows_large_number(request, sessions) {
                 return Verdict::Ambiguous;
             }
@@ -240,8 +206,37 @@ impl Admission {
     /// The number of sessions that remain after this request of a session without an id.
     pub(in crate::kv) fn limit_after(&self, request: &Request, at: LogIndex) -> Option<usize> {
         let is_ordinary = request.number.session_before(at).is_none();
-        let applies = if is_ordinary { self.limits_locally() } else { request.is_opening() };
+        let applies = match self.writer {
+            OldWriter::UpTo013 => true,
+            OldWriter::New014 | OldWriter::Start014 => {
+                self.limits_locally() && request.number.session().is_none()
+            }
+            _ if is_ordinary => self.limits_locally(),
+            OldWriter::Unknown | OldWriter::NewFrom015 | OldWriter::StartFrom015 => {
+                request.is_opening()
+            }
+        };
         self.sessions_max.filter(|_| applies)
+    }
+
+    /// Every number is ordinary. With a limit, a request needs any session of its client.
+    fn verdict_of_013(&self, request: &Request, sessions: &Sessions) -> Verdict {
+        let needs_session = request.command.uses_session() && !request.is_opening();
+        let is_refused =
+            needs_session && self.limits_locally() && !sessions.contains(request.client);
+        if is_refused { Verdict::Refuse } else { Verdict::Execute }
+    }
+
+    /// Every number from 2^52 on names a session, whether the log can have given that id or not.
+    fn verdict_of_014(&self, request: &Request, sessions: &Sessions) -> Verdict {
+        let current = sessions.last_number(request.client).map(RequestNumber::session);
+        match request.number.session() {
+            _ if !request.command.uses_session() => Verdict::Execute,
+            Some(_) if request.is_opening() => Verdict::Open,
+            None if request.is_opening() || !self.limits_locally() => Verdict::Execute,
+            named if current == Some(named) => Verdict::Execute,
+            Some(_) | None => Verdict::Refuse,
+        }
     }
 
     /// A leader of 0.1.3 writes no limit into an opening, and gives no id.
@@ -288,12 +283,11 @@ impl Admission {
             Ids::NeverGiven | Ids::Unknown => Verdict::Ambiguous,
         }
     }
+}
 
-    fn note_large_number(&mut self, request: &Request, at: LogIndex, sessions: &Sessions) {
-        let Request { client, number, ref command } = *request;
-        let is_large = number.session().is_some() && number.session_before(at).is_none();
-        if is_large && command.uses_session() && !request.is_opening() && !self.limits_locally() {
-            self.doubts.note_large_number(client, sessions);
-        }
-    }
+/// Whether the request has a number that 0.1.4 refuses, and all other releases take as ordinary.
+fn is_large(request: &Request, at: LogIndex) -> bool {
+    let Request { number, ref command, .. } = *request;
+    let is_too_large = number.session().is_some() && number.session_before(at).is_none();
+    is_too_large && command.uses_session() && !request.is_opening()
 }

@@ -1,18 +1,19 @@
 //! Entries before the session rule. You need not read this folder to understand the service.
 //!
-//! Releases 0.1.3 to 0.1.5 had no session rule. What they did with a request depended on the server's
-//! `sessions_max`, and an entry does not say which release has written it. A cluster works in that way
-//! until an entry sets a rule (`session_rule.rs`), so that programs keep their logs and upgrade one
-//! server at a time. **Add no case here:** new behaviour belongs to the rule.
+//! Releases before 0.2.0 could run without a session rule. What they did with a request depended on the
+//! release and on its `sessions_max`, and an entry shows neither. This folder reads such entries, through
+//! one hook in `apply_request`. **Add no case here:** new behaviour belongs to the rule.
 //!
-//! | file | decides |
+//! | file | has |
 //! | --- | --- |
+//! | `old_log` | the option that says which program wrote the entries |
 //! | `numbers` | what earlier releases wrote into request numbers |
 //! | `admission`, `doubts` | what a committed entry means; a server stops if that is not certain |
-//! | `unapplied` | which requests a leader holds back, so that their meaning is certain |
-//! | `options` | whether a server may start with its `sessions_max` |
-//!
-//! `before_rule.rs` carries these decisions out.
+//! | `check` | whether the log fits the option |
+//! | `apply` | the hook |
+//! | `leading`, `simulated` | a simulated server, which still leads without a rule, because stored runs do |
+
+mod old_log;
 
 mod numbers;
 
@@ -20,11 +21,19 @@ mod doubts;
 
 mod admission;
 
-mod unapplied;
+mod check;
 
-mod options;
+mod apply;
+
+#[cfg(feature = "lab")]
+mod leading;
+
+#[cfg(feature = "lab")]
+mod simulated;
 
 pub(super) use admission::{Admission, Decides};
-pub(super) use doubts::Verdict;
-pub(super) use numbers::{is_below_session, limit_in, opened_by_013};
-pub(super) use unapplied::{Named, Unapplied};
+#[cfg(feature = "lab")]
+pub(super) use leading::Unapplied;
+pub use old_log::{OldLog, OldWriter};
+#[cfg(feature = "lab")]
+pub use simulated::KvConfig;

@@ -1,15 +1,9 @@
 //! What earlier releases wrote into request numbers, besides the parts in `session_id.rs`.
 
-use crate::kv::command::Answer;
 use crate::kv::session_id::{FIELD, SessionId};
 use crate::types::{LogIndex, RequestNumber};
 
 impl SessionId {
-    /// The number of an opening in the log, with its leader's `sessions_max` in place of the call.
-    pub(super) fn opening_with_limit(self, sessions_max: usize) -> RequestNumber {
-        self.number_of(RequestNumber((sessions_max as u64).clamp(1, FIELD)))
-    }
-
     /// Whether a request with this id, in entry `at`, belongs to the session whose last number is
     /// `last`. A server of 0.1.3 stores the id that an opening replaces, so a later id counts, too.
     /// Ids have an order only until they come again.
@@ -34,18 +28,4 @@ pub(in crate::kv) fn limit_in(opening: RequestNumber) -> Option<usize> {
 /// Whether the number is plain, and `last` is a higher one that names a session.
 pub(in crate::kv) fn is_below_session(number: RequestNumber, last: Option<RequestNumber>) -> bool {
     number.session().is_none() && last.is_some_and(|last| last.session().is_some() && number < last)
-}
-
-/// The answer to a copy of an opening that a server of 0.1.3 has applied as entry `used`, and has
-/// stored as `last`. The Clerk may be using that session already, so the copy must not replace it.
-pub(in crate::kv) fn opened_by_013(
-    opening: RequestNumber,
-    last: RequestNumber,
-    used: LogIndex,
-) -> Option<Answer> {
-    let (replaced, id) = (opening.session()?, SessionId::at(used));
-    if last == opening {
-        return (id != replaced).then_some(Answer::Ok);
-    }
-    (replaced == SessionId::NONE && last.session() == Some(replaced)).then(|| id.answer())
 }

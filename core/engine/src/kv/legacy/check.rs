@@ -1,12 +1,9 @@
-//! A server without a session rule does not start if its log shows that `sessions_max` was switched
-//! on or off. A request that was under way could then be executed twice, or stop a server.
-//!
-//! A snapshot does not show the option. So a server cannot notice a change right after a snapshot,
-//! and the clients must be stopped for that. A server that is behind gets entries from before the change
-//! after its start. It then refuses a later start, or stops at a request whose session was removed.
+//! A server without a session rule does not start if its log shows another `sessions_max` than the
+//! option. It would read the log as another store. A snapshot does not show the option.
 
 use super::admission::{Admission, Decides};
 use super::numbers::limit_in;
+use super::old_log::OldWriter;
 use crate::kv::command::Request;
 use crate::kv::effects::{Op, requests_after};
 use crate::kv::error::KvError;
@@ -26,15 +23,31 @@ impl Admission {
         // The logs of `KvServer::new` and of the simulator have refused requests with plain numbers.
         if sessions.rule().is_some()
             || self.limits_locally()
-            || self.decides() == Decides::LeaderInLog
+            || self.decides == Decides::LeaderInLog
         {
             return Ok(());
         }
         let requests = requests_after(log, log.base().index)
             .take_while(|(_, request)| request.session_rule().is_none());
-        let is_set = self.has_sessions_max();
+        let is_set = self.sessions_max.is_some();
+        if self.writer == OldWriter::Unknown {
+            let mut all = requests.clone();
+            // Only `KvServer::new` writes a plain number under a limit, and a limit makes clients open sessions.
+            if is_set && let Some((index, _)) = all.find(|(_, it)| had_limit(it) == Some(false)) {
+                return Err(KvError::AmbiguousEntry { index });
+            }
+            let is_limited = |it: &Request| it.is_opening() && had_limit(it) != Some(false);
+            if !is_set && let Some((index, _)) = all.find(|(_, it)| is_limited(it)) {
+                return Err(KvError::SessionsMaxChanged { index, is_set });
+            }
+        }
         let proof = if is_set {
             entry_without_limit(requests)
+        } else if matches!(
+            self.writer,
+            OldWriter::UpTo013 | OldWriter::New014 | OldWriter::Start014
+        ) {
+            entry_with_limit(requests)
         } else {
             entry_with_limit(requests.clone()).or_else(|| self.refused_entry(requests, sessions))
         };

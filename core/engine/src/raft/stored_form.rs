@@ -1,0 +1,85 @@
+//! A [`Durable`] as serde's data. A format without field names, such as postcard, cannot tell whether
+//! a field is missing. So there, a state with founders begins with a mark in place of its term.
+
+use super::log::{Entry, Snapshot};
+use super::membership::Membership;
+use super::stored::Durable;
+use crate::tape::Tape;
+use crate::types::{NodeId, Term};
+use serde::de::value::MapAccessDeserializer;
+use serde::de::{Error, MapAccess, SeqAccess, Visitor};
+use serde::ser::SerializeStruct;
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use std::fmt;
+use std::marker::PhantomData;
+use std::sync::Arc;
+
+const MARK: Term = Term(u64::MAX);
+const FIELDS: &[&str] = &["mark", "current_term", "voted_for", "snapshot", "log", "founders"];
+
+impl<C: Serialize> Serialize for Durable<C> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let has_founders = self.founders.is_some() || self.current_term == MARK;
+        let has_mark = has_founders && !serializer.is_human_readable();
+        let count = 4 + usize::from(has_founders) + usize::from(has_mark);
+        let mut fields = serializer.serialize_struct("Durable", count)?;
+        if has_mark {
+            fields.serialize_field("mark", &MARK)?;
+        }
+        fields.serialize_field("current_term", &self.current_term)?;
+        fields.serialize_field("voted_for", &self.voted_for)?;
+        fields.serialize_field("snapshot", &self.snapshot)?;
+        fields.serialize_field("log", &self.log)?;
+        if has_founders {
+            fields.serialize_field("founders", &self.founders)?;
+        }
+        fields.end()
+    }
+}
+
+impl<'de, C: Clone + Deserialize<'de>> Deserialize<'de> for Durable<C> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_struct("Durable", FIELDS, Reader(PhantomData))
+    }
+}
+
+#[derive(Deserialize)]
+#[serde(bound = "C: Clone + Deserialize<'de>")]
+struct Named<C> {
+    current_term: Term,
+    voted_for: Option<NodeId>,
+    snapshot: Option<Arc<Snapshot>>,
+    log: Tape<Entry<C>>,
+    founders: Option<Arc<Membership>>,
+}
+
+struct Reader<C>(PhantomData<C>);
+
+impl<'de, C: Clone + Deserialize<'de>> Visitor<'de> for Reader<C> {
+    type Value = Durable<C>;
+
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("the stored state of a server")
+    }
+
+    fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<Durable<C>, A::Error> {
+        let Named { current_term, voted_for, snapshot, log, founders } =
+            Named::deserialize(MapAccessDeserializer::new(fields))?;
+        Ok(Durable { current_term, voted_for, snapshot, log, founders })
+    }
+
+    fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Durable<C>, A::Error> {
+        let first: Term = next(&mut fields)?;
+        Ok(Durable {
+            current_term: if first == MARK { next(&mut fields)? } else { first },
+            voted_for: next(&mut fields)?,
+            snapshot: next(&mut fields)?,
+            log: next(&mut fields)?,
+            founders: if first == MARK { next(&mut fields)? } else { None },
+        })
+    }
+}
+
+fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(fields: &mut A) -> Result<T, A::Error> {
+    fields.next_element()?.ok_or_else(|| A::Error::custom("the stored state ends too early"))
+}
