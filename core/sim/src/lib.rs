@@ -30,8 +30,6 @@ pub mod observed;
 pub mod session;
 pub mod sim;
 
-mod reserved;
-
 // Texts that describe or record a run.
 #[cfg(feature = "json")]
 pub mod challenge;

@@ -84,7 +84,7 @@ impl Shrinker {
         (best.id, best.until) = (String::new(), Some(fails_at));
         best.steps.retain(|step| is_before(step, fails_at));
         for step in &mut best.steps {
-            step.say.clear();
+            (step.say, step.show) = Default::default();
         }
         Ok(Self {
             best,
@@ -377,11 +377,11 @@ fn simplifications(setup: &Setup, link: Link) -> Vec<Setup> {
 mod tests {
     use super::*;
     use crate::scenario::Verdict;
-    use kvraft_engine::raft::{Bug, BugSet};
+    use kvraft_engine::raft::{BugId, BugSet};
 
     /// A long and noisy run in which servers vote twice.
     fn noisy(seed: u64) -> Option<Scenario> {
-        let bugs = BugSet::NONE.with(Bug::VoteTwice);
+        let bugs = BugSet::NONE.plus(BugId::VoteTwice);
         let mut session = Session::new(Setup { seed, bugs, ..Setup::default() });
         for line in ["c1 work 0 30", "c2 work 0 30", "loss 10"] {
             session.run_line(line).expect("possible at the start");

@@ -201,16 +201,7 @@ pub enum Breach {
         number: RequestNumber,
         since: Tick,
     },
-}
-
-/// What a violation is, see [`Breach::decoded`]. A later release may add variants.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum DecodedBreach<'a> {
-    /// The violation is what its variant says.
-    Plain(&'a Breach),
     /// In a given log, an entry has a lower term than the one before it.
-    #[non_exhaustive]
     TermsDecrease {
         /// The server with that log.
         server: NodeId,
@@ -220,7 +211,6 @@ pub enum DecodedBreach<'a> {
         entry: EntryId,
     },
     /// A term begins at one index in a given log, and at a lower one in another given log.
-    #[non_exhaustive]
     TwoBeginnings {
         /// The server with the first of these logs.
         server: NodeId,
@@ -234,18 +224,12 @@ pub enum DecodedBreach<'a> {
 impl Breach {
     /// The property that is violated.
     pub fn property(&self) -> Property {
-        match self.decoded() {
-            DecodedBreach::Plain(breach) => breach.plain_property(),
-            DecodedBreach::TermsDecrease { .. } => Property::StateOrder,
-            DecodedBreach::TwoBeginnings { .. } => Property::LogMatching,
-        }
-    }
-
-    fn plain_property(&self) -> Property {
         match self {
             Self::TwoLeaders { .. } => Property::ElectionSafety,
             Self::LeaderRemoved { .. } => Property::LeaderAppendOnly,
-            Self::LogsDiffer { .. } | Self::EntriesDiffer { .. } => Property::LogMatching,
+            Self::LogsDiffer { .. } | Self::EntriesDiffer { .. } | Self::TwoBeginnings { .. } => {
+                Property::LogMatching
+            }
             Self::CommittedMissing { .. } => Property::LeaderCompleteness,
             Self::AppliedDifferent { .. } => Property::StateMachineSafety,
             Self::StoresDiffer { .. } => Property::ReplicasEqual,
@@ -262,7 +246,9 @@ impl Breach {
             Self::CommittedRemoved { .. } | Self::CommittedDifferent { .. } => {
                 Property::CommittedImmutable
             }
-            Self::StateDisordered { .. } | Self::StateWentBack { .. } => Property::StateOrder,
+            Self::StateDisordered { .. }
+            | Self::StateWentBack { .. }
+            | Self::TermsDecrease { .. } => Property::StateOrder,
             Self::NextNotBehindMatch { .. }
             | Self::MatchUntrue { .. }
             | Self::RoundUnheard { .. } => Property::LeaderKnowledge,

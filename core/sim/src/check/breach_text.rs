@@ -1,6 +1,6 @@
 //! The texts for violations: a code, and an English sentence with its facts.
 
-use super::breach::{Breach, DecodedBreach};
+use super::breach::Breach;
 use kvraft_engine::kv::{self, Text};
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
@@ -168,12 +168,9 @@ impl Breach {
             | Self::CommittedByTooFew { entry: id, .. }
             | Self::CommittedDifferent { id, .. }
             | Self::MatchUntrue { last: id, .. }
+            | Self::TermsDecrease { entry: id, .. }
+            | Self::TwoBeginnings { entry: id, .. }
             | Self::HopelessPreVote { candidates: id, .. } => (Some(id.index), Some(id.term)),
-            _ if let DecodedBreach::TermsDecrease { entry, .. }
-            | DecodedBreach::TwoBeginnings { entry, .. } = self.decoded() =>
-            {
-                (Some(entry.index), Some(entry.term))
-            }
             Self::LeaderRemoved { from: index, .. }
             | Self::CommittedRemoved { from: index, .. }
             | Self::StoresDiffer { index, .. }
@@ -189,7 +186,6 @@ impl Breach {
 
     #[expect(clippy::too_many_lines, reason = "a few lines for each breach")]
     fn told(&self) -> (&'static str, Sentence, Subjects) {
-        let decoded = self.decoded();
         let (code, template, values): (_, _, &[&dyn ToFact]) = match self {
             Self::TwoLeaders { term, first, second } => (
                 "two-leaders",
@@ -291,12 +287,12 @@ impl Breach {
                 "{server}: snapshot up to {base}, applied {applied}, committed {committed}, last entry {last}: out of order.",
                 &[server, base, applied, committed, last],
             ),
-            _ if let DecodedBreach::TermsDecrease { server, before, entry } = &decoded => (
+            Self::TermsDecrease { server, before, entry } => (
                 "terms-decrease",
                 "{server} has entry {index} of term {term} after an entry of term {before}. The terms of a log never decrease.",
                 &[server, &entry.index, &entry.term, &before.term],
             ),
-            _ if let DecodedBreach::TwoBeginnings { server, entry, other } = &decoded => (
+            Self::TwoBeginnings { server, entry, other } => (
                 "two-beginnings",
                 "Term {term} begins at index {index} on {server}, and at index {other} in another log. A term has one leader, so it begins at one index.",
                 &[&entry.term, &entry.index, server, &other.index],

@@ -67,11 +67,10 @@ impl Calm {
 
 /// On the slowest link that counts as good, each further vote that a candidate needs halves its
 /// chance: that voter's timer must not run out before the request arrives. So the factor is 1 up to
-/// five voters, 2 for seven, and 4 for nine. Runs of revision 1 keep their stored verdicts.
+/// five voters, 2 for seven, and 4 for nine.
 fn split_factor(world: &World) -> u32 {
     let servers = world.nodes().iter().map(Node::raft);
-    let revised = servers.filter(|raft| raft.limits().revision.allows_more_split_votes());
-    let voters = revised.map(|raft| raft.membership().voters().len()).max().unwrap_or_default();
+    let voters = servers.map(|raft| raft.membership().voters().len()).max().unwrap_or_default();
     let majority = voters / 2 + 1;
     1 << majority.saturating_sub(3).min(16)
 }

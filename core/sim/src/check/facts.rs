@@ -77,6 +77,7 @@ impl Facts {
             | Event::Truncated { .. }
             | Event::MembershipEntered { .. }
             | Event::ChangeAbandoned
+            | Event::FollowerLostEntries { .. }
             | Event::Compacted { .. }
             | Event::AppendRefused { .. }
             | Event::Ignored { .. } => {}

@@ -44,6 +44,7 @@ impl LeaderAppendOnly {
             | Event::Compacted { .. }
             | Event::MembershipEntered { .. }
             | Event::ChangeAbandoned
+            | Event::FollowerLostEntries { .. }
             | Event::SnapshotInstalled { .. }
             | Event::VoteRefused { .. }
             | Event::AppendRefused { .. }

@@ -82,6 +82,7 @@ impl LeaderCompleteness {
             | Event::Compacted { .. }
             | Event::MembershipEntered { .. }
             | Event::ChangeAbandoned
+            | Event::FollowerLostEntries { .. }
             | Event::SnapshotInstalled { .. }
             | Event::VoteRefused { .. }
             | Event::SteppedDown { .. }

@@ -97,7 +97,7 @@ mod requests_finish;
 
 pub mod linearizability;
 
-pub use breach::{Breach, DecodedBreach};
+pub use breach::Breach;
 #[doc(hidden)]
 pub use breach_text::Subjects;
 pub use property::Property;
@@ -186,11 +186,11 @@ impl Checker {
             log_matching.observe(world, server, &appended, report);
             start::terms(node, report);
             start::beginnings(world, node, report);
-            start::commit(world, node, given.commit_index, report);
+            start::commit(world, node, given.memory.commit_index, report);
             if let Some(candidate) = raft.voted_for() {
                 one_vote.vote(server, raft.current_term(), candidate, report);
             }
-            if given.is_leader {
+            if given.memory.is_leader {
                 for voter in start::leader(world, node, report) {
                     majority_elects.vote(raft.current_term(), server, voter);
                 }

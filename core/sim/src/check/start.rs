@@ -1,7 +1,7 @@
 //! Checks the state in which a run begins, as far as no event will show it. Passing does not prove that
 //! Raft can reach that state.
 
-use super::breach::{Breach, DecodedBreach};
+use super::breach::Breach;
 use super::property::Property;
 use super::report::Report;
 use crate::sim::{Node, World};
@@ -14,8 +14,8 @@ pub(super) fn terms(node: &Node, report: &mut Report) {
     report.checked(Property::StateOrder);
     for entry in before.index.up_to(log.last_index()).filter_map(|index| log.id_at(index)) {
         if entry.term < before.term {
-            let breach = DecodedBreach::TermsDecrease { server: node.id(), before, entry };
-            return report.breach(breach.into());
+            let breach = Breach::TermsDecrease { server: node.id(), before, entry };
+            return report.breach(breach);
         }
         before = entry;
     }
@@ -39,9 +39,7 @@ pub(super) fn beginnings(world: &World, node: &Node, report: &mut Report) {
                 && other.index < entry.index
                 && !theirs.contains(entry)
             {
-                return report.breach(
-                    DecodedBreach::TwoBeginnings { server: node.id(), entry, other }.into(),
-                );
+                return report.breach(Breach::TwoBeginnings { server: node.id(), entry, other });
             }
         }
     }
@@ -55,7 +53,7 @@ pub(super) fn commit(world: &World, node: &Node, index: LogIndex, report: &mut R
         let (leader, raft) = (other.id(), other.raft());
         if raft.log().covers(entry) {
             holders.push(other.id());
-        } else if world.setup().start_of(leader).is_leader && raft.current_term() == term {
+        } else if world.setup().start_of(leader).memory.is_leader && raft.current_term() == term {
             report.breach(Breach::CommittedMissing {
                 leader,
                 term,

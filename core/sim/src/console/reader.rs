@@ -9,8 +9,8 @@ use super::verbs::{VERBS, verb_for};
 use super::words::{Token, client_of, split};
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Values};
 use crate::sim::{
-    Action, Address, DecodedAction, Direction, DiskFault, KeyChoice, MessageAction, MessageId,
-    Order, RawRequest, Shape, Work,
+    Action, Address, Direction, DiskFault, KeyChoice, MessageAction, MessageId, Order, RawRequest,
+    Shape, Work,
 };
 use kvraft_engine::kv::{Command, ReadMode, Text};
 use kvraft_engine::sentence::Word;
@@ -94,7 +94,7 @@ impl<'a> Reader<'a> {
             }
             "deliver" | "drop" | "copy" | "hold" | "release" => self.message(name)?,
             "disk" => self.disk()?,
-            "timers" => DecodedAction::Timers(self.ticks()?).into(),
+            "timers" => Action::Timers(self.ticks()?),
             "clock" => Action::Clock { server: self.server()?, percent: self.percent_of_time()? },
             _ => self.server_action(name)?,
         };
@@ -127,7 +127,7 @@ impl<'a> Reader<'a> {
             return self.members();
         }
         if verb == "compact" && self.takes("auto") {
-            return Ok(Action::COMPACT_AUTO);
+            return Ok(Action::CompactAuto);
         }
         if let Some(fault) = DiskFault::ALL.into_iter().find(|fault| fault.word() == verb) {
             let server = self.server()?;
@@ -139,9 +139,7 @@ impl<'a> Reader<'a> {
             "crash" => return self.crash(server),
             "option" => return self.option(server),
             "request" => return self.raw_request(server),
-            "sessions" => {
-                DecodedAction::Sessions { server, limit: self.number(expected::SESSIONS)? }.into()
-            }
+            "sessions" => Action::ProposeRule { server, limit: self.number(expected::SESSIONS)? },
             "restart" => Action::Restart(server),
             "wipe" => Action::Wipe(server),
             "pause" => Action::Pause(server),
@@ -162,7 +160,7 @@ impl<'a> Reader<'a> {
             Values::NumberOrOff(..) if self.takes("off") => OFF,
             Values::Number(..) | Values::NumberOrOff(..) => self.number(expected::OPTION_NUMBER)?,
         };
-        Ok(DecodedAction::Option(OptionChange { server, option, value }).into())
+        Ok(Action::SetOption(OptionChange { server, option, value }))
     }
 
     fn raw_request(&mut self, server: NodeId) -> Parsed<Action> {
@@ -170,7 +168,7 @@ impl<'a> Reader<'a> {
         let number = RequestNumber(self.number(expected::REQUEST_NUMBER)?);
         let is_opening = self.takes("open");
         let request = RawRequest { server, client: ClientId(client), number, is_opening };
-        Ok(DecodedAction::Request(request).into())
+        Ok(Action::RawRequest(request))
     }
 
     fn crash(&mut self, server: NodeId) -> Parsed<Action> {
@@ -266,7 +264,7 @@ impl Reader<'_> {
         let mut work = Work { think: (self.ticks()?, self.ticks()?), ..Work::default() };
         loop {
             if self.takes("keys") {
-                work.choose_keys(self.keys()?);
+                work.keys = Some(self.keys()?);
             } else if self.takes("gets") {
                 work.shares.get_or_insert_default().gets = self.permille()?;
             } else if self.takes("puts") {
@@ -453,12 +451,7 @@ impl<'a> Reader<'a> {
         }
         let digits = name.strip_prefix(['s', 'S']).unwrap_or(name);
         let expected = expected::SERVER_NAME;
-        let server =
-            NodeId(small(number(digits, name, expected, column)?, name, expected, column)?);
-        if Action::is_reserved_id(server) {
-            return Err(not_a_number(name, expected, column));
-        }
-        Ok(server)
+        Ok(NodeId(small(number(digits, name, expected, column)?, name, expected, column)?))
     }
 
     fn ticks(&mut self) -> Parsed<u64> {

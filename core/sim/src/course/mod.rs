@@ -24,5 +24,4 @@ mod on_sim;
 pub use failure::Failure;
 pub use kv::Stress;
 pub use on_sim::{Cost, LINEARIZABILITY_STEPS, MAX_RAFT_STATE, Passed};
-#[doc(hidden)]
 pub use suite::Test;

@@ -8,7 +8,7 @@ use crate::check::Checker;
 use crate::check::linearizability::{self, Verdict};
 use crate::sim::{Action, Event, Link, Node, Setup, Status, Summary, World};
 use kvraft_engine::kv::{Answer, Command, KvConfig, Op, Text};
-use kvraft_engine::raft::{Config, Revision};
+use kvraft_engine::raft::Config;
 use kvraft_engine::sentence::{Fact, Word};
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 use std::fmt;
@@ -79,7 +79,6 @@ impl Test {
             disk: (0, 1),
             ..Setup::default()
         }
-        .with_revision(Revision::LATEST)
     }
 
     /// Runs the script under all checkers, and then compares the replicas and checks the history.

@@ -33,7 +33,7 @@
 //! | `Committed` by a leader | `Commit` |
 //! | `Appended` and `Committed` by others, `SnapshotInstalled`, `VoteGranted`, `Applied`, `Restored` | none: the state of the next line shows them |
 //! | `VoteRefused`, `AppendRefused` | none: `reject` in the response shows it |
-//! | `PreVoteStarted`, `PreVoteGranted`, `PreVoteRefused`, `TransferStarted`, `TransferAbandoned`, `ChangeAbandoned`, `QuorumLost`, `Compacted`, `Ignored` | none |
+//! | `PreVoteStarted`, `PreVoteGranted`, `PreVoteRefused`, `TransferStarted`, `TransferAbandoned`, `ChangeAbandoned`, `FollowerLostEntries`, `QuorumLost`, `Compacted`, `Ignored` | none |
 //! | `Persisted`, `Written`, `DiskFull`, `WritesLost`, `Crashed`, `Paused`, `Resumed` | none |
 //! | `Duplicated`, `Dropped`, `Held`, `Released`, `Cut`, `Mended`, `Partitioned`, `Bridged`, `CutOneWay`, `Healed`, `Calmed`, `Tuned`, `Called`, `Returned` | none: the network, its faults and the clients are not part of the trace |
 //!
@@ -364,6 +364,7 @@ impl Etcd {
             | raft::Event::TransferAbandoned { .. }
             | raft::Event::QuorumLost { .. }
             | raft::Event::ChangeAbandoned
+            | raft::Event::FollowerLostEntries { .. }
             | raft::Event::Compacted { .. }
             | raft::Event::AppendRefused { .. }
             | raft::Event::Ignored { .. } => {}

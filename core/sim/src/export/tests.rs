@@ -1,7 +1,7 @@
 //! Exports of runs with random faults, checked against the rules that their documentation states.
 
 use super::{Export, Format};
-use crate::nemesis::Nemesis;
+use crate::nemesis::{Nemesis, Seed, Version};
 use crate::session::Session;
 use crate::sim::{Address, Event, MessageId, Setup};
 use kvraft_engine::raft::BugSet;
@@ -13,7 +13,7 @@ fn records(session: &Session, format: Format) -> Vec<String> {
 
 /// A run with crashes, pauses, lost and duplicated messages and membership changes, and its events.
 fn troubled(seed: u64) -> (Session, Vec<Event>) {
-    let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+    let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), BugSet::NONE);
     nemesis.run();
     let mut session = Session::play(nemesis.export().into());
     session.advance(4_000, u64::MAX);

@@ -3,7 +3,7 @@
 
 use super::scope::{Bounds, Call, Scope};
 use kvraft_engine::kv::{Command, Op, ReadMode};
-use kvraft_engine::raft::{Bug, BugId, BugSet, Change, Durable, Entry, Payload};
+use kvraft_engine::raft::{BugId, BugSet, Change, Durable, Entry, Payload};
 use kvraft_engine::types::{ClientId, NodeId, Term};
 
 /// Whether a search can find a bug.
@@ -20,11 +20,6 @@ const CLOCKS: &str = "it takes clocks that run, and here time stands still";
 const TOO_LONG: &str = "it takes more calls and late messages than a search of every state can try";
 /// For a bug of the engine that this file lacks. A test demands that there is none.
 pub(super) const UNLISTED: &str = "no scope is known for it";
-
-/// [`reach_of`] for a [`Bug`].
-pub fn reach(bug: Bug) -> Reach {
-    reach_of(bug.into())
-}
 
 /// The scope in which to search for a bug.
 #[expect(clippy::too_many_lines, reason = "a line or two for each bug")]

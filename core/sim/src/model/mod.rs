@@ -44,7 +44,7 @@ mod step;
 
 mod story;
 
-pub use bugs::{Reach, reach, reach_of};
+pub use bugs::{Reach, reach_of};
 pub use scope::{Bounds, Call, Scope};
 pub use search::{Batch, Cuts, Finding, Found, Path, Search};
 pub use state::State;

@@ -100,20 +100,10 @@ pub struct Outcome {
     pub finding: Option<Finding>,
 }
 
-/// Plays the run of a seed of version 1. [`Seed::explore`] takes a seed of any version.
-pub fn explore(seed: u64) -> Outcome {
-    Nemesis::new(seed, BugSet::NONE).run()
-}
-
-/// The trace hashes of a range of seeds as one number, which is equal if all runs are equal. It is
-/// the sum of the seeds' own digests, so that the digest of a range is the sum of those of its
-/// parts.
-pub fn digest(seeds: Range<u64>) -> u64 {
-    Version::V1.digest(seeds)
-}
-
 impl Version {
-    /// [`digest`] for seeds of this version.
+    /// The trace hashes of a range of seeds as one number, which is equal if all runs are equal. It is
+    /// the sum of the seeds' own digests, so that the digest of a range is the sum of those of its
+    /// parts.
     pub fn digest(self, seeds: Range<u64>) -> u64 {
         let outcomes = seeds.map(|number| Seed::new(self, number).explore());
         outcomes.fold(0, |digest, outcome| digest.wrapping_add(outcome.digest()))
@@ -138,13 +128,13 @@ impl Nemesis {
     /// The cluster of a seed. Its servers have these bugs.
     pub fn of(seed: Seed, bugs: BugSet) -> Self {
         match seed.version {
-            Version::V1 => Self::new(seed.number, bugs),
+            Version::V1 => Self::first_version(seed.number, bugs),
             Version::V2 | Version::V3 | Version::V4 => Self::swarm(seed, bugs),
         }
     }
 
     /// The cluster of a seed of version 1. Its servers have these bugs.
-    pub fn new(seed: u64, bugs: BugSet) -> Self {
+    fn first_version(seed: u64, bugs: BugSet) -> Self {
         let root = Rng::new(seed);
         let mut rng = root.fork(SETUP_STREAM);
         let setup = setup::random(seed, bugs, &mut rng);
@@ -238,6 +228,7 @@ impl Nemesis {
         // What happens after a violation does not help to explain it.
         while self.session.world().now() < end && !self.has_objection() && !self.is_spent() {
             self.inject_next();
+            self.session.world().nodes().iter().for_each(crate::sim::Node::assert_invariants);
         }
         self.judge()?;
         if !self.is_honest() {

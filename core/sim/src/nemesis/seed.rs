@@ -8,14 +8,14 @@ use std::str::FromStr;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub enum Version {
-    /// Many kinds of faults in each run, at random times. Its seeds are plain numbers: `42`.
+    /// Many kinds of faults in each run, at random times. Its seeds are written `v1:42`.
     V1,
     /// Few kinds of faults in each run, which also follow events. Its seeds are written `v2:42`.
     V2,
     /// Like version 2, in which half of the clusters count their restarts in `votedFor`. Here every
     /// server gets a start id instead. Its seeds are written `v3:42`.
     V3,
-    /// Like version 3, but the servers start as in a program that calls `KvServer::start`. Their
+    /// Like version 3, but the servers start as in a program that called `KvServer::start` of 0.1.7. Their
     /// `sessions_max` and their session rule change, and some clients have arbitrary request numbers.
     /// Its seeds are written `v4:42`.
     V4,
@@ -25,6 +25,8 @@ impl Version {
     /// The version for a new search.
     pub const LATEST: Self = Self::V4;
 
+    const ALL: [Self; 4] = [Self::V1, Self::V2, Self::V3, Self::V4];
+
     /// Its number, from 1.
     pub fn number(self) -> u64 {
         self as u64 + 1
@@ -32,26 +34,23 @@ impl Version {
 
     /// The version with this number.
     pub fn numbered(number: u64) -> Option<Self> {
-        [Self::V1, Self::V2, Self::V3, Self::V4]
-            .into_iter()
-            .find(|version| version.number() == number)
+        Self::ALL.into_iter().find(|version| version.number() == number)
     }
 
     /// What is written before its seeds.
     pub fn prefix(self) -> &'static str {
         match self {
-            Self::V1 => "",
+            Self::V1 => "v1:",
             Self::V2 => "v2:",
             Self::V3 => "v3:",
             Self::V4 => "v4:",
         }
     }
 
-    /// The version that a text begins with, and the rest of the text.
-    pub fn split(text: &str) -> (Self, &str) {
-        let split = |version: Self| Some((version, text.strip_prefix(version.prefix())?));
-        let plain = (Self::V1, text.strip_prefix("v1:").unwrap_or(text));
-        [Self::V2, Self::V3, Self::V4].into_iter().find_map(split).unwrap_or(plain)
+    /// The version that a text begins with, if any, and the rest of the text.
+    pub fn split(text: &str) -> (Option<Self>, &str) {
+        let split = |version: Self| Some((Some(version), text.strip_prefix(version.prefix())?));
+        Self::ALL.into_iter().find_map(split).unwrap_or((None, text))
     }
 }
 
@@ -83,18 +82,31 @@ impl FromStr for Seed {
 
     fn from_str(text: &str) -> Result<Self, SeedError> {
         let (version, number) = Version::split(text);
-        number.parse().map(|number| Self { version, number }).map_err(|_| SeedError)
+        let number = number.parse().map_err(|_| SeedError::NotASeed)?;
+        Ok(Self { version: version.ok_or(SeedError::NoVersion(number))?, number })
     }
 }
 
 /// A text is not a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct SeedError;
+pub enum SeedError {
+    /// It has no number.
+    NotASeed,
+    /// It is this number alone, which each version has.
+    NoVersion(u64),
+}
 
 impl fmt::Display for SeedError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("not a seed; expected one such as v4:42 or 42")
+        let latest = Version::LATEST.prefix();
+        match self {
+            Self::NotASeed => write!(f, "not a seed; expected one such as {latest}42"),
+            Self::NoVersion(number) => write!(
+                f,
+                "Which version of the search is meant? Write {latest}{number} for the latest, or \
+                 v1:{number} for a plain number that a release before 0.2.0 has printed."
+            ),
+        }
     }
 }
 

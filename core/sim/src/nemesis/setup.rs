@@ -1,9 +1,9 @@
 //! Random clusters. Their networks, disks and clocks are good at first, because those are the
 //! values that the repair returns to. The faults make them worse.
 
-use crate::sim::{Link, Setup, Shares, Work};
+use crate::sim::{KeyChoice, Link, Setup, Shares, Work};
 use kvraft_engine::kv::{ClerkConfig, KvConfig, ReadMode};
-use kvraft_engine::raft::{BugSet, Config};
+use kvraft_engine::raft::{BugSet, Config, Revision};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::NodeId;
@@ -51,6 +51,9 @@ pub(super) fn random(seed: u64, bugs: BugSet, rng: &mut Rng) -> Setup {
         link: Link { delay_min: rng.between(0, delay_max), delay_max, ..Link::default() },
         disk: (rng.between(0, disk_max), disk_max),
         disks: SortedMap::new(),
+        memories: SortedMap::new(),
+        revision_of_servers: Revision::R1,
+        revision_of_clerks: Revision::R1,
         bugs,
     }
 }
@@ -120,7 +123,7 @@ pub(super) fn random_work(keys_max: u64, rng: &mut Rng) -> Work {
     let reads = [ReadMode::Log, ReadMode::Index, ReadMode::Lease];
     Work {
         think: (rng.between(0, think), think),
-        keys: Some(number(rng, 1, keys_max)),
+        keys: Some(KeyChoice::Count(number(rng, 1, keys_max))),
         shares: Some(Shares { gets: 1000 - appends - puts, puts, appends }),
         via: rng.pick(&reads).copied(),
     }

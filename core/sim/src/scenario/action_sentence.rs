@@ -3,8 +3,7 @@
 use super::Texts;
 use super::narration::texts;
 use crate::sim::{
-    Action, DecodedAction, Direction, DiskFault, MessageAction, MessageId, Order, Percent,
-    RawRequest, Shape,
+    Action, Direction, DiskFault, MessageAction, MessageId, Order, Percent, RawRequest, Shape,
 };
 use kvraft_engine::kv::{Command, ReadMode};
 use kvraft_engine::types::{ClientId, NodeId};
@@ -20,13 +19,18 @@ macro_rules! both {
 
 /// Says what an action does.
 pub(crate) fn of_action(action: &Action) -> Texts {
-    let (english, chinese) = match action.decoded() {
-        DecodedAction::Plain(action) => plain(action),
-        DecodedAction::CompactAuto => both!(
+    let (english, chinese) = sentences(action);
+    texts(english, chinese)
+}
+
+#[expect(clippy::too_many_lines, reason = "a table with one row for each action")]
+fn sentences(action: &Action) -> Both {
+    match action {
+        Action::CompactAuto => both!(
             "From now on, all servers take snapshots regularly.",
             "从现在起，所有服务器定期做快照。"
         ),
-        DecodedAction::Option(change) => {
+        Action::SetOption(change) => {
             let (server, name) = (change.server, change.name());
             let value = change.word().map_or_else(|| change.value.to_string(), str::to_owned);
             both!(
@@ -34,8 +38,8 @@ pub(crate) fn of_action(action: &Action) -> Texts {
                 "{server} 下次启动时，选项 {name} 改为 {value}。"
             )
         }
-        DecodedAction::Request(RawRequest { server, client, number, is_opening }) => {
-            let (what, what_zh) = if is_opening {
+        Action::RawRequest(RawRequest { server, client, number, is_opening }) => {
+            let (what, what_zh) = if *is_opening {
                 ("a request for a session", "建立会话的请求")
             } else {
                 ("a Put", "一个 Put")
@@ -46,27 +50,20 @@ pub(crate) fn of_action(action: &Action) -> Texts {
                 "{client} 向 {server} 发送{what_zh}，请求编号为 {number}。"
             )
         }
-        DecodedAction::Sessions { server, limit: 0 } => {
+        Action::ProposeRule { server, limit: 0 } => {
             both!("{server} proposes to keep all sessions.", "{server} 提议保留所有会话。")
         }
-        DecodedAction::Sessions { server, limit } => both!(
+        Action::ProposeRule { server, limit } => both!(
             "{server} proposes to limit the number of sessions to {limit}.",
             "{server} 提议最多保留 {limit} 个会话。"
         ),
-        DecodedAction::Timers(least) => {
+        Action::Timers(least) => {
             let most = least.saturating_mul(2);
             both!(
                 "From now on, election timeouts take from {least} to {most} ms.",
                 "从现在起，选举超时为 {least} 到 {most} ms。"
             )
         }
-    };
-    texts(english, chinese)
-}
-
-#[expect(clippy::too_many_lines, reason = "a table with one row for each action")]
-fn plain(action: &Action) -> Both {
-    match action {
         Action::Submit { client, command, first } => call(*client, command, *first),
         Action::AskAgain { client, server: Some(server) } => {
             both!("{client} retries its request at {server}.", "{client} 向 {server} 重试请求。")

@@ -86,9 +86,10 @@ pub struct Step {
     /// What is done: lines of the [action language](crate::console). `leader` means the server that
     /// is leader at that moment.
     pub lines: Vec<String>,
-    /// What the narrator says. Read it by [`Step::caption`]: the step's picture is here too, under a tag
-    /// that no language has, see [`Step::show`].
+    /// What the narrator says.
     pub say: Texts,
+    /// The field `show` of its file, as JSON: the panels, the subject and the labels.
+    pub show: Option<String>,
 }
 
 impl Step {

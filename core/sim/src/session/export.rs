@@ -1,7 +1,7 @@
 //! Exporting a session as a scenario.
 
 use super::Session;
-use crate::scenario::{Scenario, Step, Texts};
+use crate::scenario::{Scenario, Step, Told};
 
 impl Session {
     /// This session as a scenario that plays by itself: each action at its place, up to the
@@ -10,25 +10,24 @@ impl Session {
         let branch = self.branch();
         let mut steps: Vec<Step> = Vec::with_capacity(branch.recording.len());
         let mut told = self.told().iter().peekable();
+        let narrated = |told: &Told, after| {
+            let Step { say, show, .. } = &self.origin.steps[told.step];
+            Step { say: say.clone(), show: show.clone(), ..Step::at(told.tick, after) }
+        };
         for recorded in &branch.recording {
-            let mut say = Texts::new();
+            let mut with_action = Step::at(recorded.tick, recorded.after);
             while let Some(next) = told.next_if(|told| told.tick <= recorded.tick) {
-                let text = self.origin.steps[next.step].say.clone();
+                let after = recorded.after.filter(|_| next.tick == recorded.tick);
                 // Of several captions at the tick of the action, the last one goes with the action.
                 if next.tick == recorded.tick && told.peek().is_none_or(|it| it.tick > next.tick) {
-                    say = text;
+                    with_action = narrated(next, after);
                 } else {
-                    let after = recorded.after.filter(|_| next.tick == recorded.tick);
-                    steps.push(Step { say: text, ..Step::at(next.tick, after) });
+                    steps.push(narrated(next, after));
                 }
             }
-            let lines = vec![recorded.action.to_string()];
-            steps.push(Step { lines, say, ..Step::at(recorded.tick, recorded.after) });
+            steps.push(Step { lines: vec![recorded.action.to_string()], ..with_action });
         }
-        for told in told {
-            let say = self.origin.steps[told.step].say.clone();
-            steps.push(Step { say, ..Step::at(told.tick, None) });
-        }
+        steps.extend(told.map(|told| narrated(told, None)));
         for planned in &branch.planned {
             let lines = vec![planned.line.clone()];
             steps.push(Step { lines, ..Step::at(planned.tick, planned.after) });

@@ -13,7 +13,8 @@ impl Session {
         let (mut missing, mut longest) = (Vec::new(), vec![0; self.world().nodes().len()]);
         for Told { tick, step } in told {
             let show: Value = scenario.steps[step]
-                .show()
+                .show
+                .as_ref()
                 .and_then(|json| serde_json::from_str(json).ok())
                 .unwrap_or_default();
             self.seek(tick.plus(show["wait"].as_u64().unwrap_or(0)).min(end));

@@ -10,7 +10,7 @@ use kvraft_engine::types::Tick;
 const WINDOW: usize = 4096;
 
 impl Session {
-    /// Lets the session do [`Action::COMPACT_AUTO`] once this many calls and messages for paused
+    /// Lets the session do [`Action::CompactAuto`] once this many calls and messages for paused
     /// servers have piled up. It is recorded like any action, so links replay it. It never happens
     /// in the past, or before the end of a scenario or of planned actions.
     pub fn compact_after(&mut self, count: u64) {
@@ -19,7 +19,7 @@ impl Session {
 
     /// Whether this branch contains `compact auto`, before or after the current moment.
     pub fn compacts(&self) -> bool {
-        self.branch().recording.iter().any(|one| one.action == Action::COMPACT_AUTO)
+        self.branch().recording.iter().any(|one| one.action == Action::CompactAuto)
     }
 
     #[cold]
@@ -31,7 +31,7 @@ impl Session {
         if !is_scripted
             && self.branch().planned_end < self.world().now()
             && self.branch().end < self.run.place()
-            && self.act(Action::COMPACT_AUTO).is_ok()
+            && self.act(Action::CompactAuto).is_ok()
             && let Some(recorded) = self.branches[self.current.position()].recording.last_mut()
         {
             recorded.automatic = true;

@@ -99,7 +99,7 @@ impl Session {
         };
         self.run.world.pass_time_until(tick);
         let done = self.parsed(&line).and_then(|action| {
-            let automatic = action == Action::COMPACT_AUTO;
+            let automatic = action == Action::CompactAuto;
             Ok(Recorded { automatic, ..self.run.do_own(action)? })
         });
         match done {

@@ -1,4 +1,5 @@
 use super::*;
+use kvraft_engine::raft::Revision;
 
 fn until_leader(session: &mut Session) {
     while session.world().leader().is_none() {
@@ -126,7 +127,7 @@ fn a_step_comes_to_an_end_where_nothing_happens_any_more() {
 
 /// A busy session with some trouble in it.
 fn eventful() -> Session {
-    let mut session = Session::new(Setup::default());
+    let mut session = Session::new(Setup::default().with_revision(Revision::R1));
     for line in ["c1 work 0 30", "c2 work 5 50"] {
         session.run_line(line).expect("both clients exist");
     }
@@ -260,13 +261,13 @@ fn events_of_any_time_can_be_read_without_going_there() {
 /// A condition that never holds makes the session look at each step by itself.
 #[test]
 fn routine_steps_in_a_series_leave_what_single_steps_leave() {
-    use crate::nemesis::Nemesis;
-    use kvraft_engine::raft::{Bug, BugSet};
+    use crate::nemesis::{Nemesis, Seed, Version};
+    use kvraft_engine::raft::{BugId, BugSet};
     let mut violations = 0;
     for seed in 0..8 {
         let bugs =
-            if seed % 2 == 0 { BugSet::NONE } else { BugSet::NONE.with(Bug::SendBeforePersist) };
-        let mut nemesis = Nemesis::new(seed, bugs);
+            if seed % 2 == 0 { BugSet::NONE } else { BugSet::NONE.plus(BugId::SendBeforePersist) };
+        let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), bugs);
         nemesis.trouble(1500);
         let scenario = Arc::new(Scenario { expectations: Vec::new(), ..nemesis.export() });
         let [series, single] = [None, Some(Condition::Any(Vec::new()))].map(|stop| {

@@ -3,7 +3,6 @@
 
 use super::action::{Action, Outcome};
 use super::action_error::{ActionError, quantity};
-use super::decoded::DecodedAction;
 use super::event::Event;
 use super::network::{client_position, position};
 use super::node::Status;
@@ -28,25 +27,6 @@ impl World {
     }
 
     fn take_effect(&mut self, action: &Action) -> Result<Outcome, ActionError> {
-        match action.decoded() {
-            DecodedAction::Plain(plain) => {
-                if let submitted @ Outcome::Submitted(..) = self.take_plain_effect(plain)? {
-                    return Ok(submitted);
-                }
-            }
-            DecodedAction::CompactAuto => self.start_compacting(),
-            DecodedAction::Option(change) => self.set_option(change)?,
-            DecodedAction::Request(request) => self.deliver_raw_request(request)?,
-            DecodedAction::Sessions { server, limit } => self.propose_rule(server, limit)?,
-            DecodedAction::Timers(least) => self.set_timers(least)?,
-        }
-        if action.is_setting() {
-            self.emit(Event::Tuned { by: Box::new(action.clone()) });
-        }
-        Ok(Outcome::Done)
-    }
-
-    fn take_plain_effect(&mut self, action: &Action) -> Result<Outcome, ActionError> {
         match action {
             Action::Submit { client, command, first } => {
                 return self.submit(*client, command, *first);
@@ -106,6 +86,14 @@ impl World {
             }
             Action::Disk { server, fault, on } => self.set_disk_fault(*server, *fault, *on)?,
             Action::Clock { server, percent } => self.set_clock(*server, *percent)?,
+            Action::CompactAuto => self.start_compacting(),
+            Action::SetOption(change) => self.set_option(*change)?,
+            Action::RawRequest(request) => self.deliver_raw_request(*request)?,
+            Action::ProposeRule { server, limit } => self.propose_rule(*server, *limit)?,
+            Action::Timers(least) => self.set_timers(*least)?,
+        }
+        if action.is_setting() {
+            self.emit(Event::Tuned { by: Box::new(action.clone()) });
         }
         Ok(Outcome::Done)
     }

@@ -1,9 +1,8 @@
 //! How actions change links, disks, clocks and workloads.
 
-use super::action::{DiskFault, Shares, Work};
+use super::action::{DiskFault, KeyChoice, Shares, Work};
 use super::action_error::{ActionError, quantity};
 use super::client::{Keys, Values, Workload};
-use super::decoded::KeyChoice;
 use super::disk::DiskMode;
 use super::event::Event;
 use super::link::{Link, Shape};
@@ -333,7 +332,7 @@ impl World {
             workload.think = work.think;
             workload.until = None;
             let mut values = self.clients[at].values;
-            match work.key_choice() {
+            match work.keys {
                 Some(KeyChoice::Words) => (workload.keys, values) = (Keys::words(), Values::Words),
                 Some(KeyChoice::Count(keys)) => {
                     (workload.keys, values) = (Keys::first(keys), Values::Unique);
@@ -419,7 +418,7 @@ fn repeated<'a>(servers: impl Iterator<Item = &'a NodeId>) -> Option<NodeId> {
 
 fn check_work(work: &Work) -> Result<(), ActionError> {
     check_range(quantity::PAUSE, work.think.0, work.think.1)?;
-    if let Some(KeyChoice::Count(keys)) = work.key_choice() {
+    if let Some(KeyChoice::Count(keys)) = work.keys {
         let (what, value) = (quantity::KEYS, keys.into());
         if keys == 0 {
             return Err(ActionError::TooSmall { what, value, min: 1 });

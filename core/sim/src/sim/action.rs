@@ -4,10 +4,11 @@
 
 use super::link::{Order, Shape};
 use super::message::{Address, Direction, MessageId};
+use super::options::OptionChange;
 use kvraft_engine::kv::{Command, ReadMode};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
-/// Something that is done to the world. Some actions have no variant, see [`Action::decoded`].
+/// Something that is done to the world.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Action {
     /// Makes a client call a command, after the calls that it still has to make.
@@ -200,7 +201,36 @@ pub enum Action {
     },
     /// Replaces a server's disk by an empty one. If the server is running, it crashes.
     Wipe(NodeId),
-    // This type is released and cannot grow. A new action is a variant of `DecodedAction`.
+    /// From now on all servers take snapshots every few hundred calls, and a session forgets old
+    /// calls, so that the run needs no more memory as it continues.
+    CompactAuto,
+    /// Changes an option with which a server starts the next time.
+    SetOption(OptionChange),
+    /// Gives a server the request of a client without a Clerk.
+    RawRequest(RawRequest),
+    /// Makes a leader propose a session rule.
+    ProposeRule {
+        /// The leader.
+        server: NodeId,
+        /// The most sessions to keep; 0 keeps all.
+        limit: u64,
+    },
+    /// Gives all servers election timeouts from this many ticks to twice as many.
+    Timers(u64),
+    // A new variant goes here, because its position is part of trace hashes.
+}
+
+/// A request of a client without a Clerk, which arrives at once.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct RawRequest {
+    /// The server at which it arrives.
+    pub server: NodeId,
+    /// The client.
+    pub client: ClientId,
+    /// The number that the client has chosen.
+    pub number: RequestNumber,
+    /// Whether it opens a session. Otherwise it is a Put.
+    pub is_opening: bool,
 }
 
 impl Action {
@@ -223,6 +253,10 @@ impl Action {
                 | Self::DiskLatency { .. }
                 | Self::Disk { .. }
                 | Self::Clock { .. }
+                | Self::SetOption(_)
+                | Self::RawRequest(_)
+                | Self::ProposeRule { .. }
+                | Self::Timers(_)
         )
     }
 }
@@ -233,7 +267,7 @@ impl Action {
         !matches!(
             self,
             Self::Submit { .. }
-                | &Self::COMPACT_AUTO
+                | Self::CompactAuto
                 | Self::Heartbeat(_)
                 | Self::AskAgain { .. }
                 | Self::Work { .. }
@@ -250,12 +284,21 @@ impl Action {
 pub struct Work {
     /// Minimum and maximum pause between two calls, in ticks.
     pub think: (u64, u64),
-    /// The number of keys, starting with k1; or [`Work::WORDS`]. Read it by [`Work::key_choice`].
-    pub keys: Option<u32>,
+    /// The keys.
+    pub keys: Option<KeyChoice>,
     /// The shares of Gets, Puts and Appends; together 1000 permille.
     pub shares: Option<Shares>,
     /// How Gets are prevented from being stale.
     pub via: Option<ReadMode>,
+}
+
+/// The keys of a workload.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeyChoice {
+    /// This many keys, starting with k1.
+    Count(u32),
+    /// Keys and values are short words, which are easier to read but not unique.
+    Words,
 }
 
 /// The shares of the kinds of calls, in permille.

@@ -3,7 +3,6 @@
 #![expect(clippy::wildcard_enum_match_arm, reason = "the other actions lack that part")]
 
 use super::action::Action;
-use super::decoded::DecodedAction;
 use super::message::Direction;
 use kvraft_engine::types::{ClientId, NodeId};
 
@@ -11,17 +10,6 @@ impl Action {
     /// Its verb in the action language.
     #[doc(hidden)]
     pub fn verb(&self) -> &'static str {
-        match self.decoded() {
-            DecodedAction::Plain(action) => action.plain_verb(),
-            DecodedAction::CompactAuto => "compact",
-            DecodedAction::Option(_) => "option",
-            DecodedAction::Request(_) => "request",
-            DecodedAction::Sessions { .. } => "sessions",
-            DecodedAction::Timers(_) => "timers",
-        }
-    }
-
-    fn plain_verb(&self) -> &'static str {
         match self {
             Self::Submit { command, .. } => command.verb(),
             Self::Crash(_) | Self::CrashAfter { .. } => "crash",
@@ -33,7 +21,11 @@ impl Action {
             Self::Wipe(_) => "wipe",
             Self::AskAgain { .. } => "again",
             Self::Members { .. } => "members",
-            Self::Compact(_) => "compact",
+            Self::Compact(_) | Self::CompactAuto => "compact",
+            Self::SetOption(_) => "option",
+            Self::RawRequest(_) => "request",
+            Self::ProposeRule { .. } => "sessions",
+            Self::Timers(_) => "timers",
             Self::Transfer(_) => "transfer",
             Self::Isolate(_) => "isolate",
             Self::Cut(..) => "cut",
@@ -66,16 +58,6 @@ impl Action {
     /// The one server that it names; none for a link or a list of servers.
     #[doc(hidden)]
     pub fn server(&self) -> Option<NodeId> {
-        match self.decoded() {
-            DecodedAction::Plain(action) => action.plain_server(),
-            DecodedAction::CompactAuto | DecodedAction::Timers(_) => None,
-            DecodedAction::Option(change) => Some(change.server),
-            DecodedAction::Request(request) => Some(request.server),
-            DecodedAction::Sessions { server, .. } => Some(server),
-        }
-    }
-
-    fn plain_server(&self) -> Option<NodeId> {
         match *self {
             Self::Crash(server)
             | Self::CrashAfter { server, .. }
@@ -90,7 +72,10 @@ impl Action {
             | Self::Isolate(server)
             | Self::Reach { server, .. }
             | Self::Disk { server, .. }
+            | Self::ProposeRule { server, .. }
             | Self::Clock { server, .. } => Some(server),
+            Self::SetOption(change) => Some(change.server),
+            Self::RawRequest(request) => Some(request.server),
             Self::Submit { first: server, .. }
             | Self::AskAgain { server, .. }
             | Self::DiskLatency { server, .. } => server,

@@ -1,7 +1,6 @@
 //! How actions print: as the line of the action language that does the same.
 
-use super::action::{Action, Shares, Work};
-use super::decoded::{DecodedAction, KeyChoice};
+use super::action::{Action, KeyChoice, Shares, Work};
 use super::link::Shape;
 use super::message::{Address, Direction};
 use kvraft_engine::kv::Word;
@@ -14,33 +13,8 @@ pub fn quoted(word: &str) -> String {
 }
 
 impl fmt::Display for Action {
+    #[expect(clippy::too_many_lines, reason = "a line or two for each action")]
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.decoded() {
-            DecodedAction::Plain(action) => action.write_plain(f),
-            DecodedAction::CompactAuto => f.write_str("compact auto"),
-            DecodedAction::Option(change) => {
-                write!(f, "option {} {} ", change.server.0, change.name())?;
-                match change.word() {
-                    Some(word) => f.write_str(word),
-                    None => write!(f, "{}", change.value),
-                }
-            }
-            DecodedAction::Request(request) => {
-                let open = if request.is_opening { " open" } else { "" };
-                write!(
-                    f,
-                    "request {} {} {}{open}",
-                    request.server.0, request.client.0, request.number.0
-                )
-            }
-            DecodedAction::Sessions { server, limit } => write!(f, "sessions {} {limit}", server.0),
-            DecodedAction::Timers(least) => write!(f, "timers {least}"),
-        }
-    }
-}
-
-impl Action {
-    fn write_plain(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Submit { client, command, first } => {
                 let caller = if client.0 == 1 { String::new() } else { format!("c{} ", client.0) };
@@ -108,6 +82,24 @@ impl Action {
             }
             Self::Clock { server, percent } => write!(f, "clock {} {percent}", server.0),
             Self::Message { message, deed } => write!(f, "{} {message}", deed.word()),
+            Self::CompactAuto => f.write_str("compact auto"),
+            Self::SetOption(change) => {
+                write!(f, "option {} {} ", change.server.0, change.name())?;
+                match change.word() {
+                    Some(word) => f.write_str(word),
+                    None => write!(f, "{}", change.value),
+                }
+            }
+            Self::RawRequest(request) => {
+                let open = if request.is_opening { " open" } else { "" };
+                write!(
+                    f,
+                    "request {} {} {}{open}",
+                    request.server.0, request.client.0, request.number.0
+                )
+            }
+            Self::ProposeRule { server, limit } => write!(f, "sessions {} {limit}", server.0),
+            Self::Timers(least) => write!(f, "timers {least}"),
         }
     }
 }
@@ -179,7 +171,7 @@ impl fmt::Display for WorkLine<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Work { think: (min, max), shares, via, .. } = self.0;
         write!(f, "work {min} {max}")?;
-        match self.0.key_choice() {
+        match self.0.keys {
             Some(KeyChoice::Words) => f.write_str(" keys words")?,
             Some(KeyChoice::Count(keys)) => write!(f, " keys {keys}")?,
             None => {}

@@ -26,7 +26,7 @@ const CALLS_KEPT: usize = 50;
 const INBOX_MAX: usize = 256;
 
 impl World {
-    /// Whether [`Action::COMPACT_AUTO`](super::Action::COMPACT_AUTO) has been done.
+    /// Whether [`Action::CompactAuto`](super::Action::CompactAuto) has been done.
     pub fn compacts(&self) -> bool {
         self.compaction.calls_left.is_some()
     }
@@ -116,7 +116,7 @@ impl World {
             spans.push((base, base.plus(durable.log.len())));
             for write in node.disk.volatile_writes() {
                 match write {
-                    Write::HardState { .. } => {}
+                    Write::HardState { .. } | Write::Founders(_) => {}
                     Write::Snapshot(one) => spans.push((one.last.index, one.last.index)),
                     Write::Log { first, entries } => {
                         spans.push((*first, first.plus(entries.len())));

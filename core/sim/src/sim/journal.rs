@@ -5,6 +5,7 @@
 
 use super::event::Event;
 use super::message::{Address, MessageId, Packet, Summary};
+use super::stored_hash::hashed_in_place_of;
 use kvraft_engine::hash::Fingerprint;
 use kvraft_engine::kv::Applied;
 use kvraft_engine::raft::{self, WriteId};
@@ -44,7 +45,7 @@ impl Journal {
                 | Event::Duplicated { .. }
                 | Event::Written { .. }
         );
-        self.push(now, self.hash_with(now, &event), || event);
+        self.push(now, self.hash_with_event(now, &event), || event);
     }
 
     /// Returns whether the message is a remote procedure call.
@@ -92,6 +93,12 @@ impl Journal {
         self.push(now, hash, || Event::Persisted { server, write });
     }
 
+    fn hash_with_event(&self, now: Tick, event: &Event) -> Fingerprint {
+        let other = if let Event::Tuned { by } = event { hashed_in_place_of(by) } else { None };
+        let other = other.map(|action| Event::Tuned { by: Box::new(action) });
+        self.hash_with(now, other.as_ref().unwrap_or(event))
+    }
+
     #[inline(always)]
     fn hash_with(&self, now: Tick, fields: &impl Hash) -> Fingerprint {
         let mut hash = self.hash;
@@ -122,7 +129,10 @@ impl Journal {
             self.grow();
         }
         self.events.push(event());
-        debug_assert_eq!(self.events.last().map(|event| self.hash_with(now, event)), Some(hash));
+        debug_assert_eq!(
+            self.events.last().map(|event| self.hash_with_event(now, event)),
+            Some(hash)
+        );
         self.hash = hash;
         self.count += 1;
     }

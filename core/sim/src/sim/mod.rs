@@ -20,7 +20,7 @@ mod client;
 
 mod action;
 
-mod decoded;
+mod stored_hash;
 
 mod action_error;
 
@@ -71,14 +71,13 @@ mod canonical;
 use kvraft_engine::sentence::Vocabulary;
 
 pub use act_faults::DELAY_MAX;
-pub use action::{Action, DiskFault, MessageAction, Outcome, Shares, Work};
+pub use action::{Action, DiskFault, KeyChoice, MessageAction, Outcome, RawRequest, Shares, Work};
 pub use action_error::ActionError;
 pub(crate) use action_text::Percent;
 pub use action_text::quoted;
 pub use client::{Client, Keys, Operation, Workload};
 #[doc(hidden)]
 pub use decisions::Decision;
-pub use decoded::{DecodedAction, KeyChoice, RawRequest};
 pub use disk::{Disk, DiskMode};
 pub use event::Event;
 pub use link::{HELD_UP, Link, Order, QUEUE_TICKS, Shape};
@@ -87,15 +86,9 @@ pub use network::Network;
 pub use node::{Node, Status};
 pub use options::OptionChange;
 pub(crate) use raw_request::{FIRST_RAW_CLIENT, has_clerk};
-pub use setup::{CLIENTS_MAX, SERVERS_MAX, ServerStart, Setup};
+pub use setup::{CLIENTS_MAX, GivenMemory, SERVERS_MAX, ServerStart, Setup};
 pub(crate) use trial::Spare;
 pub use world::{Counts, QUEUE_MAX, World};
-
-/// Deprecated: the earlier name of [`Packet`].
-pub use message::Packet as Parcel;
-
-/// Deprecated: the earlier name of [`MessageAction`].
-pub use action::MessageAction as Deed;
 
 #[doc(hidden)]
 pub const VOCABULARY: Vocabulary = Vocabulary {

@@ -54,6 +54,13 @@ pub struct Node {
 }
 
 impl Node {
+    /// Panics if the state of its server is wrong. Without debug assertions, no step checks that.
+    pub(crate) fn assert_invariants(&self) {
+        if let Err(invariant) = self.raft().check_invariants() {
+            panic!("{} violates the invariant `{invariant}`", self.id);
+        }
+    }
+
     /// Its id.
     pub fn id(&self) -> NodeId {
         self.id

@@ -21,7 +21,7 @@ impl Options {
     pub(super) fn of(server: NodeId, setup: &Setup) -> Self {
         let raft = setup.deviations.get(&server).unwrap_or(&setup.raft).clone();
         let mut limits = Limits::default();
-        limits.revision = setup.revision_of_servers();
+        limits.revision = setup.revision_of_servers;
         Self { raft, kv: setup.kv.clone(), limits, has_start_id: true, first_rule: None }
     }
 }
@@ -107,8 +107,7 @@ pub(crate) const OPTIONS: [ServerOption; 21] = [
 ];
 
 /// An action that changes an option of a server.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct OptionChange {
     /// The server.
     pub server: NodeId,

@@ -3,8 +3,8 @@
 //! Such a client may break every rule for numbers, so it is in no history, and gets no reply. It
 //! writes the empty key, which no other client can use.
 
+use super::action::RawRequest;
 use super::action_error::{ActionError, quantity};
-use super::decoded::RawRequest;
 use super::node::Status;
 use super::setup::CLIENTS_MAX;
 use super::world::World;

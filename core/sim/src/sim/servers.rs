@@ -7,7 +7,7 @@ use super::event::Event;
 use super::message::Packet;
 use super::node::{Node, Status};
 use super::options::{OFF, OPTIONS, OptionChange, Options, Values};
-use super::setup::ServerStart;
+use super::setup::{GivenMemory, ServerStart};
 use super::world::{Due, World};
 use kvraft_engine::kv::{KvInput, KvServer, SessionRule, SessionRuleRefused};
 use kvraft_engine::raft::{self, Input};
@@ -38,11 +38,7 @@ impl World {
             Rng::new(self.setup.seed).fork(stream),
         );
         let raft = if options.has_start_id { raft.with_exact_start_id(incarnation) } else { raft };
-        let server = KvServer::start_unchecked(raft, options.kv.clone(), options.limits);
-        match options.first_rule {
-            Some(rule) => server.with_session_rule(rule),
-            None => server,
-        }
+        KvServer::simulated(raft, &options.kv, options.limits, options.first_rule)
     }
 
     /// Makes a server that is down what it will be right after its restart.
@@ -113,8 +109,8 @@ impl World {
     #[cold]
     pub(super) fn load_memory(&mut self, at: usize) {
         let node = &self.nodes[at];
-        let ServerStart { disk, commit_index, is_leader, is_down, .. } =
-            self.setup.start_of(node.id);
+        let ServerStart { disk, memory, .. } = self.setup.start_of(node.id);
+        let GivenMemory { commit_index, is_leader, is_down } = memory;
         let term = disk.map(|disk| disk.current_term);
         if node.incarnation > 0 || node.status == Status::Crashed {
             return;

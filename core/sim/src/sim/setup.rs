@@ -2,9 +2,10 @@
 
 use super::link::Link;
 use kvraft_engine::kv::{ClerkConfig, KvConfig, Op};
-use kvraft_engine::raft::{self, BugSet, Config, Membership};
+use kvraft_engine::raft::{self, BugSet, Config, Membership, Revision};
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{LogIndex, NodeId};
+use std::sync::Arc;
 
 /// Maximum number of servers in a world.
 pub const SERVERS_MAX: u32 = 31;
@@ -33,25 +34,25 @@ pub struct Setup {
     pub clerk: ClerkConfig,
     /// How all links behave at first.
     pub link: Link,
-    /// The initial content of disks that are not empty at the start. Read it by [`Setup::starts`]:
-    /// other parts of the start are here too, under ids that no server has.
+    /// The initial content of disks that are not empty at the start.
     pub disks: SortedMap<NodeId, raft::Durable<Op>>,
+    /// What servers know at the start besides their disks.
+    pub memories: SortedMap<NodeId, GivenMemory>,
     /// Minimum and maximum duration of a disk's sync at first, in ticks. If both are 0, writes are
     /// durable immediately.
     pub disk: (u64, u64),
     /// The bugs of all servers.
     pub bugs: BugSet,
+    /// The behaviour of the servers. By default the latest.
+    pub revision_of_servers: Revision,
+    /// The behaviour of the Clerks. By default the latest.
+    pub revision_of_clerks: Revision,
 }
 
-/// What is given of a server's state at the start, see [`Setup::start_of`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct ServerStart<'a> {
-    /// The server.
-    pub server: NodeId,
-    /// Its disk; none if that is empty.
-    pub disk: Option<&'a raft::Durable<Op>>,
-    /// Its commit index; 0 if none is given.
+/// The state at the start that no disk has.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct GivenMemory {
+    /// The server's commit index.
     pub commit_index: LogIndex,
     /// Whether it is leader.
     pub is_leader: bool,
@@ -59,7 +60,56 @@ pub struct ServerStart<'a> {
     pub is_down: bool,
 }
 
+/// What is given of a server's state at the start, see [`Setup::start_of`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ServerStart<'a> {
+    /// The server.
+    pub server: NodeId,
+    /// Its disk; none if that is empty.
+    pub disk: Option<&'a raft::Durable<Op>>,
+    /// What it knows besides.
+    pub memory: GivenMemory,
+}
+
 impl Setup {
+    /// The same start, with servers and Clerks of this revision.
+    #[must_use]
+    pub fn with_revision(self, revision: Revision) -> Self {
+        Self { revision_of_servers: revision, revision_of_clerks: revision, ..self }
+    }
+
+    /// The revision of its servers and Clerks. None if the two differ: a new run of release 0.1.6 had
+    /// servers of the first revision, and Clerks of the second.
+    pub fn revision(&self) -> Option<Revision> {
+        Some(self.revision_of_servers).filter(|&it| it == self.revision_of_clerks)
+    }
+
+    /// What is given of a server's state at the start.
+    pub fn start_of(&self, server: NodeId) -> ServerStart<'_> {
+        let memory = self.memories.get(&server).copied().unwrap_or_default();
+        ServerStart { server, disk: self.disks.get(&server), memory }
+    }
+
+    /// Removes the servers with an id above `count`, and all that the start says about them. A vote
+    /// for such a server is taken back.
+    pub fn keep_servers(&mut self, count: u32) {
+        let (removed, founders) = (count.saturating_add(1)..=self.servers, self.founders());
+        let is_removed = |server: &NodeId| removed.contains(&server.0);
+        self.servers = self.servers.min(count);
+        self.members = self.members.map(|members| members.min(count));
+        self.deviations.retain(|server, _| !is_removed(server));
+        self.disks.retain(|server, _| !is_removed(server));
+        self.memories.retain(|server, _| !is_removed(server));
+        let fewer = Arc::new(self.founders());
+        for server in (1..=self.servers).map(NodeId) {
+            let Some(disk) = self.disks.get_mut(&server) else { continue };
+            disk.voted_for.take_if(|candidate| is_removed(candidate));
+            if let Some(snapshot) = disk.snapshot.as_mut().filter(|it| *it.membership == founders) {
+                Arc::make_mut(snapshot).membership = fewer.clone();
+            }
+        }
+    }
+
     /// The starts of the servers that have a given disk.
     pub fn starts(&self) -> impl Iterator<Item = ServerStart<'_>> {
         let all = (1..=self.servers).map(|id| self.start_of(NodeId(id)));
@@ -90,8 +140,11 @@ impl Default for Setup {
             clerk: ClerkConfig::default(),
             link: Link::default(),
             disks: SortedMap::new(),
+            memories: SortedMap::new(),
             disk: (1, 4),
             bugs: BugSet::NONE,
+            revision_of_servers: Revision::LATEST,
+            revision_of_clerks: Revision::LATEST,
         }
     }
 }

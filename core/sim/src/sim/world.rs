@@ -11,7 +11,7 @@ use super::message::{InFlight, MessageId};
 use super::network::{Network, client_position, position};
 use super::node::{Node, Status};
 use super::options::Options;
-use super::setup::{CLIENTS_MAX, SERVERS_MAX, Setup};
+use super::setup::{CLIENTS_MAX, GivenMemory, SERVERS_MAX, Setup};
 use kvraft_engine::kv::{Clerk, ClerkEffect};
 use kvraft_engine::raft::{BugSet, ChangeRefused};
 use kvraft_engine::rng::Rng;
@@ -123,8 +123,8 @@ impl World {
             root.fork(NETWORK_STREAM),
         );
         let clients = (1..=setup.clients).map(|id| Client {
-            clerk: Clerk::new(ClientId(id), servers.clone(), setup.clerk.clone())
-                .simulated(setup.revision_of_clerks()),
+            clerk: Clerk::open(ClientId(id), &servers, setup.clerk.clone())
+                .simulated(setup.revision_of_clerks),
             queue: VecDeque::new(),
             workload: None,
             values: Values::Unique,
@@ -164,7 +164,7 @@ impl World {
 
     fn add_node(&mut self, id: NodeId) {
         let start = self.setup.start_of(id);
-        let has_memory = start.is_leader || start.is_down || start.commit_index.0 > 0;
+        let has_memory = start.memory != GivenMemory::default();
         let durable = start.disk.cloned().unwrap_or_default();
         let disk = Disk::new(durable, self.setup.disk);
         let options = Arc::new(Options::of(id, &self.setup));

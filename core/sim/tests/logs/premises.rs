@@ -181,7 +181,16 @@ fn a_new_run_begins_with_the_stated_size_and_the_marked_server_down() {
 }
 
 #[test]
-fn a_stored_run_with_such_words_stays_the_same() {
-    let setup = |logs: &str| played(&json!({ "format": 1, "logs": logs })).world().setup().clone();
+fn a_run_without_a_revision_obeys_such_words() {
+    let session = played(&json!({ "format": 1, "logs": "S1: 1 1; S2: 1 (crashed); 5 servers" }));
+    let logs = session.moment().expect("the run is plain").logs;
+    assert_eq!((logs.servers.len(), logs.down()), (5, vec![2]));
+}
+
+#[test]
+fn a_run_that_states_revision_1_ignores_such_words() {
+    let setup = |logs: &str| {
+        played(&json!({ "format": 1, "revision": 1, "logs": logs })).world().setup().clone()
+    };
     assert_eq!(setup("S1: 1 1; S2: 1 (crashed); 3 servers"), setup("index 3; S1: 1 1; S2: 1"));
 }

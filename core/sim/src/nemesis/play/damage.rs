@@ -6,10 +6,8 @@
 use crate::nemesis::swarm::rule::{Rule, finding};
 use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::{Finding, Kind, Nemesis};
-use kvraft_engine::kv::{KvConfig, KvInput, KvServer, Op};
-use kvraft_engine::raft::{
-    BugSet, Config, Durable, Envelope, Input, Membership, Message, Server, Snapshot,
-};
+use kvraft_engine::kv::{KvInput, KvOptions, KvServer, Op};
+use kvraft_engine::raft::{Durable, Envelope, Input, Message, Snapshot};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::sentence::{Fact, listed};
 use kvraft_engine::types::NodeId;
@@ -48,9 +46,7 @@ impl Nemesis {
 }
 
 fn start(disk: Durable<Op>) -> Option<KvServer> {
-    let (id, members) = (NodeId(1), Membership::default());
-    let raft = Server::new(id, members, Config::default(), BugSet::NONE, disk, Rng::new(0));
-    KvServer::start(raft, KvConfig::default()).ok()
+    KvServer::open(NodeId(1), &[], disk, KvOptions::default()).ok()
 }
 
 fn starts_from(snapshot: Snapshot) -> bool {

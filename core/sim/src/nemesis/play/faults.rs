@@ -7,7 +7,7 @@ use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::swarm::watch::has_run_away;
 use crate::nemesis::{Fault, LinkFault, Nemesis};
 use crate::sim::{
-    Action, Address, Client, Direction, DiskFault, Order, Shape, Shares, Status, Work,
+    Action, Address, Client, Direction, DiskFault, KeyChoice, Order, Shape, Shares, Status, Work,
 };
 use kvraft_engine::kv::{Clerk, Command, ReadMode, Text};
 use kvraft_engine::raft::Membership;
@@ -282,7 +282,7 @@ impl Nemesis {
         let puts = (1000 - plan.gets) / rng.scale32(1, 4);
         let shares = Some(Shares { gets: plan.gets, puts, appends: 1000 - plan.gets - puts });
         let think = (0, rng.between(plan.think / 2, 2 * plan.think));
-        let work = Work { think, keys: Some(plan.keys), shares, via };
+        let work = Work { think, keys: Some(KeyChoice::Count(plan.keys)), shares, via };
         self.attempt(Action::Work { client: Some(client), work });
     }
 

@@ -52,7 +52,7 @@ impl Nemesis {
             cluster.usual.limits.revision = Revision::R2;
             // Clients may be upgraded long after their servers.
             if root.fork(CLERKS_STREAM).chance(500) {
-                setup.set_revision_of_clerks(Revision::R2);
+                setup.revision_of_clerks = Revision::R2;
             }
             sessions = SessionPlan::draw(&cluster, &mut root.fork(SESSIONS_STREAM));
             if let SessionChange::FirstRule(rule) = sessions.change {

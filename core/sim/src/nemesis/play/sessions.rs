@@ -5,9 +5,7 @@ use crate::nemesis::swarm::Task;
 use crate::nemesis::swarm::cluster::changes;
 use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::swarm::sessions::{SessionChange, draw_rule};
-use crate::sim::{
-    Action, DecodedAction, FIRST_RAW_CLIENT, Node, Packet, RawRequest, Status, World,
-};
+use crate::sim::{Action, FIRST_RAW_CLIENT, Node, Packet, RawRequest, Status, World};
 use kvraft_engine::raft::Message;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
@@ -37,7 +35,7 @@ impl Nemesis {
         let Some(swarm) = &self.swarm else { return };
         let limit = draw_rule(&swarm.cluster, &mut self.rng).number().into();
         if let Some(leader) = self.session.world().leader() {
-            self.attempt(DecodedAction::Sessions { server: leader, limit }.into());
+            self.attempt(Action::ProposeRule { server: leader, limit });
         }
         self.schedule_in_run(Task::ProposeRule);
     }
@@ -61,7 +59,7 @@ impl Nemesis {
         for _ in 0..self.rng.scale(1, 4) {
             let (number, is_opening) = (self.raw_number(server, client), self.rng.chance(150));
             let request = RawRequest { server, client, number, is_opening };
-            self.attempt(DecodedAction::Request(request).into());
+            self.attempt(Action::RawRequest(request));
         }
     }
 

@@ -11,7 +11,7 @@
 
 use super::scale::Scale;
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Options};
-use crate::sim::{Action, DecodedAction, Link, Setup};
+use crate::sim::{Action, Link, Setup};
 use kvraft_engine::kv::{ClerkConfig, KvConfig};
 use kvraft_engine::raft::{BugSet, Config, Limits, Revision};
 use kvraft_engine::rng::Rng;
@@ -72,6 +72,9 @@ impl Cluster {
             link: Link { delay_min: rng.between(0, delay_max), delay_max, ..Link::default() },
             disk: (rng.between(0, disk_max), disk_max),
             disks: SortedMap::new(),
+            memories: SortedMap::new(),
+            revision_of_servers: Revision::R1,
+            revision_of_clerks: Revision::R1,
             bugs,
         };
         (cluster, setup)
@@ -130,7 +133,7 @@ pub fn changes(server: NodeId, before: &Options, after: &Options) -> Vec<Action>
     let pairs = values(before).into_iter().zip(values(after)).enumerate();
     let changed = pairs.filter(|(_, (before, after))| before != after);
     let new_values = changed.map(|(option, (_, value))| OptionChange { server, option, value });
-    new_values.map(|change| DecodedAction::Option(change).into()).collect()
+    new_values.map(Action::SetOption).collect()
 }
 
 /// The value of each of `OPTIONS`.

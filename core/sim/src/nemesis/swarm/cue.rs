@@ -70,6 +70,7 @@ impl Cue {
             | Event::TransferAbandoned { .. }
             | Event::QuorumLost { .. }
             | Event::ChangeAbandoned
+            | Event::FollowerLostEntries { .. }
             | Event::AppendRefused { .. }
             | Event::Ignored { .. } => return None,
         })

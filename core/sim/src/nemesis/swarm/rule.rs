@@ -1,5 +1,4 @@
-//! A rule that only the search checks. `Breach` and `Objection` are released and cannot gain
-//! variants, so such a rule makes its finding itself.
+//! A rule that only the search checks, and no scenario. Such a rule makes its finding itself.
 
 use crate::nemesis::finding::{Finding, Kind};
 use crate::sim::World;

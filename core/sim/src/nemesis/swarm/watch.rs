@@ -208,6 +208,9 @@ impl Watch {
         self.rules.delivered(world, (kind, MessageId(sent)), to, MessageId(self.now().into()));
         if let Address::Server(server) = to {
             self.note_term(world, server);
+            if let Some(node) = world.node(server) {
+                node.assert_invariants();
+            }
         }
     }
 

@@ -10,7 +10,7 @@ use crate::logs::command;
 use crate::scenario::{
     Condition, Deadline, Expectation, MESSAGES, RoleName, Rule, Scenario, Step, Texts, Trigger,
 };
-use crate::sim::{self, Address, Setup, World};
+use crate::sim::{self, Address, GivenMemory, Setup, World};
 use crate::sniff::IS_PAGE_MODULE;
 use kvraft_engine::kv::{self, Command, Op, Request};
 use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload, Revision, Snapshot};
@@ -142,7 +142,7 @@ fn scenario(file: &Value) -> Result<Scenario, FormatError> {
 
 fn setup(file: &Value) -> Result<Setup, FormatError> {
     let revision = |part: &Value| number(part, "revision").and_then(Revision::from_number);
-    let mut setup = revision(file).into_iter().fold(Setup::default(), Setup::with_revision);
+    let mut setup = Setup::default().with_revision(revision(file).unwrap_or(Revision::R1));
     setup.servers = number(file, "servers").map_or(setup.servers, small);
     setup.clients = number(file, "clients").map_or(setup.clients, small);
     setup.members = number(file, "members").map(small);
@@ -174,7 +174,7 @@ fn setup(file: &Value) -> Result<Setup, FormatError> {
         config.pause = number(clerk, "pause").unwrap_or(config.pause);
         config.give_up_after = optional(clerk, "give_up_after", config.give_up_after);
         if let Some(revision) = revision(clerk) {
-            setup.set_revision_of_clerks(revision);
+            setup.revision_of_clerks = revision;
         }
     }
     if let Some(network) = file.get("network") {
@@ -257,9 +257,10 @@ fn read_logs(file: &Value, setup: &mut Setup) -> Result<(), FormatError> {
             durable.voted_for.get_or_insert(server);
         }
         setup.disks.insert(server, durable);
-        setup.start_with(server, commit, is_leader);
-        if given::is_down(value) {
-            setup.start_down(server);
+        let memory =
+            GivenMemory { commit_index: commit, is_leader, is_down: given::is_down(value) };
+        if memory != GivenMemory::default() {
+            setup.memories.insert(server, memory);
         }
     }
     if base > LogIndex::ZERO {
@@ -309,7 +310,7 @@ fn durable(value: &Value, path: &str) -> Result<Durable<Op>, FormatError> {
         return Err(contradiction(&join(path, "term"), TERM_OF_SERVER));
     }
     let voted_for = value.get("voted_for").and_then(|value| numbered(value, 'S')).map(NodeId);
-    Ok(Durable { current_term, voted_for, snapshot: None, log: log.into() })
+    Ok(Durable { current_term, voted_for, log: log.into(), ..Durable::default() })
 }
 
 /// The key and the value that an entry sets, if it is a Put.
@@ -343,14 +344,11 @@ fn step(value: &Value, path: &str) -> Result<Step, FormatError> {
         (None, None) => Trigger::Then,
     };
     let wait = number(value, "wait").unwrap_or_default();
-    let mut step = Step { trigger, wait, lines: lines(value), say: texts(value.get("say")) };
-    if let Some(show) = value.get("show") {
-        if step.say.is_empty() {
-            return Err(contradiction(path, SHOW_WITHOUT_SAY));
-        }
-        step.set_show(show.to_string());
+    let (say, show) = (texts(value.get("say")), value.get("show").map(Value::to_string));
+    if show.is_some() && say.is_empty() {
+        return Err(contradiction(path, SHOW_WITHOUT_SAY));
     }
-    Ok(step)
+    Ok(Step { trigger, wait, lines: lines(value), say, show })
 }
 
 fn rule(value: &Value) -> Rule {

@@ -18,12 +18,11 @@ pub(super) fn expanded(file: &Value) -> Result<Option<(Value, Premises)>, Format
     Ok(Some((with_logs(file, &typed), typed.premises)))
 }
 
-/// The file from which a run begins. A run of the first revision stays the one that it has always
-/// been: all its servers are up, and a line such as `3 servers` is a heading.
+/// The file from which a run begins. If it states the first revision, it stays the run that it has
+/// always been: all its servers are up, and a line such as `3 servers` is a heading.
 pub(super) fn expanded_for_run(file: &Value) -> Result<Option<Value>, FormatError> {
     let Some(text) = file.get("logs").and_then(Value::as_str) else { return Ok(None) };
-    let revision = file["revision"].as_u64().and_then(Revision::from_number);
-    if !revision.is_some_and(Revision::plays_typed_premises)
+    if file["revision"].as_u64().and_then(Revision::from_number) == Some(Revision::R1)
         && let Ok(mut typed) = typed::read_every_line(text, first_index(file))
     {
         for log in &mut typed.logs {

@@ -2,9 +2,9 @@
 
 use super::shape::{Kind, Place, SETTINGS};
 use crate::scenario::{Condition, Deadline, Expectation, Rule, Scenario, Step, Texts, Trigger};
-use crate::sim::{self, Address, ServerStart, Setup};
+use crate::sim::{self, Address, GivenMemory, ServerStart, Setup};
 use kvraft_engine::kv::{Command, Op};
-use kvraft_engine::raft::{Config, Durable, Payload};
+use kvraft_engine::raft::{Config, Durable, Payload, Revision};
 use kvraft_engine::types::{ClientId, RequestNumber};
 use serde_json::{Map, Value, json};
 use std::fmt;
@@ -35,10 +35,8 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
     }
     put_if(file, "clients", setup.clients != default.clients, || json!(setup.clients));
     put_if(file, "seed", setup.seed != default.seed, || seed(setup.seed));
-    let revision = setup.revision_of_servers();
-    put_if(file, "revision", revision != default.revision_of_servers(), || {
-        json!(revision.number())
-    });
+    let revision = setup.revision_of_servers;
+    put_if(file, "revision", revision != Revision::R1, || json!(revision.number()));
     let production = Config::production();
     let from = |base: &Config| config(&setup.raft, base);
     let (plain, other) = (from(&default.raft), from(&production));
@@ -81,7 +79,7 @@ fn write_surroundings(setup: &Setup, default: &Setup, file: &mut Map<String, Val
     put_if(&mut clerk, "pause", patience.pause != base.pause, || json!(patience.pause));
     let differs = patience.give_up_after != base.give_up_after;
     put_if(&mut clerk, "give_up_after", differs, || json!(patience.give_up_after));
-    let revision = setup.revision_of_clerks();
+    let revision = setup.revision_of_clerks;
     put_if(&mut clerk, "revision", setup.revision().is_none(), || json!(revision.number()));
     put_if(file, "clerk", !clerk.is_empty(), || Value::Object(clerk));
     let mut network = Map::new();
@@ -131,7 +129,7 @@ pub(super) fn value_of(kind: &Kind, config: &Config) -> Value {
 }
 
 fn log(durable: &Durable<Op>, start: ServerStart<'_>) -> Value {
-    let ServerStart { commit_index: commit, is_leader, is_down, .. } = start;
+    let GivenMemory { commit_index: commit, is_leader, is_down } = start.memory;
     let entries = durable.log.iter().map(|entry| match &entry.payload {
         Payload::Command(request) if let Command::PutAt { key, value, .. } = &request.command => {
             object([
@@ -168,8 +166,8 @@ fn step(step: &Step) -> Value {
     }
     put_if(&mut value, "wait", step.wait > 0, || json!(step.wait));
     put_if(&mut value, "do", !step.lines.is_empty(), || lines(&step.lines));
-    put_if(&mut value, "say", !step.say.is_empty(), || texts(&step.caption()));
-    if let Some(show) = step.show().and_then(|json| serde_json::from_str(json).ok()) {
+    put_if(&mut value, "say", !step.say.is_empty(), || texts(&step.say));
+    if let Some(show) = step.show.as_ref().and_then(|json| serde_json::from_str(json).ok()) {
         put(&mut value, "show", show);
     }
     Value::Object(value)

@@ -81,7 +81,7 @@ impl Findings {
         self.check_script(with(&[BugId::AnswerByIndex]), lines);
         // skips-hint
         let mut setup = with(&[]);
-        setup.set_revision_of_clerks(Revision::LATEST);
+        setup.revision_of_clerks = Revision::LATEST;
         self.check_script(setup, "timeout 1; 200; partition 1 2; put x 1 @1; 1000");
         // rival-leader
         self.check_script(with(&[BugId::VoteTwice]), "timeout 1; timeout 2; 500");
