@@ -1,8 +1,9 @@
 //! The whole way from a run to its report. The command, the hunt, the stages and the page all take it.
 
-use crate::check::{self, Checked};
+use crate::check::{self, Review};
+use crate::diagnose::account::Account;
 use crate::diagnose::explanation::Explanation;
-use crate::released::{Finding, Review};
+use crate::finding::Finding;
 use crate::report::{Report, Reporter};
 use crate::run::file::Evidence;
 use crate::run::index::RunIndex;
@@ -16,47 +17,42 @@ const HUNTED_MAX: usize = 20;
 
 /// A run that is indexed and checked, once. It borrows nothing, so that it can be kept beside its
 /// file. Each method must get the file and the run that it was made of.
-#[doc(hidden)]
 #[derive(Debug, Default)]
 pub struct Analysis {
     index: RunIndex,
-    pub(crate) checked: Checked,
-    review: Review,
+    pub(crate) checked: Review,
 }
 
 impl Analysis {
+    /// Checks a run of a file.
     pub fn new(file: &Evidence, test: &TestRun) -> Self {
         let index = RunIndex::new(test, &file.entries);
         let run = Run::new(test, &file.entries, &index);
         let checked = check::check_in(file, &run);
-        Self { review: Review::new(&checked, run.origin.is_of_nodes), checked, index }
+        Self { index, checked }
     }
 
     /// What the checkers say.
     pub fn review(&self) -> &Review {
-        &self.review
+        &self.checked
     }
 
     /// Forgets the violations of these properties, which are then unknown.
     pub fn skip(&mut self, properties: &[Property]) {
-        let mut review = self.review.clone();
-        review.skip(properties);
-        self.restrict(&review);
+        self.checked.skip(properties);
     }
 
-    /// Forgets the findings that another review of the run lacks, and takes its standings.
-    pub fn restrict(&mut self, to: &Review) {
-        let Self { checked, review, .. } = self;
-        for (all, released, kept) in [
-            (&mut checked.violations, &mut review.violations, &to.violations),
-            (&mut checked.notes, &mut review.notes, &to.notes),
-        ] {
-            let mut is_kept = released.iter().map(|found| kept.contains(found));
-            all.retain(|_| is_kept.next() == Some(true));
-            released.retain(|found| kept.contains(found));
-        }
-        checked.standings.clone_from(&to.promises);
-        review.promises.clone_from(&to.promises);
+    /// Forgets all findings but this note.
+    pub fn keep_note(&mut self, note: &Finding) {
+        self.checked.standings.clear();
+        self.checked.violations.clear();
+        self.checked.notes.retain(|found| found == note);
+    }
+
+    /// Why the run has failed; none if it has not.
+    pub fn account(&self, file: &Evidence, test: &TestRun) -> Option<Account> {
+        let run = test.has_failed().then(|| self.reporter(file, test).run)?;
+        crate::diagnose::account(file, &run, &self.checked)
     }
 
     /// Explains all findings, also those that a hunt has written into the run.
@@ -90,7 +86,7 @@ impl Analysis {
         &self,
         file: &Evidence,
         test: &TestRun,
-        found: &crate::finding::Finding,
+        found: &Finding,
     ) -> Option<Explanation> {
         let reporter = self.reporter(file, test);
         let one = crate::diagnose::explain(file, &reporter.run, &self.checked, &[found]);
@@ -99,5 +95,17 @@ impl Analysis {
 
     pub(crate) fn reporter<'a>(&'a self, file: &'a Evidence, test: &'a TestRun) -> Reporter<'a> {
         Reporter { file, run: Run::new(test, &file.entries, &self.index), checked: &self.checked }
+    }
+}
+
+impl Evidence {
+    /// What the checkers say of one of its runs.
+    pub fn review(&self, run: &TestRun) -> Review {
+        Analysis::new(self, run).checked
+    }
+
+    /// Explains the findings of one of its runs.
+    pub fn report(&self, run: &TestRun) -> Report {
+        Analysis::new(self, run).report(self, run)
     }
 }

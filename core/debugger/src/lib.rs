@@ -27,7 +27,6 @@ macro_rules! words {
 mod analysis;
 #[cfg(feature = "json")]
 mod check;
-pub mod course;
 #[cfg(feature = "json")]
 mod diagnose;
 #[cfg(feature = "json")]
@@ -46,8 +45,6 @@ pub mod node;
 mod read;
 #[cfg(feature = "json")]
 mod reference;
-#[cfg(feature = "json")]
-mod released;
 #[cfg(feature = "json")]
 mod report;
 #[cfg(feature = "json")]

@@ -1,6 +1,5 @@
 //! The catalogue of findings as data, for the manual and for the tests of translations.
 
-use crate::course::failure;
 use crate::evidence::{self, Class};
 use crate::finding::catalogue::{Effect, Family, Kind, Mistake, advice, hunted, kinds, steps};
 use crate::hunt;
@@ -8,6 +7,7 @@ use crate::live;
 use crate::node;
 use crate::read::trace::MESSAGE_WORDS;
 use crate::read::trace::situations::SITUATIONS;
+use kvraft_sim::course::failure;
 use serde_json::{Value, json};
 
 /// An object with the `kinds`, the `advice`, and all `sentences`, each as its code and its English

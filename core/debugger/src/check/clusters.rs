@@ -1,7 +1,7 @@
 //! A text log may hold several clusters whose servers have the same numbers. A contradiction in it
 //! then proves nothing, but it is told.
 
-use super::{Checked, check, words};
+use super::{Review, check, words};
 use crate::finding::catalogue::kinds;
 use crate::finding::{Finding, Standing};
 use crate::run::index::RunIndex;
@@ -14,7 +14,7 @@ use kvraft_sim::check::Property;
 
 /// Adds what the reader knows of a run's lines: which properties are unknown because the lines may
 /// come from several clusters, and a note if one cluster would have violated a property.
-pub(crate) fn add_doubts(run: &Run<'_>, lines: &Lines, found: &mut Checked) {
+pub(crate) fn add_doubts(run: &Run<'_>, lines: &Lines, found: &mut Review) {
     for (doubt, why) in [(Doubt::Clusters, words::CLUSTERS), (Doubt::Groups, words::GROUPS)] {
         let is_doubted = |record: &Record| lines.use_of(record.line) == Some(Use::Guess(doubt));
         if !run.records.iter().any(is_doubted) {

@@ -1,7 +1,7 @@
 //! A hunt checks some things itself, and writes its findings into the trace. This makes a finding
 //! of such a line.
 
-use super::{Checked, words};
+use super::{Review, words};
 use crate::finding::Finding;
 use crate::finding::catalogue::{Kind, Topic, hunted};
 use crate::run::indexed::Run;
@@ -9,7 +9,7 @@ use crate::run::mark::FindingLine;
 use crate::run::record::What;
 use kvraft_sim::check::Property::{ElectionSafety, StateMachineSafety};
 
-impl Checked {
+impl Review {
     /// The finding of the line in a record. If a checker has found the same, it is that one, which
     /// has a proof.
     pub(crate) fn of_hunt(&self, run: &Run<'_>, record: usize, line: &FindingLine) -> Finding {

@@ -44,7 +44,10 @@ pub use words::FINDING_WORDS;
 
 use crate::finding::catalogue::Harm;
 use crate::finding::{Finding, Standing};
+use crate::run::entries::Entries;
+use crate::run::index::RunIndex;
 use crate::run::indexed::Run;
+use crate::run::test_run::TestRun;
 use findings::Findings;
 use kvraft_engine::sorted::sort_few;
 use kvraft_sim::check::Property;
@@ -52,13 +55,14 @@ use safety::Judges;
 use steps::WrongStep;
 
 /// All that the checkers have found in one run.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Checked {
-    pub(crate) standings: Vec<(Property, Standing)>,
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Review {
+    /// The answer for each property that a trace can show.
+    pub standings: Vec<(Property, Standing)>,
     /// The first violations of each property, in the order of the run.
-    pub(crate) violations: Vec<Finding>,
+    pub violations: Vec<Finding>,
     /// The first of each other kind, in the same order; harmless ones last.
-    pub(crate) notes: Vec<Finding>,
+    pub notes: Vec<Finding>,
     /// Many deviations of each kind, because any of them may be the cause of a finding.
     pub(crate) wrong_steps: Vec<WrongStep>,
     /// The hints that are too rare for a report. The stages still demand their rules.
@@ -66,7 +70,7 @@ pub(crate) struct Checked {
 }
 
 /// Checks the records of a run.
-pub(crate) fn check(run: &Run<'_>) -> Checked {
+pub(crate) fn check(run: &Run<'_>) -> Review {
     let (mut judges, mut findings) = (Judges::default(), Findings::default());
     let is_of_raft = !run.origin.has_groups;
     if is_of_raft {
@@ -95,13 +99,27 @@ pub(crate) fn check(run: &Run<'_>) -> Checked {
     let rank = |found: &Finding| (found.harm() == Harm::Harmless, found.record);
     for findings in [&mut violations, &mut notes] {
         sort_few(findings, |one, other| rank(one) < rank(other));
+        for found in findings {
+            found.is_of_nodes = run.origin.is_of_nodes;
+        }
     }
-    Checked { standings, violations, notes, wrong_steps, rare_steps }
+    Review { standings, violations, notes, wrong_steps, rare_steps }
 }
 
-impl Checked {
+/// Checks a run by its records alone. `Evidence::review` also uses what the reader knows of its lines.
+pub fn review(run: &TestRun, entries: &Entries) -> Review {
+    check(&Run::new(run, entries, &RunIndex::new(run, entries)))
+}
+
+impl Review {
+    /// Forgets the violations of these properties, which are then unknown.
+    pub fn skip(&mut self, properties: &[Property]) {
+        self.violations.retain(|found| found.property.is_none_or(|it| !properties.contains(&it)));
+        skip(&mut self.standings, properties);
+    }
+
     /// The violations and notes, the worst first; equal ones in the order of the run.
-    pub(crate) fn by_harm(&self) -> Vec<&Finding> {
+    pub fn by_harm(&self) -> Vec<&Finding> {
         let mut all: Vec<&Finding> = self.violations.iter().chain(&self.notes).collect();
         sort_few(&mut all, |one, other| (one.harm(), one.record) < (other.harm(), other.record));
         all

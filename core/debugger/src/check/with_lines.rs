@@ -1,11 +1,11 @@
 //! The checks that need the text of a file's lines, beside the records of its run.
 
-use super::{Checked, check, clusters, steps};
+use super::{Review, check, clusters, steps};
 use crate::run::file::Evidence;
 use crate::run::indexed::Run;
 
 /// Checks a run, also for what only the text of its lines tells.
-pub(crate) fn check_in(file: &Evidence, run: &Run<'_>) -> Checked {
+pub(crate) fn check_in(file: &Evidence, run: &Run<'_>) -> Review {
     let mut checked = check(run);
     clusters::add_doubts(run, &file.lines, &mut checked);
     let moves = steps::moves::wrong(file, run);

@@ -2,7 +2,6 @@
 
 use crate::finding::catalogue::{Effect, Family, Harm, Kind};
 use crate::finding::{Cause, Finding};
-use crate::released;
 use crate::run::mark::Layer;
 use crate::run::source::Sources;
 use crate::statement::Statement;
@@ -29,7 +28,7 @@ pub struct Explanation {
     /// The id of the promise, the code of the duty or of the note, or the hunt's name for it.
     pub kind: String,
     /// The finding as its judge has reported it.
-    pub finding: released::Finding,
+    pub finding: Finding,
     /// What sort of finding it is.
     pub class: Class,
     /// How often it happens in the run. At least 1.
@@ -59,8 +58,6 @@ pub struct Explanation {
     pub shard: Option<usize>,
     /// The part of a service in which its cause is, if the diagnosis knows that.
     pub(crate) layer: Option<Layer>,
-    /// The data of `finding`.
-    pub(crate) found: Finding,
 }
 
 /// The sorts of findings, the gravest first.

@@ -2,27 +2,29 @@
 //! those. Its sentences are for the reader, so their wording can change freely.
 
 pub(crate) mod catalogue;
+mod duty;
 
 use crate::statement::Statement;
 pub use catalogue::causes::Cause;
-use catalogue::{Family, Harm, Kind, Topic};
+use catalogue::{Family, Harm, Kind, Topic, kinds};
+pub use duty::{DUTIES, Duty, STEP_WORDS};
 use kvraft_engine::sentence::Word;
 use kvraft_engine::types::NodeId;
 use kvraft_sim::check::Property;
 
 /// A violation, a deviation from the paper, a note, or a failure that a hunt has seen.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Finding {
+pub struct Finding {
     /// Its row in the catalogue.
     pub(crate) kind: &'static Kind,
     /// The property that is violated. None if there is none, or if the trace leaves a doubt.
-    pub(crate) property: Option<Property>,
+    pub property: Option<Property>,
     /// The part of the code to look at.
     pub(crate) topic: Topic,
     /// The position in the run's records at which it is certain.
-    pub(crate) record: usize,
+    pub record: usize,
     /// The server whose code to look at.
-    pub(crate) server: Option<NodeId>,
+    pub server: Option<NodeId>,
     /// The first index that is wrong or lost.
     pub(crate) index: Option<i64>,
     /// The term in which it happens.
@@ -30,14 +32,18 @@ pub(crate) struct Finding {
     /// The client whose call is wrong, or the controller of shards.
     pub(crate) caller: Option<u64>,
     /// The source line, such as `raft.go:171`, if the trace names one.
-    pub(crate) at: Option<String>,
+    pub at: Option<String>,
     /// The positions of the records that prove it, in order, each with what it shows.
-    pub(crate) proof: Vec<(usize, &'static Word)>,
+    pub proof: Vec<(usize, &'static Word)>,
     /// The mistakes that usually lead to it. Those that the run rules out are last.
     pub(crate) causes: Vec<Suspect>,
-    pub(crate) headline: Statement,
+    /// What has happened.
+    pub headline: Statement,
     /// The variable that shows it, by the program's own name.
-    pub(crate) clue: Option<Statement>,
+    pub clue: Option<Statement>,
+    /// Whether its run is one of nodes. They get advice in the terms of their protocol, and not in those
+    /// of the course's Go code.
+    pub(crate) is_of_nodes: bool,
 }
 
 /// The answer of one judge.
@@ -83,11 +89,39 @@ impl Finding {
             causes: Vec::new(),
             headline,
             clue: None,
+            is_of_nodes: false,
         }
     }
 
-    pub(crate) fn harm(&self) -> Harm {
+    /// How much harm it shows.
+    pub fn harm(&self) -> Harm {
         self.kind.harm_of(self.property)
+    }
+
+    /// The part of the code to look at.
+    pub fn look(&self) -> &'static Word {
+        if self.is_of_nodes { self.topic.look_in_node() } else { self.topic.look() }
+    }
+
+    /// The mistakes that usually lead to it. Those that the run rules out are last.
+    pub fn suspects(&self) -> impl Iterator<Item = Suspect> {
+        let reworded = |one: &Suspect| Suspect { cause: one.cause.in_node(), ..*one };
+        self.causes.iter().map(move |one| if self.is_of_nodes { reworded(one) } else { *one })
+    }
+
+    /// The property that it violates, or else the nearest one that it endangers.
+    pub fn promise(&self) -> Option<Property> {
+        self.property.or(self.kind.promises.first().copied())
+    }
+
+    /// The rule of Figure 2 or 13 that was not followed, if it is a deviation.
+    pub fn duty(&self) -> Option<&'static Duty> {
+        Duty::of(self.headline.code).filter(|_| self.property.is_none())
+    }
+
+    /// Whether it is the note that a property is violated if the lines come from one cluster.
+    pub fn supposes_one_cluster(&self) -> bool {
+        [kinds::LEADERS_IF_ONE.code, kinds::BROKEN_IF_ONE.code].contains(&self.headline.code)
     }
 
     /// Whether it is a deviation from Figure 2 or 13.

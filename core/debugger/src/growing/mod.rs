@@ -14,9 +14,9 @@ pub use happenings::Happening;
 pub use stores::Store;
 
 use crate::analysis::Analysis;
+use crate::check::Review;
 use crate::finding::Standing;
 use crate::read::error::{self, ReadError};
-use crate::released::Review;
 use crate::report::Report;
 use crate::run::file::Evidence;
 use crate::run::lines::LINE_MAX;
@@ -128,7 +128,7 @@ impl GrowingRun {
 
     fn forget(&mut self, next: Part) {
         let review = self.part.verdict.review(&mut self.part.trace, true);
-        for one @ (property, standing) in review.promises {
+        for one @ (property, standing) in review.standings {
             if matches!(standing, Standing::Broken(_))
                 && self.broken.iter().all(|it| it.0 != property)
             {
@@ -243,7 +243,7 @@ impl GrowingRun {
     /// broken, without a finding.
     pub fn review(&mut self) -> Review {
         let mut review = self.part.verdict.review(&mut self.part.trace, false);
-        for (property, standing) in &mut review.promises {
+        for (property, standing) in &mut review.standings {
             let before = self.broken.iter().find(|(broken, _)| broken == property);
             if let Some((_, before)) = before.filter(|_| !matches!(standing, Standing::Broken(_))) {
                 *standing = *before;
@@ -265,10 +265,9 @@ impl GrowingRun {
         self.part.verdict.examine(&self.part.trace)
     }
 
-    /// The same, explained. [`hunt::report`](crate::hunt::report) also knows the findings that a live
-    /// cluster writes itself.
+    /// The same, explained.
     pub fn examine(&mut self) -> Report {
-        let (file, review) = self.with_hindsight();
-        file.runs.first().map(|run| file.report(run, review)).unwrap_or_default()
+        let (file, analysis) = self.analyse();
+        file.runs.first().map(|run| analysis.report(&file, run)).unwrap_or_default()
     }
 }

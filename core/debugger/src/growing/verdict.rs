@@ -5,10 +5,9 @@
 //! and only what is found there is a finding.
 
 use crate::analysis::Analysis;
-use crate::check::{DOUBTED, SafetyJudges};
+use crate::check::{DOUBTED, Review, SafetyJudges};
 use crate::finding::Standing;
 use crate::read::trace::GrowingTrace;
-use crate::released::Review;
 use crate::run::file::Evidence;
 use kvraft_sim::check::Property;
 
@@ -62,8 +61,10 @@ impl Verdict {
             _ => *one,
         };
         Review {
-            promises: standings.iter().map(settle).collect(),
-            ..self.examined.review().clone()
+            standings: standings.iter().map(settle).collect(),
+            violations: self.examined.review().violations.clone(),
+            notes: self.examined.review().notes.clone(),
+            ..Review::default()
         }
     }
 
@@ -93,7 +94,7 @@ impl Verdict {
     fn standing(&self, property: Property) -> Option<Standing> {
         self.examined
             .review()
-            .promises
+            .standings
             .iter()
             .find(|(one, _)| *one == property)
             .map(|(_, known)| *known)

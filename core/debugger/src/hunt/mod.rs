@@ -30,7 +30,6 @@ mod verdict;
 #[doc(hidden)]
 pub mod search;
 
-use crate::evidence::{Evidence, Report, Review, TestRun};
 use crate::report::hunt_words as words;
 #[doc(hidden)]
 pub use crate::report::needed_steps;
@@ -44,9 +43,3 @@ pub use verdict::Summary;
 pub use verdict::{Finding, NAME, Verdict};
 pub use words::WORDS;
 pub(crate) use words::statement;
-
-/// Explains any run of a file. Unlike [`Evidence::report`], it knows what a hunt or a live cluster writes
-/// into a run.
-pub fn report(file: &Evidence, run: &TestRun, review: &Review) -> Report {
-    file.analysis_of(run, review).report(file, run)
-}

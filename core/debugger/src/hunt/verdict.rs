@@ -48,7 +48,7 @@ pub struct Finding {
     /// The name of its kind; none for a judge's, and for one that is unknown here.
     pub title: Option<&'static Word>,
     /// What happened. Its code is that of a sentence of a judge or of the tap, of a
-    /// [`failure`](crate::course::failure), or `step-text`.
+    /// [`failure`](kvraft_sim::course::failure), or `step-text`.
     pub headline: Statement,
     /// Its proof and its usual causes, if a judge has found it.
     pub judged: Option<evidence::Finding>,
@@ -253,7 +253,7 @@ impl Finding {
 
     /// The finding of a violation, or of the note that a run cannot go on.
     fn judged(run: &TestRun, found: &evidence::Finding) -> Option<Self> {
-        let (record, kind) = (&run.records[found.record], found.kind());
+        let (record, kind) = (&run.records[found.record], found.kind);
         let code = match (found.property, &record.what) {
             (Some(property), _) => property.id(),
             (None, What::Stalled(stall)) if kind.effect == Effect::Halt => match stall.why {

@@ -5,7 +5,7 @@ use super::words;
 use kvraft_engine::kv::{Command, ReadMode};
 use kvraft_engine::types::{ClientId, NodeId};
 use kvraft_sim::console;
-use kvraft_sim::sim::{Action, Address, DecodedAction, Shape};
+use kvraft_sim::sim::{Action, Address, Shape};
 
 /// The verbs that some line can use. `compact` is among them only if the cluster has it.
 pub const VERBS: [&str; 23] = [
@@ -47,17 +47,6 @@ pub fn check_line(line: &str) -> Result {
 }
 
 fn check(action: &Action) -> Result {
-    #[expect(clippy::wildcard_enum_match_arm, reason = "the other later actions set options")]
-    let reason = match action.decoded() {
-        DecodedAction::Plain(plain) => return check_plain(plain),
-        DecodedAction::CompactAuto => words::NO_AUTO,
-        DecodedAction::Request(_) => words::NO_CLERKS,
-        _ => words::NO_OPTIONS,
-    };
-    Err(LiveError::new(reason).with("verb", &action.verb()))
-}
-
-fn check_plain(action: &Action) -> Result {
     let is_client = |end: &Address| matches!(end, Address::Client(_));
     let reason = match action {
         Action::Timeout(_) | Action::Heartbeat(_) => words::NO_TIMERS,
@@ -75,7 +64,10 @@ fn check_plain(action: &Action) -> Result {
         | Action::Rest(_)
         | Action::Patience { .. }
         | Action::Retry { .. }
+        | Action::RawRequest(_)
         | Action::AskAgain { .. } => words::NO_CLERKS,
+        Action::CompactAuto => words::NO_AUTO,
+        Action::SetOption(_) | Action::ProposeRule { .. } | Action::Timers(_) => words::NO_OPTIONS,
         Action::Reach { .. } => words::NO_CLIENT_LINKS,
         Action::Cut(from, to)
         | Action::Mend(from, to)

@@ -27,8 +27,8 @@ impl NodeWorld<'_> {
         for client in (0..count).skip(self.callers.len()).map(ClientId) {
             let config = ClerkConfig { retry_after: 300, pause: 100, give_up_after: None };
             // People keep the seeds and the names of these runs.
-            let servers = self.all().map(NodeId).collect();
-            let clerk = Clerk::new(client, servers, config).simulated(Revision::R1);
+            let servers: Vec<_> = self.all().map(NodeId).collect();
+            let clerk = Clerk::open(client, &servers, config).simulated(Revision::R1);
             self.callers.push(Caller { clerk, clock: 0, side: None, call: None, read: None });
         }
     }

@@ -2,12 +2,12 @@
 //!
 //! A *node* is a program that reads a line of JSON and prints a line of JSON. It has no threads, clock,
 //! network or disk: the world here has them all, so a seed decides the whole run. [`Test::run`] runs a
-//! test of the [course](crate::course) on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
+//! test of the [course](kvraft_sim::course) on any [`Nodes`], and writes a trace for [`evidence`](crate::evidence).
 //! A [`Hunt`] plays harsher runs of our own, and [`LiveNodes`] takes the orders of a person. [`Witness`]
 //! is this crate's Raft as a node.
 //!
 //! ```
-//! use kvraft_debugger::node::{Test, Witnesses};
+//! use kvraft_debugger::node::{OnNodes, Test, Witnesses};
 //!
 //! let test = Test::named("ReElection")[0];
 //! let run = test.run(7, &mut Witnesses::default());
@@ -83,10 +83,11 @@ mod live;
 #[doc(hidden)]
 pub mod stages;
 
-pub use crate::course::{Failure, Test, failure};
 pub use hunt::Hunt;
+pub use kvraft_sim::course::{Failure, Test, failure};
 pub use live::LiveNodes;
 pub use nodes::{LINE_MAX, Nodes};
+pub use on_nodes::OnNodes;
 pub use run::Run;
 pub use witness::{AmongOurs, Witness, Witnesses};
 pub use words::HUNT_WORDS;

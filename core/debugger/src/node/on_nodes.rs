@@ -5,59 +5,66 @@ use super::failure::{self, Result, text_of};
 use super::nodes::Nodes;
 use super::run::{Run, is_always_wrong};
 use super::world::NodeWorld;
-use crate::course::Test;
 use crate::hunt::Fault;
 use kvraft_engine::kv::{ClerkInput, Command, Text};
+use kvraft_sim::course::Test;
 use kvraft_sim::course::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
 use serde_json::json;
 
-impl Test {
-    /// Runs the test on nodes. The same seed gives the same run, if each node's output follows from its input.
-    pub fn run(&self, seed: u64, nodes: &mut dyn Nodes) -> Run {
-        self.run_in(NodeWorld::new(nodes, self.servers, seed), seed)
-    }
+/// Runs the course's tests on nodes.
+pub trait OnNodes {
+    /// The same seed gives the same run, if each node's output follows from its input.
+    fn run(&self, seed: u64, nodes: &mut dyn Nodes) -> Run;
 
     /// The same run with its losses, late responses, partitions and crashes as decisions in the
     /// trace, for a [`Shrinker`](crate::hunt::Shrinker); with `only`, without all others.
     ///
     /// A test relies on its partitions and crashes. If one is switched off, a demand that is not
     /// met ends the run without a result.
-    pub fn replay(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run {
+    fn replay(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run;
+}
+
+impl OnNodes for Test {
+    fn run(&self, seed: u64, nodes: &mut dyn Nodes) -> Run {
+        run_in(self, NodeWorld::new(nodes, self.servers, seed), seed)
+    }
+
+    fn replay(&self, seed: u64, only: Option<&[u64]>, nodes: &mut dyn Nodes) -> Run {
         let mut world = NodeWorld::new(nodes, self.servers, seed);
         world.decisions = Some(Decisions::new(seed, only));
-        self.run_in(world, seed)
+        run_in(self, world, seed)
     }
+}
 
-    /// Plays the script in a new world.
-    pub(super) fn play_in(&self, world: &mut NodeWorld<'_>, seed: u64) -> Result {
-        world.set_network(self.script().network());
-        let every: u16 = if self.clients == 0 { 10 } else { 25 };
-        world.snapshot_every = self.has_snapshots().then_some(every.into());
-        world.add_clients(self.clients);
-        let snapshots = self.has_snapshots().then_some(Snapshots {
-            due: 2 * u64::from(every),
-            log_max: 8 * usize::from(every),
-            long_log: failure::LONG_LOG,
-        });
-        // Clients rest between calls, so that a test has about as many operations as in the course.
-        let call_chance = 1000 / (2 + self.clients);
-        let limits = Limits { snapshots, burst: None, in_churn: 0, call_every: 10, call_chance };
-        self.script().play(world, limits, seed)
-    }
+/// Plays the script of a test in a new world.
+pub(super) fn play_in(test: &Test, world: &mut NodeWorld<'_>, seed: u64) -> Result {
+    world.set_network(test.network());
+    let every: u16 = if test.clients == 0 { 10 } else { 25 };
+    world.snapshot_every = test.has_snapshots().then_some(every.into());
+    world.add_clients(test.clients);
+    let snapshots = test.has_snapshots().then_some(Snapshots {
+        due: 2 * u64::from(every),
+        log_max: 8 * usize::from(every),
+        long_log: failure::LONG_LOG,
+    });
+    // Clients rest between calls, so that a test has about as many operations as in the course.
+    let call_chance = 1000 / (2 + test.clients);
+    let limits = Limits { snapshots, burst: None, in_churn: 0, call_every: 10, call_chance };
+    test.play(world, limits, seed)
+}
 
-    fn run_in(&self, mut world: NodeWorld<'_>, seed: u64) -> Run {
-        let failure = self.play_in(&mut world, seed).err();
-        let failure = failure.filter(|failure| !world.is_off_script || is_always_wrong(failure));
-        world.end_calls();
-        // Persistence is a later part of the lab, also for a node among servers that have it.
-        if world.nodes.are_mixed() && !world.machine(0).saved.is_written {
-            world.trace.omit_writes();
-        }
-        if failure.is_some() || !world.is_off_script {
-            world.trace_result(self.name, failure.as_ref());
-        }
-        world.into_run(self.name, seed, failure)
+fn run_in(test: &Test, mut world: NodeWorld<'_>, seed: u64) -> Run {
+    let failure = play_in(test, &mut world, seed).err();
+    let failure = failure.filter(|failure| !world.is_off_script || is_always_wrong(failure));
+    world.end_calls();
+    // Persistence is a later part of the lab, also for a node among servers that have it.
+    if world.nodes.are_mixed() && !world.machine(0).saved.is_written {
+        world.trace.omit_writes();
     }
+    if failure.is_some() || !world.is_off_script {
+        world.trace_result(test.name, failure.as_ref());
+    }
+    world.into_run(test.name, seed, failure)
 }
 
 impl Cluster for NodeWorld<'_> {

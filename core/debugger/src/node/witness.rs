@@ -117,6 +117,7 @@ impl Life {
         let mut saved = Saved::default();
         saved.write(init.get("saved"), servers)?;
         let durable = Durable {
+            founders: None,
             current_term: Term(saved.term),
             voted_for: saved.vote.map(NodeId),
             log: saved.entries().iter().map(our_entry).collect(),
@@ -367,6 +368,7 @@ impl Printed {
                 Some(LogIndex::ZERO)
             }
             Write::Log { first, .. } => Some(*first),
+            Write::Founders(_) => None,
         }
     }
 

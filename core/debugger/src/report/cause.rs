@@ -57,7 +57,7 @@ impl Explanation {
     /// The part of the code to look at, unless its cause may be in another.
     pub fn look(&self) -> Option<&'static Word> {
         let topic = self.earlier_cause().and_then(|cause| Kind::of_sentence(cause.code));
-        let fits = |kind: &Kind| kind.rule.is_some() && kind.topic == self.found.topic;
-        topic.is_none_or(fits).then_some(self.finding.look)
+        let fits = |kind: &Kind| kind.rule.is_some() && kind.topic == self.finding.topic;
+        topic.is_none_or(fits).then_some(self.finding.look())
     }
 }

@@ -16,7 +16,7 @@ pub use needed::needed_steps;
 pub use opening::Opening;
 pub use sending::SENDING_WORDS;
 
-use crate::check::Checked;
+use crate::check::Review;
 use crate::diagnose::account::{Account, Advice};
 use crate::diagnose::explanation::{Class, Explanation, Place};
 use crate::diagnose::{self, PLACES_MAX};
@@ -40,18 +40,18 @@ pub struct Report {
 pub(crate) struct Reporter<'a> {
     pub(crate) file: &'a Evidence,
     pub(crate) run: Run<'a>,
-    pub(crate) checked: &'a Checked,
+    pub(crate) checked: &'a Review,
 }
 
 impl Reporter<'_> {
     /// The report of the checkers' findings, and of those that a hunt has written in `lines`.
     pub(crate) fn report(&self, lines: &[(usize, &FindingLine)]) -> Report {
         let (own, checked) = self.explain(lines);
-        let reasons: Vec<_> = own.iter().map(|one| one.found.record).collect();
+        let reasons: Vec<_> = own.iter().map(|one| one.finding.record).collect();
         let (own_damage, rules): (Vec<_>, Vec<_>) =
             lines.iter().zip(own).partition(|((_, line), _)| line.is_damage);
         let (damage, others): (Vec<_>, Vec<_>) =
-            checked.into_iter().partition(|one| one.found.harm() == Harm::Damage);
+            checked.into_iter().partition(|one| one.finding.harm() == Harm::Damage);
         let [own_damage, rules] = [own_damage, rules].map(|all| all.into_iter().map(|it| it.1));
         let mut report = self.merge(own_damage.chain(damage).chain(rules).chain(others).collect());
         if let Some(account) = &mut report.account
@@ -93,7 +93,7 @@ impl Reporter<'_> {
         let mut explanations = Vec::<Explanation>::new();
         for new in all {
             let has_same_cause = |known: &Explanation| {
-                new.found.is_wrong_step() && known.rule == new.rule && known.has_cause_of(&new)
+                new.finding.is_wrong_step() && known.rule == new.rule && known.has_cause_of(&new)
             };
             if let Some(known) = explanations.iter_mut().find(|known| known.is_like(&new)) {
                 known.count += new.count;
@@ -105,7 +105,7 @@ impl Reporter<'_> {
         for one in &mut explanations {
             add_handlers(one);
             if one.places.is_empty() && one.class != Class::Note && run.test.is_hunt() {
-                one.places.extend(diagnose::last_place(run, &one.found));
+                one.places.extend(diagnose::last_place(run, &one.finding));
             }
             let steps = one.steps.iter_mut().map(|step| &mut step.statement);
             let all = steps.chain([&mut one.headline]).chain(&mut one.cause);
@@ -120,8 +120,8 @@ impl Reporter<'_> {
     /// A lack of progress has no source line of its own, so it gets those of the account's advice.
     fn with_account(&self, mut new: Explanation, account: Option<&Account>) -> Explanation {
         let Some(account) = account else { return new };
-        new.is_separate = account.is_unrelated_to(&new.found);
-        let is_stuck = new.found.property.is_some_and(|it| OF_PROGRESS.contains(&it))
+        new.is_separate = account.is_unrelated_to(&new.finding);
+        let is_stuck = new.finding.property.is_some_and(|it| OF_PROGRESS.contains(&it))
             || new.layer == Some(Layer::Raft);
         if new.places.is_empty() && is_stuck {
             let place = |it: &Advice| {

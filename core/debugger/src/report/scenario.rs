@@ -5,7 +5,7 @@ use crate::run::picture::Replay;
 use crate::run::record::{Role, What};
 use crate::run::test_run::{Clock, TestRun};
 use kvraft_engine::kv::{ClerkConfig, Command};
-use kvraft_engine::raft::{Config, Revision};
+use kvraft_engine::raft::Config;
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 use kvraft_sim::scenario::{Scenario, Step};
 use kvraft_sim::sim::{Action, Address, Link, SERVERS_MAX, Setup, World};
@@ -78,7 +78,6 @@ fn setup(servers: u32) -> Setup {
         disk: (0, 0),
         ..Setup::default()
     }
-    .with_revision(Revision::LATEST)
 }
 
 fn action(run: &TestRun, entries: &Entries, replay: &Replay, at: usize) -> Option<Action> {

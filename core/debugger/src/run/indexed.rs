@@ -15,8 +15,8 @@ use kvraft_engine::types::NodeId;
 use std::ops::Range;
 
 /// A run, and all that the checkers and the diagnosis look up in it. A position such as `at` is that
-/// of a record. The released [`TestRun`] cannot gain fields, so later facts are in a side table of
-/// its [`Entries`], and this type reads them from there.
+/// of a record. Facts that few records have are in a side table of the run's [`Entries`], and this
+/// type reads them from there.
 pub(crate) struct Run<'a> {
     pub(crate) test: &'a TestRun,
     pub(crate) records: &'a [Record],

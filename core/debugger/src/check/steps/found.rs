@@ -18,7 +18,7 @@ const KEPT: u64 = 2000;
 const HINT_MIN: u64 = 3;
 
 /// A step of a server that breaks a rule.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct WrongStep {
     pub(crate) kind: &'static Kind,
     /// The record whose code is to blame: a `state`, an `answer`, a `send` or a `back`.

@@ -22,11 +22,11 @@ impl Diagnoser<'_> {
     /// A program that gives up while a term has two leaders gets their steps and their first places.
     /// That one has led to the other is likely, but not proven, so they are not its cause.
     pub(super) fn add_rivals(&self, end: &mut Explanation, rivals: &Explanation) {
-        let record = end.found.record;
-        let term = self.step_in(rivals.found.record).and_then(|step| step.now.leads());
+        let record = end.finding.record;
+        let term = self.step_in(rivals.finding.record).and_then(|step| step.now.leads());
         let leaders = self.timeline.latest(record).filter(|step| step.now.leads() == term);
-        if rivals.found.property != Some(Property::ElectionSafety)
-            || !matches!(end.found.topic, Topic::Panic | Topic::Exit)
+        if rivals.finding.property != Some(Property::ElectionSafety)
+            || !matches!(end.finding.topic, Topic::Panic | Topic::Exit)
             || self.is_runtime_error(record)
             || end.cause.is_some()
             || term.is_none()

@@ -35,11 +35,10 @@ pub use words::REPORT_WORDS;
 pub(crate) use words::{ADDS_ENTRY, LEADS};
 
 use crate::check::servers::Step;
-use crate::check::{Checked, steps, words as judged};
+use crate::check::{Review, steps, words as judged};
 use crate::diagnose::explanation::{Class, Explanation, Place};
 use crate::finding::catalogue::{Topic, kinds};
 use crate::finding::{Cause, Finding, Standing};
-use crate::released;
 use crate::run::file::Evidence;
 use crate::run::indexed::Run;
 use crate::run::mark::Layer;
@@ -101,7 +100,7 @@ struct Trail {
 pub(crate) fn explain(
     file: &Evidence,
     run: &Run<'_>,
-    checked: &Checked,
+    checked: &Review,
     all: &[&Finding],
 ) -> Vec<Explanation> {
     if all.is_empty() {
@@ -153,7 +152,7 @@ fn is_full_clue(clue: &Statement) -> bool {
 }
 
 /// The number of breaches of a finding. The first finding of a promise includes the unexplained ones.
-fn count(checked: &Checked, found: &Finding) -> u64 {
+fn count(checked: &Review, found: &Finding) -> u64 {
     let standing = checked.standings.iter().find(|(property, _)| Some(*property) == found.property);
     let mut kept = checked.violations.iter().filter(|other| other.property == found.property);
     match standing {
@@ -263,8 +262,7 @@ impl<'a> Diagnoser<'a> {
         let beneath = self.is_leaderless(found).then_some(Layer::Raft);
         Explanation {
             kind: found.property.map(Property::id).or(duty).unwrap_or(found.headline.code).into(),
-            finding: released::Finding::new(found, self.run.origin.is_of_nodes),
-            found: found.clone(),
+            finding: Finding { is_of_nodes: self.run.origin.is_of_nodes, ..found.clone() },
             layer: beneath.or(cause.and_then(Self::layer_of)),
             class: if found.is_doubted() { Class::Note } else { Class::of(found.kind) },
             count: 1,

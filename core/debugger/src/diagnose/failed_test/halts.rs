@@ -1,7 +1,7 @@
 //! Failures whose reason is a finding: damage that the tester has seen, a deadlock or a panic.
 
 use super::hint::{Hint, SECOND, Spot};
-use crate::check::Checked;
+use crate::check::Review;
 use crate::finding::Finding;
 use crate::finding::catalogue::{Complaint, Harm, OF_PROGRESS, Reach, advice as mistake};
 use crate::run::indexed::Run;
@@ -19,7 +19,7 @@ pub(super) fn may_last(found: &Finding) -> bool {
 }
 
 /// The note that the run cannot go on.
-pub(super) fn stall<'a>(run: &Run<'_>, checked: &'a Checked) -> Option<&'a Finding> {
+pub(super) fn stall<'a>(run: &Run<'_>, checked: &'a Review) -> Option<&'a Finding> {
     let is_stall = |at: usize| {
         matches!(run.records.get(at).map(|record| &record.what), Some(What::Stalled(_)))
     };
@@ -31,7 +31,7 @@ pub(super) fn stall<'a>(run: &Run<'_>, checked: &'a Checked) -> Option<&'a Findi
 pub(super) fn damage<'a>(
     run: &Run<'_>,
     kind: Complaint,
-    checked: &'a Checked,
+    checked: &'a Review,
 ) -> Option<&'a Finding> {
     let Complaint::Damage(properties) = kind else {
         let end =

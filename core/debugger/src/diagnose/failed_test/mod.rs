@@ -33,7 +33,7 @@ mod words;
 
 pub use words::ACCOUNT_WORDS;
 
-use crate::check::Checked;
+use crate::check::Review;
 use crate::diagnose::account::Account;
 use crate::finding::Finding;
 use crate::finding::catalogue::{Complaint, Effect, Kind, advice};
@@ -48,7 +48,7 @@ use stages::Goal;
 use sweep::Sweep;
 
 /// Why a run has failed; none if it has not.
-pub(crate) fn account(file: &Evidence, run: &Run<'_>, checked: &Checked) -> Option<Account> {
+pub(crate) fn account(file: &Evidence, run: &Run<'_>, checked: &Review) -> Option<Account> {
     if !run.test.has_failed() {
         return None;
     }
@@ -146,7 +146,7 @@ fn search(file: &Evidence, all: &Scene<'_>, kind: Complaint, account: &mut Accou
 impl Account {
     /// Whether a finding is known not to be the reason: a promise of safety that was broken before
     /// the tester's wait, and whose damage cannot have led to the mistake that is found there.
-    pub(crate) fn is_unrelated_to(&self, finding: &Finding) -> bool {
+    pub fn is_unrelated_to(&self, finding: &Finding) -> bool {
         let is_earlier = self.window.as_ref().is_some_and(|window| finding.record < window.record);
         let is_unrelated = self.is_habit || !halts::may_last(finding);
         halts::is_of_safety(finding) && is_earlier && is_unrelated && !self.advice.is_empty()

@@ -4,7 +4,7 @@ use super::halts::is_of_safety;
 use super::hint::{SECOND, seconds};
 use super::story::Story;
 use super::words;
-use crate::check::Checked;
+use crate::check::Review;
 use crate::check::words as judged;
 use crate::diagnose::account::Account;
 use crate::finding::Standing;
@@ -74,7 +74,7 @@ pub(super) fn standstill(
 }
 
 /// Why no judge can confirm a wrong result, although the run has calls.
-pub(super) fn unjudged(checked: &Checked, kind: Complaint) -> Option<Statement> {
+pub(super) fn unjudged(checked: &Review, kind: Complaint) -> Option<Statement> {
     let (_, standing) =
         checked.standings.iter().find(|(it, _)| *it == Property::Linearizability)?;
     let Standing::Untold(why) = *standing else { return None };
@@ -83,7 +83,7 @@ pub(super) fn unjudged(checked: &Checked, kind: Complaint) -> Option<Statement> 
 }
 
 /// What the broken promises have to do with the failure.
-pub(super) fn promises(run: &Run<'_>, checked: &Checked, account: &Account) -> Option<Statement> {
+pub(super) fn promises(run: &Run<'_>, checked: &Review, account: &Account) -> Option<Statement> {
     let is_judged = checked.standings.iter().any(|(_, one)| matches!(one, Standing::Holds(_)));
     let mut broken = checked.violations.iter().filter(|found| is_of_safety(found));
     Some(match broken.clone().find(|found| !account.is_unrelated_to(found)).or(broken.next()) {

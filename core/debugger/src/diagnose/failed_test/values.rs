@@ -1,8 +1,8 @@
 //! Compares the value that a tester has expected with the one that it has read.
 
 use super::hint::Hint;
-use crate::course::failure::clipped;
 use crate::finding::catalogue::{Mistake, advice as mistake};
+use kvraft_sim::course::failure::clipped;
 
 /// The number of equal characters after which two random values are in step again.
 const IN_STEP: usize = 4;

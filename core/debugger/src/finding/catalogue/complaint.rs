@@ -1,11 +1,11 @@
 //! What a tester can complain of: our own, and those of the labs of 2018 to 2026.
 
-use crate::course::failure;
 use kvraft_engine::sentence::Word;
 use kvraft_sim::check::Property::{
     self, CommittedImmutable, CommittedOnQuorum, ElectionSafety, LeaderCompleteness,
     Linearizability, LogMatching, MajorityElects, OneVote, StateMachineSafety, StateOrder,
 };
+use kvraft_sim::course::failure;
 
 words! {
     WORDS:

@@ -5,9 +5,9 @@ use super::complaint::Complaint;
 use super::harm::Harm;
 use super::kind::Kind;
 use super::topic::Topic;
-use crate::course::failure;
 use kvraft_engine::sentence::Word;
 use kvraft_sim::check::Property::{ElectionSafety, FollowersCatchUp, LeaderElected};
+use kvraft_sim::course::failure;
 
 kinds! {
     CONFLICT "kind-conflict" "Two commands at one index"

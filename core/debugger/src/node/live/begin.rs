@@ -2,7 +2,6 @@
 
 use super::orders::CLIENTS;
 use super::refusal::{BAD_ORDER, Done, NotDone, valid};
-use crate::course::Test;
 use crate::hunt::{self, Faults};
 use crate::node::clients::to_json;
 use crate::node::decisions::Decisions;
@@ -11,9 +10,11 @@ use crate::node::hunt::Hunt;
 use crate::node::links::Links;
 use crate::node::member::Member;
 use crate::node::nodes::Nodes;
+use crate::node::on_nodes::play_in;
 use crate::node::run::is_always_wrong;
 use crate::node::stages::Check;
 use crate::node::world::{HANDED_OVER, NodeWorld};
+use kvraft_sim::course::Test;
 use serde_json::json;
 
 /// The name of a run that is live from its beginning.
@@ -113,7 +114,7 @@ impl Beginning {
                 let mut world = NodeWorld::owning(nodes, test.servers, seed);
                 world.decisions = only.as_deref().map(|only| Decisions::new(seed, Some(only)));
                 world.handover = Some(*from);
-                let result = test.play_in(&mut world, seed);
+                let result = play_in(test, &mut world, seed);
                 (world, result)
             }
             Origin::Check { check, only, from } => {

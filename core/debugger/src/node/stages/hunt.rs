@@ -6,7 +6,6 @@ use super::rules::{Breaches, is_of_later_check};
 use super::table::Check;
 use super::words::sentence;
 use crate::analysis::Analysis;
-use crate::course::failure::NO_LEADER;
 use crate::evidence::{self, Statement};
 use crate::hunt::search::USUAL_TRIES;
 use crate::hunt::{Faults, Finding, Shrinker, Verdict};
@@ -16,6 +15,7 @@ use crate::node::run::Run;
 use crate::node::taught::Taught;
 use crate::node::world::NodeWorld;
 use kvraft_engine::types::NodeId;
+use kvraft_sim::course::failure::NO_LEADER;
 
 /// A run that has failed, with its seed and the decisions that it needs.
 struct Found {

@@ -3,11 +3,11 @@
 
 use super::object::Object;
 use super::situations::SITUATIONS;
-use crate::course::failure;
 use crate::finding::catalogue::{Kind, complaint, hunted};
 use crate::run::mark::{Event, FindingLine, Layer, Mark, Summary};
 use crate::statement::Statement;
 use kvraft_engine::sentence::{Fact, Word};
+use kvraft_sim::course::failure;
 
 pub(super) fn read(kind: &str, line: &Object<'_>) -> Option<Mark> {
     if kind == "decision" {

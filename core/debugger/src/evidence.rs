@@ -7,23 +7,17 @@
 //! The format `raft.jsonl` is described in
 //! `www/docs/en/trace-format.md`.
 
-mod entry_points;
-
-pub use entry_points::review;
-
-#[doc(hidden)]
 pub use crate::analysis::Analysis;
-pub use crate::check::FINDING_WORDS;
+pub use crate::check::{FINDING_WORDS, Review, review};
 pub use crate::diagnose::account::{Account, Advice, Curve, Share, Span, Window};
 pub use crate::diagnose::explanation::{Class, Explanation, Place, REPORT_LABELS, Step};
 pub use crate::diagnose::{ACCOUNT_WORDS, REPORT_WORDS};
 pub use crate::finding::catalogue::{ADVICE_WORDS, CAUSES, Harm};
-pub use crate::finding::{Cause, Standing, Suspect};
+pub use crate::finding::{Cause, DUTIES, Duty, Finding, STEP_WORDS, Standing, Suspect};
 pub use crate::growing::{GrowingRun, Happening, Store};
 pub use crate::read::error::{READ_ERRORS, ReadError};
 pub use crate::read::parts::{Parts, Speakers};
 pub use crate::read::reader::{Limits, Reader, read};
-pub use crate::released::{DUTIES, Duty, Finding, Review, STEP_WORDS};
 #[doc(hidden)]
 pub use crate::report::CauseKeys;
 pub use crate::report::{CommonLine, Coverage, Report};
