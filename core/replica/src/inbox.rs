@@ -10,7 +10,7 @@ use crate::identity::Card;
 use crate::machine::Machine;
 use crate::service::{Recheck, Service};
 use crate::watcher::Watcher;
-use crate::wire::{Ask, Frame, Origin, Release, Tell};
+use crate::wire::{Ask, Frame, Origin, Tell};
 use kvraft_engine::raft::{Envelope, WriteId};
 use kvraft_engine::types::{LogIndex, NodeId};
 use std::io;
@@ -54,8 +54,8 @@ pub enum Connection {
     Show(oneshot::Sender<Card>),
     /// A peer that this server has dialled shows its card.
     Dialled(Box<Card>, oneshot::Sender<bool>),
-    /// That peer has admitted this server, too.
-    Reached(Origin, Option<Release>),
+    /// That peer has admitted this server, too. It has this version of commands.
+    Reached(Origin, u32),
     /// A peer has dialled this server, and shows its card.
     Accepted(Box<Card>, oneshot::Sender<bool>),
     /// That peer begins to send. Dropping the sender closes the connection.

@@ -58,8 +58,12 @@ pub trait Service: Copy + Debug + Default + Eq + Send + Sync + 'static {
         u64::MAX
     }
 
-    /// Repeats the records of a log of format 2, from byte `first` on. The error is the position of damage.
-    fn replay_format2(_log: &[u8], first: usize) -> Result<Durable<Self::Proposal>, usize> {
+    /// Repeats the records of a log of format 1 or 2, from byte `first` on. The error is the position of damage.
+    fn replay_old_log(
+        _format: u8,
+        _log: &[u8],
+        first: usize,
+    ) -> Result<Durable<Self::Proposal>, usize> {
         Err(first)
     }
 }

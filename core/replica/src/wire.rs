@@ -1,8 +1,7 @@
 //! What the frames between processes contain.
 //!
-//! Servers are upgraded one at a time, so no field may be added to these types. A new variant goes
-//! to the end, and only to peers that know it: those that have named their incarnation know the frames
-//! of format 4, and those whose opening is marked know `Digest`. Later frames need a [`LEVEL`].
+//! Servers are upgraded one at a time, so no field may be added to these types, and each variant keeps
+//! its position. A new variant goes to the end, and needs a new [`LEVEL`].
 
 use crate::call::{Caller, Outcome, Request, Trouble};
 use crate::digest::Digest;
@@ -20,23 +19,16 @@ use std::sync::Arc;
 /// The maximum bytes of the entries in an AppendEntries with several, so that it fits into a frame.
 pub const ENTRIES_BYTES: usize = 1 << 20;
 
-/// The frames that this release knows: at level 1, `DigestBy`, `Fitness` and `Borrow`. It is the value
-/// of a server's signs of life, which is 0 before release 0.1.6.
+/// The frames that this release knows. It is the value of a server's signs of life, which is 0 before
+/// release 0.1.6.
 pub const LEVEL: u8 = 1;
-
-/// What a server says about its program, from release 0.1.5 on.
-#[derive(Clone, Copy, Debug)]
-pub struct Release {
-    pub command_version: u32,
-    pub level: u8,
-}
 
 /// The process at the other end of a connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Origin {
     pub id: NodeId,
-    /// A random number for each start. A server of format 3 has none.
-    pub incarnation: Option<u64>,
+    /// A random number for each start.
+    pub incarnation: u64,
 }
 
 /// The first frame of a connection.
@@ -44,9 +36,9 @@ pub struct Origin {
 pub enum Hello {
     /// A server. It receives the other's [`Card`], and then sends [`Frame`]s.
     Peer(Box<Card>),
-    /// A client. It sends one [`Ask`] at a time, and receives a [`Tell`] for each.
-    Client,
-    /// The same, but it receives [`ToHandle`]s. Only for a server whose opening is marked.
+    /// Only keeps the position of the next variant.
+    Unused,
+    /// A client. It sends one [`Ask`] at a time, and receives [`ToHandle`]s.
     Handle,
 }
 
@@ -87,9 +79,9 @@ pub enum Frame<S: Service> {
     Vote(Envelope<S::Proposal>, Loss),
     /// The receiver has acknowledged this entry, and then refused it.
     Acknowledged(EntryId),
-    /// The digest of the sender's state after this entry, for and from release 0.1.5.
-    Digest(LogIndex, Digest),
-    /// The same, with the version of its method first.
+    /// Only keeps the positions of the next variants.
+    Unused,
+    /// The version of a method, and by that method the digest of the sender's state after this entry.
     DigestBy(u32, LogIndex, Digest),
     /// Whether the sender is unfit.
     Fitness(Option<Unfit>),
@@ -118,22 +110,13 @@ impl<S: Service> Frame<S> {
             | Self::Card(_)
             | Self::Incarnation(_)
             | Self::Vote(..)
-            | Self::Digest(..)
+            | Self::Unused
             | Self::DigestBy(..)
             | Self::Fitness(_)
             | Self::Borrow(_)
             | Self::Acknowledged(_) => 0,
         };
         size_of::<Self>() + content
-    }
-
-    /// The [`LEVEL`] that its receiver needs.
-    pub fn level(&self) -> u8 {
-        matches!(self, Self::DigestBy(..) | Self::Fitness(_) | Self::Borrow(_)).into()
-    }
-
-    pub fn is_of_format3(&self) -> bool {
-        matches!(self, Self::Message(_) | Self::Ask(..) | Self::Tell(..) | Self::Card(_))
     }
 }
 
@@ -185,12 +168,6 @@ impl<S: Service> Tell<S> {
     /// The length of its value.
     pub fn size(&self) -> usize {
         if let Self::Done(done) = self { done.size() } else { 0 }
-    }
-
-    /// The same for a process that may know no quota.
-    pub fn for_format3(self) -> Self {
-        let is_full = self == Self::Trouble(Trouble::Full);
-        if is_full { Self::Trouble(Trouble::Invalid(Trouble::Full.to_string())) } else { self }
     }
 
     pub fn done(self) -> Result<S::Done, Trouble> {

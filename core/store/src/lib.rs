@@ -17,6 +17,7 @@ mod status;
 
 mod machine;
 
+mod format1;
 mod format2;
 
 mod service;
@@ -27,7 +28,7 @@ mod remote;
 
 mod handle;
 
-// Public, because it was released so.
+// Public for the tests of other crates.
 #[doc(hidden)]
 pub mod watch;
 

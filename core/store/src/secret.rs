@@ -7,8 +7,11 @@ use std::io::{self, Read};
 use std::path::Path;
 use subtle::ConstantTimeEq;
 
-/// The variables of the environment that may hold the secret of a cluster, the first before the second.
-pub const VARIABLES: [&str; 2] = ["KVRAFT_STORE_SECRET", "KVRAFT_SECRET"];
+/// The variable of the environment that may hold the secret of a cluster.
+pub const VARIABLE: &str = "KVRAFT_STORE_SECRET";
+
+/// Its name before 0.1.3. It is refused, because a server would otherwise start without its secret.
+const EARLIER_VARIABLE: &str = "KVRAFT_SECRET";
 
 /// The lengths that a secret may have, in characters.
 const LENGTHS: std::ops::RangeInclusive<usize> = 16..=1024;
@@ -40,6 +43,20 @@ impl Secret {
             LENGTHS.start(),
             LENGTHS.end()
         ))
+    }
+
+    /// The secret in the environment, if any.
+    pub fn of_environment() -> Result<Option<Self>, String> {
+        match std::env::var_os(VARIABLE) {
+            Some(text) => {
+                let secret = Self::new(&text.to_string_lossy());
+                secret.map(Some).map_err(|why| format!("{VARIABLE}: {why}"))
+            }
+            None if std::env::var_os(EARLIER_VARIABLE).is_some() => Err(format!(
+                "{EARLIER_VARIABLE} is no longer read. Rename it to {VARIABLE}, or unset it."
+            )),
+            None => Ok(None),
+        }
     }
 
     /// The secret that is the content of a file.

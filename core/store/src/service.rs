@@ -66,7 +66,7 @@ impl Service for KeyValue {
         self.quota_bytes
     }
 
-    fn replay_format2(log: &[u8], first: usize) -> Result<Durable<Proposal>, usize> {
-        format2::replay(log, first)
+    fn replay_old_log(format: u8, log: &[u8], first: usize) -> Result<Durable<Proposal>, usize> {
+        format2::replay(format, log, first)
     }
 }

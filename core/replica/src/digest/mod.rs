@@ -17,9 +17,6 @@ use walk::{Sums, Walk};
 /// different methods are not compared.
 pub const METHOD: u32 = 1;
 
-/// The method of release 0.1.5, whose digests name none.
-pub const UNNAMED_METHOD: u32 = 1;
-
 /// What a peer gets in place of the count and the sum of a place that changes with the clock. No other
 /// place has that count, so no release compares it.
 const VARYING: (u64, u64) = (0, 0);

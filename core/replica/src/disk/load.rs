@@ -23,10 +23,11 @@ use kvraft_engine::types::{LogIndex, NodeId};
 use std::io;
 use std::sync::Arc;
 
+const FORMAT1: [u8; 8] = *b"KVRAFT-1";
 const FORMAT2: [u8; 8] = *b"KVRAFT-2";
 const FORMAT3: [u8; 8] = *b"KVRAFT-3";
 
-/// In formats 2 and 3, the end of the format's name and of the server's id; in 3, that of the salt.
+/// In formats 1 to 3, the end of the format's name and of the server's id; in 3, that of the salt.
 const OWNER_END: usize = 12;
 const SALT_END: u64 = 20;
 
@@ -131,12 +132,13 @@ impl<S: Service> Loaded<S> {
         if let Some((magic, rest)) = head.split_first_chunk()
             && let Some((owner, rest)) = rest.split_first_chunk()
             && let Some(salt) = rest.first_chunk()
-            && [FORMAT2, FORMAT3].contains(magic)
+            && [FORMAT1, FORMAT2, FORMAT3].contains(magic)
         {
-            self.format = Some((magic[7] - b'0', NodeId(u32::from_le_bytes(*owner))));
+            let format = magic[7] - b'0';
+            self.format = Some((format, NodeId(u32::from_le_bytes(*owner))));
             match *magic {
                 FORMAT3 => self.read_format3(folder, file, u64::from_le_bytes(*salt))?,
-                _ => self.read_format2(folder, file)?,
+                _ => self.read_format1_or_2(format, folder, file)?,
             }
             return Ok((0, 0));
         }
@@ -156,13 +158,6 @@ impl<S: Service> Loaded<S> {
                 Ok((0, 0))
             }
             // No checksum confirms the number of an unknown format: one wrong bit can change it.
-            _ if head.starts_with(b"KVRAFT-1") => Err(refused(
-                Cause::OtherFormat,
-                &path,
-                "was written by an earlier version of this program, and only that one reads it: go \
-                 on with it, or start the whole cluster again with empty folders. If no such \
-                 version has run on this folder, the file is damaged",
-            )),
             _ if head.starts_with(b"KVRAFT-") && head.get(7) > header::MAGIC.last() => {
                 Err(refused(
                     Cause::OtherFormat,
@@ -218,10 +213,15 @@ impl<S: Service> Loaded<S> {
         Ok(())
     }
 
-    fn read_format2(&mut self, folder: &dyn Folder, file: &dyn File) -> io::Result<()> {
+    fn read_format1_or_2(
+        &mut self,
+        format: u8,
+        folder: &dyn Folder,
+        file: &dyn File,
+    ) -> io::Result<()> {
         let damage = |at| damaged(&folder.path().join(LOG), format!("is damaged at byte {at}"));
         let bytes = Cursor(file, 0).read_up_to(u64::MAX)?;
-        self.content.durable = S::replay_format2(&bytes, OWNER_END).map_err(damage)?;
+        self.content.durable = S::replay_old_log(format, &bytes, OWNER_END).map_err(damage)?;
         if let Some(snapshot) = self.content.durable.snapshot.as_mut().map(Arc::make_mut) {
             let (members, data) =
                 (snapshot.membership.members(), std::mem::take(&mut snapshot.data));

@@ -198,7 +198,7 @@ impl LogFile {
 fn as_writes<S: Service>(
     durable: &Durable<S::Proposal>,
 ) -> impl Iterator<Item = Vec<Write<S::Proposal>>> {
-    let Durable { current_term, voted_for, snapshot, log } = durable;
+    let Durable { current_term, voted_for, snapshot, log, .. } = durable;
     let mut head = vec![Write::HardState { current_term: *current_term, voted_for: *voted_for }];
     head.extend(snapshot.clone().map(Write::Snapshot));
     let (mut rest, mut next) = (log.iter(), base(durable).index.next());

@@ -38,8 +38,6 @@ pub struct SnapshotFile {
     pub index: LogIndex,
     pub bytes: u64,
     pub chunk_bytes: u64,
-    /// The length of the part that a server of format 3 can read.
-    pub format3_bytes: u64,
     /// One for each chunk. They are no CRCs: a chunk that contains a whole section, with the
     /// section's own CRC, has the same CRC whatever the section's content is.
     checksums: Vec<u64>,
@@ -89,10 +87,10 @@ impl SnapshotFile {
     ) -> io::Result<(Self, Machine<S>)> {
         let mut found = Self::empty::<S>(index);
         let mut reader = Reader::new(Noting(Cursor(file, 0), &mut found));
-        let (machine, format3_bytes) = Machine::decode(membership.members(), &mut reader, extent)?;
+        let machine = Machine::decode(membership.members(), &mut reader, extent)?;
         drop(reader);
         found.end_chunk();
-        Ok((Self { format3_bytes, rest: Vec::new(), ..found }, machine))
+        Ok((Self { rest: Vec::new(), ..found }, machine))
     }
 
     /// The log has it, so that no other snapshot is accepted under this name.

@@ -282,7 +282,7 @@ fn a_damaged_or_missing_snapshot_is_a_loss_of_all_entries() {
     let short = edited(&folder, "snapshot-3", |bytes| bytes.truncate(99));
     let is_whole = |folder| (0..5).all(|number| file.chunk(folder, number).is_ok());
     assert!(is_whole(&folder));
-    let all = [missing, short, flipped(file.format3_bytes), flipped(file.bytes)];
+    let all = [missing, short, flipped(file.bytes / 2), flipped(file.bytes)];
     for damaged in &all {
         assert!(!is_whole(damaged));
         let Content { durable, loss, .. } = loaded(damaged).usable();
@@ -323,7 +323,6 @@ fn a_running_server_notices_that_its_log_was_replaced_or_deleted() {
 fn a_file_of_another_format_is_named() {
     for (magic, words) in [
         (b"?VRAFT-3", "is no log of this program"),
-        (b"KVRAFT-1", "by an earlier version of this program"),
         (b"KVRAFT-6", "by a later version of this program"),
     ] {
         let folder = edited(&MemoryFolder::new(1), LOG, |bytes| *bytes = magic.repeat(9));

@@ -23,8 +23,7 @@ impl<S: Service> Driver<S> {
     /// Whether this leader, which has committed an entry of its term, may accept calls.
     fn settle_data(&mut self) -> bool {
         let (data, applied) = (&self.machine.data, self.applying.last);
-        // Beside a server of release 0.1.4, each server begins with its own first state.
-        if data.is_settled() || (S::IS_OF_USER && self.peers.has_unmarked()) {
+        if data.is_settled() {
             return true;
         }
         if applied == self.raft.log().last_index() {

@@ -237,8 +237,6 @@ impl<S: Service> Driver<S> {
                 let _ = client.send(tell.unwrap_or(Tell::Trouble(Trouble::NoLeader)));
             }
             Asker::Peer(peer, ticket) => {
-                let tell =
-                    if self.peers.is_current(peer) { tell } else { tell.map(Tell::for_format3) };
                 self.peers.send(peer, &Frame::Tell(ticket, tell));
             }
             Asker::Reader(reader) => {

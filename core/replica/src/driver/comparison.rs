@@ -9,7 +9,7 @@ use crate::digest::{Digest, METHOD, Places};
 use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::service::{Data, Recheck, Service};
-use crate::wire::{Frame, LEVEL};
+use crate::wire::Frame;
 use kvraft_engine::raft::Input;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 use std::collections::BTreeMap;
@@ -165,7 +165,7 @@ impl<S: Service> Driver<S> {
         let is_alone = self.difference.is_some() && self.is_only_voter();
         let is_due = self.learner_waits_since().is_some()
             || (self.has_waited_to_compare(INTERVAL + cost)
-                && (is_alone || self.peers.with_digests().any(is_wanted)));
+                && (is_alone || self.peers.all_reached().any(is_wanted)));
         let is_busy = matches!(self.comparison.stage, Stage::Due(_) | Stage::Working);
         if is_due && self.machine.data.is_settled() && !is_busy && !self.is_verdict_open() {
             self.note_comparison();
@@ -255,13 +255,8 @@ impl<S: Service> Driver<S> {
         comparison.latest = index;
         comparison.round_ends = self.now + PATIENCE + 2 * comparison.work_time / 1_000;
         comparison.is_rechecked = digest.places().all(|it| comparison.steady.contains(&it));
-        for peer in self.peers.with_digests() {
-            // A server of release 0.1.5 would stop at a difference, so its digest has nothing to compare.
-            let frame = if self.peers.level(peer) >= LEVEL {
-                Frame::DigestBy(METHOD, index, digest.with_varying(&comparison.varying))
-            } else {
-                Frame::Digest(index, Digest::default())
-            };
+        let frame = Frame::DigestBy(METHOD, index, digest.with_varying(&comparison.varying));
+        for peer in self.peers.all_reached() {
             self.peers.send(peer, &frame);
         }
         self.note_digest(id, METHOD, index, digest);

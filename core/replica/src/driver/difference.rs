@@ -91,7 +91,7 @@ impl<S: Service> Driver<S> {
     /// Whether each connected peer has sent its digest.
     pub(super) fn is_round_complete(&self) -> bool {
         let Some((_, round)) = self.comparison.latest() else { return true };
-        self.peers.with_digests().all(|id| round.contains_key(&id) || !self.peers.is_connected(id))
+        self.peers.all_reached().all(|id| round.contains_key(&id) || !self.peers.is_connected(id))
     }
 
     fn awaits_digests(&self) -> bool {
@@ -180,7 +180,7 @@ impl<S: Service> Driver<S> {
 
     /// By a comparison after the entry `since`.
     pub(super) fn judge_learner(&self, learner: NodeId, since: LogIndex) -> Learner {
-        if !S::IS_OF_USER || !self.peers.with_digests().any(|id| id == learner) {
+        if !S::IS_OF_USER || !self.peers.all_reached().any(|id| id == learner) {
             return Learner::Passes;
         }
         let own_round = self.own_round().filter(|(index, ..)| *index > since);

@@ -33,27 +33,18 @@ impl<S: Service> Driver<S> {
         &mut self,
         response: Envelope<S::Proposal>,
         outcome: Result<LogIndex, Mismatch>,
-        round: u64,
     ) {
         let (from, is_current) = (response.from, response.term == self.raft.current_term());
-        let known = self.followers().iter().find(|one| is_current && one.server == from);
-        match (known.map(|one| (one.match_index, one.round)), outcome) {
-            // Index 0 responds to the heartbeat for a follower that receives a snapshot.
-            (Some(_), Ok(LogIndex::ZERO)) | (None, _) => {}
-            (Some(_), Ok(_)) => _ = self.accepted.insert(from, self.now),
-            // A refusal of a later round was written after the acknowledgement.
-            (Some((matched, answered)), Err(Mismatch { prev_index, conflict })) => {
-                let lacks = if conflict.term.is_none() { conflict.index } else { prev_index };
-                if round > answered && lacks <= matched {
-                    return self.refill(from, matched);
-                }
-            }
+        let is_known = is_current && self.followers().iter().any(|one| one.server == from);
+        // Index 0 responds to the heartbeat for a follower that receives a snapshot.
+        if is_known && outcome.is_ok_and(|index| index > LogIndex::ZERO) {
+            self.accepted.insert(from, self.now);
         }
         self.step(Input::Receive(response));
     }
 
-    /// By itself, Raft never sends again what a follower has acknowledged.
-    fn refill(&mut self, follower: NodeId, matched: LogIndex) {
+    /// Raft refills a follower that has lost entries. The follower must know of its loss, for its votes.
+    pub(super) fn tell_loss(&mut self, follower: NodeId, matched: LogIndex) {
         log::warn!(
             "{follower} has gone back: it has acknowledged entry {}, but no longer has it",
             matched.0
@@ -61,7 +52,5 @@ impl<S: Service> Driver<S> {
         let log = self.raft.log();
         self.peers.send(follower, &Frame::Acknowledged(log.id_at(matched).unwrap_or(log.base())));
         self.end_uploads(|to, _| to == follower);
-        self.raft.forget_progress(follower);
-        self.step(Input::Heartbeat);
     }
 }

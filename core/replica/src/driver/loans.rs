@@ -8,7 +8,7 @@ use crate::disk::snapshots::SnapshotFile;
 use crate::proposal::size_of_payload;
 use crate::service::Service;
 use crate::unfit::Unfit;
-use crate::wire::{Frame, LEVEL};
+use crate::wire::Frame;
 use kvraft_engine::raft::{Envelope, Message, Pace};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use std::collections::BTreeMap;
@@ -30,14 +30,9 @@ pub struct Loans {
 }
 
 impl<S: Service> Driver<S> {
-    /// Leaders before release 0.1.6 do not know the request.
-    pub(super) fn knows_loans(&self, leader: NodeId) -> bool {
-        self.peers.level(leader) >= LEVEL
-    }
-
     fn lender(&self) -> Option<NodeId> {
         let has_declined = self.loans.declined == Some(self.raft.current_term());
-        self.raft.leader().filter(|&id| self.knows_loans(id) && !has_declined)
+        self.raft.leader().filter(|&id| id != self.raft.id() && !has_declined)
     }
 
     /// Whether this follower has a leader that takes snapshots for it.

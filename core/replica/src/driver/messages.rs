@@ -3,7 +3,6 @@
 use super::Driver;
 use super::calls::Asker;
 use super::votes::election_of;
-use crate::digest::UNNAMED_METHOD;
 use crate::failure::Cause;
 use crate::loss::Loss;
 use crate::running::Halt;
@@ -36,14 +35,13 @@ impl<S: Service> Driver<S> {
                 }
                 self.note_loss(Loss { last, is_certain: true });
             }
-            Frame::Digest(index, digest) => self.note_digest(peer, UNNAMED_METHOD, index, digest),
             Frame::DigestBy(method, index, digest) => self.note_digest(peer, method, index, digest),
             Frame::Fitness(unfit) => {
                 self.fitness.note(origin, unfit);
                 self.judge_state();
             }
             Frame::Borrow(after) => self.lend(peer, after),
-            Frame::Incarnation(_) => {}
+            Frame::Incarnation(_) | Frame::Unused => {}
         }
         Ok(())
     }
@@ -65,8 +63,8 @@ impl<S: Service> Driver<S> {
                     self.step(Input::Receive(request));
                 }
             }
-            &Message::AppendEntriesResponse { outcome, round } => {
-                self.hear_follower(envelope, outcome, round);
+            &Message::AppendEntriesResponse { outcome, .. } => {
+                self.hear_follower(envelope, outcome);
             }
             Message::InstallSnapshot { last, .. } => {
                 self.protect_committed(&envelope, std::iter::once(*last))?;

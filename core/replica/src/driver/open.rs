@@ -156,7 +156,7 @@ fn open_folder<S: Service>(
         keep_first_log(&**folder)?;
     }
     // An identity never exists without a log, nor a log with entries of a later format without one.
-    if matches!(loaded.format, Some((2, _))) {
+    if matches!(loaded.format, Some((..=2, _))) {
         identity.save(&**folder)?;
     }
     let disk = Disk::open(folder.clone(), (options.id, identity.seal()), &mut loaded, rng.draw())?;

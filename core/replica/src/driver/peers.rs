@@ -14,7 +14,7 @@ use crate::members::{Member, ids};
 use crate::proposal::addresses_in;
 use crate::running::Halt;
 use crate::service::Service;
-use crate::wire::{Frame, Origin, Release};
+use crate::wire::{Frame, Origin};
 use kvraft_engine::raft::{Durable, Entry, Membership, Write};
 use kvraft_engine::types::{NodeId, Term};
 use std::collections::BTreeMap;
@@ -43,8 +43,8 @@ pub struct Peers<S: Service> {
     links: BTreeMap<NodeId, (String, Box<dyn Link<S>>)>,
     /// The process that each link has reached last.
     reached: BTreeMap<NodeId, Origin>,
-    /// Its release; none before release 0.1.5.
-    releases: BTreeMap<NodeId, Option<Release>>,
+    /// Its version of commands.
+    command_versions: BTreeMap<NodeId, u32>,
     /// The links that wait until this server has durably noted their peer.
     admitted: Vec<oneshot::Sender<bool>>,
     /// The membership and the number of removed servers for which `links` is right.
@@ -68,7 +68,7 @@ impl<S: Service> Peers<S> {
             lines: BTreeMap::new(),
             links: BTreeMap::new(),
             reached: BTreeMap::new(),
-            releases: BTreeMap::new(),
+            command_versions: BTreeMap::new(),
             admitted: Vec::new(),
             linked_for: None,
             complaints: BTreeMap::new(),
@@ -85,30 +85,14 @@ impl<S: Service> Peers<S> {
         self.links.values().any(|(_, link)| link.is_connected())
     }
 
-    /// Whether a peer knows the frames of format 4.
-    pub fn is_current(&self, peer: NodeId) -> bool {
-        self.reached.get(&peer).is_some_and(|origin| origin.incarnation.is_some())
-    }
-
-    /// Whether a server of release 0.1.4 or earlier was the last that one of the links has reached.
-    pub fn has_unmarked(&self) -> bool {
-        self.releases.values().any(Option::is_none)
-    }
-
-    /// The peers that know the frame with a digest.
-    pub fn with_digests(&self) -> impl Iterator<Item = NodeId> {
-        self.releases.iter().filter_map(|(&peer, release)| release.and(Some(peer)))
-    }
-
-    /// The level of the frames that a peer knows.
-    pub fn level(&self, peer: NodeId) -> u8 {
-        self.releases.get(&peer).copied().flatten().map_or(0, |it| it.level)
+    /// The peers that the links have reached at some time.
+    pub fn all_reached(&self) -> impl Iterator<Item = NodeId> {
+        self.reached.keys().copied()
     }
 
     /// Why a command of this version must not enter the log: a connected server would stop at it.
     pub fn why_too_new(&self, version: u32) -> Option<String> {
-        let mut all =
-            self.releases.iter().map(|(&peer, it)| (peer, it.map_or(0, |it| it.command_version)));
+        let mut all = self.command_versions.iter().map(|(&peer, &known)| (peer, known));
         let (peer, old) = all.find(|&(peer, known)| known < version && self.is_connected(peer))?;
         Some(format!(
             "the command has version {version}, and {peer} has {old}: upgrade {peer} first"
@@ -125,9 +109,7 @@ impl<S: Service> Peers<S> {
 
     /// Returns false if the frame was dropped.
     pub fn send(&self, peer: NodeId, frame: &Frame<S>) -> bool {
-        (frame.is_of_format3() || self.is_current(peer))
-            && (frame.level() == 0 || frame.level() <= self.level(peer))
-            && self.links.get(&peer).is_some_and(|(_, link)| link.send(frame))
+        self.links.get(&peer).is_some_and(|(_, link)| link.send(frame))
     }
 
     pub fn send_to_all(&self, frame: &Frame<S>) {
@@ -221,9 +203,9 @@ impl<S: Service> Driver<S> {
                     self.admit_when_saved();
                 }
             }
-            Connection::Reached(origin, release) => {
+            Connection::Reached(origin, command_version) => {
                 self.peers.reached.insert(origin.id, origin);
-                self.peers.releases.insert(origin.id, release);
+                self.peers.command_versions.insert(origin.id, command_version);
                 self.comparison.forget(origin.id);
                 self.fitness.reached(origin);
                 self.tell_fitness(true);

@@ -66,8 +66,7 @@ impl<S: Service> Driver<S> {
         mut request: Envelope<S::Proposal>,
     ) -> Option<Envelope<S::Proposal>> {
         let limit = self.log_budget().log() + self.log_budget().kept();
-        // An earlier release would wait for this server for ever, and not say why.
-        let is_stuck = self.is_log_stuck_at(limit) && self.knows_loans(request.from);
+        let is_stuck = self.is_log_stuck_at(limit);
         if let Message::AppendEntries { entries, .. } = &mut request.message
             && !entries.is_empty()
             && (self.is_congested() || is_stuck)

@@ -8,7 +8,7 @@ use crate::news::announce;
 use crate::service::Service;
 use crate::status::{Metrics, Seat, Status};
 use crate::wire::Cluster;
-use kvraft_engine::raft::{Event, Role};
+use kvraft_engine::raft::{Event, Ignored, Role};
 use kvraft_engine::types::NodeId;
 use std::fmt;
 
@@ -104,6 +104,10 @@ impl<S: Service> Driver<S> {
             log::info!("{id} starts an election in term {}", term.0);
         } else if let Event::QuorumLost { .. } = event {
             log::warn!("{id} steps down, because it does not hear a majority");
+        } else if let Event::FollowerLostEntries { follower, acknowledged } = *event {
+            self.tell_loss(follower, acknowledged);
+        } else if let Event::Ignored { from, reason: Ignored::Impossible } = *event {
+            self.peers.complain(from, format!("a message of {from} contradicts the log of {id}"));
         } else if let Event::MembershipEntered { membership, .. } = event {
             log::info!("the members are {membership}");
         } else if let Event::Compacted { last } | Event::SnapshotInstalled { last } = event {

@@ -135,7 +135,7 @@ impl<S: Service> Driver<S> {
     fn fill_window(&mut self, to: NodeId) {
         let Some(upload) = self.uploads.get_mut(&to) else { return };
         let (file, most) = (&upload.file, chunk_bytes::<S>());
-        let bytes = if self.peers.is_current(to) { file.bytes } else { file.format3_bytes };
+        let bytes = file.bytes;
         for number in
             upload.sent..bytes.div_ceil(most).min(upload.written.saturating_add(upload.window))
         {

@@ -67,9 +67,6 @@ impl<S: Service> Driver<S> {
         if loss.is_some_and(|loss| last < loss.last) {
             let line = format!("{id} may lack entries, so {from} needs more votes than usual");
             self.peers.complain(from, line);
-            if !self.peers.is_current(from) {
-                return;
-            }
         }
         if !self.peers.is_joining {
             self.step(Input::Receive(request));
@@ -81,7 +78,7 @@ impl<S: Service> Driver<S> {
     }
 
     pub(super) fn vote_frame(&self, vote: Envelope<S::Proposal>) -> Frame<S> {
-        match self.loss_for_votes().filter(|_| self.peers.is_current(vote.to)) {
+        match self.loss_for_votes() {
             Some(loss) => Frame::Vote(vote, loss),
             None => Frame::Message(vote),
         }

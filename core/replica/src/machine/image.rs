@@ -1,5 +1,5 @@
 //! The state as bytes, for snapshots and backups. It has two [`sections`]: the state, and the
-//! checksums of the sessions' commands. Servers of format 3 know only the first. The service may add
+//! checksums of the sessions' commands. A file of format 3 has only the first. The service may add
 //! further sections.
 
 use super::Machine;
@@ -54,21 +54,20 @@ impl<S: Service> Machine<S> {
         }
     }
 
-    /// Takes the rest of a file. Also returns the position after the first section.
+    /// Takes the rest of a file.
     pub fn decode(
         members: Vec<NodeId>,
         reader: &mut Reader<'_>,
         extent: Extent,
-    ) -> io::Result<(Self, u64)> {
+    ) -> io::Result<Self> {
         let mut machine =
             sections::decode(reader, STATE, |it| Self::decode_state(members, it, extent))?;
         machine.sessions.recount();
-        let state_end = reader.position;
         if !reader.is_at_end()? {
             machine.sessions.commands = sections::decode(reader, COMMANDS, Reader::value)?;
         }
         machine.data.decode_later(reader, extent)?;
-        if reader.is_at_end()? { Ok((machine, state_end)) } else { Err(invalid("it is too long")) }
+        if reader.is_at_end()? { Ok(machine) } else { Err(invalid("it is too long")) }
     }
 
     fn decode_state(

@@ -39,28 +39,21 @@ impl Clients {
         Self { seats: Semaphore::new(seat_count), seat_count, seat_wanted: Notify::new(), cluster }
     }
 
-    /// Answers one call after the other. A handle is also told about the cluster.
+    /// Answers one call after the other, and tells the client about the cluster.
     pub async fn serve<S: Service>(
         &self,
         mut reader: Frames<OwnedReadHalf>,
         mut writer: OwnedWriteHalf,
         Local { inbox, transit, .. }: &Local<S>,
-        is_handle: bool,
     ) -> io::Result<()> {
-        let mut send = async |frame: ToHandle<S>| match &frame {
-            _ if is_handle => in_time(frames::send(&mut writer, &frame)).await,
-            ToHandle::Tell(tell) => in_time(frames::send(&mut writer, tell)).await,
-            ToHandle::Cluster(_) => Ok(()),
-        };
+        let mut send = async |frame: ToHandle<S>| in_time(frames::send(&mut writer, &frame)).await;
         if self.seats.available_permits() == 0 {
             self.seat_wanted.notify_one();
         }
         let Ok(_seat) = timeout(GRACE, self.seats.acquire()).await else {
             let why =
                 format!("there are too many clients: {} connections are in use", self.seat_count);
-            if is_handle {
-                send(ToHandle::Tell(Tell::Trouble(Trouble::Invalid(why.clone())))).await?;
-            }
+            send(ToHandle::Tell(Tell::Trouble(Trouble::Invalid(why.clone())))).await?;
             return Err(invalid(why));
         };
         // The original has seen no value, so the copy begins with the current one.
@@ -85,7 +78,7 @@ impl Clients {
             let request = timeout(REQUEST_TIMEOUT, reader.next_within::<Ask<S>>(transit)).await??;
             if let Some((ask, _room)) = request {
                 let has_effect = ask.has_effect();
-                let told = inbox.ask(ask).await.for_format3();
+                let told = inbox.ask(ask).await;
                 // The value, and its copy in the frame.
                 room = transit.take(2 * told.size());
                 if room.is_some() {

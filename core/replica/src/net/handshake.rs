@@ -17,13 +17,16 @@ use tokio::net::TcpStream;
 /// It changes when earlier servers can no longer take part.
 const VERSION: [u8; 4] = *b"KVT3";
 
-/// From release 0.1.5 on, a challenge ends with these bytes. Earlier releases take them for random ones,
-/// and would refuse another [`VERSION`].
+/// A challenge ends with these bytes, from release 0.1.5 on.
 const MARK: [u8; 4] = *b"KV15";
 
-/// The first sign of life to an admitted peer, which the sender's incarnation follows, and its version
-/// of commands if its opening is marked. A server of format 3 sends 0. Any further byte is one more sign.
+/// The first sign of life to an admitted peer. The sender's incarnation and its version of commands
+/// follow. Any further byte is one more sign.
 pub const FIRST_SIGN: u8 = 4;
+
+/// Why a process of an old release is refused.
+pub const TOO_OLD: &str =
+    "it has a release before 0.1.6. Stop all servers, and then start them with this release";
 
 /// A connection is closed if its beginning takes this long, or if it is silent for this long.
 pub const PATIENCE: Duration = Duration::from_secs(5);
@@ -38,14 +41,13 @@ pub async fn in_time<T>(work: impl Future<Output = io::Result<T>>) -> io::Result
     tokio::time::timeout(PATIENCE, work).await?
 }
 
-/// Connects to the server `peer` at an address, or to any that is there. Also returns whether its
-/// opening is marked.
+/// Connects to the server `peer` at an address, or to any that is there.
 pub async fn connect(
     address: &str,
     id: NodeId,
     peer: Option<NodeId>,
     secret: &[u8],
-) -> io::Result<(TcpStream, bool)> {
+) -> io::Result<TcpStream> {
     let mut stream = TcpStream::connect(address).await?;
     // If no process listens at the port, the system may choose the same port for this side, and
     // connect it to itself.
@@ -54,8 +56,8 @@ pub async fn connect(
     }
     // Each frame is written as a whole, so waiting for more data would only cost time.
     stream.set_nodelay(true)?;
-    let is_marked = dial(&mut stream, id, peer, secret).await?;
-    Ok((stream, is_marked))
+    dial(&mut stream, id, peer, secret).await?;
+    Ok(stream)
 }
 
 /// The side that has opened the connection. Another server than `peer` gets no proof: a process at
@@ -65,7 +67,7 @@ pub async fn dial(
     id: NodeId,
     peer: Option<NodeId>,
     secret: &[u8],
-) -> io::Result<bool> {
+) -> io::Result<()> {
     let own = opening(id)?;
     stream.write_all(&own).await?;
     let theirs = read_opening(stream).await?;
@@ -74,8 +76,7 @@ pub async fn dial(
         return Err(invalid(format!("{found} is there instead")));
     }
     stream.write_all(&proof(secret, b"dial", &own, &theirs).finalize().into_bytes()).await?;
-    check(stream, proof(secret, b"answer", &own, &theirs)).await?;
-    Ok(theirs.ends_with(&MARK))
+    check(stream, proof(secret, b"answer", &own, &theirs)).await
 }
 
 /// The side that has accepted the connection.
@@ -113,7 +114,7 @@ async fn read_opening(stream: &mut (impl AsyncRead + Unpin)) -> io::Result<Openi
         return Err(invalid("it speaks another protocol, or another version of this one"));
     }
     stream.read_exact(&mut opening[4..]).await?;
-    Ok(opening)
+    if opening.ends_with(&MARK) { Ok(opening) } else { Err(invalid(TOO_OLD)) }
 }
 
 fn proof(secret: &[u8], side: &[u8], first: &Opening, second: &Opening) -> Hmac<Sha256> {

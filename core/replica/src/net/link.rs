@@ -2,13 +2,14 @@
 //! again, and frames are dropped.
 
 use super::frames::{self, Frames};
-use super::handshake::{FIRST_SIGN, connect, in_time};
+use super::handshake::{FIRST_SIGN, TOO_OLD, connect, in_time};
 use super::local::Local;
+use crate::codec::invalid;
 use crate::host::Link;
 use crate::identity::Card;
 use crate::inbox::Connection;
 use crate::service::Service;
-use crate::wire::{Frame, Hello, Origin, Release};
+use crate::wire::{Frame, Hello, LEVEL, Origin};
 use kvraft_engine::types::NodeId;
 use std::collections::VecDeque;
 use std::io;
@@ -158,7 +159,7 @@ async fn open<S: Service>(
     peer: NodeId,
     address: &str,
 ) -> io::Result<Option<(Origin, Frames<OwnedReadHalf>, OwnedWriteHalf)>> {
-    let (stream, is_marked) = connect(address, local.id, Some(peer), &local.secret).await?;
+    let stream = connect(address, local.id, Some(peer), &local.secret).await?;
     let (reader, mut writer) = stream.into_split();
     let mut reader = Frames::new(reader);
     frames::send(&mut writer, &Hello::Peer(Box::new(local.inbox.card().await?))).await?;
@@ -167,18 +168,14 @@ async fn open<S: Service>(
         return Ok(None);
     }
     // The first sign of life says that the peer has admitted this server, too.
-    let Ok(sign) = reader.stream.read_u8().await else { return Ok(None) };
-    let mut origin = Origin { id: peer, incarnation: None };
-    if sign >= FIRST_SIGN {
-        origin.incarnation = Some(reader.stream.read_u64_le().await?);
-        frames::send(&mut writer, &Frame::<S>::Incarnation(local.incarnation)).await?;
+    let Ok(FIRST_SIGN) = reader.stream.read_u8().await else { return Ok(None) };
+    let origin = Origin { id: peer, incarnation: reader.stream.read_u64_le().await? };
+    let command_version = reader.stream.read_u32_le().await?;
+    if reader.stream.read_u8().await? < LEVEL {
+        return Err(invalid(TOO_OLD));
     }
-    let mut release = None;
-    if is_marked {
-        let command_version = reader.stream.read_u32_le().await?;
-        release = Some(Release { command_version, level: reader.stream.read_u8().await? });
-    }
-    local.inbox.report(Connection::Reached(origin, release));
+    frames::send(&mut writer, &Frame::<S>::Incarnation(local.incarnation)).await?;
+    local.inbox.report(Connection::Reached(origin, command_version));
     Ok(Some((origin, reader, writer)))
 }
 

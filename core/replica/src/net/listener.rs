@@ -2,7 +2,7 @@
 
 use super::clients::{Clients, ClusterNews};
 use super::frames::{self, Frames};
-use super::handshake::{FIRST_SIGN, answer, in_time};
+use super::handshake::{FIRST_SIGN, TOO_OLD, answer, in_time};
 use super::local::Local;
 use crate::codec::invalid;
 use crate::inbox::{Connection, Inbox, Incoming};
@@ -66,9 +66,8 @@ async fn hear<S: Service>(
     let (mut reader, inbox) = (Frames::new(reader), &local.inbox);
     let card = match in_time(reader.next()).await? {
         Hello::Peer(card) => card,
-        hello @ (Hello::Client | Hello::Handle) => {
-            return clients.serve(reader, writer, &local, hello == Hello::Handle).await;
-        }
+        Hello::Handle => return clients.serve(reader, writer, &local).await,
+        Hello::Unused => return Err(invalid(TOO_OLD)),
     };
     let peer = card.identity.id;
     let is_admitted = inbox.admits(|reply| Connection::Accepted(card, reply)).await;
@@ -84,7 +83,7 @@ async fn hear<S: Service>(
     let (mut origin, (line, closed)) = (None, oneshot::channel());
     let hearing = async {
         let first = reader.next().await?;
-        let incarnation = if let Frame::Incarnation(it) = first { Some(it) } else { None };
+        let Frame::Incarnation(incarnation) = first else { return Err(invalid(TOO_OLD)) };
         let origin = *origin.insert(Origin { id: peer, incarnation });
         inbox.report(Connection::Opened(origin, line));
         hear_peer(first, reader, origin, inbox).await

@@ -75,7 +75,7 @@ fn frames() -> Vec<Frame> {
         Frame::Incarnation(9),
         Frame::Vote(envelope, Loss { last, is_certain: true }),
         Frame::Acknowledged(last),
-        Frame::Digest(last.index, digest.clone()),
+        Frame::Unused,
         Frame::DigestBy(2, last.index, digest),
         Frame::Borrow(last.index),
     ];
@@ -94,13 +94,14 @@ fn hex(value: &impl Serialize) -> String {
 
 #[test]
 fn each_kind_of_frame_has_its_released_bytes() {
-    let hellos = [Hello::Peer(card()), Hello::Client, Hello::Handle];
+    let hellos = [Hello::Peer(card()), Hello::Unused, Hello::Handle];
     let hellos = hellos.iter().map(|it| (hex(it), format!("{it:?}")));
     let frames = frames().into_iter().map(|it| (hex(&it), format!("{it:?}")));
     let (all, released): (Vec<_>, _) =
         (hellos.chain(frames).collect(), include_str!("frames-0.1.6.txt"));
     assert_eq!(all.len(), released.lines().count());
-    for ((bytes, frame), line) in all.iter().zip(released.lines()) {
+    let pairs = all.iter().zip(released.lines());
+    for ((bytes, frame), line) in pairs.filter(|((_, frame), _)| frame != "Unused") {
         assert_eq!(bytes, line, "{frame}");
     }
 }

@@ -18,22 +18,19 @@ pub struct Remote {
     frames: Frames<TcpStream>,
     /// Only this runtime sees what arrives.
     runtime: runtime::Id,
-    /// Whether the server tells its cluster. One of release 0.1.4 does not.
-    tells_cluster: bool,
-    /// What it has told last, until that is taken.
+    /// What the server has told last about its cluster, until that is taken.
     pub cluster: Option<Arc<Cluster>>,
 }
 
 impl Remote {
     /// Connects to a server's `raft` address.
     pub async fn connect<S: Service>(address: &str, secret: Option<&[u8]>) -> io::Result<Self> {
-        let (mut stream, tells_cluster) =
+        let mut stream =
             in_time(connect(address, NodeId(0), None, secret.unwrap_or_default())).await?;
-        frames::send(&mut stream, if tells_cluster { &Hello::Handle } else { &Hello::Client })
-            .await?;
+        frames::send(&mut stream, &Hello::Handle).await?;
         let (frames, runtime) = (Frames::new(stream), runtime::Handle::current().id());
-        let mut remote = Self { frames, runtime, tells_cluster, cluster: None };
-        if tells_cluster && let Some(Tell::Trouble(why)) = in_time(remote.next::<S>()).await? {
+        let mut remote = Self { frames, runtime, cluster: None };
+        if let Some(Tell::Trouble(why)) = in_time(remote.next::<S>()).await? {
             return Err(io::Error::other(why));
         }
         Ok(remote)
@@ -74,9 +71,6 @@ impl Remote {
 
     /// None for a frame about the cluster.
     async fn next<S: Service>(&mut self) -> io::Result<Option<Tell<S>>> {
-        if !self.tells_cluster {
-            return self.frames.next().await.map(Some);
-        }
         match self.frames.next().await? {
             ToHandle::Tell(tell) => return Ok(Some(tell)),
             ToHandle::Cluster(cluster) => self.cluster = Some(cluster),

@@ -134,3 +134,11 @@ async fn another_protocol_is_refused() {
     let error = answer(&mut there, NodeId(2), b"").await.expect_err("it is no peer");
     assert!(error.to_string().contains("another protocol"), "{error}");
 }
+
+#[tokio::test]
+async fn a_peer_of_an_old_release_is_refused_with_the_way_to_upgrade() {
+    let (mut here, mut there) = duplex(99);
+    there.write_all(&[&b"KVT3"[..], &[7; 20]].concat()).await.expect("there is room");
+    let error = dial(&mut here, NodeId(1), None, b"").await.expect_err("its opening has no mark");
+    assert!(error.to_string().contains("Stop all servers"), "{error}");
+}

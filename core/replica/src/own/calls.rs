@@ -91,7 +91,7 @@ pub enum Proposal {
     Write(Arc<Call>),
     Addresses(Arc<Member>),
     /// The `Default` of a new cluster's leader, for all servers. With none, each keeps its own.
-    /// Release 0.1.4 does not know this entry; the first snapshot soon replaces it.
+    /// The first snapshot soon replaces this entry.
     FirstState(Option<Arc<[u8]>>),
 }
 

@@ -68,7 +68,7 @@ impl<S: Service> Source<S> {
         let (summary, mut state) = backup::open::<S>(file)?;
         let caveat = "Writes that were made after the backup began are missing.".into();
         Ok(Self::new(
-            Machine::decode(Vec::new(), &mut state, Extent::Whole)?.0,
+            Machine::decode(Vec::new(), &mut state, Extent::Whole)?,
             summary.index,
             vec![caveat],
         ))

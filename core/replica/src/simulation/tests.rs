@@ -7,10 +7,10 @@ use crate::call::{Request, Trouble};
 use crate::digest::{Digest, METHOD};
 use crate::disk::folder::Folder;
 use crate::disk::snapshots;
-use crate::inbox::{Connection, Incoming};
+use crate::inbox::Incoming;
 use crate::members::Change;
 use crate::sample::Texts;
-use crate::wire::{Ask, Frame, Origin, Release, Tell};
+use crate::wire::{Ask, Frame, Origin, Tell};
 use crate::world::{Workload, World};
 use std::sync::mpsc;
 use std::time::Duration;
@@ -394,24 +394,6 @@ fn a_follower_that_can_borrow_no_snapshot_keeps_its_log_within_the_memory() {
         let status = world.status(small).expect("it runs");
         assert!(status.applied.0 - status.snapshot.0 < 160, "{status:?}");
         assert!(has_problem(world, small, "log is full"));
-    });
-}
-
-#[test]
-fn a_leader_of_an_earlier_release_never_waits_for_a_full_log() {
-    for_clusters(3, |world| {
-        let (_, failing) = world.roles();
-        shrink_memory(world, &[failing]);
-        let leader = world.roles().0;
-        let release = Some(Release { command_version: 0, level: 0 });
-        world.send(
-            failing,
-            Incoming::Connection(Connection::Reached(origin(world, leader), release)),
-        );
-        world.sites[failing].folder.state().refuses_snapshots = true;
-        world.keep_down(3 - leader - failing);
-        world.require_writes(300);
-        world.sites[3 - leader - failing].down_until = 0;
     });
 }
 

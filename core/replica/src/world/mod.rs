@@ -394,7 +394,7 @@ impl<W: Workload> World<W> {
         let outcome = outcome.and_then(|mut driver| {
             driver.begin()?;
             self.judge_start(at, &driver.status());
-            let origin = Origin { id, incarnation: Some(self.rng.draw()) };
+            let origin = Origin { id, incarnation: self.rng.draw() };
             Ok(Process {
                 origin,
                 driver,

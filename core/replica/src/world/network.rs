@@ -6,7 +6,7 @@ use crate::identity::Card;
 use crate::inbox::{Connection, Incoming};
 use crate::locked;
 use crate::service::Service;
-use crate::wire::{Frame, LEVEL, Origin, Release};
+use crate::wire::{Frame, Origin};
 use std::collections::VecDeque;
 use std::sync::{Arc, Mutex};
 use tokio::sync::oneshot::{self, Receiver, error::TryRecvError};
@@ -80,13 +80,7 @@ impl<W: Workload> World<W> {
                     self.report(
                         from,
                         dialler,
-                        Connection::Reached(
-                            peer,
-                            Some(Release {
-                                command_version: W::Service::COMMAND_VERSION,
-                                level: LEVEL,
-                            }),
-                        ),
+                        Connection::Reached(peer, W::Service::COMMAND_VERSION),
                     );
                     self.report(to, peer, Connection::Opened(dialler, line));
                     let card = self.card(from).map(Frame::Card);

@@ -90,10 +90,8 @@ impl Config {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let mut config = Self::parse(&text, path)
             .map_err(|Mistake { at, words }| format!("{name}:{}: {words}", line_of(&text, at)))?;
-        let set = secret::VARIABLES.iter().find_map(|name| Some((name, std::env::var_os(name)?)));
-        if let (None, Some((name, value))) = (&config.secret, set) {
-            let secret = Secret::new(&value.to_string_lossy());
-            config.secret = Some(secret.map_err(|why| format!("{name}: {why}"))?);
+        if config.secret.is_none() {
+            config.secret = Secret::of_environment()?;
         }
         Ok(config)
     }
@@ -263,7 +261,7 @@ fn cluster_name(name: &str) -> Result<String, String> {
 }
 
 fn secret_in_file(key: &str) -> Option<String> {
-    let variable = secret::VARIABLES[0];
+    let variable = secret::VARIABLE;
     let words = format!("Keep the secret in a file that `secret_file` names, or in {variable}.");
     ["secret", "password", "token"].contains(&key).then_some(words)
 }

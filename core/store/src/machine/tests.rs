@@ -35,7 +35,7 @@ impl Applier {
     }
 
     fn decode(&self, data: &[u8]) -> Option<Machine> {
-        Some(Machine::decode(self.0.members.clone(), &mut Reader::new(data), Extent::Whole).ok()?.0)
+        Machine::decode(self.0.members.clone(), &mut Reader::new(data), Extent::Whole).ok()
     }
 }
 

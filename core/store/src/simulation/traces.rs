@@ -34,7 +34,7 @@ fn correct_servers_are_never_accused_whatever_is_missing() {
         assert_in_order(&trace);
         let review = judged(&trace);
         assert_eq!(findings(&review), [""; 0]);
-        let holding = review.promises.iter().filter(|it| matches!(it.1, Standing::Holds(_)));
+        let holding = review.standings.iter().filter(|it| matches!(it.1, Standing::Holds(_)));
         locked(&kept).extend(holding.map(|(property, _)| *property));
     });
     assert_eq!(locked(&kept).len(), 13, "all but the three of progress: {kept:?}");
@@ -49,7 +49,7 @@ fn nor_are_they_while_the_run_grows_and_forgets() {
             if at % 10 == 0 {
                 let review = run.review();
                 let is_broken = |it: &(_, Standing)| matches!(it.1, Standing::Broken(_));
-                assert!(!review.promises.iter().any(is_broken), "seed {seed}: {review:?}");
+                assert!(!review.standings.iter().any(is_broken), "seed {seed}: {review:?}");
                 assert_eq!(findings(&review), [""; 0], "seed {seed}");
             }
         }

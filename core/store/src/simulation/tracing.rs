@@ -55,7 +55,7 @@ impl Tracer {
                     let queue = queue.get_or_insert_with(|| {
                         let bytes_max = if fault.is_some() { 4_000 } else { usize::MAX };
                         let (filled, emptied) = Queue::ends_with(clock, bytes_max);
-                        let life = process.origin.incarnation.unwrap_or_default();
+                        let life = process.origin.incarnation;
                         process.driver.add_watcher(adapted(Box::new(
                             Recorder::new(filled, life).with_calls(),
                         )));

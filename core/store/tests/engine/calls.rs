@@ -112,3 +112,20 @@ async fn a_server_catches_up_on_more_than_a_frame_of_entries_or_of_snapshot() {
         }
     }
 }
+
+#[tokio::test]
+async fn a_remote_client_hears_that_the_store_is_full() {
+    let mut cluster = Cluster::new("quota");
+    let mut options = cluster.options(1, &[1]);
+    options.quota_bytes = 1 << 20;
+    let address = cluster.member(1).raft;
+    cluster.start_with(options).expect("it starts");
+    let mut remote =
+        kvraft_store::Remote::connect(&address, Some(b"sesame")).await.expect("it listens");
+    let large = "v".repeat(600_000);
+    eventually(async || remote.call(append("a", &large)).await.expect("it is connected")).await;
+    assert_eq!(
+        remote.call(append("b", &large)).await.expect("it is connected"),
+        Err(Trouble::Full)
+    );
+}

@@ -41,7 +41,7 @@ async fn a_folder_refuses_another_cluster() {
 /// The example of release 0.1.0 wrote these logs, and was ended by `kill -9`. That of S1 has no
 /// snapshot, unlike the others. `format1/store.txt` has the keys that this cluster served last.
 #[tokio::test]
-async fn folders_of_format_1_are_refused_and_stay_as_they_are() {
+async fn folders_of_format_1_open_whole() {
     let logs: [&[u8]; 3] = [
         include_bytes!("format1/S1.bin"),
         include_bytes!("format1/S2.bin"),
@@ -49,18 +49,19 @@ async fn folders_of_format_1_are_refused_and_stay_as_they_are() {
     ];
     let mut cluster = Cluster::new("format1");
     for (id, log) in (1..).zip(logs) {
-        let (folder, files) = (cluster.folder(id), [("lock", &[][..]), ("raft.log", log)]);
-        fs::create_dir_all(&folder).expect("there is room");
-        for (name, bytes) in files {
-            fs::write(folder.join(name), bytes).expect("there is room");
+        fs::create_dir_all(cluster.folder(id)).expect("there is room");
+        fs::write(cluster.folder(id).join("raft.log"), log).expect("there is room");
+    }
+    (1..=3).for_each(|id| cluster.start(id, &[1, 2, 3]));
+    let expected = include_str!("format1/store.txt").lines().filter_map(|it| it.split_once('='));
+    for id in 1..=3 {
+        cluster.stop(id).await;
+        cluster.start(id, &[1, 2, 3]);
+        cluster.change(id, kvraft_store::Change::Transfer(cluster.member(id).id)).await;
+        for (key, value) in expected.clone() {
+            assert_eq!(cluster.get(id, key).await.as_deref(), Some(value), "S{id}");
         }
-        let options = cluster.options(id, &[1, 2, 3]);
-        let why = refusal(&mut cluster, options);
-        assert!(why.contains("raft.log was written by an earlier version"), "{why}");
-        assert_eq!(fs::read_dir(&folder).expect("it stays").count(), files.len());
-        for (name, bytes) in files {
-            assert_eq!(fs::read(folder.join(name)).expect("it stays"), bytes, "{name} of S{id}");
-        }
+        assert_eq!(cluster.status(id).await.keys, 4);
     }
 }
 
