@@ -64,7 +64,7 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 	class(t, folder, "results src/raft 1/2 -seeds 20").exits(0).hasRows(rows[0], rows[2], rows[4])
 	class(t, folder, "results").exits(1).hasRows(rows[0], "missing\t0\tbroken\t", rows[2],
 		"missing\t0\tempty\t", rows[4], "missing\t0\t张 三\t")
-	class(t, folder, "results src/raft 2/2 -seeds 20 -shrink=false").exits(0).hasRows(rows[1], rows[3], rows[5])
+	class(t, folder, "results src/raft 2/2 -seeds 20 -tries=0").exits(0).hasRows(rows[1], rows[3], rows[5])
 	class(t, folder, "results").exits(0).hasRows(rows...)
 
 	results := filepath.Join(folder, "results")
@@ -77,7 +77,7 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 	// The student has the folder of findings, and not the secret.
 	setenv(t, "KVRAFT_SECRET", "")
 	lab := filepath.Join(folder, "submissions", "张 三", "src", "raft")
-	run(t, lab, given("KVRAFT_TAP"), "-hunt", "-seeds", "1", "-shrink=false", "-o", filepath.Join(results, "张 三")).
+	run(t, lab, given("KVRAFT_TAP"), "-hunt", "-seeds", "1", "-tries=0", "-o", filepath.Join(results, "张 三")).
 		exits(1).says(`Finding 1\. Visible failure: the program ends.* still there`)
 }
 

@@ -29,7 +29,7 @@ func BenchmarkHunt(b *testing.B) {
 	const runs = 1500
 	b.Setenv("PATH", filepath.Dir(given("KVRAFT_LAB"))+string(os.PathListSeparator)+os.Getenv("PATH"))
 	hunt := func(seeds, jobs int) (processor, wall float64) {
-		return cost(b, cmp.Or(os.Getenv("KVRAFT_HUNTED"), "lab/raft"), given("KVRAFT_TAP"), "-hunt", "-shrink=false",
+		return cost(b, cmp.Or(os.Getenv("KVRAFT_HUNTED"), "lab/raft"), given("KVRAFT_TAP"), "-hunt", "-tries=0",
 			fmt.Sprint("-seeds=", seeds), fmt.Sprint("-jobs=", jobs), "-o", b.TempDir())
 	}
 	hunt(1, 1)

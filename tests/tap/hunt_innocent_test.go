@@ -108,7 +108,7 @@ func TestTheHuntForgivesWhatTheEditionsTesterForgives(t *testing.T) {
 		}
 `)
 	write(folder, "install.go", "package raft\n\nfunc (rf *Raft) CondInstallSnapshot(term, index int, data []byte) bool { return index > 0 }\n")
-	huntIn(t, folder, "", "-seeds 5 -shrink=false").exits(1).says("an index is applied again")
+	huntIn(t, folder, "", "-seeds 5 -tries=0").exits(1).says("an index is applied again")
 	write(folder, "config.go", testerOf2021)
 	huntIn(t, folder, "", "-seeds 60").exits(0).says(`received a snapshot: +\d`)
 }
@@ -129,7 +129,7 @@ func TestARaftOf2021MayGoOnWhereItWas(t *testing.T) {
 	write(folder, "install.go", "package raft\n\nfunc (rf *Raft) CondInstallSnapshot(term, index int, data []byte) bool { return true }\n")
 	edit(t, folder, "raft.go", "Term, Vote int\n", "Term, Vote, Commit int\n", "rf.votedFor, rf.log})", "rf.votedFor, rf.commitIndex, rf.log})",
 		"\t\tif bug.Is(\"vote-not-restored", "\t\trf.lastApplied = saved.Commit\n\t\tif bug.Is(\"vote-not-restored")
-	huntIn(t, folder, "", "-seeds 40 -faults crash,slow-reader -shrink=false").exits(1).says("Violation without a visible effect: the log is not applied again").lacks("Visible failure")
+	huntIn(t, folder, "", "-seeds 40 -faults crash,slow-reader -tries=0").exits(1).says("Violation without a visible effect: the log is not applied again").lacks("Visible failure")
 }
 
 // The tap takes a field by its name for the base of the log. Here that field never changes.
@@ -160,7 +160,7 @@ func TestAMessageOfAnotherKindOnApplyChIsNoRestart(t *testing.T) {
 	raft := variant(t, "\tindex, op := message.", "\tif !message.CommandValid {\n\t\treturn\n\t}\n\tindex, op := message.")
 	edit(t, raft, "raft.go", "\t\trf.lastApplied = index\n", "\t\trf.lastApplied = index\n\t\tapplyCh <- ApplyMsg{}\n")
 	service := filepath.Join(raft, "..", "kvraft")
-	huntIn(t, service, "table-not-in-snapshot", "-seeds 60 -shrink=false -json").exits(1).says(`"kind":"twice"`).lacks(`"layer":"raft"`)
+	huntIn(t, service, "table-not-in-snapshot", "-seeds 60 -tries=0 -json").exits(1).says(`"kind":"twice"`).lacks(`"layer":"raft"`)
 }
 
 // Until 2020 there is no SnapshotValid.
@@ -169,7 +169,7 @@ func TestASnapshotThatComesAsACommandIsNoMistakeOfRaft(t *testing.T) {
 	raft := variant(t, "SnapshotValid", "IsState")
 	service := filepath.Join(raft, "..", "kvraft")
 	edit(t, raft, "snapshot.go", "ApplyMsg{IsState: true,", "ApplyMsg{IsState: true, CommandValid: true, CommandIndex: rf.lastIncludedIndex, Command: rf.snapshot,")
-	huntIn(t, service, "table-not-in-snapshot", "-seeds 60 -shrink=false -json").exits(1).says(`"kind":"twice"`).lacks(`"layer":"raft"`)
+	huntIn(t, service, "table-not-in-snapshot", "-seeds 60 -tries=0 -json").exits(1).says(`"kind":"twice"`).lacks(`"layer":"raft"`)
 }
 
 func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
@@ -184,7 +184,7 @@ func TestALockForEachPeerMayBeHeldOverItsCalls(t *testing.T) {
 				"rf.lines[peer].Lock()\n\t"+call+"\n\trf.lines[peer].Unlock()")
 			// A slow applier lets the queue grow before the majority has its command.
 			edit(t, folder, "raft.go", "\t\trf.lastApplied = index\n", "\t\trf.lastApplied = index\n\t\ttime.Sleep(100 * time.Millisecond)\n")
-			huntIn(t, folder, "", "-seeds 30 -faults partition -shrink=false").exits(0).lacks("runs? could not be checked")
+			huntIn(t, folder, "", "-seeds 30 -faults partition -tries=0").exits(0).lacks("runs? could not be checked")
 		})
 	}
 }
@@ -205,7 +205,7 @@ func TestWhatOneRunLeavesToTheNextIsNoFinding(t *testing.T) {
 
 func TestAMistakeOfRaftIsNotBlamedOnTheService(t *testing.T) {
 	t.Parallel()
-	o := huntIn(t, "lab/kvraft", "log-not-persisted", "-seeds 150 -faults crash,partition -shrink=false -json").exits(1)
+	o := huntIn(t, "lab/kvraft", "log-not-persisted", "-seeds 150 -faults crash,partition -tries=0 -json").exits(1)
 	findings, _ := o.objects()
 	for _, f := range findings {
 		if f.Layer == "service" {
@@ -214,7 +214,7 @@ func TestAMistakeOfRaftIsNotBlamedOnTheService(t *testing.T) {
 	}
 	o.says(`"layer":"raft"`)
 	// Raft waits with its lock for a service that waits for that lock, and nothing wrong is delivered.
-	if f := huntIn(t, "lab/kvraft", "apply-under-lock", "-seeds 20 -shrink=false -json").exits(1).finding("deadlock"); f.Layer == "service" {
+	if f := huntIn(t, "lab/kvraft", "apply-under-lock", "-seeds 20 -tries=0 -json").exits(1).finding("deadlock"); f.Layer == "service" {
 		t.Errorf("%+v", f)
 	}
 }
@@ -229,5 +229,5 @@ func TestAClerkMayFollowAHintWhereTheTesterKeepsTheOrder(t *testing.T) {
 		"if ck.leader = (ck.leader + 1) % len(ck.servers); reply.Next >= 0 {\n\t\t\tck.leader = reply.Next\n\t\t}")
 	huntIn(t, folder, "", "-seeds 30").exits(0)
 	write(folder, "config.go", "package kvraft\n\nfunc random_handles() {}\n")
-	huntIn(t, folder, "", "-seeds 30 -shrink=false").exits(1).says("has not returned")
+	huntIn(t, folder, "", "-seeds 30 -tries=0").exits(1).says("has not returned")
 }

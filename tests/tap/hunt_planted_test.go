@@ -19,7 +19,7 @@ func (p plant) isBorneOutBy(f told) bool { return slices.Contains(strings.Fields
 // hunt searches until the first damage.
 func (p plant) hunt(t *testing.T, flags string) (findings []told, summary told) {
 	setenv(t, "KVRAFT_BUG", p.switches)
-	o := tapAsItIs(t, filepath.Join("lab", p.folder), "-hunt -json -failfast -shrink=false "+flags)
+	o := tapAsItIs(t, filepath.Join("lab", p.folder), "-hunt -json -failfast -tries=0 "+flags)
 	findings, summary = o.objects()
 	if summary.Runs == 0 || summary.Verdict == "none" || len(summary.Unwritten) > 0 {
 		t.Fatal(o.output)

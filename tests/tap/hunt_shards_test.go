@@ -94,7 +94,7 @@ func TestAControllerMayKeepItsConfigurationsInAServiceWithRaft(t *testing.T) {
 func TestOnlyAClerkThatAsksAGroupAfterAMoveIsBlamedForThat(t *testing.T) {
 	long(t)
 	t.Parallel()
-	const flags, blame = "-hunt -jobs 1 -seeds 100 -failfast -shrink=false", "to a group that no longer has its shard"
+	const flags, blame = "-hunt -jobs 1 -seeds 100 -failfast -tries=0", "to a group that no longer has its shard"
 	folder := filepath.Join(variant(t), "..", "shardkv1")
 	edit(t, folder, "client.go", "\tfor {\n", "\tfor tries := 0; ; tries++ {\n", "100 * time.Millisecond", "time.Millisecond",
 		"ck.config = ck.sck.Query()", `if next := ck.sck.Query(); next.Num > ck.config.Num && tries > 25 && bug.Is("hangs") {
@@ -140,14 +140,14 @@ func TestACommandThatTheServiceChangesIsNoMistakeOfRaft(t *testing.T) {
 func TestAMistakeOfRaftIsNotBlamedOnAGroup(t *testing.T) {
 	long(t)
 	t.Parallel()
-	huntIn(t, "lab/shardkv1", "log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).says(`"layer":"raft"`).lacks(`"layer":"(service|group)"`)
+	huntIn(t, "lab/shardkv1", "log-not-persisted", "-seeds 30 -tries=0 -json").exits(1).says(`"layer":"raft"`).lacks(`"layer":"(service|group)"`)
 }
 
 // The controller never restarts, so only the Rafts of the groups lose their logs.
 func TestTheRaftOfAGroupIsNotBlamedForAConfiguration(t *testing.T) {
 	long(t)
 	t.Parallel()
-	huntIn(t, "lab/shardkv", "no-balance,log-not-persisted", "-seeds 30 -shrink=false -json").exits(1).
+	huntIn(t, "lab/shardkv", "no-balance,log-not-persisted", "-seeds 30 -tries=0 -json").exits(1).
 		says(`"kind":"unbalanced"`).lacks(`"kind":"unbalanced".*"layer":"raft"`)
 }
 

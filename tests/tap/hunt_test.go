@@ -65,7 +65,7 @@ func TestAFindingIsShrunkToldKeptAndGoneAfterItsFix(t *testing.T) {
 	run(t, ".", given("KVRAFT_LAB"), "check", f.Trace).exits(1).says("index")
 
 	// One other run cannot find it, so the kept run has.
-	again := "-o " + o.file + " -shrink=false -faults crash "
+	again := "-o " + o.file + " -tries=0 -faults crash "
 	huntIn(t, folder, "log-not-persisted", again+"-seed 1000 -seeds 1").exits(1).
 		says(`Finding \d\. Visible failure: two commands at one index\. It is still there\.`, `1\. +0\.\d+ s  S\d becomes the leader`, "course's network can produce")
 	huntIn(t, folder, "", again+"-seeds 2").exits(0).says(`Finding \d may be fixed`, "kept run passes now", "with seed 60", "weak evidence")
@@ -110,7 +110,7 @@ func many() map[int]bool {
 `)
 	var traces []string
 	for _, jobs := range []string{"1", "3"} {
-		o := huntIn(t, folder, "log-not-persisted", "-seeds 40 -faults network,-snapshot -shrink=false -json -jobs "+jobs).exits(1)
+		o := huntIn(t, folder, "log-not-persisted", "-seeds 40 -faults network,-snapshot -tries=0 -json -jobs "+jobs).exits(1)
 		if _, summary := o.objects(); !summary.Repeats {
 			t.Fatal(o.output)
 		}
@@ -131,7 +131,7 @@ func TestAnAccidentEndsOnlyItsRun(t *testing.T) {
 		{"apply-under-lock", "deadlock", ""},
 	} {
 		t.Run(each[0], func(t *testing.T) {
-			o := huntIn(t, "lab/raft", each[0], "-seeds 12 -shrink=false -json").exits(1)
+			o := huntIn(t, "lab/raft", each[0], "-seeds 12 -tries=0 -json").exits(1)
 			f := o.finding(each[1])
 			if _, summary := o.objects(); summary.Runs != 12 || f.At == "" || each[2] != "" && f.At != each[2] {
 				t.Error(o.output)
@@ -149,7 +149,7 @@ func TestAnExitIsNoPanicInTheTrace(t *testing.T) {
 	folder := variant(t)
 	edit(t, folder, "accidents.go", `"os"`, `"syscall"`, "os.Exit(1)", "syscall.Exit(3)")
 	traceOf := func(bug, kind string) outcome {
-		f := huntIn(t, folder, bug, "-seeds 12 -shrink=false -json").exits(1).finding(kind)
+		f := huntIn(t, folder, bug, "-seeds 12 -tries=0 -json").exits(1).finding(kind)
 		return outcome{t: t, file: f.Trace}.trace()
 	}
 	traceOf("exits", "exit").says(`"finding":"exit".*"A server ends the process with the code 3\.`, `"ok":false.*\n$`).lacks("panic").
@@ -158,12 +158,12 @@ func TestAnExitIsNoPanicInTheTrace(t *testing.T) {
 }
 
 func TestAFrequentPanicOrALoopHidesNoOtherFinding(t *testing.T) {
-	o := huntIn(t, "lab/raft", "index-out-of-range,log-not-persisted", "-seeds 60 -shrink=false -json").exits(1)
+	o := huntIn(t, "lab/raft", "index-out-of-range,log-not-persisted", "-seeds 60 -tries=0 -json").exits(1)
 	findings, _ := o.objects()
 	if panics := o.finding("panic"); findings[0].Kind != "conflict" || panics.Hits < 10 || panics.At != placeOf("raft.go", ") at(index") {
 		t.Error(o.output)
 	}
-	o = huntIn(t, "lab/raft", "no-sleep,log-not-persisted", "-seeds 12 -faults crash -shrink=false -json").exits(1)
+	o = huntIn(t, "lab/raft", "no-sleep,log-not-persisted", "-seeds 12 -faults crash -tries=0 -json").exits(1)
 	if findings, _ = o.objects(); !findings[0].Damage || o.finding("spin").Damage {
 		t.Error("damage ranks above a broken rule:", o.output)
 	}
@@ -173,24 +173,24 @@ func TestAnUnfinishedLabIsHuntedWithinWhatIsWritten(t *testing.T) {
 	t.Parallel()
 	huntIn(t, "lab/raft", "no-snapshots,no-persistence", "-seeds 40").exits(0).says("so no server has crashed", "without snapshots", `restarted: +never`, `became leader: +\d`)
 	huntIn(t, "lab/raft", "elections-only,no-persistence", "-seeds 40").exits(0).says("only elections are hunted")
-	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -shrink=false").exits(1).says(`leader of term \d+, too`, "both said that they lead term")
+	huntIn(t, "lab/raft", "elections-only,no-persistence,minority-elects", "-seeds 100 -tries=0").exits(1).says(`leader of term \d+, too`, "both said that they lead term")
 }
 
 // The survey, a run without faults, must not take a part that fails for one that is not written.
 func TestAPartThatFailsAtOnceIsStillHunted(t *testing.T) {
 	t.Parallel()
-	huntIn(t, "lab/raft", "snapshot-drops-suffix", "-seeds 10 -shrink=false").exits(1).lacks("No snapshot was saved")
+	huntIn(t, "lab/raft", "snapshot-drops-suffix", "-seeds 10 -tries=0").exits(1).lacks("No snapshot was saved")
 }
 
 func TestAMajorityOwesProgressWithoutTheOthers(t *testing.T) {
 	t.Parallel()
-	huntIn(t, "lab/raft", "waits-for-all-votes", "-seeds 30 -faults partition -shrink=false").exits(1).says("while a majority was connected")
+	huntIn(t, "lab/raft", "waits-for-all-votes", "-seeds 30 -faults partition -tries=0").exits(1).says("while a majority was connected")
 }
 
 func TestRetriesWithoutEndAreAFindingAndNoLostRun(t *testing.T) {
 	folder := variant(t)
 	edit(t, folder, "replication.go", "rf.refused(peer, reply)", "go rf.replicate(peer)")
-	huntIn(t, folder, "", "-seeds 6 -faults partition -shrink=false").exits(1).says("No progress: requests without end").lacks("runs? could not be checked")
+	huntIn(t, folder, "", "-seeds 6 -faults partition -tries=0").exits(1).says("No progress: requests without end").lacks("runs? could not be checked")
 }
 
 // The hunt itself calls these, and the finding keeps its number when an edit moves its line.
@@ -199,23 +199,23 @@ func TestAPanicInStartOrInAClerkHasItsOwnWordsAndLine(t *testing.T) {
 	raft := variant(t)
 	service := filepath.Join(raft, "..", "kvraft")
 	edit(t, service, "client.go", "ck.number++", `ck.number++; if ck.number > 1 { panic("the Clerk gives up") }`)
-	huntIn(t, service, "", "-seeds 2 -shrink=false").exits(1).says(`panics at client.go:\d+: the Clerk gives up`, "Look at your service")
+	huntIn(t, service, "", "-seeds 2 -tries=0").exits(1).says(`panics at client.go:\d+: the Clerk gives up`, "Look at your service")
 	edit(t, raft, "raft.go", "entry := Entry{", `if leads { panic("full") }; entry := Entry{`)
-	o := huntIn(t, raft, "", "-seeds 2 -shrink=false").exits(1).says("panics at " + placeOf("raft.go", "entry := Entry{") + ": full")
+	o := huntIn(t, raft, "", "-seeds 2 -tries=0").exits(1).says("panics at " + placeOf("raft.go", "entry := Entry{") + ": full")
 	edit(t, raft, "raft.go", "type durable", "\n\ntype durable")
-	huntIn(t, raft, "", "-seeds 2 -shrink=false -o "+o.file).exits(1).says(`Finding 1\. .* It is still there`).lacks("Finding 2|is gone")
+	huntIn(t, raft, "", "-seeds 2 -tries=0 -o "+o.file).exits(1).says(`Finding 1\. .* It is still there`).lacks("Finding 2|is gone")
 }
 
 func TestAFindingNamesTheFaultsThatTheCourseLacks(t *testing.T) {
 	t.Parallel()
-	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -shrink=false").exits(1).
+	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults late-request -tries=0").exits(1).
 		says("has a request that arrives late", "Look at your service").lacks("sent twice|Look at your Raft")
-	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -shrink=false").exits(1).says("sent twice", "has a request that arrives twice")
+	huntIn(t, "lab/kvraft", "duplicates-by-equality", "-seeds 20 -faults duplicate -tries=0").exits(1).says("sent twice", "has a request that arrives twice")
 }
 
 func TestATraceBeginsWithItsRunAndNumbersClerksAsTheStoryDoes(t *testing.T) {
 	t.Parallel()
-	f := huntIn(t, "lab/kvraft", "table-not-in-snapshot", "-seeds 60 -failfast -shrink=false -json").exits(1).finding("twice")
+	f := huntIn(t, "lab/kvraft", "table-not-in-snapshot", "-seeds 60 -failfast -tries=0 -json").exits(1).finding("twice")
 	o := outcome{t: t, file: f.Trace}.trace().says(`^\{"t":\d+,"e":"run"`, "maxraftstate", `"reachedCodes":\["tap-reached-`)
 	for _, call := range regexp.MustCompile(`"e":"call","client":(\d+),.*"op":"append".*"value":"(\w)`).FindAllStringSubmatch(o.says(`"op":"append"`).output, -1) {
 		if call[1][0]-'1' != call[2][0]-'a' {
@@ -231,7 +231,7 @@ func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
 	for _, secrets := range [][2]string{{"", "plum"}, {"plum", "李子"}, {"李子", "quince"}} {
 		setenv(t, "KVRAFT_SEED_SECRET", secrets[0])
 		setenv(t, "KVRAFT_SECRET", secrets[1])
-		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -shrink=false -json").exits(1).lacks("plum|李子|quince")
+		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -tries=0 -json").exits(1).lacks("plum|李子|quince")
 		seeds[o.finding("conflict").Seed] = true
 	}
 	if len(seeds) != 2 {
@@ -301,7 +301,7 @@ func TestAStoredFindingIsStillThere(t *testing.T) {
 			return text[:8] + string(rune('a'-1+must(strconv.Atoi(text[8:]))))
 		})
 		// Without crashes, the search itself cannot find it.
-		huntIn(t, "lab/raft", "log-not-persisted", "-seeds 1 -faults delay -shrink=false -o "+kept).exits(1).
+		huntIn(t, "lab/raft", "log-not-persisted", "-seeds 1 -faults delay -tries=0 -o "+kept).exits(1).
 			says(`Finding 1\. .* It is still there`, same).lacks("is gone")
 	}
 }
@@ -309,7 +309,7 @@ func TestAStoredFindingIsStillThere(t *testing.T) {
 func TestFindingsWithOneCauseAreOneReport(t *testing.T) {
 	t.Parallel()
 	setenv(t, "KVRAFT_BUG", "log-not-persisted")
-	tap(t, "lab/raft", "-hunt -faults crash -seeds 40 -shrink=false").exits(1).says(`Finding 1\..*\nprobable cause: `, `The same cause probably also shows as.*\n    finding \d: .* Trace: `,
+	tap(t, "lab/raft", "-hunt -faults crash -seeds 40 -tries=0").exits(1).says(`Finding 1\..*\nprobable cause: `, `The same cause probably also shows as.*\n    finding \d: .* Trace: `,
 		`runs, \d symptoms, the first`, `\n\d bugs? with \d symptoms in 40 runs`).lacks(`deviation \[|\d findings`)
 }
 
@@ -338,7 +338,7 @@ func TestAFindingOfUnknownCauseHasNoKeyForMerging(t *testing.T) {
 
 func TestEveryByteOfALargeSnapshotIsChecked(t *testing.T) {
 	t.Parallel()
-	huntIn(t, "lab/raft", "snapshot-cut-short", "-seeds 60 -faults snapshot,partition -shrink=false").exits(1).says("whose 256 bytes differ")
+	huntIn(t, "lab/raft", "snapshot-cut-short", "-seeds 60 -faults snapshot,partition -tries=0").exits(1).says("whose 256 bytes differ")
 }
 
 func TestAServiceGetsLargeSnapshotsToo(t *testing.T) {

@@ -178,7 +178,7 @@ func TestTheFirstPlace(t *testing.T) {
 	} {
 		t.Run(each[1], func(t *testing.T) {
 			setenv(t, "KVRAFT_BUG", each[1])
-			o := tapAlone(t, "lab/"+each[0], "-hunt -failfast -shrink=false -jobs 1 -seeds 500").exits(1)
+			o := tapAlone(t, "lab/"+each[0], "-hunt -failfast -tries=0 -jobs 1 -seeds 500").exits(1)
 			trace := must(filepath.Glob(filepath.Join(o.file, "1-*")))[0]
 			run(t, ".", given("KVRAFT_LAB"), "check", "--json", trace).says(each[2], `"places":\[\{"at":"`+each[3]+`"`)
 		})

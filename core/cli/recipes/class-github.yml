@@ -26,7 +26,8 @@ jobs:
           LAB: ${{ inputs.lab }}
           RUNS: ${{ inputs.runs }}
           SHARE: ${{ matrix.shard }}/${{ strategy.job-total }}
-          KVRAFT_SEED_SECRET: ${{ secrets.KVRAFT_SEED_SECRET || secrets.KVRAFT_SECRET }}
+          KVRAFT_SEED_SECRET: ${{ secrets.KVRAFT_SEED_SECRET }}
+          KVRAFT_SECRET: ${{ secrets.KVRAFT_SECRET }} # Its earlier name, so that the hunt can refuse it.
         run: sh class.sh hunted "$LAB" "$SHARE" -seeds "$RUNS"
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7

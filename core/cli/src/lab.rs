@@ -1,8 +1,8 @@
 //! The tests of MIT 6.824's key/value lab on this project's servers, as rows of the table that the
-//! lab prints. The tests themselves are those of [`kvraft_debugger::course`].
+//! lab prints. The tests themselves are those of [`kvraft_sim::course`].
 
-use kvraft_debugger::course::{self, Cost, MAX_RAFT_STATE, Stress};
 use kvraft_sim::check::linearizability::Verdict;
+use kvraft_sim::course::{self, Cost, MAX_RAFT_STATE, Stress};
 use std::fmt;
 use std::hint::black_box;
 use std::sync::{Once, OnceLock};

@@ -62,7 +62,9 @@ func tap(args []string) int {
 	}
 	ctx, stop := interruptible()
 	defer stop()
-	o.secret = takeSecret()
+	if o.secret, err = takeSecret(); err != nil && o.hunt {
+		return o.fail(err)
+	}
 	o.scratch, err = os.MkdirTemp("", "kvraft-tap-")
 	defer os.RemoveAll(o.scratch)
 	if err == nil && o.replayed != nil {

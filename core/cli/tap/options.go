@@ -65,7 +65,7 @@ type options struct {
 	buildFlags, testFlags, cpus   []string
 	vars, skipped                 []string
 
-	hunt, shrinks, wantsJSON bool
+	hunt, wantsJSON bool
 	first, tries             int           // first is the number of the hunt's first run
 	duration                 time.Duration // of the search; it may be unlimited
 	faults, secret           string
@@ -112,16 +112,13 @@ func contains(list []string, name string) bool {
 }
 
 func parseOptions(args []string) (*options, error) {
-	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile(""), shrinks: true, tries: 1200, withSource: true, duration: 30 * time.Second}
+	o := &options{folder: ".", count: 1, jobs: runtime.NumCPU(), run: regexp.MustCompile(""), tries: 1200, withSource: true, duration: 30 * time.Second}
 	for i := 0; i < len(args); i++ {
 		if !strings.HasPrefix(args[i], "-") {
 			o.folder = args[i]
 			continue
 		}
 		name, value, hasValue := strings.Cut(strings.TrimPrefix(strings.TrimLeft(args[i], "-"), "test."), "=")
-		if name == "skip-judge" {
-			name = "skip-checker" // Its earlier spelling keeps working.
-		}
 		if name == "args" {
 			o.testFlags = append(o.testFlags, args[i+1:]...)
 			break
@@ -153,9 +150,6 @@ func parseOptions(args []string) (*options, error) {
 	if !o.hunt {
 		o.seed += o.first
 	}
-	if !o.shrinks {
-		o.tries = 0
-	}
 	if o.replayed != nil || o.seeds > 0 && !o.has("for") {
 		o.duration = unlimited
 	}
@@ -176,25 +170,26 @@ func (o *options) defaultOut() string {
 }
 
 // takeSecret removes the secret from the environment, so that no program of the lab gets it.
-func takeSecret() (secret string) {
-	for _, name := range []string{"KVRAFT_SEED_SECRET", "KVRAFT_SECRET"} {
-		if secret == "" {
-			secret = os.Getenv(name)
-		}
-		os.Unsetenv(name)
+// Its name before 0.1.3 is refused, because a class would otherwise be graded with public seeds.
+func takeSecret() (string, error) {
+	secret, earlier := os.Getenv("KVRAFT_SEED_SECRET"), os.Getenv("KVRAFT_SECRET")
+	os.Unsetenv("KVRAFT_SEED_SECRET")
+	os.Unsetenv("KVRAFT_SECRET")
+	if secret == "" && earlier != "" {
+		return "", fmt.Errorf("KVRAFT_SECRET is no longer read. Rename it to KVRAFT_SEED_SECRET, or unset it")
 	}
-	return secret
+	return secret, nil
 }
 
 // checkHunt refuses the flags that would have no effect.
 func (o *options) checkHunt() error {
 	for _, flag := range o.given {
 		switch name := flag.name; {
-		case among(" for faults shrink tries require seeds seed run skip list count cpu wasm ", name) && o.replayed != nil:
+		case among(" for faults tries require seeds seed run skip list count cpu wasm ", name) && o.replayed != nil:
 			return fmt.Errorf("a replay plays one run as its trace has it; leave out %s", flagName(name))
 		case name == "json" && !o.hunt && (o.wasm || o.list != nil):
 			return errors.New("-json prints the result of runs, and -wasm and -list make none")
-		case among(" for faults shrink tries require ", name) && !o.hunt:
+		case among(" for faults tries require ", name) && !o.hunt:
 			return fmt.Errorf("-%s is a flag of the hunt; add -hunt", name)
 		case name == "wasm" && o.wasm && o.hunt:
 			return errors.New("-wasm builds a file that has the hunt in it; leave out -hunt, and hunt in the page or by kvraft-lab hunt")
@@ -207,7 +202,7 @@ func (o *options) checkHunt() error {
 
 func (o *options) set(name, value string) (err error) {
 	switches := map[string]*bool{"h": &o.help, "help": &o.help, "virtual": &o.virtual, "wasm": &o.wasm, "failfast": &o.failfast,
-		"hunt": &o.hunt, "shrink": &o.shrinks, "json": &o.wantsJSON, "source": &o.withSource}
+		"hunt": &o.hunt, "json": &o.wantsJSON, "source": &o.withSource}
 	counts := map[string]*int{"tries": &o.tries, "seed": &o.seed, "jobs": &o.jobs, "count": &o.count}
 	switch {
 	case switches[name] != nil:

@@ -99,7 +99,7 @@ enum Missing {
     /// The reply is "".
     Empty,
     /// The reply reports that the key is missing, and "" is a value like any other.
-    #[value(name = "reported", alias = "told")]
+    #[value(name = "reported")]
     Told,
 }
 

@@ -10,9 +10,9 @@ use std::process::ExitCode;
 /// Print one number for the trace hashes of each group of seeds. The numbers are equal on all
 /// platforms.
 #[derive(clap::Args)]
-#[command(after_help = "Example:\n  kvraft-lab digest --seeds v4:0..100")]
+#[command(after_help = "Example:\n  kvraft-lab digest --seeds 0..100")]
 pub struct Arguments {
-    /// The seeds from A to before B: v4:0..1000, or 0..1000 of the first version of the search.
+    /// The seeds from A to before B: 0..1000, or v1:0..1000 for an earlier version of the search.
     #[arg(long, value_name = "A..B", value_parser = versioned_seeds, default_value = "0..1000")]
     seeds: (Version, Range<u64>),
     /// The number of seeds in each group.

@@ -39,7 +39,7 @@ pub struct Arguments {
     #[arg(long, value_name = "NAME", value_parser = bug_id)]
     bug: Option<BugId>,
     /// Look for a violation of this property only, such as `election-safety`.
-    #[arg(long = "checker", alias = "judge", value_name = "PROPERTY")]
+    #[arg(long = "checker", value_name = "PROPERTY")]
     #[arg(value_parser = skip::judge, conflicts_with = "judges")]
     judge: Option<Property>,
     #[command(flatten)]
@@ -88,7 +88,7 @@ pub struct Arguments {
     #[arg(long = "call", value_name = "LINE", value_parser = call)]
     calls: Vec<Call>,
     /// Clients get replies, wait for them, and may retry.
-    #[arg(long = "replies", alias = "answers")]
+    #[arg(long = "replies")]
     answers: bool,
     /// A change that a leader is asked for, such as "members 1 2 4". Changes are made in the order
     /// of the options.
@@ -166,9 +166,7 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
     if let Some(file) = &arguments.setup {
         scope.setup = open(file).map_err(|error| (UNREADABLE, error))?.setup;
     }
-    if let Some(revision) =
-        arguments.revision.or(arguments.setup.is_none().then_some(Revision::LATEST))
-    {
+    if let Some(revision) = arguments.revision {
         scope.setup = scope.setup.with_revision(revision);
     }
     let setup = &mut scope.setup;

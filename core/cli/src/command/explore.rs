@@ -26,11 +26,11 @@ use std::{fs, io, panic, process, thread};
 /// problem was found and 1 if one was; 64 for wrong arguments, 65 for a file that cannot be
 /// written.
 #[derive(clap::Args)]
-#[command(after_help = "Examples:\n  kvraft-lab explore --seeds v4:0..1000\n  \
+#[command(after_help = "Examples:\n  kvraft-lab explore --seeds 0..1000\n  \
     kvraft-lab explore --for 10m --out results.json")]
 pub struct Arguments {
-    /// The seeds from A to before B, such as v4:0..1000. Plain numbers belong to the first version
-    /// of the search, which finds less.
+    /// The seeds from A to before B, such as 0..1000. For an earlier version of the search, write
+    /// v1:0..1000.
     #[arg(long, value_name = "A..B", value_parser = versioned_seeds, required_unless_present = "duration")]
     seeds: Option<(Version, Range<u64>)>,
     /// How long to run: 90s, 10m, 8h. With --seeds: at most this long.
@@ -74,9 +74,10 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     if start < end { Ok(start..end) } else { Err(format!("there is no seed in {text}")) }
 }
 
-/// Parses seeds of the search, written as `v4:A..B` or `A..B`.
+/// Parses seeds of the search, written as `v4:A..B`, or as `A..B` for the latest version.
 pub fn versioned_seeds(text: &str) -> Result<(Version, Range<u64>), String> {
     let (version, range) = Version::split(text);
+    let version = version.unwrap_or(Version::LATEST);
     Ok((version, seeds(&range.replace(&format!("..{}", version.prefix()), ".."))?))
 }
 

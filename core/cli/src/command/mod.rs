@@ -17,7 +17,6 @@ mod help;
 mod history;
 mod input;
 mod lab;
-mod legacy;
 mod live;
 mod logs;
 mod merge;
@@ -78,7 +77,6 @@ enum Subcommands {
     Check(check::Arguments),
     Explain(catalogue::Arguments),
     Tap(tap::Arguments),
-    Wasm(legacy::wasm::Arguments),
     Digest(digest::Arguments),
     Schema(schema::Arguments),
     Gallery(gallery::Arguments),
@@ -148,7 +146,6 @@ fn run_verb() -> ExitCode {
             Subcommands::Check(arguments) => check::run(&arguments),
             Subcommands::Explain(arguments) => catalogue::run(&arguments),
             Subcommands::Tap(arguments) => tap::run(&arguments),
-            Subcommands::Wasm(arguments) => legacy::wasm::run(&arguments),
             Subcommands::Digest(arguments) => digest::run(&arguments),
             Subcommands::Schema(arguments) => schema::run(&arguments),
             Subcommands::Gallery(arguments) => gallery::run(&arguments),

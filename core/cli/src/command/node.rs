@@ -1,7 +1,7 @@
 //! `kvraft-lab node`: starters for nodes, and our Raft as one.
 
 use super::explore::bug_id;
-use super::{legacy, printable, say_verbatim, unreadable};
+use super::{printable, say_verbatim, unreadable};
 use kvraft_debugger::node::Witness;
 use kvraft_engine::raft::{BugId, BugSet};
 use kvraft_store::output::{has_failed, note};
@@ -18,9 +18,6 @@ use std::process::ExitCode;
 #[command(after_help = "Example:\n  kvraft-lab node --starter python > raft.py\n  \
     kvraft-lab test --test Hello -- python3 raft.py")]
 pub struct Arguments {
-    // It is first, because it hides all flags up to its own.
-    #[command(flatten)]
-    earlier: legacy::node::Flags,
     /// Print a program to start from.
     #[arg(long, value_name = "LANGUAGE", group = "task")]
     starter: Option<Language>,
@@ -28,7 +25,7 @@ pub struct Arguments {
     #[arg(long, group = "task")]
     serve: bool,
     /// Switch on a bug of the catalogue in the node of `--serve`. May be repeated.
-    #[arg(long, value_name = "ID", value_parser = bug_id, conflicts_with_all = ["program", "starter", "list"])]
+    #[arg(long, value_name = "ID", value_parser = bug_id, conflicts_with = "starter")]
     bug: Vec<BugId>,
 }
 
@@ -77,10 +74,8 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let result = if let Some(language) = arguments.starter {
         say_verbatim(language.starter());
         Ok(ExitCode::SUCCESS)
-    } else if arguments.serve {
-        serve(&arguments.bug)
     } else {
-        arguments.earlier.play().map(ExitCode::from)
+        serve(&arguments.bug)
     };
     result.unwrap_or_else(|error| unreadable(&error))
 }

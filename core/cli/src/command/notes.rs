@@ -2,9 +2,7 @@
 
 use super::findings::{Block, Detail, Reported, Setting, same_cause};
 use super::output::Line;
-use kvraft_debugger::evidence::{
-    self, Analysis, CauseKeys, Evidence, Finding, Harm, Review, Statement,
-};
+use kvraft_debugger::evidence::{self, Analysis, CauseKeys, Evidence, Finding, Harm, Statement};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -132,17 +130,6 @@ impl Notes {
         let gap = self.kinds.first().map(|_| Line::default());
         (0..kinds.len()).filter_map(lines).flatten().chain(gap).collect()
     }
-
-    /// An object for each kind.
-    pub fn in_json(&self) -> Value {
-        let object = |Kind { test, seed, first, line, runs, .. }: &Kind| {
-            json!({
-                "code": first.headline.code, "text": first.headline.sentence.to_string(),
-                "test": test, "seed": seed, "line": line, "at": first.at, "runs": runs,
-            })
-        };
-        self.kinds.iter().map(object).collect()
-    }
 }
 
 /// The block of a note in the first run of a trace. A search keeps no run, so this reads it again.
@@ -150,7 +137,7 @@ fn block_of(note: &Finding, trace: &str) -> Option<(Block, CauseKeys)> {
     let evidence = evidence::read(trace).ok()?;
     let run = evidence.runs.first()?;
     let mut analysis = Analysis::new(&evidence, run);
-    analysis.restrict(&Review { notes: vec![note.clone()], ..Review::default() });
+    analysis.keep_note(note);
     let reported = Reported::new(&evidence, run, &analysis);
     let mut explanations = reported.report.explanations.iter();
     let position = explanations.position(|one| one.finding.headline.code == note.headline.code)?;

@@ -5,9 +5,9 @@ use super::own::replay::{Recorded, commands_for, is_missing_trace};
 use super::own::{self, Subject};
 use super::run::{Shown, open, play, print_trace, save};
 use super::skip::Skip;
-use super::{FOUND, USAGE, complain, say, say_aside, say_lines, unreadable};
+use super::{FOUND, USAGE, complain, say, unreadable};
 use kvraft_engine::raft::BugSet;
-use kvraft_sim::nemesis::{Fault, Finding, Nemesis, Outcome, Seed};
+use kvraft_sim::nemesis::{Fault, Finding, Nemesis, Outcome, Seed, SeedError};
 use kvraft_sim::session::Session;
 use serde_json::json;
 use std::path::PathBuf;
@@ -64,7 +64,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         let recorded = recorded.map_err(with_commands);
         return own::replay::run(what, recorded, subject, skip, arguments.out.as_deref(), *json);
     }
-    let Ok(seed) = arguments.what.parse::<Seed>() else {
+    let seed = arguments.what.parse::<Seed>();
+    if let Err(question @ SeedError::NoVersion(_)) = seed {
+        complain(&with_commands(question.to_string()));
+        return ExitCode::from(USAGE);
+    }
+    let Ok(seed) = seed else {
         if arguments.bug.is_some() {
             complain("--bug is only for a seed; a scenario names its own bugs.");
             return ExitCode::from(USAGE);
@@ -100,13 +105,6 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         return unreadable(&error);
     }
     tell(&nemesis, &outcome, &scenario.to_link(), arguments);
-    if *json {
-        for line in commands() {
-            say_aside(&line);
-        }
-    } else {
-        say_lines(commands());
-    }
     if outcome.finding.is_none() { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
 }
 

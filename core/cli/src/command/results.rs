@@ -27,7 +27,7 @@ pub struct Results {
     pub events: u64,
     /// Real time, in ms. For combined results, the sum.
     pub real_ms: u64,
-    /// One number for the trace hashes of all seeds; see `nemesis::digest`.
+    /// One number for the trace hashes of all seeds; see `Version::digest`.
     pub digest: u64,
     /// The problems found.
     pub findings: Vec<Failure>,

@@ -20,7 +20,7 @@ pub fn analyses(evidence: &Evidence) -> Vec<Analysis> {
 
 /// Whether no judge could check anything.
 fn is_untold(runs: &[Reported<'_>]) -> bool {
-    let mut promises = runs.iter().flat_map(|one| &one.review.promises);
+    let mut promises = runs.iter().flat_map(|one| &one.review.standings);
     promises.all(|(_, standing)| matches!(standing, Standing::Untold(_)))
 }
 
@@ -125,10 +125,10 @@ fn sums(runs: &[Reported<'_>]) -> String {
 fn never_told(runs: &[Reported<'_>], folds: bool) -> Vec<String> {
     let mut reasons: Vec<(&str, Vec<&str>)> = Vec::new();
     for (at, (property, standing)) in
-        runs.last().iter().flat_map(|last| &last.review.promises).enumerate()
+        runs.last().iter().flat_map(|last| &last.review.standings).enumerate()
     {
         if let Standing::Untold(reason) = standing
-            && runs.iter().all(|one| matches!(one.review.promises[at].1, Standing::Untold(_)))
+            && runs.iter().all(|one| matches!(one.review.standings[at].1, Standing::Untold(_)))
         {
             match reasons.iter_mut().find(|(known, _)| *known == reason.english) {
                 Some((_, ids)) => ids.push(property.id()),
@@ -185,7 +185,7 @@ pub fn in_json(name: &str, evidence: &Evidence, runs: &[Reported<'_>]) -> Value 
 }
 
 fn run_in_json(run: &TestRun, review: &Review) -> Value {
-    let promises = review.promises.iter().map(|(property, standing)| {
+    let promises = review.standings.iter().map(|(property, standing)| {
         let standing = match standing {
             Standing::Holds(checks) => json!({ "holds": checks }),
             Standing::Broken(times) => json!({ "broken": times }),

@@ -102,7 +102,7 @@ impl Row<'_> {
     }
 
     fn summary(&self) -> String {
-        let promises = &self.first.review.promises;
+        let promises = &self.first.review.standings;
         let count = |is: fn(&Standing) -> bool| promises.iter().filter(|it| is(&it.1)).count();
         let kept = count(|standing| matches!(standing, Standing::Holds(_)));
         let untold = count(|standing| matches!(standing, Standing::Untold(_)));

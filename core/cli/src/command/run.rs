@@ -8,7 +8,7 @@ use kvraft_engine::encoding::decode;
 use kvraft_engine::raft::BugSet;
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::logs::{Arising, STEPS};
-use kvraft_sim::nemesis::Nemesis;
+use kvraft_sim::nemesis::{Nemesis, SeedError};
 use kvraft_sim::scenario::{Deadline, Scenario, Texts, Trigger, Verdict, given_logs};
 use kvraft_sim::session::{Happened, Session};
 use serde_json::{Value, json};
@@ -86,7 +86,11 @@ fn impossible_start(scenario: &Scenario, text: &str) -> Option<String> {
 
 /// The whole run of a seed of `explore`, or the scenario that [`open`] finds.
 pub fn open_run(what: &str) -> Result<Scenario, String> {
-    let Ok(seed) = what.parse() else { return open(what) };
+    let seed = match what.parse() {
+        Ok(seed) => seed,
+        Err(SeedError::NotASeed) => return open(what),
+        Err(question) => return Err(question.to_string()),
+    };
     let mut nemesis = Nemesis::of(seed, BugSet::NONE);
     let _ = nemesis.run();
     Ok(nemesis.export())
@@ -238,7 +242,7 @@ fn play_with(scenario: Scenario, until: u64, shown: Shown, warning: Option<Strin
 fn print_narration(session: &Session, scenario: &Scenario) {
     let head = [&scenario.title, &scenario.caption].map(|texts| paragraph("", texts)).concat();
     let steps = session.told().iter().flat_map(|told| {
-        paragraph(&format!("{:>6} ms  ", told.tick.0), &scenario.steps[told.step].caption())
+        paragraph(&format!("{:>6} ms  ", told.tick.0), &scenario.steps[told.step].say)
     });
     for lines in [head, steps.collect()].into_iter().filter(|lines| !lines.is_empty()) {
         say_lines(lines);
@@ -302,7 +306,7 @@ fn untaken(session: &Session, scenario: &Scenario) -> Vec<String> {
 
 /// The labels and subjects that name something that does not exist.
 fn missing_things(played: &Session) -> Vec<String> {
-    let has_pictures = |it: &&Arc<Scenario>| it.steps.iter().any(|step| step.show().is_some());
+    let has_pictures = |it: &&Arc<Scenario>| it.steps.iter().any(|step| step.show.is_some());
     let Some(scenario) = played.scenario().filter(has_pictures) else { return Vec::new() };
     // The search moves in time, so it has a session of its own.
     let mut session = Session::play(scenario.clone());

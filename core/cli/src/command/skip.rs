@@ -8,7 +8,7 @@ use kvraft_sim::check::Property;
 pub struct Skip {
     /// Ignore the checker of this property, such as `one-vote`, to see what the other checkers find.
     /// May be repeated.
-    #[arg(long = "skip-checker", alias = "skip-judge", value_name = "ID")]
+    #[arg(long = "skip-checker", value_name = "ID")]
     #[arg(value_parser = judge, value_delimiter = ',')]
     judges: Vec<Property>,
 }

@@ -1,8 +1,6 @@
-//! Warnings about arguments that are valid, but probably not what the user means. Released scripts may
-//! rely on them, so they change nothing.
+//! Warnings about arguments that are valid, but probably not what the user means.
 
 use clap::ArgMatches;
-use kvraft_sim::nemesis::Version;
 
 /// The verbs in which no value means the standard input.
 const OF_SERVERS: [&str; 4] = ["client", "cluster", "restore", "serve"];
@@ -12,7 +10,7 @@ const WRITTEN: [&str; 3] = ["out", "export", "for_ta"];
 
 pub fn of(matches: &ArgMatches) -> Vec<String> {
     let Some((verb, matches)) = matches.subcommand() else { return Vec::new() };
-    [dash(verb, matches), old_search(verb, matches)].into_iter().flatten().collect()
+    dash(verb, matches).into_iter().collect()
 }
 
 fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a str> + use<'a> {
@@ -25,17 +23,5 @@ fn dash(verb: &str, matches: &ArgMatches) -> Option<String> {
     let mut ids = matches.ids().map(clap::Id::as_str).filter(is_literal);
     ids.any(|id| values(matches, id).any(|value| value == "-")).then(|| {
         "`-` is taken as it is here: it does not mean the standard input or output.".to_owned()
-    })
-}
-
-/// Plain seeds belong to the first version of the search, and `v1:` asks for that by name.
-fn old_search(verb: &str, matches: &ArgMatches) -> Option<String> {
-    let seeds = values(matches, "seeds").next().filter(|_| verb == "explore")?;
-    (Version::split(seeds) == (Version::V1, seeds)).then(|| {
-        format!(
-            "These seeds belong to the first version of the search. --seeds {}{seeds} finds more; \
-             --seeds v1:{seeds} runs them without this warning.",
-            Version::LATEST.prefix()
-        )
     })
 }

@@ -45,7 +45,7 @@ impl Reported<'_> {
             "steps": explanation.steps.iter().map(step).collect::<Value>(),
             "cause": cause.as_ref().map(text), "causeCode": cause.as_ref().map(|cause| cause.code),
             "rule": explanation.rule.map(|rule| rule.english),
-            "look": finding.look.english, "suspects": suspects.collect::<Value>(),
+            "look": finding.look().english, "suspects": suspects.collect::<Value>(),
             "places": places.iter().map(|place| self.place_in_json(place)).collect::<Value>(),
             "excerpt": places.first().map(|place| self.excerpt_in_json(&place.at)),
             "again": self.again(), "causeKeys": explanation.cause_keys().0, "report": report,

@@ -7,7 +7,7 @@ use super::review::UNTOLD;
 use super::{FOUND, input, say, say_aside, say_lines};
 use kvraft_debugger::live::{FILE_MAX, Live, Scenario, unknown_field};
 use kvraft_engine::encoding;
-pub use played::{Format, Played, Task};
+pub use played::{Played, Task};
 use std::path::Path;
 
 /// The live runs to make.
@@ -33,10 +33,6 @@ pub fn scenario(id: &str) -> Result<String, String> {
 }
 
 impl Wanted {
-    pub fn is_given(&self) -> bool {
-        self.live.is_some() || !self.scenario.is_empty()
-    }
-
     /// Stops at the first finding. Returns the exit code, the number of runs, and the run whose trace
     /// is kept: that one, or else the first that proves nothing, or else the last.
     pub fn run(
@@ -60,7 +56,7 @@ impl Wanted {
         let is_single = self.live.is_some()
             || task.seeds.end - task.seeds.start == 1
                 && Scenario::ALL.iter().filter(is_wanted).count() == 1;
-        if task.format == Format::Words {
+        if !task.is_quiet {
             say_lines(task.skip.in_words());
         }
         let (mut kept, mut runs): (Option<(u8, Played)>, _) = (None, 0);
@@ -79,7 +75,7 @@ impl Wanted {
         if let Some(out) = task.out {
             std::fs::write(out, &kept.trace)
                 .map_err(|error| format!("{}: {error}", out.display()))?;
-            if task.format == Format::Words && code != FOUND {
+            if !task.is_quiet && code != FOUND {
                 say(&format!("The trace is in {}.", out.display()));
             }
         }

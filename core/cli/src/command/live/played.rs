@@ -5,7 +5,7 @@ use crate::command::skip::Skip;
 use crate::command::{FOUND, review, say, say_lines, show};
 use kvraft_debugger::evidence::{self, GrowingRun, Harm, Standing};
 use kvraft_debugger::live::{Ending, Live};
-use serde_json::{Value, json};
+use serde_json::json;
 use std::ops::Range;
 use std::path::Path;
 
@@ -19,22 +19,8 @@ pub struct Task<'a> {
     pub seeds: Range<u64>,
     pub skip: &'a Skip,
     pub out: Option<&'a Path>,
-    pub format: Format,
-}
-
-/// What is printed of each run.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Format {
-    Words,
-    /// The JSON of `node` and `wasm`.
-    Json,
-    Nothing,
-}
-
-impl Format {
-    pub fn of(is_json: bool) -> Self {
-        if is_json { Self::Json } else { Self::Words }
-    }
+    /// Whether nothing is printed of each run.
+    pub is_quiet: bool,
 }
 
 pub struct Played {
@@ -83,7 +69,7 @@ impl Played {
         let mut analyses = review::analyses(&evidence);
         task.skip.apply(&mut analyses);
         let runs = Reported::all(&evidence, &analyses);
-        let standings = analyses.iter().flat_map(|it| &it.review().promises);
+        let standings = analyses.iter().flat_map(|it| &it.review().standings);
         let held = standings.filter(|(_, standing)| matches!(standing, Standing::Holds(_))).count();
         let ending = self.live.outcome().map(|outcome| outcome.ending);
         let has_gone_wrong = runs.iter().any(Reported::has_gone_wrong);
@@ -97,16 +83,7 @@ impl Played {
         } else {
             0
         };
-        if task.format == Format::Json {
-            let mut object = review::in_json(&self.name(), &evidence, &runs);
-            if !has_gone_wrong {
-                object["verdict"] = ["clean", "failed", "unknown"][usize::from(code)].into();
-            }
-            object["skipped"] = json!(task.skip.ids());
-            self.add_to(&mut object);
-            say(&object.to_string());
-        }
-        if task.format != Format::Words {
+        if task.is_quiet {
             return Ok(code);
         }
         let mut notes = analyses.iter().flat_map(|it| &it.review().notes);
@@ -153,26 +130,5 @@ impl Played {
             Some(why) => (done.at(), format!("{}  <- not done: {}", done.line(), why.sentence)),
         });
         captions.chain(actions).map(|(at, text)| format!("{at:>8} ms  {text}"))
-    }
-
-    fn add_to(&self, object: &mut Value) {
-        let live = &self.live;
-        let actions = live.actions().iter().map(|done| {
-            let refusal = done.refusal.as_ref().map(|why| why.sentence.to_string());
-            json!({ "ms": done.at(), "do": done.line(), "refused": refusal })
-        });
-        let captions = live.captions().iter();
-        let captions =
-            captions.map(|one| json!({ "ms": one.at, "text": one.statement.sentence.to_string() }));
-        object["actions"] = actions.collect();
-        object["link"] = live.link().into();
-        object["remarks"] = json!(self.remarks);
-        if let Some((scenario, outcome)) = live.scenario().zip(live.outcome()) {
-            object["scenario"] = json!({
-                "id": scenario.id, "captions": captions.collect::<Value>(),
-                "outcome": outcome.ending.name(), "code": outcome.statement.code,
-                "text": outcome.statement.sentence.to_string(),
-            });
-        }
     }
 }

@@ -104,7 +104,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 impl Arguments {
     fn continues(&self) -> bool {
-        self.seeds.as_ref().is_none_or(|seeds| seeds.are_new) && secret().is_none()
+        self.seeds.as_ref().is_none_or(|seeds| seeds.are_new) && matches!(secret(), Ok(None))
     }
 
     fn by_tap(&self, tap: &mut Tap) -> Result<u8, String> {
@@ -136,7 +136,7 @@ impl Arguments {
             time: self.time,
             tries: self.tries,
             stops_at_damage: self.failfast,
-            secret: secret(),
+            secret: secret()?,
             ..Plan::default()
         };
         let task = Task {
@@ -208,10 +208,20 @@ pub fn replace(path: &Path, text: &str) -> Result<(), String> {
     write().map_err(|error| format!("{}: {error}", path.display()))
 }
 
-fn secret() -> Option<Box<dyn Fn(u64) -> u64 + Send>> {
-    let secret = SECRET_VARIABLES.iter().filter_map(env::var_os).find(|text| !text.is_empty())?;
-    Some(Box::new(move |number| {
-        let hash = Sha256::digest(format!("{number} {}", secret.display()));
-        u64::from_le_bytes(*hash.first_chunk().expect("it has 32 bytes"))
-    }))
+type SecretSeeds = Box<dyn Fn(u64) -> u64 + Send>;
+
+/// The earlier variable is refused, because a class would otherwise be graded with public seeds.
+fn secret() -> Result<Option<SecretSeeds>, String> {
+    let [name, earlier] = SECRET_VARIABLES;
+    let read = |name| env::var_os(name).filter(|text| !text.is_empty());
+    match read(name) {
+        Some(secret) => Ok(Some(Box::new(move |number| {
+            let hash = Sha256::digest(format!("{number} {}", secret.display()));
+            u64::from_le_bytes(*hash.first_chunk().expect("it has 32 bytes"))
+        }))),
+        None if read(earlier).is_some() => {
+            Err(format!("{earlier} is no longer read. Rename it to {name}, or unset it."))
+        }
+        None => Ok(None),
+    }
 }

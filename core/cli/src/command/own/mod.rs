@@ -12,5 +12,4 @@ mod subject;
 pub mod test;
 pub mod testing;
 
-pub use hunt_report::{Saved, print as print_hunt};
 pub use subject::Subject;

@@ -4,7 +4,7 @@ use super::hunt_report::Saved;
 use super::schema;
 use super::subject::Subject;
 use super::testing::{self, Task};
-use crate::command::live::{self, Format, Wanted};
+use crate::command::live::{self, Wanted};
 use crate::command::program::go::Tap;
 use crate::command::program::{Played, Target};
 use crate::command::say;
@@ -46,13 +46,13 @@ impl Output<'_> {
         seeds: Range<u64>,
     ) -> Result<u8, String> {
         let (start, mut player) = (Instant::now(), target.player()?);
-        let format = if self.is_json { Format::Nothing } else { Format::Words };
+        let is_quiet = self.is_json;
         let task = live::Task {
             module: target.hash(),
             seeds,
             skip: self.skip,
             out: Some(self.out),
-            format,
+            is_quiet,
         };
         let (code, runs, kept) = wanted.run(&task, &mut |live| player.live(live))?;
         if self.is_json {

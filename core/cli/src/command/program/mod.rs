@@ -16,4 +16,4 @@ pub use module::{FUEL, Module};
 pub use nodes::{NodeProgram, waiting_time};
 pub use played::{Played, Shrunk, Trial};
 pub use player::{Player, SECRET_VARIABLES, Target};
-pub use ticket::{SEED_MAX, Ticket};
+pub use ticket::Ticket;

@@ -14,7 +14,7 @@ use kvraft_debugger::hunt::search::{Coverage, Order, Scope, Tally};
 use kvraft_debugger::hunt::{Faults, Finding, Shrinker};
 use kvraft_debugger::live::Live;
 use kvraft_debugger::node::stages::{Check, Checked};
-use kvraft_debugger::node::{AmongOurs, Hunt, LiveNodes, Nodes, Run, Test, failure};
+use kvraft_debugger::node::{AmongOurs, Hunt, LiveNodes, Nodes, OnNodes, Run, Test, failure};
 use kvraft_store::time;
 use std::ffi::OsString;
 use std::path::Path;
@@ -201,9 +201,9 @@ impl NodePlayer<'_> {
     }
 
     fn finish(&mut self, ticket: Ticket, run: Run) -> Played {
-        let Run { failure, trace, virtual_ms, lines, rpcs, .. } = run;
+        let Run { failure, trace, virtual_ms, lines, .. } = run;
         self.cluster.note(failure.as_ref());
-        Played { ticket, trace, failure, virtual_ms, lines, rpcs, ..Played::default() }
+        Played { ticket, trace, failure, virtual_ms, lines, ..Played::default() }
     }
 }
 

@@ -27,7 +27,6 @@ pub struct Played {
     pub failure: Option<Failure>,
     pub virtual_ms: u64,
     pub lines: u64,
-    pub rpcs: u64,
     pub coverage: Option<hunt::search::Coverage>,
     /// The end of each node's stderr, after a run that is reported.
     pub stderr: Vec<String>,

@@ -10,7 +10,7 @@ use kvraft_debugger::hunt::search::{Order, Scope, Tally};
 use kvraft_debugger::live::Live;
 use kvraft_debugger::node::stages::{Check, Checked};
 
-/// The variables from which secret seeds are derived, the first before the second. No program sees them.
+/// The variable from which secret seeds are derived, and its name before 0.1.3. No program sees them.
 pub const SECRET_VARIABLES: [&str; 2] = ["KVRAFT_SEED_SECRET", "KVRAFT_SECRET"];
 
 pub trait Target: Sync {
