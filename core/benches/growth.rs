@@ -12,12 +12,12 @@
 
 use cpu_time::ThreadTime;
 use kvraft_core::check::linearizability::{Ledger, Verdict, check};
-use kvraft_core::evidence::{self, GrowingRun};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::{Operation, Setup};
 use kvraft_core::tape::Tape;
 use kvraft_core::types::{NodeId, Tick};
+use kvraft_debugger::evidence::{self, GrowingRun};
 use stats_alloc::{INSTRUMENTED_SYSTEM, StatsAlloc};
 use std::alloc::System;
 use std::fmt::Write;

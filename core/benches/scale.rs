@@ -9,7 +9,7 @@
 #![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
 #![expect(clippy::cast_precision_loss, reason = "figures for people to read")]
 
-use kvraft_core::nemesis::{Kind, Nemesis};
+use kvraft_core::nemesis::{Kind, Nemesis, Seed, Version};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
@@ -30,7 +30,7 @@ fn swarm() {
     let mut costs: Vec<f64> = (0..200)
         .map(|seed| {
             let start = Instant::now();
-            let outcome = Nemesis::new(seed, BugSet::NONE).run_for(55_000);
+            let outcome = Nemesis::of(Seed::new(Version::V1, seed), BugSet::NONE).run_for(55_000);
             let kind = outcome.finding.map(|finding| finding.kind);
             // If the results of a minute of calls are unknown, the search may run out of steps.
             assert!(matches!(kind, None | Some(Kind::Undecided)), "{kind:?}");

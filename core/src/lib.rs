@@ -19,27 +19,13 @@ that a small cluster can come to; [`nemesis`] makes random trouble, and checks h
 // On docs.rs, each item shows the feature it needs.
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
+#[doc(inline)]
+pub use kvraft_engine::{kv, raft, rng, tape, types};
+
 #[cfg(feature = "lab")]
 #[doc(inline)]
-pub use kvraft_engine::{canon, sentence};
-#[doc(inline)]
-pub use kvraft_engine::{encoding, hash, kv, raft, rng, sorted, table, tape, types};
+pub use kvraft_sim::{check, course, export, history, model, nemesis, scenario, session, sim};
 
 #[cfg(feature = "json")]
 #[doc(inline)]
-pub use kvraft_sim::{challenge, document};
-#[cfg(feature = "lab")]
-#[doc(inline)]
-pub use kvraft_sim::{
-    check, console, export, history, model, nemesis, scenario, session, shrink, sim, trace,
-};
-
-#[cfg(feature = "json")]
-#[doc(hidden)]
-pub use kvraft_debugger::catalogue;
-#[cfg(feature = "lab")]
-#[doc(inline)]
-pub use kvraft_debugger::course;
-#[cfg(feature = "json")]
-#[doc(inline)]
-pub use kvraft_debugger::{evidence, hunt, live, node};
+pub use kvraft_debugger::{live, node};

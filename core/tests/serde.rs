@@ -123,6 +123,7 @@ fn the_forms_are_those_of_the_first_version() {
         voted_for: Some(NodeId(2)),
         snapshot: Some(Arc::new(snapshot())),
         log: requests().to_vec().into(),
+        ..Durable::default()
     };
     let mut found: String = messages().into_iter().map(envelope).map(|one| forms(&one)).collect();
     found.extend(writes().iter().map(forms));

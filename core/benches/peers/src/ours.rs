@@ -2,12 +2,10 @@
 
 use crate::cluster::{Network, Put, Replica};
 use kvraft_core::kv::{
-    Command, Execution, KvConfig, KvEffect, KvInput, KvServer, KvSink, Op, Request,
+    Command, Compaction, Execution, KvEffect, KvInput, KvOptions, KvServer, KvSink, Op, Request,
+    SessionRule,
 };
-use kvraft_core::raft::{
-    BugSet, Config, Durable, Envelope, Input, Membership, Role, Server, Write, WriteId,
-};
-use kvraft_core::rng::Rng;
+use kvraft_core::raft::{Config, Durable, Envelope, Input, Limits, Role, Write, WriteId};
 use kvraft_core::types::{ClientId, EntryId, NodeId, RequestNumber};
 use std::sync::Arc;
 
@@ -89,11 +87,15 @@ impl Replica for Ours {
 
     fn start(id: usize, count: usize) -> Self {
         let node = |id: usize| NodeId(u32::try_from(id + 1).expect("few"));
-        let membership = Membership::new((0..count).map(node));
-        let rng = Rng::new(id as u64);
-        let (bugs, disk) = (BugSet::default(), Durable::default());
-        let raft = Server::new(node(id), membership, config(), bugs, disk, rng);
-        let server = KvServer::start(raft, KvConfig::default()).expect("its snapshot is its own");
+        let founders: Vec<_> = (0..count).map(node).collect();
+        // As the other implementations: no snapshots, no limit for a message, and every session stays.
+        let mut options = KvOptions::default();
+        options.raft = config();
+        options.limits = Limits::default();
+        options.compaction = Compaction::Manual;
+        options.session_rule = Some(SessionRule::KEEP_ALL);
+        let server = KvServer::open(node(id), &founders, Durable::default(), options);
+        let server = server.expect("the options are valid");
         Self { server, done: Done::default() }
     }
 
