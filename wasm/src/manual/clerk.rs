@@ -19,16 +19,13 @@ const OPTIONS: &str = "Clerk's options";
 pub struct ClerkOptions {
     /// The servers to ask, at least one. The Clerk learns of others from their hints.
     pub servers: Vec<u32>,
-    /// The client's id; a random one by default. Without `opens_session`, no other Clerk may ever have
-    /// had it in this cluster: the servers would take a new call for a retry, and not execute it. Random
-    /// ids have 32 bits, so limit the sessions by a `session_rule` if they will see thousands of Clerks.
+    /// The client's id; a random one by default. A Clerk may have the id of an earlier Clerk, but two
+    /// must not use one id at the same time.
     #[tsify(optional)]
     pub id: Option<u32>,
-    /// Whether its first call opens a new session; off by default. Then a program may use the same `id`
-    /// each time that it runs, with servers of release 0.1.7 or later.
-    #[serde(default)]
+    /// Has no effect: every Clerk opens a session.
     #[tsify(optional)]
-    pub opens_session: bool,
+    pub opens_session: Option<bool>,
     /// How long it waits for a reply before it asks another server; 150 by default.
     #[tsify(optional)]
     pub retry_after: Option<u32>,
@@ -82,11 +79,7 @@ impl Clerk {
             give_up_after: options.give_up_after.map(u64::from),
         };
         let servers = distinct(OPTIONS, &options.servers)?;
-        let core = if options.opens_session {
-            kv::Clerk::open(id, &servers, config)
-        } else {
-            kv::Clerk::new(id, servers, config)
-        };
+        let core = kv::Clerk::open(id, &servers, config);
         Ok(Self { core, clock: Clock::default(), effects: Vec::new() })
     }
 
@@ -115,7 +108,7 @@ impl Clerk {
     }
 
     /// Delivers a server's effect of the kind `reply`. A reply to another client or to an earlier
-    /// call is ignored. Throws `client-id-reused` if the reply shows that another Clerk had its id.
+    /// call is ignored. Throws `client-id-reused` if the reply shows that another Clerk uses its id.
     /// The call still returns, and later calls are in a new session.
     pub fn receive(&mut self, reply: &Ts<ServerReply>) -> Result<(), JsValue> {
         let given: ServerReply = read_effect("reply", &reply.js_value())?;
@@ -128,7 +121,8 @@ impl Clerk {
         let was_known = self.core.is_id_reused();
         self.step(ClerkInput::Reply { from, number, reply });
         if self.core.is_id_reused() && !was_known {
-            let why = format!("Another Clerk had the id {}. Leave out the option `id`.", self.id());
+            let why =
+                format!("Another Clerk uses the id {}. Leave out the option `id`.", self.id());
             return Err(LabError::said("client-id-reused", &why).into());
         }
         Ok(())

@@ -23,6 +23,10 @@ pub struct DurableState {
     pub snapshot: Option<SnapshotState>,
     /// The entries after the snapshot, or from index 1 on if there is none.
     pub log: Vec<LogEntry>,
+    /// The option `servers` of the server's first start. A state of a release before 0.2.0 has none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional)]
+    pub founders: Option<Vec<u32>>,
 }
 
 /// A snapshot: the store and its sessions as bytes.
@@ -288,6 +292,7 @@ impl From<DurableState> for Durable<Op> {
             current_term: Term(state.current_term),
             voted_for: state.voted_for.map(NodeId),
             log: state.log.into_iter().map(Into::into).collect(),
+            founders: state.founders.map(founders),
         }
     }
 }
@@ -299,8 +304,13 @@ impl From<&Durable<Op>> for DurableState {
             voted_for: durable.voted_for.map(|server| server.0),
             snapshot: durable.snapshot.as_deref().map(Into::into),
             log: durable.log.iter().map(Into::into).collect(),
+            founders: durable.founders.as_deref().map(|it| Members::from(it).voters),
         }
     }
+}
+
+pub fn founders(servers: Vec<u32>) -> Arc<Membership> {
+    Arc::new(Membership::new(servers.into_iter().map(NodeId)))
 }
 
 /// Refuses a key or value that is longer than the store allows.

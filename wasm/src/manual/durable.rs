@@ -1,14 +1,14 @@
 //! The persistent state of a server, and how its writes change it.
 
 use super::bytes::Form;
-use super::data::DurableState;
-use super::effect::{HardStateWrite, LogWrite, ServerEffect, SnapshotWrite};
+use super::data::{self, DurableState};
+use super::effect::{FoundersWrite, HardStateWrite, LogWrite, ServerEffect, SnapshotWrite};
 use super::read::{Wrong, read, read_effect};
 use crate::convert::{number, to_js};
 use crate::error::LabError;
 use js_sys::Reflect;
 use kvraft_engine::kv::Op;
-use kvraft_engine::raft::{self, Entry, Write, counted_start};
+use kvraft_engine::raft::{self, BadState, Entry, Write, counted_start};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use std::sync::Arc;
 use tsify::Ts;
@@ -32,8 +32,8 @@ impl Durable {
         #[wasm_bindgen(unchecked_optional_param_type = "AnyBytes<DurableState>")] state: &JsValue,
     ) -> Result<Self, JsValue> {
         let state = read::<Option<DurableState>>("state", state)?.unwrap_or_default();
-        check_state(&state).map_err(|wrong| wrong.in_argument("state"))?;
-        Ok(Self { state: state.into(), last_write: None })
+        let state = checked(state).map_err(|wrong| wrong.in_argument("state"))?;
+        Ok(Self { state, last_write: None })
     }
 
     /// Applies an effect whose kind begins with `persist-`, and returns its `id`. Throws
@@ -100,7 +100,13 @@ impl Durable {
                 let index = snapshot.last.index;
                 format!("The snapshot ends at index {index}, but the state has one up to {base}")
             }
-            Write::HardState { .. } | Write::Log { .. } | Write::Snapshot(_) => return None,
+            Write::Founders(new) if self.state.founders.as_ref().is_some_and(|old| old != new) => {
+                "The state has other founders".to_owned()
+            }
+            Write::HardState { .. }
+            | Write::Log { .. }
+            | Write::Snapshot(_)
+            | Write::Founders(_) => return None,
         })
     }
 
@@ -139,31 +145,34 @@ fn read_write(effect: &JsValue) -> Result<(u64, Write<Op>, Option<u64>), LabErro
             let SnapshotWrite { id, snapshot } = read_effect("write", effect)?;
             (id, Write::Snapshot(Arc::new(snapshot.into())), None)
         }
+        Some("persist-founders") => {
+            let FoundersWrite { id, founders } = read_effect("write", effect)?;
+            (id, Write::Founders(data::founders(founders)), None)
+        }
         _ => {
-            let expected = "persist-hard-state, persist-log or persist-snapshot";
+            let expected = "persist-hard-state, persist-log, persist-snapshot or persist-founders";
             return Err(Wrong::instead_of(expected, &kind).in_field("kind").in_argument("write"));
         }
     })
 }
 
-/// Refuses a state that no server has written. For example, if an entry has a later term than the
-/// current one, the driver has lost a write, and the server could vote twice in a term.
-pub fn check_state(state: &DurableState) -> Result<(), Wrong> {
-    let mut latest = state.snapshot.as_ref().map_or(0, |snapshot| snapshot.last.term);
-    for (position, entry) in state.log.iter().enumerate() {
-        if entry.request.is_some() && entry.members.is_some() {
-            let problem = "has both `request` and `members`".to_owned();
-            return Err(Wrong::because(problem).in_item(position).in_field("log"));
-        }
-        if entry.term < latest {
-            let problem = format!("is {}, after an entry of term {latest}", entry.term);
-            return Err(Wrong::because(problem).in_field("term").in_item(position).in_field("log"));
-        }
-        latest = entry.term;
+/// Refuses a state that no server has written.
+pub fn checked(state: DurableState) -> Result<raft::Durable<Op>, Wrong> {
+    let has_both = |entry: &data::LogEntry| entry.request.is_some() && entry.members.is_some();
+    if let Some(position) = state.log.iter().position(has_both) {
+        let problem = "has both `request` and `members`".to_owned();
+        return Err(Wrong::because(problem).in_item(position).in_field("log"));
     }
-    if state.current_term < latest {
-        let problem = format!("is {}, but the last entry has term {latest}", state.current_term);
-        return Err(Wrong::because(problem).in_field("current_term"));
+    let state = raft::Durable::from(state);
+    match state.check() {
+        Ok(()) => Ok(state),
+        Err(BadState::TermDecreases { position, term, before }) => {
+            let problem = format!("is {}, after an entry of term {}", term.0, before.0);
+            Err(Wrong::because(problem).in_field("term").in_item(position).in_field("log"))
+        }
+        Err(BadState::TermBehindLog { current, last }) => {
+            let problem = format!("is {}, but the last entry has term {}", current.0, last.0);
+            Err(Wrong::because(problem).in_field("current_term"))
+        }
     }
-    Ok(())
 }

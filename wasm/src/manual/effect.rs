@@ -1,7 +1,7 @@
 //! What a server asks its driver to do, as plain data.
 
 use super::bytes::Form;
-use super::data::{Id, LogEntry, SnapshotState};
+use super::data::{Id, LogEntry, Members, SnapshotState};
 use super::message::{MessageEnvelope, RaftMessage};
 use super::read::counter;
 use super::reply::ServerReply;
@@ -18,6 +18,7 @@ pub enum ServerEffect {
     PersistHardState(HardStateWrite),
     PersistLog(LogWrite),
     PersistSnapshot(SnapshotWrite),
+    PersistFounders(FoundersWrite),
     /// The store was replaced by a snapshot.
     Restored {
         last: Id,
@@ -42,7 +43,7 @@ pub enum ServerEffect {
     /// An event, in the words of the trace.
     Event {
         text: String,
-        /// True if the operator should read the text, such as for an option that has no effect.
+        /// True if the operator should read the text, such as for a follower that has lost entries.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[tsify(optional)]
         warning: Option<bool>,
@@ -77,6 +78,13 @@ pub struct LogWrite {
 pub struct SnapshotWrite {
     pub id: u64,
     pub snapshot: SnapshotState,
+}
+
+/// Make the option `servers` durable for good, and then call `persisted(id)`. It is written once.
+#[derive(Debug, Deserialize, Serialize, Tsify)]
+pub struct FoundersWrite {
+    pub id: u64,
+    pub founders: Vec<u32>,
 }
 
 impl ServerEffect {
@@ -137,6 +145,10 @@ impl ServerEffect {
             }
             Write::Snapshot(snapshot) => {
                 Self::PersistSnapshot(SnapshotWrite { id, snapshot: (&**snapshot).into() })
+            }
+            Write::Founders(founders) => {
+                let founders = Members::from(&**founders).voters;
+                Self::PersistFounders(FoundersWrite { id, founders })
             }
         }
     }

@@ -60,8 +60,9 @@ pub struct IndexedEntry {
 
 #[wasm_bindgen]
 impl Server {
-    /// Starts or restarts a server with the content of `durable`. Throws `bad-snapshot` for a
-    /// snapshot that cannot be decoded, and `sessions-max-changed` if that option does not fit the log.
+    /// Starts or restarts a server with the content of `durable`. Throws `other-founders` if it first
+    /// started with other `servers`, `bad-snapshot` for a snapshot that cannot be decoded, and
+    /// `sessions-max-changed` if that option does not fit the log.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "AnyBytes<ServerOptions>")] options: &Ts<
@@ -97,7 +98,7 @@ impl Server {
     ) -> Result<(), JsValue> {
         let envelope: MessageEnvelope = read("message", &envelope.js_value())?;
         let input = KvInput::Raft(Input::Receive(envelope.into()));
-        Ok(self.core.try_step(input, &mut self.effects).map_err(stopped)?)
+        Ok(self.core.try_step(input, &mut self.effects).map_err(|it| stopped(&it))?)
     }
 
     /// Delivers a client's request. It is proposed to Raft if this server is leader, and refused
@@ -110,8 +111,8 @@ impl Server {
         Ok(())
     }
 
-    /// Fires its election timer now. A leader has none and does nothing. With `production`, the
-    /// election waits until no leader's lease can rely on this server.
+    /// Fires its election timer now. A leader has none and does nothing. Unless `production` is
+    /// false, the election waits until no leader's lease can rely on this server.
     pub fn election_timeout(&mut self) {
         self.step(Input::ElectionTimeout);
     }
@@ -144,7 +145,7 @@ impl Server {
     }
 
     /// Proposes a session rule, and returns false if this server is not leader. Repeat the call until
-    /// `session_rule()` returns the rule. All servers must have release 0.1.6 or later. Throws
+    /// `session_rule()` returns the rule. Throws
     /// `limit-cannot-end` for a rule without a limit in a cluster that has one.
     pub fn propose_session_rule(&mut self, rule: &Ts<SessionRule>) -> Result<bool, JsValue> {
         let what = "session rule";
@@ -163,8 +164,8 @@ impl Server {
         self.core.session_rule().map(|rule| to_js(&rule.into())).transpose()
     }
 
-    /// Takes a snapshot of the applied state, and removes the log up to there. With the option
-    /// `max_raft_state`, the server does that by itself.
+    /// Takes a snapshot of the applied state, and removes the log up to there. The server also does
+    /// that by itself, see the option `max_raft_state`.
     pub fn compact(&mut self) {
         self.core.step(KvInput::Compact, &mut self.effects);
     }
@@ -279,7 +280,7 @@ impl Server {
     /// A server without peers receives no message, so other inputs must report this error too.
     fn check_log(&self) -> Result<(), JsValue> {
         let error = self.core.error().filter(|it| matches!(it, KvError::AmbiguousEntry { .. }));
-        error.map_or(Ok(()), |error| Err(stopped(error).into()))
+        error.map_or(Ok(()), |error| Err(stopped(&error).into()))
     }
 
     fn take(&mut self, form: Form) -> Result<Vec<Ts<ServerEffect>>, JsValue> {

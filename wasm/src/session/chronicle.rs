@@ -249,6 +249,7 @@ fn raft_facts(event: &Raft) -> Facts {
         | Raft::TransferStarted { .. }
         | Raft::TransferAbandoned { .. }
         | Raft::ChangeAbandoned
+        | Raft::FollowerLostEntries { .. }
         | Raft::Ignored { .. } => Facts::default(),
     }
 }

@@ -8,7 +8,7 @@ use kvraft_engine::kv::Execution;
 use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
 use kvraft_engine::types::NodeId;
 use kvraft_sim::session::Happened;
-use kvraft_sim::sim::{Action, Address, DecodedAction, DiskFault, Event, Loss, MessageId, Summary};
+use kvraft_sim::sim::{Action, Address, DiskFault, Event, Loss, MessageId, Summary};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -22,7 +22,7 @@ pub struct EventView {
     /// sent duplicated delivered dropped | election-started vote-granted vote-refused became-leader
     /// stepped-down appended truncated append-refused committed ignored applied skipped persisted |
     /// pre-vote-started pre-vote-granted pre-vote-refused transfer-started transfer-abandoned quorum-lost
-    /// membership-entered change-abandoned compacted snapshot-installed restored |
+    /// membership-entered change-abandoned follower-lost-entries compacted snapshot-installed restored |
     /// crashed restarted paused resumed cut mended partitioned bridged cut-one-way healed calmed tuned |
     /// held released written disk-full writes-lost | called returned gave-up
     pub kind: String,
@@ -229,6 +229,7 @@ fn kind_of(event: &Event) -> &'static str {
     }
 }
 
+#[expect(clippy::too_many_lines, reason = "a few lines for each event")]
 fn describe_raft(
     view: &mut EventView,
     event: &raft::Event,
@@ -263,6 +264,10 @@ fn describe_raft(
         raft::Event::MembershipEntered { index, ref membership } => {
             view.index = Some(index.0);
             (kind::MEMBERSHIP_ENTERED, membership.is_joint().then_some("joint"))
+        }
+        raft::Event::FollowerLostEntries { follower, acknowledged } => {
+            (view.peer, view.index) = (Some(follower.0), Some(acknowledged.0));
+            (kind::FOLLOWER_LOST_ENTRIES, None)
         }
         raft::Event::ChangeAbandoned => (kind::CHANGE_ABANDONED, None),
         raft::Event::Compacted { last } => {
@@ -383,7 +388,10 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
             set_ends(view, from, to);
             "link"
         }
-        _ if !matches!(action.decoded(), DecodedAction::Plain(_)) => {
+        Action::SetOption(_)
+        | Action::RawRequest(_)
+        | Action::ProposeRule { .. }
+        | Action::Timers(_) => {
             view.server = id(action.server());
             action.verb()
         }
@@ -428,6 +436,7 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
         | Action::AskAgain { .. }
         | Action::Members { .. }
         | Action::Compact(_)
+        | Action::CompactAuto
         | Action::Transfer(_)
         | Action::Isolate(_)
         | Action::Cut(..)

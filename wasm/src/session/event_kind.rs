@@ -10,6 +10,7 @@ kvraft_engine::sentence::listed!(
     pub const BRIDGED: &str = "bridged";
     pub const CALLED: &str = "called";
     pub const CALMED: &str = "calmed";
+    pub const FOLLOWER_LOST_ENTRIES: &str = "follower-lost-entries";
     pub const CHANGE_ABANDONED: &str = "change-abandoned";
     pub const COMMITTED: &str = "committed";
     pub const COMPACTED: &str = "compacted";

@@ -132,7 +132,7 @@ pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
     let mut setup = Setup { servers, members, clients, seed, raft, kv, clerk, ..default };
     if options.seed.is_some() && options.revision.is_none() {
         // The run that this seed had in release 0.1.6.
-        setup.set_revision_of_clerks(Revision::R2);
+        (setup.revision_of_servers, setup.revision_of_clerks) = (Revision::R1, Revision::R2);
         return Ok(setup);
     }
     let number = options.revision.unwrap_or(Revision::LATEST.number());

@@ -7,7 +7,7 @@ use crate::session::argument::{Number, Text, position_or_zero, saturated};
 use crate::session::event::{self, EventView};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
-use kvraft_sim::scenario::{Deadline, Scenario, Step, Texts, Verdict};
+use kvraft_sim::scenario::{Deadline, Scenario, Texts, Verdict};
 use kvraft_sim::session::{
     Branch, BranchId, Difference, Mark, MarkKind, Place, Recorded, Session as Core,
 };
@@ -199,8 +199,8 @@ impl Session {
         let steps = self.core.scenario().map_or(&[][..], |scenario| scenario.steps.as_slice());
         list(self.core.told().iter().map(|told| ToldView {
             tick: number(told.tick.0),
-            say: steps.get(told.step).map_or_else(Texts::new, Step::caption),
-            show: steps.get(told.step).and_then(Step::show).map(str::to_owned),
+            say: steps.get(told.step).map_or_else(Texts::new, |step| step.say.clone()),
+            show: steps.get(told.step).and_then(|step| step.show.clone()),
         }))
     }
 

@@ -1,7 +1,7 @@
 //! The declarations that let TypeScript narrow a result by its `kind` or `verb`.
 //!
-//! The released interfaces such as `EventView` stay as they are, because programs extend them and
-//! make values of them. Methods return the exact types, which are subtypes of those interfaces.
+//! Methods return the exact types. Those are subtypes of interfaces such as `EventView`, which programs
+//! extend and make values of.
 //! `www/test/binding-types.test.ts` compares these declarations with the core's lists and with runs.
 
 use wasm_bindgen::prelude::*;
@@ -13,6 +13,7 @@ export type EventKind =
     | "append-refused" | "appended" | "applied" | "became-leader" | "bridged" | "called"
     | "calmed" | "change-abandoned" | "committed" | "compacted" | "crashed" | "cut"
     | "cut-one-way" | "delivered" | "disk-full" | "dropped" | "duplicated" | "election-started"
+    | "follower-lost-entries"
     | "gave-up" | "healed" | "held" | "ignored" | "membership-entered" | "mended"
     | "partitioned" | "paused" | "persisted" | "pre-vote-granted" | "pre-vote-refused"
     | "pre-vote-started" | "quorum-lost" | "released" | "restarted" | "restored" | "resumed"
@@ -29,11 +30,12 @@ interface KindsWithField {
         | "pre-vote-refused" | "pre-vote-started" | "quorum-lost" | "restarted" | "restored"
         | "resumed" | "skipped" | "snapshot-installed" | "stepped-down" | "transfer-abandoned"
         | "transfer-started" | "truncated" | "vote-granted" | "vote-refused" | "writes-lost"
-        | "written";
+        | "written" | "follower-lost-entries";
     client: "called" | "gave-up" | "returned";
     peer:
         | "append-refused" | "ignored" | "pre-vote-granted" | "pre-vote-refused"
-        | "transfer-abandoned" | "transfer-started" | "vote-granted" | "vote-refused";
+        | "transfer-abandoned" | "transfer-started" | "vote-granted" | "vote-refused"
+        | "follower-lost-entries";
     term:
         | "appended" | "applied" | "became-leader" | "election-started" | "pre-vote-granted"
         | "pre-vote-refused" | "pre-vote-started" | "quorum-lost" | "skipped" | "stepped-down"
@@ -41,7 +43,7 @@ interface KindsWithField {
     index:
         | "append-refused" | "appended" | "applied" | "called" | "committed" | "compacted"
         | "gave-up" | "membership-entered" | "restored" | "returned" | "skipped"
-        | "snapshot-installed" | "truncated" | "writes-lost";
+        | "snapshot-installed" | "truncated" | "writes-lost" | "follower-lost-entries";
     message: "delivered" | "dropped" | "duplicated" | "held" | "released" | "sent";
     tuning: "tuned";
 }

@@ -69,7 +69,8 @@ impl FindingView {
 
 fn read_seed(text: &str) -> Result<Seed, LabError> {
     let (version, number) = Version::split(text);
-    Ok(Seed::new(version, convert::seed(number)?))
+    // Stored results have the seeds of the first version as plain numbers.
+    Ok(Seed::new(version.unwrap_or(Version::V1), convert::seed(number)?))
 }
 
 #[wasm_bindgen]

@@ -8,7 +8,7 @@ use crate::tools::search::HuntScopeView;
 use js_sys::{Function, Reflect};
 use kvraft_debugger::evidence;
 use kvraft_debugger::hunt::{Faults, search};
-use kvraft_debugger::node::{self, AmongOurs, Failure, Hunt, Nodes, Test, failure};
+use kvraft_debugger::node::{self, AmongOurs, Failure, Hunt, Nodes, OnNodes, Test, failure};
 use kvraft_engine::sentence::Sentence;
 use serde::Serialize;
 use std::cell::RefCell;

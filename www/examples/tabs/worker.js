@@ -65,9 +65,8 @@ async function runServer(/** @type {number | undefined} */ id) {
   const disk = await openDisk(`${NAME}-${id}`);
   const durable = new Durable(disk.stored);
   const timing = { election_timeout_min: 500, election_timeout_max: 1000, heartbeat_interval: 100 };
-  // An earlier version of this example has stored clusters without a rule. They need `sessions_max` until they have one.
-  const sessions = { session_rule: { sessions_max: 100 }, sessions_max: 100 };
-  const options = { ...timing, ...sessions, production: true, max_raft_state: 300 };
+  // A small log shows snapshots soon. `sessions_max` is for the logs that the example of release 0.1.5 has stored.
+  const options = { ...timing, max_raft_state: 300, sessions_max: 100 };
   const server = new Server({ id, servers: SERVERS, durable: durable.binary_state(), ...options });
   const [channel, tick] = [new BroadcastChannel(NAME), clockOf(server)];
   /** The messages that wait for a write. @type {{ after: number, envelope: { to: number } }[]} */
@@ -101,10 +100,7 @@ async function runServer(/** @type {number | undefined} */ id) {
     if (to === id) step(() => (envelope ? server.receive(envelope) : server.propose(request)));
   };
   setInterval(() => {
-    // Only a leader accepts the rule, and only a cluster of that earlier version lacks it.
-    step(() => {
-      if (server.session_rule() === undefined) server.propose_session_rule(sessions.session_rule);
-    });
+    step();
     const [role, term, leader, committed] = [server.role(), server.term(), server.leader(), server.commit_index()];
     const store = server.keys().map((key) => [key, server.read_local(key)]);
     postMessage({ view: { id, role, term, leader, committed, store, log: server.log() } });

@@ -4,7 +4,7 @@ use super::command::CommandView;
 use super::numbers::{id, party};
 use crate::convert::number;
 use kvraft_engine::types::Tick;
-use kvraft_sim::sim::{Action, DecodedAction, Work};
+use kvraft_sim::sim::{Action, Work};
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -81,32 +81,28 @@ pub(crate) fn action(tick: Tick, action: &Action) -> ActionView {
     }
 }
 
-#[expect(clippy::wildcard_enum_match_arm, reason = "other actions set no value")]
 pub(crate) fn tuning(action: &Action) -> TuningView {
     let mut view =
         TuningView { verb: action.verb(), server: id(action.server()), ..TuningView::default() };
     if let Some((from, to)) = action.link() {
         (view.from, view.to) = (Some(party(from)), Some(party(to)));
     }
-    match action.decoded() {
-        DecodedAction::Plain(plain) => set_plain_values(&mut view, plain),
-        DecodedAction::Option(change) => {
-            view.option = Some(change.name());
-            view.word = change.word();
-            view.value = view.word.is_none().then_some(number(change.value));
-        }
-        DecodedAction::Request(request) => view.value = Some(request.client.0.into()),
-        DecodedAction::Sessions { limit: value, .. } | DecodedAction::Timers(value) => {
-            view.value = Some(number(value));
-        }
-        _ => {}
-    }
+    set_values(&mut view, action);
     view
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "other actions set no value")]
-fn set_plain_values(view: &mut TuningView, action: &Action) {
+fn set_values(view: &mut TuningView, action: &Action) {
     match *action {
+        Action::SetOption(change) => {
+            view.option = Some(change.name());
+            view.word = change.word();
+            view.value = view.word.is_none().then_some(number(change.value));
+        }
+        Action::RawRequest(request) => view.value = Some(request.client.0.into()),
+        Action::ProposeRule { limit: value, .. } | Action::Timers(value) => {
+            view.value = Some(number(value));
+        }
         Action::Delay { min, max, .. }
         | Action::DiskLatency { min, max, .. }
         | Action::Work { work: Work { think: (min, max), .. }, .. } => {

@@ -268,6 +268,7 @@ fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> [u64; 4] {
         raft::Write::Snapshot(snapshot) => {
             [2, snapshot.last.index.0, snapshot.data.len() as u64, due]
         }
+        raft::Write::Founders(_) => unreachable!("the simulator keeps the founders in its setup"),
     }
 }
 

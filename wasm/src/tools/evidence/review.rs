@@ -96,7 +96,7 @@ impl ReviewView {
         };
         let findings = review.violations.iter().chain(&review.notes);
         Self {
-            promises: review.promises.iter().map(promise).collect(),
+            promises: review.standings.iter().map(promise).collect(),
             findings: findings.map(|finding| DiagnosisView::new(file, run, finding)).collect(),
             stories: Vec::new(),
             is_of_nodes: file.is_of_nodes(run),
@@ -108,7 +108,7 @@ impl ReviewView {
 
 impl DiagnosisView {
     pub(super) fn new(file: &Evidence, run: &TestRun, finding: &Finding) -> Self {
-        let causes = finding.causes.iter().map(|suspect| CauseView {
+        let causes = finding.suspects().map(|suspect| CauseView {
             title: (&suspect.cause.title).into(),
             shape: suspect.cause.shape,
             ruled_out: suspect.ruled_out.map(PhraseView::from),
@@ -129,7 +129,7 @@ impl DiagnosisView {
             server: finding.server.map(|server| server.0),
             headline: (&finding.headline).into(),
             clue: finding.clue.as_ref().map(PhraseView::from),
-            look: finding.look.into(),
+            look: finding.look().into(),
             at: finding.at.clone(),
             proof: finding.proof.iter().map(|&(record, word)| (record, word.into())).collect(),
             lines: finding
