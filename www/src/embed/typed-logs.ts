@@ -13,11 +13,11 @@ export interface TypedLogs {
 export function typedLogs(file: string, options: FigureOptions, answers: Answers): TypedLogs {
   const { hasServers, servers, seed, revision, plain } = options;
   const { premises } = answers.read(file);
-  // A seed keeps the run that it has always had.
-  const isFirst =
-    plain === undefined && (revision === FIRST_REVISION || (revision === undefined && seed !== undefined));
-  const needsLatest = !isFirst && (premises.is_size_stated || 0 < premises.down.length);
-  const keys = { ...(JSON.parse(file) as object), ...(needsLatest && { revision: NOTES_REVISION }) };
+  const isFirst = plain === undefined && revision === FIRST_REVISION;
+  // Stored notes have played such logs in that revision, unless they give a seed.
+  const isOfNotes = !isFirst && (plain !== undefined || seed === undefined);
+  const needsRevision = isOfNotes && (premises.is_size_stated || 0 < premises.down.length);
+  const keys = { ...(JSON.parse(file) as object), ...(needsRevision && { revision: NOTES_REVISION }) };
   const asTyped = (...problems: readonly Problem[]): TypedLogs => ({ file: JSON.stringify(keys), problems });
   if (!hasServers || (servers === premises.servers && isFirst)) return asTyped();
   const attribute = { name: 'servers', value: String(servers) } as const;

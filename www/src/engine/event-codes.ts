@@ -63,6 +63,7 @@ const UNNUMBERED = {
   'pre-vote-refused': { weight: 2 },
   'transfer-started': { weight: 4, byHand: true },
   'transfer-abandoned': { weight: 4 },
+  'follower-lost-entries': { weight: 4 },
   'change-abandoned': { weight: 4 },
   ignored: { weight: 1 },
   skipped: { weight: 3 },

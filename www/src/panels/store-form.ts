@@ -88,7 +88,7 @@ export class KvraftStoreForm extends Translated {
   }
 
   protected override updated(changed: PropertyValues<this>): void {
-    if (changed.has('key') && this.key !== undefined) this.#field('key').value = this.key;
+    if (changed.has('key') && this.key !== undefined) this.#field('key').value = this.values?.key ?? this.key;
     if (!changed.has('values') || this.values === undefined) return;
     for (const name of ['key', 'value'] as const) this.#field(name).value = this.values[name];
   }

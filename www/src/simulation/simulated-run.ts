@@ -244,7 +244,7 @@ export class SimulatedRun implements Simulation, Branching {
     return this.#opened?.key;
   }
   set key(key: string | undefined) {
-    if (this.#opened === undefined) return;
+    if (this.#opened === undefined || key === this.#opened.key) return;
     this.#opened.key = key;
     this.#opened.form.key = key ?? this.#opened.form.key;
   }

@@ -19,7 +19,7 @@ function aboutTypedLogs({ origin, start, language }: SimulatedRun): readonly str
   if (answers === undefined || origin.kind !== 'file' || !/"logs"\s*:\s*"/.test(origin.json)) return [];
   const premises = premisesOfFiles.get(origin) ?? answers.read(origin.json).premises;
   premisesOfFiles.set(origin, premises);
-  const isFirst = (start.revision ?? FIRST_REVISION) === FIRST_REVISION;
+  const isFirst = (JSON.parse(origin.json) as { readonly revision?: unknown }).revision === FIRST_REVISION;
   return [...(isFirst ? unplayedText(premises, start.servers, language) : []), ...unusedText(premises, language)];
 }
 

@@ -28,6 +28,7 @@ export const story = {
   'say.membership-entered': 'From entry {index} on, {s} uses the new membership: {members}.',
   'say.membership-entered.joint':
     'From entry {index} on, {s} uses both memberships: {members}. Each needs its own majority.',
+  'say.follower-lost-entries': '{s} notices that {p} has lost entries that it had acknowledged, and sends them again.',
   'say.change-abandoned': '{s} abandons the membership change: the new server did not catch up.',
   'say.compacted': '{s} takes a snapshot: entries up to {index} are removed from its log.',
   'say.snapshot-installed': '{s} installs a snapshot that covers entries up to {index}.',

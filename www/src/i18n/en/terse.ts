@@ -12,6 +12,7 @@ export const terse = {
   'terse.transfer-started': '{s} → {p}: TimeoutNow when caught up',
   'terse.transfer-abandoned': '{s}: transfer to {p} timed out',
   'terse.membership-entered': '{s}: members from {index} on = {members}',
+  'terse.follower-lost-entries': '{s}: {p} has lost entries',
   'terse.change-abandoned': '{s}: catch-up failed, change abandoned',
   'terse.appended': '{s}: log += {index}',
   'terse.truncated': '{s}: log truncated from {index} on',

@@ -20,6 +20,7 @@ export const why = {
     'A leader isolated from the majority can commit nothing; when it steps down, its clients look for the new leader. Dissertation §6.2.',
   'why.membership-entered':
     'A server uses the newest membership in its log, committed or not. During a change, old and new members must agree separately, so that no two majorities decide without each other. Raft paper §6, dissertation §4.',
+  'why.follower-lost-entries': 'Raft assumes that a disk keeps what it has stored. The leader can send the entries again, but cannot restore a forgotten vote.',
   'why.change-abandoned':
     'A new server first receives the log without having a vote. One that is too slow, or down, would only hold up the cluster. Dissertation §4.2.1.',
   'why.compacted':

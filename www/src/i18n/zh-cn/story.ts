@@ -25,6 +25,7 @@ export const story: Readonly<Record<keyof typeof english, string>> = {
   'say.membership-entered': '{s} 从条目 {index} 起采用新的成员：{members}。',
   'say.membership-entered.joint':
     '{s} 从条目 {index} 起同时采用新旧成员：{members}。两边都要有各自的多数派。',
+  'say.follower-lost-entries': '{s} 发现 {p} 丢失了已确认的条目，于是重新发送。',
   'say.change-abandoned': '{s} 放弃成员变更：新成员没有追上。',
   'say.compacted': '{s} 做了快照：直到 {index} 的条目从它的日志中删除。',
   'say.snapshot-installed': '{s} 安装了快照，它涵盖直到 {index} 的条目。',

@@ -13,6 +13,7 @@ export const terse: Readonly<Record<keyof typeof english, string>> = {
   'terse.transfer-started': '{s} → {p}：追上后 TimeoutNow',
   'terse.transfer-abandoned': '{s}：向 {p} 转移领导权超时',
   'terse.membership-entered': '{s}：自 {index} 起成员 = {members}',
+  'terse.follower-lost-entries': '{s}：{p} 丢失了条目',
   'terse.change-abandoned': '{s}：未能追上，放弃变更',
   'terse.appended': '{s}：日志 += {index}',
   'terse.truncated': '{s}：日志自 {index} 起截断',

@@ -18,6 +18,7 @@ export const why: Readonly<Record<keyof typeof english, string>> = {
   'why.quorum-lost': '与多数派隔离的领导者什么也提交不了；它变为跟随者，客户端就会去找新的领导者。博士论文 §6.2。',
   'why.membership-entered':
     '服务器使用自己日志中最新的成员配置，无论是否已提交。变更期间新旧成员必须分别同意，因此不会有两个多数派各自做主。Raft 论文 §6、博士论文 §4。',
+  'why.follower-lost-entries': 'Raft 假定磁盘不会丢失已保存的内容。领导者可以重发条目，但无法恢复被遗忘的投票。',
   'why.change-abandoned': '新成员先接收日志，没有投票权。太慢或已宕机的新成员只会拖住整个集群。博士论文 §4.2.1。',
   'why.compacted':
     '已应用的条目的效果都在键值表里，所以键值表的副本可以代替它们。每台服务器各自做快照（snapshot）。Raft 论文 §7。',
