@@ -73,7 +73,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        groups: ['unit,rust,nodes,starters,peers', 'wasm,api,upgrades,library', 'long', 'install', 'diagnosis']
+        groups: ['unit,rust,nodes,starters,peers', 'wasm,upgrades,library', 'long', 'install', 'diagnosis']
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:

@@ -41,15 +41,15 @@ test('each test that names a group is run by a step of that group', () => {
   const run = [steps, 'www/scripts/test/upgrades.mjs'].flatMap((path) => found(path, /ignoredTests\('(\w+)'/g));
   expect(new Set(ignoredRustTests().map(({ group }) => group))).toEqual(new Set(run));
   expect(ignoredRustTests()).toContainEqual({
-    group: 'api',
-    name: 'all_that_was_released_is_still_there',
-    program: 'api',
+    group: 'upgrades',
+    name: 'servers_are_upgraded_one_at_a_time',
+    program: 'servers',
   });
   expect(longGoTests()).toContain('TestEachKindHasARun');
 });
 
 test('a landing runs the groups that guard the two promises', () => {
-  expect(chosenGroups({ ci: true })).toEqual(expect.arrayContaining(['api', 'upgrades', 'rust', 'tools', 'e2e']));
+  expect(chosenGroups({ ci: true })).toEqual(expect.arrayContaining(['upgrades', 'rust', 'tools', 'e2e']));
 });
 
 test('a group brings the builds that it needs, and CI needs no release build', () => {

@@ -1,11 +1,11 @@
-//! The cost of `kvraft-replica` beside releases 0.1.4 to 0.1.6, on Linux. Each measurement has its own
-//! process. Run `npm --prefix www test -- --only=upgrades` once, which fetches them, and then `cargo bench`
+//! The cost of `kvraft-replica` beside the last release, on Linux. Each measurement has its own
+//! process. Run `npm --prefix www test -- --only=upgrades` once, which fetches it, and then `cargo bench`
 //! in this folder. `-- commands` or `-- snapshots` runs one half.
 
 #[path = "../src/jobs.rs"]
 mod jobs;
 
-use jobs::{Jobs, address, comparing, new, old, port, with_fitness};
+use jobs::{Jobs, address, new, old, port};
 use std::path::Path;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -85,12 +85,10 @@ macro_rules! measure {
 }
 
 measure!(measure_old, old);
-measure!(measure_comparing, comparing);
-measure!(measure_with_fitness, with_fitness);
 measure!(measure_new, new);
 
-/// The medians of the figures of 0.1.4, 0.1.5, 0.1.6 and today, which take turns.
-fn paired(kind: &str, number: u64, rounds: usize) -> [Vec<f64>; 4] {
+/// The medians of the figures of the last release and of today, which take turns.
+fn paired(kind: &str, number: u64, rounds: usize) -> [Vec<f64>; 2] {
     let run = |release: &str| -> Vec<f64> {
         let folder = env::temp_dir().join(format!("kvraft-bench-{}", std::process::id()));
         fs::create_dir(&folder).expect("it is new");
@@ -104,14 +102,13 @@ fn paired(kind: &str, number: u64, rounds: usize) -> [Vec<f64>; 4] {
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
         String::from_utf8_lossy(&output.stdout).lines().flat_map(str::parse).collect()
     };
-    let all: Vec<_> =
-        (0..rounds).map(|_| ["old", "comparing", "with_fitness", "new"].map(run)).collect();
+    let all: Vec<_> = (0..rounds).map(|_| ["old", "new"].map(run)).collect();
     let median = |release: usize, at: usize| {
         let mut figures: Vec<f64> = all.iter().map(|round| round[release][at]).collect();
         figures.sort_by(f64::total_cmp);
         figures[rounds / 2]
     };
-    [0, 1, 2, 3].map(|release| (0..all[0][0].len()).map(|at| median(release, at)).collect())
+    [0, 1].map(|release| (0..all[0][0].len()).map(|at| median(release, at)).collect())
 }
 
 #[tokio::main(flavor = "current_thread")]
@@ -121,8 +118,6 @@ async fn main() {
         let (number, folder) = (number.parse().expect("it is a number"), Path::new("."));
         let figures = match release.as_str() {
             "old" => measure_old(kind, number, folder).await,
-            "comparing" => measure_comparing(kind, number, folder).await,
-            "with_fitness" => measure_with_fitness(kind, number, folder).await,
             _ => measure_new(kind, number, folder).await,
         };
         figures.iter().for_each(|figure| println!("{figure}"));
@@ -131,20 +126,19 @@ async fn main() {
     let is_wanted = |half: &str| arguments.iter().all(|it| it == half);
     if is_wanted("commands") {
         for (kind, callers) in [("local", 1), ("local", 32), ("remote", 32)] {
-            let [old, comparing, with_fitness, new] =
-                paired(kind, callers, ROUNDS).map(|figures| figures[0]);
+            let [old, new] = paired(kind, callers, ROUNDS).map(|figures| figures[0]);
             println!(
-                "{callers} {kind} callers, µs of CPU for a command: {old:.1}, {comparing:.1}, {with_fitness:.1}, now {new:.1} ({:.2} of 0.1.6)",
-                new / with_fitness
+                "{callers} {kind} callers, µs of CPU for a command: {old:.1}, now {new:.1} ({:.2})",
+                new / old
             );
         }
     }
     if is_wanted("snapshots") {
         for jobs in [100_000, 1_000_000] {
-            println!("{jobs} jobs take {:.0} MiB", paired("state", jobs, 1)[3][0]);
-            let [old, comparing, with_fitness, new] = paired("snapshots", jobs, 1);
+            println!("{jobs} jobs take {:.0} MiB", paired("state", jobs, 1)[1][0]);
+            let [old, new] = paired("snapshots", jobs, 1);
             println!(
-                "  peak MiB; ms of a backup, of its copy, of the longest later pause: {old:.0?}, {comparing:.0?}, {with_fitness:.0?}, now {new:.0?}"
+                "  peak MiB; ms of a backup, of its copy, of the longest later pause: {old:.0?}, now {new:.0?}"
             );
         }
     }

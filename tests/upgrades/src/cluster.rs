@@ -46,8 +46,6 @@ pub struct Cluster {
     pub faults: Faults,
     pub nodes: BTreeMap<NodeId, Node>,
     pub history: Vec<Call>,
-    /// The requests that some server has executed, by the index of their entry.
-    pub executed: BTreeMap<LogIndex, Op>,
     /// By id: the Clerk, and the position of its running call in the history.
     clients: Vec<(Box<dyn Clerk>, Option<usize>)>,
     now: u64,
@@ -66,7 +64,6 @@ impl Cluster {
             faults: Faults::default(),
             nodes: BTreeMap::new(),
             history: Vec::new(),
-            executed: BTreeMap::new(),
             clients: Vec::new(),
             now: 0,
             rng: Rng::new(seed),
@@ -162,10 +159,7 @@ impl Cluster {
                         ClerkInput::Reply { from: id, number, reply },
                     ));
                 }
-                Output::State(index, digest, executed) => {
-                    self.executed.extend(executed.map(|request| (index, request)));
-                    self.compare(id, index, digest);
-                }
+                Output::State(index, digest) => self.compare(id, index, digest),
             }
         }
         let Node { held, saved, .. } = self.node(id);
@@ -181,11 +175,6 @@ impl Cluster {
         for id in self.ids() {
             self.give(id, Input::Rule(rule));
         }
-    }
-
-    /// Whether a server's snapshot has a session rule.
-    pub fn has_stored_rule(&self, id: NodeId) -> bool {
-        self.nodes[&id].disk.snapshot.as_ref().is_some_and(|it| it.data.starts_with(b"KV2"))
     }
 
     /// The error of a server that has stopped.

@@ -1,4 +1,4 @@
-//! One state machine for `kvraft-replica` of releases 0.1.4 to 0.1.6, and of today.
+//! One state machine for `kvraft-replica` of the last release, and of today.
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
@@ -68,9 +68,7 @@ macro_rules! release {
     };
 }
 
-release!(old, replica_4);
-release!(comparing, replica_5);
-release!(with_fitness, replica_6);
+release!(old, last_replica);
 release!(new, kvraft_replica);
 
 pub fn port() -> std::net::TcpListener {

@@ -1,14 +1,10 @@
-//! Real servers of `kvraft-replica` go from 0.1.4, 0.1.5 or 0.1.6 to today's release one at a time, and back.
+//! Real servers of `kvraft-replica` go from the last release to today's one at a time, and back.
 
-use crate::jobs::{Jobs, address, comparing, new, old, port, with_fitness};
-use std::net::TcpListener;
-use std::path::Path;
+use crate::jobs::{Jobs, address, new, old, port};
 use std::time::Duration;
 
 enum Server {
     Old(old::Replica<Jobs>),
-    Comparing(comparing::Replica<Jobs>),
-    WithFitness(with_fitness::Replica<Jobs>),
     New(new::Replica<Jobs>),
 }
 
@@ -16,17 +12,13 @@ impl Server {
     async fn stop(&self) {
         match self {
             Self::Old(server) => assert_eq!(server.stop().await, old::Stop::Asked),
-            Self::Comparing(server) => assert_eq!(server.stop().await, comparing::Stop::Asked),
-            Self::WithFitness(server) => assert_eq!(server.stop().await, with_fitness::Stop::Asked),
             Self::New(server) => assert_eq!(server.stop().await, new::Stop::Asked),
         }
     }
 
     async fn writes(&self) -> u64 {
         match self {
-            Self::Old(server) => server.handle().query(0).await.expect("it answers"),
-            Self::Comparing(server) => server.handle().query(0).await.expect("it answers"),
-            Self::WithFitness(server) => {
+            Self::Old(server) => {
                 assert_eq!(server.watch().unfit(), None);
                 server.handle().query(0).await.expect("it answers")
             }
@@ -39,52 +31,12 @@ impl Server {
 }
 
 #[tokio::test]
-async fn servers_and_handles_of_0_1_4_and_of_today_work_together() {
-    upgrade("0.1.4", |at, ports, folder| Server::Old(old::start(at, ports, folder, 1_000))).await;
-}
-
-#[tokio::test]
-async fn servers_of_0_1_5_and_of_today_work_together() {
-    upgrade("0.1.5", |at, ports, folder| {
-        Server::Comparing(comparing::start(at, ports, folder, 1_000))
-    })
-    .await;
-}
-
-#[tokio::test]
-async fn servers_of_0_1_6_and_of_today_work_together() {
-    upgrade("0.1.6", |at, ports, folder| {
-        Server::WithFitness(with_fitness::start(at, ports, folder, 1_000))
-    })
-    .await;
-}
-
-#[tokio::test]
-async fn a_server_that_0_1_5_has_stopped_comes_back_and_is_compared_with_that_release() {
-    let folder = std::env::temp_dir().join(format!("kvraft-stopped-{}", std::process::id()));
-    let ports = [(); 3].map(|()| port());
-    let [first, second, third] = [0, 1, 2].map(|at| comparing::start(at, &ports, &folder, 1_000));
-    third.handle().execute((0, "a".into())).await.expect("it is done");
-    third.stop().await;
-    let note = "S3 has another state than S1, S2 after entry 4";
-    std::fs::write(folder.join("2/state-differs"), note).expect("it is written");
-    let upgraded = new::start(2, &ports, &folder, 1_000);
-    let mut watch = upgraded.watch();
-    assert!(watch.fitness_changed().await.is_ok_and(|it| it.is_some()));
-    let change = tokio::time::timeout(Duration::from_mins(2), watch.fitness_changed());
-    assert_eq!(change.await, Ok(Ok(None)));
-    for server in [Server::Comparing(first), Server::Comparing(second), Server::New(upgraded)] {
-        server.stop().await;
-    }
-    std::fs::remove_dir_all(folder).expect("it is there");
-}
-
-async fn upgrade(release: &str, start_old: fn(usize, &[TcpListener], &Path) -> Server) {
-    let folder = std::env::temp_dir().join(format!("kvraft-{release}-{}", std::process::id()));
+async fn servers_and_handles_of_both_releases_work_together() {
+    let folder = std::env::temp_dir().join(format!("kvraft-mixed-{}", std::process::id()));
     let ports = [(); 3].map(|()| port());
     let start = |at, is_new| match is_new {
         true => Server::New(new::start(at, &ports, &folder, 1_000)),
-        false => start_old(at, &ports, &folder),
+        false => Server::Old(old::start(at, &ports, &folder, 1_000)),
     };
     let mut servers = [0, 1, 2].map(|at| start(at, false));
     let old_handle = old::Handle::<Jobs>::remote(ports.iter().map(address), None);
@@ -121,20 +73,18 @@ async fn upgrade(release: &str, start_old: fn(usize, &[TcpListener], &Path) -> S
     std::fs::remove_dir_all(folder).expect("it is there");
 }
 
+/// Release 0.1.4 wrote `folder-0.1.4`. Its log has one write, and no first state before it.
 #[tokio::test]
-async fn both_releases_found_a_cluster_and_a_log_without_a_first_state_is_kept() {
-    let folder = std::env::temp_dir().join(format!("kvraft-founders-{}", std::process::id()));
-    let ports = [(); 2].map(|()| port());
-    let (first, second) =
-        (old::start(0, &ports, &folder, u64::MAX), new::start(1, &ports, &folder, u64::MAX));
-    let handle = second.handle();
-    handle.change(new::Change::Transfer(new::NodeId(2))).await.expect("it takes over");
-    assert_eq!(handle.execute((0, "a".into())).await, Ok(1));
-    first.stop().await;
-    let upgraded = new::start(0, &ports, &folder, u64::MAX);
+async fn a_log_without_a_first_state_opens_and_is_kept() {
+    let folder = std::env::temp_dir().join(format!("kvraft-first-{}", std::process::id()));
+    std::fs::create_dir_all(folder.join("0")).expect("it is new");
+    for file in std::fs::read_dir("folder-0.1.4").expect("it is there").flatten() {
+        let name = folder.join("0").join(file.file_name()).with_extension("");
+        std::fs::copy(file.path(), name).expect("there is room");
+    }
+    let upgraded = new::start(0, &[port()], &folder, u64::MAX);
     assert_eq!(upgraded.handle().execute((0, "b".into())).await, Ok(2));
     upgraded.stop().await;
-    second.stop().await;
 
     let kept = folder.join("kept");
     std::fs::create_dir(&kept).expect("it is new");

@@ -19,33 +19,49 @@ console.log(new Error() instanceof LabError, null instanceof LabError);
 await init();
 try { new Server({}); } catch (error) { console.log(error instanceof LabError, error instanceof OfAll); }`;
 
-/** @returns {Promise<import('./outcome.mjs').Outcome>} */
+/** @typedef {[what: string, found: string, expected: string]} Check */
+
 export async function tryBindings() {
+  return compare(await inProject(checksIn));
+}
+
+/**
+ * @param {Check[]} checks
+ * @returns {import('./outcome.mjs').Outcome}
+ */
+export function compare(checks) {
+  const failures = checks.flatMap(([what, found, expected]) =>
+    found === expected ? [] : [`${what}\n    expected: ${expected}\n    found: ${found}`],
+  );
+  return { passed: checks.length - failures.length, failed: failures.length, failures };
+}
+
+/**
+ * Makes checks in a new project that has installed the archive.
+ * @param {(project: string) => Promise<Check[]>} check
+ */
+export async function inProject(check) {
   const project = realpathSync(mkdtempSync(join(tmpdir(), 'kvraft-bindings-')));
   try {
-    const checks = await checksIn(project);
-    const failures = checks.flatMap(([what, found, expected]) =>
-      found === expected ? [] : [`${what}\n    expected: ${expected}\n    found: ${found}`],
-    );
-    return { passed: checks.length - failures.length, failed: failures.length, failures };
+    await packBindings(join(project, 'kvraft-wasm.tgz'));
+    writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
+    const settings = { cwd: project, quiet: true };
+    const { ok, output } = await runNpm(['install', '--offline', '--no-audit', './kvraft-wasm.tgz'], settings);
+    if (!ok) throw new Error(output);
+    return await check(project);
   } finally {
     remove(project);
   }
 }
 
 /**
- * @param {string} project an empty folder
- * @returns {Promise<[what: string, found: string, expected: string][]>}
+ * @param {string} project
+ * @returns {Promise<Check[]>}
  */
 async function checksIn(project) {
-  await packBindings(join(project, 'kvraft-wasm.tgz'));
-  writeFileSync(join(project, 'package.json'), '{ "type": "module" }');
-  const settings = { cwd: project, quiet: true };
-  const { ok, output } = await runNpm(['install', '--offline', '--no-audit', './kvraft-wasm.tgz'], settings);
-  if (!ok) throw new Error(output);
   const read = (/** @type {string} */ name) => readFileSync(join(project, 'node_modules', 'kvraft-wasm', name), 'utf8');
   const version = (/** @type {string} */ manifest) => JSON.parse(manifest).version;
-  /** @type {[string, string, string][]} */
+  /** @type {Check[]} */
   const checks = [
     ['the version', version(read('package.json')), version(readFileSync(join(www, 'package.json'), 'utf8'))],
     ['the licences', String(['MIT', 'APACHE'].every((name) => read(`LICENSE-${name}`).includes('icense'))), 'true'],
@@ -70,7 +86,7 @@ async function checksIn(project) {
  * A block with an import begins a program, and the blocks after it continue that program or show its output.
  * @param {string} readme
  */
-function programsIn(readme) {
+export function programsIn(readme) {
   /** @type {{ program: string, printed: string }[]} */
   const programs = [];
   for (const [, language, text = ''] of readme.matchAll(/^```(js|text)\n(.*?)^```$/gms)) {
@@ -96,7 +112,7 @@ async function typeErrors(project) {
  * @param {string} project
  * @param {string} program
  */
-async function printedInNode(project, program) {
+export async function printedInNode(project, program) {
   writeFileSync(join(project, 'main.js'), program);
   return plain((await run(process.execPath, ['main.js'], { cwd: project, quiet: true })).output);
 }

@@ -32,7 +32,7 @@ export async function compareDigests() {
 /** @returns {Promise<string[]>} */
 async function nativeDigests() {
   const program = commandFile('release');
-  return JSON.parse(await must(program, ['digest', '--json', `--seeds=0..${SEEDS}`, `--each=${EACH}`]));
+  return JSON.parse(await must(program, ['digest', '--json', `--seeds=v1:0..${SEEDS}`, `--each=${EACH}`]));
 }
 
 /** @returns {Promise<string[]>} */

@@ -12,7 +12,11 @@ export const GUIDE_LANGUAGES = /** @type {const} */ (['en', 'zh-CN']);
  * @returns {string[]}
  */
 export function guideExamples(language) {
-  const guide = readFileSync(join(www, 'docs', language, 'embed.md'), 'utf8');
+  return examplesIn(readFileSync(join(www, 'docs', language, 'embed.md'), 'utf8'));
+}
+
+/** @param {string} guide */
+export function examplesIn(guide) {
   return [...guide.matchAll(/^(`{3,})(?:markdown|html)\n([\s\S]*?)^\1$/gm)]
     .map(([, , example = '']) => example.replace(/^<script .*\n+/, ''))
     .filter((example) => /^(```kvraft|<kvraft-lab)/.test(example));

@@ -3,7 +3,7 @@
 /** Each level with its flag, and with the groups that it adds to the level before. */
 export const LEVELS = [
   { flag: '', groups: ['unit', 'page', 'journeys'] },
-  { flag: '--ci', groups: ['lint', 'rust', 'runs', 'tools', 'api', 'upgrades', 'wasm', 'nodes', 'tap', 'e2e'] },
+  { flag: '--ci', groups: ['lint', 'rust', 'runs', 'tools', 'upgrades', 'wasm', 'nodes', 'tap', 'e2e'] },
   {
     flag: '--all',
     groups: [

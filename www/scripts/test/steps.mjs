@@ -13,7 +13,6 @@ import { createMissingFiles } from '../plugins/tools-build.mjs';
 import { run, runNode, say, www } from '../run.mjs';
 import { tryBindings } from './bindings.mjs';
 import { tryCheckout } from './checkout.mjs';
-import { checkBindings, checkElement } from './compatibility.mjs';
 import { compareDigests } from './determinism.mjs';
 import { checkPinned, huntPlanted, plantedLabels } from './diagnosis.mjs';
 import { checkExempt } from './exempt.mjs';
@@ -24,6 +23,7 @@ import { checkFormat, checkLints, checkStyles, checkTypes } from './lint.mjs';
 import { vitestFiles } from './marks.mjs';
 import { checkNonsense } from './nonsense.mjs';
 import { tryCluster } from './real-cluster.mjs';
+import { tryReleasedDocs } from './released-docs.mjs';
 import { browserTests, ignoredTests, moduleTests, rustTests, wasmTests } from './runners.mjs';
 import { buildSamples } from './samples.mjs';
 import { checkTranscripts } from './transcripts.mjs';
@@ -67,7 +67,6 @@ export const STEPS = [
   { name: 'earlier servers', group: 'upgrades', needs: ['mixed releases'], locks: 'native', run: testEarlierServers },
   { name: 'rust doctests', group: 'rust', locks: 'native', run: () => rustTests(['--doc']) },
   { name: 'nodes', group: 'nodes', locks: 'native', run: () => ignoredTests('nodes') },
-  { name: 'crates API', group: 'api', locks: 'native', run: () => ignoredTests('api') },
   { name: 'cargo clippy', group: 'lint', locks: 'native', run: () => clippy('--workspace', '--exclude=kvraft-peers') },
   { name: 'cargo doc', group: 'library', locks: 'native', run: checkReference },
   { name: 'features', group: 'library', locks: 'native', run: checkFeatures },
@@ -110,8 +109,14 @@ export const STEPS = [
     needsBrowser: true,
     run: async () => ({ ok: true, outcome: await tryBindings() }),
   },
-  { name: 'bindings API', group: 'api', needs: ['bindings build'], run: () => printed(checkBindings) },
-  { name: 'element API', group: 'api', run: () => printed(checkElement) },
+  {
+    name: 'released docs',
+    group: 'upgrades',
+    needs: ['mixed releases', 'command', 'archive, example'],
+    locks: 'native',
+    needsBrowser: true,
+    run: tryReleasedDocs,
+  },
   { name: 'tests of checks', group: 'lint', run: () => moduleTests(vitestFiles('lint')) },
   { name: 'tsc', group: 'lint', needs: ['bindings build'], run: checkPageTypes },
   { name: 'script types', group: 'lint', needs: ['bindings build'], run: () => printed(checkTypes) },

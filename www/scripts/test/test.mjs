@@ -63,6 +63,7 @@ async function setUpChosen() {
     'journeys',
     'tools',
     'wasm',
+    'upgrades',
     'tap',
     'e2e',
     'details',
@@ -73,8 +74,8 @@ async function setUpChosen() {
     'notes',
     'looks',
   ];
-  const forPage = [...inBrowser, 'page', 'runs', 'lint', 'api', 'long'];
-  await setUp(['rust', ...forGroups(['lint', 'api', 'peers'], 'rustChecks'), ...forGroups(forPage, 'wasmTarget')]);
+  const forPage = [...inBrowser, 'page', 'runs', 'lint', 'long'];
+  await setUp(['rust', ...forGroups(['lint', 'upgrades', 'peers'], 'rustChecks'), ...forGroups(forPage, 'wasmTarget')]);
   const ofSystem = async () => {
     if (given.build) return;
     if ([...inBrowser, 'checkout'].some((name) => groups.includes(name))) await setUpBrowser();

@@ -1,28 +1,31 @@
-// Runs tests/upgrades, which links the engines of earlier releases. Their sources come from the git history.
-import { copyFileSync, mkdirSync } from 'node:fs';
+// Runs tests/upgrades, which links the crates of the last release beside today's.
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { programIn, targetFolder } from '../cargo.mjs';
 import { plain, root, run } from '../run.mjs';
 import { libtest } from './outcome.mjs';
-import { ENGINES, unpack } from './released.mjs';
+import { unpackRelease } from './released.mjs';
 import { ignoredTests } from './runners.mjs';
 
 const PACKAGE = join(root, 'tests', 'upgrades');
 
+/** The options of `run` for cargo in that package. */
+export const inUpgrades = () => ({ cwd: PACKAGE, env: { CARGO_TARGET_DIR: targetFolder() } });
+
 /** @returns {import('./runners.mjs').Result} */
 export async function testUpgrades() {
-  for (const [release, commit] of Object.entries(ENGINES)) {
-    const folder = join(root, 'target', 'released', release);
-    mkdirSync(folder, { recursive: true });
-    await unpack(commit, ['Cargo.toml', 'core'], folder);
-  }
+  await unpackRelease();
   copyFileSync(join(root, 'Cargo.lock'), join(PACKAGE, 'Cargo.lock'));
-  const options = { cwd: PACKAGE, env: { CARGO_TARGET_DIR: targetFolder() } };
-  const { ok, output } = await run('cargo', ['test', '--', '--show-output'], options);
+  const options = inUpgrades();
+  const { ok, output } = await run('cargo', ['test', '--lib', '--', '--show-output'], options);
   // The workspace's checks do not reach this package.
   const format = await run('cargo', ['fmt', '--check'], options);
-  const lints = await run('cargo', ['clippy', '--all-targets', '--', '-D', 'warnings'], options);
+  const lints = await run(
+    'cargo',
+    ['clippy', '--lib', '--bins', '--tests', '--benches', '--', '-D', 'warnings'],
+    options,
+  );
   const program = await run('cargo', ['build'], options);
   return { ok: ok && format.ok && lints.ok && program.ok, outcome: libtest(plain(output)) };
 }
