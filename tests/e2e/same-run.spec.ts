@@ -407,3 +407,13 @@ test('a run that was saved at 0 ms opens there, with its whole time line', async
   await openFile(byFile, await savedFile(page));
   await expect.poll(() => wholeRunOf(byFile)).toEqual(await wholeRunOf(page));
 });
+
+test('a key that the reader has deleted from the form stays deleted after a reload @details', async ({ page }) => {
+  await page.goto('./?seed=12&at=600');
+  await started(page);
+  await put(page, 'count', '1');
+  await page.locator('kvraft-store-form [name=key]').fill('');
+  await page.reload();
+  await started(page);
+  expect((await runOf(page)).form).toMatchObject({ key: '', value: '1' });
+});

@@ -93,13 +93,13 @@ export function survey(app: KvraftApp): Survey {
       const node = app.view.servers[real.id - 1]!;
       facts.push([name, `${role} ${status} ${term}`, `${node.role} ${node.status} ${node.term}`]);
     }
-    if (real.status === 'crashed') continue;
+    // A station may show the middle of a step, before the server has committed or applied the entry.
+    if (real.status === 'crashed' || mode === 'following') continue;
     if (log !== undefined) {
       const spoken = /commitIndex (\d+)/.exec(each.querySelector('[role=rowheader]')?.ariaLabel ?? '');
       facts.push([`commitIndex of ${name}`, Number(spoken?.[1] ?? 0), real.commit_index]);
     }
-    // A station may show a store in the middle of a step, before the server has applied the entry.
-    if (store === undefined || mode === 'following') continue;
+    if (store === undefined) continue;
     const keys = (each.getRootNode() as ShadowRoot).querySelectorAll<HTMLElement>(
       '[data-testid=store-keys] .key button',
     );

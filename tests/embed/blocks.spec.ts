@@ -69,21 +69,22 @@ test('a history in a tag gets a warning if Markdown may have removed its indenta
   await expect(page.getByTestId('notice')).toContainText('If Markdown has removed their indentation');
 });
 
-test('a running figure has the stated size and its server down, unless a seed keeps its old run', async ({
+test('a running figure has the stated size and its server down, unless it states revision 1', async ({
   notes,
   page,
 }) => {
   const logs = 'logs="S1: 1 2; S2: 1 (crashed)" servers="3"';
   await showMarkdown(
     page,
-    `<kvraft-lab id="new" ${logs}></kvraft-lab>\n\n<kvraft-lab id="old" seed="4" ${logs}></kvraft-lab>`,
+    `<kvraft-lab id="new" ${logs}></kvraft-lab>\n\n<kvraft-lab id="old" revision="1" ${logs}></kvraft-lab>\n\n<kvraft-lab id="seeded" seed="4" ${logs}></kvraft-lab>`,
   );
   const states = (id: string) =>
     notes.ask((figure) => figure.check().then(() => figure.state?.servers.map(({ status }) => status)), id);
   expect(await states('#new')).toEqual(['up', 'crashed', 'up']);
+  expect(await states('#seeded')).toEqual(['up', 'crashed', 'up']);
   expect(await states('#old')).toEqual(['up', 'up']);
   await expect(page.locator('#new .notice')).toHaveCount(0);
-  await expect(page.locator('#old').getByTestId('notice')).toContainText('only in revision 2');
+  await expect(page.locator('#old').getByTestId('notice')).toContainText('does not count in revision 1');
   await expect(page.locator('#old').getByTestId('warnings')).toContainText('marked as down is up');
 });
 

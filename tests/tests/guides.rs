@@ -1,10 +1,10 @@
 //! Checks the manual in `www/docs` against the program: the files, lines, conditions and commands
 //! in it are valid, and its lists are complete.
 
-use kvraft_core::console;
-use kvraft_core::hunt::Fault;
 use kvraft_core::scenario::Scenario;
 use kvraft_core::types::NodeId;
+use kvraft_debugger::hunt::Fault;
+use kvraft_sim::console;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;

@@ -127,12 +127,7 @@ pub fn terms(entries: &[Entry<Number>]) -> Vec<u64> {
 
 /// A disk with this term, and with entries of these terms. The command of an entry is its index.
 pub fn durable(current_term: u64, log: &[u64]) -> Durable<Number> {
-    Durable {
-        current_term: Term(current_term),
-        voted_for: None,
-        snapshot: None,
-        log: entries(1, log).into(),
-    }
+    Durable { current_term: Term(current_term), log: entries(1, log).into(), ..Durable::default() }
 }
 
 /// Entries of these terms, starting at index `first`. The command of an entry is its index.

@@ -43,14 +43,14 @@ pub const DIGEST_V4: u64 = 0x104E_2AEC_8F0D_5FA2;
 
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {
-    let mut session = Session::new(Setup::default());
+    let mut session = Session::new(first_revision());
     session.advance(10_000, u64::MAX);
     finish(&session)
 }
 
 /// All actions of the action language, on a bad network.
 fn faults() -> u64 {
-    let setup = Setup { seed: u64::MAX, ..Setup::default() };
+    let setup = Setup { seed: u64::MAX, ..first_revision() };
     let mut session = Session::new(setup);
     let script = [
         "delay 3 40",
@@ -98,7 +98,7 @@ fn load() -> u64 {
         seed: 42,
         clerk: ClerkConfig { retry_after: 80, ..ClerkConfig::default() },
         link: Link { loss: 20, ..Link::default() },
-        ..Setup::default()
+        ..first_revision()
     };
     let mut session = Session::new(setup.clone());
     let mut world = kvraft_sim::sim::World::new(setup);
@@ -118,4 +118,9 @@ fn load() -> u64 {
 fn finish(session: &Session) -> u64 {
     assert!(session.report().is_clean(), "{:?}", session.report().violations());
     session.world().trace_hash()
+}
+
+/// The hashes are those of revision 1.
+fn first_revision() -> Setup {
+    Setup::default().with_revision(kvraft_engine::raft::Revision::R1)
 }

@@ -1,7 +1,7 @@
 //! The course's tests on our servers in the simulation; their scripts are in `core/sim/src/course`.
 //! Each runs with two seeds, and twenty before a release.
 
-use kvraft_engine::raft::Bug;
+use kvraft_engine::raft::BugId;
 use kvraft_engine_tests::seeds;
 use kvraft_sim::course::Test;
 
@@ -51,15 +51,15 @@ fn service_with_snapshots_4c() {
 #[test]
 fn bugs_are_caught_by_the_scripts_and_by_the_judges() {
     for (bug, name, code) in [
-        (Bug::SilentHeartbeats, "BasicAgree", "no-agreement"),
-        (Bug::SnapshotSentOnce, "SnapshotInstallUnreliable3D", "no-agreement"),
-        (Bug::VoteTwice, "ManyElections", "violation"),
-        (Bug::IgnoreCandidateLog, "Persist33C", "violation"),
+        (BugId::SilentHeartbeats, "BasicAgree", "no-agreement"),
+        (BugId::SnapshotSentOnce, "SnapshotInstallUnreliable3D", "no-agreement"),
+        (BugId::VoteTwice, "ManyElections", "violation"),
+        (BugId::IgnoreCandidateLog, "Persist33C", "violation"),
     ] {
         let test = Test::named(name)[0];
         let is_caught = |seed| {
             let mut setup = test.setup(seed);
-            setup.bugs = setup.bugs.with(bug);
+            setup.bugs = setup.bugs.plus(bug);
             test.simulate(setup).is_err_and(|failure| failure.code == code)
         };
         assert!((0..40).any(is_caught), "{bug:?}");

@@ -34,7 +34,7 @@ fn files_and_links_keep_the_revisions_of_servers_and_clerks() {
 
 #[test]
 fn a_revision_of_a_later_release_is_refused() {
-    let error = Scenario::from_json(r#"{"format":1,"revision":3}"#).expect_err("there are two");
+    let error = Scenario::from_json(r#"{"format":1,"revision":4}"#).expect_err("there are three");
     assert!(error.to_string().starts_with("revision"), "{error}");
 }
 
@@ -52,7 +52,7 @@ fn hashes(scenario: &Scenario, revision: Revision) -> [u64; 2] {
 }
 
 #[test]
-fn a_scenario_of_the_gallery_has_the_latest_revision_unless_that_changes_its_run() {
+fn a_scenario_of_the_gallery_has_revision_1_only_if_revision_2_changes_its_run() {
     let gallery = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core/cli/gallery/scenarios");
     let folders = [gallery.join("bugs"), gallery].map(|it| fs::read_dir(it).expect("it exists"));
     let paths = folders.into_iter().flatten().map(|entry| entry.expect("it is readable").path());
@@ -63,10 +63,14 @@ fn a_scenario_of_the_gallery_has_the_latest_revision_unless_that_changes_its_run
         }
         let text = fs::read_to_string(&path).expect("it is readable");
         let scenario = Scenario::from_json(&text).expect("it is valid");
-        let is_same = hashes(&scenario, Revision::R1) == hashes(&scenario, Revision::LATEST);
-        let right = if is_same { Revision::LATEST } else { Revision::R1 };
-        if scenario.setup.revision() != Some(right) {
-            wrong.push(format!("{} needs revision {}", path.display(), right.number()));
+        let [first, second, third] =
+            [Revision::R1, Revision::R2, Revision::R3].map(|it| hashes(&scenario, it));
+        if (scenario.setup.revision() == Some(Revision::R1)) == (first == second) {
+            wrong.push(format!("{} needs another revision", path.display()));
+        }
+        // Revision 3 differs only where a server loses what it has stored.
+        if second != third && !["wipe", " lie", " disorder"].iter().any(|it| text.contains(it)) {
+            wrong.push(format!("{} plays another run in revision 3", path.display()));
         }
         count += 1;
     }

@@ -68,7 +68,7 @@ fn new_seeds_switch_the_option_set_rules_and_send_arbitrary_numbers() {
         nemesis.run();
         let (world, steps) = (nemesis.session().world(), nemesis.export().steps);
         assert!(world.nodes().iter().all(|it| it.raft().limits().revision == Revision::R2));
-        new_clerks += u32::from(world.setup().revision_of_clerks() == Revision::R2);
+        new_clerks += u32::from(world.setup().revision_of_clerks == Revision::R2);
         let lines = || steps.iter().flat_map(|step| &step.lines);
         raw += u32::from(lines().any(|line| line.starts_with("request")));
         if lines().any(|line| line.starts_with("sessions") || line.contains("session_rule")) {

@@ -10,8 +10,8 @@ use kvraft_core::kv::{
     snapshot,
 };
 use kvraft_core::raft::{
-    BugSet, Campaign, Change, Config, Conflict, Durable, Entry, Envelope, Input, Membership,
-    Message, Mismatch, Payload, ReadId, Server, Write, WriteId,
+    BugSet, Campaign, Change, Config, Conflict, Durable, Entry, Envelope, Input, Limits,
+    Membership, Message, Mismatch, Payload, ReadId, Server, Write, WriteId,
 };
 use kvraft_core::rng::Rng;
 use kvraft_core::sim::{Disk, Link, Setup, Workload, World};
@@ -164,7 +164,8 @@ impl Watched {
         let (members, config) = (self.members.clone(), self.config.clone());
         let raft = Server::new(self.id, members, config, self.bugs, durable, Rng::new(7));
         // With a start id, every change of `voted_for` is a vote.
-        self.server = KvServer::new(raft.with_exact_start_id(0), self.kv.clone());
+        self.server =
+            KvServer::simulated(raft.with_exact_start_id(0), &self.kv, Limits::default(), None);
     }
 
     /// Makes the server leader with the votes of all others.

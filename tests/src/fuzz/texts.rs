@@ -2,13 +2,13 @@
 //! text that was understood can be written and read again.
 
 use kvraft_core::check::linearizability::{Judgement, judge_calls, verify_calls};
-use kvraft_core::console;
 use kvraft_core::history::{self, Limits, Reader, Wrong};
 use kvraft_core::kv::Command;
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::{Recorded, Session};
 use kvraft_core::sim::{Action, Setup};
 use kvraft_core::types::NodeId;
+use kvraft_sim::console;
 use std::sync::Arc;
 
 /// The maximum number of ticks and events for which a valid scenario is played.

@@ -62,12 +62,17 @@ fn only_a_dash_that_is_no_standard_input_gets_a_warning() {
 }
 
 #[test]
-fn only_an_old_search_that_is_not_named_gets_a_warning() {
-    for (seeds, is_warned) in [("2", true), ("0..2", true), ("v1:0..2", false), ("v4:0..2", false)]
-    {
-        let (code, output, aside) = lab(&format!("explore --json --seeds {seeds}"));
-        assert_eq!((code, aside.contains("first version")), (0, is_warned), "{seeds}");
-        serde_json::from_str::<serde_json::Value>(&output).expect("the warning is not in it");
+fn a_plain_range_means_the_latest_search_and_a_plain_seed_is_asked_about() {
+    let digest = |seeds| {
+        let output = lab(&format!("explore --json --seeds {seeds}")).1;
+        serde_json::from_str::<serde_json::Value>(&output).expect(&output)["digest"].to_string()
+    };
+    assert_eq!([digest("2"), digest("0..2")], [digest("v4:0..2"), digest("v4:0..2")]);
+    assert_ne!(digest("0..2"), digest("v1:0..2"));
+    assert!(lab("explore --seeds 0..2").1.contains("v4:0..2"));
+    for verb in ["replay", "shrink", "trace --format etcd"] {
+        let (code, _, aside) = lab(&format!("{verb} 42"));
+        assert!(code != 0 && aside.contains("v4:42") && aside.contains("v1:42"), "{verb}: {aside}");
     }
 }
 

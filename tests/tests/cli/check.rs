@@ -118,7 +118,7 @@ fn how_a_missing_key_reads_is_found_or_told_and_the_verdict_names_it() {
         "{words}"
     );
     assert_eq!(object(&[&clerk])["missingKeyReads"], "");
-    assert_eq!(code(&[&clerk, "--missing-key", "told"]), Some(1));
+    assert_eq!(code(&[&clerk, "--missing-key", "reported"]), Some(1));
     let other =
         line.replace("\"client\":1", "\"client\":2").replace(r#"{"value":""}"#, "\"no-key\"");
     let both = file("both.jsonl", &format!("{line}\n{other}\n"));

@@ -68,13 +68,13 @@ fn a_story_as_a_log_for_shiviz() {
 fn the_command_writes_files_and_says_what_is_wrong() {
     let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join("seed-3.jsonl");
     let out = out.to_string_lossy();
-    assert_eq!(trace(&["3", "--format", "etcd", "--out", &out]).status.code(), Some(0));
+    assert_eq!(trace(&["v1:3", "--format", "etcd", "--out", &out]).status.code(), Some(0));
     let text = fs::read_to_string(&*out).expect("it was written");
     assert!(text.lines().count() > 100, "{text}");
     assert_eq!(trace(&["story.json"]).status.code(), Some(64));
     assert_eq!(trace(&["story.json", "--format", "otf"]).status.code(), Some(64));
     assert_eq!(trace(&["no-such-story", "--format", "etcd"]).status.code(), Some(65));
-    let nowhere = trace(&["3", "--format", "etcd", "--out", "no-such-folder/x"]);
+    let nowhere = trace(&["v1:3", "--format", "etcd", "--out", "no-such-folder/x"]);
     assert_eq!(nowhere.status.code(), Some(65));
     assert!(String::from_utf8_lossy(&nowhere.stderr).starts_with("error: no-such-folder/x: "));
 }

@@ -136,8 +136,8 @@ fn sources_of_the_tap() -> Vec<String> {
 #[test]
 fn the_help_says_where_the_tap_the_page_and_the_manual_are() {
     let folder = elsewhere("help");
-    assert!(printed(&folder, &["help", "wasm"]).contains("`kvraft-lab tap`"));
     let help = printed(&folder, &["help"]);
+    assert!(help.contains("Print the tap"), "{help}");
     let site = option_env!("KVRAFT_SITE").filter(|site| !site.is_empty());
     assert!(help.contains(site.unwrap_or("npm --prefix www start")), "{help}");
     assert_eq!(help.contains("://"), site.is_some(), "{help}");

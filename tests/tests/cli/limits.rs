@@ -5,14 +5,13 @@ use std::process::{Command, Stdio};
 
 #[test]
 fn an_input_without_end_is_refused_at_its_limit() {
-    let commands: [(&[&str], usize); 9] = [
+    let commands: [(&[&str], usize); 8] = [
         (&["run", "-"], 16),
         (&["shrink", "-"], 16),
         (&["trace", "-", "--format", "etcd"], 16),
         (&["exhaust", "--setup", "-"], 16),
         (&["check", "--challenge", "first-write", "-"], 16),
         (&["check", "--challenge", "-", "figure-8"], 16),
-        (&["wasm", "-"], 64),
         (&["node", "--serve"], 64),
         (&["merge", "-"], 256),
     ];

@@ -101,7 +101,7 @@ fn with_json_every_line_is_json() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/cli/gallery/scenarios");
     let story = folder.join("first-election.json");
     for arguments in
-        [&["run", "--json", "--trace", text(&story)][..], &["replay", "--json", "--trace", "7"]]
+        [&["run", "--json", "--trace", text(&story)][..], &["replay", "--json", "--trace", "v4:7"]]
     {
         let output = lab(arguments);
         let lines = String::from_utf8(output.stdout).expect("text");
@@ -136,7 +136,7 @@ fn steps_that_never_come_are_told() {
 #[test]
 fn a_seed_replays_from_its_export_and_its_link() {
     let file = path("seed-5.json");
-    let seed = object(&["replay", "5", "--json", "--export", text(&file)]);
+    let seed = object(&["replay", "v4:5", "--json", "--export", text(&file)]);
     let played = object(&["run", text(&file), "--json"]);
     assert_eq!(played["hash"], seed["hash"]);
     let link = seed["link"].as_str().expect("a text");
@@ -161,7 +161,7 @@ fn a_story_that_fails_is_told_and_can_be_shrunk() {
     let sound = folder.join("first-election.json");
     assert_eq!(lab(&["shrink", text(&sound)]).status.code(), Some(1));
     // A seed is accepted as a run, too. This one has no violation.
-    assert_eq!(lab(&["shrink", "7"]).status.code(), Some(1));
+    assert_eq!(lab(&["shrink", "v4:7"]).status.code(), Some(1));
 }
 
 #[test]
@@ -261,5 +261,5 @@ fn explore_prints_the_table_of_situations() {
     let table = String::from_utf8_lossy(&lab(&search).stdout).into_owned();
     let row: Vec<&str> = table.lines().nth(1).expect("it has rows").split_whitespace().collect();
     assert_eq!((row[0], row[3]), ("RequestVote", &*cell["count"].to_string()));
-    assert_eq!(lab(&["explore", "--seeds", "0..20", "--situations"]).status.code(), Some(64));
+    assert_eq!(lab(&["explore", "--seeds", "v1:0..20", "--situations"]).status.code(), Some(64));
 }

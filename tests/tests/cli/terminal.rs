@@ -118,7 +118,7 @@ fn the_names_in_a_module_are_harmless() {
     let export = [&[length(HOSTILE.as_bytes())], HOSTILE.as_bytes(), &[2, 0]].concat();
     let exports = [&[2], &export[..], &export].concat();
     let module = [&b"\0asm\x01\0\0\0\x05\x03\x01\0\x01\x07"[..], &[length(&exports)], &exports];
-    for arguments in [["wasm", "a.wasm"], ["node", "a.wasm"]] {
+    for arguments in [["test", "a.wasm"], ["hunt", "a.wasm"]] {
         let text = printed("module", &[("a.wasm", &module.concat())], &arguments);
         assert!(text.contains("FORGED"), "{text:?}");
         assert_harmless(&text, &arguments);
@@ -134,8 +134,8 @@ fn the_name_of_a_file_is_harmless() {
         &["check", "--challenge", "first-write"],
         &["run"],
         &["merge"],
-        &["wasm"],
-        &["node"],
+        &["test"],
+        &["replay"],
         &["gallery"],
     ];
     for command in commands {

@@ -47,7 +47,7 @@ fn the_help_and_the_sentences_have_no_earlier_term() {
     for help in all_help() {
         assert_has_no_earlier_term(&help);
     }
-    let catalogue = kvraft_core::catalogue();
+    let catalogue = kvraft_debugger::catalogue();
     for sentence in catalogue["sentences"].as_array().expect("it is a list") {
         assert_has_no_earlier_term(sentence[1].as_str().expect("it follows its code"));
     }
@@ -62,25 +62,6 @@ fn no_option_is_explained_by_one_word() {
         }
     }
     assert!(lab("help exhaust").1.contains("The maximum number of crashes in a run"));
-}
-
-#[test]
-fn the_earlier_spellings_of_flags_keep_working() {
-    let history = r#"{"client":1,"call":0,"return":1,"op":"get","key":"x","answer":{"value":""}}"#;
-    fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join("empty-value.jsonl"), history)
-        .expect("it can be written");
-    for (line, earlier, now, field) in [
-        ("exhaust --bug vote-twice FLAG one-vote", "--skip-judge", "--skip-checker", "finding"),
-        ("exhaust --bug vote-twice FLAG election-safety", "--judge", "--checker", "finding"),
-        ("exhaust --term 1 --log 0 FLAG", "--answers", "--replies", "states"),
-        ("check empty-value.jsonl --missing-key FLAG", "told", "reported", "verdict"),
-    ] {
-        let [earlier, now] = [earlier, now].map(|flag| {
-            let printed = lab(&format!("{} --json", line.replace("FLAG", flag))).1;
-            serde_json::from_str::<Value>(&printed).expect(&printed)[field].take()
-        });
-        assert!(earlier == now && !now.is_null(), "{line}: {earlier} and {now}");
-    }
 }
 
 #[test]
@@ -177,12 +158,12 @@ fn replay_says_whose_raft_it_plays_and_names_the_finding() {
     fs::create_dir_all(&folder).expect("it can be made");
     let trace = include_str!("../../../www/public/sample-hunt.jsonl");
     fs::write(folder.join("71-conflict.jsonl"), trace).expect("it can be written");
-    for (line, expected) in [("replay 71", 0), ("replay 71 .", 64), ("replay 71-gap.jsonl", 65)] {
+    for (line, expected) in [("replay 71", 64), ("replay 71 .", 64), ("replay 71-gap.jsonl", 65)] {
         let (code, printed) = lab(line);
         assert!(printed.contains("replay kvraft-hunt/raft/71-conflict.jsonl"), "{printed}");
         assert!(code == expected && !printed.contains("gallery"), "{printed}");
     }
-    let printed = lab("replay 7").1;
+    let printed = lab("replay v4:7").1;
     assert!(printed.contains("not your code") && !printed.contains(['{', '[']), "{printed}");
     assert!(!printed.contains("kvraft-hunt"), "{printed}");
 }
@@ -227,7 +208,7 @@ fn a_compile_error_under_make_is_a_failed_build() {
 
 #[test]
 fn explain_has_every_code_and_suggests_near_ones() {
-    let (catalogue, list) = (kvraft_core::catalogue(), lab("explain").1);
+    let (catalogue, list) = (kvraft_debugger::catalogue(), lab("explain").1);
     let rows = ["kinds", "advice"].iter().flat_map(|it| catalogue[it].as_array().expect("a list"));
     let codes = rows.map(|row| row["code"].as_str().expect("a code"));
     for code in codes.chain(kvraft_core::check::Property::ALL.iter().map(|it| it.id())) {

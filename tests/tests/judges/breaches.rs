@@ -5,9 +5,9 @@
 
 use kvraft_core::check::Breach;
 use kvraft_core::nemesis::Objection;
-use kvraft_core::sentence::{Fact, Sentence};
 use kvraft_core::sim::ActionError;
 use kvraft_core::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
+use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_tests::every_variant;
 use serde_json::{Map, Value, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -103,15 +103,15 @@ fn breaches(n: u32) -> Vec<Breach> {
             before: (term(2), index(3), index(4)),
             now: (term(5), index(6), index(7)),
         },
-        Breach::StateWentBack {
+        Breach::TermsDecrease {
             server: server(1),
-            before: (term(5), index(3), LogIndex(u64::MAX)),
-            now: (term(2), index(4), LogIndex(u64::MAX)),
+            before: EntryId { index: index(3), term: term(5) },
+            entry: EntryId { index: index(4), term: term(2) },
         },
-        Breach::StateWentBack {
+        Breach::TwoBeginnings {
             server: server(1),
-            before: (term(2), index(4), LogIndex(u64::MAX - 1)),
-            now: (term(2), index(3), LogIndex(u64::MAX - 1)),
+            entry: EntryId { index: index(4), term: term(2) },
+            other: EntryId { index: index(3), term: term(2) },
         },
         Breach::NextNotBehindMatch {
             leader: server(1),

@@ -3,11 +3,11 @@
 
 use kvraft_core::check::Property;
 use kvraft_core::check::linearizability::{self, Verdict as History};
-use kvraft_core::nemesis::Nemesis;
-use kvraft_core::raft::{Bug, BugId, BugSet, ExtraBug};
+use kvraft_core::nemesis::{Nemesis, Seed, Version};
+use kvraft_core::raft::BugSet;
 use kvraft_core::scenario::{Condition, Scenario, Texts, Verdict};
 use kvraft_core::session::Session;
-use kvraft_core::shrink::Shrinker;
+use kvraft_sim::shrink::Shrinker;
 use kvraft_tests::observed::LINEARIZABILITY_STEPS;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -92,20 +92,6 @@ fn every_bug_is_caught_by_its_judge_and_nothing_without_it() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-#[test]
-#[expect(deprecated, reason = "programs of earlier releases call them")]
-fn the_parts_of_the_catalogue_name_the_same_bugs_as_the_whole() {
-    let first = Bug::ALL.iter().map(|&bug| (bug.id(), BugId::from(bug)));
-    let parts = first.chain(ExtraBug::ALL.iter().map(|&bug| (bug.id(), BugId::from(bug))));
-    assert!(parts.eq(BugId::ALL.iter().map(|&bug| (bug.id(), bug))));
-
-    let set = BugSet::NONE.with(Bug::NoNoop).plus(BugId::KeepOldVote);
-    assert!(set.members().eq([BugId::NoNoop, BugId::KeepOldVote]));
-    assert!(set.iter().eq([Bug::NoNoop]));
-    assert!(set.has(Bug::NoNoop) && !set.has(Bug::VoteTwice));
-    assert!(set.has_extra(ExtraBug::KeepOldVote) && !set.has_extra(ExtraBug::RefusalRestartsTimer));
-}
-
 /// A judge that never reports a violation proves nothing, so each must report one in some exhibit,
 /// as the first judge or later.
 #[test]
@@ -151,7 +137,7 @@ fn no_bug_makes_anything_panic() {
     let all = BugSet::catalogue().try_fold(BugSet::NONE, BugSet::with_id).expect("they are known");
     for bugs in singles.chain([all]) {
         for seed in 0..25 {
-            let mut nemesis = Nemesis::new(seed, bugs);
+            let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), bugs);
             nemesis.trouble(3_000);
             nemesis.mend().expect("what was broken can be mended");
             nemesis.trouble(1_000);

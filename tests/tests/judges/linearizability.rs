@@ -6,7 +6,7 @@ use kvraft_core::check::linearizability::{
 };
 use kvraft_core::history::{parse, to_line};
 use kvraft_core::kv::{Answer, Command, ReadMode, Store, Text};
-use kvraft_core::nemesis::Nemesis;
+use kvraft_core::nemesis::{Nemesis, Seed, Version};
 use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
@@ -273,7 +273,7 @@ fn the_live_verdict_is_that_of_the_whole_history() {
     let of_bug = |bug: &BugId| BugSet::NONE.plus(*bug);
     for bugs in [BugSet::NONE].into_iter().chain(BugId::ALL.iter().map(of_bug)) {
         for seed in 0..30 {
-            let mut nemesis = Nemesis::new(seed, bugs);
+            let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), bugs);
             nemesis.trouble(4_000);
             nemesis.mend().expect("what was broken can be mended");
             nemesis.trouble(1_000);

@@ -1,9 +1,9 @@
 //! The course's tests on nodes: their demands, and the runs that people's seeds stand for.
 
 use crate::{complaints, run};
-use kvraft_core::hash::fingerprint;
 use kvraft_core::node::{Nodes, Witnesses};
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
+use kvraft_engine::hash::fingerprint;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 /// the course's, and say so in the changelog.
 #[test]
 fn a_seed_keeps_its_trace() {
-    let guilty = BugSet::NONE.with(Bug::IgnorePrevTerm);
+    let guilty = BugSet::NONE.plus(BugId::IgnorePrevTerm);
     let traces = [
         ("ManyElections3A", 0, BugSet::NONE),
         ("Rejoin3B", 2, guilty),

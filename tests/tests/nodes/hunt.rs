@@ -1,8 +1,8 @@
 //! The hunt on nodes: it finds planted bugs, accuses no correct node, and shrinks what it finds.
 
-use kvraft_core::hunt::{Class, Fault, Faults, Finding, Shrinker, Verdict};
-use kvraft_core::node::{AmongOurs, Failure, Hunt, Nodes, Run, Test, Witnesses, failure};
+use kvraft_core::node::{AmongOurs, Failure, Hunt, Nodes, OnNodes, Run, Test, Witnesses, failure};
 use kvraft_core::raft::{BugId, BugSet};
+use kvraft_debugger::hunt::{Class, Fault, Faults, Finding, Shrinker, Verdict};
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -1,6 +1,6 @@
-//! `kvraft-lab node --hunt` and `--shrink`.
+//! `kvraft-lab hunt` on nodes. `verbs.rs` replays its findings.
 
-use crate::command::{LAB, folder, node};
+use crate::command::{LAB, empty, node};
 use serde_json::Value;
 use std::fs;
 
@@ -8,41 +8,19 @@ fn objects(printed: &str) -> Vec<Value> {
     printed.lines().map(|line| serde_json::from_str(line).expect("it is JSON")).collect()
 }
 
-/// The flags after "To run it again: ".
-fn again(printed: &str) -> &str {
-    let flags = printed.lines().find_map(|line| line.strip_prefix("To run it again: "));
-    flags.expect("it says how")
-}
-
 #[test]
-fn a_finding_is_told_kept_and_repeated() {
+fn a_finding_is_told_with_its_decisions() {
     let program = [LAB, "node", "--serve", "--bug", "vote-twice"];
-    for (name, options, title) in [
-        ("hunt", "--hunt --faults network --seeds 0..12", "The course's network can produce"),
-        (
-            "shrink",
-            "--test ManyElections --seeds 0..100 --shrink",
-            "a checker reports a violated property",
-        ),
-    ] {
-        let folder = folder(name);
-        let (code, printed) = node(&folder, &format!("{options} --wait 600"), &program);
-        let told = [title, "Decisions: ", "  1.  ", "in term"];
-        assert!(code == 1 && told.iter().all(|text| printed.contains(text)), "{printed}");
-        let kept = || fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept");
-        let (first, flags) = (kept(), again(&printed));
-        assert!(flags.contains("--only"), "{printed}");
-        fs::remove_file(folder.join("raft.jsonl")).expect("it is there");
-        assert_eq!(node(&folder, &format!("{flags} --wait 600"), &program).0, 1);
-        assert!(kept() == first);
-        assert_eq!(node(&folder, &format!("{flags} --wait 600"), &program[..3]).0, 0);
-    }
+    let (code, printed) =
+        node(&empty("hunt"), "hunt --faults network --seeds 0..12 --wait 600", &program);
+    let told = ["The course's network can produce", "  1.  ", "in term", "kvraft-lab replay"];
+    assert!(code == 1 && told.iter().all(|text| printed.contains(text)), "{printed}");
 }
 
 #[test]
 fn without_a_finding_the_hunt_tells_what_it_has_reached() {
-    let options = "--hunt --seeds 0..5 --faults partition,pause --wait 600";
-    let (code, printed) = node(&folder("clean"), options, &[LAB, "node", "--serve"]);
+    let options = "hunt --seeds 0..5 --faults partition,pause --wait 600";
+    let (code, printed) = node(&empty("clean"), options, &[LAB, "node", "--serve"]);
     let told = ["do not apply: pause.", "5 runs in", "  a change of leader", "never  a restart"];
     assert!(code == 0 && told.iter().all(|text| printed.contains(text)), "{printed}");
 }
@@ -57,12 +35,11 @@ fn a_node_that_ends_hangs_or_floods_ends_its_run_and_not_the_hunt() {
         // The shell's child keeps the pipes when the shell is killed, until its input ends.
         (format!("{first}; cat 3>&1 >/dev/null; true"), "endless-loop"),
     ] {
-        let options = "--hunt --seeds 0..2 --jobs 1 --tries 0 --wait 1 --among-ours --json";
-        let (code, printed) = node(&folder("guards"), options, &["sh", "-c", &script]);
+        let options = "hunt --seeds 0..2 --jobs 1 --tries 0 --wait 1 --among-ours --json";
+        let (code, printed) = node(&empty("guards"), options, &["sh", "-c", &script]);
         let [finding, summary] = &objects(&printed)[..] else { panic!("{printed}") };
-        assert_eq!((code, &finding["finding"], &finding["runs"]), (1, &kind.into(), &2.into()));
-        assert_eq!((&finding["repeats"], &summary["runs"]), (&true.into(), &2.into()));
-        assert_eq!(finding["stderr"][0] == "oh\n", kind == "exit");
+        assert_eq!((code, &finding["kind"], &finding["hits"]), (1, &kind.into(), &2.into()));
+        assert_eq!((&summary["repeats"], &summary["runs"]), (&true.into(), &2.into()));
     }
 }
 
@@ -73,8 +50,7 @@ fn findings_of_one_kind_have_a_trace_each() {
     let script = format!(
         r#""{LAB}" node --serve --bug unsorted-quorum | sed -u 's/"line":\([0-9]*\)/&,"at":"raft.py:\1"/'"#
     );
-    let (folder, options) =
-        (folder("one-kind"), "--hunt --seeds 6..15 --tries 0 --wait 600 --json");
+    let (folder, options) = (empty("one-kind"), "hunt --seeds 6..15 --tries 0 --wait 600 --json");
     let (_, printed) = node(&folder, options, &["sh", "-c", &script]);
     let mut findings = objects(&printed);
     findings.pop();
@@ -88,25 +64,14 @@ fn findings_of_one_kind_have_a_trace_each() {
 }
 
 #[test]
-fn each_seed_runs_all_tests_before_the_next() {
-    let options = "--test Hello,InitialElection --seeds 3..5 --wait 600 --json";
-    let (_, printed) = node(&folder("order"), options, &[LAB, "node", "--serve"]);
-    let seeds: Vec<_> = objects(&printed).iter().map(|run| run["seed"].clone()).collect();
-    assert_eq!(seeds, [3, 3, 4, 4]);
-}
-
-#[test]
 fn wrong_arguments_of_a_hunt_are_explained() {
     for (options, expected_code, expected) in [
-        ("--hunt --faults los", 64, "expected one of: loss"),
-        ("--hunt --for soon", 64, "such as 500ms, 90s"),
-        ("--hunt --test 3A", 64, "--test"),
-        ("--for 5s", 64, "--hunt"),
-        ("--hunt --only 1,2", 64, "--seeds"),
-        ("--hunt --seeds 0..1 --only x", 64, "or `none`"),
-        ("--hunt --faults -crash", 65, "./missing cannot be started"),
+        ("hunt --faults los", 64, "expected one of: loss"),
+        ("hunt --for soon", 64, "such as 500ms, 90s"),
+        ("hunt --test 3A", 64, "--test"),
+        ("hunt --faults -crash", 2, "./missing cannot be started"),
     ] {
-        let (code, printed) = node(&folder("arguments"), options, &["./missing"]);
+        let (code, printed) = node(&empty("arguments"), options, &["./missing"]);
         assert!(code == expected_code && printed.contains(expected), "{options}: {printed}");
     }
 }

@@ -15,8 +15,8 @@ mod story;
 mod verbs;
 mod witness;
 
-use kvraft_core::evidence;
-use kvraft_core::node::{Nodes, Run, Test};
+use kvraft_core::node::{Nodes, OnNodes, Run, Test};
+use kvraft_debugger::evidence;
 
 fn run(test: &str, seed: u64, nodes: &mut dyn Nodes) -> Run {
     let [test] = Test::named(test)[..] else { panic!("{test} is not one test") };

@@ -1,9 +1,9 @@
 //! Nodes that break the protocol, lie, or flood.
 
 use crate::{complaints, run};
-use kvraft_core::evidence::{self, Variable, What};
 use kvraft_core::node::{AmongOurs, Nodes, Run, Witnesses};
 use kvraft_core::rng::Rng;
+use kvraft_debugger::evidence::{self, Variable, What};
 use serde_json::{Value, json};
 
 /// Correct nodes whose outputs are changed.

@@ -1,10 +1,10 @@
 //! The search of a hunt, on made-up runs in made-up time.
 
-use kvraft_core::hunt::search::{
+use kvraft_debugger::hunt::search::{
     Conclusion, Coverage, Kept, KeptRun, Next, Order, Outcome, Part, Plan, Run, Scope, Search,
     Sighting, Strength, Summary,
 };
-use kvraft_core::hunt::{Class, Fault, Faults};
+use kvraft_debugger::hunt::{Class, Fault, Faults};
 use std::collections::BTreeSet;
 use std::time::Duration;
 

@@ -2,8 +2,8 @@
 
 use crate::hunt::findings;
 use crate::{complaints, run};
-use kvraft_core::hunt::Faults;
 use kvraft_core::node::{Failure, Hunt, Nodes, Witness};
+use kvraft_debugger::hunt::Faults;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

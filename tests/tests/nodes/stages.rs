@@ -2,10 +2,10 @@
 //! the solutions in JavaScript, and their mistakes.
 
 use crate::command::{LAB, folder, lab};
-use kvraft_core::evidence;
 use kvraft_core::node::stages::{Check, Ending};
 use kvraft_core::node::{LiveNodes, Witnesses};
 use kvraft_core::raft::{BugId, BugSet};
+use kvraft_debugger::evidence;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;

@@ -8,7 +8,7 @@ use std::process::Command;
 const RUST: &str = env!("CARGO_BIN_EXE_kvraft-starter");
 
 fn hello(folder: &Path, program: &[&str]) -> String {
-    let (code, printed) = node(folder, "--test Hello --seeds 0..2 --wait 600", program);
+    let (code, printed) = node(folder, "test --test Hello --seeds 0..2 --wait 600", program);
     assert_eq!(code, 0, "{printed}");
     fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept")
 }
@@ -17,7 +17,7 @@ fn hello(folder: &Path, program: &[&str]) -> String {
 fn a_starter_speaks_the_protocol_and_is_no_solution() {
     let folder = folder("rust");
     assert!(hello(&folder, &[RUST]).contains("a response from S"));
-    let (code, printed) = node(&folder, "--test 3A --wait 600", &[RUST]);
+    let (code, printed) = node(&folder, "test --test 3A --wait 600", &[RUST]);
     assert!(code == 1 && printed.contains("Expected one leader"), "{printed}");
     assert!(printed.contains("violated property [leader-elected]"), "{printed}");
 }
@@ -41,7 +41,7 @@ fn all_starters_make_the_same_run() {
         ("go", "raft.go", "go build raft.go", "./raft"),
         ("go", "raft.go", module, "raft.wasm"),
     ] {
-        let (_, source) = node(&folder, &format!("--starter {language}"), &[]);
+        let (_, source) = node(&folder, &format!("node --starter {language}"), &[]);
         assert!(source.contains(build) && source.contains(program), "{language}");
         fs::write(folder.join(file), source).expect("it can be written");
         let built = Command::new("sh").args(["-c", build]).current_dir(&folder).status();

@@ -1,6 +1,6 @@
 //! What all hunts share: lists of faults, and the findings and steps of a trace as the tap writes it.
 
-use kvraft_core::hunt::{Class, Fault, Faults, Verdict};
+use kvraft_debugger::hunt::{Class, Fault, Faults, Verdict};
 
 fn names(list: &str) -> String {
     let faults: Faults = list.parse().expect("they exist");

@@ -1,17 +1,12 @@
 //! `kvraft-lab hunt`, `test` and `replay` on a node. `tests/tap` compares them with a Go folder.
 
-use crate::command::{LAB, folder};
+use crate::command::{LAB, empty, folder};
 use serde_json::Value;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
 const GUILTY: [&str; 5] = [LAB, "node", "--serve", "--bug", "vote-twice"];
-
-fn empty(name: &str) -> PathBuf {
-    fs::remove_dir_all(folder(name)).expect("it is there");
-    folder(name)
-}
 
 fn lab(folder: &Path, words: &str, program: &[&str]) -> (i32, String) {
     let mut command = Command::new(LAB);
@@ -82,6 +77,24 @@ fn a_node_that_is_silent_or_too_slow_gets_no_verdict() {
 }
 
 #[test]
+fn the_earlier_name_of_the_secret_is_refused_unless_the_present_one_is_set() {
+    let hunt = |variables: &[&str]| {
+        let mut command = Command::new(LAB);
+        command
+            .current_dir(empty("secret"))
+            .envs(variables.iter().map(|name| (name, "of the class")));
+        command.args(["hunt", "--seeds", "0..1", "--wait", "600", "--"]).args(&GUILTY[..3]);
+        command.output().expect("it was built")
+    };
+    let refused = hunt(&["KVRAFT_SECRET"]);
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("Rename it to KVRAFT_SEED_SECRET"));
+    assert!(
+        !refused.status.success()
+            && hunt(&["KVRAFT_SECRET", "KVRAFT_SEED_SECRET"]).status.success()
+    );
+}
+
+#[test]
 fn a_wrong_target_or_file_is_explained() {
     let folder = empty("targets");
     fs::write(folder.join("findings.json"), r#"{"version":1,"findings":[{"number":1}]}"#)
@@ -115,7 +128,7 @@ fn a_wrong_target_or_file_is_explained() {
 }
 
 #[test]
-fn the_help_has_the_verbs_but_not_their_earlier_spellings() {
+fn the_help_has_the_verbs() {
     let printed = |words| lab(&folder("help"), words, &[]).1;
     assert!(
         printed("--help").contains("Your Raft:\n  hunt ") && !printed("--help").contains("wasm")

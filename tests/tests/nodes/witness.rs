@@ -1,8 +1,8 @@
 //! Our own Raft as a node: clean without bugs, and caught with them.
 
 use crate::{complaints, run};
-use kvraft_core::node::{AmongOurs, Nodes, Test, Witnesses};
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::node::{AmongOurs, Nodes, OnNodes, Test, Witnesses};
+use kvraft_core::raft::{BugId, BugSet};
 
 fn assert_clean(names: &[&str]) {
     for test in names.iter().flat_map(|name| Test::named(name)) {
@@ -40,14 +40,14 @@ fn it_passes_the_tests_of_the_service() {
 #[ignore = "nodes: it is slow"]
 fn its_bugs_are_caught() {
     for (bug, test, complaint) in [
-        (Bug::VoteTwice, "ManyElections", "one-vote"),
-        (Bug::IgnoreCandidateLog, "Persist33C", "leader-completeness"),
-        (Bug::IgnorePrevTerm, "Rejoin", "apply-differs"),
-        (Bug::UnsortedQuorum, "UnreliableAgree", "committed-on-quorum"),
-        (Bug::SilentHeartbeats, "BasicAgree", "no-agreement"),
-        (Bug::SnapshotSentOnce, "SnapshotInstall3D", "no-agreement"),
+        (BugId::VoteTwice, "ManyElections", "one-vote"),
+        (BugId::IgnoreCandidateLog, "Persist33C", "leader-completeness"),
+        (BugId::IgnorePrevTerm, "Rejoin", "apply-differs"),
+        (BugId::UnsortedQuorum, "UnreliableAgree", "committed-on-quorum"),
+        (BugId::SilentHeartbeats, "BasicAgree", "no-agreement"),
+        (BugId::SnapshotSentOnce, "SnapshotInstall3D", "no-agreement"),
     ] {
-        let mut nodes = Witnesses::new(BugSet::NONE.with(bug));
+        let mut nodes = Witnesses::new(BugSet::NONE.plus(bug));
         assert!(
             (0..40).any(|seed| complaints(&run(test, seed, &mut nodes)).contains(&complaint)),
             "{bug:?}"

@@ -1,7 +1,7 @@
 //! The same run has the same trace hash on every platform: natively in these tests, and in the
 //! browser in wasm/tests.
 
-use kvraft_core::nemesis::{self, Nemesis};
+use kvraft_core::nemesis::{self, Nemesis, Seed, Version};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
 use kvraft_tests::pinned::{DIGEST_V2, DIGEST_V3, DIGEST_V4, DIGESTS, RUNS, SEEDS_EACH};
@@ -29,7 +29,7 @@ fn running_again_changes_nothing() {
 #[test]
 fn a_thousand_seeds_have_their_digests() {
     let each = SEEDS_EACH as u64;
-    let digest = |at: u64| format!("{:016x}", nemesis::digest(each * at..each * (at + 1)));
+    let digest = |at: u64| format!("{:016x}", Version::V1.digest(each * at..each * (at + 1)));
     let found: Vec<String> = thread::scope(|scope| {
         let halves =
             [0..10, 10..20].map(|half| scope.spawn(move || half.map(digest).collect::<Vec<_>>()));
@@ -54,7 +54,7 @@ fn seeds_of_versions_2_to_4_have_their_digests() {
 fn a_replay_from_every_keyframe_equals_the_straight_run() {
     let mut keyframes = 0;
     for seed in 0..40 {
-        let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+        let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), BugSet::NONE);
         let outcome = nemesis.run_for(30_000);
         let mut session = Session::play(Arc::new(nemesis.export()));
         session.keep_moments(2000);

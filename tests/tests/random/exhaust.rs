@@ -212,7 +212,7 @@ fn the_object_tells_what_was_seen() {
     let cut = object(&["--term", "1", "--log", "0"]);
     assert_eq!(cut["verdict"], "exhausted");
     assert!(cut["cuts"]["log"].as_u64().is_some_and(|cuts| cuts > 0));
-    let bad = object(&["--bug", "ignore-candidate-log", "--judge", "leader-completeness"]);
+    let bad = object(&["--bug", "ignore-candidate-log", "--checker", "leader-completeness"]);
     assert_eq!(
         (&bad["verdict"], &bad["finding"]["property"]),
         (&"violated".into(), &"leader-completeness".into())
@@ -243,7 +243,7 @@ fn the_option_takes_the_whole_catalogue() {
 
 #[test]
 fn the_search_goes_past_a_skipped_judge() {
-    let output = lab(&["exhaust", "--bug", "vote-twice", "--skip-judge", "one-vote", "--json"]);
+    let output = lab(&["exhaust", "--bug", "vote-twice", "--skip-checker", "one-vote", "--json"]);
     let found: serde_json::Value = serde_json::from_slice(&output.stdout).expect("one object");
     assert_eq!(found["finding"]["property"], "election-safety");
     assert_eq!(found["skipped"][0], "one-vote");

@@ -1,14 +1,14 @@
 //! Random faults in random order: every action prints as a line that means the same action, no
 //! action makes the program panic or hang, and as long as no disk lies, Raft stays safe.
 
-use kvraft_core::console;
 use kvraft_core::kv::{Command, ReadMode};
 use kvraft_core::session::Session;
 use kvraft_core::sim::{
-    Action, Address, Direction, DiskFault, MessageAction, MessageId, Order, Setup, Shape, Shares,
-    Work,
+    Action, Address, Direction, DiskFault, KeyChoice, MessageAction, MessageId, Order, Setup,
+    Shape, Shares, Work,
 };
 use kvraft_core::types::{ClientId, NodeId};
+use kvraft_sim::console;
 use kvraft_tests::seeds::scaled;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -73,7 +73,10 @@ fn work() -> impl Strategy<Value = Work> {
         }),
     ];
     let modes = vec![ReadMode::Log, ReadMode::Index, ReadMode::Lease, ReadMode::Version];
-    let (keys, via) = (prop::option::of(0..9u32), prop::option::of(prop::sample::select(modes)));
+    let (keys, via) = (
+        prop::option::of((0..9u32).prop_map(KeyChoice::Count)),
+        prop::option::of(prop::sample::select(modes)),
+    );
     ((ticks(), ticks()), keys, prop::option::of(shares), via)
         .prop_map(|(think, keys, shares, via)| Work { think, keys, shares, via })
 }

@@ -2,7 +2,7 @@
 //! code. Each is used as it is, and with random changes from a fixed seed. `fuzz/README.md`
 //! describes how to search for more.
 
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::rng::Rng;
 use kvraft_tests::fuzz::{TARGETS, Target, node_with};
 use std::fs;
@@ -106,9 +106,9 @@ fn node() {
 #[test]
 fn the_target_for_servers_notices_bugs() {
     let inputs = corpus("node");
-    for bug in [Bug::VoteTwice, Bug::InstallOldSnapshot, Bug::ForgetVote] {
+    for bug in [BugId::VoteTwice, BugId::InstallOldSnapshot, BugId::ForgetVote] {
         let fails =
-            |input: &[u8]| catch_unwind(|| node_with(BugSet::NONE.with(bug), input)).is_err();
+            |input: &[u8]| catch_unwind(|| node_with(BugSet::NONE.plus(bug), input)).is_err();
         assert!(inputs.iter().any(|(_, input)| fails(input)), "{bug:?} is not noticed");
     }
 }

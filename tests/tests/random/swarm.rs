@@ -2,8 +2,8 @@
 //! `KVRAFT_SEEDS=1000..9000 cargo test --release --test random swarm` runs others;
 //! `kvraft-lab explore` runs millions.
 
-use kvraft_core::nemesis::{self, Kind, Nemesis, Seed, Version};
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::nemesis::{Kind, Nemesis, Outcome, Seed, Version};
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use std::sync::Arc;
@@ -28,7 +28,7 @@ fn every_seed_is_safe_in_trouble_and_lives_again_afterwards() {
             if seed >= seeds.end {
                 return failures;
             }
-            if let Some(finding) = nemesis::explore(seed).finding {
+            if let Some(finding) = first_version(seed).finding {
                 // Not the installed command, because it may be built from other sources.
                 let again = format!("cargo run --release -p kvraft-lab -- replay {seed}");
                 failures.push(format!("{finding}\n  run again: {again}"));
@@ -45,9 +45,9 @@ fn every_seed_is_safe_in_trouble_and_lives_again_afterwards() {
 
 #[test]
 fn what_a_judge_objects_to_comes_with_the_finding() {
-    let bugs = BugSet::NONE.with(Bug::VoteTwice);
+    let bugs = BugSet::NONE.plus(BugId::VoteTwice);
     let found = (0..100).find_map(|seed| {
-        let mut nemesis = Nemesis::new(seed, bugs);
+        let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), bugs);
         Some((nemesis.run().finding?, nemesis))
     });
     let (finding, nemesis) = found.expect("no bug is easier to find");
@@ -59,16 +59,16 @@ fn what_a_judge_objects_to_comes_with_the_finding() {
 #[test]
 fn seeds_that_once_failed_do_no_more() {
     for seed in ONCE_FAILED {
-        assert_eq!(nemesis::explore(seed).finding, None, "seed {seed}");
+        assert_eq!(first_version(seed).finding, None, "seed {seed}");
     }
 }
 
 #[test]
 fn the_same_seed_gives_the_same_run() {
     for seed in 0..10 {
-        assert_eq!(nemesis::explore(seed), nemesis::explore(seed), "seed {seed}");
+        assert_eq!(first_version(seed), first_version(seed), "seed {seed}");
     }
-    assert_ne!(nemesis::explore(1).hash, nemesis::explore(2).hash);
+    assert_ne!(first_version(1).hash, first_version(2).hash);
 }
 
 /// The run of a seed can be shared as a file or as a link.
@@ -89,4 +89,8 @@ fn the_run_of_a_seed_is_a_scenario() {
         assert!(session.troubles().is_empty(), "seed {seed}: {:?}", session.troubles());
         assert_eq!(session.world().trace_hash(), outcome.hash, "seed {seed}");
     }
+}
+
+fn first_version(seed: u64) -> Outcome {
+    Seed::new(Version::V1, seed).explore()
 }

@@ -1,13 +1,13 @@
 //! The challenges of the page: each is solved by its solution, has texts in both languages, and is
 //! not solved by doing nothing, by breaking its rules, or by a similar but wrong attempt.
 
-use kvraft_core::challenge::{Attempt, Refusal, judge};
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::scenario::{
     Challenge, Condition, Scenario, Step, Texts, Trigger, challenge_schema,
 };
 use kvraft_core::session::Session;
 use kvraft_core::types::Tick;
+use kvraft_sim::challenge::{Attempt, Refusal, judge};
 use kvraft_tests::challenges::ALL;
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
@@ -110,7 +110,7 @@ fn other_beginnings_are_refused() {
             assert_eq!(judge(&challenge, recording), Err(refusal), "{}", challenge.id);
         };
         let mut broken = solution.clone();
-        broken.setup.bugs = BugSet::NONE.with(Bug::VoteTwice);
+        broken.setup.bugs = BugSet::NONE.plus(BugId::VoteTwice);
         refused(&broken, "bugs");
         let mut lucky = solution.clone();
         lucky.setup.seed += 1;

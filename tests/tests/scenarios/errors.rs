@@ -1,13 +1,13 @@
 //! Errors have facts that are separate from the words, so that they can be translated.
 
-use kvraft_core::challenge::Refusal;
-use kvraft_core::console::{ParseError, ParseErrorKind};
 use kvraft_core::raft::ChangeRefused;
 use kvraft_core::scenario::{FormatError, LinkError, Problem, Scenario};
-use kvraft_core::sentence::{Fact, Sentence, Word};
 use kvraft_core::sim::{Action, ActionError, Address, MessageId};
 use kvraft_core::types::{ClientId, NodeId, Tick};
-use kvraft_core::{check, console, scenario, sim};
+use kvraft_engine::sentence::{Fact, Sentence, Word};
+use kvraft_sim::challenge::Refusal;
+use kvraft_sim::console::{ParseError, ParseErrorKind};
+use kvraft_sim::{check, console, scenario, sim};
 use kvraft_tests::every_variant;
 use std::collections::{BTreeMap, BTreeSet};
 

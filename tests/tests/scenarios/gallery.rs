@@ -2,7 +2,7 @@
 //! described with any seed, and fails its expectations if its actions are left out.
 
 use kvraft_core::check::linearizability::{self, Verdict as History};
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::scenario::{Condition, Deadline, Scenario, Texts, Verdict, schema};
 use kvraft_core::session::Session;
 use kvraft_core::types::Tick;
@@ -31,12 +31,12 @@ const FAULTS: &[(&str, &[&str])] = &[
 ];
 
 /// Scenarios that show a rule at work. If this bug switches the rule off, their expectations fail.
-const RULES: [(&str, Bug); 5] = [
-    ("figure-7", Bug::IgnorePrevTerm),
-    ("figure-8", Bug::CommitOldTerms),
-    ("figure-8-e", Bug::CommitOldTerms),
-    ("lost-reply", Bug::ForgetDuplicates),
-    ("index-reused", Bug::AnswerByIndex),
+const RULES: [(&str, BugId); 5] = [
+    ("figure-7", BugId::IgnorePrevTerm),
+    ("figure-8", BugId::CommitOldTerms),
+    ("figure-8-e", BugId::CommitOldTerms),
+    ("lost-reply", BugId::ForgetDuplicates),
+    ("index-reused", BugId::AnswerByIndex),
 ];
 
 /// Scenarios without any actions.
@@ -181,7 +181,7 @@ fn every_story_is_told_in_both_languages() {
         let told: Vec<_> = told.collect();
         assert!(told.len() >= 4, "{id}");
         for (at, step) in told {
-            assert_bilingual(&step.caption(), &format!("{id}: steps[{at}]"));
+            assert_bilingual(&step.say, &format!("{id}: steps[{at}]"));
         }
         let until = scenario.until.unwrap_or_default();
         assert!((Tick(10_000)..=Tick(60_000)).contains(&until), "{id} ends at {until}");
@@ -242,7 +242,7 @@ fn without_its_rule_no_story_comes_out_as_told() {
     for (name, bug) in RULES {
         let found = gallery.iter_mut().find(|(id, _)| id == name);
         let (_, scenario) = found.unwrap_or_else(|| panic!("there is no {name}"));
-        scenario.setup.bugs = BugSet::NONE.with(bug);
+        scenario.setup.bugs = BugSet::NONE.plus(bug);
         let session = played(scenario);
         assert_ne!(faults(&session, scenario), Vec::<String>::new(), "{name} with {bug}");
     }

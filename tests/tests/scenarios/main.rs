@@ -2,16 +2,15 @@
 //! their place.
 
 mod challenges;
-mod earlier_names;
 mod errors;
 mod format;
 mod gallery;
 mod given_logs;
+mod later_actions;
 mod links;
 mod pictures;
 mod planned;
 mod repairs;
-mod reserved;
 mod shrunk;
 mod stored_runs;
 mod typed_logs;

@@ -15,7 +15,7 @@ fn a_picture_stays_with_its_caption_in_files_links_and_exports() {
     let first = json!({ "at": 5, "say": "One.", "show": show });
     let scenario =
         with_steps(&json!([first, { "do": "timeout 1", "say": "Two." }])).expect("valid");
-    assert_eq!(scenario.steps[0].caption().len(), 1);
+    assert_eq!(scenario.steps[0].say.len(), 1);
     let mut session = Session::play(scenario.clone().into());
     session.advance(100, u64::MAX);
     let linked = Scenario::from_link(&scenario.to_link()).expect("it is a link");

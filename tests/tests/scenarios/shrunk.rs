@@ -2,7 +2,7 @@
 
 use kvraft_core::scenario::{Scenario, Texts};
 use kvraft_core::session::Session;
-use kvraft_core::shrink::Shrinker;
+use kvraft_sim::shrink::Shrinker;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 

@@ -223,7 +223,7 @@ fn clients_see_a_linearizable_store_under_every_fault() {
     });
     history.read_all();
     servers.folder.write("history.jsonl", history.text());
-    let checked = servers.folder.run("check --missing-key told history.jsonl");
+    let checked = servers.folder.run("check --missing-key reported history.jsonl");
     println!("{}{:?} writes done, {:?} unknown", checked.out, history.writes, history.unknown);
     checked.ok();
 

@@ -52,8 +52,11 @@ fn an_address_beyond_loopback_needs_a_secret_or_the_flag() {
         folder.write("open.toml", open);
         Ran::of(&mut serve(""), "").fails(77, "is not on loopback");
         Ran::of(&mut serve("--insecure"), "").fails(69, "is not an address of this machine");
-        Ran::of(serve("").env("KVRAFT_SECRET", SECRET), "").fails(69, "is not an address of this");
-        Ran::of(serve("").env("KVRAFT_SECRET", "short"), "").fails(65, "16 to 1024 ASCII");
+        Ran::of(serve("").env("KVRAFT_STORE_SECRET", SECRET), "")
+            .fails(69, "is not an address of this");
+        Ran::of(serve("").env("KVRAFT_STORE_SECRET", "short"), "").fails(65, "16 to 1024 ASCII");
+        Ran::of(serve("").env("KVRAFT_SECRET", SECRET), "")
+            .fails(65, "Rename it to KVRAFT_STORE_SECRET");
     }
 }
 
@@ -80,7 +83,7 @@ fn the_secret_admits_clients_and_peers_and_is_never_shown() {
     for line in ["get x", "status"] {
         let mut client = servers.folder.command(&format!("client --config plain.toml {line}"));
         Ran::of(&mut client, "").fails(77, "The secret is missing or wrong");
-        Ran::of(client.env("KVRAFT_SECRET", SECRET), "").ok();
+        Ran::of(client.env("KVRAFT_STORE_SECRET", SECRET), "").ok();
         client.env("KVRAFT_STORE_SECRET", SECRET).env("KVRAFT_SECRET", "a teacher's seeds");
         Ran::of(&mut client, "").ok();
     }
@@ -90,7 +93,7 @@ fn the_secret_admits_clients_and_peers_and_is_never_shown() {
     servers.kill(3);
     assert_eq!(servers.client("put y 2").ok(), "OK\n");
     let mut stranger = servers.folder.command("serve --config plain.toml --id 3");
-    stranger.env("KVRAFT_SECRET", "another-secret-than-theirs");
+    stranger.env("KVRAFT_STORE_SECRET", "another-secret-than-theirs");
     servers.start_as(3, stranger);
     wait_until("a peer is refused", || (1..=3).any(|id| servers.log(id).contains("secret")));
     let theirs = ["Authorization: Bearer another-secret-than-theirs"];

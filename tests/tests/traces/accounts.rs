@@ -2,14 +2,15 @@
 
 use crate::flawed::{Cluster, Start};
 use crate::written::jsonl;
-use kvraft_core::evidence::{self, Account, Statement};
+use kvraft_core::node::OnNodes;
 use kvraft_core::node::{Nodes, Test, Witnesses};
 use kvraft_core::raft::BugSet;
+use kvraft_debugger::evidence::{self, Account, Analysis, Statement};
 use serde_json::{Value, json};
 
 fn told(trace: &str) -> Option<Account> {
     let file = evidence::read(trace).unwrap_or_else(|error| panic!("{error}"));
-    let account = file.account(&file.runs[0], &evidence::review(&file.runs[0], &file.entries))?;
+    let account = Analysis::new(&file, &file.runs[0]).account(&file, &file.runs[0])?;
     let advice = account.advice.iter().flat_map(|one| [&one.title, &one.evidence]);
     for text in texts(advice.chain(&account.summary).chain([&account.headline])) {
         assert!(!text.contains('{'), "a fact is missing: {text}");
@@ -154,7 +155,7 @@ fn an_earlier_broken_promise_is_separate_unless_its_damage_can_last() {
         let file = evidence::read(&trace).expect("it is valid");
         let (review, account) = (evidence::review(&file.runs[0], &file.entries), account(&trace));
         assert_eq!(
-            (account.explained_by, account.is_separate(&review.violations[0])),
+            (account.explained_by, account.is_unrelated_to(&review.violations[0])),
             (None, is_separate),
             "{lines} {flaw}"
         );
@@ -469,7 +470,7 @@ fn lines_that_are_missing_repeated_or_extreme_cause_no_panic() {
         let Ok(file) = evidence::read(&lines.map(change).collect::<String>()) else { continue };
         let run = &file.runs[0];
         assert!(file.overview(run).end > 0);
-        accounts += usize::from(file.account(run, &evidence::review(run, &file.entries)).is_some());
+        accounts += usize::from(Analysis::new(&file, run).account(&file, run).is_some());
     }
     assert!(accounts >= 10, "only {accounts} traces were read");
     assert_eq!(account(&jsonl("test ok=false")).headline.code, "account-unknown");

@@ -1,9 +1,10 @@
 //! Where a finding sends its reader: after elections that fail, and in the code of a node.
 
 use crate::written::{codes, jsonl, judged};
-use kvraft_core::evidence::Finding;
+use kvraft_core::node::OnNodes;
 use kvraft_core::node::{Nodes, Test, Witnesses};
-use kvraft_core::raft::{Bug, BugSet};
+use kvraft_core::raft::{BugId, BugSet};
+use kvraft_debugger::evidence::Finding;
 use serde_json::{Value, json};
 
 /// The findings in a test of nodes whose outputs are changed.
@@ -21,7 +22,7 @@ fn findings(test: &str, bugs: BugSet, change: fn(&mut Value)) -> Vec<Finding> {
 /// The codes of the clue, the place to look at, and the first cause.
 fn advice(found: &Finding) -> [&'static str; 3] {
     let clue = found.clue.as_ref().map_or("", |clue| clue.code);
-    [clue, found.look.code, found.causes[0].cause.title.code]
+    [clue, found.look().code, found.suspects().next().expect("a cause").cause.title.code]
 }
 
 fn forget_log(output: &mut Value) {
@@ -53,7 +54,7 @@ fn a_node_need_not_save_its_log_before_the_tests_of_persistence() {
             output["apply"][0]["command"] = Value::Null;
         }
     });
-    assert!(guilty.iter().all(|found| found.look.code != "look-node-save"), "{guilty:?}");
+    assert!(guilty.iter().all(|found| found.look().code != "look-node-save"), "{guilty:?}");
 }
 
 #[test]
@@ -80,7 +81,7 @@ fn an_election_without_a_leader_is_explained_by_how_far_it_came() {
         let trace = format!("run servers=3 messages=all; say t=0; {lines} test t=5000 ok=false");
         let review = judged(&jsonl(&trace));
         assert_eq!(codes(&review), ["no-leader"], "{lines}");
-        assert_eq!(review.violations[0].look.code, expected, "{lines}");
+        assert_eq!(review.violations[0].look().code, expected, "{lines}");
     }
 }
 
@@ -88,20 +89,20 @@ fn an_election_without_a_leader_is_explained_by_how_far_it_came() {
 fn the_advice_for_a_node_does_not_speak_of_go() {
     let mut count = 0;
     for (test, bug) in [
-        ("ManyElections3A", Bug::HalfIsEnough),
-        ("ManyElections3A", Bug::VoteTwice),
-        ("Rejoin3B", Bug::IgnorePrevTerm),
-        ("Figure83C", Bug::IgnoreCandidateLog),
+        ("ManyElections3A", BugId::HalfIsEnough),
+        ("ManyElections3A", BugId::VoteTwice),
+        ("Rejoin3B", BugId::IgnorePrevTerm),
+        ("Figure83C", BugId::IgnoreCandidateLog),
     ] {
         let skip_applies = |output: &mut Value| {
             if output["apply"][0]["index"] == 30 {
                 output["apply"] = json!([]);
             }
         };
-        for found in findings(test, BugSet::NONE.with(bug), skip_applies) {
-            let causes = found.causes.iter().map(|suspect| suspect.cause);
+        for found in findings(test, BugSet::NONE.plus(bug), skip_applies) {
+            let causes = found.suspects().map(|suspect| suspect.cause);
             let texts = causes.flat_map(|cause| [cause.title.english, cause.shape]);
-            for text in texts.chain([found.look.english]) {
+            for text in texts.chain([found.look().english]) {
                 let of_go = ["lock", "Lock", "goroutine", "applyCh", "ersist`", "rf."];
                 assert!(!of_go.iter().any(|word| text.contains(word)), "{text}");
             }

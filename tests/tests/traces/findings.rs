@@ -2,7 +2,7 @@
 
 use crate::written::{codes, jsonl, judged};
 use kvraft_core::check::Property;
-use kvraft_core::evidence::Standing;
+use kvraft_debugger::evidence::Standing;
 
 const STARTED: &str = "run servers=3 first=0 messages=all; start s=0 t=0; start s=1; start s=2
     state s=0 term=0 vote=-1 role=follower commit=0 log=[0]
@@ -169,7 +169,7 @@ fn a_double_vote_names_the_variable_its_place_and_the_causes_that_remain() {
     let clue = found.clue.as_ref().expect("the variable is traced").sentence.to_string();
     assert_eq!(clue, "In between, `myVote` changed from 0 to -1 in the same term.");
     assert_eq!(found.at.as_deref(), Some("raft.go:9"));
-    let open = found.causes.iter().filter(|suspect| suspect.ruled_out.is_none());
+    let open = found.suspects().filter(|suspect| suspect.ruled_out.is_none());
     let open: Vec<_> = open.map(|suspect| suspect.cause.title.code).collect();
     assert_eq!(open, ["cause-vote-cleared", "cause-heartbeat-clears"]);
 }
@@ -184,7 +184,7 @@ fn a_leader_with_another_entry_is_shown_by_that_entrys_term() {
 
 #[test]
 fn traced_disks_are_not_called_missing() {
-    let promises = judged(&jsonl("persist s=0")).promises;
+    let promises = judged(&jsonl("persist s=0")).standings;
     let disks = promises.iter().find(|(property, _)| *property == Property::DurablePromises);
     assert!(
         matches!(disks, Some((_, Standing::Untold(reason))) if reason.code == "untold-promises")
@@ -209,7 +209,7 @@ fn naming_the_leader_in_voted_for_is_no_vote() {
 
 #[test]
 fn a_promise_without_facts_does_not_hold() {
-    for (property, standing) in judged(&jsonl("leader s=0 term=1; leader s=1")).promises {
+    for (property, standing) in judged(&jsonl("leader s=0 term=1; leader s=1")).standings {
         if property == Property::ElectionSafety {
             assert_eq!(standing, Standing::Holds(1));
         } else {

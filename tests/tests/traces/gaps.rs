@@ -1,8 +1,8 @@
 //! Traces of real servers: lines are missing, and the members change.
 
 use crate::written::{codes, jsonl, judged};
-use kvraft_core::evidence::GrowingRun;
 use kvraft_core::types::NodeId;
+use kvraft_debugger::evidence::GrowingRun;
 
 /// S1 leads term 2 among three, with the vote of S2, which has acknowledged its entry.
 const LED: &str = r#"run first=1 live=true; start s=1 t=0; gap s=1; start s=2; gap s=2

@@ -4,8 +4,8 @@ use crate::findings::twins;
 use crate::witness::{random_runs, text, without};
 use crate::written::{codes, jsonl, judged};
 use kvraft_core::check::Property;
-use kvraft_core::evidence::picture::{Picture, Replay};
-use kvraft_core::evidence::{self, GrowingRun, Review, Standing};
+use kvraft_debugger::evidence::picture::{Picture, Replay};
+use kvraft_debugger::evidence::{self, GrowingRun, Review, Standing};
 use proptest::prelude::*;
 use std::sync::LazyLock;
 
@@ -33,14 +33,14 @@ pub fn grown(text: &str) -> GrowingRun {
 }
 
 pub fn standing(review: &Review, property: Property) -> Standing {
-    review.promises.iter().find(|(one, _)| *one == property).expect("a promise").1
+    review.standings.iter().find(|(one, _)| *one == property).expect("a promise").1
 }
 
 /// The promises that are judged while any run grows.
 fn of_safety(review: &Review) -> Vec<(Property, Standing)> {
     use Property::{FollowersCatchUp, LeaderElected, Linearizability, QuietTerms};
     let others = [LeaderElected, QuietTerms, FollowersCatchUp, Linearizability];
-    review.promises.iter().copied().filter(|(one, _)| !others.contains(one)).collect()
+    review.standings.iter().copied().filter(|(one, _)| !others.contains(one)).collect()
 }
 
 fn broken(review: &Review) -> Vec<Property> {
@@ -86,7 +86,7 @@ proptest! {
             prop_assert_eq!(growing.seek(at).0, replay.seek(run, &file.entries, at));
             prop_assert_eq!(growing.changes(at), file.changes(run, at));
         }
-        prop_assert_eq!(growing.examine().explanations, file.report(run, &review).explanations);
+        prop_assert_eq!(growing.examine().explanations, file.report(run).explanations);
         prop_assert_eq!(growing.review().violations, review.violations);
     }
 }
@@ -116,7 +116,7 @@ fn the_judges_check_as_much_of_a_growing_run_as_of_its_file() {
 fn is_accused(review: &Review) -> bool {
     !review.violations.is_empty()
         || review.notes.iter().any(|note| note.duty().is_some())
-        || review.promises.iter().any(|(_, standing)| match standing {
+        || review.standings.iter().any(|(_, standing)| match standing {
             Standing::Untold(why) => why.code == "untold-doubted",
             Standing::Holds(_) => false,
             Standing::Broken(_) => true,

@@ -2,8 +2,8 @@
 
 use crate::command::check;
 use crate::written::jsonl;
-use kvraft_core::evidence::Harm;
-use kvraft_core::hunt::Verdict;
+use kvraft_debugger::evidence::Harm;
+use kvraft_debugger::hunt::Verdict;
 use serde_json::{Value, json};
 
 /// A run in which a rule is broken before a late request, and damage is done after it.

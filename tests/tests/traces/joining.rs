@@ -2,7 +2,7 @@
 
 use crate::source::{read, source};
 use crate::written::jsonl;
-use kvraft_core::evidence::SOURCE_MAX;
+use kvraft_debugger::evidence::SOURCE_MAX;
 
 /// The second line of the file of a place, or the code of the refusal.
 fn joined(trace: &str, name: &str, bytes: &[u8], place: &str) -> Result<String, &'static str> {

@@ -3,9 +3,8 @@
 use crate::growing::{grown, standing};
 use crate::written::{codes, jsonl, judged};
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{self, GrowingRun, Standing};
-use kvraft_core::hunt;
 use kvraft_core::types::NodeId;
+use kvraft_debugger::evidence::{self, GrowingRun, Standing};
 use serde_json::json;
 
 const LIVE: &str = "run test=Live live=true servers=3 first=0 messages=all
@@ -172,8 +171,7 @@ fn notable_records_are_told_from_any_record_on() {
 fn a_growing_run_has_the_report_of_its_saved_trace() {
     let mut run = live("state t=5 s=0 term=1; say s=0 finding=no-leader text=none");
     let saved = evidence::read(&run.text()).expect("it is a trace");
-    let expected = hunt::report(&saved, &saved.runs[0], &saved.review(&saved.runs[0]));
-    let (file, review) = run.with_hindsight();
-    assert_eq!(hunt::report(&file, &file.runs[0], review).explanations, expected.explanations);
+    let expected = saved.report(&saved.runs[0]);
+    assert_eq!(run.examine().explanations, expected.explanations);
     assert_eq!(expected.explanations[0].kind, "no-leader");
 }

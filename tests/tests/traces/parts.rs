@@ -3,7 +3,7 @@
 use crate::command::check;
 use crate::written::jsonl;
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{self, Evidence, Parts, Review, Standing, What};
+use kvraft_debugger::evidence::{self, Evidence, Parts, Review, Standing, What};
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
@@ -28,7 +28,7 @@ fn broken(files: &[String]) -> Vec<Property> {
 }
 
 fn checks(review: &Review, wanted: Property) -> u64 {
-    match review.promises.iter().find(|(property, _)| *property == wanted) {
+    match review.standings.iter().find(|(property, _)| *property == wanted) {
         Some((_, Standing::Holds(checks))) => *checks,
         _ => 0,
     }

@@ -1,10 +1,10 @@
 //! The reader of `raft.jsonl`: spellings, indexes, errors and limits.
 
 use crate::written::jsonl;
-use kvraft_core::evidence::{
+use kvraft_core::rng::Rng;
+use kvraft_debugger::evidence::{
     self, Clock, Limits, Log, Reader, Role, RoleMark, State, TestRun, What,
 };
-use kvraft_core::rng::Rng;
 
 fn run(short: &str) -> TestRun {
     evidence::read(&jsonl(short)).expect("it is a trace").runs.remove(0)

@@ -1,8 +1,8 @@
 //! From a finding to its cause, its steps and its lines.
 
 use crate::written::{jsonl, source_of};
-use kvraft_core::evidence::{self, Class, Coverage, Explanation, Report};
-use kvraft_core::hunt;
+use kvraft_debugger::evidence::{self, Class, Coverage, Explanation, Report};
+use kvraft_debugger::hunt;
 use serde_json::json;
 
 const SOURCE: &str = "func (rf *Raft) RequestVote(args *Args, reply *Reply) {
@@ -101,7 +101,7 @@ fn source() -> String {
 
 pub fn report_of(trace: &str) -> Report {
     let file = evidence::read(trace).unwrap_or_else(|error| panic!("{error}"));
-    hunt::report(&file, &file.runs[0], &file.review(&file.runs[0]))
+    file.report(&file.runs[0])
 }
 
 /// The explanations of some lines after [`LED`], with the source.
@@ -238,7 +238,7 @@ fn a_finding_of_nodes_has_the_places_that_it_has_in_go() {
         "apply s=0 index=1 at=raft.go:52; apply s=0 index=1 at=raft.go:52; test ok=false",
     ] {
         let found = report_of(&(jsonl(&format!("{of_nodes}{lines}")) + &source())).explanations;
-        assert!(found[0].finding.look.code.starts_with("look-node"), "{found:?}");
+        assert!(found[0].finding.look().code.starts_with("look-node"), "{found:?}");
         assert_eq!(places(&found[0]), places(&explained(lines)[0]));
     }
 }
@@ -290,7 +290,7 @@ fn first(lines: &str) -> Explanation {
 }
 
 fn open_causes(found: &Explanation) -> Vec<&'static str> {
-    let open = found.finding.causes.iter().filter(|suspect| suspect.ruled_out.is_none());
+    let open = found.finding.suspects().filter(|suspect| suspect.ruled_out.is_none());
     open.map(|suspect| suspect.cause.title.code).collect()
 }
 

@@ -2,15 +2,15 @@
 
 use crate::source::read;
 use crate::written::jsonl;
-use kvraft_core::evidence::{Evidence, Explanation, Opening, Report, TestRun};
-use kvraft_core::hunt;
 use kvraft_core::rng::Rng;
+use kvraft_debugger::evidence::{Evidence, Explanation, Opening, Report, TestRun};
+use kvraft_debugger::hunt;
 use serde_json::{Value, json};
 
 const SAMPLE: &str = include_str!("../../traces/with-source.jsonl");
 
 fn report(file: &Evidence, run: &TestRun) -> Report {
-    hunt::report(file, run, &file.review(run))
+    file.report(run)
 }
 
 /// The file for a run, which must be judged as that run is, and open where it was asked to.

@@ -2,8 +2,7 @@
 
 use crate::reports::{LED, cause, path, places, report_of, steps};
 use crate::written::{jsonl, source_of};
-use kvraft_core::evidence::{self, Explanation};
-use kvraft_core::hunt;
+use kvraft_debugger::evidence::{self, Explanation};
 use serde_json::{Value, json};
 
 const RAFT: &str = "func (rf *Raft) AppendEntries(args *Args, reply *Reply) {
@@ -130,7 +129,7 @@ fn a_joined_source_file_keeps_the_facts_of_the_trace() {
     let trace = stall("", &[2, 6], &[10]) + &source_of(RAFT);
     let mut file = evidence::read(&trace).expect("it is a trace");
     file.add_source("raft.go", RAFT.as_bytes()).expect("it is the same file");
-    let report = hunt::report(&file, &file.runs[0], &file.review(&file.runs[0]));
+    let report = file.report(&file.runs[0]);
     assert_eq!(places(&report.explanations[0]), places(&first(&trace, "")));
 }
 

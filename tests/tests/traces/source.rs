@@ -1,9 +1,9 @@
 //! The program's side of a trace: its source, its paths, and the last write of each variable.
 
 use crate::written::{codes, jsonl, judged};
-use kvraft_core::evidence::{self, Evidence, Variable, What, split_place};
-use kvraft_core::hunt::Verdict;
 use kvraft_core::types::NodeId;
+use kvraft_debugger::evidence::{self, Evidence, Variable, What, split_place};
+use kvraft_debugger::hunt::Verdict;
 use serde_json::json;
 
 pub fn read(text: &str) -> Evidence {

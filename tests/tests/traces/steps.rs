@@ -1,7 +1,7 @@
 //! Each wrong step beside its innocent twin, and each freedom that a correct Raft may use.
 
 use crate::written::{codes, jsonl, judged};
-use kvraft_core::evidence::{Finding, Harm, Review};
+use kvraft_debugger::evidence::{Finding, Harm, Review};
 
 /// S0 leads term 2 with the log `[1, 2]`. S1 has voted for it and has both entries; S2 is in term 1
 /// and has the first.
@@ -275,7 +275,7 @@ fn freezes(group: u32, number: u32) -> String {
 #[test]
 fn a_freeze_is_wrong_only_at_a_group_that_lacks_the_shard() {
     let found = |trace: String| {
-        let file = kvraft_core::evidence::read(&trace).expect("it is a trace");
+        let file = kvraft_debugger::evidence::read(&trace).expect("it is a trace");
         codes(&file.review(&file.runs[0]))
     };
     assert_eq!(found(freezes(1, 3)), ["freeze-at-non-owner"]);

@@ -1,11 +1,11 @@
 //! Writes a run of our own simulation as a trace, with the facts that the tap sees.
 
-use kvraft_core::hash::fingerprint;
 use kvraft_core::raft::{self, Role};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::{Address, Event, MessageId, Node, Status, Summary};
 use kvraft_core::types::{EntryId, NodeId};
+use kvraft_engine::hash::fingerprint;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 
 use crate::written::{codes, jsonl, judged};
 use kvraft_core::check::Property;
-use kvraft_core::evidence::{self, Harm, Review, Standing};
+use kvraft_debugger::evidence::{self, Harm, Review, Standing};
 
 fn review(short: &str) -> Review {
     judged(&jsonl(short))
@@ -145,7 +145,7 @@ fn a_second_vote_is_harmless_only_for_a_server_that_leads_already() {
     assert_eq!(harms, [Harm::Damage, Harm::Danger, Harm::Harmless]);
     all.skip(&[Property::OneVote]);
     assert_eq!(codes(&all), ["two-leaders", "voted-for-leader"]);
-    assert!(matches!(all.promises[0].1, Standing::Untold(why) if why.code == "untold-skipped"));
+    assert!(matches!(all.standings[0].1, Standing::Untold(why) if why.code == "untold-skipped"));
 }
 
 #[test]
@@ -194,7 +194,7 @@ fn calls_are_not_accused_where_others_can_write() {
     ] {
         let get =
             format!(r#"call client=2 call=8 return=9 op=get key=k answer={{"value":"{read}"}}"#);
-        let found = match review(&format!("{start};{get};{lines}")).promises.pop() {
+        let found = match review(&format!("{start};{get};{lines}")).standings.pop() {
             Some((Property::Linearizability, Standing::Broken(_))) => "broken",
             Some((Property::Linearizability, Standing::Untold(why))) => why.code,
             _ => "kept",
@@ -238,7 +238,7 @@ fn thousands_of_calls_at_one_time_are_judged() {
             {start} op=get answer={{"value":"v{at}","version":{version}}};"#
         )
     };
-    let standing = review(&(0..3000).map(call).collect::<String>()).promises.pop();
+    let standing = review(&(0..3000).map(call).collect::<String>()).standings.pop();
     assert_eq!(standing, Some((Property::Linearizability, Standing::Holds(6000))));
 }
 

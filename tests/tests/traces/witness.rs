@@ -3,14 +3,14 @@
 
 use crate::tracer::{Traced, trace};
 use crate::written::judged;
-use kvraft_core::evidence::picture::{Known, Replay};
-use kvraft_core::evidence::{self, Role};
-use kvraft_core::nemesis::Nemesis;
+use kvraft_core::nemesis::{Nemesis, Seed, Version};
 use kvraft_core::raft::{BugId, BugSet};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Status;
 use kvraft_core::types::Tick;
+use kvraft_debugger::evidence::picture::{Known, Replay};
+use kvraft_debugger::evidence::{self, Role};
 use serde_json::Value;
 use std::fmt::Write;
 
@@ -18,7 +18,7 @@ use std::fmt::Write;
 pub fn random_runs() -> impl Iterator<Item = (u64, Traced)> {
     let count = std::env::var("KVRAFT_TRACES").map_or(24, |count| count.parse().expect("a number"));
     (0..count).filter_map(|seed| {
-        let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+        let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), BugSet::NONE);
         nemesis.is_honest().then(|| nemesis.run_for(4000))?;
         Some((seed, trace(nemesis.export(), 2500))).filter(|(_, traced)| !traced.is_beyond_the_labs)
     })

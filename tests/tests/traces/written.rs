@@ -1,6 +1,6 @@
 //! Short traces, written by hand.
 
-use kvraft_core::evidence::{self, Review};
+use kvraft_debugger::evidence::{self, Review};
 use serde_json::json;
 
 /// Turns lines such as `state s=0 role=leader` into JSON Lines. A semicolon also ends a line.

@@ -2,7 +2,7 @@
 
 use crate::append;
 use crate::trio::{Options, Trio, id, request};
-use kvraft_engine::kv::{Command, KvInput, KvServer, Op, SessionRule, snapshot};
+use kvraft_engine::kv::{Command, KvInput, KvServer, OldWriter, Op, SessionRule, snapshot};
 use kvraft_engine::raft::{Durable, Entry, Envelope, Input, Message, Payload};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, Term};
@@ -40,7 +40,9 @@ fn any_rule(rng: &mut Rng) -> SessionRule {
 fn any_options(rng: &mut Rng) -> Options {
     let sessions_max = *rng.pick(&[None, None, Some(1), Some(2), Some(9)]).expect("there are five");
     let first_rule = rng.chance(500).then(|| any_rule(rng));
-    Options { sessions_max, first_rule, uses_new: rng.chance(400) }
+    let writers = [OldWriter::Unknown, OldWriter::NewFrom015, OldWriter::StartFrom015];
+    let writer = rng.pick(&writers).copied().filter(|_| rng.chance(400));
+    Options { sessions_max, first_rule, writer }
 }
 
 /// The entry with which a leader sets this rule.

@@ -1,10 +1,9 @@
-//! A cluster without a session rule: changes of `sessions_max`, and numbers that no Clerk makes.
+//! A simulated cluster without a session rule: changes of `sessions_max`, and numbers that no Clerk makes.
 
-use crate::trio::{Options, Trio, request};
+use crate::trio::{Options, Trio, request, simulated};
 use crate::{Single, append, clerk, raft, step};
 use kvraft_engine::kv::{
-    Answer, ClerkEffect, ClerkInput, Command, KvConfig, KvError, KvInput, KvServer, Op, Reply,
-    Request,
+    Answer, ClerkEffect, ClerkInput, Command, KvError, KvInput, Op, Reply, Request,
 };
 use kvraft_engine::raft::{Durable, Entry, Input, Payload};
 use kvraft_engine::types::{ClientId, RequestNumber};
@@ -15,7 +14,7 @@ const OK: Option<Reply> = Some(Reply::Executed(Answer::Ok));
 const TIME: u64 = 1_800_000_000_000 * 4096;
 
 fn error_at_start(disk: &Durable<Op>, sessions_max: Option<usize>) -> Option<KvError> {
-    KvServer::start(raft(1, disk), KvConfig { sessions_max, max_raft_state: None }).err()
+    simulated(raft(1, disk), sessions_max, None).err()
 }
 
 fn sent(effects: &[ClerkEffect]) -> Op {
@@ -37,7 +36,10 @@ fn sessions_max_changes_its_number_at_any_start_and_is_switched_only_after_a_sna
             assert!(
                 matches!(error, KvError::SessionsMaxChanged { is_set, .. } if is_set == after.is_some())
             );
-            assert!(error.to_string().contains("Start the server as before"), "{error}");
+            assert!(
+                error.to_string().contains("Give the `sessions_max` of the program"),
+                "{error}"
+            );
             single.step(KvInput::Compact);
         }
         let mut restarted = Single::start(single.disk.clone(), after);

@@ -1,18 +1,17 @@
 //! `KvServer::open`, `Clerk::open`, and the guards against a driver's usual mistakes.
 
 use crate::program::{FOUNDERS, Program, at_most, with_rule};
+use crate::trio::simulated;
 use kvraft_engine::kv::{
-    Answer, Clerk, ClerkConfig, ClerkEffect, ClerkInput, Command, Compaction, KvConfig, KvError,
-    KvInput, KvOptions, KvServer, ReadMode, Reply, Request, SessionRule,
+    Answer, Clerk, ClerkConfig, Command, Compaction, KvError, KvInput, KvOptions, KvServer,
+    ReadMode, Request, SessionRule,
 };
-use kvraft_engine::raft::{Change, Config, Durable, Input, Membership, Message, Server};
+use kvraft_engine::raft::{
+    Change, Config, Durable, Input, Membership, Message, Revision, Server, StartError,
+};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber, Term};
 
 const OK: Option<Answer> = Some(Answer::Ok);
-
-fn old_clerk() -> Clerk {
-    Clerk::new(ClientId(1), FOUNDERS.into(), ClerkConfig::default())
-}
 
 fn new_clerk() -> Clerk {
     Clerk::open(ClientId(1), &FOUNDERS, ClerkConfig::default())
@@ -22,21 +21,23 @@ fn put(value: &str) -> Command {
     Command::Put { key: "color".into(), value: value.into() }
 }
 
-/// Clusters under each kind of rule, after a first run with one or two calls and a snapshot.
+/// Clusters under each kind of rule, after a first run with one or two calls and a snapshot. A Clerk of
+/// the simulator opens no session unless it must, as Clerks before 0.2.0 could.
 fn after_first_runs() -> impl Iterator<Item = (Program, String)> {
     let rules = [None, Some(SessionRule::KEEP_ALL), Some(at_most(1000))];
-    let firsts = [("new", old_clerk as fn() -> Clerk), ("open", new_clerk)];
-    let cases = rules.into_iter().flat_map(move |rule| firsts.map(|first| (rule, first)));
-    cases.flat_map(|(rule, (name, clerk))| {
+    let cases = rules.into_iter().flat_map(|rule| [false, true].map(|opens| (rule, opens)));
+    cases.flat_map(|(rule, opens)| {
         [1, 2].map(|calls| {
-            let (mut program, mut first) = (Program::new(with_rule(rule)), clerk());
+            let mut program = Program::new(with_rule(rule));
+            let mut first =
+                if opens { new_clerk() } else { new_clerk().simulated(Revision::LATEST) };
             for _ in 0..calls {
                 assert_eq!(program.call(&mut first, put("blue")), OK);
             }
             program.pass(100);
             program.all(&KvInput::Compact);
             program.restart_all();
-            (program, format!("{rule:?}, {calls} calls of Clerk::{name}"))
+            (program, format!("{rule:?}, {calls} calls, opens: {opens}"))
         })
     })
 }
@@ -54,27 +55,9 @@ fn a_program_that_runs_again_with_its_client_id_gets_true_answers() {
 }
 
 #[test]
-fn every_call_of_an_old_clerk_with_a_used_id_returns() {
-    let mut unnoticed = Vec::new();
-    for (mut program, case) in after_first_runs() {
-        let mut clerk = old_clerk();
-        let answer = program.call(&mut clerk, put("red"));
-        if answer.is_some() && program.value("color") != "red" {
-            unnoticed.push(case);
-            continue;
-        }
-        assert!(clerk.is_id_reused(), "{case}");
-        assert_eq!(program.call(&mut clerk, put("green")), OK, "{case}");
-        assert_eq!(program.value("color"), "green", "{case}");
-    }
-    // Such a call looks exactly like a retry, as the documentation of `Clerk::new` says.
-    assert!(unnoticed.iter().all(|case| case.ends_with("1 calls of Clerk::new")), "{unnoticed:?}");
-}
-
-#[test]
 fn the_calls_of_two_clerks_with_one_id_return() {
-    for make in [old_clerk, new_clerk] {
-        let (mut program, mut clerks) = (Program::new(KvOptions::default()), [make(), make()]);
+    for rule in [None, Some(SessionRule::KEEP_ALL)] {
+        let (mut program, mut clerks) = (Program::new(with_rule(rule)), [new_clerk(), new_clerk()]);
         for turn in 0..12 {
             let color = turn.to_string();
             let answer = program.call(&mut clerks[turn / 2 % 2], put(&color));
@@ -82,20 +65,6 @@ fn the_calls_of_two_clerks_with_one_id_return() {
             assert!(answer == OK || turn % 2 == 0, "the second call of a turn has a session");
         }
     }
-}
-
-/// The requests that a Clerk sends to a server before 0.1.7, which has a used session for its id.
-#[test]
-fn a_used_id_ends_the_call_at_servers_that_do_not_know_the_query() {
-    let (mut clerk, mut input, mut effects) = (new_clerk(), ClerkInput::Call(put("red")), vec![]);
-    for reply in [Reply::Executed(Answer::NoKey), Reply::Outdated] {
-        clerk.step(input, &mut effects);
-        let Some(ClerkEffect::Send { to, request }) = effects.pop() else { panic!("{effects:?}") };
-        input = ClerkInput::Reply { from: to, number: request.number, reply };
-    }
-    clerk.step(input, &mut effects);
-    assert!(matches!(effects[..], [ClerkEffect::Return { answer: None, .. }]));
-    assert!(clerk.is_id_reused());
 }
 
 #[test]
@@ -108,28 +77,26 @@ fn a_versioned_put_as_the_first_call_is_no_retry() {
 
 #[test]
 fn a_clerk_reaches_a_leader_that_was_added_later() {
-    for mut clerk in [old_clerk(), new_clerk()] {
-        let mut program = Program::new(KvOptions::default());
-        assert_eq!(program.call(&mut clerk, put("blue")), OK);
-        program.start(NodeId(4));
-        let change = Change { voters: (1..=4).map(NodeId).collect(), learners: Vec::new() };
-        program.all(&KvInput::Raft(Input::ChangeMembership(change)));
-        program.pass(200);
-        program.all(&KvInput::Raft(Input::TransferLeadership { to: NodeId(4) }));
-        assert_eq!(program.leader(), NodeId(4));
-        assert_eq!(program.call(&mut clerk, put("red")), OK);
-    }
+    let mut clerk = new_clerk();
+    let mut program = Program::new(KvOptions::default());
+    assert_eq!(program.call(&mut clerk, put("blue")), OK);
+    program.start(NodeId(4));
+    let change = Change { voters: (1..=4).map(NodeId).collect(), learners: Vec::new() };
+    program.all(&KvInput::Raft(Input::ChangeMembership(change)));
+    program.pass(200);
+    program.all(&KvInput::Raft(Input::TransferLeadership { to: NodeId(4) }));
+    assert_eq!(program.leader(), NodeId(4));
+    assert_eq!(program.call(&mut clerk, put("red")), OK);
 }
 
 #[test]
 fn a_call_that_opens_a_session_returns() {
-    for mut clerk in [old_clerk(), new_clerk()] {
-        let mut program = Program::new(KvOptions::default());
-        for command in [Command::OpenSession, Command::OpenSession, put("red")] {
-            assert_eq!(program.call(&mut clerk, command), OK);
-        }
-        assert!(program.disks[&program.leader()].log.len() <= 6);
+    let mut clerk = new_clerk();
+    let mut program = Program::new(KvOptions::default());
+    for command in [Command::OpenSession, Command::OpenSession, put("red")] {
+        assert_eq!(program.call(&mut clerk, command), OK);
     }
+    assert!(program.disks[&program.leader()].log.len() <= 6);
 }
 
 /// The response to a read of the follower's first start arrives after its restart.
@@ -141,7 +108,7 @@ fn start_id_0_at_a_restart_gives_no_stale_read() {
     let restart = |program: &mut Program| {
         let (members, disk) = (Membership::new(FOUNDERS), program.disks[&follower].clone());
         let raft = Server::start(follower, members, Config::production(), disk, 7).expect("valid");
-        let server = KvServer::start(raft.with_start_id(0), KvConfig::default());
+        let server = simulated(raft.with_start_id(0), None, None);
         program.servers.insert(follower, server.expect("it can start"));
         program.pass(60);
     };
@@ -174,7 +141,10 @@ fn a_wrong_start_is_refused_with_the_way_out() {
     assert!(stranger.contains("empty list of founders"), "{stranger}");
     assert_eq!(open(1, 0, |it| it.start_id = Some(0)), None);
     assert_eq!(open(1, 1, |it| it.start_id = Some(0)), Some(KvError::StartIdReused));
-    assert!(matches!(open(1, 0, |it| it.raft.batch_max = 0), Some(KvError::Config(_))));
+    assert!(matches!(
+        open(1, 0, |it| it.raft.batch_max = 0),
+        Some(KvError::Start(StartError::Config(_)))
+    ));
 }
 
 #[test]
@@ -227,16 +197,19 @@ fn warnings(before: KvOptions, after: KvOptions) -> Vec<String> {
 fn each_server_reports_once_that_an_option_has_no_effect() {
     let limited = |rule, most| {
         let mut options = with_rule(rule);
-        options.sessions_max = Some(most);
+        options.log_before_rule.sessions_max = Some(most);
         options
     };
     let of = |most| with_rule(Some(at_most(most)));
     for (before, after, words) in [
-        (with_rule(None), of(5), "`session_rule` has no effect, because the cluster already has"),
-        (limited(None, 5), of(5), "`session_rule` has no effect, because the cluster already has"),
-        (of(5), of(6), "the log has `session rule: keep at most 5`. Give that rule"),
+        (
+            with_rule(None),
+            of(5),
+            "the log has `session rule: keep at most 10000`. Leave the option out",
+        ),
+        (of(5), of(6), "the log has `session rule: keep at most 5`"),
         (of(5), with_rule(Some(SessionRule::KEEP_ALL)), "A limit cannot end"),
-        (of(5), limited(None, 6), "`sessions_max` (6) has no effect"),
+        (of(5), limited(None, 6), "the options ask for `session rule: keep at most 6`"),
     ] {
         let texts = warnings(before, after);
         let is_right = |it: &String| it.contains(words) && it.contains("`propose_session_rule`");

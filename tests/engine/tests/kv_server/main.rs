@@ -3,6 +3,7 @@
 
 mod arbitrary;
 mod before_rule;
+mod defaults;
 mod entrance;
 mod program;
 mod reruns;
@@ -11,16 +12,17 @@ mod stored_logs;
 mod trio;
 
 use kvraft_engine::kv::{
-    Answer, Clerk, ClerkConfig, ClerkEffect, ClerkInput, Command, KvConfig, KvEffect, KvError,
-    KvInput, KvServer, Op, Reply, Request, SessionRule,
+    Answer, Clerk, ClerkConfig, ClerkEffect, ClerkInput, Command, KvEffect, KvError, KvInput,
+    KvOptions, KvServer, Op, Reply, Request, SessionRule,
 };
 use kvraft_engine::raft::{
-    Config, Durable, Envelope, Input, Membership, Message, Server, Snapshot,
+    Config, Durable, Envelope, Input, Membership, Message, Revision, Server, Snapshot,
 };
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber, Term};
 use kvraft_engine_tests::hand::id;
 use std::collections::VecDeque;
+use trio::simulated;
 
 fn raft(servers: u32, disk: &Durable<Op>) -> Server<Op> {
     let members = Membership::new((1..=servers).map(NodeId));
@@ -35,8 +37,7 @@ struct Single {
 
 impl Single {
     fn start(disk: Durable<Op>, sessions_max: Option<usize>) -> Self {
-        let config = KvConfig { sessions_max, ..KvConfig::default() };
-        Self::lead(KvServer::start(raft(1, &disk), config).expect("it can start"), disk)
+        Self::lead(simulated(raft(1, &disk), sessions_max, None).expect("it can start"), disk)
     }
 
     fn lead(server: KvServer, disk: Durable<Op>) -> Self {
@@ -93,8 +94,9 @@ impl Single {
     }
 }
 
+/// A Clerk of the simulator, which opens a session only if the cluster demands one.
 fn clerk(client: u32) -> Clerk {
-    Clerk::new(ClientId(client), vec![NodeId(1)], ClerkConfig::default())
+    Clerk::open(ClientId(client), &[NodeId(1)], ClerkConfig::default()).simulated(Revision::LATEST)
 }
 
 fn step(clerk: &mut Clerk, input: ClerkInput) -> Vec<ClerkEffect> {
@@ -157,27 +159,6 @@ fn a_write_takes_effect_at_most_once_whatever_is_replayed() {
 }
 
 #[test]
-fn a_client_that_opens_its_session_with_number_0_still_works_with_new() {
-    let (disk, config) =
-        (Durable::default(), KvConfig { sessions_max: Some(1), max_raft_state: None });
-    let mut single = Single::lead(KvServer::new(raft(1, &disk), config), disk);
-    let mut ask = |client, number, command| {
-        let request = Request { client: ClientId(client), number: RequestNumber(number), command };
-        let input = single.step(KvInput::Request(request.into())).remove(0);
-        let ClerkInput::Reply { reply, .. } = input else { panic!() };
-        reply
-    };
-    let ok = Reply::Executed(Answer::Ok);
-    assert_eq!(ask(1, 1, append("a")), Reply::NoSession);
-    assert_eq!(ask(1, 0, Command::OpenSession), ok);
-    assert_eq!(ask(1, 1, append("a")), ok);
-    assert_eq!(ask(2, 0, Command::OpenSession), ok);
-    assert_eq!(ask(1, 2, append("b")), Reply::NoSession);
-    assert_eq!(single.call(&mut clerk(3), append("c")), Some(Answer::Ok));
-    assert_eq!(single.value(), "ac");
-}
-
-#[test]
 fn another_command_with_a_used_number_is_not_told_that_it_was_executed() {
     let mut single = Single::start(Durable::default(), None);
     let replies = ["a", "a", "b"].map(|value| {
@@ -204,22 +185,17 @@ fn damaged_disk() -> Durable<Op> {
 #[test]
 fn a_server_does_not_start_from_a_snapshot_that_it_cannot_decode() {
     let disk = damaged_disk();
-    let error = KvServer::start(raft(1, &disk), KvConfig::default()).expect_err("it is damaged");
+    let started = KvServer::open(NodeId(1), &[NodeId(1)], disk, KvOptions::default());
+    let error = started.expect_err("it is damaged");
     assert!(error.to_string().starts_with("the snapshot up to entry 2 cannot be decoded"));
-
-    let mut single = Single::lead(KvServer::new(raft(1, &disk), KvConfig::default()), disk.clone());
-    assert_eq!(single.server.error(), Some(error));
-    let request =
-        Request { client: ClientId(1), number: RequestNumber(2), command: Command::get("x") };
-    let replies = single.step(KvInput::Request(request.into()));
-    assert!(matches!(replies[..], [ClerkInput::Reply { reply: Reply::WrongLeader { .. }, .. }]));
-    assert!(!single.server.raft().is_leader() && single.disk == disk);
 }
 
 #[test]
 fn a_follower_stops_at_a_snapshot_that_it_cannot_decode_and_neither_writes_nor_acknowledges_it() {
     let disk = Durable { current_term: Term(1), ..Durable::default() };
-    let mut server = KvServer::start(raft(2, &disk), KvConfig::default()).expect("it can start");
+    let server = KvServer::open(NodeId(1), &[1, 2].map(NodeId), disk, KvOptions::default());
+    let mut server = server.expect("it can start");
+    server.step(KvInput::Raft(Input::Tick { elapsed: 1 }), &mut Vec::new());
     let Snapshot { last, membership, data } =
         Snapshot::clone(&damaged_disk().snapshot.expect("one"));
     let message = Message::InstallSnapshot { last, membership, offset: 0, chunk: data, done: true };
@@ -236,7 +212,7 @@ fn a_follower_stops_at_a_snapshot_that_it_cannot_decode_and_neither_writes_nor_a
 fn a_clerk_with_any_time_limit_finds_the_leader() {
     for give_up_after in [30, 100, 150, 200, 500] {
         let config = ClerkConfig { give_up_after: Some(give_up_after), ..ClerkConfig::default() };
-        let mut clerk = Clerk::new(ClientId(1), (1..=5).map(NodeId).collect(), config);
+        let mut clerk = Clerk::open(ClientId(1), &[1, 2, 3, 4, 5].map(NodeId), config);
         let mut input = ClerkInput::Call(append("a"));
         loop {
             input = match step(&mut clerk, input).pop() {
@@ -258,7 +234,7 @@ fn a_clerk_with_any_time_limit_finds_the_leader() {
 fn a_clerk_leaves_a_minority_that_names_its_own_leader() {
     let config = ClerkConfig::default();
     let (retry_after, mut retries) = (config.retry_after, 0);
-    let mut clerk = Clerk::new(ClientId(1), (1..=5).map(NodeId).collect(), config);
+    let mut clerk = Clerk::open(ClientId(1), &[1, 2, 3, 4, 5].map(NodeId), config);
     clerk.prefer(NodeId(3));
     let mut input = ClerkInput::Call(append("a"));
     loop {

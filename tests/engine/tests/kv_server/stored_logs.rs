@@ -9,26 +9,28 @@
 //! | 6 | `same` if 0.1.7 gives that store. Otherwise its store, or the error at which it stops |
 //! | 7 | the `Durable`, as postcard's bytes in hexadecimal |
 //!
-//! The limit is `sessions_max`, and for `open` the option `session_rule`. Column 6 is `same` in all but
-//! ten lines. In those, 0.1.3 and 0.1.4 disagree about a request, and the log does not show its writer.
+//! The limit is `sessions_max`, and for `open` the option `session_rule`.
 
 use crate::trio::{Options, Trio, id};
-use kvraft_engine::kv::{KvError, KvInput, KvOptions, KvServer, Op, SessionRule};
+use kvraft_engine::kv::{
+    KvError, KvInput, KvOptions, KvServer, OldLog, OldWriter, Op, SessionRule,
+};
 use kvraft_engine::raft::{Durable, Input};
 
 const LOGS: &str = include_str!("logs-0.1.7.txt");
 
 struct Stored<'a> {
+    line: u32,
     name: String,
-    constructor: &'a str,
-    limit: Option<u32>,
+    /// The options that tell who wrote the log.
+    options: KvOptions,
     expected: &'a str,
     disk: Durable<Op>,
 }
 
 fn stored() -> Vec<Stored<'static>> {
     let read = |(number, line): (u32, &'static str)| {
-        let [name, release, constructor, limit, store, in_017, hex] =
+        let [name, release, constructor, limit, store, _, hex] =
             line.split(' ').collect::<Vec<_>>()[..]
         else {
             panic!("expected seven columns: {line}")
@@ -38,37 +40,45 @@ fn stored() -> Vec<Stored<'static>> {
         let name = format!("line {number}: {name} {release} {constructor} {limit}");
         Stored {
             disk: postcard::from_bytes(&bytes).unwrap_or_else(|error| panic!("{name}: {error}")),
-            expected: if in_017 == "same" { store } else { in_017 },
-            limit: limit.parse().ok(),
-            constructor,
+            expected: store,
+            options: options_of(release, constructor, limit.parse().ok()),
+            line: number,
             name,
         }
     };
     (1..).zip(LOGS.lines()).map(read).collect()
 }
 
-impl Stored<'_> {
-    fn start(&self, constructor: &str, at: usize, disk: &Durable<Op>) -> Result<KvServer, KvError> {
-        if constructor == "open" {
-            let mut options = KvOptions::default();
-            options.session_rule =
-                self.limit.map(SessionRule::from_number).or(options.session_rule);
-            return KvServer::open(id(at), &[0, 1, 2].map(id), disk.clone(), options);
+fn options_of(release: &str, constructor: &str, limit: Option<u32>) -> KvOptions {
+    let mut options = KvOptions::default();
+    let writer = match (release, constructor) {
+        (_, "open") => {
+            options.session_rule = limit.map(SessionRule::from_number);
+            return options;
         }
-        let sessions_max = self.limit.map(|limit| limit as usize);
-        Options { sessions_max, uses_new: constructor == "new", first_rule: None }.start(at, disk)
-    }
+        ("0.1.3", _) => OldWriter::UpTo013,
+        ("0.1.4", "new") => OldWriter::New014,
+        ("0.1.4", _) => OldWriter::Start014,
+        (_, "new") => OldWriter::NewFrom015,
+        _ => OldWriter::StartFrom015,
+    };
+    options.log_before_rule = OldLog { writer, sessions_max: limit.map(|limit| limit as usize) };
+    options
+}
 
+impl Stored<'_> {
     /// The store of three servers that start from this disk. They start twice, because the first
     /// start adds entries of today.
-    fn store(&self, constructor: &str) -> Result<String, KvError> {
+    fn store(&self, options: &KvOptions) -> Result<String, KvError> {
         let (mut disks, mut stores) = ([(); 3].map(|()| self.disk.clone()), Vec::new());
         for _ in 0..2 {
-            let [first, second, third] =
-                [0, 1, 2].map(|at| self.start(constructor, at, &disks[at]));
+            let open = |at: usize| {
+                KvServer::open(id(at), &[0, 1, 2].map(id), disks[at].clone(), options.clone())
+            };
+            let [first, second, third] = [0, 1, 2].map(open);
             let (servers, options) = ([first?, second?, third?], Options::default());
             let mut trio = Trio { options, servers, disks, mail: Vec::new(), replies: Vec::new() };
-            // A server of `open` gives no vote for an election timeout after its start.
+            // A server with leases gives no vote for an election timeout after its start.
             for at in 0..3 {
                 trio.step(at, KvInput::Raft(Input::Tick { elapsed: 1000 }));
             }
@@ -89,13 +99,15 @@ impl Stored<'_> {
         Ok(stores.join(" and "))
     }
 
-    /// Says what is wrong if the log is opened with this constructor.
-    fn fault(&self, constructor: &str) -> Option<String> {
-        let found = match self.store(constructor) {
-            Ok(store) => store,
-            Err(KvError::AmbiguousEntry { .. }) => "ambiguous".to_owned(),
-            Err(KvError::SessionsMaxChanged { .. }) => "sessions-max-changed".to_owned(),
-            Err(error) => error.to_string(),
+    /// Says what is wrong if the log is opened with these options.
+    fn fault(&self, options: &KvOptions, may_stop: bool) -> Option<String> {
+        let found = match self.store(options) {
+            Err(KvError::AmbiguousEntry { .. } | KvError::SessionsMaxChanged { .. })
+                if may_stop =>
+            {
+                return None;
+            }
+            found => found.unwrap_or_else(|error| error.to_string()),
         };
         let Self { name, expected, .. } = self;
         (found != *expected).then(|| format!("{name}: expected {expected}, found {found}"))
@@ -110,17 +122,40 @@ fn printed(server: &KvServer) -> String {
     if keys.is_empty() { "empty".to_owned() } else { keys.join(",") }
 }
 
-#[test]
-fn each_stored_log_gives_its_store_with_the_options_of_its_writer() {
+fn assert_no_faults(fault: impl Fn(&Stored<'_>) -> Option<String>) {
     let logs = stored();
-    let faults: Vec<_> = logs.iter().filter_map(|log| log.fault(log.constructor)).collect();
+    let faults: Vec<_> = logs.iter().filter_map(fault).collect();
     assert!(faults.is_empty(), "{faults:#?}");
     assert_eq!(logs.len(), 180);
 }
 
 #[test]
-fn a_stored_log_without_a_limit_gives_the_same_store_with_open() {
-    let logs = stored().into_iter().filter(|log| log.limit.is_none());
-    let faults: Vec<_> = logs.filter_map(|log| log.fault("open")).collect();
-    assert!(faults.is_empty(), "{faults:#?}");
+fn each_stored_log_gives_its_store_if_the_options_name_its_writer() {
+    assert_no_faults(|log| log.fault(&log.options, false));
+}
+
+/// The two exceptions had a limit, and have the very bytes of an ordinary log without one.
+#[test]
+fn with_default_options_a_stored_log_gives_its_store_or_an_error() {
+    assert_no_faults(|log| {
+        log.fault(&KvOptions::default(), true).filter(|_| ![5, 97].contains(&log.line))
+    });
+}
+
+/// In the two exceptions, a client of 0.1.3 has chosen numbers that give the very bytes of a later log.
+#[test]
+fn with_its_limit_alone_a_stored_log_gives_its_store_or_an_error() {
+    assert_no_faults(|log| {
+        let mut options = log.options.clone();
+        options.log_before_rule.writer = OldWriter::Unknown;
+        log.fault(&options, true).filter(|_| ![105, 136].contains(&log.line))
+    });
+}
+
+#[test]
+fn a_log_of_clerks_without_a_limit_needs_no_option() {
+    assert_no_faults(|log| {
+        let is_usual = log.name.contains(": clerks ") && log.name.ends_with(" none");
+        log.fault(&KvOptions::default(), false).filter(|_| is_usual)
+    });
 }

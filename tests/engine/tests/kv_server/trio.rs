@@ -1,10 +1,10 @@
 //! Three KV servers whose disks take no time. A message arrives when the test says so.
 
 use kvraft_engine::kv::{
-    Command, KvConfig, KvEffect, KvError, KvInput, KvServer, Op, Reply, Request, SessionRule,
-    SessionRuleRefused,
+    Command, KvConfig, KvEffect, KvError, KvInput, KvOptions, KvServer, OldLog, OldWriter, Op,
+    Reply, Request, SessionRule, SessionRuleRefused,
 };
-use kvraft_engine::raft::{Config, Durable, Envelope, Input, Membership, Server};
+use kvraft_engine::raft::{Config, Durable, Envelope, Input, Limits, Membership, Server};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// How a server starts.
@@ -12,23 +12,36 @@ use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 pub struct Options {
     pub sessions_max: Option<usize>,
     pub first_rule: Option<SessionRule>,
-    /// `KvServer::new` instead of `KvServer::start`.
-    pub uses_new: bool,
+    /// `KvServer::open` with this writer. Otherwise the simulator's server, which can lead without a rule.
+    pub writer: Option<OldWriter>,
 }
 
 impl Options {
     pub fn start(self, at: usize, disk: &Durable<Op>) -> Result<KvServer, KvError> {
-        let members = Membership::new([1, 2, 3].map(NodeId));
+        let Self { sessions_max, first_rule, writer } = self;
+        let founders = [1, 2, 3].map(NodeId);
+        if let Some(writer) = writer {
+            let mut options = KvOptions::default();
+            options.raft = Config::default();
+            options.session_rule = first_rule;
+            options.log_before_rule = OldLog { writer, sessions_max };
+            return KvServer::open(id(at), &founders, disk.clone(), options);
+        }
+        let members = Membership::new(founders);
         let raft = Server::start(id(at), members, Config::default(), disk.clone(), at as u64);
-        let raft = raft.expect("it is valid");
-        let config = KvConfig { sessions_max: self.sessions_max, max_raft_state: None };
-        let server = if self.uses_new {
-            KvServer::new(raft, config)
-        } else {
-            KvServer::start(raft, config)?
-        };
-        Ok(self.first_rule.into_iter().fold(server, KvServer::with_session_rule))
+        simulated(raft.expect("it is valid"), sessions_max, first_rule)
     }
+}
+
+/// A server of the simulator, or the error that it has at its start.
+pub fn simulated(
+    raft: Server<Op>,
+    sessions_max: Option<usize>,
+    first_rule: Option<SessionRule>,
+) -> Result<KvServer, KvError> {
+    let config = KvConfig { sessions_max, max_raft_state: None };
+    let server = KvServer::simulated(raft, &config, Limits::default(), first_rule);
+    server.error().map_or(Ok(server), Err)
 }
 
 pub fn id(at: usize) -> NodeId {

@@ -2,6 +2,7 @@
 
 mod catch_up;
 mod elections;
+mod impossible;
 mod instant_disk;
 mod membership;
 mod paper;

@@ -1,13 +1,13 @@
 //! The simulation's short way to let time pass.
 
 use kvraft_engine::raft::{BugSet, Effects, Input};
-use kvraft_sim::nemesis::Nemesis;
+use kvraft_sim::nemesis::{Nemesis, Seed, Version};
 
 #[test]
 fn quiet_time_is_a_tick_without_effects() {
     let (mut quiet, mut leaders) = (0, 0);
     for seed in 0..30 {
-        let mut nemesis = Nemesis::new(seed, BugSet::NONE);
+        let mut nemesis = Nemesis::of(Seed::new(Version::V1, seed), BugSet::NONE);
         for elapsed in [1, 3, 10, 19, 40, 90, 250].repeat(3) {
             nemesis.trouble(1);
             for node in nemesis.session().world().nodes() {

@@ -130,7 +130,7 @@ fn a_start_id_from_the_driver_costs_no_write() {
     let mut machine = Machine::start(durable(2, &[1]), Some(7));
     machine.forward_read();
     machine.ask_for_pre_vote();
-    assert_eq!(machine.disk, durable(2, &[1]));
+    assert_eq!(Durable { founders: None, ..machine.disk }, durable(2, &[1]));
 }
 
 #[test]

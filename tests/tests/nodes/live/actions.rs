@@ -2,8 +2,8 @@
 
 use super::Desk;
 use crate::service::services;
-use kvraft_core::console::VERBS;
 use kvraft_core::live::Live;
+use kvraft_sim::console::VERBS;
 use serde_json::{Value, json};
 
 fn is_about(number: u64) -> impl Fn(&Value) -> bool {

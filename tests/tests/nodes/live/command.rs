@@ -1,8 +1,7 @@
-//! `kvraft-lab node --live` and `--scenario`.
+//! `kvraft-lab replay` of a live run, and `test --scenario`.
 
 use super::replay::by_hand;
 use crate::command::{LAB, folder, node};
-use serde_json::Value;
 use std::fs;
 
 const OURS: [&str; 3] = [LAB, "node", "--serve"];
@@ -15,26 +14,23 @@ fn a_file_or_a_link_gives_the_trace_of_its_run() {
     fs::write(folder.join("a.json"), utf16.flat_map(u16::to_le_bytes).collect::<Vec<_>>())
         .expect("it is ours");
     for given in ["a.json", &format!("#own-raft&{}", desk.live.link())] {
-        let (code, printed) = node(&folder, &format!("--wait 600 --live {given}"), &OURS);
+        let (code, printed) = node(&folder, &format!("replay {given} --wait 600"), &OURS);
         assert!(code == 0 && printed.contains("2300 ms  crash"), "{printed}");
         assert!(
-            fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept") == desk.run.text()
+            fs::read_to_string(folder.join("kvraft-hunt/replay.jsonl")).expect("it was kept")
+                == desk.run.text()
         );
     }
     fs::write(folder.join("b.json"), desk.live.file().replace("put x 1", "resume 0"))
         .expect("it is ours");
-    let (code, printed) = node(&folder, "--wait 600 --live b.json", &OURS);
+    let (code, printed) = node(&folder, "replay b.json --wait 600", &OURS);
     assert!(code == 2 && printed.contains("<- not done: S"), "{printed}");
-    assert_eq!(node(&folder, "--live raft.jsonl", &OURS).0, 65);
-    let (code, printed) = node(&folder, "--live b.json --out ./b.json", &OURS);
-    assert!(code == 65 && printed.contains("give `--out` another name"), "{printed}");
-    assert_eq!(node(&folder, "--live a.json --hunt", &OURS).0, 64);
 }
 
 #[test]
 fn a_scenario_prints_its_captions_and_its_finding() {
     let program = [LAB, "node", "--serve", "--bug", "commit-old-terms", "--bug", "no-noop"];
-    let (code, printed) = node(&folder("staged"), "--wait 600 --scenario figure-8", &program);
+    let (code, printed) = node(&folder("staged"), "test --wait 600 --scenario figure-8", &program);
     assert!(code == 1 && printed.contains("(b) Both are cut off."), "{printed}");
     assert!(printed.contains("[leader-completeness]"), "{printed}");
 }
@@ -45,7 +41,7 @@ fn a_wrong_step_is_told_and_is_the_finding_of_the_scenario_that_is_about_it() {
     let stage = |(from, to): (&str, &str), options: &str| {
         assert!(correct.contains(from));
         fs::write(folder.join("raft.mjs"), correct.replace(from, to)).expect("it is ours");
-        node(&folder, &format!("--wait 600 --scenario {options}"), &["node", "raft.mjs"])
+        node(&folder, &format!("test --wait 600 --scenario {options}"), &["node", "raft.mjs"])
     };
     let goes_back = (
         "if (index <= this.commit) return {};",
@@ -63,10 +59,8 @@ fn a_wrong_step_is_told_and_is_the_finding_of_the_scenario_that_is_about_it() {
 fn scenarios_are_reached_with_pre_votes_and_without_batches() {
     let program = concat!(env!("CARGO_MANIFEST_DIR"), "/programs/raft.mjs");
     let program = ["node", program, "prevote", "single", "no-op", "lazy"];
-    let (code, printed) = node(&folder("habits"), "--wait 600 --scenario all --json", &program);
-    let run =
-        |line| serde_json::from_str::<Value>(line).expect("it is JSON")["scenario"]["code"].clone();
-    let kept = ["split", "7", "8-d", "lost", "late"].map(|name| format!("staged-{name}-kept"));
-    assert_eq!(printed.lines().map(run).collect::<Vec<_>>(), kept);
+    let (code, printed) =
+        node(&folder("habits"), "test --wait 600 --scenario all --json", &program);
+    assert!(printed.contains(r#""verdict":"clean","findings":0,"runs":5"#), "{printed}");
     assert_eq!(code, 0);
 }

@@ -6,10 +6,10 @@ mod orders;
 mod replay;
 mod scenarios;
 
-use kvraft_core::evidence::GrowingRun;
 use kvraft_core::live::Live;
 use kvraft_core::node::{Failure, LiveNodes, Nodes, Witnesses};
 use kvraft_core::raft::{BugId, BugSet};
+use kvraft_debugger::evidence::GrowingRun;
 use serde_json::Value;
 
 /// A driver with its cluster and its run.

@@ -1,9 +1,9 @@
 //! The live cluster by itself.
 
 use super::{lines, witnesses};
-use kvraft_core::hunt::{Faults, Verdict};
 use kvraft_core::node::{Hunt, LiveNodes, Witnesses};
 use kvraft_core::raft::BugId;
+use kvraft_debugger::hunt::{Faults, Verdict};
 use serde_json::{Value, json};
 
 /// The lines of an answer, and its last line.

@@ -2,10 +2,10 @@
 
 use super::{Desk, witnesses};
 use crate::service::{Flaw, services};
-use kvraft_core::hunt::{Class, Verdict};
 use kvraft_core::live::{Ending, Live, Scenario};
 use kvraft_core::node::{Nodes, Witnesses};
 use kvraft_core::raft::BugId;
+use kvraft_debugger::hunt::{Class, Verdict};
 
 fn directed(id: &str, seed: u64) -> Live {
     Live::directed(Scenario::named(id).expect("it exists"), seed, 1).expect("it is valid")

@@ -1,12 +1,12 @@
-//! The features that are stored as reserved values: their views, and all code that could forget them.
+//! Options, raw requests, session rules, given leaders and revisions, and all code that could forget them.
 
-use kvraft_core::check::{DecodedBreach, Property};
-use kvraft_core::console;
+use kvraft_core::check::{Breach, Property};
 use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
-use kvraft_core::shrink::Shrinker;
-use kvraft_core::sim::{Action, DecodedAction, KeyChoice};
-use kvraft_core::types::{ClientId, LogIndex, NodeId, Term, Tick};
+use kvraft_core::sim::Action;
+use kvraft_core::types::{ClientId, LogIndex, Term, Tick};
+use kvraft_sim::console;
+use kvraft_sim::shrink::Shrinker;
 use std::sync::Arc;
 
 fn action(line: &str) -> Action {
@@ -25,37 +25,25 @@ fn played(scenario: Scenario) -> Session {
 }
 
 #[test]
-fn the_released_values_stay_and_have_views() {
-    let option = Action::DiskLatency { server: Some(NodeId(4_294_967_293)), min: 8, max: 1 };
-    assert_eq!(action("option 2 pre_vote on"), option);
-    let DecodedAction::Option(change) = option.decoded() else { panic!("{option:?}") };
-    assert_eq!((change.server, change.name(), change.word()), (NodeId(2), "pre_vote", Some("on")));
-
-    assert_eq!(action("compact auto"), Action::Compact(NodeId(u32::MAX)));
-    assert_eq!(action("compact auto").decoded(), DecodedAction::CompactAuto);
-
-    let Action::Work { work, .. } = action("work 1 2 keys words") else { panic!("no workload") };
-    assert_eq!((work.keys, work.key_choice()), (Some(u32::MAX), Some(KeyChoice::Words)));
-
+fn typed_logs_give_a_memory_and_can_violate_a_property() {
     let setup = scenario(r#""logs":"S1: 1 1 leader commit 2; S2: 1 1; S3: 1""#).setup;
-    assert_eq!(setup.disks.get(&NodeId(4_294_967_294)).map(|it| it.current_term), Some(Term(2)));
-    let starts: Vec<_> = setup.starts().map(|it| (it.commit_index.0, it.is_leader)).collect();
+    assert!(setup.disks.keys().all(|server| server.0 <= 3));
+    let starts: Vec<_> =
+        setup.starts().map(|it| (it.memory.commit_index.0, it.memory.is_leader)).collect();
     assert_eq!(starts, [(2, true), (0, false), (0, false)]);
 
     let session = played(scenario(r#""logs":"S1: 3 2; S2: 1; S3: 1","until":1"#));
     let breach = &session.report().violations()[0].breach;
-    let DecodedBreach::TermsDecrease { before, entry, .. } = breach.decoded() else {
-        panic!("{breach:?}")
-    };
+    let Breach::TermsDecrease { before, entry, .. } = breach else { panic!("{breach:?}") };
     assert_eq!((before.term, entry.term, entry.index), (Term(3), Term(2), LogIndex(2)));
 }
 
 #[test]
-fn each_view_of_an_action_gives_the_action_back() {
+fn each_action_gives_its_line_back() {
     let lines = "compact 2; compact auto; disk 1 20 on 3; option 31 sessions_max off; \
         request 2 101 7; request 2 101 7 open; sessions 1 100; timers 1000";
     for line in lines.split("; ") {
-        assert_eq!(Action::from(action(line).decoded()).to_string(), line);
+        assert_eq!(action(line).to_string(), line);
     }
 }
 
@@ -78,17 +66,14 @@ fn a_follower_refuses_a_session_rule_without_speaking_of_heartbeats() {
 }
 
 #[test]
-fn no_line_names_a_reserved_id() {
-    for id in u32::MAX - 32..=u32::MAX {
+fn a_line_with_a_huge_server_is_an_error() {
+    let mut session = played(scenario(r#""until":1"#));
+    for id in u32::MAX - 33..=u32::MAX {
         for line in ["compact #", "disk 1 20 on #", "disk 0 5 on S#", "option # pre_vote on"] {
             let line = line.replace('#', &id.to_string());
-            assert_eq!(console::parse(&line, None).expect_err(&line).kind.code(), "not-a-number");
+            assert!(!console::parse(&line, None).is_ok_and(|it| session.act(it).is_ok()), "{line}");
         }
     }
-    let below = action(&format!("disk 1 20 on {}", u32::MAX - 33));
-    assert_eq!(below.decoded(), DecodedAction::Plain(&below));
-    let picture = r#"{"format":1,"steps":[{"say":{"x-show":"{}"}}]}"#;
-    assert!(Scenario::from_json(picture).is_err());
 }
 
 #[test]
