@@ -29,9 +29,12 @@ function settle(...servers: readonly Server[]): number[] {
   return chunks;
 }
 
+/** It takes a request without a Clerk, and no snapshot by itself. */
+const BY_HAND = { session_rule: {}, max_raft_state: 1 << 20, lag_entries: 0 };
+
 /** S1 leads, and has committed a Put with S2. S3 has received nothing. */
 function cluster(options: Partial<ServerOptions> = {}) {
-  const start = (id: number) => new Server({ ...options, id, servers: [1, 2, 3] });
+  const start = (id: number) => new Server({ ...BY_HAND, ...options, id, servers: [1, 2, 3] });
   const [leader, follower, absent] = [start(1), start(2), start(3)];
   leader.election_timeout();
   settle(leader, follower);
@@ -48,13 +51,13 @@ test('a state has the variables of Figure 2', () => {
     leader: 1,
     current_term: 1,
     voted_for: 1,
-    commit_index: 2,
-    last_applied: 2,
+    commit_index: 3,
+    last_applied: 3,
     first_index: 1,
-    last_index: 2,
+    last_index: 3,
     last_term: 1,
     followers: [
-      { id: 2, next_index: 3, match_index: 2 },
+      { id: 2, next_index: 4, match_index: 3 },
       { id: 3, next_index: 1, match_index: 0 },
     ],
   });
@@ -66,8 +69,8 @@ test('the last entry is known when the log is empty', () => {
   const { leader } = cluster();
   leader.compact();
   expect(leader.log()).toEqual([]);
-  expect(leader.state()).toMatchObject({ first_index: 3, last_index: 2, last_term: 1 });
-  expect(leader.state().snapshot).toEqual({ index: 2, term: 1 });
+  expect(leader.state()).toMatchObject({ first_index: 4, last_index: 3, last_term: 1 });
+  expect(leader.state().snapshot).toEqual({ index: 3, term: 1 });
 });
 
 test('a count of restarts from release 0.1.4 is no vote', () => {

@@ -98,16 +98,16 @@ test('50 seeds of `new Session` and of the URL have the runs of release 0.1.6', 
 test('a session without a seed has the latest revision, and a later one is refused', () => {
   expect(new Session({}).revision()).toBe(LATEST_REVISION);
   expect(JSON.parse(new Session({}).export())).toMatchObject({ revision: LATEST_REVISION });
-  expect(() => new Session({ revision: LATEST_REVISION + 1 })).toThrow('The revision cannot be 3; from 1 to 2.');
-  expect(readOptions('?revision=3').problems).toEqual([
-    { name: 'revision', value: '3', expected: 'expected.revision' },
+  expect(() => new Session({ revision: LATEST_REVISION + 1 })).toThrow('The revision cannot be 4; from 1 to 3.');
+  expect(readOptions('?revision=4').problems).toEqual([
+    { name: 'revision', value: '4', expected: 'expected.revision' },
   ]);
 });
 
 test.each([
-  ['', 2],
-  ['?servers=3', 2],
-  ['?preset=lab', 2],
+  ['', 3],
+  ['?servers=3', 3],
+  ['?preset=lab', 3],
   ['?revision=1', 1],
   ['?seed=7', undefined],
   ['?seed=7&preset=lab', undefined],

@@ -36,6 +36,8 @@ function throws(call, words, code = 'bad-options') {
 }
 
 const put = (key, value) => ({ put: { key, value } });
+/** With these options, a cluster executes requests that no Clerk has made. */
+const OWN_REQUESTS = { session_rule: {} };
 const start = (more) => new Server({ id: 1, servers: [1, 2, 3], ...more });
 
 /** Servers whose writes are durable at once. S1 leads. */
@@ -107,7 +109,7 @@ class Cluster {
 }
 
 test('a Put commits with a majority, and a heartbeat repairs the lost message', () => {
-  const cluster = new Cluster([1, 2, 3]);
+  const cluster = new Cluster([1, 2, 3], OWN_REQUESTS);
   cluster.reaches = ({ to }) => to !== 3;
   equal(cluster.ask(1, { client: 1, number: 1, command: put('x', '1') }).outcome, 'ok');
   const values = () => [1, 2, 3].map((id) => cluster.at(id).read_local('x') ?? null);
@@ -129,8 +131,10 @@ test('a server shows its leader, members, log and keys', () => {
   equal([follower.id(), follower.leader(), start().leader()], [2, 1, undefined]);
   equal(follower.members(), { voters: [1, 2], outgoing: [], learners: [] });
   equal(leader.keys(), ['a', 'b']);
-  equal(leader.log(3), [{ index: 3, term: 1, request: { client: 7, number: 2, command: put('a', '1') }, call: 2 }]);
-  equal([leader.log().length, leader.log(9).length], [3, 0]);
+  const [{ index, term, request, call }] = leader.log(5);
+  equal([index, term, request.client, request.command, call], [5, 1, 7, put('a', '1'), 2]);
+  // The no-op, the session rule, the opening of the session, and both Puts.
+  equal([leader.log().length, leader.log(9).length], [5, 0]);
   equal([leader.transfer_leadership(9), leader.transfer_leadership(2)], [false, true]);
 });
 
@@ -217,7 +221,7 @@ test('wrong options are named', () => {
 });
 
 test('a wrong argument is named, and changes nothing', () => {
-  const cluster = new Cluster([1]);
+  const cluster = new Cluster([1], OWN_REQUESTS);
   const server = cluster.at(1);
   const state = () => [server.term(), server.timer(), server.log(), server.take_effects()];
   const propose =
@@ -317,7 +321,10 @@ test('`Durable` refuses a write that cannot follow the others', () => {
 });
 
 test('`Durable` does not take the first write of an earlier start for a restart', () => {
-  const [disk, leader] = [new Durable({ current_term: 1, voted_for: 2, log: [] }), { from: 2, to: 1 }];
+  const [disk, leader] = [
+    new Durable({ current_term: 1, voted_for: 2, log: [], founders: [1, 2, 3] }),
+    { from: 2, to: 1 },
+  ];
   /** Starts the server, gives it one input, and returns its first write. */
   const firstWrite = (input) => {
     const server = start({ durable: disk.state(), production: true });
@@ -342,7 +349,7 @@ test('`Durable` does not take the first write of an earlier start for a restart'
   refuses(count(1), 'remove the vote');
   firstWrite(append(2, { index: 0, term: 0 }, 2, 2));
   refuses(entry, 'the state has term 2');
-  equal(disk.state(), { current_term: 2, log: [{ term: 2 }, { term: 2 }] });
+  equal(disk.state(), { current_term: 2, log: [{ term: 2 }, { term: 2 }], founders: [1, 2, 3] });
 });
 
 test('a result has its value, version or error as fields', () => {
@@ -356,13 +363,14 @@ test('a result has its value, version or error as fields', () => {
 });
 
 test('an outcome that nobody knows is `unknown`', () => {
-  const cluster = new Cluster([1, 2, 3]);
+  const cluster = new Cluster([1, 2, 3], { ...OWN_REQUESTS, production: false });
   const outcome = ({ outcome, error }) => `${outcome} ${error}`;
   const ask = (number) => cluster.ask(1, { client: 2, number, command: put('y', '1') });
   equal([ask(1), ask(2), ask(1)].map(outcome).at(-1), 'unknown ErrOutdated');
 
   // S2 and S3 store the write, but S1 does not hear of that, and loses its leadership.
   const clerk = new Clerk({ servers: [1, 2, 3], give_up_after: 500 });
+  cluster.call(clerk, { get: { key: 'x' } });
   cluster.reaches = ({ to }) => to !== 1;
   cluster.call(clerk, { putat: { key: 'x', value: 'mine', version: 0 } });
   cluster.reaches = () => true;
@@ -375,14 +383,14 @@ test('an outcome that nobody knows is `unknown`', () => {
   clerk.tick(500);
   equal(outcome(clerk.take_effects().at(-1)), 'unknown ErrTimeout');
 
-  const small = new Cluster([1], { sessions_max: 1 });
+  const small = new Cluster([1], { session_rule: { sessions_max: 1 } });
   const [first, second] = [new Clerk({ servers: [1] }), new Clerk({ servers: [1] })];
   const results = [first, second, first, first].map((each) => outcome(small.call(each, put('x', '1'))));
   equal(results, ['ok undefined', 'ok undefined', 'unknown ErrNoSession', 'ok undefined']);
 });
 
 test('a Clerk has a new id, makes one call at a time, and takes only its own replies', () => {
-  const cluster = new Cluster([1]);
+  const cluster = new Cluster([1], OWN_REQUESTS);
   for (const value of ['before', 'after']) cluster.call(new Clerk({ servers: [1] }), put('w', value));
   equal(cluster.at(1).read_local('w'), 'after');
 
@@ -393,25 +401,46 @@ test('a Clerk has a new id, makes one call at a time, and takes only its own rep
   clerk.receive(reply);
   throws(() => clerk.receive({ ...reply, outcome: 'failed' }), 'do not fit its `outcome`');
   equal([clerk.is_busy(), clerk.timer(), cluster.serve(clerk).outcome], [true, 150, 'ok']);
-  // The number of the new Clerk's call is first that of the old one's last call, and then a lower one.
-  for (const value of ['2', '3']) {
-    const twin = new Clerk({ id: 5, servers: [1] });
-    throws(() => cluster.call(twin, put('x', value)), 'had the id 5', 'client-id-reused');
-    cluster.call(clerk, put('z', value));
-  }
-  const limited = new Cluster([1], { sessions_max: 10 });
-  const callOnce = () => limited.call(new Clerk({ id: 5, servers: [1] }), put('x', '1'));
-  callOnce();
-  throws(callOnce, 'had the id 5', 'client-id-reused');
 });
 
-test('a Clerk with `opens_session` may have the id of an earlier one', () => {
-  const cluster = new Cluster([1], { session_rule: {} });
-  for (const value of ['1', '2', '3']) {
-    const { outcome } = cluster.call(new Clerk({ id: 5, servers: [1], opens_session: true }), put('x', value));
-    equal([outcome, cluster.at(1).read_local('x')], ['ok', value]);
-    cluster.at(1).compact();
+test('a Clerk with the id of an earlier one gets its own answers', () => {
+  for (const [options, more] of [
+    [{}, {}],
+    [OWN_REQUESTS, {}],
+    [OWN_REQUESTS, { opens_session: false }],
+  ]) {
+    const cluster = new Cluster([1], options);
+    for (const value of ['1', '2', '3']) {
+      const { outcome } = cluster.call(new Clerk({ id: 5, servers: [1], ...more }), put('x', value));
+      equal([outcome, cluster.at(1).read_local('x')], ['ok', value]);
+      cluster.at(1).compact();
+    }
   }
+});
+
+test('without options, the log stays short', () => {
+  const [cluster, clerk] = [new Cluster([1]), new Clerk({ servers: [1] })];
+  for (let count = 0; count < 300; count++) cluster.call(clerk, put('x', 'v'.repeat(1000)));
+  equal(cluster.at(1).log().length < 100, true);
+});
+
+test('a restart with other founders is refused', () => {
+  const cluster = new Cluster([1, 2, 3]);
+  const durable = JSON.parse(JSON.stringify(cluster.disks.get(1).state()));
+  for (const servers of [[1], [1, 2, 3, 4, 5], []]) {
+    throws(() => start({ servers, durable }), 'change_membership', 'other-founders');
+  }
+  equal(start({ servers: [3, 2, 1], durable }).id(), 1);
+});
+
+test('a follower that has lost its state is filled again, with a warning', () => {
+  const [cluster, warnings] = [new Cluster([1, 2, 3]), []];
+  cluster.take = (server) => server.take_effects().filter((effect) => !effect.warning || !warnings.push(effect.text));
+  cluster.call(new Clerk({ servers: [1] }), put('x', 'kept'));
+  cluster.disks.delete(3);
+  cluster.start(3);
+  cluster.wait(300);
+  equal([cluster.at(3).read_local('x'), warnings.map((text) => text.includes('S3 has lost'))], ['kept', [true]]);
 });
 
 test('a `session_rule` without effect gives one warning, which names the call', () => {
@@ -422,7 +451,7 @@ test('a `session_rule` without effect gives one warning, which names the call', 
   cluster.start(1);
   cluster.wait(1000);
   equal(
-    warnings.map((text) => /^S1: the option `session_rule` has no effect.*`propose_session_rule`/.test(text)),
+    warnings.map((text) => /^S1: the options ask for .*`propose_session_rule`/.test(text)),
     [true],
   );
 });
@@ -449,7 +478,7 @@ test('each restart has a new start id, unless `start_id` repeats a run', () => {
 });
 
 test('the log has the plain number of a call in a session', () => {
-  const cluster = new Cluster([1], { sessions_max: 10 });
+  const cluster = new Cluster([1]);
   cluster.call(new Clerk({ servers: [1] }), put('x', '1'));
   const [opening, write] = cluster.at(1).log().slice(-2);
   equal([opening.call, write.call, write.request.number > 2 ** 52], [0, 1, true]);
@@ -461,6 +490,7 @@ test('a field of a later release is ignored in a message, a request and a reply'
     for (const part of [envelope, ...Object.values(envelope.message)]) part.later = { any: 1 };
     return true;
   };
+  cluster.call(clerk, { get: { key: 'x' } });
   clerk.call(put('x', '1'));
   const [{ request }] = clerk.take_effects();
   clerk.receive({ ...cluster.ask(1, { ...request, later: 1 }), later: 1 });
@@ -494,7 +524,7 @@ test('snapshots cross as arrays, or as `Uint8Array` on request', () => {
     ['take_effects', 'state', 'Array'],
     ['take_binary_effects', 'binary_state', 'Uint8Array'],
   ]) {
-    const [cluster, value, effects] = [new Cluster([1, 2, 3]), 'aé😀'.repeat(5000), []];
+    const [cluster, value, effects] = [new Cluster([1, 2, 3], { lag_entries: 0 }), 'aé😀'.repeat(5000), []];
     cluster.take = (server) => {
       const taken = server[take]();
       effects.push(...taken);
@@ -531,7 +561,7 @@ test('a state of release 0.1.4 opens, with its snapshot, its sessions and its co
   // It is from S3 of three servers with `sessions_max`. The snapshot has x = a, and two Clerks have appended b, c and d.
   const state = JSON.parse(releasedState);
   equal(new Durable(new Durable(state).binary_state()).state(), state);
-  const cluster = new Cluster([1, 2, 3], { sessions_max: 10 });
+  const cluster = new Cluster([1, 2, 3], { sessions_max: 10, production: false });
   for (const id of [1, 2, 3]) {
     cluster.disks.set(id, new Durable(state));
     cluster.start(id);
@@ -548,18 +578,22 @@ test('a state of release 0.1.4 opens, with its snapshot, its sessions and its co
     equal([server.read_local('x'), server.read_local('颜色')], ['abcde', '蓝']);
 });
 
-test('a stored request with a large number is applied, or stops the server if releases disagree about it', () => {
-  const valueAfter = (number) => {
+test('a stored request with a large number stops the server until an option names its release', () => {
+  const valueAfter = (number, log_before_rule) => {
     const log = [{ term: 1, request: { client: 7, number, command: put('x', 'kept') } }];
-    const server = start({ servers: [1], durable: { current_term: 1, log } });
+    const server = start({ servers: [1], durable: { current_term: 1, log }, log_before_rule });
     for (let ms = 0; ms < 400; ms++) {
       server.tick(1);
       for (const { kind, id } of server.take_effects()) if (kind.startsWith('persist-')) server.persisted(id);
     }
     return server.read_local('x');
   };
-  equal(valueAfter(1_798_000_000_000 * 4096), 'kept');
-  throws(() => valueAfter(2 ** 52 + 1), 'take a snapshot', 'ambiguous-log');
+  const time = 1_798_000_000_000 * 4096;
+  throws(() => valueAfter(time), '`log_before_rule`', 'ambiguous-log');
+  equal(
+    ['0.1.3 or earlier', '0.1.4', '0.1.5 or later'].map((release) => valueAfter(time, release)),
+    ['kept', null, 'kept'],
+  );
 });
 
 test('a new cluster writes its session rule into the log, in a field that earlier releases refuse', () => {
@@ -578,20 +612,25 @@ test('a new cluster writes its session rule into the log, in a field that earlie
   throws(() => start({ session_rule: { session_max: 1 } }), 'the nearest is `sessions_max`', 'bad-options');
 });
 
-test('a cluster with data refuses another `sessions_max` until one call has given it a session rule', () => {
+test('a log that was written with `sessions_max` needs that option until the cluster has its rule', () => {
+  const state = JSON.parse(releasedState);
+  throws(() => start({ durable: state }), '`sessions_max`', 'sessions-max-changed');
   const cluster = new Cluster([1, 2, 3], { sessions_max: 10 });
-  const clerk = new Clerk({ id: 1, servers: [1, 2, 3] });
-  cluster.call(clerk, put('x', '1'));
-  cluster.wait(200);
-  const leader = cluster.at(cluster.at(1).leader());
-  const follower = cluster.at((leader.id() % 3) + 1);
-  const restart = () => start({ durable: cluster.disks.get(1).state() });
-  throws(restart, 'propose_session_rule', 'sessions-max-changed');
+  for (const id of [1, 2, 3]) {
+    cluster.disks.set(id, new Durable(state));
+    cluster.start(id);
+  }
+  cluster.wait(1000);
+  equal(start({ durable: cluster.disks.get(1).state() }).session_rule(), { sessions_max: 10 });
+});
+
+test('one call changes the session rule, but cannot end a limit', () => {
+  const cluster = new Cluster([1, 2, 3]);
+  const [leader, follower] = cluster.servers.values();
   throws(() => leader.propose_session_rule({}), 'choose a higher limit', 'limit-cannot-end');
   throws(() => leader.propose_session_rule(), 'session rule');
-  equal([leader.session_rule(), follower.propose_session_rule({ sessions_max: 5 })], [undefined, false]);
+  equal([leader.session_rule(), follower.propose_session_rule({ sessions_max: 5 })], [{ sessions_max: 10_000 }, false]);
   equal(leader.propose_session_rule({ sessions_max: 5 }), true);
   cluster.wait(200);
-  equal([follower.session_rule(), restart().session_rule()], [{ sessions_max: 5 }, { sessions_max: 5 }]);
-  equal(cluster.call(clerk, put('x', '2')).outcome, 'ok');
+  equal(follower.session_rule(), { sessions_max: 5 });
 });
