@@ -2,6 +2,7 @@
 
 use kvraft_engine::raft::{BugSet, Revision};
 use kvraft_engine::types::Tick;
+use kvraft_sim::nemesis::{Nemesis, Seed, Version};
 use kvraft_sim::scenario::Scenario;
 use kvraft_sim::session::Session;
 use std::fs;
@@ -75,4 +76,31 @@ fn a_scenario_of_the_gallery_has_revision_1_only_if_revision_2_changes_its_run()
         count += 1;
     }
     assert!(count > 100 && wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// So a server of revision 3 takes no message of a correct peer for impossible, or for a sign of lost entries.
+#[test]
+fn revision_3_plays_as_revision_2_while_all_disks_are_honest() {
+    let mut compared = 0;
+    for seed in kvraft_engine_tests::seeds::first(40) {
+        let mut nemesis = Nemesis::of(Seed::new(Version::V4, seed), BugSet::NONE);
+        let ticks = nemesis.run().ticks;
+        if !nemesis.is_honest() {
+            continue;
+        }
+        let mut scenario = nemesis.export();
+        for step in &mut scenario.steps {
+            step.lines.retain(|line| !line.contains("revision"));
+        }
+        let [second, third] = [Revision::R2, Revision::R3].map(|revision| {
+            let setup = scenario.setup.clone().with_revision(revision);
+            let mut session = Session::play(Arc::new(Scenario { setup, ..scenario.clone() }));
+            session.keep_memory(0);
+            session.advance(ticks, u64::MAX);
+            session.world().trace_hash()
+        });
+        assert_eq!(second, third, "seed {seed}");
+        compared += 1;
+    }
+    assert!(compared > 0);
 }
