@@ -170,6 +170,9 @@ pub fn checked(state: DurableState) -> Result<raft::Durable<Op>, Wrong> {
             let problem = format!("is {}, after an entry of term {}", term.0, before.0);
             Err(Wrong::because(problem).in_field("term").in_item(position).in_field("log"))
         }
+        Err(BadState::IndexTooHigh) => {
+            Err(Wrong::because("ends at an impossible index".to_owned()).in_field("snapshot"))
+        }
         Err(BadState::TermBehindLog { current, last }) => {
             let problem = format!("is {}, but the last entry has term {}", current.0, last.0);
             Err(Wrong::because(problem).in_field("current_term"))

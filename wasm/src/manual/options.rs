@@ -152,8 +152,9 @@ pub fn stopped(error: &KvError) -> LabError {
             LabError::new(code::BAD_OPTIONS, Sentence::new(template, facts))
         }
         KvError::Start(StartError::OtherFounders { stored, given }) => {
-            let template = "This server first started with `servers: {stored}`, not {given}. Give it \
-                            that list again, also after a change of members. To add a server, start it \
+            let template = "This server first started with `servers: {stored}`, not {given}. Stop each \
+                            new server that got this list, and delete its state. Give this server the \
+                            first list again, also after a change of members. To add a server, start it \
                             with `servers: []` and no stored state, and call `change_membership` on the \
                             leader.";
             let facts = vec![("stored", list(stored)), ("given", list(given))];

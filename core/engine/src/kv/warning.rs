@@ -50,8 +50,9 @@ impl fmt::Display for KvWarning {
             ),
             Self::ImpossibleMessage { from } => write!(
                 f,
-                "a message of {from} contradicts this server's log, and is ignored. Check that {from} \
-                 has this cluster's founders, and that no majority has lost its state"
+                "a message of {from} contradicts this server's log, and is ignored. If {from} has other \
+                 founders, stop it and delete its state. Otherwise a server has restarted without its \
+                 state, and writes may be lost"
             ),
         }
     }

@@ -184,6 +184,8 @@ mod invariants;
 
 mod impossible;
 
+mod other_cluster;
+
 mod receive;
 
 mod election;

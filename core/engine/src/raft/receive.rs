@@ -21,6 +21,12 @@ impl<C: Clone> Server<C> {
         if from == self.id {
             return effects.event(Event::Ignored { from, reason: Ignored::Stranger });
         }
+        if matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
+            && self.leaders.member != Some(from)
+            && self.ignores_other_cluster(from, term, &message, effects)
+        {
+            return;
+        }
         // A server that hears a leader ignores candidates, even with a higher term: they would make
         // that leader step down. The leader's own successor is let through (diss. §4.2.3).
         let is_deposing =

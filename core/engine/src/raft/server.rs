@@ -8,6 +8,7 @@ use super::limits::{Limits, SizeOf};
 use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::message::Envelope;
+use super::other_cluster::Leaders;
 use super::role::{Forwarded, Leader, Role};
 use super::stored::Durable;
 use super::switches;
@@ -30,6 +31,7 @@ pub struct Server<C> {
     pub(super) rng: Rng,
     /// Whether its invariants must hold, see `invariants.rs`.
     pub(super) is_sound: bool,
+    pub(super) leaders: Leaders,
 
     // Persistent state on all servers (Figure 2). Every change is noted in `unsaved`, and written
     // before the messages that rely on it.
@@ -161,6 +163,7 @@ impl<C: Clone> Server<C> {
             bugs,
             rng,
             is_sound,
+            leaders: Leaders::default(),
             current_term: durable.current_term,
             voted_for: durable.voted_for,
             durable_index: log.last_index(),

@@ -8,6 +8,7 @@ use super::membership::{Membership, Memberships};
 use super::message::Message;
 use super::rules;
 use super::server::Server;
+use super::stored::INDEX_MAX;
 use super::switches;
 use crate::reason::{Count, Reason};
 use crate::types::{EntryId, LogIndex, NodeId};
@@ -57,7 +58,8 @@ impl<C: Clone> Server<C> {
         }
         self.respond_during_snapshot_write(leader, 0, effects);
         let Part { last, membership, offset, chunk, done } = *part;
-        if last.term > self.current_term && self.ignores_impossible(leader, effects) {
+        let is_impossible = last.term > self.current_term || last.index > INDEX_MAX;
+        if is_impossible && self.ignores_impossible(leader, effects) {
             return;
         }
         if !rules::is_news(self.bugs, last.index, self.commit_index) {

@@ -61,6 +61,8 @@ impl<C: Clone> Server<C> {
                 return Err(StartError::OtherFounders { stored, given });
             }
             Some(_) => None,
+            // A snapshot of an earlier release has the members, but does not confirm another list.
+            None if durable.snapshot.as_ref().is_some_and(|it| it.membership != given) => None,
             None => Some(given),
         };
         // A state of an earlier release gets its founders in the first step.
@@ -68,6 +70,7 @@ impl<C: Clone> Server<C> {
         let rng = Rng::new(seed).fork(id.0.into());
         let mut server = Self::new(id, founders, config, BugSet::NONE, durable, rng);
         server.unsaved_founders = unsaved_founders;
+        server.leaders.may_be_foreign = true;
         server.unsaved.hard_state = writes_at_once;
         Ok(server)
     }
@@ -85,8 +88,9 @@ impl fmt::Display for StartError {
             Self::OtherFounders { stored, given } => write!(
                 f,
                 "this server first started with the founders [{stored}], but is now given [{given}]. \
-                 Give it the first list again, also after a change of members. To add a server, start \
-                 it with no stored state and an empty list, and ask the leader for a change of members"
+                 Stop each new server that got this list, and delete its state. Give this server the \
+                 first list again, also after a change of members. To add a server, start it with no \
+                 stored state and an empty list, and ask the leader for a change of members"
             ),
             Self::BadState(BadState::TermDecreases { position, term, before }) => write!(
                 f,
@@ -94,6 +98,9 @@ impl fmt::Display for StartError {
                  {}, after an entry of term {}",
                 term.0, before.0
             ),
+            Self::BadState(BadState::IndexTooHigh) => {
+                f.write_str("the stored state is damaged: its snapshot ends at an impossible index")
+            }
             Self::BadState(BadState::TermBehindLog { current, last }) => write!(
                 f,
                 "the stored state lacks a write: its term is {}, but its last entry has term {}",

@@ -44,7 +44,12 @@ pub enum BadState {
         /// The term of its last entry.
         last: Term,
     },
+    /// The snapshot ends at an index that no log reaches.
+    IndexTooHigh,
 }
+
+/// No log grows this long. A higher index leaves no room for the entries after it.
+pub(super) const INDEX_MAX: LogIndex = LogIndex(1 << 62);
 
 impl<C> Default for Durable<C> {
     fn default() -> Self {
@@ -92,6 +97,9 @@ impl<C: Clone> Durable<C> {
 
     /// Checks that a server can have written this state.
     pub fn check(&self) -> Result<(), BadState> {
+        if self.base() > INDEX_MAX {
+            return Err(BadState::IndexTooHigh);
+        }
         let mut before = self.snapshot.as_ref().map_or(Term(0), |snapshot| snapshot.last.term);
         for (position, &Entry { term, .. }) in self.log.iter().enumerate() {
             if term < before {

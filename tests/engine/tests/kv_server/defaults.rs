@@ -42,6 +42,72 @@ fn a_restart_with_other_founders_is_refused_with_the_way_to_add_a_server() {
     }
 }
 
+/// The new servers of a longer list have formed a cluster, and still run when the founders return.
+#[test]
+fn founders_keep_their_data_beside_new_servers_that_got_a_longer_list() {
+    let ids = |count| (1..=count).map(NodeId).collect::<Vec<_>>();
+    for ((few, many), seed) in
+        [(1, 3), (2, 5), (3, 7)].into_iter().flat_map(|it| (0..12).map(move |seed| (it, seed)))
+    {
+        let (founders, longer) = (ids(few), ids(many));
+        let mut program = Program::default();
+        program.options.seed = seed;
+        let mut clerk = Clerk::open(ClientId(1), &founders, ClerkConfig::default());
+        program.start_with(&founders, &founders);
+        let command = Command::Put { key: "color".into(), value: "blue".into() };
+        assert_eq!(program.call(&mut clerk, command), Some(Answer::Ok));
+        program.pass(100);
+        if seed % 2 == 0 {
+            program.all(&KvInput::Compact);
+        }
+        program.servers.clear();
+        for _ in 0..=seed % 3 {
+            program.start_with(&longer[founders.len()..], &longer);
+            program.pass(1000);
+        }
+        program.start_with(&founders, &founders);
+        program.pass(3000);
+        let found = program.call(&mut clerk, Command::get("color"));
+        assert_eq!(found, Some(Answer::Value("blue".into())), "{few} of {many}, seed {seed}");
+        assert!(!program.warnings.is_empty(), "{few} of {many}, seed {seed}");
+    }
+}
+
+#[test]
+fn a_founder_follows_a_leader_whose_addition_it_has_missed() {
+    for has_snapshot in [false, true] {
+        let mut program = with_a_value();
+        let absent = *FOUNDERS.iter().find(|&&id| id != program.leader()).expect("there are two");
+        program.servers.remove(&absent);
+        program.start(NodeId(4));
+        let change = Change { voters: (1..=4).map(NodeId).collect(), learners: Vec::new() };
+        program.all(&KvInput::Raft(Input::ChangeMembership(change)));
+        program.pass(500);
+        program.all(&KvInput::Raft(Input::TransferLeadership { to: NodeId(4) }));
+        put(&mut program, "red");
+        if has_snapshot {
+            program.all(&KvInput::Compact);
+        }
+        program.start(absent);
+        program.pass(500);
+        assert_eq!(
+            (program.leader(), program.servers[&absent].store().get("color")),
+            (NodeId(4), Some("red"))
+        );
+        assert_eq!(program.warnings, []);
+    }
+}
+
+#[test]
+fn a_list_that_the_snapshot_of_an_earlier_release_does_not_confirm_is_not_stored() {
+    let mut program = with_a_value();
+    program.all(&KvInput::Compact);
+    program.disks.values_mut().for_each(|disk| disk.founders = None);
+    program.start_with(&FOUNDERS[..1], &FOUNDERS[..2]);
+    program.pass(500);
+    assert_eq!(error_with(1, &[1, 2, 3], &program.disks[&NodeId(1)]), None);
+}
+
 #[test]
 fn a_server_that_was_added_later_refuses_a_list_of_founders() {
     let mut program = with_a_value();

@@ -48,13 +48,19 @@ impl Program {
 
     pub fn start(&mut self, id: NodeId) {
         let founders: &[NodeId] = if FOUNDERS.contains(&id) { &FOUNDERS } else { &[] };
-        let disk = self.disks.entry(id).or_default().clone();
-        let server = KvServer::open(id, founders, disk, self.options.clone());
-        self.servers.insert(id, server.expect("it can start"));
+        self.start_with(&[id], founders);
+    }
+
+    pub fn start_with(&mut self, ids: &[NodeId], founders: &[NodeId]) {
+        for &id in ids {
+            let disk = self.disks.entry(id).or_default().clone();
+            let server = KvServer::open(id, founders, disk, self.options.clone());
+            self.servers.insert(id, server.expect("it can start"));
+        }
     }
 
     pub fn step(&mut self, id: NodeId, input: KvInput) {
-        let (server, mut effects) = (self.servers.get_mut(&id).expect("it runs"), Vec::new());
+        let (Some(server), mut effects) = (self.servers.get_mut(&id), Vec::new()) else { return };
         server.try_step(input, &mut effects).expect("it works");
         self.carry_out(id, effects);
     }
@@ -66,7 +72,9 @@ impl Program {
             self.warnings.extend(warnings.into_iter().map(|warning| (from, warning)));
             for effect in effects {
                 let Some((to, input)) = self.follows_from(from, effect) else { continue };
-                let (server, mut effects) = (self.servers.get_mut(&to).expect("it runs"), vec![]);
+                let (Some(server), mut effects) = (self.servers.get_mut(&to), vec![]) else {
+                    continue;
+                };
                 server.try_step(KvInput::Raft(input), &mut effects).expect("it works");
                 pending.push_back((to, effects));
             }

@@ -1,11 +1,12 @@
 //! Messages and stored states that no correct server makes, and followers that have lost entries.
 
 use kvraft_engine::raft::{
-    BadState, Config, Conflict, Effect, Event, Ignored, Input, Membership, Message, Mismatch,
-    Server, StartError,
+    BadState, Config, Conflict, Durable, Effect, Event, Ignored, Input, Membership, Message,
+    Mismatch, Server, Snapshot, StartError,
 };
 use kvraft_engine::types::{LogIndex, NodeId};
 use kvraft_engine_tests::hand::{Hand, Number, durable, entries, id, sent};
+use std::sync::Arc;
 
 fn events(effects: &[Effect<Number>]) -> Vec<&Event> {
     effects
@@ -78,4 +79,17 @@ fn a_state_that_no_server_has_written_is_an_error() {
         start(durable(1, &[1, 2])),
         Some(StartError::BadState(BadState::TermBehindLog { .. }))
     ));
+}
+
+#[test]
+fn a_snapshot_at_an_index_that_no_log_reaches_is_refused() {
+    let (last, membership) = (id(u64::MAX - 1, 1), Arc::new(Membership::new([NodeId(1)])));
+    let snapshot = Snapshot { last, membership: membership.clone(), data: [].into() };
+    let disk = Durable { snapshot: Some(snapshot.into()), ..durable(1, &[]) };
+    assert_eq!(disk.check(), Err(BadState::IndexTooHigh));
+    let message =
+        Message::InstallSnapshot { last, membership, offset: 0, chunk: [].into(), done: true };
+    let mut follower = Hand::new(1, 3);
+    follower.receive(2, 1, message);
+    assert_eq!(follower.server().commit_index(), LogIndex::ZERO);
 }
