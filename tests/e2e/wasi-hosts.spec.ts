@@ -90,7 +90,7 @@ for (const [name, data, calls, at, code] of CASES) {
 
     const cwd = test.info().outputPath();
     writeFileSync(test.info().outputPath('a.wasm'), module);
-    const { stdout } = spawnSync(program, ['node', 'a.wasm', '--test', 'Hello'], { cwd, encoding: 'utf8' });
+    const { stdout } = spawnSync(program, ['test', 'a.wasm', '--test', 'Hello'], { cwd, encoding: 'utf8' });
     expect(stdout).toContain(`ended with exit code ${code}.`);
   });
 }

@@ -1,6 +1,6 @@
 /** The Go tests of the small lab as WebAssembly, in the command, in Node and in Chromium. KVRAFT_SEEDS compares more seeds. */
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 
 import { firefox } from '@playwright/test';
 
@@ -21,12 +21,20 @@ test.beforeAll(async () => {
   program = process.env['KVRAFT_LAB'] ?? (await builtCommand());
 });
 
-function command(module: Buffer, ...options: string[]): { code: number | null; text: string; trace(): string } {
+type Ended = { code: number | null; text: string; trace(name?: string): string };
+
+/** `line` has the verb and, for `replay`, the run. */
+function command(module: Buffer, line: string, ...options: string[]): Ended {
   const [cwd, path] = [test.info().outputPath(), (name: string) => test.info().outputPath(name)];
   writeFileSync(path('raft.test.wasm'), module);
-  const ended = spawnSync(program, ['wasm', 'raft.test.wasm', '--out', 'raft.jsonl', ...options], { cwd, encoding: 'utf8' });
-  return { code: ended.status, text: ended.stdout + ended.stderr, trace: () => readFileSync(path('raft.jsonl'), 'utf8') };
+  rmSync(path('kvraft-hunt'), { recursive: true, force: true });
+  const ended = spawnSync(program, [...line.split(' '), 'raft.test.wasm', ...options], { cwd, encoding: 'utf8' });
+  const usual = line.startsWith('replay') ? 'kvraft-hunt/replay.jsonl' : 'raft.jsonl';
+  return { code: ended.status, text: ended.stdout + ended.stderr, trace: (name = usual) => readFileSync(path(name), 'utf8') };
 }
+
+/** The name of a trace's run, as a link has it. */
+const nameOf = (trace: string) => (JSON.parse(trace.split('\n')[0]!) as { wasm: string }).wasm;
 
 async function inNode(module: Buffer, name: string, seed: number): Promise<string> {
   const suite = openSuite(new Uint8Array(module));
@@ -45,7 +53,7 @@ test('a seed gives the same trace in every host, and another seed another @platf
   for (let seed = 1; seed <= SEEDS; seed++) {
     await controls.getByRole('button', { name: 'Next seed' }).click();
     const trace = await savedTrace(controls, seed);
-    const native = command(module, '--test', name, '--seed', String(seed));
+    const native = command(module, 'test', '--test', name, '--seeds', `${seed}..${seed + 1}`);
     expect(native.code, native.text).toBe(0);
     expect(native.trace()).toBe(trace);
     expect(await inNode(module, name, seed)).toBe(trace);
@@ -72,7 +80,7 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
   const live = await play(page);
   const trace = await live.saved('trace');
   writeFileSync(test.info().outputPath('raft.live.json'), await live.saved('save'));
-  const native = command(module, '--live', 'raft.live.json');
+  const native = command(module, 'replay raft.live.json');
   expect(native.code, native.text).toBe(0);
   expect(native.trace()).toBe(trace);
 
@@ -89,19 +97,17 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
 
 /** The first failure from a seed on that has a needless decision. In a short run, the failure may need them all. */
 function shrunkFailure(module: Buffer, from: number): { trace: string; replay: string } {
-  const found = command(module, '--test', 'Figure8', '--seeds', `${from}..200`, '--shrink', '--json');
+  const found = command(module, 'test', '--test', 'Figure8', '--seeds', `${from}..200`, '--shrink');
   expect(found.code, found.text).toBe(1);
-  const { story, replay, verdict } = JSON.parse(found.text) as { story: string[]; replay: string; verdict: string };
-  const [before = 0, after = 0] = story[0]?.match(/\d+/g)?.map(Number) ?? [];
-  expect(verdict).toBe('broken');
-  expect(story).toHaveLength(after + 2);
+  const [, before = 0, after = 0] = /Decisions: (\d+) at first, (\d+)/.exec(found.text)!.map(Number);
+  const replay = nameOf(found.trace());
   return after < before ? { trace: found.trace(), replay } : shrunkFailure(module, Number(replay.split('.')[1]) + 1);
 }
 
 test('a failure is shrunk, and its link and its trace repeat it @platforms', async ({ page }) => {
   const module = readFileSync(await buildModule('stale-votes'));
   const { trace, replay } = shrunkFailure(module, 0);
-  const again = command(module, '--replay', 'raft.jsonl');
+  const again = command(module, 'replay raft.jsonl');
   expect([again.code, again.trace()]).toEqual([1, trace]);
   await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
   expect(await savedTrace(await give(page, module), Number(replay.split('.')[1]))).toBe(trace);
@@ -120,31 +126,31 @@ test('a failure is shrunk, and its link and its trace repeat it @platforms', asy
 
 test('a hunt shrinks its finding, which the page repeats and tells in the same steps @tap', async ({ page }) => {
   const module = readFileSync(await buildModule('exits'));
-  const hunted = command(module, '--hunt', '--seeds', '0..8', '--tries', '8', '--json');
+  const hunted = command(module, 'hunt', '--seeds', '0..8', '--tries', '8', '--json');
   expect(hunted.code, hunted.text).toBe(1);
-  type Found = { story: [string]; replay: string; runs: [{ hunt: { steps: { text: string }[] } }] };
-  const { story, replay, runs } = JSON.parse(hunted.text.split('\n')[0] ?? '') as Found;
-  const [before = 0, after = 0] = story[0].match(/\d+/g)?.map(Number) ?? [];
-  expect(after).toBeLessThan(before);
+  const found = JSON.parse(hunted.text.split('\n')[0]!) as { trace: string; steps: { text: string }[] };
+  const trace = hunted.trace(found.trace);
+  const replay = nameOf(trace);
+  expect(replay.split('.'), 'the name has the faults that are left').toHaveLength(4);
   await page.goto(`./?lang=en#own-raft&wasm=${replay}`);
   const controls = await give(page, module);
-  expect(hunted.trace().startsWith(await savedTrace(controls, Number(replay.split('.')[1])))).toBe(true);
-  const steps = runs[0].hunt.steps.map(({ text }) => text.replaceAll('`', ''));
+  expect(trace.startsWith(await savedTrace(controls, Number(replay.split('.')[1])))).toBe(true);
+  const steps = found.steps.map(({ text }) => text.replaceAll('`', ''));
   await expect(page.getByTestId('own-story').getByRole('button')).toContainText(steps);
 });
 
 test('a hunt without a finding says what it has reached, and an older module how to get one @tap', () => {
   const run = (last: string) => hunting(`{"e":"run","servers":3,"test":"Hunt"}\n{"e":"say","reached":["a restart"]}\n${last}\n`);
-  const clean = command(run('{"e":"test","ok":true}'), '--hunt', '--seeds', '0..5');
+  const clean = command(run('{"e":"test","ok":true}'), 'hunt', '--seeds', '0..5');
   expect([clean.code, clean.text]).toEqual([0, expect.stringMatching(/5 runs in .* no finding.*\n +5 runs  a restart\n/)]);
-  const givenUp = command(run('{"e":"test"}'), '--hunt', '--seeds', '0..5');
+  const givenUp = command(run('{"e":"test"}'), 'hunt', '--seeds', '0..5');
   expect([givenUp.code, givenUp.text]).toEqual([2, expect.stringContaining('No result in 5 runs')]);
-  const older = command(PASSING, '--hunt');
-  expect([older.code, older.text]).toEqual([65, expect.stringContaining('The `.wasm` build has no hunt.')]);
+  const older = command(PASSING, 'hunt');
+  expect([older.code, older.text]).toEqual([2, expect.stringContaining('The `.wasm` build has no hunt.')]);
 });
 
 test('a panic ends the trace with its place @tap', async () => {
-  const { code, trace } = command(PANICKING);
+  const { code, trace } = command(PANICKING, 'test');
   expect(code).toBe(1);
   expect(trace()).toContain('"text":"\\"boom\\"","at":"raft.go:12"');
   expect(await inNode(PANICKING, 'TestOne', 0)).toBe(trace());
@@ -152,12 +158,12 @@ test('a panic ends the trace with its place @tap', async () => {
 
 test('the command explains bad modules and wrong arguments @tap', () => {
   const says = (code: number, words: RegExp) => ({ code, text: expect.stringMatching(words) });
-  for (const [module, words, code] of BAD) expect(command(module, '--test', 'One')).toMatchObject(says(code, words));
-  expect(command(ENDLESS, '--fuel', '1')).toMatchObject(says(2, /stopped after 1 million instructions/));
-  expect(command(Buffer.from('package raft'))).toMatchObject(says(65, /not WebAssembly/));
-  expect(command(PASSING, '--seeds', '0..3')).toMatchObject(says(0, /6 passed, 0 failed/));
-  expect(command(PASSING, '--list')).toMatchObject(says(0, /^TestOne\nTestTwo\n$/));
-  expect(command(PASSING, '--test', '3B')).toMatchObject(says(64, /has TestOne, TestTwo/));
-  expect(command(PASSING, '--replay', 'TestOne.1')).toMatchObject(says(64, /names no run/));
-  expect(command(PASSING, '--replay', 'TestOne.1.00000000')).toMatchObject(says(0, /another build/));
+  for (const [module, words] of BAD) expect(command(module, 'test', '--test', 'One')).toMatchObject(says(2, words));
+  expect(command(ENDLESS, 'test', '--fuel', '1')).toMatchObject(says(2, /stopped after 1 million instructions/));
+  expect(command(Buffer.from('package raft'), 'test')).toMatchObject(says(2, /not WebAssembly/));
+  expect(command(PASSING, 'test', '--seeds', '0..3')).toMatchObject(says(0, /6 passed, 0 failed/));
+  expect(command(PASSING, 'test', '--list')).toMatchObject(says(0, /^TestOne\nTestTwo\n$/));
+  expect(command(PASSING, 'test', '--test', '3B')).toMatchObject(says(64, /has TestOne, TestTwo/));
+  expect(command(PASSING, 'replay TestOne.1')).toMatchObject(says(64, /does not exist/));
+  expect(command(PASSING, 'replay TestOne.1.00000000')).toMatchObject(says(0, /another build/));
 });

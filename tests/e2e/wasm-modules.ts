@@ -42,15 +42,15 @@ export const hunting = (trace: string): Buffer =>
   moduleOf(say(1, 1000, trace.length), '', `(data (i32.const 1000) ${JSON.stringify(trace)})`, { hunt: true });
 
 /** Each with what both hosts say of it, and the command's exit code. */
-export const BAD: readonly (readonly [module: Buffer, words: RegExp, code: number])[] = [
-  [moduleOf('(loop $again (br_if $again (i32.ge_s (memory.grow (i32.const 15000)) (i32.const 0)))) (unreachable)'), /more than 1024 MiB of memory/, 2],
-  [moduleOf(`(loop $again ${say(1, 1000, 1_000_000)} (br $again))`), /stopped after 128 MiB of output/, 2],
-  [moduleOf(`(drop (call $path_create_directory (i32.const 3) (i32.const 102) (i32.const 1))) ${exit}`), /asked for a file/, 2],
-  [moduleOf(begin + say(1, -1, -1) + exit), /ended with exit code 2/, 2],
-  [moduleOf('(call $start)'), /crashed/, 2],
-  [moduleOf('(nop)', '(import "gojs" "debug" (func))'), /cannot be run.*gojs/, 65],
-  [PASSING.subarray(0, 8), /no list of tests/, 65],
-  [PASSING.subarray(0, -9), /cannot be run/, 65],
+export const BAD: readonly (readonly [module: Buffer, words: RegExp])[] = [
+  [moduleOf('(loop $again (br_if $again (i32.ge_s (memory.grow (i32.const 15000)) (i32.const 0)))) (unreachable)'), /more than 1024 MiB of memory/],
+  [moduleOf(`(loop $again ${say(1, 1000, 1_000_000)} (br $again))`), /stopped after 128 MiB of output/],
+  [moduleOf(`(drop (call $path_create_directory (i32.const 3) (i32.const 102) (i32.const 1))) ${exit}`), /asked for a file/],
+  [moduleOf(begin + say(1, -1, -1) + exit), /ended with exit code 2/],
+  [moduleOf('(call $start)'), /crashed/],
+  [moduleOf('(nop)', '(import "gojs" "debug" (func))'), /cannot be run.*gojs/],
+  [PASSING.subarray(0, 8), /no list of tests/],
+  [PASSING.subarray(0, -9), /cannot be run/],
 ];
 
 /** Gives a module to the open room, and returns its controls. */

@@ -60,7 +60,7 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 		"unbuilt\t0\ttypo\t",
 		"damage\t20\t张 三\texit",
 	}
-	setenv(t, "KVRAFT_SECRET", "the teacher's")
+	setenv(t, "KVRAFT_SEED_SECRET", "the teacher's")
 	class(t, folder, "results src/raft 1/2 -seeds 20").exits(0).hasRows(rows[0], rows[2], rows[4])
 	class(t, folder, "results").exits(1).hasRows(rows[0], "missing\t0\tbroken\t", rows[2],
 		"missing\t0\tempty\t", rows[4], "missing\t0\t张 三\t")
@@ -75,7 +75,7 @@ func TestAClassIsHuntedInShares(t *testing.T) {
 		}
 	}
 	// The student has the folder of findings, and not the secret.
-	setenv(t, "KVRAFT_SECRET", "")
+	setenv(t, "KVRAFT_SEED_SECRET", "")
 	lab := filepath.Join(folder, "submissions", "张 三", "src", "raft")
 	run(t, lab, given("KVRAFT_TAP"), "-hunt", "-seeds", "1", "-tries=0", "-o", filepath.Join(results, "张 三")).
 		exits(1).says(`Finding 1\. Visible failure: the program ends.* still there`)

@@ -228,7 +228,7 @@ func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
 	t.Parallel()
 	folder := variant(t, "func Make(peers", "func init() {\n\tif os.Getenv(\"KVRAFT_SECRET\")+os.Getenv(\"KVRAFT_SEED_SECRET\") != \"\" {\n\t\tpanic(\"seen\")\n\t}\n}\n\nfunc Make(peers", `"sync/atomic"`, "\"os\"\n\t\"sync/atomic\"")
 	seeds := map[uint64]bool{}
-	for _, secrets := range [][2]string{{"", "plum"}, {"plum", "李子"}, {"李子", "quince"}} {
+	for _, secrets := range [][2]string{{"plum", ""}, {"plum", "李子"}, {"李子", "quince"}} {
 		setenv(t, "KVRAFT_SEED_SECRET", secrets[0])
 		setenv(t, "KVRAFT_SECRET", secrets[1])
 		o := huntIn(t, folder, "log-not-persisted", "-seeds 30 -faults crash -tries=0 -json").exits(1).lacks("plum|李子|quince")
@@ -238,6 +238,8 @@ func TestASecretChoosesSeedsAndStaysHidden(t *testing.T) {
 		t.Error(seeds)
 	}
 	tapAlone(t, folder, "-virtual -run InitialElection").exits(0)
+	setenv(t, "KVRAFT_SEED_SECRET", "")
+	tapAlone(t, folder, "-hunt -seeds 1").says("Rename it to KVRAFT_SEED_SECRET").lacks("quince")
 }
 
 func TestWrongInputOfTheHuntIsRefused(t *testing.T) {
@@ -280,7 +282,7 @@ func TestTheHuntForNodesHasTheSameFaults(t *testing.T) {
 		list, _, _ = strings.Cut(list, "\n")
 		return slices.Sorted(slices.Values(regexp.MustCompile(`[a-z-]+`).FindAllString(list, -1)))
 	}
-	ofNodes := names(run(t, ".", given("KVRAFT_LAB"), "node", "--hunt", "--faults", "x", "program"))
+	ofNodes := names(run(t, ".", given("KVRAFT_LAB"), "hunt", "--faults", "x", "--", "program"))
 	if ofLabs := names(tapAlone(t, "lab/raft", "-hunt -faults x")); !slices.Equal(ofLabs, ofNodes) {
 		t.Errorf("the tap has %v, and kvraft-lab %v", ofLabs, ofNodes)
 	}

@@ -72,7 +72,10 @@ fn a_plain_range_means_the_latest_search_and_a_plain_seed_is_asked_about() {
     assert!(lab("explore --seeds 0..2").1.contains("v4:0..2"));
     for verb in ["replay", "shrink", "trace --format etcd"] {
         let (code, _, aside) = lab(&format!("{verb} 42"));
-        assert!(code != 0 && aside.contains("v4:42") && aside.contains("v1:42"), "{verb}: {aside}");
+        assert!(
+            code == 64 && aside.contains("v4:42") && aside.contains("v1:42"),
+            "{verb}: {aside}"
+        );
     }
 }
 

@@ -1,5 +1,5 @@
 // node www/scripts/bench/bench-node.mjs [--against=OTHER] [--command=PROGRAM] [--rounds=5] [--bugs=ID,…] [--faults=all]
-// Measures the world of nodes with our own node: the lines a second in one seed of the Raft tests, as medians. Without
+// Measures the world of nodes with our own node: the tests a second in one seed of the Raft tests, as medians. Without
 // --command it builds the command first. With --against, another build runs in turn with it, each with its own node.
 // With --bugs it prints instead how long a hunt of 30 seconds on one core takes to find each of these bugs.
 import { spawnSync } from 'node:child_process';
@@ -34,15 +34,15 @@ try {
 
 /** @param {string[]} programs */
 function compare(programs) {
-  const turns = Array.from({ length: Number(rounds) }, () => programs.map((program) => measure(program, [], [])));
+  const turns = Array.from({ length: Number(rounds) }, () =>
+    programs.map((program) => measure(program, ['test', '--jobs=1'], [])),
+  );
   for (const clock of /** @type {const} */ (['processor', 'real'])) {
-    const speeds = turns.map((turn) =>
-      turn.map((one) => one.objects.reduce((sum, { lines }) => sum + lines, 0) / one[clock]),
-    );
+    const speeds = turns.map((turn) => turn.map((one) => one.objects.at(-1).runs / one[clock]));
     /** @param {(turn: number[]) => number} value */
     const median = (value) => speeds.map(value).sort((a, b) => a - b)[speeds.length >> 1] ?? 0;
-    say(`lines for each second of ${clock} time`);
-    for (const [at, program] of programs.entries()) say(`  ${median((turn) => turn[at] ?? 0).toFixed(0)}: ${program}`);
+    say(`tests for each second of ${clock} time`);
+    for (const [at, program] of programs.entries()) say(`  ${median((turn) => turn[at] ?? 0).toFixed(1)}: ${program}`);
     if (programs.length > 1) say(`  ${median(([one = 0, other = 0]) => one / other).toFixed(2)} times as fast`);
   }
 }
@@ -50,14 +50,13 @@ function compare(programs) {
 /** @param {string} bug An id of the catalogue, or several joined by `+`. */
 function hunt(bug) {
   const planted = bug.split('+').flatMap((id) => ['--bug', id]);
-  const { objects } = measure(ours, ['--hunt', '--jobs=1', `--faults=${faults}`], planted);
+  remove(join(folder, 'kvraft-hunt'));
+  const { objects } = measure(ours, ['hunt', '--jobs=1', `--faults=${faults}`], planted);
   const { runs } = objects.at(-1);
-  const [first] = objects.slice(0, -1).sort((a, b) => a.firstSeconds - b.firstSeconds);
+  const [first] = objects.slice(0, -1).sort((a, b) => a.seconds - b.seconds);
   if (first === undefined) say(`${bug}: nothing in ${runs} runs`);
   else
-    say(
-      `${bug}: ${first.finding} (${first.class}) after ${first.firstSeconds.toFixed(1)} s, in ${first.steps.length} steps`,
-    );
+    say(`${bug}: ${first.kind} (${first.class}) after ${first.seconds.toFixed(1)} s, in ${first.steps.length} steps`);
 }
 
 /**
@@ -67,7 +66,7 @@ function hunt(bug) {
  * @param {string[]} flagsOfNode
  */
 function measure(program, flags, flagsOfNode) {
-  const line = [program, 'node', '--json', ...flags, '--', program, 'node', '--serve', ...flagsOfNode];
+  const line = [program, ...flags, '--json', '--', program, 'node', '--serve', ...flagsOfNode];
   const timed = ['-c', 'LC_ALL=C TIMEFORMAT="%R %U %S"; time "$@"', 'bash', ...line];
   const { status, stdout, stderr } = spawnSync('bash', timed, { cwd: folder, encoding: 'utf8' });
   const isFinding = status === 1 && flagsOfNode.length > 0;

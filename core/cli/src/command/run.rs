@@ -8,7 +8,7 @@ use kvraft_engine::encoding::decode;
 use kvraft_engine::raft::BugSet;
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::logs::{Arising, STEPS};
-use kvraft_sim::nemesis::{Nemesis, SeedError};
+use kvraft_sim::nemesis::{Nemesis, Seed, SeedError};
 use kvraft_sim::scenario::{Deadline, Scenario, Texts, Trigger, Verdict, given_logs};
 use kvraft_sim::session::{Happened, Session};
 use serde_json::{Value, json};
@@ -84,13 +84,17 @@ fn impossible_start(scenario: &Scenario, text: &str) -> Option<String> {
     matches!(arising, Arising::No(_)).then(|| super::logs::verdict(&logs, &arising))
 }
 
+/// The argument for [`open_run`]. A seed must name its version.
+pub fn name_of_run(what: &str) -> Result<String, SeedError> {
+    match what.parse::<Seed>() {
+        Err(question @ SeedError::NoVersion(_)) => Err(question),
+        Ok(_) | Err(SeedError::NotASeed) => Ok(what.to_owned()),
+    }
+}
+
 /// The whole run of a seed of `explore`, or the scenario that [`open`] finds.
 pub fn open_run(what: &str) -> Result<Scenario, String> {
-    let seed = match what.parse() {
-        Ok(seed) => seed,
-        Err(SeedError::NotASeed) => return open(what),
-        Err(question) => return Err(question.to_string()),
-    };
+    let Ok(seed) = what.parse() else { return open(what) };
     let mut nemesis = Nemesis::of(seed, BugSet::NONE);
     let _ = nemesis.run();
     Ok(nemesis.export())

@@ -1,6 +1,6 @@
 //! `kvraft-lab shrink`: reduces a failing run to its shortest form.
 
-use super::run::{open_run, save};
+use super::run::{name_of_run, open_run, save};
 use super::{FOUND, complain, say_aside, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_sim::shrink::Shrinker;
@@ -17,6 +17,7 @@ use std::time::Duration;
 #[command(after_help = "Example:\n  kvraft-lab shrink bugs/vote-twice --out short.json")]
 pub struct Arguments {
     /// A scenario file, a name from the gallery, a link, a seed of `explore`, or `-`.
+    #[arg(value_parser = name_of_run)]
     what: String,
     /// Write the scenario to this file instead of printing it.
     #[arg(long, value_name = "FILE")]

@@ -1,6 +1,6 @@
 //! `kvraft-lab trace`: writes a run for other tools.
 
-use super::run::open_run;
+use super::run::{name_of_run, open_run};
 use super::{printable, unreadable};
 use kvraft_sim::export::{Export, Format};
 use kvraft_sim::session::Session;
@@ -19,6 +19,7 @@ use std::process::ExitCode;
 #[command(after_help = "Example:\n  kvraft-lab trace figure-8 --format shiviz --out figure-8.log")]
 pub struct Arguments {
     /// A scenario file, a name from the gallery, a link, `-`, or a seed of `explore`.
+    #[arg(value_parser = name_of_run)]
     what: String,
     /// The format: `etcd` or `shiviz`.
     #[arg(long, value_parser = format)]
