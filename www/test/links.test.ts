@@ -27,3 +27,9 @@ test.each(corpus)('%s opens what it means, with or without a moment behind it', 
     engine.free();
   }
 });
+
+test('a link does not end in a sign that a sentence may have, also if a bookmark does', () => {
+  const bookmarks = [{ tick: 5, name: 'It is lost (again).' }];
+  const link = writeLink('AQ', { bookmarks });
+  expect([link.at(-1), readLink(link).bookmarks]).toEqual(['e', bookmarks]);
+});

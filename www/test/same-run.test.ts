@@ -19,6 +19,7 @@ import { quoted } from '../src/run/command.ts';
 import { placeToShare, sharedAddress } from '../src/simulation/run-address.ts';
 import { fileOf } from '../src/simulation/run-file.ts';
 import { setupOf } from '../src/simulation/scenario.ts';
+import type { Place } from '../src/simulation/run-record.ts';
 import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { linkIn, NO_LINK, readOptions } from '../src/simulation/url-options.ts';
 import { wantedIn } from '../src/simulation/wanted-run.ts';
@@ -147,6 +148,9 @@ async function actAtRandom(run: SimulatedRun, dice: Dice) {
   run.travel.readView();
 }
 
+/** Before the first event, a step that causes none may or may not be due still. */
+const comparable = (place: Place = {}) => (place.within?.events === 0 ? { ...place, within: undefined } : place);
+
 /** All that a link keeps. It has the place as a slide or as a moment, and no branch but the current one. */
 function facts(run: SimulatedRun, withPlace = true) {
   const { engine, origin, start, title, guide, lesson, form, key, bookmarks } = run;
@@ -160,7 +164,7 @@ function facts(run: SimulatedRun, withPlace = true) {
     key,
     bookmarks: bookmarks.list,
     ...(withPlace && {
-      place: placeToShare(run),
+      place: comparable(placeToShare(run)),
       now: [run.now, engine!.hash(), engine!.actionCount(), run.actedAt],
       stores: servers.map(({ store }) => store),
     }),
@@ -204,7 +208,8 @@ async function newReader() {
 async function passOn(run: SimulatedRun, about: string) {
   const kept = (await reloaded(run, await newReader())).run;
   expect(facts(kept), `${about}, browser`).toEqual(facts(run));
-  expect(kept.record(), `${about}, browser`).toEqual(run.record());
+  const [after, before] = [kept.record(), run.record()].map((all) => ({ ...all, place: comparable(all.place) }));
+  expect(after, `${about}, browser`).toEqual(before);
   const receivers = [kept];
   // A link names the slide, and not the moment to which the run has played since.
   if (run.place.isPresented) run.captions.go(Math.max(0, run.captions.index));

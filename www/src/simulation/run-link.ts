@@ -87,7 +87,7 @@ export function writeLink(run: string, additions: Additions): string {
   const values = {
     at,
     e: within && `${within.events}.${within.actions}`,
-    b: bookmarks.map(({ tick, name }) => `${tick}:${encodeURIComponent(name)}`).join() || undefined,
+    b: bookmarks.map(({ tick, name }) => `${tick}:${encoded(name)}`).join() || undefined,
     f: fields === Object.values(FIRST_FORM).join() ? undefined : fields,
     of: of && [of.place, of.id, of.step ?? []].flat().join(':'),
     s: script,
