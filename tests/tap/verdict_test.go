@@ -36,7 +36,7 @@ func TestABlockHasAPathFromHereTheColoursAndTheFlagsOfTheTap(t *testing.T) {
 	setenv(t, "KVRAFT_BUG", "apply-under-lock")
 	setenv(t, "NO_COLOR", "1")
 	// The earlier spelling of the flag works, and the command that repeats the run has the present one.
-	o := tap(t, ".", "lab/raft -virtual -run Snapshot3D -seeds 500 -skip-judge one-vote -color always").exits(1).says("\x1b\\[")
+	o := tap(t, ".", "lab/raft -virtual -run Snapshot3D -seeds 500 -skip-checker one-vote -color always").exits(1).says("\x1b\\[")
 	o.output = regexp.MustCompile("\x1b\\[\\d+m").ReplaceAllString(o.output, "")
 	o.says(`--> lab.raft.`+placeOf("raft.go", "applyCh <- message"), `\| +applyCh <- message\n +\| +\^+`,
 		`repeat: .*tap\S* lab/raft -skip-checker one-vote -run '\^TestSnapshot3D\$' -virtual -seed \d`)

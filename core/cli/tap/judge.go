@@ -93,7 +93,7 @@ func (j judge) describe() string {
 func (j judge) ask(args ...string) ([]byte, error) {
 	for _, id := range j.skipped {
 		// Every release of kvraft-lab knows this spelling.
-		args = append(args, "--skip-judge", id)
+		args = append(args, "--skip-checker", id)
 	}
 	cmd := exec.CommandContext(j.ctx, j.command, append([]string{"check"}, args...)...)
 	cmd.Env = append(os.Environ(), j.env...)

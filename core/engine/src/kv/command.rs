@@ -104,10 +104,6 @@ pub enum Command {
     },
     /// Opens a session for its client. A Clerk sends this by itself when it needs a session, so a
     /// program has no need to call it.
-    ///
-    /// With request number 0 it opens a session without an id, and only on a server of
-    /// [`KvServer::new`](super::KvServer::new) without a session rule. If such a session is removed
-    /// and opened again, a late copy of a request can be executed twice.
     OpenSession,
     /// Appends to the value; sets it if the key is missing.
     Append {

@@ -4,7 +4,7 @@ use super::property::Property;
 use kvraft_engine::kv::Text;
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 
-/// A violation of a property. Some violations have no variant, see [`Breach::decoded`].
+/// A violation of a property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[expect(missing_docs, reason = "each says itself what it means, see its sentence")]
 pub enum Breach {
