@@ -1,8 +1,8 @@
 /** The example with a real server in each tab. */
+import { readFileSync } from 'node:fs';
+
 import type { BrowserContext } from '@playwright/test';
 import { expect, test, type Page } from './lab.ts';
-
-type Bindings = typeof import('../../wasm/pkg/server-node.js');
 
 const SLOWLY = { timeout: 30_000 };
 
@@ -56,34 +56,16 @@ test("each write takes effect once although the leader's tab is closed, and surv
   await expect(first.locator('#result')).toHaveText(values.join(''), SLOWLY);
 });
 
-test('the log shows that the first Append is refused until its session is open @details', async ({ context }) => {
+test('the log shows that a Clerk opens its session before its first Append @details', async ({ context }) => {
   const leader = await leaderOf([await openTab(context, /^S1 /), await openTab(context, /^S2 /)]);
   await append(leader, 'a');
   await expect(leader.locator('#store')).toHaveText('x = a');
   const log = await leader.locator('#log').innerText();
-  expect(log.match(/opensession|append.*/g)).toEqual([
-    'append x a · request 1 · refused: no session',
-    'opensession',
-    'append x a · request 1',
-  ]);
+  expect(log.match(/opensession|append.*/g)).toEqual(['opensession', 'append x a · request 1']);
 });
 
-/** The disk of a cluster of one server, as the example stored it before release 0.1.6: with data, and without a rule. */
-function diskWithoutRule({ Clerk, Durable, Server }: Bindings) {
-  const [server, disk] = [new Server({ id: 1, servers: [1], sessions_max: 100 }), new Durable()];
-  const clerk = new Clerk({ servers: [1] });
-  clerk.call({ put: { key: 'x', value: 'a' } });
-  for (let tick = 0; tick < 1000; tick++) {
-    for (const machine of [server, clerk]) machine.tick(1);
-    for (const effect of clerk.take_effects()) if (effect.kind === 'send') server.propose(effect.request);
-    if (tick === 900) server.compact();
-    for (const effect of server.take_effects()) {
-      if (effect.kind.startsWith('persist-')) server.persisted(disk.apply(effect));
-      if (effect.kind === 'reply') clerk.receive(effect);
-    }
-  }
-  return disk.state();
-}
+/** The disk of a cluster of one server, as the example stored it before release 0.1.6: with x = a, and without a rule. */
+const DISK_WITHOUT_RULE: unknown = JSON.parse(readFileSync(new URL('./stored-tabs.json', import.meta.url), 'utf8'));
 
 /** Reads the disk of S1, or replaces it. */
 const useDisk = (state?: unknown) =>
@@ -103,7 +85,7 @@ test('a cluster that was stored without a session rule gets one, and keeps its d
   const bindings = await import('../../wasm/pkg/server-node.js');
   await bindings.default();
   await page.goto('./scenarios/index.json');
-  await page.evaluate(useDisk, diskWithoutRule(bindings));
+  await page.evaluate(useDisk, DISK_WITHOUT_RULE);
   const tab = await openTab(context, /^S1 /);
   const storedRule = async () => {
     const durable = JSON.parse(await page.evaluate(useDisk, undefined));

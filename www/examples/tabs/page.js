@@ -57,9 +57,7 @@ function showServer({ id, role, term, leader, committed, store, log }) {
     const other = session_rule === undefined ? 'no-op' : say('session rule', '会话规则');
     const [verb, { key = '', value = '' }] = Object.entries(command)[0] ?? [other, { key: '', value: '' }];
     const number = call ? ` · ${say('request', '请求')} ${call}` : '';
-    // A request in a session has another `number` than its `call`. With a limit, all others are refused.
-    const refusal = call && request?.number === call ? ` · ${say('refused: no session', '被拒绝：没有会话')}` : '';
-    return `${index <= committed ? '✓' : ' '} ${index} (${say('term', '任期')} ${term})  ${verb} ${key} ${value}${number}${refusal}`;
+    return `${index <= committed ? '✓' : ' '} ${index} (${say('term', '任期')} ${term})  ${verb} ${key} ${value}${number}`;
   });
   show('log', lines.join('\n'));
 }
