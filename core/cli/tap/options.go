@@ -66,13 +66,13 @@ type options struct {
 	vars, skipped                 []string
 
 	hunt, wantsJSON bool
-	first, tries             int           // first is the number of the hunt's first run
-	duration                 time.Duration // of the search; it may be unlimited
-	faults, secret           string
-	required                 []string
-	replayed                 *recording // nil without -replay
-	json                     io.Writer  // the standard output, which has nothing else then
-	given                    []givenFlag
+	first, tries    int           // first is the number of the hunt's first run
+	duration        time.Duration // of the search; it may be unlimited
+	faults, secret  string
+	required        []string
+	replayed        *recording // nil without -replay
+	json            io.Writer  // the standard output, which has nothing else then
+	given           []givenFlag
 }
 
 type givenFlag struct{ name, value string }
