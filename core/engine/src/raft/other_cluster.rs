@@ -10,17 +10,6 @@ use super::message::Message;
 use super::server::Server;
 use crate::types::{LogIndex, NodeId, Term};
 
-/// What a server knows of the leaders that have written to it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Leaders {
-    /// False if the driver keeps clusters apart, as the simulator and real servers do.
-    pub(super) may_be_foreign: bool,
-    /// The last one that was a member.
-    pub(super) member: Option<NodeId>,
-    /// Those of other clusters.
-    foreign: Vec<NodeId>,
-}
-
 impl<C: Clone> Server<C> {
     /// Whether the server ignores this message of a leader, because that leads another cluster.
     #[cold]
