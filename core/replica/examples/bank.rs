@@ -73,9 +73,7 @@ fn the_bank_survives_faults() -> Result<(), Box<dyn Error>> {
 /// Runs server `id`, counted from 1, until its standard input ends or it fails.
 async fn serve(id: u32, folder: &str, addresses: &[String]) -> Result<(), Box<dyn Error>> {
     let members = (1..).zip(addresses).map(|(id, at)| Member::new(NodeId(id), at, "")).collect();
-    let mut options = Options::new(NodeId(id), members, format!("{folder}/{id}"));
-    // Three servers found the cluster. A later one waits until it is added.
-    options.only_joins = id > 3;
+    let options = Options::new(NodeId(id), members, format!("{folder}/{id}"));
     let replica = Replica::<Bank>::start(options, TcpListener::bind(&addresses[id as usize - 1])?)?;
     let (end, ended) = tokio::sync::oneshot::channel();
     std::thread::spawn(|| end.send(io::read_to_string(io::stdin())));

@@ -13,6 +13,8 @@ pub enum Cause {
     OtherServer,
     /// The list of servers does not fit the members in the folder.
     OtherMembers,
+    /// The program applies the log differently than the one that has applied it before.
+    OtherProgram,
     /// The log was deleted or replaced while the server ran.
     LogGone,
     /// A leader has asked it to remove a committed entry.

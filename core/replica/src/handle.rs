@@ -2,7 +2,7 @@
 
 use crate::call::{Caller, Trouble};
 use crate::error::Error;
-use crate::guarded::decode;
+use crate::lossless::{self, decode};
 use crate::members::Change;
 use crate::own::calls::{Call, Done};
 use crate::route::{Route, Servers};
@@ -11,6 +11,7 @@ use crate::status::Status;
 use crate::wire::Ask;
 use crate::{locked, random, stored};
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 use std::fmt;
 use std::sync::{Arc, Mutex};
 
@@ -100,9 +101,9 @@ fn new_session() -> Result<Caller, Error> {
     Ok(Caller { client, number: 1 })
 }
 
-fn encoded(value: impl Serialize, version: u32) -> Result<Vec<u8>, Error> {
-    stored::encode(&value, version)
-        .map_err(|why| Error::NotDone(format!("it cannot be encoded: {why}")))
+fn encoded(value: impl Serialize + DeserializeOwned, version: u32) -> Result<Vec<u8>, Error> {
+    let bytes = lossless::encode(&value).map(|bytes| stored::with_version(bytes, version));
+    bytes.map_err(|why| Error::NotDone(format!("it cannot be sent: {why}")))
 }
 
 impl<M: StateMachine> Clone for Handle<M> {

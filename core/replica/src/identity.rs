@@ -25,7 +25,7 @@ use crate::sections;
 use crate::service::{self, Service};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::raft::{Durable, Membership};
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{NodeId, Term};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::io;
@@ -207,8 +207,13 @@ impl Identity {
                 let how = format!("and {FILE} are not from the same folder and time");
                 return Err(damaged(&options.folder.join(LOG), how));
             }
-            // Until the server has met a peer, a mistake in the list can be corrected.
-            (Some(Self { id, folders, .. }), _) if folders.len() == 1 && content.is_blank() => {
+            // Until the server has met a peer, any mistake can be corrected. One in the list of ids can
+            // be until the first election, which may wait for a server that does not exist.
+            (Some(Self { id, folders, listed, .. }), _)
+                if content.is_blank()
+                    && (folders.len() == 1
+                        || (listed != new.listed && content.durable.current_term == Term(0))) =>
+            {
                 Self { id, folders, ..new }
             }
             (found, _) => found.unwrap_or(new),

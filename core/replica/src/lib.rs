@@ -102,6 +102,8 @@ pub mod world;
 
 mod guarded;
 
+mod lossless;
+
 mod stored;
 
 mod state_machine;

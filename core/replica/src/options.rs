@@ -12,13 +12,12 @@ use std::time::Duration;
 pub struct Options {
     /// Its id among the members.
     pub id: NodeId,
-    /// The servers that the operator has listed, including this one. With an empty folder, they
-    /// found a cluster, unless one of them already belongs to one: then this server waits until it
-    /// is added. After that, the folder says who the members are.
+    /// The servers that the operator has listed, including this one. They found a cluster once
+    /// all of them have answered, each with an empty folder. If one already belongs to a cluster, this
+    /// server waits until it is added. After that, the folder says who the members are.
     pub members: Vec<Member>,
-    /// Whether a server with an empty folder waits until a cluster adds it, and never founds one. Set
-    /// it for each server that is added: new servers that are a majority of their list would found a
-    /// second cluster while they cannot reach the first. With data in the folder, it has no effect.
+    /// Whether a server with an empty folder waits until a cluster adds it, and never founds one, even
+    /// if no listed server has data. With data in the folder, it has no effect.
     pub only_joins: bool,
     /// Whether a list with other ids than the folder's is always refused. Otherwise it may be out
     /// of date, as long as it names a majority of the members.
@@ -27,8 +26,12 @@ pub struct Options {
     pub cluster: String,
     /// The folder of its data. It is created if it does not exist.
     pub folder: PathBuf,
-    /// The secret that the other servers must prove to know.
+    /// The secret that the other servers and remote handles must prove to know. Without one, the
+    /// server listens only on loopback, where every user of the machine can reach it.
     pub secret: Option<Vec<u8>>,
+    /// Whether the server may listen on any address without a secret. Every machine that reaches it
+    /// can then read and write.
+    pub is_insecure: bool,
     /// The interval between heartbeats.
     pub heartbeat: Duration,
     /// The shortest election timeout. The longest is twice as long.
@@ -55,6 +58,7 @@ impl Options {
             cluster: String::new(),
             folder: folder.into(),
             secret: None,
+            is_insecure: false,
             heartbeat: Duration::from_millis(100),
             election_timeout: Duration::from_millis(500),
             call_timeout: Duration::from_secs(5),

@@ -33,7 +33,9 @@ impl<M: StateMachine> Replica<M> {
     /// Reads the folder, and starts the server on the current Tokio runtime. The other servers and
     /// remote handles connect to `listener`.
     ///
-    /// It refuses the folder of another state machine, server or cluster, and one that is in use.
+    /// It refuses the folder of another state machine, server or cluster, and one that is in use. After a
+    /// crash, it also refuses if `apply` now leads to [another state](crate#changing-what-apply-does). A
+    /// listener beyond loopback needs [`Options::secret`].
     pub fn start(options: Options, listener: TcpListener) -> io::Result<Self> {
         let runtime = tokio::runtime::Handle::current();
         let running = with_large_stack(|| {
@@ -100,7 +102,8 @@ impl<M: StateMachine> Replica<M> {
     }
 
     /// Stops the server, and waits until it has released its folder. For up to three seconds, it first
-    /// finishes its calls and transfers leadership.
+    /// finishes its calls and transfers leadership. Then it takes a snapshot, so that the next start
+    /// applies no command again.
     pub async fn stop(&self) -> Stop {
         self.running.stop();
         self.stopped().await

@@ -3,7 +3,7 @@
 
 use crate::call::{Outcome, Request, Trouble};
 use crate::codec::{Value, invalid};
-use crate::digest::Digest;
+use crate::digest::{Digest, Places};
 use crate::proposal::Logged;
 use crate::reader::Reader;
 use crate::sessions::Sessions;
@@ -93,6 +93,8 @@ pub enum Purpose {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Extent {
     Whole,
+    /// The same, and the data finds its [`Data::unsteady_places`].
+    Compared,
     /// The file is only checked, in little memory.
     Nothing,
 }
@@ -125,6 +127,12 @@ pub trait Data<Call, Done, Proposal>: Default + Send + 'static {
     /// Keeps the present state, quickly. A worker then makes the digest that servers compare.
     fn digester(&self) -> Digester {
         Box::new(|| None)
+    }
+
+    /// The places at which the snapshot that it was read from differs from a new one of the same state.
+    /// They depend on the time or on the process, and not on the commands.
+    fn unsteady_places(&self) -> Places {
+        Places::new()
     }
 
     /// Applies an entry that is neither a write nor an address.

@@ -18,6 +18,7 @@ use crate::watcher::Watcher;
 use kvraft_engine::types::NodeId;
 use std::convert::Infallible;
 use std::io;
+use std::net::SocketAddr;
 use std::sync::Arc;
 use std::sync::mpsc::{Sender, channel};
 use std::thread::{self, JoinHandle};
@@ -38,6 +39,7 @@ pub fn start<S: Service>(
     watchers: Vec<Box<dyn Watcher<S>>>,
 ) -> io::Result<Running<S>> {
     check_members(&options)?;
+    check_reach(&options, listener.local_addr()?)?;
     let id = options.id;
     listener.set_nonblocking(true)?;
     let listener = TcpListener::from_std(listener)?;
@@ -90,6 +92,18 @@ pub fn check_members(options: &Options) -> io::Result<()> {
     }
     let why = format!("the list of servers must have {id}, and no id twice");
     Err(io::Error::new(io::ErrorKind::InvalidInput, why))
+}
+
+fn check_reach(options: &Options, address: SocketAddr) -> io::Result<()> {
+    let has_secret = options.secret.as_ref().is_some_and(|secret| !secret.is_empty());
+    if has_secret || options.is_insecure || address.ip().to_canonical().is_loopback() {
+        return Ok(());
+    }
+    let why = format!(
+        "{address} is not on loopback, so other machines could read and write: set \
+         `Options::secret`, or else `Options::is_insecure`"
+    );
+    Err(io::Error::new(io::ErrorKind::PermissionDenied, why))
 }
 
 async fn take_turns<S: Service>(

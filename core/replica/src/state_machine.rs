@@ -22,8 +22,8 @@ pub trait StateMachine: Default + Send + 'static {
     /// while a connected server has an earlier version than the command.
     const COMMAND_VERSION: u32 = 0;
 
-    /// Whether a snapshot is [compared](crate#servers-that-differ) with those of the other servers, and
-    /// with what is read back from it. Turn it off if equal states can have different snapshots.
+    /// Whether a snapshot is [compared](crate#servers-that-differ) with those of other processes: the other
+    /// servers, and this one before a crash. Turn it off if equal states can have different snapshots.
     const COMPARES_SNAPSHOTS: bool = true;
 
     /// A request to change the state. It may have 1 MiB when it is encoded, and so may a query, an
@@ -52,14 +52,15 @@ pub trait StateMachine: Default + Send + 'static {
     /// another thread, to check its snapshots.
     fn restore(snapshot: Self::Snapshot) -> Self;
 
-    /// Converts a snapshot of any earlier version. By default, it is decoded as today's type.
+    /// Converts a snapshot of any earlier version. By default, it is decoded as today's type, which must
+    /// have each field with content. To drop such fields, return `old.decode()`.
     fn migrate_snapshot(old: Stored<'_>) -> Result<Self::Snapshot, String> {
-        old.decode()
+        old.decode_whole()
     }
 
     /// Converts a command of any earlier version, from a log or from an old client. The result must
-    /// have the effect that the command had. By default, it is decoded as today's type.
+    /// have the effect that the command had. By default, it is decoded like a snapshot.
     fn migrate_command(old: Stored<'_>) -> Result<Self::Command, String> {
-        old.decode()
+        old.decode_whole()
     }
 }

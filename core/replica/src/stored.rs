@@ -1,6 +1,7 @@
 //! A user's value with the version of its type. Version 0 is plain MessagePack, as release 0.1.4 wrote it.
 
 use crate::guarded::{self, run};
+use crate::lossless;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::cmp::Ordering;
@@ -22,9 +23,14 @@ impl<'a> Stored<'a> {
         self.version
     }
 
-    /// Decodes the value as `T`, the type that it had in that version.
+    /// Decodes the value as `T`, the type that it had in that version. Fields that `T` lacks are dropped.
     pub fn decode<T: DeserializeOwned>(&self) -> Result<T, String> {
         guarded::decode(self.bytes)
+    }
+
+    /// Like [`Self::decode`], but a field with content that `T` lacks is an error.
+    pub(crate) fn decode_whole<T: Serialize + DeserializeOwned>(&self) -> Result<T, String> {
+        lossless::decode(self.bytes)
     }
 
     pub(crate) fn of(bytes: &'a [u8]) -> Self {
@@ -35,14 +41,14 @@ impl<'a> Stored<'a> {
     }
 
     /// The value for a program with version `own`.
-    pub(crate) fn read<T: DeserializeOwned>(
+    pub(crate) fn read<T: Serialize + DeserializeOwned>(
         self,
         own: u32,
         migrate: fn(Self) -> Result<T, String>,
     ) -> Result<T, String> {
         let found = self.version;
         match found.cmp(&own) {
-            Ordering::Equal => self.decode(),
+            Ordering::Equal => self.decode_whole(),
             Ordering::Less => run("migrate", || migrate(self))?.map_err(|why| {
                 format!("it cannot be migrated from version {found} to {own}: {why}")
             }),
@@ -51,10 +57,9 @@ impl<'a> Stored<'a> {
     }
 }
 
-pub fn encode(value: &impl Serialize, version: u32) -> Result<Vec<u8>, String> {
-    let mut bytes = guarded::encode(value)?;
+pub fn with_version(mut bytes: Vec<u8>, version: u32) -> Vec<u8> {
     if version > 0 {
         bytes.splice(..0, [VERSIONED].into_iter().chain(version.to_le_bytes()));
     }
-    Ok(bytes)
+    bytes
 }

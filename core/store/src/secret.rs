@@ -1,20 +1,32 @@
 //! A shared secret. It is never printed, and never compared in a time that depends on its content.
 
 use kvraft_engine::encoding;
+use kvraft_replica::disk::new_file::NewFile;
 use std::fmt::{self, Write as _};
 use std::fs::File;
-use std::io::{self, Read};
+use std::io::{self, Read, Write as _};
 use std::path::Path;
 use subtle::ConstantTimeEq;
 
 /// The variable of the environment that may hold the secret of a cluster.
 pub const VARIABLE: &str = "KVRAFT_STORE_SECRET";
 
-/// Its name before 0.1.3. It is refused, because a server would otherwise start without its secret.
+/// Its name before 0.1.3. It is refused, because a server would otherwise start with another secret.
 const EARLIER_VARIABLE: &str = "KVRAFT_SECRET";
+
+/// The file beside the configuration that has the secret, unless the user gives one.
+pub const FILE: &str = "secret";
+
+/// A file may begin with this. Then it is a whole header, which `curl -H @FILE` sends.
+pub const HEADER: &str = "Authorization: Bearer ";
 
 /// The lengths that a secret may have, in characters.
 const LENGTHS: std::ops::RangeInclusive<usize> = 16..=1024;
+
+/// Whether a file with a secret is a whole header.
+pub fn is_header(path: &Path) -> bool {
+    std::fs::read(path).is_ok_and(|bytes| bytes.starts_with(HEADER.as_bytes()))
+}
 
 /// A text that admits the programs that know it.
 #[derive(Clone)]
@@ -64,7 +76,20 @@ impl Secret {
         let mut bytes = Vec::new();
         let read = File::open(path).and_then(|file| file.take(1 << 16).read_to_end(&mut bytes));
         read.map_err(|error| error.to_string())?;
-        Self::new(&encoding::decode(&bytes).unwrap_or_default())
+        let text = encoding::decode(&bytes).unwrap_or_default();
+        Self::new(text.strip_prefix(HEADER).unwrap_or(&text))
+    }
+
+    /// Writes a new secret to a private file. Returns false if another process has been first.
+    pub fn create(path: &Path) -> io::Result<bool> {
+        let written = NewFile::create(path).and_then(|mut new| {
+            writeln!(new.file, "{HEADER}{}", Self::random()?.0)?;
+            new.finish_if_first()
+        });
+        match written {
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Ok(false),
+            written => written.map(|()| true),
+        }
     }
 
     /// Whether `shown` is this secret. The time that it takes tells only whether the lengths agree.

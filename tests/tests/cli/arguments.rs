@@ -48,7 +48,7 @@ fn a_command_of_the_client_names_it() {
 #[test]
 fn only_a_dash_that_is_no_standard_input_gets_a_warning() {
     for (line, is_warned) in [
-        ("client put f -", true),
+        ("client put f -", false),
         ("client backup -", true),
         ("tap --out -", true),
         ("client put f -1", false),

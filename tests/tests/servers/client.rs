@@ -4,7 +4,7 @@ use crate::harness::{CALM, Ran, Servers, signal, wait_until};
 use crate::wire::{ask, connect};
 use std::io::{self, Read, Write};
 use std::net::TcpListener;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::thread;
 
 fn piped(servers: &Servers, input: impl AsRef<[u8]>) -> Ran {
@@ -44,6 +44,21 @@ fn one_command_has_its_exit_code_and_a_script_gets_the_exact_value() {
 }
 
 #[test]
+fn a_dash_in_place_of_the_value_is_the_standard_input() {
+    let servers = Servers::started("dash", 1, CALM);
+    let client = |line: &str, input: &[u8]| {
+        let line = format!("client --config cluster.toml --timeout 100000 {line}");
+        Ran::of(&mut servers.folder.command(&line), input)
+    };
+    assert_eq!(client("put x - at 0", "\u{feff}一\r\n".as_bytes()).err, "");
+    client("append x -", b"-").ok();
+    client("put x -", b"\xff").fails(65, "must be UTF-8");
+    client("put x -", &vec![b'v'; 2 << 20]).fails(64, "Too long");
+    assert_eq!(servers.client("get x").ok(), "\u{feff}一\r\n-\n");
+    assert_eq!(piped(&servers, "put x -\nget x").ok(), "OK\n-\n");
+}
+
+#[test]
 fn a_pipe_survives_a_typo_however_it_was_saved() {
     let servers = Servers::started("pipe", 1, CALM);
     let input = "put a 1\ngte a\n\n# a comment\nput \"a b\" \"上\\n\\u{1b}\"\nget \"a b\"\nput \"c\n\
@@ -73,8 +88,8 @@ fn the_prompt_survives_a_typo_and_remembers_its_lines() {
     // `script` gives the client a terminal. Each line is typed when its prompt has appeared.
     let session = |keys: &[&str]| {
         let line = "\"$LAB\" client --config cluster.toml --timeout 100000";
-        let mut script = Command::new("script");
-        script.args(["-qefc", line, "screen"]).current_dir(&servers.folder.0);
+        let mut script = servers.folder.program("script");
+        script.args(["-qefc", line, "screen"]);
         script.env("LAB", env!("CARGO_BIN_EXE_kvraft-lab")).env("TERM", "xterm");
         servers.folder.write("screen", "");
         let mut child =

@@ -1,7 +1,7 @@
 //! `kvraft-lab cluster`.
 
-use crate::harness::{Folder, Port, signal, wait_until};
-use crate::wire::ask;
+use crate::harness::{Folder, Port, Ran, signal, wait_until};
+use crate::wire::{SECRET, ask};
 use socket2::{Domain, Socket, Type};
 use std::fs::{self, File};
 use std::io::ErrorKind;
@@ -16,8 +16,11 @@ pub struct Cluster<'a> {
 
 impl<'a> Cluster<'a> {
     pub fn start(folder: &'a Folder, options: &str) -> Self {
+        Self::of_command(folder, folder.command(&format!("cluster {options}")))
+    }
+
+    fn of_command(folder: &'a Folder, mut command: Command) -> Self {
         let out = File::create(folder.0.join("out")).expect("it can be created");
-        let mut command = folder.command(&format!("cluster {options}"));
         let child = command.stderr(out.try_clone().expect("a copy")).stdout(out).spawn();
         let mut cluster = Self { child: child.expect("it was built"), folder };
         wait_until("the cluster is ready", || {
@@ -159,4 +162,26 @@ fn a_new_cluster_skips_a_port_in_use_and_an_old_one_names_it() {
     folder.run("cluster").fails(69, &format!("127.0.0.1:{} is in use", held[1].number));
     folder.write("a-file", "");
     folder.run("cluster --data a-file").fails(65, "a-file: ");
+}
+
+#[test]
+fn the_printed_curl_line_sends_the_secret_without_showing_it() {
+    for is_given in [false, true] {
+        let folder = Folder::new("curl");
+        let as_user = |mut command: Command| {
+            command.current_dir(&folder.0).env_remove("KVRAFT_STORE_SECRET");
+            command.envs(is_given.then_some(("KVRAFT_STORE_SECRET", SECRET)));
+            command
+        };
+        let command = as_user(folder.command("cluster --servers 1 --port 0"));
+        let cluster = Cluster::of_command(&folder, command);
+        Ran::of(&mut as_user(folder.command("client --timeout 100000 put x 1")), "").ok();
+        let (output, mut shell) = (cluster.output(), as_user(Command::new("sh")));
+        let line = output.lines().find(|line| line.contains("curl")).expect("it is printed");
+        assert_eq!(Ran::of(shell.args(["-c", line]), "").ok(), "1", "{line}");
+        let made = folder.read("kvraft-data/secret");
+        assert!(!output.contains(made.split_whitespace().last().unwrap_or(SECRET)));
+        let stranger = ask(cluster.servers()[0].0, "GET /kv/x", &["Authorization: none"], "");
+        assert_eq!(stranger.status, 401);
+    }
 }

@@ -1,14 +1,24 @@
-//! Who may reach a server: not a web page, and beyond loopback only with the secret.
+//! Who may reach a server: not a web page, and only with the secret.
 
 use crate::harness::{CALM, Ran, Servers, wait_until};
 use crate::wire::ask;
 use std::fs;
+use std::os::unix::fs::PermissionsExt;
+use std::process::Command;
 
 const SECRET: &str = "correct-horse-battery-staple";
 
+/// A command of a user who has given no secret.
+fn without_secret(servers: &Servers, line: &str) -> Command {
+    let mut command = servers.folder.command(&format!("{line} --config cluster.toml"));
+    command.env_remove("KVRAFT_STORE_SECRET");
+    command
+}
+
 #[test]
 fn a_web_page_can_neither_read_nor_write() {
-    let servers = Servers::started("pages", 1, CALM);
+    let mut servers = Servers::listed("pages", 1, CALM);
+    servers.start_as(1, without_secret(&servers, "serve --id 1 --insecure"));
     let port = servers.port(1);
     let page = "<html><script>alert(1)</script>";
     assert_eq!(ask(port, "PUT /kv/x.html", &["Content-Type: text/html"], page).status, 204);
@@ -41,29 +51,34 @@ fn a_web_page_can_neither_read_nor_write() {
 }
 
 #[test]
-fn an_address_beyond_loopback_needs_a_secret_or_the_flag() {
-    let servers = Servers::listed("beyond", 1, "");
-    let folder = &servers.folder;
-    let serve = |flag: &str| folder.command(&format!("serve --config open.toml --id 1 {flag}"));
-    // No machine has this address, so a server that may listen on it fails in another way.
-    let file = servers.configuration(0);
-    let for_peers = file.replace("raft_listen = '127.0.0.1", "raft_listen = '192.0.2.1");
-    for open in [for_peers, format!("{file}http_listen = '192.0.2.1:7201'")] {
-        folder.write("open.toml", open);
-        Ran::of(&mut serve(""), "").fails(77, "is not on loopback");
-        Ran::of(&mut serve("--insecure"), "").fails(69, "is not an address of this machine");
-        Ran::of(serve("").env("KVRAFT_STORE_SECRET", SECRET), "")
-            .fails(69, "is not an address of this");
-        Ran::of(serve("").env("KVRAFT_STORE_SECRET", "short"), "").fails(65, "16 to 1024 ASCII");
-        Ran::of(serve("").env("KVRAFT_SECRET", SECRET), "")
-            .fails(65, "Rename it to KVRAFT_STORE_SECRET");
+fn a_store_without_a_secret_keeps_its_data_and_gets_a_private_one_at_a_restart() {
+    let mut servers = Servers::listed("usual-secret", 2, CALM);
+    for id in [1, 2] {
+        servers.start_as(id, without_secret(&servers, &format!("serve --id {id} --insecure")));
     }
+    let stranger = ["Authorization: none"];
+    assert_eq!(ask(servers.port(1), "PUT /kv/x", &stranger, "1").status, 204);
+    for id in [1, 2] {
+        servers.kill(id);
+        servers.start_as(id, without_secret(&servers, &format!("serve --id {id}")));
+    }
+    for line in ["GET /kv/x", "PUT /kv/x", "GET /backup"] {
+        assert_eq!(ask(servers.port(1), line, &stranger, "").gist(), "401 wrong-secret");
+    }
+    let file = fs::metadata(servers.folder.0.join("secret")).expect("a server has made it");
+    assert_eq!(file.permissions().mode() & 0o077, 0);
+    let header = servers.folder.read("secret");
+    assert_eq!(ask(servers.port(2), "GET /kv/x", &[header.trim()], "").gist(), "200 1");
+    let mut client = without_secret(&servers, "client get x");
+    assert_eq!(Ran::of(&mut client, "").ok(), "1\n");
+    Ran::of(client.env("KVRAFT_SECRET", SECRET), "").fails(65, "Rename it to KVRAFT_STORE_SECRET");
+    Ran::of(client.env("KVRAFT_STORE_SECRET", "short"), "").fails(65, "16 to 1024 ASCII");
 }
 
 #[test]
 fn the_secret_admits_clients_and_peers_and_is_never_shown() {
-    let mut servers = Servers::listed("secret", 3, &format!("{CALM}secret_file = 'secret'\n"));
-    servers.folder.write("secret", format!("\u{feff}{SECRET}\r\n"));
+    let mut servers = Servers::listed("secret", 3, &format!("{CALM}secret_file = 'ours'\n"));
+    servers.folder.write("ours", format!("\u{feff}{SECRET}\r\n"));
     servers.folder.write("plain.toml", servers.configuration(0).replace("secret_file", "#"));
     for id in 1..=3 {
         let mut command = servers.folder.command(&format!("serve --config cluster.toml --id {id}"));
@@ -73,7 +88,7 @@ fn the_secret_admits_clients_and_peers_and_is_never_shown() {
     assert_eq!(servers.client("put x 1").ok(), "OK\n");
 
     let (port, bearer) = (servers.port(1), format!("Authorization: Bearer {SECRET}"));
-    for header in ["Accept: */*", &bearer[..bearer.len() - 1], &format!("{bearer}s")] {
+    for header in ["Authorization: none", &bearer[..bearer.len() - 1], &format!("{bearer}s")] {
         for line in ["GET /kv/x", "PUT /kv/x", "GET /status", "GET /metrics", "DELETE /members/2"] {
             assert_eq!(ask(port, line, &[header], "").gist(), "401 wrong-secret");
         }
@@ -82,7 +97,8 @@ fn the_secret_admits_clients_and_peers_and_is_never_shown() {
     assert_eq!(ask(port, "GET /kv/x", &[&bearer, "Origin: null"], "").status, 403);
     for line in ["get x", "status"] {
         let mut client = servers.folder.command(&format!("client --config plain.toml {line}"));
-        Ran::of(&mut client, "").fails(77, "The secret is missing or wrong");
+        Ran::of(client.env_remove("KVRAFT_STORE_SECRET"), "")
+            .fails(77, "The secret is missing or wrong");
         Ran::of(client.env("KVRAFT_STORE_SECRET", SECRET), "").ok();
         client.env("KVRAFT_STORE_SECRET", SECRET).env("KVRAFT_SECRET", "a teacher's seeds");
         Ran::of(&mut client, "").ok();

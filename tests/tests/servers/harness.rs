@@ -73,9 +73,16 @@ impl Folder {
 
     /// The command in this folder, with the words of `line` as its arguments.
     pub fn command(&self, line: &str) -> Command {
-        let mut command = Command::new(PROGRAM);
-        command.current_dir(&self.0).env_remove("KVRAFT_SECRET").env_remove("KVRAFT_LOG");
+        let mut command = self.program(PROGRAM);
         command.args(line.split_whitespace());
+        command
+    }
+
+    /// Any program in this folder, with the secret of the tests.
+    pub fn program(&self, name: &str) -> Command {
+        let mut command = Command::new(name);
+        command.current_dir(&self.0).env_remove("KVRAFT_SECRET").env_remove("KVRAFT_LOG");
+        command.env("KVRAFT_STORE_SECRET", wire::SECRET);
         command
     }
 

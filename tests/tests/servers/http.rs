@@ -2,7 +2,7 @@
 
 use crate::harness::{CALM, Servers, wait_for};
 use crate::proxy::Cut;
-use crate::wire::{Response, ask, connect, try_ask};
+use crate::wire::{BEARER, Response, ask, connect, try_ask};
 use std::io::Write;
 use std::net::Shutdown;
 
@@ -128,7 +128,8 @@ fn a_client_may_close_its_side_but_must_name_one_host() {
         ("1.1\r\nHost: localhost\r\nHost: localhost", 400),
     ] {
         let mut stream = connect(servers.port(1)).expect("it listens");
-        write!(stream, "PUT /kv/x HTTP/{head}\r\nContent-Length: 1\r\n\r\n1").expect("it reads");
+        write!(stream, "PUT /kv/x HTTP/{head}\r\n{BEARER}\r\nContent-Length: 1\r\n\r\n1")
+            .expect("it reads");
         stream.shutdown(Shutdown::Write).expect("it is open");
         assert_eq!(Response::read(&mut stream).expect("it responds").status, status, "{head}");
     }

@@ -1,12 +1,12 @@
 //! Beyond its limits a server refuses, and goes on serving the others.
 
 use crate::harness::{CALM, Servers, signal, wait_until};
-use crate::wire::{Response, ask, connect, send, try_ask};
+use crate::wire::{BEARER, Response, ask, connect, send, try_ask};
 use std::io::{Read, Write};
 use std::net::TcpStream;
 use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use std::thread;
 
 fn metric(port: u16, name: &str) -> Option<u64> {
@@ -31,9 +31,9 @@ fn too_much_is_refused_with_a_response_that_arrives() {
 #[test]
 fn connections_at_both_addresses_leave_files_for_the_disk() {
     let mut servers = Servers::listed("files", 1, &format!("{CALM}snapshot_bytes = 1000\n"));
-    let mut limited = Command::new("sh");
+    let mut limited = servers.folder.program("sh");
     let line = "ulimit -n 256; exec \"$0\" serve --config cluster.toml --id 1";
-    limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]).current_dir(&servers.folder.0);
+    limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]);
     servers.start_as(1, limited);
     servers.wait_for_commit(1);
     let mut own = connect(servers.port(1)).expect("it listens");
@@ -100,11 +100,9 @@ fn a_burst_at_all_servers_ends_none_that_has_little_memory() {
     let mut servers =
         Servers::listed("burst", 3, "election_timeout_ms = 3000\ncall_timeout_ms = 60000\n");
     for id in 1..=3 {
-        let mut limited = Command::new("sh");
+        let mut limited = servers.folder.program("sh");
         let line = format!("ulimit -d 131072; exec \"$0\" serve --config cluster.toml --id {id}");
-        limited
-            .args(["-c", &line, env!("CARGO_BIN_EXE_kvraft-lab")])
-            .current_dir(&servers.folder.0);
+        limited.args(["-c", &line, env!("CARGO_BIN_EXE_kvraft-lab")]);
         servers.start_as(id, limited);
     }
     (1..=3).for_each(|id| servers.wait_for_commit(id));
@@ -125,9 +123,9 @@ fn a_burst_at_all_servers_ends_none_that_has_little_memory() {
 fn connections_never_take_the_files_that_the_server_needs() {
     let settings = format!("{CALM}idle_timeout_ms = 600000\nsnapshot_bytes = 1\n");
     let mut servers = Servers::listed("connections", 1, &settings);
-    let mut limited = Command::new("sh");
+    let mut limited = servers.folder.program("sh");
     let line = "ulimit -n 154; exec \"$0\" serve --config cluster.toml --id 1";
-    limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]).current_dir(&servers.folder.0);
+    limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]);
     servers.start_as(1, limited);
     let port = servers.port(1);
     wait_until("no connection is left", || metric(port, "kvraft_http_connections") == Some(1));
@@ -158,8 +156,11 @@ fn silent_and_slow_clients_are_dropped() {
         stream
     };
     let _silent = [begin(""), begin("GET /kv/x HT")];
-    let _not_reading = begin(&"GET /kv/large HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(64));
-    let mut slow = begin("PUT /kv/x HTTP/1.1\r\nHost: localhost\r\nContent-Length: 5\r\n\r\nab");
+    let _not_reading =
+        begin(&format!("GET /kv/large HTTP/1.1\r\nHost: localhost\r\n{BEARER}\r\n\r\n").repeat(64));
+    let mut slow = begin(&format!(
+        "PUT /kv/x HTTP/1.1\r\nHost: localhost\r\n{BEARER}\r\nContent-Length: 5\r\n\r\nab"
+    ));
     assert_eq!(Response::read(&mut slow).expect("it responds").gist(), "408 too-slow");
     wait_until("all are dropped", || metric(port, "kvraft_http_connections") == Some(1));
     assert_eq!(servers.client("get x").code, 1);

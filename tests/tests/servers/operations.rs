@@ -5,7 +5,6 @@ use crate::wire::{ask, try_ask};
 use serde_json::{Value, json};
 use std::fs;
 use std::os::unix::fs::PermissionsExt;
-use std::process::Command;
 use std::thread;
 
 #[test]
@@ -80,10 +79,8 @@ fn the_lock_of_the_guide_has_one_holder_and_outlasts_a_dead_one() {
     let run = |work: &str| {
         let program = r#"kv() { "$0" "$1" --config cluster.toml --timeout 100000 "${@:2}"; }"#;
         let script = format!("{program}\n{}\n{work}", recipe.replace("kvraft-lab ", "kv "));
-        let mut shell = Command::new("bash");
-        shell
-            .args(["-c", &script, env!("CARGO_BIN_EXE_kvraft-lab")])
-            .current_dir(&servers.folder.0);
+        let mut shell = servers.folder.program("bash");
+        shell.args(["-c", &script, env!("CARGO_BIN_EXE_kvraft-lab")]);
         Ran::of(shell.env("LEASE", "5"), "").ok()
     };
     run("lock job");
@@ -116,10 +113,9 @@ fn beyond_the_quota_only_growth_is_refused() {
 #[test]
 fn the_usual_quota_is_a_quarter_of_a_small_memory() {
     let mut servers = Servers::listed("memory", 1, CALM);
-    let mut limited = Command::new("sh");
+    let mut limited = servers.folder.program("sh");
     let line = "ulimit -d 204800; exec \"$0\" serve --config cluster.toml --id 1";
     limited.args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]);
-    limited.current_dir(&servers.folder.0).env_remove("KVRAFT_SECRET");
     servers.start_as(1, limited);
     assert_eq!(servers.status(1)["quota"], 50 << 20);
 }

@@ -1,6 +1,6 @@
 //! Backups, restored clusters, copies and damaged folders. The simulation has many more faults.
 
-use crate::harness::{CALM, Servers, wait_until};
+use crate::harness::{CALM, Servers, wait_for, wait_until};
 use crate::wire::{ask, try_ask};
 use std::fs;
 use std::os::unix::fs::symlink;
@@ -224,4 +224,38 @@ fn an_added_server_can_move_and_a_copy_of_it_is_never_heard() {
     });
     servers.client("put x 2").ok();
     assert_eq!(copy.status(2)["keys"], 0);
+}
+
+#[test]
+fn servers_that_have_lost_their_disks_wait_for_the_one_with_the_data() {
+    let mut servers = Servers::started("lost-disks", 3, CALM);
+    servers.client("put x 1").ok();
+    (1..=3).for_each(|id| servers.kill(id));
+    for id in [2, 3] {
+        fs::remove_dir_all(servers.folder.0.join(id.to_string())).expect("it is there");
+        servers.start(id);
+    }
+    wait_until("S2 waits", || {
+        let health = ask(servers.port(2), "GET /health", &[], "");
+        health.status == 503 && health.body.contains("waits for S1.")
+    });
+    let status = servers.client("status");
+    status.fails(69, "S3 has no data, and waits for S1");
+    assert!(!status.err.contains("replace") && !status.err.contains("restore"), "{status:?}");
+    // With a list of their own, they found a cluster. It must not take the place of the data.
+    let whole = servers.folder.read("cluster.toml");
+    let (settings, blocks) = whole.split_once("[[servers]]").expect("it has servers");
+    let others = &blocks[blocks.find("[[servers]]").expect("it has three")..];
+    servers.folder.write("others.toml", format!("{settings}{others}"));
+    for id in [2, 3] {
+        servers.kill(id);
+        servers
+            .start_as(id, servers.folder.command(&format!("serve --config others.toml --id {id}")));
+    }
+    servers.wait_for_commit(2);
+    servers.start(1);
+    let status = wait_for("S1 refuses them", || {
+        Some(servers.client("status")).filter(|it| it.err.contains("S1 follows no leader"))
+    });
+    assert!(!status.err.contains("replace"), "{status:?}");
 }

@@ -1,7 +1,7 @@
 //! Servers of this version beside those of an earlier one, whose program `KVRAFT_EARLIER` names.
 
 use crate::harness::{CALM, Servers, wait_until};
-use crate::wire::ask;
+use crate::wire::{SECRET, ask};
 use std::process::Command;
 
 #[test]
@@ -14,7 +14,7 @@ fn servers_are_upgraded_one_at_a_time() {
             return servers.start(id);
         }
         let mut command = Command::new(&earlier);
-        command.current_dir(&servers.folder.0).env_remove("KVRAFT_SECRET");
+        command.current_dir(&servers.folder.0).env("KVRAFT_STORE_SECRET", SECRET);
         command.args(["serve", "--config", "cluster.toml", "--id", &id.to_string()]);
         servers.start_as(id, command);
     };

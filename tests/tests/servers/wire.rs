@@ -8,6 +8,10 @@ use std::time::Duration;
 /// Only a machine that hangs needs more time.
 pub const PATIENCE: Duration = Duration::from_mins(2);
 
+/// The secret of all servers, unless a test gives another, and the header that sends it.
+pub const SECRET: &str = "the-secret-of-the-tests";
+pub const BEARER: &str = "Authorization: Bearer the-secret-of-the-tests";
+
 #[derive(Debug)]
 pub struct Response {
     pub status: u16,
@@ -56,6 +60,7 @@ pub fn send(stream: &mut TcpStream, line: &str, headers: &[&str], body: &[u8]) -
     let has = |name: &str| headers.iter().any(|header| header.starts_with(name));
     let length = format!("Content-Length: {}", body.len());
     let mut all = [headers, &["Connection: close"]].concat();
+    all.extend((!has("Authorization:")).then_some(BEARER));
     all.extend((!has("Host:")).then_some("Host: 127.0.0.1"));
     all.extend((!has("Content-Length:") && !has("Transfer-Encoding:")).then_some(length.as_str()));
     let head = format!("{line} HTTP/1.1\r\n{}\r\n\r\n", all.join("\r\n"));

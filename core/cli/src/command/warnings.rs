@@ -2,7 +2,7 @@
 
 use clap::ArgMatches;
 
-/// The verbs in which no value means the standard input.
+/// The verbs in which no flag means the standard input.
 const OF_SERVERS: [&str; 4] = ["client", "cluster", "restore", "serve"];
 
 /// The flags of other verbs that name a file or a folder to write.
@@ -19,7 +19,11 @@ fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a str
 }
 
 fn dash(verb: &str, matches: &ArgMatches) -> Option<String> {
-    let is_literal = |id: &&str| OF_SERVERS.contains(&verb) || WRITTEN.contains(id);
+    let is_write = |word: &str| ["put", "append"].iter().any(|it| word.eq_ignore_ascii_case(it));
+    let has_value = values(matches, "words").next().is_some_and(is_write);
+    let is_literal = |id: &&str| {
+        (OF_SERVERS.contains(&verb) && !(has_value && *id == "words")) || WRITTEN.contains(id)
+    };
     let mut ids = matches.ids().map(clap::Id::as_str).filter(is_literal);
     ids.any(|id| values(matches, id).any(|value| value == "-")).then(|| {
         "`-` is taken as it is here: it does not mean the standard input or output.".to_owned()

@@ -11,6 +11,7 @@ mod tests;
 
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
 use walk::{Sums, Walk};
 
 /// The version of the method. Raise it with any change that gives some state another digest: digests of
@@ -20,6 +21,23 @@ pub const METHOD: u32 = 1;
 /// What a peer gets in place of the count and the sum of a place that changes with the clock. No other
 /// place has that count, so no release compares it.
 const VARYING: (u64, u64) = (0, 0);
+
+/// A clock that counts seconds has moved after this time.
+pub const RECHECK_PAUSE: Duration = Duration::from_millis(1_050);
+
+/// The names of the fields that a value has, and leaves out by `skip_serializing_if`.
+pub fn skipped_fields(value: &impl Serialize) -> BTreeSet<&'static str> {
+    let mut sums = Sums::default();
+    let _ = value.serialize(Walk::new(&mut sums, 0));
+    sums.skipped
+}
+
+/// The [`Digest::total`] of a value, without the cost of its places.
+pub fn total(value: &impl Serialize) -> Option<(u64, u64)> {
+    let mut sums = Sums { is_total_only: true, ..Sums::default() };
+    value.serialize(Walk::new(&mut sums, 0)).ok()?;
+    Some((sums.all_places.0, sums.all_values.0))
+}
 
 /// Hashes of places.
 pub type Places = BTreeSet<u64>;

@@ -3,7 +3,7 @@
 use kvraft_engine::hash::fingerprint;
 use serde::Serialize;
 use serde::ser::{self, Serializer};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::{self, Error};
 use std::hash::Hash;
 use std::num::Wrapping;
@@ -20,6 +20,9 @@ pub struct Sums {
     /// The sums of the places and of the hashes of all values so far.
     pub all_places: Wrapping<u64>,
     pub all_values: Wrapping<u64>,
+    /// Whether `places` stays empty.
+    pub is_total_only: bool,
+    pub skipped: BTreeSet<&'static str>,
 }
 
 /// One value, or one compound value while its items are added.
@@ -49,12 +52,12 @@ impl<'a> Walk<'a> {
     #[expect(clippy::unnecessary_wraps, reason = "most methods of the serializer return it")]
     fn add(&mut self, kind: &str, value: impl Hash) -> fmt::Result {
         let (place, value) = (fingerprint(&(self.place, kind)), fingerprint(&(self.keys, value)));
-        let Sums { places, all_places, all_values } = self.sums;
+        let Sums { places, all_places, all_values, is_total_only, .. } = self.sums;
         *all_places += place;
         *all_values += value;
         if let Some((count, sum)) = places.get_mut(&place) {
             (*count, *sum) = (*count + u64::from(kind != SKIPPED), sum.wrapping_add(value));
-        } else if places.len() < PLACES_MAX {
+        } else if places.len() < PLACES_MAX && !*is_total_only {
             places.insert(place, (1, value));
         }
         Ok(())
@@ -240,7 +243,8 @@ macro_rules! fields {
                 $body
             }
 
-            $(fn skip_field(&mut self, $name: &str) -> fmt::Result {
+            $(fn skip_field(&mut self, $name: &'static str) -> fmt::Result {
+                self.sums.skipped.insert($name);
                 self.inner($name).add(SKIPPED, ())
             })?
 

@@ -29,6 +29,8 @@ pub mod mark;
 
 pub mod differs;
 
+pub mod last_digest;
+
 pub mod header;
 
 pub mod snapshots;

@@ -32,6 +32,16 @@ impl NewFile {
         fs::rename(&self.unfinished, &self.path)?;
         sync_name(&self.path)
     }
+
+    /// Like [`Self::finish`], for a name that other processes may take at the same time.
+    pub fn finish_if_first(self) -> io::Result<()> {
+        self.file.sync()?;
+        // Unlike a rename, a link replaces no file. Some file systems have no links.
+        match fs::hard_link(&self.unfinished, &self.path) {
+            Err(error) if error.kind() != io::ErrorKind::AlreadyExists => self.finish(),
+            linked => linked.and_then(|()| sync_name(&self.path)),
+        }
+    }
 }
 
 impl Drop for NewFile {

@@ -3,9 +3,13 @@
 //!
 //! A snapshot may have the time at which it was taken. So before a server believes that it differs, it
 //! *rechecks*: it takes another snapshot of the same copy a second later, and leaves out what has changed.
+//!
+//! Each digest is also stored, as the [`last_digest`].
 
 use super::Driver;
-use crate::digest::{Digest, METHOD, Places};
+use crate::clock::ticks;
+use crate::digest::{Digest, METHOD, Places, RECHECK_PAUSE};
+use crate::disk::last_digest;
 use crate::host::Worker;
 use crate::inbox::Incoming;
 use crate::service::{Data, Recheck, Service};
@@ -25,9 +29,6 @@ const COPY_FACTOR: u64 = 500;
 
 /// That growth is divided by this if a server is new or differs.
 const URGENCY: u64 = 10;
-
-/// A clock that counts seconds has moved after this many ticks.
-const RECHECK_TICKS: u64 = 1_050;
 
 /// A server waits this many ticks for its peers' digests, plus twice the time that its own took.
 const PATIENCE: u64 = 5_000;
@@ -52,6 +53,9 @@ pub struct Comparison {
     pub round_ends: u64,
     /// Whether all its places have passed a recheck.
     pub is_rechecked: bool,
+    /// Whether a round has ended since the start. Until then, this program may have applied entries
+    /// differently than the one that has acknowledged them.
+    pub is_confirmed: bool,
     /// The places that have changed during a recheck, and those that have passed the last one.
     varying: Places,
     steady: Places,
@@ -79,7 +83,7 @@ enum Stage {
     #[default]
     Idle,
     /// The next turn copies the state after this entry.
-    Due(LogIndex),
+    Due(EntryId),
     /// A worker has the copy.
     Working,
     /// The copy is kept until the peers have agreed. It can be rechecked from this tick on.
@@ -150,7 +154,7 @@ impl<S: Service> Driver<S> {
     /// learner that is to get a vote.
     pub(super) fn ask_for_comparison(&mut self) {
         let may_ask = S::IS_OF_USER && self.now >= INTERVAL && self.has_waited_to_compare(INTERVAL);
-        if !(may_ask && self.accepts() && self.has_committed_in_term()) {
+        if !(may_ask && self.accepts() && self.has_committed_in_term()) || self.stopping.is_some() {
             return;
         }
         let Comparison { rounds, last, has_new_peer, .. } = &self.comparison;
@@ -161,8 +165,9 @@ impl<S: Service> Driver<S> {
         let has_missed = |id| rounds.values().next_back().is_none_or(|it| !it.contains_key(&id));
         let is_outdated = changes != Some(self.state_changes) || has_missed(self.options.id);
         let is_wanted = |id| (is_outdated || has_missed(id)) && self.is_up(id);
-        // The only voter is a majority, and so ends its own difference.
-        let is_alone = self.difference.is_some() && self.is_only_voter();
+        // The only voter is a majority, and so ends its own difference. It also needs a digest to store.
+        let needs_digest = is_outdated && S::Data::is_comparable();
+        let is_alone = (self.difference.is_some() || needs_digest) && self.is_only_voter();
         let is_due = self.learner_waits_since().is_some()
             || (self.has_waited_to_compare(INTERVAL + cost)
                 && (is_alone || self.peers.all_reached().any(is_wanted)));
@@ -193,7 +198,7 @@ impl<S: Service> Driver<S> {
         }
         self.give_up_agreed_copy();
         if !self.has_copy_of_state() {
-            self.comparison.stage = Stage::Due(index);
+            self.comparison.stage = Stage::Due(EntryId { index, term });
         } else if self.snapshots.is_under_way() {
             self.comparison.misses = self.comparison.misses.saturating_add(1);
         }
@@ -208,7 +213,7 @@ impl<S: Service> Driver<S> {
     }
 
     pub(super) fn begin_digest(&mut self) {
-        let Stage::Due(index) = self.comparison.stage else { return };
+        let Stage::Due(entry @ EntryId { index, .. }) = self.comparison.stage else { return };
         self.comparison.stage = Stage::Idle;
         // A snapshot may have replaced the state meanwhile.
         if self.applying.last != index {
@@ -227,9 +232,15 @@ impl<S: Service> Driver<S> {
         self.comparison.stage = Stage::Working;
         self.comparison.began = Some(self.now);
         self.note_comparison();
+        let (folder, seal) = (self.folder.clone(), self.peers.seal());
         let job = move || {
             let began = Instant::now();
-            Some(Incoming::Digested(index, digester(), began.elapsed()))
+            let (made, took) = (digester(), began.elapsed());
+            let mut digests = made.iter().map(|(digest, _)| digest);
+            Some(match digests.try_for_each(|it| last_digest::write(&*folder, seal, entry, it)) {
+                Ok(()) => Incoming::Digested(index, made, took),
+                Err(error) => Incoming::Synced(Err(error)),
+            })
         };
         self.host.spawn(Worker::Snapshot, Box::new(job));
     }
@@ -250,7 +261,8 @@ impl<S: Service> Driver<S> {
         let (digest, copy) = made.unzip();
         let mut digest = digest.unwrap_or_default();
         digest.leave_out(&comparison.varying);
-        comparison.stage = copy.map_or(Stage::Idle, |it| Stage::Kept(it, self.now + RECHECK_TICKS));
+        comparison.stage =
+            copy.map_or(Stage::Idle, |it| Stage::Kept(it, self.now + ticks(RECHECK_PAUSE)));
         comparison.work_time = u64::try_from(took.as_micros()).unwrap_or(0);
         comparison.latest = index;
         comparison.round_ends = self.now + PATIENCE + 2 * comparison.work_time / 1_000;

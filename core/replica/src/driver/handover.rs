@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 /// No sync counts as overdue before this many ticks, however short the election timeout is.
 const SYNC_TICKS_MIN: u64 = 1_000;
 
-/// The longest time that a server takes to stop, in ticks.
+/// The longest time that a server takes to finish its calls and transfer leadership, in ticks.
 const STOP_TICKS_MAX: u64 = 3_000;
 
 /// A server that stops. It refuses new calls, and finishes the others.
@@ -19,15 +19,21 @@ pub struct Stopping {
     earliest: u64,
     latest: u64,
     has_successor: bool,
-}
-
-impl Stopping {
-    pub fn new(now: u64) -> Self {
-        Self { earliest: now, latest: now + STOP_TICKS_MAX, has_successor: false }
-    }
+    /// The tick from which only its last snapshot is left to do.
+    pub closed_at: Option<u64>,
 }
 
 impl<S: Service> Driver<S> {
+    pub(super) fn begin_stop(&mut self) {
+        let (earliest, latest) = (self.now, self.now + STOP_TICKS_MAX);
+        let new = Stopping { earliest, latest, has_successor: false, closed_at: None };
+        self.stopping.get_or_insert(new);
+        // Followers that stop too need the commit index for their last snapshots.
+        if self.raft.is_leader() {
+            self.step(Input::Heartbeat);
+        }
+    }
+
     pub(super) fn is_disk_overdue(&self) -> bool {
         self.writer.busy_for(self.now) > self.raft.config().election_timeout_max.max(SYNC_TICKS_MIN)
     }
@@ -71,18 +77,19 @@ impl<S: Service> Driver<S> {
             log::info!("{} transfers leadership to {to}", self.options.id);
             self.step(Input::TransferLeadership { to });
         }
-        let is_saving = self.lacks_first_snapshot();
         let Some(stopping) = &mut self.stopping else { return Ok(()) };
         stopping.has_successor |= successor.is_some();
         let awaits_election = stopping.has_successor && self.raft.leader().is_none();
         let can_finish = self.raft.is_leader() || self.peers.is_any_connected();
-        if is_saving
-            || successor.is_some()
-            || (can_finish && (awaits_election || self.calls.len() > 0))
-        {
+        if successor.is_some() || (can_finish && (awaits_election || self.calls.len() > 0)) {
             // Calls may still be on their way here, and the last results must leave.
             stopping.earliest = self.now + self.raft.config().heartbeat_interval;
         }
-        if self.now >= stopping.earliest.min(stopping.latest) { Err(Halt::Asked) } else { Ok(()) }
+        if self.now < stopping.earliest.min(stopping.latest) {
+            return Ok(());
+        }
+        stopping.closed_at.get_or_insert(self.now);
+        let is_saving = self.awaits_last_commands() || self.owes_last_snapshot();
+        if is_saving { Ok(()) } else { Err(Halt::Asked) }
     }
 }

@@ -25,6 +25,8 @@ mod messages;
 
 mod votes;
 
+mod founding;
+
 mod followers;
 
 mod calls;
@@ -46,6 +48,8 @@ mod fitness;
 mod handover;
 
 mod snapshots;
+
+mod last_snapshot;
 
 mod comparison;
 
@@ -237,7 +241,7 @@ impl<S: Service> Driver<S> {
             Incoming::Chunk(request) => self.transmit(request),
             Incoming::Received(number, received) => self.received(number, received?)?,
             Incoming::Watch(watcher) => self.add_watcher(watcher),
-            Incoming::Stop => _ = self.stopping.get_or_insert(Stopping::new(self.now)),
+            Incoming::Stop => self.begin_stop(),
         }
         Ok(())
     }

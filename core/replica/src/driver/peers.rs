@@ -43,7 +43,9 @@ pub struct Peers<S: Service> {
     links: BTreeMap<NodeId, (String, Box<dyn Link<S>>)>,
     /// The process that each link has reached last.
     reached: BTreeMap<NodeId, Origin>,
-    /// Its version of commands.
+    /// Whether each admitted peer was blank by its latest card.
+    are_blank: BTreeMap<NodeId, bool>,
+    /// The version of commands of each process that was reached.
     command_versions: BTreeMap<NodeId, u32>,
     /// The links that wait until this server has durably noted their peer.
     admitted: Vec<oneshot::Sender<bool>>,
@@ -68,6 +70,7 @@ impl<S: Service> Peers<S> {
             lines: BTreeMap::new(),
             links: BTreeMap::new(),
             reached: BTreeMap::new(),
+            are_blank: BTreeMap::new(),
             command_versions: BTreeMap::new(),
             admitted: Vec::new(),
             linked_for: None,
@@ -77,8 +80,17 @@ impl<S: Service> Peers<S> {
         }
     }
 
+    pub fn seal(&self) -> u64 {
+        self.identity.seal()
+    }
+
     pub fn is_connected(&self, peer: NodeId) -> bool {
         self.links.get(&peer).is_some_and(|(_, link)| link.is_connected())
+    }
+
+    /// None if the peer is not connected: it may have changed since its last card.
+    pub fn is_peer_blank(&self, peer: NodeId) -> Option<bool> {
+        self.are_blank.get(&peer).copied().filter(|_| self.is_connected(peer))
     }
 
     pub fn is_any_connected(&self) -> bool {
@@ -288,6 +300,7 @@ impl<S: Service> Driver<S> {
         let (id, peer) = (self.options.id, card.identity.id);
         let before = self.peers.identity.clone();
         self.peers.refused.remove(&peer);
+        self.peers.are_blank.remove(&peer);
         let refusal = match self.card().judge(card) {
             Verdict::Admit => None,
             Verdict::Join if self.raft.current_term() > Term(0) => {
@@ -330,6 +343,7 @@ impl<S: Service> Driver<S> {
             self.peers.hang_up(|_, known| known == peer);
             return Ok(false);
         }
+        self.peers.are_blank.insert(peer, card.is_blank);
         self.peers.identity.learn(&card.identity, self.peers.is_blank);
         self.peers.hang_up(Identity::is_disputed);
         if self.peers.identity != before {

@@ -27,6 +27,7 @@ impl<S: Service> Driver<S> {
         self.writer.unsynced_bytes() >= self.budget().waiting() as u64
             || self.is_state_behind()
             || self.lacks_first_snapshot()
+            || self.closed_at().is_some()
             || (log >= self.log_budget().log() && will_shrink())
     }
 

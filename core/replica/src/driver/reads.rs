@@ -1,5 +1,6 @@
 //! Reads by read index. Each server answers from its own state, once that has all that was committed
-//! when the read arrived. A follower passes a read to the leader instead if it is behind or unfit.
+//! when the read arrived. A follower passes a read to the leader instead if it is behind or unfit,
+//! or if its state has not been compared since its start.
 
 use super::Driver;
 use super::calls::{Asker, Waiting};
@@ -35,11 +36,12 @@ impl<S: Service> Driver<S> {
     /// Whether a call is a read that this server answers itself, if it may use its state.
     pub(super) fn reads_here(&self, waiting: &Waiting<S>) -> bool {
         let is_behind = || waiting.is_late || self.lacks_snapshot();
+        let is_confirmed = !S::IS_OF_USER || self.comparison.is_confirmed;
         matches!(&waiting.ask, Ask::Call(call) if call.is_read())
             && match waiting.asker {
                 _ if self.raft.is_leader() => true,
                 Asker::Peer(..) => false,
-                Asker::Client(_) => !is_behind() && self.machine.data.is_settled(),
+                Asker::Client(_) => !is_behind() && is_confirmed && self.machine.data.is_settled(),
                 Asker::Reader(_) => true,
             }
     }

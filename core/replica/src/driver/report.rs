@@ -24,6 +24,8 @@ pub enum Problem {
     Unrestored(NodeId, &'static str),
     /// Without these members it has no majority. The reason is that for the first.
     Refused(Vec<NodeId>, String),
+    /// The server is blank, and these founders have not answered.
+    Unfounded(Vec<NodeId>),
 }
 
 impl fmt::Display for Problem {
@@ -52,6 +54,12 @@ impl fmt::Display for Problem {
                 spell(peers),
                 peers[0]
             ),
+            Self::Unfounded(peers) => write!(
+                f,
+                "has no data, and waits for {}. A new cluster begins only when all listed servers \
+                 have answered, and none has data",
+                spell(peers)
+            ),
         }
     }
 }
@@ -62,14 +70,18 @@ impl<S: Service> Driver<S> {
         announce(&self.news.unfit, unfit.as_ref().map(|why| format!("{id} {why}")));
         let unrestored = self.peers.restored.filter(|_| self.peers.is_joining);
         let unrestored = unrestored.map(|peer| Problem::Unrestored(peer, S::RESTORE));
+        let awaited = self.awaited_founders();
         // A server that its cluster does not accept cannot become fit either, so that comes first.
         let problem = unrestored
             .or_else(|| self.refusal())
+            .or((!awaited.is_empty()).then_some(Problem::Unfounded(awaited)))
             .or(unfit.map(Problem::Unfit))
             .or_else(|| self.unfit_leader())
             .or(self.open_loss().map(Problem::Loss));
         match (&self.problem, &problem) {
-            (before, Some(new)) if *before != problem => log::warn!("{id} {new}"),
+            (before, _) if *before == problem => {}
+            (_, Some(usual @ Problem::Unfounded(_))) => log::info!("{id} {usual}"),
+            (_, Some(new)) => log::warn!("{id} {new}"),
             (Some(Problem::Unfit(_)), None) => log::info!("{id} is fit again"),
             (Some(Problem::Loss(_)), None) => log::info!("{id} is refilled"),
             _ => {}

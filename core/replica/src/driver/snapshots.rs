@@ -133,7 +133,7 @@ impl<S: Service> Driver<S> {
             Some(failed) => self.now >= failed.retry_at,
             None => is_long || has_shrunk || needs_repair || self.owes_snapshot(),
         };
-        if !is_due && !self.lacks_first_snapshot() {
+        if !is_due && !self.lacks_first_snapshot() && !self.owes_last_snapshot() {
             return;
         }
         self.give_up_agreed_copy();

@@ -48,9 +48,10 @@ impl<S: Service> Driver<S> {
         self.writer.group.is_check = true;
     }
 
-    /// Whether Raft would elect this server without asking, although it has lost entries.
+    /// Raft would elect the only voter without asking, although it has lost entries.
     pub(super) fn must_not_campaign(&self) -> bool {
-        self.open_loss().is_some_and(|loss| loss.is_certain) && self.is_only_voter()
+        self.must_not_found()
+            || (self.open_loss().is_some_and(|loss| loss.is_certain) && self.is_only_voter())
     }
 
     /// In a cluster with entries, a blank server may have lost its disk. A candidate that has never

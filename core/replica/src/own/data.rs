@@ -4,7 +4,9 @@ use super::calls::{Call, Done, Proposal, excess};
 use super::snapshot;
 use crate::call::Trouble;
 use crate::codec::to_bytes;
-use crate::guarded::{decode, encode, run};
+use crate::digest::Places;
+use crate::guarded::run;
+use crate::lossless::{decode, encode};
 use crate::reader::Reader;
 use crate::sections;
 use crate::service::{Data, Digester, Encoder, Extent};
@@ -15,13 +17,15 @@ use kvraft_engine::hash::fingerprint;
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::LogIndex;
 use serde::Serialize;
+use serde::de::DeserializeOwned;
 use std::io;
 
 /// The last section of a snapshot: the length of the user's snapshot, and its bytes. They are decoded
 /// only after the checksum, so a type that has changed is never taken for a damaged file.
 const SECTION: [u8; 8] = *b"KVUSER-1";
 
-const ADVICE: &str = "This program may be older than its data, or its types may have changed";
+const ADVICE: &str = "This program may be older than its data, or its types may have changed without \
+                      a new version and a migration";
 
 #[derive(Default)]
 pub struct Hosted<M> {
@@ -31,14 +35,21 @@ pub struct Hosted<M> {
     fingerprint: u64,
     /// False while the state is only this server's own `Default`.
     is_settled: bool,
+    unsteady_places: Places,
 }
 
 impl<M: StateMachine> Hosted<M> {
-    fn restore(&mut self, bytes: &[u8]) -> io::Result<()> {
+    fn restore(&mut self, bytes: &[u8], extent: Extent) -> io::Result<()> {
         let failed = |why| io::Error::other(format!("the snapshot cannot be restored: {why}"));
         let snapshot =
             snapshot::decode::<M>(bytes).map_err(|why| failed(format!("{why}. {ADVICE}")))?;
+        let stored = (extent == Extent::Compared).then(|| snapshot::digest_of::<M>(&snapshot));
         self.machine = run("restore", || M::restore(snapshot)).map_err(failed)?;
+        if let Some(stored) = stored.flatten()
+            && let Some(new) = snapshot::digest_of_machine(&self.machine)
+        {
+            self.unsteady_places = new.changed_in(&stored);
+        }
         (self.fingerprint, self.is_settled) = (fingerprint(&bytes), true);
         Ok(())
     }
@@ -48,7 +59,7 @@ pub fn command<M: StateMachine>(bytes: &[u8]) -> Result<M::Command, String> {
     Stored::of(bytes).read(M::COMMAND_VERSION, M::migrate_command)
 }
 
-fn done(index: LogIndex, result: &impl Serialize) -> Done {
+fn done(index: LogIndex, result: &(impl Serialize + DeserializeOwned)) -> Done {
     let result = encode(result).and_then(|bytes| excess(&bytes).map_or(Ok(bytes.into()), Err));
     Done { index, result }
 }
@@ -89,7 +100,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
             reader.take_owned(length)
         })?;
         // The encoder has already restored the bytes that a check finds.
-        if extent == Extent::Whole { self.restore(&bytes) } else { Ok(()) }
+        if extent == Extent::Nothing { Ok(()) } else { self.restore(&bytes, extent) }
     }
 
     fn is_comparable() -> bool {
@@ -102,6 +113,10 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         Box::new(|| snapshot::stable_digest::<M>(copy?.ok()?))
     }
 
+    fn unsteady_places(&self) -> Places {
+        self.unsteady_places.clone()
+    }
+
     fn apply_other(
         &mut self,
         entry: &Proposal,
@@ -111,7 +126,7 @@ impl<M: StateMachine> Data<Call, Done, Proposal> for Hosted<M> {
         if let Proposal::FirstState(Some(bytes)) = entry
             && !self.is_settled
         {
-            self.restore(bytes)?;
+            self.restore(bytes, Extent::Whole)?;
         }
         self.is_settled = true;
         Ok(())

@@ -6,7 +6,8 @@ pub(crate) mod snapshot;
 
 mod data;
 
-use crate::guarded::{self, decode};
+use crate::guarded;
+use crate::lossless::decode;
 use crate::service::Service;
 use crate::state_machine::StateMachine;
 use crate::status::Status;

@@ -1,21 +1,24 @@
 //! A user's snapshot on its way to bytes and back.
 
 use super::calls::BYTES_MAX;
-use crate::digest::Digest;
-use crate::guarded::run;
+use crate::digest::{Digest, RECHECK_PAUSE};
+use crate::guarded::{encode, run};
+use crate::lossless::CHANGED_VALUES;
 use crate::service::Recheck;
 use crate::state_machine::StateMachine;
 use crate::stored::{self, Stored};
 use std::any::TypeId;
 use std::time::Duration;
 
-const CHANGED: &str = "the restored state has another snapshot. `Some(None)` and some untagged enums are \
-                       decoded as other values, and a field with `skip_deserializing` needs `restore` to \
-                       compute the same value. If that is intended, turn off `COMPARES_SNAPSHOTS`";
+fn has_changed() -> String {
+    format!(
+        "the restored state has another snapshot: {CHANGED_VALUES}. Use other types, or let `restore` \
+         compute the same value"
+    )
+}
 
 /// The pauses after which a clock that counts nanoseconds, milliseconds or seconds has moved.
-const CLOCK_PAUSES: [Duration; 3] =
-    [Duration::ZERO, Duration::from_millis(20), Duration::from_millis(1_050)];
+const CLOCK_PAUSES: [Duration; 3] = [Duration::ZERO, Duration::from_millis(20), RECHECK_PAUSE];
 
 /// A snapshot that was encoded, decoded and restored.
 pub struct Checked<M> {
@@ -28,9 +31,8 @@ pub fn decode<M: StateMachine>(bytes: &[u8]) -> Result<M::Snapshot, String> {
     Stored::of(bytes).read(M::SNAPSHOT_VERSION, M::migrate_snapshot)
 }
 
-fn digest_of<M: StateMachine>(snapshot: &M::Snapshot) -> Option<Digest> {
-    let digest = || run("serialize", || Digest::of(snapshot, M::SNAPSHOT_VERSION)).ok()?;
-    M::COMPARES_SNAPSHOTS.then(digest)?
+pub fn digest_of<M: StateMachine>(snapshot: &M::Snapshot) -> Option<Digest> {
+    run("serialize", || Digest::of(snapshot, M::SNAPSHOT_VERSION)).ok()?
 }
 
 /// It may wait a second, so only a worker calls it.
@@ -42,15 +44,15 @@ fn check_with<M: StateMachine>(
     snapshot: M::Snapshot,
     pauses: &[Duration],
 ) -> Result<Checked<M>, String> {
-    let (bytes, digest) =
-        (stored::encode(&snapshot, M::SNAPSHOT_VERSION)?, digest_of::<M>(&snapshot));
+    let bytes = stored::with_version(encode(&snapshot)?, M::SNAPSHOT_VERSION);
+    let digest = digest_of::<M>(&snapshot);
     drop(snapshot);
     let restored = read_back(&bytes, digest.as_ref(), pauses);
     let restored = restored.map_err(|why| format!("the state cannot be read back: {why}"))?;
     Ok(Checked { bytes, restored, digest })
 }
 
-fn digest_of_machine<M: StateMachine>(machine: &M) -> Option<Digest> {
+pub fn digest_of_machine<M: StateMachine>(machine: &M) -> Option<Digest> {
     digest_of::<M>(&run("snapshot", || machine.snapshot()).ok()?)
 }
 
@@ -68,8 +70,8 @@ fn read_back<M: StateMachine>(
     if original.map(|it| it.total) == of_decoded.as_ref().map(|it| it.total) {
         return Ok(restored);
     }
-    let (original, decoded) = original.zip(of_decoded).ok_or(CHANGED)?;
-    let again = digest_of_machine(&restored).ok_or(CHANGED)?;
+    let (original, decoded) = original.zip(of_decoded).ok_or_else(has_changed)?;
+    let again = digest_of_machine(&restored).ok_or_else(has_changed)?;
     let changed = original.changed_in(&decoded);
     let mut lost = &changed & &original.changed_in(&again);
     let may_be_time = |&place: &u64| {
@@ -77,7 +79,7 @@ fn read_back<M: StateMachine>(
             && decoded.agrees_at(&again, place) != Some(true)
     };
     if again.total != original.total && (changed.is_empty() || !lost.iter().all(may_be_time)) {
-        return Err(CHANGED.into());
+        return Err(has_changed());
     }
     for &pause in pauses {
         if lost.is_empty() {
@@ -86,9 +88,9 @@ fn read_back<M: StateMachine>(
         drop(restored);
         std::thread::sleep(pause);
         restored = decode::<M>(bytes).and_then(|it| run("restore", || M::restore(it)))?;
-        lost = &lost - &again.changed_in(&digest_of_machine(&restored).ok_or(CHANGED)?);
+        lost = &lost - &again.changed_in(&digest_of_machine(&restored).ok_or_else(has_changed)?);
     }
-    if lost.is_empty() { Ok(restored) } else { Err(CHANGED.into()) }
+    if lost.is_empty() { Ok(restored) } else { Err(has_changed()) }
 }
 
 /// The bytes of a state for a log entry. None if they are too many, or cannot be read back.

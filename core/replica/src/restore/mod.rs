@@ -3,7 +3,6 @@
 pub mod survivors;
 
 use crate::backup;
-use crate::disk::LOG;
 use crate::disk::files::{UNFINISHED, cannot};
 use crate::disk::folder::{File, Folder};
 use crate::disk::header::Ties;
@@ -12,6 +11,7 @@ use crate::disk::log_file::{Content, LogFile};
 use crate::disk::mark::MARK;
 use crate::disk::snapshots::{self, SnapshotFile};
 use crate::disk::system::{LOCK, SystemFolder};
+use crate::disk::{LOG, last_digest};
 use crate::failure::Cause;
 use crate::identity::{self, Identity};
 use crate::machine::Machine;
@@ -34,7 +34,7 @@ const SKIPPED_INDEXES: usize = 1_000_000_000;
 pub fn is_of_server(name: &str) -> bool {
     let name = name.trim_end_matches(UNFINISHED);
     name.starts_with(LOG)
-        || [MARK, identity::FILE].contains(&name)
+        || [MARK, identity::FILE, last_digest::FILE].contains(&name)
         || snapshots::index_of(name).is_some()
 }
 

@@ -5,6 +5,7 @@ use super::equality::same;
 use super::failure::{Failure, FailureKind, contrasted, shown};
 use super::model::{self, Returned, Step, Testable};
 use super::panics::users;
+use crate::digest::RECHECK_PAUSE;
 use crate::state_machine::StateMachine;
 use std::thread::sleep;
 use std::time::Duration;
@@ -24,9 +25,6 @@ const REPETITIONS: usize = 12;
 
 /// The most calls that are repeated to find the few that matter.
 const SHRINKING_CALLS_MAX: usize = 500_000;
-
-/// A clock that counts seconds has moved after this time.
-pub const SECOND: Duration = Duration::from_millis(1_050);
 
 /// The first mistake, after this many steps.
 type Found = (usize, Failure);
@@ -124,7 +122,7 @@ pub fn diagnose<M: Testable>(
     // A slow clock shows only at the moment when it moves.
     let Some(found) = find(REPETITIONS) else {
         let once = first.map(|(count, it)| it.after(model::spell::<M>(&steps[..count])));
-        return Earlier::<M>::of(steps).differs_after(SECOND).or(once);
+        return Earlier::<M>::of(steps).differs_after(RECHECK_PAUSE).or(once);
     };
     let (steps, mut failure) = shrink(steps, found, invariants);
     if failure.kind == FailureKind::ReplicasDiffer {

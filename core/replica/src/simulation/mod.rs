@@ -25,11 +25,12 @@ mod verdicts;
 #[cfg(test)]
 mod programs;
 
+use crate::digest::RECHECK_PAUSE;
 use crate::locked;
 use crate::state_machine::StateMachine;
 use crate::world::World;
 use crate::world::run::{chosen_seeds, failing};
-use examine::{Earlier, Invariants, SECOND, diagnose};
+use examine::{Earlier, Invariants, diagnose};
 pub use failure::{Failure, FailureKind};
 use kvraft_engine::rng::Rng;
 use model::Step;
@@ -145,7 +146,7 @@ where
         if let Some((seed, failure)) = failing(seeds.start + 1..seeds.end, 1, test).pop() {
             return Err(of_seed(seed, failure));
         }
-        match earlier.differs_after(SECOND.saturating_sub(began.elapsed())) {
+        match earlier.differs_after(RECHECK_PAUSE.saturating_sub(began.elapsed())) {
             Some(failure) => Err(of_seed(seeds.start, failure)),
             None => Ok(Summary { seeds, calls: *locked(&calls) }),
         }

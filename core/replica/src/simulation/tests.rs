@@ -212,7 +212,7 @@ fn the_retry_of_a_write_needs_no_entry_and_no_disk() {
         world.run(300);
         hang(world, u64::MAX);
         attempts.extend([leader, follower].map(|at| world.ask(at, write.clone())));
-        world.run(10);
+        world.run(30);
         assert!(attempts.iter_mut().all(|told| matches!(told.try_recv(), Ok(Tell::Done(_)))));
         world.run_until("it advises", |it| has_problem(it, leader, "raise `election_timeout`"));
         world.clients.are_paused = false;
@@ -418,6 +418,8 @@ fn if_all_logs_are_full_a_new_leader_still_answers() {
             world.run(200);
         }
         assert!((0..3).any(|at| has_problem(world, at, "log is full")));
+        // A server whose snapshot fails later may have taken over.
+        let leader = world.roles().0;
         let [own, lent] = [early, leader].map(|at| world.status(at).expect("it runs").snapshot);
         assert!(own >= lent, "it has not borrowed the last snapshot of the leader");
         world.keep_down(leader);

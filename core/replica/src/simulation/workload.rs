@@ -6,7 +6,7 @@ use super::failure::{Failure, FailureKind, contrasted};
 use super::history::{Ended, History};
 use super::model::{self, Returned, Step, Testable};
 use super::panics::{fail, users};
-use super::recorded::Recorded;
+use super::recorded::{RELEASE, Recorded};
 use crate::call::{Caller, Trouble};
 use crate::own::Own;
 use crate::own::calls::{Call, Done};
@@ -32,6 +32,8 @@ pub struct Calls<'a, M: Testable> {
     copies: BTreeMap<Origin, (usize, M)>,
     /// The copy that the generators see.
     latest: Option<(usize, M)>,
+    /// By the number of commands, the sum of the releases at the first server that has applied so many.
+    releases: BTreeMap<usize, u64>,
 }
 
 impl<'a, M: Testable> Calls<'a, M> {
@@ -46,6 +48,7 @@ impl<'a, M: Testable> Calls<'a, M> {
             count: 0,
             copies: BTreeMap::new(),
             latest: None,
+            releases: BTreeMap::new(),
         }
     }
 
@@ -113,6 +116,11 @@ impl<'a, M: Testable> Calls<'a, M> {
             let message = format!("{id} has applied other commands than another server.");
             return Err(Failure::new(FailureKind::Other, message));
         }
+        if *self.releases.entry(server.applied.len()).or_insert(server.releases) != server.releases
+        {
+            let message = format!("{id} has applied acknowledged commands with another release.");
+            return Err(Failure::new(FailureKind::Other, message));
+        }
         order.extend(server.applied.iter().skip(order.len()));
         for number in &server.applied[std::mem::replace(count, server.applied.len())..] {
             commands[*number].take(copy)?;
@@ -139,7 +147,12 @@ impl<M: Testable> Workload for Calls<'_, M> {
     const IS_SMALL: bool = false;
 
     fn renew(&self, _: &mut Rng) -> Self {
+        RELEASE.set(0);
         Self::new(self.command, self.query)
+    }
+
+    fn use_release(&mut self, release: u64) {
+        RELEASE.set(release);
     }
 
     /// A command without a caller is not retried, and so may end as not done.
@@ -167,6 +180,7 @@ impl<M: Testable> Workload for Calls<'_, M> {
 
     fn forget(&mut self) {
         self.latest = None;
+        self.releases.clear();
         self.history.order.clear();
         self.history.ended.clear();
     }

@@ -120,7 +120,7 @@ impl<W: Workload> World<W> {
         }
     }
 
-    /// Whether each server has taken part. Empty folders could found a second cluster.
+    /// Whether each server has taken part. Until then, another list would make them other founders.
     fn is_founded(&self) -> bool {
         self.listed.iter().all(|&at| self.status(at).is_some_and(|it| it.last.index.0 > 0))
     }

@@ -19,6 +19,8 @@ mod incidents;
 
 mod restores;
 
+mod restarts;
+
 pub mod judges;
 
 pub mod run;
@@ -73,6 +75,9 @@ pub trait Workload: Sized {
     fn service(&self) -> Self::Service {
         Self::Service::default()
     }
+
+    /// From now on, all servers apply commands as this release of the program does. The first is 0.
+    fn use_release(&mut self, _release: u64) {}
 
     /// A write should sometimes have a caller with the id `client`.
     fn next_call(&mut self, rng: &mut Rng, client: u64) -> Call<Self>;

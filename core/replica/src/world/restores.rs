@@ -64,7 +64,7 @@ impl<W: Workload> World<W> {
     }
 
     /// The listed sites in a random order, split after `count`.
-    fn split(&mut self, count: usize) -> (Vec<usize>, Vec<usize>) {
+    pub fn split(&mut self, count: usize) -> (Vec<usize>, Vec<usize>) {
         let mut some = self.listed.clone();
         some.sort_by_cached_key(|_| self.rng.draw());
         let others = some.split_off(count);
@@ -155,7 +155,7 @@ impl<W: Workload> World<W> {
         self.replace(follower);
     }
 
-    fn require_problem(&mut self, sites: &[usize], words: &str) {
+    pub fn require_problem(&mut self, sites: &[usize], words: &str) {
         self.run_until(words, |world| {
             sites.iter().all(|&at| {
                 world.status(at).and_then(|it| it.problem).is_some_and(|it| it.contains(words))

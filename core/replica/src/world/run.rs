@@ -2,6 +2,7 @@
 
 use super::files::small;
 use super::incidents::incidents;
+use super::restarts::restarts;
 use super::restores::restores;
 use super::{Workload, World};
 use crate::locked;
@@ -40,7 +41,7 @@ impl<W: Workload> World<W> {
         self.require_progress();
         if self.listed.len() >= 3 {
             let (leader, follower) = self.roles();
-            let all = [&incidents()[..], &restores()].concat();
+            let all = [&incidents()[..], &restores(), &restarts()].concat();
             self.rng.pick(&all).expect("there are some")(self, leader, follower);
             self.heal();
             self.require_progress();

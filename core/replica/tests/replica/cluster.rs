@@ -1,6 +1,7 @@
 use crate::logged;
 use crate::queue::{Cluster, Counter, Op, Queue, eventually, push, texts};
 use kvraft_replica::{Change, Error, Handle, NodeId, Replica, Stop};
+use std::net::TcpListener;
 use std::time::Duration;
 use tokio::task::JoinSet;
 
@@ -63,7 +64,8 @@ async fn errors_tell_a_call_that_was_not_done_from_an_unknown_outcome() {
 #[tokio::test]
 async fn a_remote_handle_passes_over_a_server_that_is_down() {
     let mut cluster = Cluster::new("remote");
-    push(&[2, 3].map(|id| cluster.start(id, &THREE))[0], "a").await;
+    push(&THREE.map(|id| cluster.start(id, &THREE))[1], "a").await;
+    cluster.servers[&1].stop().await;
     let addresses = THREE.map(|id| cluster.member(id).raft);
     let remote = Handle::<Queue>::remote(&addresses, None);
     assert_eq!(eventually(|| remote.execute(Op::Pop)).await, Some("a".into()));
@@ -139,4 +141,19 @@ async fn a_burst_of_one_remote_handle_leaves_room_for_another() {
     }
     let status = other.status().await.expect("it has room");
     assert!(status.metrics.waiting < 192, "{status:?}");
+}
+
+#[tokio::test]
+async fn a_listener_beyond_loopback_needs_a_secret() {
+    let cluster = Cluster::new("open");
+    let start = |secret: Option<&str>| {
+        let mut options = cluster.options(1, &[1]);
+        options.secret = secret.map(Vec::from);
+        let listener = TcpListener::bind("0.0.0.0:0").expect("a port is free");
+        Replica::<Queue>::start(options, listener)
+    };
+    for secret in [None, Some("")] {
+        assert!(start(secret).is_err_and(|why| why.to_string().contains("is not on loopback")));
+    }
+    start(Some("known only here")).expect("it has a secret").stop().await;
 }

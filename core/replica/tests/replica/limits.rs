@@ -1,6 +1,6 @@
 //! The memory for outputs, and the time of a turn.
 
-use crate::queue::{Cluster, Op, Queue, push, status_with};
+use crate::queue::{Cluster, Op, Queue, eventually, push, status_with};
 use std::collections::BTreeSet;
 use std::time::Duration;
 use tokio::task::JoinSet;
@@ -47,9 +47,12 @@ async fn a_follower_that_applies_slowly_does_not_take_the_whole_log() {
     let start = |id| {
         let mut options = cluster.options(id, &[1, 2, 3]);
         options.snapshot_bytes = u64::MAX;
-        cluster.start_with::<Queue>(options).expect("it starts").handle()
+        cluster.start_with::<Queue>(options).expect("it starts")
     };
-    let [handle, _] = [1, 2].map(start);
+    let [first, _, third] = [1, 2, 3].map(start);
+    let handle = first.handle();
+    eventually(|| handle.query(())).await;
+    third.stop().await;
     for (number, handle) in (0..6_000).zip(std::iter::repeat(handle)) {
         calls.spawn(async move { handle.execute(Op::Sleep(u64::from(number < 500))).await });
         // With all at once, a busy machine would refuse some, and the log would be shorter.
@@ -57,6 +60,6 @@ async fn a_follower_that_applies_slowly_does_not_take_the_whole_log() {
             assert!(std::mem::take(&mut calls).join_all().await.iter().all(Result::is_ok));
         }
     }
-    let status = status_with(&start(3), |it| (it.applied.0 > 300).then_some(it)).await;
+    let status = status_with(&start(3).handle(), |it| (it.applied.0 > 300).then_some(it)).await;
     assert!(status.last.index.0 < status.applied.0 + 3_000, "{status:?}");
 }

@@ -1,5 +1,6 @@
 //! The crate as its users see it.
 
+mod changed_program;
 mod cluster;
 mod handles;
 mod jobs;
@@ -14,3 +15,4 @@ pub mod seeds;
 mod stored;
 mod unfit;
 mod unreadable;
+mod values;

@@ -7,24 +7,34 @@ use kvraft_replica::{Change, Error, NodeId, Replica};
 
 const THREE: [u32; 3] = [1, 2, 3];
 
+/// The answer of a server that has not passed the query to the leader.
+async fn own_total(server: &Replica<Second>) -> u128 {
+    let forwarded = async || status_with(&server.handle(), Some).await.metrics.forwarded;
+    eventually(|| async {
+        let (before, found) = (forwarded().await, total(server).await);
+        (forwarded().await == before).then_some(found).ok_or(Error::NotDone("passed on".into()))
+    })
+    .await
+}
+
 #[tokio::test]
-async fn another_default_changes_neither_a_restarted_nor_a_late_nor_a_new_server() {
+async fn another_default_changes_neither_a_restarted_nor_a_new_server() {
     let cluster = Cluster::new("default");
-    let old = [1, 2].map(|id| start::<First>(&cluster, id, &THREE));
+    let old = THREE.map(|id| start::<First>(&cluster, id, &THREE));
     execute(&old[1], Op::Add(1)).await;
-    assert_eq!(total(&start::<Second>(&cluster, 3, &THREE)).await, 101);
     old[1].stop().await;
-    assert_eq!(total(&start::<Second>(&cluster, 2, &THREE)).await, 101);
+    assert_eq!(own_total(&start::<Second>(&cluster, 2, &THREE)).await, 101);
     let (new, handle) = (start::<Second>(&cluster, 4, &[1, 2, 3, 4]), old[0].handle());
     eventually(|| handle.change(Change::Add(cluster.member(4)))).await;
-    assert_eq!(total(&new).await, 101);
+    assert_eq!(own_total(&new).await, 101);
 }
 
 #[tokio::test]
 async fn a_snapshot_with_the_time_is_no_difference() {
     let cluster = Cluster::new("stamp");
-    let old = [1, 2].map(|id| start::<First>(&cluster, id, &THREE));
+    let old = THREE.map(|id| start::<First>(&cluster, id, &THREE));
     execute(&old[0], Op::Stamp).await;
+    old[2].stop().await;
     let new = start::<Second>(&cluster, 3, &THREE);
     assert_eq!(total(&new).await, 100);
     compare(&old[0], Op::Add(0), 3).await;

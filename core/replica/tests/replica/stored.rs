@@ -50,6 +50,6 @@ async fn a_folder_of_another_machine_or_of_other_types_is_refused_unchanged() {
     let words = r#"belongs to the state machine "queue", not to the state machine "counter""#;
     assert!(refusal.to_string().ends_with(words), "{refusal}");
     let refusal = cluster.try_start::<Counter<true>>(1, &[1]).expect_err("it has other types");
-    assert!(refusal.to_string().ends_with("its types may have changed"), "{refusal}");
+    assert!(refusal.to_string().contains("its types may have changed"), "{refusal}");
     assert_eq!(files(&cluster.folder.join("1")), files(&sample("format5")));
 }

@@ -27,10 +27,11 @@ where
 #[tokio::test]
 async fn a_server_that_differs_keeps_its_vote_and_gives_no_answer_of_its_own() {
     let cluster = Cluster::new("differs");
-    let old = [1, 2].map(|id| start::<First>(&cluster, id, &THREE));
+    let old = THREE.map(|id| start::<First>(&cluster, id, &THREE));
     for _ in 0..30 {
         execute(&old[0], Op::Add(1)).await;
     }
+    old[2].stop().await;
     let new = start::<Second>(&cluster, 3, &THREE);
     let (mut watch, handle) = (new.watch(), new.handle());
     eventually(|| handle.change(Change::Transfer(NodeId(3)))).await;

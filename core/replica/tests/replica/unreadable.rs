@@ -1,6 +1,6 @@
 //! A state that serde writes but cannot read costs no data.
 
-use crate::ledger::{First, Op, execute, start, total};
+use crate::ledger::{First, Op, Uncompared, execute, start, total};
 use crate::logged;
 use crate::queue::{Cluster, eventually, in_time, status_with};
 use kvraft_replica::{Change, Error, NodeId, Replica, StateMachine, Stored};
@@ -35,6 +35,15 @@ async fn the_log_stays_and_no_backup_is_named_until_the_state_can_be_read() {
         server.stop().await;
         Replica::<First>::restore(&sources, &new).expect("the failed attempt has left nothing");
     }
+}
+
+#[tokio::test]
+async fn a_state_that_is_not_compared_with_others_is_still_read_back() {
+    let cluster = Cluster::new("uncompared");
+    let server = start::<Uncompared>(&cluster, 1, &[1]);
+    execute(&server, Op::Flag).await;
+    let error = server.backup(cluster.folder.join("backup")).await.expect_err("the flag is lost");
+    assert!(error.to_string().contains("cannot be read back"), "{error}");
 }
 
 #[tokio::test]
@@ -99,9 +108,9 @@ impl<const VERSION: u32, const FAILS: bool> StateMachine for Sum<VERSION, FAILS>
     }
 }
 
-/// One of two running servers in a cluster of three. Its log is full after about 40 commands.
+/// One of two servers. Its log is full after about 40 commands.
 fn start_small<M: StateMachine>(cluster: &Cluster, id: u32) -> Replica<M> {
-    let mut options = cluster.options(id, &[1, 2, 3]);
+    let mut options = cluster.options(id, &[1, 2]);
     options.memory_bytes = 50_000;
     cluster.start_with(options).expect("it starts")
 }

@@ -16,7 +16,7 @@ pub struct Report {
     pub role: String,
     term: u64,
     pub leader: Option<NodeId>,
-    last: u64,
+    pub last: u64,
     /// An earlier release does not report it.
     last_term: Option<u64>,
     commit: u64,

@@ -26,7 +26,8 @@ pub struct Arguments {
     /// server runs]
     #[arg(long, value_name = "TIME", value_parser = timeout)]
     timeout: Option<u32>,
-    /// One command. Without it, each line of the input is one.
+    /// One command; the value `-` of `put` or `append` is the standard input. Without a command, each
+    /// line of the input is one.
     #[arg(value_name = "COMMAND", allow_negative_numbers = true)]
     words: Vec<String>,
 }
@@ -41,13 +42,21 @@ fn commands_and_codes() -> String {
         "Commands:\n{}\n\nExit codes: 0 done, 1 the store said no, 2 the outcome is unknown, 64 a \
          wrong command, 65 a wrong file or an output that cannot be written, 69 not done because no \
          leader was reached, 77 a wrong secret.\n\nExamples:\n  kvraft-lab client put color green\n  \
+         kvraft-lab client put note - < note.txt\n  \
          kvraft-lab client --timeout 2s get color\n  kvraft-lab client status",
         line::help().collect::<Vec<String>>().join("\n")
     )
 }
 
 pub fn run(arguments: &Arguments, runtime: &Runtime) -> Result<Exit, Failed> {
-    let words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
+    let mut words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
+    let input;
+    if let [verb, _, value @ "-"] | [verb, _, value @ "-", "at", _] = &mut words[..]
+        && ["put", "append"].contains(&verb.to_ascii_lowercase().as_str())
+    {
+        input = prompt::value()?;
+        *value = &input;
+    }
     let line = words.split_first().map(|(verb, rest)| Line::of(verb, rest)).transpose();
     let line = line.map_err(|why| Exit::Usage.because(why))?;
     if line == Some(Line::Help) {

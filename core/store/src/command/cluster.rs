@@ -48,7 +48,7 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let interruption = process::interruption()?;
     let _lock = folder::lock(&arguments.data)?;
     let (config, reserved_ports) = configuration(arguments)?;
-    let config = Arc::new(config);
+    let config = Arc::new(folder::with_secret(config)?);
     logging::begin();
     let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::create)?;
     let tracing = trace.map(|file| Tracing::start(&config, file));
@@ -131,7 +131,9 @@ async fn first_leader(config: &Config, children: &mut Children) -> Result<Survey
                 return Ok(survey);
             }
             let replying = survey.0.iter().filter(|(_, report)| report.is_ok()).count();
-            let is_hopeless = 2 * replying <= config.servers.len() || children.running().len() == 0;
+            let is_hopeless = 2 * replying <= config.servers.len()
+                || children.running().len() == 0
+                || survey.has_no_entries();
             if let (Some(exit), true) = (exit, is_hopeless) {
                 return Err(Failed(exit, "Too few servers have started.".to_owned()));
             }
@@ -173,9 +175,7 @@ fn welcome(config: &Config, survey: &Survey, link: &str) {
             let kill = if cfg!(windows) { "taskkill /f /pid" } else { "kill -9" };
             say("In another terminal, in this folder:");
             say(&format!("  {client} put x 1"));
-            let bearer = config.secret.as_ref().map_or("", |_| "--oauth2-bearer SECRET ");
-            let address = format!("http://{}/kv/x", leader.http);
-            say(&format!("  curl {bearer}{address}"));
+            say(&format!("  {} http://{}/kv/x", folder::curl(config), leader.http));
             say(&format!("  {kill} {}", report.process));
             say(&format!("  {client} status"));
         }

@@ -2,7 +2,7 @@
 
 use super::folder::{as_typed, command_line};
 use crate::client::survey::Survey;
-use crate::config::Config;
+use crate::config::{Config, Server};
 use kvraft_engine::types::NodeId;
 use kvraft_replica::members::spell;
 
@@ -24,10 +24,19 @@ pub fn lines(survey: &Survey, config: &Config) -> Vec<String> {
         }
     }));
     if survey.leader().is_some() {
-        let has_problem = |id: &NodeId| {
+        let is_apart = |id: &NodeId| {
             survey.report(*id).is_some_and(|it| it.leader.is_none() && it.problem.is_some())
         };
-        if let Some(id) = voters.iter().find(|id| is_down(id) || has_problem(id)) {
+        let has_data = |id: &NodeId| survey.report(*id).is_some_and(|it| it.last > 0);
+        let apart = config.servers.iter().filter(|it| is_apart(&it.id) && has_data(&it.id));
+        lines.extend(apart.map(|Server { id, data, .. }| {
+            format!(
+                "{id} follows no leader, and may have data that the others lack. Keep its folder. To \
+                 read that data, stop {id}, and run: kvraft-lab restore {} --data NEW",
+                as_typed(data)
+            )
+        }));
+        if let Some(id) = voters.iter().find(|id| is_down(id) || (is_apart(id) && !has_data(id))) {
             lines.push(format!(
                 "If the data of {id} is lost, list and start a server with a new id, and run: {} members \
                  replace {} NEW",
@@ -49,7 +58,7 @@ pub fn lines(survey: &Survey, config: &Config) -> Vec<String> {
                  found a cluster, start them without --join.",
                 spell(&joining)
             ));
-        } else if !lines.is_empty() && !survey.lacks_restore() {
+        } else if !lines.is_empty() && !survey.lacks_restore() && !survey.has_no_entries() {
             let left =
                 config.servers.iter().filter(|it| !down.contains(&it.id) || it.data.is_dir());
             let folders: Vec<String> = left.map(|it| as_typed(&it.data)).collect();

@@ -1,9 +1,10 @@
-//! The folder of `cluster`: its lock, and the configuration that is written at the first start.
+//! The folder of `cluster`: its lock, and the configuration and the secret that are written at the first start.
 
 use super::exit::{Exit, Failed};
 use super::listen;
-use crate::config::Config;
-use crate::secret::Secret;
+use super::output::say_aside;
+use crate::config::{Config, SecretSource};
+use crate::secret::{self, Secret};
 use crate::watch::{ID_MAX, TraceFile};
 use kvraft_engine::kv::Word;
 use kvraft_replica::disk::files;
@@ -39,6 +40,41 @@ pub fn configuration(named: Option<&Path>) -> Result<Config, Failed> {
         )));
     }
     Config::read(named.unwrap_or(&usual)).map_err(|why| Exit::Unreadable.because(why))
+}
+
+/// The same configuration with a secret. If it has none, one is made beside it.
+pub fn with_secret(config: Config) -> Result<Config, Failed> {
+    let (None, SecretSource::Usual(file)) = (&config.secret, &config.secret_source) else {
+        return Ok(config);
+    };
+    let is_new = Secret::create(file).map_err(|error| {
+        Exit::Unreadable.because(format!(
+            "The secret cannot be written to {}: {error}. Give one with `secret_file`, or in {}.",
+            file.display(),
+            secret::VARIABLE
+        ))
+    })?;
+    let machine = config.servers[0].raft.machine();
+    if is_new && config.servers.iter().any(|it| it.raft.machine() != machine) {
+        let file = file.display();
+        say_aside(&format!("{file} is a new secret. Copy it to the machine of each other server."));
+    }
+    configuration(Some(&config.path))
+}
+
+/// The beginning of a `curl` command that sends the secret. No argument has it, because every user of
+/// the machine can read those.
+pub fn curl(config: &Config) -> String {
+    let secret = match &config.secret_source {
+        SecretSource::Usual(file) | SecretSource::Named(file) if secret::is_header(file) => {
+            return format!("curl -H {}", as_typed(format!("@{}", file.display()).as_ref()));
+        }
+        SecretSource::Usual(file) | SecretSource::Named(file) => {
+            format!("$(cat {})", as_typed(file))
+        }
+        SecretSource::Environment => format!("${}", secret::VARIABLE),
+    };
+    format!("echo \"{}{secret}\" | curl -H @-", secret::HEADER)
 }
 
 /// A command with this configuration, as the user would type it.

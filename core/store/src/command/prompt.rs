@@ -1,11 +1,11 @@
-//! The lines of the client: from a prompt with history, or from a pipe.
+//! The input of the client: lines from a prompt with history or from a pipe, or one value.
 
 use super::exit::{Exit, Failed};
 use kvraft_engine::encoding::{Decoder, NotUnicode};
 use kvraft_engine::kv::VALUE_MAX;
 use rustyline::DefaultEditor;
 use rustyline::error::ReadlineError;
-use std::io::{self, BufRead};
+use std::io::{self, BufRead, Read};
 use std::ops::ControlFlow;
 use std::path::Path;
 
@@ -37,6 +37,20 @@ pub fn typed(history: &Path, mut take: impl FnMut(&str) -> ControlFlow<()>) -> R
             }
         }
     }
+}
+
+/// The whole standard input as a value, byte for byte.
+pub fn value() -> Result<String, Failed> {
+    let unreadable = |why: String| Exit::Unreadable.because(format!("The standard input: {why}."));
+    let mut bytes = Vec::new();
+    let read = io::stdin().take(VALUE_MAX as u64 + 1).read_to_end(&mut bytes);
+    if read.map_err(|error| unreadable(error.to_string()))? > VALUE_MAX {
+        return Err(
+            Exit::Usage.because(format!("Too long: a value has at most {VALUE_MAX} bytes."))
+        );
+    }
+    String::from_utf8(bytes)
+        .map_err(|error| unreadable(format!("a value must be UTF-8, but it has an {error}")))
 }
 
 /// Gives each line of the standard input to `take` as soon as it is complete, with its number.

@@ -1,8 +1,8 @@
 //! `kvraft-lab serve`: one server.
 
 use super::exit::{Exit, Failed};
-use super::listen::{self, Reach};
-use super::{folder, logging, process};
+use super::{folder, listen, logging, process};
+use crate::config::SecretSource;
 use crate::handle::start_within;
 use crate::open_files::OpenFiles;
 use crate::options::Options;
@@ -39,7 +39,7 @@ pub struct Arguments {
     /// With an empty folder, waits to be added to a cluster, and never founds one.
     #[arg(long)]
     join: bool,
-    /// Listens beyond loopback without a secret: every machine that reaches it can read and write.
+    /// Makes and uses no secret of its own: everybody who reaches the server can read and write.
     #[arg(long)]
     insecure: bool,
     /// Adds what this server does to a trace. `check --join` checks the traces of all servers.
@@ -52,21 +52,24 @@ pub struct Arguments {
 
 pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let interruption = process::interruption()?;
-    let config = folder::configuration(arguments.config.as_deref())?;
+    let mut config = folder::configuration(arguments.config.as_deref())?;
     let server = config.server(NodeId(arguments.id)).map_err(|why| Exit::Usage.because(why))?;
-    let may_be_open = arguments.insecure || config.secret.is_some();
-    let reach = if may_be_open { Reach::Anywhere } else { Reach::Loopback };
-    let for_peers = listen::resolve(&server.raft_listen, reach)?;
-    let for_clients = listen::resolve(&server.http_listen, reach)?;
-    let for_peers = listen::bind(&server.raft_listen, &for_peers)?.into_std();
+    let server = &server.clone();
+    if arguments.insecure && matches!(config.secret_source, SecretSource::Usual(_)) {
+        config.secret = None;
+    } else {
+        config = folder::with_secret(config)?;
+    }
+    let for_peers = listen::bind(&server.raft_listen)?.into_std();
     let for_peers = for_peers.map_err(|error| process::lacking(&error))?;
-    let for_clients = listen::bind(&server.http_listen, &for_clients)?;
+    let for_clients = listen::bind(&server.http_listen)?;
 
     logging::begin();
     let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::append)?;
     let (recorder, tracing) = trace.map(|file| watch::trace_server(server.id, file)).unzip();
     let watchers = recorder.into_iter().map(|it| Box::new(it) as Box<dyn Watcher>).collect();
-    let options = Options { only_joins: arguments.join, ..config.options(server) };
+    let (only_joins, is_insecure) = (arguments.join, arguments.insecure);
+    let options = Options { only_joins, is_insecure, ..config.options(server) };
     let wanted = budget::connections(config.budget());
     let OpenFiles { all, raft, http } = OpenFiles::for_connections(wanted);
     if (http as u64) < wanted {
@@ -80,8 +83,8 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
         server.raft_listen,
         server.http_listen
     );
-    if arguments.insecure && config.secret.is_none() {
-        log::warn!("{id} has no secret: every machine that reaches it can read and write");
+    if config.secret.is_none() {
+        log::warn!("{id} has no secret: everybody who reaches it can read and write");
     }
     let asked = async {
         tokio::select! {

@@ -45,6 +45,7 @@ pub struct Config {
     /// At least one, in the order of the file.
     pub servers: Vec<Server>,
     pub secret: Option<Secret>,
+    pub secret_source: SecretSource,
     /// How long a server waits for a client that sends or reads nothing.
     pub idle_timeout: Duration,
     heartbeat: Duration,
@@ -53,6 +54,16 @@ pub struct Config {
     snapshot_bytes: u64,
     quota_bytes: Option<u64>,
     memory_bytes: Option<u64>,
+}
+
+/// Where the secret is, by the first of these that the user has given.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum SecretSource {
+    /// The file that `secret_file` names.
+    Named(PathBuf),
+    Environment,
+    /// The file beside the configuration, which the first server makes.
+    Usual(PathBuf),
 }
 
 /// One server of the file.
@@ -74,8 +85,8 @@ impl Server {
 }
 
 impl Config {
-    /// Reads a file. An error begins with its name, and with the line if there is one. Without a
-    /// `secret_file`, the secret is that of the environment.
+    /// Reads a file. An error begins with its name, and with the line if there is one. It has no
+    /// secret only if the user has given none, and no server has made one.
     pub fn read(path: &Path) -> Result<Self, String> {
         let name = path.display();
         let mut bytes = Vec::new();
@@ -90,8 +101,13 @@ impl Config {
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let mut config = Self::parse(&text, path)
             .map_err(|Mistake { at, words }| format!("{name}:{}: {words}", line_of(&text, at)))?;
-        if config.secret.is_none() {
-            config.secret = Secret::of_environment()?;
+        if let SecretSource::Usual(file) = &config.secret_source {
+            if let Some(secret) = Secret::of_environment()? {
+                (config.secret, config.secret_source) = (Some(secret), SecretSource::Environment);
+            } else if file.exists() {
+                let secret = Secret::read(file).map_err(|why| format!("{}: {why}", file.display()));
+                config.secret = Some(secret?);
+            }
         }
         Ok(config)
     }
@@ -127,6 +143,9 @@ impl Config {
                 Secret::read(&folder.join(file))
                     .map_err(|why| format!("The file that `secret_file` names is of no use: {why}"))
             })?,
+            secret_source: top
+                .text("secret_file", |file| Ok(SecretSource::Named(folder.join(file))))?
+                .unwrap_or_else(|| SecretSource::Usual(folder.join(secret::FILE))),
             idle_timeout: time("idle_timeout_ms", Duration::from_secs(30))?,
             heartbeat,
             election_timeout,

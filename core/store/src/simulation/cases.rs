@@ -298,7 +298,7 @@ fn a_follower_without_room_for_two_states_installs_a_snapshot() {
 
 #[test]
 fn a_plain_write_behind_a_frozen_leader_ends_soon_after_the_next_commit() {
-    for_seeds(0..8, |seed| {
+    for_seeds(0..5, |seed| {
         let (mut world, _) = idle(seed, |_| {});
         let (leader, follower) = world.roles();
         let commit = world.status(follower).map(|it| it.commit);

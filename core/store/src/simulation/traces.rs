@@ -29,7 +29,7 @@ fn findings(review: &Review) -> Vec<String> {
 #[test]
 fn correct_servers_are_never_accused_whatever_is_missing() {
     let kept = Mutex::new(BTreeSet::new());
-    for_seeds(0..12, |seed| {
+    for_seeds(0..24, |seed| {
         let trace = trace(seed, BugSet::NONE);
         assert_in_order(&trace);
         let review = judged(&trace);

@@ -100,7 +100,9 @@ async fn a_server_catches_up_on_more_than_a_frame_of_entries_or_of_snapshot() {
             options.snapshot_bytes = snapshot_bytes;
             cluster.start_with(options).expect("it starts");
         };
-        (1..=2).for_each(|id| start(&mut cluster, id));
+        (1..=3).for_each(|id| start(&mut cluster, id));
+        cluster.agree().await;
+        cluster.stop(3).await;
         for key in ["a", "b", "c", "d", "e"] {
             cluster.append(1, key, &key.repeat(VALUE_MAX)).await;
         }

@@ -114,27 +114,22 @@ async fn an_empty_server_does_not_vote_for_one_that_has_never_met_it() {
     for id in [1, 3] {
         cluster.start(id, &[1, 2, 3]);
     }
-    cluster.append(1, "x", "a").await;
+    // Release 0.1.7 founded a cluster with a majority. S3 then has an identity like this, without S2.
+    cluster.has_no_leader(3).await;
     cluster.stop(3).await;
-    cluster.start(2, &[1, 2, 3]);
-    // S1 may have stepped down by now, and then needs S3 to lead again. S3 would hear of S2, so its
-    // folder is put back afterwards.
-    let saved = cluster.folder(6);
-    fs::create_dir(&saved).expect("there is room");
-    for file in fs::read_dir(cluster.folder(3)).expect("it is there").flatten() {
-        fs::copy(file.path(), saved.join(file.file_name())).expect("there is room");
+    let identity = fs::read(cluster.folder(3).join("identity")).expect("it is there");
+    for id in [2, 3] {
+        cluster.start(id, &[1, 2, 3]);
     }
-    cluster.start(3, &[1, 2, 3]);
+    cluster.append(1, "x", "a").await;
     cluster.agree().await;
     cluster.stop(3).await;
     cluster.append(1, "x", "b").await;
     for id in [1, 2] {
         cluster.stop(id).await;
     }
-    for id in [2, 3] {
-        fs::remove_dir_all(cluster.folder(id)).expect("it is there");
-    }
-    fs::rename(saved, cluster.folder(3)).expect("it is there");
+    fs::remove_dir_all(cluster.folder(2)).expect("it is there");
+    fs::write(cluster.folder(3).join("identity"), identity).expect("it is written");
     for id in [2, 3] {
         cluster.start(id, &[1, 2, 3]);
     }
@@ -173,4 +168,34 @@ async fn a_peer_of_another_cluster_is_not_heard() {
         cluster.start(id, &[1, 2, 3]);
     }
     cluster.agree().await;
+}
+
+#[tokio::test]
+async fn new_servers_in_a_longer_list_found_no_second_cluster() {
+    let mut cluster = Cluster::new("longer");
+    cluster.start(1, &[1]);
+    cluster.append(1, "x", "a").await;
+    cluster.stop(1).await;
+    for id in [2, 3] {
+        cluster.start(id, &[1, 2, 3]);
+    }
+    cluster.has_no_leader(2).await;
+    cluster.start(1, &[1, 2, 3]);
+    cluster.change(1, Change::Add(cluster.member(2))).await;
+    assert_eq!(cluster.get(2, "x").await.as_deref(), Some("a"));
+}
+
+#[tokio::test]
+async fn a_server_that_was_listed_by_mistake_can_be_taken_out_before_the_founding() {
+    let mut cluster = Cluster::new("mistake");
+    for id in [1, 2] {
+        cluster.start(id, &[1, 2, 3]);
+    }
+    cluster.has_no_leader(1).await;
+    for id in [1, 2] {
+        cluster.stop(id).await;
+        cluster.start(id, &[1, 2]);
+    }
+    cluster.append(1, "x", "a").await;
+    assert_eq!(voters(&cluster, 1).await, [1, 2]);
 }

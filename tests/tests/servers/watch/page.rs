@@ -2,7 +2,7 @@
 
 use crate::cluster::Cluster;
 use crate::harness::{CALM, Folder, Servers, wait_until};
-use crate::wire::{ask, connect};
+use crate::wire::{BEARER, ask, connect};
 use kvraft_store::watch::{Told, decode};
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -79,9 +79,10 @@ fn a_watcher_that_reads_nothing_holds_up_no_write_and_is_told_of_the_gap() {
     let servers = Servers::started("slow-watcher", 1, &format!("{CALM}idle_timeout_ms = 600000\n"));
     let port = servers.port(1);
     assert_eq!(ask(port, "GET /watch/2", &[], "").gist(), "404 other-server");
-    let (_, mut slow) = stream(port, "/watch/1", "");
+    let (_, mut slow) = stream(port, "/watch/1", &format!("{BEARER}\r\n"));
     // Each read is a record of 1 kB. Together they are more than the sockets and the queue hold.
-    let read = format!("GET /kv/{} HTTP/1.1\r\nHost: localhost\r\n\r\n", "k".repeat(1000));
+    let read =
+        format!("GET /kv/{} HTTP/1.1\r\nHost: localhost\r\n{BEARER}\r\n\r\n", "k".repeat(1000));
     let client = connect(port).expect("it listens");
     thread::scope(|scope| {
         scope.spawn(|| (&client).write_all(read.repeat(READS).as_bytes()).expect("it reads"));

@@ -11,6 +11,9 @@ use hyper_util::rt::{TokioExecutor, TokioIo};
 use std::net::SocketAddr;
 use tokio::net::TcpStream;
 
+/// The header with the secret of our servers. etcd has no authentication here.
+pub const BEARER: &str = "Bearer the-secret-of-the-benchmark";
+
 pub type Outcome<T> = Result<T, Box<dyn std::error::Error + Send + Sync>>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -116,6 +119,7 @@ async fn http(
     body: &Bytes,
 ) -> Outcome<Bytes> {
     let request = Request::builder().method(method).uri(path).header(HOST, "localhost");
+    let request = request.header(hyper::header::AUTHORIZATION, BEARER);
     sender.ready().await?;
     let response = sender.send_request(request.body(Full::new(body.clone()))?).await?;
     let status = response.status();

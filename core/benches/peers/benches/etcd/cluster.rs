@@ -70,6 +70,7 @@ impl Cluster {
     fn spawn(&self, at: usize) -> Outcome<Child> {
         let mut command = Command::new(&self.program);
         if self.system == System::Ours {
+            command.env("KVRAFT_STORE_SECRET", crate::client::BEARER.trim_start_matches("Bearer "));
             command.args(["serve", "--config", "cluster.toml", "--id", &(at + 1).to_string()]);
         } else {
             let all: Vec<String> =

@@ -1,0 +1,98 @@
+//! An operator who restarts a healthy cluster: with a longer list, with lost disks, or with a changed program.
+
+use super::files::MemoryFolder;
+use super::incidents::Incident;
+use super::judges::Promises;
+use super::{Workload, World};
+use crate::failure::Cause;
+use crate::inbox::Incoming;
+use crate::service::{Data, Service};
+
+pub fn restarts<W: Workload>() -> [Incident<W>; 3] {
+    [World::lengthen_list, World::lose_most_disks, World::change_program]
+}
+
+impl<W: Workload> World<W> {
+    fn require_no_founding(&mut self, blank: &[usize]) {
+        self.require_problem(blank, "waits for");
+        self.run(1_500);
+        assert_eq!(self.leader(), None, "blank servers have founded a second cluster");
+    }
+
+    /// The new servers are a majority of the list, and start first.
+    fn lengthen_list(&mut self, _: usize, _: usize) {
+        let old = self.listed.clone();
+        old.iter().for_each(|&at| self.keep_down(at));
+        (0..=old.len()).for_each(|_| _ = self.list_new_server());
+        let new = self.listed[old.len()..].to_vec();
+        self.require_no_founding(&new);
+        old.iter().for_each(|&at| self.sites[at].down_until = 0);
+        self.require_writes(5);
+        new.into_iter().for_each(|at| self.keep_down(at));
+        self.listed = old;
+    }
+
+    /// A majority starts first, with empty folders.
+    fn lose_most_disks(&mut self, _: usize, _: usize) {
+        let (lost, survivors) = self.split(self.listed.len() / 2 + 1);
+        (0..self.sites.len()).for_each(|at| self.keep_down(at));
+        self.run(10);
+        for &at in &lost {
+            let site = &mut self.sites[at];
+            (site.folder, site.down_until) = (MemoryFolder::new(self.rng.draw()), 0);
+            (site.promises, site.needs_old_list) = (Promises::default(), false);
+        }
+        self.require_no_founding(&lost);
+        self.restore_from(&survivors);
+    }
+
+    /// Either all servers stop at once while clients write, or one after the other stops or crashes.
+    /// The workload checks that no command gets another effect.
+    fn change_program(&mut self, _: usize, _: usize) {
+        let all = self.listed.clone();
+        (0..self.sites.len()).filter(|at| !all.contains(at)).for_each(|at| self.keep_down(at));
+        if self.rng.chance(300) {
+            self.stop_cleanly(&all);
+            self.workload.use_release(1);
+            return all.iter().for_each(|&at| self.sites[at].down_until = 0);
+        }
+        self.clients.are_paused = true;
+        self.run_until("all calls end", |world| world.clients.are_idle());
+        // The last commands are compared within this time.
+        self.run(4_000);
+        for at in all {
+            if <W::Service as Service>::Data::is_comparable() && self.rng.chance(500) {
+                self.sites[at].loses_power = self.rng.chance(500);
+                self.keep_down(at);
+            } else {
+                self.stop_cleanly(&[at]);
+            }
+            if !self.starts_with_release(at, 1) {
+                assert!(self.starts_with_release(at, 0), "the earlier program is refused");
+                self.stop_cleanly(&[at]);
+                assert!(self.starts_with_release(at, 1), "a clean stop has not helped");
+            }
+        }
+        self.clients.are_paused = false;
+    }
+
+    fn stop_cleanly(&mut self, sites: &[usize]) {
+        for &at in sites {
+            self.sites[at].down_until = u64::MAX;
+            self.send(at, Incoming::Stop);
+        }
+        self.run_until("they stop", |world| {
+            sites.iter().all(|&at| world.sites[at].process.is_none())
+        });
+    }
+
+    fn starts_with_release(&mut self, at: usize, release: u64) -> bool {
+        self.workload.use_release(release);
+        let site = &mut self.sites[at];
+        (site.excuse, site.has_refused, site.down_until) = (Some(Cause::OtherProgram), false, 0);
+        self.run_until("it starts or refuses", |world| {
+            world.sites[at].process.is_some() || world.sites[at].has_refused
+        });
+        !self.sites[at].has_refused
+    }
+}
