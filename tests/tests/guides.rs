@@ -63,11 +63,12 @@ fn the_history_of_the_students_is_judged() {
         assert_eq!(histories.len(), 1);
         let output = lab("check", &file(&format!("guide-{language}.jsonl"), histories[0]));
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        // The check must fail if the second client had read another value.
+        // The check must not pass if the second client had read another value.
         let wrong = histories[0].replace(r#"{"value":"a"}"#, r#"{"value":"b"}"#);
         assert_ne!(wrong, histories[0]);
         let output = lab("check", &file(&format!("guide-{language}-wrong.jsonl"), &wrong));
-        assert_eq!(output.status.code(), Some(1));
+        // Only a first value of the key explains that.
+        assert_eq!(output.status.code(), Some(2));
     }
 }
 

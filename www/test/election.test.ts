@@ -14,7 +14,7 @@ test('the logs decide, and the votes of servers that are down do not count', asy
   run.open.file(JSON.stringify({ format: 1, logs: FIGURE_7 }));
   expect(verdicts()).toBe('wins wins loses wins wins loses loses');
   at(0, 'crash 3');
-  expect(verdicts()).toBe('wins cut-off loses wins wins loses loses');
+  expect(verdicts()).toBe('wins cut-off down wins wins loses loses');
   run.open.file(JSON.stringify({ format: 1, servers: 4, members: 3 }));
   expect(verdicts()).toBe('wins wins wins no-voter');
 });
@@ -27,7 +27,9 @@ test.each(['paper', 'production'])('each election of a busy run ends as predicte
     for (let id = 1; id <= 5; id++) {
       run.open.file(JSON.stringify({ format: 1, preset, steps: steps.filter((step) => (step.at ?? 0) <= tick) }));
       at(tick);
-      const wins = candidacies(run.engine!)[id - 1]!.verdict === 'wins';
+      const { verdict } = candidacies(run.engine!)[id - 1]!;
+      if (verdict === 'down') continue;
+      const wins = verdict === 'wins';
       expect(playElection(run, id), `S${id} at ${tick}`).toMatchObject({ isWon: wins, branch: 1 });
       expect(run.view.violations).toBe(0);
       outcomes.add(wins);

@@ -8,9 +8,28 @@ pub(crate) const IS_PAGE_MODULE: bool = cfg!(all(feature = "_bare-schema", targe
 /// What the bars of a typed history are drawn with.
 pub(crate) const DASHES: [char; 6] = ['-', '─', '━', '—', '–', '－'];
 
-/// Whether a text has a bar of a typed history, such as `|-Wx1-|`.
+/// Whether a text has a call of a typed history.
 #[doc(hidden)]
 pub fn has_bar(text: &str) -> bool {
+    has_drawn_bar(text) || has_plain_row(text)
+}
+
+/// Whether a text has a textbook's row, such as `P1: W(x)a  R(x)b`. A row `S1:` has a server's log.
+pub(crate) fn has_plain_row(text: &str) -> bool {
+    let is_label = |word: &str| {
+        word.starts_with(['W', 'R', 'w', 'r']) && word[1..].starts_with('(') && word.contains(')')
+    };
+    text.split(['\n', '\r']).filter_map(|line| bare(line).split_once([':', '：'])).any(
+        |(name, rest)| {
+            let is_client = name.trim_end_matches(|it: char| it.is_ascii_digit()).len() == 1
+                && name.starts_with(|it: char| it.is_ascii_alphabetic() && !"Ss".contains(it));
+            is_client && !rest.trim().is_empty() && rest.split_whitespace().all(is_label)
+        },
+    )
+}
+
+/// Whether a text has a bar such as `|-Wx1-|`.
+pub(crate) fn has_drawn_bar(text: &str) -> bool {
     let is_bar = |part: &str| {
         let part = part.split(['\n', '\r', ']', '┤', '\\']).next().unwrap_or_default();
         let label = part.trim_start_matches(DASHES).trim();

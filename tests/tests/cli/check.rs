@@ -118,7 +118,8 @@ fn how_a_missing_key_reads_is_found_or_told_and_the_verdict_names_it() {
         "{words}"
     );
     assert_eq!(object(&[&clerk])["missingKeyReads"], "");
-    assert_eq!(code(&[&clerk, "--missing-key", "reported"]), Some(1));
+    // The key may have had the value "" at the start.
+    assert_eq!(code(&[&clerk, "--missing-key", "reported"]), Some(2));
     let other =
         line.replace("\"client\":1", "\"client\":2").replace(r#"{"value":""}"#, "\"no-key\"");
     let both = file("both.jsonl", &format!("{line}\n{other}\n"));
@@ -143,8 +144,63 @@ fn a_history_that_needs_a_first_value_is_not_accused_and_names_the_option() {
     file("stale.txt", &(read("0") + write + &read("0")));
     assert!(words("stale.txt").contains("`--initial VALUE`"));
     assert_eq!([code(&["stale.txt"]), code(&["stale.txt", "--initial", "0"])], [Some(1); 2]);
-    file("own.jsonl", r#"{"client":1,"call":0,"op":"get","key":"x"}"#);
-    assert_eq!(code(&["own.jsonl", "--initial", "0"]), Some(64));
+}
+
+/// A line of a history. The call lasts for ten units.
+fn call(client: u64, time: u64, rest: &str) -> String {
+    format!("{{\"client\":{client},\"call\":{time},\"return\":{},{rest}}}\n", time + 10)
+}
+
+const PUT: &str = r#""op":"put","key":"x","value":"a","answer":"ok""#;
+
+fn get(answer: &str) -> String {
+    format!(r#""op":"get","key":"x","answer":{answer}"#)
+}
+
+#[test]
+fn the_files_of_single_clients_are_joined_or_have_no_verdict() {
+    for (writer, reader, now) in [(1, 2, 0), (1, 1, 1 << 40)] {
+        file("writer.jsonl", &(call(writer, now, PUT) + &call(writer, now + 90, PUT)));
+        file("stale.jsonl", &call(reader, now + 40, &get(r#""no-key""#)));
+        file("right.jsonl", &call(reader, now + 40, &get(r#"{"value":"a"}"#)));
+        for (name, joined) in [("stale.jsonl", 1), ("right.jsonl", 0)] {
+            let apart = check(&["writer.jsonl", name]);
+            let words = String::from_utf8_lossy(&apart.stdout);
+            assert_eq!((apart.status.code(), words.matches("`--join`").count()), (Some(2), 2));
+            assert_eq!(code(&["--join", "writer.jsonl", name]), Some(joined));
+        }
+    }
+    let culprits = &object(&["--join", "writer.jsonl", "stale.jsonl"])["culprits"];
+    assert_eq!((&culprits[1]["file"], &culprits[1]["line"]), (&"stale.jsonl".into(), &1.into()));
+    // Two runs of one test, and clients with keys of their own.
+    file("run.jsonl", &call(1, 0, PUT));
+    file("other-key.jsonl", &call(2, 0, &PUT.replace('x', "y")));
+    assert_eq!(code(&["run.jsonl", "run.jsonl", "other-key.jsonl"]), Some(0));
+    file("one.txt", "0 :invoke :write 4\n0 :ok :write 4\n");
+    file("two.txt", "1 :invoke :read nil\n1 :ok :read nil\n");
+    assert_eq!(code(&["one.txt", "two.txt"]), Some(2));
+    assert_eq!(code(&["--join", "one.txt", "two.txt"]), Some(65));
+}
+
+#[test]
+fn a_given_first_value_comes_before_every_call_in_each_format() {
+    let old = get(r#"{"value":"old"}"#);
+    file("used.jsonl", &(call(1, 0, &old) + &call(1, 20, PUT)));
+    file(
+        "late.jsonl",
+        &(call(1, 0, &PUT.replace('x', "y")) + &call(2, 0, PUT) + &call(3, 40, &old)),
+    );
+    file("missing.jsonl", &(call(1, 0, &PUT.replace('x', "y")) + &call(2, 0, &get(r#""no-key""#))));
+    file("bars.txt", "initially y = 1\nC1: |-R(x)=old-| |-Ry1-|\n");
+    for (name, codes) in [
+        ("used.jsonl", [2, 0, 1]),
+        ("late.jsonl", [1, 1, 1]),
+        ("missing.jsonl", [0, 1, 0]),
+        ("bars.txt", [2, 0, 1]),
+    ] {
+        let with = |value| code(&[name, "--initial", value]);
+        assert_eq!([code(&[name]), with("old"), with("nil")], codes.map(Some), "{name}");
+    }
 }
 
 /// The last line that `kvraft-lab run` prints about a file, to standard output or as an error.
@@ -199,7 +255,7 @@ fn bytes_of_another_encoding_matter_only_in_an_operation() {
     for (text, expected) in [
         (format!("~\n{columns}error: ~\n0 :ok :read nil\n~"), 1),
         (format!("{columns}0 :fail :read nil ~\n:nemesis :info :start ~\n"), 0),
-        (format!("{map}{{:process 0 :type :info :f :write :error \"~\"}} ; ~\n"), 0),
+        (format!("{map}{{:process 0 :type :ok :f :write :error \"~\"}} ; ~\n"), 0),
         (format!("# ~\n{json}\n"), 0),
         (format!("{columns}0 :ok :read \"~\"\n"), 65),
         (format!("{columns}0~:ok :read 2\n"), 65),

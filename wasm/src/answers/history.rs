@@ -4,10 +4,8 @@ use super::premises::PremisesView;
 use crate::convert::to_js;
 use crate::error::LabError;
 use kvraft_engine::kv::Answer;
-use kvraft_sim::check::linearizability::{
-    ANSWERS_MAX, Judgement, MissingKey, Point, judge_calls_as,
-};
-use kvraft_sim::history::{Limits, LineError, Parsed, Reader, Wrong};
+use kvraft_sim::check::linearizability::{ANSWERS_MAX, Judgement, MissingKey, Point};
+use kvraft_sim::history::{Decision, Doubt, Limits, LineError, Parsed, Reader, Wrong};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -32,6 +30,11 @@ pub struct HistoryAnswerView {
     /// With `unknown`: the history is linearizable only if every key begins with this value.
     #[serde(skip_serializing_if = "Option::is_none")]
     needed_first_value: Option<String>,
+    /// With `unknown`: a key that is linearizable only if it has a first value.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    needs_first_value: Option<String>,
+    /// A history without any reply is `unknown`.
+    has_reply: bool,
     premises: PremisesView,
 }
 
@@ -80,17 +83,15 @@ pub fn is_typed_history(text: &str) -> bool {
 pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
     let parsed = read(text).map_err(|error| LabError::from(&error))?;
     let calls = &parsed.history.calls;
-    let judged = judge_calls_as(calls, STEPS, parsed.semantics(MissingKey::AsShown));
+    let Decision { judged, doubt } = parsed.decide(STEPS, MissingKey::AsShown);
     // The calls after the bars are the values with which keys begin.
     let is_bar = |operation: &usize| *operation < parsed.bars().len();
-    let needed = match &judged.judgement {
-        Judgement::Illegal(found) => parsed.with_other_beginning(&found.key, STEPS),
-        Judgement::Linearizable(_) | Judgement::Unknown { .. } => None,
-    };
+    let needed = if let Some(Doubt::FirstValue(needed)) = &doubt { Some(needed) } else { None };
+    let common = needed.filter(|it| it.fits_all_keys).and_then(|it| it.value.as_deref());
     let (verdict, points, culprits): (_, &[Point], &[_]) = match &judged.judgement {
-        Judgement::Linearizable(points) => ("linearizable", points, &[]),
-        Judgement::Illegal(found) if needed.is_none() => ("illegal", &[], &found.culprits),
-        Judgement::Illegal(_) | Judgement::Unknown { .. } => ("unknown", &[], &[]),
+        Judgement::Linearizable(points) if doubt.is_none() => ("linearizable", points, &[]),
+        Judgement::Illegal(found) if doubt.is_none() => ("illegal", &[], &found.culprits),
+        _ => ("unknown", &[], &[]),
     };
     let (mut processes, mut clients, mut bars) = (Vec::new(), Vec::new(), Vec::new());
     let asked = if verdict == "linearizable" { parsed.asked_reads() } else { Vec::new() };
@@ -124,7 +125,9 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
         bars,
         order,
         culprits: culprits.collect(),
-        needed_first_value: needed.map(|(value, _)| value.to_string()),
+        needed_first_value: common.map(str::to_owned),
+        needs_first_value: needed.map(|it| it.key.to_string()),
+        has_reply: doubt != Some(Doubt::NoReply),
         premises: parsed.premises().clone().into(),
     })
 }

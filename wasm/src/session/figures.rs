@@ -4,6 +4,7 @@ use super::Session;
 use crate::convert::{number, to_js};
 use crate::session::argument::Number;
 use kvraft_engine::types::NodeId;
+use kvraft_sim::sim::{Ballot, Chance};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -16,7 +17,12 @@ pub struct BallotView {
     /// The other servers that it would ask, and those whose logs let them vote for it.
     asked: Vec<u32>,
     votes: Vec<u32>,
+    /// Those whose votes do not count, because they do not run or cannot be reached.
+    absent: Vec<u32>,
     wins: bool,
+    /// `cut-off`: it would win with the votes of the absent servers.
+    #[tsify(type = r#""wins" | "cut-off" | "loses" | "no-voter" | "down""#)]
+    verdict: &'static str,
 }
 
 /// A name such as `S4:7`, and the position of its step in the scenario.
@@ -28,35 +34,32 @@ pub struct MissingView {
 
 #[wasm_bindgen]
 impl Session {
-    /// The votes for a candidate by the present logs. Those of the `absent` servers do not count for `wins`.
+    /// The votes for a candidate by the present logs. A server that is down neither votes nor wins, and
+    /// the `absent` servers do not vote either.
     pub fn ballot(
         &self,
         candidate: &Number,
         absent: Option<Vec<u32>>,
     ) -> Result<Option<Ts<BallotView>>, JsValue> {
         let candidate = candidate.whole("candidate")?;
-        let absent = absent.unwrap_or_default();
-        let world = self.core.world();
-        let Some(raft) = world.node(NodeId(candidate)).map(kvraft_sim::sim::Node::raft) else {
-            return Ok(None);
-        };
-        let (last, asked, mut counted) = (raft.log().last(), raft.would_ask(), Vec::new());
-        let mut view = BallotView {
+        let also_absent: Vec<NodeId> = absent.into_iter().flatten().map(NodeId).collect();
+        let ballot = self.core.world().ballot(NodeId(candidate), &also_absent);
+        let Some(Ballot { last, asked, votes, absent, chance }) = ballot else { return Ok(None) };
+        let numbers = |ids: Vec<NodeId>| ids.into_iter().map(|id| id.0).collect();
+        let view = BallotView {
             last_term: last.term.0,
-            asked: Vec::new(),
-            votes: Vec::new(),
-            wins: false,
+            asked: numbers(asked),
+            votes: numbers(votes),
+            absent: numbers(absent),
+            wins: chance == Chance::Wins,
+            verdict: match chance {
+                Chance::Wins => "wins",
+                Chance::CutOff => "cut-off",
+                Chance::Loses => "loses",
+                Chance::NoVoter => "no-voter",
+                Chance::Down => "down",
+            },
         };
-        for &voter in asked.iter().flatten() {
-            view.asked.push(voter.0);
-            if world.node(voter).is_some_and(|node| node.raft().would_vote_for(last)) {
-                view.votes.push(voter.0);
-                if !absent.contains(&voter.0) {
-                    counted.push(voter);
-                }
-            }
-        }
-        view.wins = asked.is_some() && raft.would_win(counted);
         to_js(&view).map(Some)
     }
 

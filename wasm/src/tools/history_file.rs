@@ -10,7 +10,7 @@ use kvraft_sim::check::linearizability::{
     ANSWERS_MAX, Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics,
     judge_keys_as,
 };
-use kvraft_sim::history::{History, Limits, Parsed, Reader};
+use kvraft_sim::history::{Doubt, History, Limits, Needed, Parsed, Reader};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -23,6 +23,10 @@ const STEPS: u64 = 2_000_000;
 /// The number of ticks between two successive times of the file. The distances in the file are not
 /// used, because every tool has its own units.
 const APART: usize = 10;
+
+/// Two of the numbers of `rulings`.
+const ILLEGAL: u8 = 2;
+const UNKNOWN: u8 = 3;
 
 /// A history that was read and judged.
 #[wasm_bindgen]
@@ -40,7 +44,7 @@ pub struct HistoryFile {
     key_of: Vec<u32>,
     points: Vec<Option<u64>>,
     semantics: Semantics,
-    initial: Option<String>,
+    doubt: Option<Doubt>,
 }
 
 #[wasm_bindgen]
@@ -51,23 +55,34 @@ impl HistoryFile {
         let mut reader = Reader::new(LIMITS);
         let read = reader.bytes(bytes).and_then(|()| reader.parsed());
         let parsed = read.map_err(|error| LabError::from(&error))?;
-        let semantics = parsed.semantics(MissingKey::AsShown);
-        let file = Self::judged_as(&parsed.history, semantics);
-        let found = (0..).take(file.keys.len()).find_map(|key| file.found(key));
-        let file = match found.and_then(|found| parsed.with_other_beginning(&found.key, STEPS)) {
-            Some((value, other)) => Self {
-                initial: Some(value.to_string()),
-                ..Self::judged_as(&other.history, semantics)
-            },
-            None => file,
-        };
-        Ok(file.named_as(&parsed))
+        let (keys, doubt) = parsed.decide_keys(STEPS, MissingKey::AsShown);
+        let file = Self::of(&parsed.history, keys, parsed.semantics(MissingKey::AsShown));
+        Ok(Self { doubt, ..file }.named_as(&parsed))
     }
 
-    /// The value with which every register of a Jepsen history was assumed to begin, because the
-    /// history is not linearizable from nil. It is a write on line 0.
+    /// The verdict, which is that of `kvraft-lab check`.
+    #[wasm_bindgen(unchecked_return_type = r#""linearizable" | "illegal" | "unknown""#)]
+    pub fn verdict(&self) -> String {
+        let rulings = self.rulings();
+        let is_unknown = self.doubt.is_some() || rulings.contains(&UNKNOWN);
+        let otherwise = if is_unknown { "unknown" } else { "linearizable" };
+        (if rulings.contains(&ILLEGAL) { "illegal" } else { otherwise }).to_owned()
+    }
+
+    /// Whether some call has a reply. A history without one has no verdict.
+    pub fn has_reply(&self) -> bool {
+        self.doubt != Some(Doubt::NoReply)
+    }
+
+    /// A key that is linearizable only if it has a first value, if that is why there is no verdict.
+    pub fn needs_initial(&self) -> Option<String> {
+        Some(self.needed()?.key.to_string())
+    }
+
+    /// A value with which the history is linearizable if every key begins with it, but not if all begin
+    /// empty. The history then has no verdict.
     pub fn initial(&self) -> Option<String> {
-        self.initial.clone()
+        Some(self.needed().filter(|it| it.fits_all_keys)?.value.as_ref()?.to_string())
     }
 
     /// The number of clients. They are numbered from 1.
@@ -181,8 +196,8 @@ impl HistoryFile {
     pub fn rulings(&self) -> Vec<u8> {
         let code = |one: &JudgedKey| match one.judged.judgement {
             Judgement::Linearizable(_) => 1,
-            Judgement::Illegal(_) => 2,
-            Judgement::Unknown { .. } => 3,
+            Judgement::Illegal(_) => ILLEGAL,
+            Judgement::Unknown { .. } => UNKNOWN,
         };
         self.keys.iter().map(code).collect()
     }
@@ -231,10 +246,11 @@ impl HistoryFile {
 impl HistoryFile {
     /// Judges every key of a history.
     pub(crate) fn judged(history: &History) -> Self {
-        Self::judged_as(history, Semantics::AnyStore(MissingKey::AsShown))
+        let semantics = Semantics::AnyStore(MissingKey::AsShown);
+        Self::of(history, judge_keys_as(&history.calls, STEPS, semantics), semantics)
     }
 
-    fn judged_as(history: &History, semantics: Semantics) -> Self {
+    fn of(history: &History, mut keys: Vec<JudgedKey>, semantics: Semantics) -> Self {
         // The picture needs the calls in the order of their times.
         let mut order: Vec<usize> = (0..history.calls.len()).collect();
         order.sort_by_key(|&at| history.calls[at].call);
@@ -247,7 +263,14 @@ impl HistoryFile {
         let mut clients: Vec<u64> = calls.iter().map(|call| call.process).collect();
         clients.sort_unstable();
         clients.dedup();
-        let keys = judge_keys_as(&calls, STEPS, semantics);
+        let mut places = vec![0; order.len()];
+        for (place, &at) in order.iter().enumerate() {
+            places[at] = place;
+        }
+        for key in &mut keys {
+            key.renumber(|at| places[at]);
+        }
+        keys.sort_by_key(|key| key.operations.iter().min().copied());
         let (mut key_of, mut points) = (vec![0; calls.len()], vec![None; calls.len()]);
         for (key, one) in (0..).zip(&keys) {
             for &at in &one.operations {
@@ -263,8 +286,12 @@ impl HistoryFile {
             }
         }
         let names = clients.iter().map(|process| format!("C{process}")).collect();
-        let initial = None;
-        Self { calls, lines, moments, clients, names, keys, key_of, points, semantics, initial }
+        let doubt = None;
+        Self { calls, lines, moments, clients, names, keys, key_of, points, semantics, doubt }
+    }
+
+    fn needed(&self) -> Option<&Needed> {
+        if let Some(Doubt::FirstValue(needed)) = &self.doubt { Some(needed) } else { None }
     }
 
     /// Takes the clients' names from the file: Porcupine's page has negative numbers, and bars have

@@ -14,13 +14,15 @@ import { removedBetween, styleRemoved } from '../slides/removed-entries.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { fill } from '../ui/fill.ts';
 import { loadAnswers } from '../engine/answers.ts';
-import { sayIn as askIn } from '../plain/answer-texts.ts';
+import { sayIn as askIn, futurePremises } from '../plain/answer-texts.ts';
 import { answerStyles, type Watch } from '../plain/answer-views.ts';
 import { LogQuestions } from './log-questions.ts';
 
 const sayIn = texts(english, chinese);
 
 type Question = 'election' | 'fates' | 'arise';
+
+const NO_PREMISES = { is_size_stated: true, omitted: [], empty_columns: [], first_values: [], unused: [] };
 
 /** The indexes that the core gives at once. */
 const PORTION = 64;
@@ -152,7 +154,16 @@ export class KvraftElection extends Sheet {
     return html`<p data-testid="answer"><b>${winners.length === 0 ? say('nobody') : say('answer', { servers: this.#names(winners) })}</b></p>
       <p class="muted">${say('rule')} ${this.screen.run.bugs.length === 0 ? nothing : say('bugs')}</p>
       <kvraft-logs plain></kvraft-logs>
-      <ul>${all.map((each) => this.#candidacy(each, all))}</ul>`;
+      <ul>${all.map((each) => this.#candidacy(each, all))}</ul>
+      <p class="muted" data-testid="premises">${this.#premises(all).join(' ')}</p>`;
+  }
+
+  /** Given logs add what their reader has assumed. */
+  #premises(all: readonly Candidacy[]): readonly string[] {
+    const given = typeof this.questions === 'object' ? this.questions.premises(this.screen.run) : undefined;
+    const down = all.filter(({ verdict }) => verdict === 'down').map(({ id }) => id);
+    const premises = { ...(given ?? { ...NO_PREMISES, servers: all.length }), down };
+    return futurePremises({ premises, names: all.map(({ id }) => `S${id}`) }, 'election', this.language);
   }
 
   #candidacy({ id, last, verdict, answers }: Candidacy, all: readonly Candidacy[]): TemplateResult {
@@ -167,7 +178,7 @@ export class KvraftElection extends Sheet {
     });
     return html`<li data-testid="candidate">
       <details><summary class=${verdict === 'wins' ? '' : 'muted'}><b>S${id}</b> ${say(verdict, { servers })}</summary>${reasons}</details>
-      <button aria-label=${say('play.label', { server: `S${id}` })} ?hidden=${verdict === 'no-voter'} @click=${() => this.#play(id)}>${say('play')}</button>
+      <button aria-label=${say('play.label', { server: `S${id}` })} ?hidden=${verdict === 'no-voter' || verdict === 'down'} @click=${() => this.#play(id)}>${say('play')}</button>
     </li>`;
   }
 

@@ -39,6 +39,11 @@ export class LogQuestions {
     return html`<p data-testid="impossible"><b>${sayIn(run)('impossible')}</b></p>`;
   }
 
+  /** What the reader of the run's given logs has assumed. */
+  premises(run: SimulatedRun): GivenLogsView['premises'] | undefined {
+    return run.story?.logs === undefined ? undefined : this.#arisingOf(run).logs.premises;
+  }
+
   #arisingOf({ origin }: SimulatedRun): Arising {
     const file = origin.kind === 'file' ? origin.json : '';
     if (this.#arising?.file !== file) {

@@ -571,8 +571,8 @@ export class Engine {
     return this.#session.missing_things();
   }
   /** The votes that a candidate would get in a new term. Those of the `absent` do not count for its win. */
-  ballot(candidate: number, absent: readonly number[] = []): BallotView | undefined {
-    return this.#session.ballot(candidate, new Uint32Array(absent));
+  ballot(candidate: number): BallotView | undefined {
+    return this.#session.ballot(candidate);
   }
   told(): readonly ToldView[] {
     return this.#session.told();

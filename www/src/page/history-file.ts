@@ -6,7 +6,7 @@ import { historyFile as en } from '../i18n/en/history-file.ts';
 import { texts } from '../i18n/texts.ts';
 import type { Language } from '../i18n/translate.ts';
 import { historyFile as zhCN } from '../i18n/zh-cn/history-file.ts';
-import { sayIn as answerIn, type AnswerText } from '../plain/answer-texts.ts';
+import { sayIn as answerIn, whyUnknown, type AnswerText } from '../plain/answer-texts.ts';
 import { cutEnd } from '../run/letters.ts';
 
 export const sayIn = texts(en, zhCN);
@@ -24,19 +24,16 @@ export interface CulpritText {
 
 export class JudgedHistory {
   readonly drawn: FileHistory;
-  /** As `kvraft-lab check`, it is `unknown` if only a first value that the file lacks explains the history. */
   readonly verdict: 'linearizable' | 'illegal' | 'unknown';
   readonly contradiction: Contradiction | undefined;
   readonly #record: HistoryFile;
 
   constructor(record: HistoryFile, name: string) {
-    const rulings = record.rulings();
-    const key = rulings.indexOf(RULING.illegal);
-    const isUnknown = rulings.includes(RULING.unknown) || record.initial() !== undefined;
+    const key = record.rulings().indexOf(RULING.illegal);
     this.#record = record;
     this.drawn = fileHistory(record, name);
     this.contradiction = key < 0 ? undefined : contradictionOf(key, record.culprits(key));
-    this.verdict = this.contradiction === undefined ? (isUnknown ? 'unknown' : 'linearizable') : 'illegal';
+    this.verdict = record.verdict();
   }
 
   free(): void {
@@ -45,20 +42,14 @@ export class JudgedHistory {
 
   text(language: Language): AnswerText {
     const [record, say, answer] = [this.#record, sayIn({ language }), answerIn({ language })];
-    const value = record.initial();
-    const why = {
-      linearizable: [],
-      illegal: [answer('history.culprits')],
-      unknown:
-        value === undefined
-          ? [answer('arise.limit')]
-          : [answer('history.needed', { value: quoted(value) }), say('file.drawn-with')],
-    };
+    const key = record.needs_initial();
+    const doubt = { has_reply: record.has_reply(), needs_first_value: key, needed_first_value: record.initial() };
+    const why = { linearizable: [], illegal: [answer('history.culprits')], unknown: [whyUnknown(doubt, language)] };
     return {
       verdict: answer(`history.${this.verdict}`),
       details: why[this.verdict],
       premises: [
-        ...(value === undefined ? [say('file.every-key')] : []),
+        ...(key === undefined ? [say('file.every-key')] : []),
         ...(record.missing_reads_empty() ? [say('file.missing-key')] : []),
         ...(record.has_course_model() ? [say('file.course')] : []),
       ],

@@ -102,7 +102,11 @@ export function electionText(answer: FatesView | undefined, language: Language):
   };
 }
 
-function futurePremises(answer: FatesView, question: 'election' | 'fates', language: Language): readonly string[] {
+export function futurePremises(
+  answer: Pick<FatesView, 'premises' | 'names'>,
+  question: 'election' | 'fates',
+  language: Language,
+): readonly string[] {
   const say = sayIn({ language });
   const { servers, is_size_stated: isStated, down, omitted } = answer.premises;
   return [
@@ -121,17 +125,27 @@ export function historyText(answer: HistoryAnswerView, language: Language): Answ
   };
 }
 
+/** Why a history has no verdict. */
+export function whyUnknown(
+  doubt: { has_reply: boolean; needs_first_value?: string | undefined; needed_first_value?: string | undefined },
+  language: Language,
+): string {
+  const [say, { needs_first_value: key, needed_first_value: value }] = [sayIn({ language }), doubt];
+  if (value !== undefined) return say('history.needed', { value: value || '""' });
+  if (key !== undefined) return say('history.needs', { key });
+  return say(doubt.has_reply ? 'arise.limit' : 'history.no-reply');
+}
+
 function historyDetails(answer: HistoryAnswerView, language: Language): string[] {
   const say = sayIn({ language });
-  const { verdict, clients, bars, order, culprits, needed_first_value: needed } = answer;
+  const { verdict, clients, bars, order, culprits } = answer;
   const names = bars.map(({ client, label }) => `${clients[client]} ${label}`);
   const legal = (bar: number, replies: readonly string[], isCut: boolean): readonly string[] => {
     const facts = { name: names[bar] ?? '', values: replies.join(say('or')) };
     if (replies.length === 0) return isCut ? [say('history.replies-unknown', facts)] : [];
     return [say(isCut ? 'history.could-more' : 'history.could', facts)];
   };
-  if (verdict === 'unknown')
-    return [needed === undefined ? say('arise.limit') : say('history.needed', { value: needed })];
+  if (verdict === 'unknown') return [whyUnknown(answer, language)];
   if (verdict === 'linearizable') {
     const calls = order.map((bar) => bars[bar]?.label).join(say('list'));
     const asked = bars.flatMap(({ replies, are_replies_cut: isCut }, bar) => legal(bar, replies, isCut));
@@ -141,7 +155,7 @@ function historyDetails(answer: HistoryAnswerView, language: Language): string[]
   return [say('history.culprits'), ...reads];
 }
 
-function historyPremises({ premises, needed_first_value: needed }: HistoryAnswerView, language: Language): string[] {
+function historyPremises({ premises, needs_first_value: needed }: HistoryAnswerView, language: Language): string[] {
   const say = sayIn({ language });
   const firstValues = (kind: 'stated' | 'assumed'): readonly string[] => {
     const values = premises.first_values
@@ -160,6 +174,6 @@ function historyPremises({ premises, needed_first_value: needed }: HistoryAnswer
   ];
 }
 
-function serverNames(servers: readonly number[], { names }: FatesView, language: Language): string {
+function serverNames(servers: readonly number[], { names }: Pick<FatesView, 'names'>, language: Language): string {
   return servers.map((server) => names[server - 1]).join(sayIn({ language })('list'));
 }

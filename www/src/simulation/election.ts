@@ -1,4 +1,4 @@
-/** Who can be elected at this moment, and playing one such election. The core decides each vote. No DOM. */
+/** Who can be elected at this moment, and playing one such election. The core decides both. No DOM. */
 import type { EngineReader, TimeCursor } from '../engine/engine.ts';
 import type { ClusterView, MessageKind, ServerNode } from '../engine/frame.ts';
 import { runLines } from '../player/console.ts';
@@ -9,8 +9,7 @@ import type { SimulatedRun } from './simulated-run.ts';
 export interface Candidacy {
   readonly id: number;
   readonly last: { readonly term: number; readonly index: number };
-  /** `cut-off`: it would win if it could reach all servers. */
-  readonly verdict: 'wins' | 'cut-off' | 'loses' | 'no-voter';
+  readonly verdict: NonNullable<ReturnType<EngineReader['ballot']>>['verdict'];
   readonly answers: readonly { readonly voter: number; readonly grants: boolean; readonly isAbsent: boolean }[];
 }
 
@@ -39,22 +38,17 @@ const CHANGES_LOG = new Set<MessageKind>(['append-entries', 'install-snapshot', 
 
 const isWriting = ({ status, pendingWrites }: ServerNode): boolean => status === 'up' && 0 < pendingWrites;
 
+/** The servers that take part in a played election. */
 const reachedBy = (candidate: number, view: ClusterView): ServerNode[] =>
   view.servers.filter(({ id, status }) => id === candidate || (status === 'up' && !isCut(view, candidate, id)));
 
 export function candidacies(engine: EngineReader): readonly Candidacy[] {
-  const view = engine.view();
-  return view.servers.map(({ id, lastIndex }) => {
-    const { last_term: term = 0, asked = [], votes = [], wins = false } = engine.ballot(id) ?? {};
-    const reached = reachedBy(id, view).map((each) => each.id);
-    const absent = asked.filter((voter) => !reached.includes(voter));
-    const otherwise = wins ? 'cut-off' : asked.length === 0 ? 'no-voter' : 'loses';
-    return {
-      id,
-      last: { term, index: lastIndex },
-      verdict: engine.ballot(id, absent)?.wins ? 'wins' : otherwise,
-      answers: asked.map((voter) => ({ voter, grants: votes.includes(voter), isAbsent: absent.includes(voter) })),
-    };
+  return engine.view().servers.flatMap(({ id, lastIndex }) => {
+    const ballot = engine.ballot(id);
+    if (ballot === undefined) return [];
+    const { last_term: term, asked, votes, absent, verdict } = ballot;
+    const answers = asked.map((voter) => ({ voter, grants: votes.includes(voter), isAbsent: absent.includes(voter) }));
+    return [{ id, last: { term, index: lastIndex }, verdict, answers }];
   });
 }
 
@@ -130,7 +124,6 @@ function dropUntil(run: SimulatedRun, engine: TimeCursor, isDone: (view: Cluster
 function preparations(candidate: number, view: ClusterView, isGuarded: boolean): string[] {
   return reachedBy(candidate, view).flatMap(({ id, status, role }) => {
     const options = isGuarded ? GUARDS.map((name) => `option ${id} ${name} off`) : [];
-    if (status === 'crashed') return [...options, `restart ${id}`];
     if (isGuarded || (id === candidate && role === 'leader')) return [...options, `crash ${id}`, `restart ${id}`];
     return status === 'paused' ? [`resume ${id}`] : [];
   });

@@ -48,6 +48,16 @@ impl From<ReadError> for Failure {
     }
 }
 
+/// Whether a file begins as a history. A pipe does not count, because it can be read only once.
+pub fn is_history(file: &Path) -> bool {
+    let mut piece = Vec::new();
+    let mut read = || input::open(file)?.take(PIECE).read_to_end(&mut piece);
+    file.is_file() && read().is_ok() && {
+        let beginning = Decoder::lenient().decode(&piece).unwrap_or_default();
+        matches!(document::recognize(&beginning), Ok(Document::History))
+    }
+}
+
 /// Reads a file in pieces, because it may be long. `of_runs` gets it if it is a trace or a log.
 pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failure> {
     let mut input = input::open(file)?;

@@ -3,62 +3,76 @@
 use kvraft_engine::kv::{Answer, Text};
 use kvraft_sim::check::linearizability::{
     ANSWERS_MAX, Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point,
-    Semantics, Verdict, check_calls, judge_calls_as,
+    Semantics, Verdict, check_calls,
 };
-use kvraft_sim::history::{History, Parsed, answer_value};
+use kvraft_sim::history::{Doubt, History, Needed, Parsed, answer_value};
 use serde_json::{Map, Value, json};
+
+const NO_REPLY: &str = "no call has a reply";
 
 const COURSE: &str = "  checked with the course's model: a Put that is answered ErrMaybe has taken effect \
     by its return if its version fitted";
-
-/// Judges a history, looking at no more than `budget` operations.
-pub fn judge(parsed: &Parsed, budget: u64, missing: MissingKey) -> Judged {
-    judge_calls_as(&parsed.history.calls, budget, parsed.semantics(missing))
-}
 
 /// The number of operations in the file, which does not have the first values of registers.
 fn count(history: &History) -> usize {
     history.lines.iter().filter(|&&line| line > 0).count()
 }
 
-/// A history that is linearizable only if its registers begin with `value`. The file cannot show
-/// whether they did, or whether the store has invented the value.
-pub struct NeedsInitial<'a> {
-    pub parsed: &'a Parsed,
-    /// A key that is not linearizable from nil.
-    pub key: &'a str,
-    pub value: Text,
+/// The place of a call: its line, with its file if the history is joined.
+fn place(parsed: &Parsed, operation: usize) -> String {
+    let file = parsed.file_of(operation).map(|name| format!(" of {name}"));
+    format!("line {}{}", parsed.history.lines[operation], file.unwrap_or_default())
 }
 
-impl NeedsInitial<'_> {
-    pub fn in_words(&self) -> Vec<String> {
-        let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
-        let value = &*self.value;
-        let is_word = value.starts_with(char::is_alphanumeric) && value.chars().all(is_plain);
-        let (value, argument) = if is_word && value != "nil" || value.parse::<i64>().is_ok() {
-            (value.to_owned(), value.to_owned())
-        } else {
-            let quoted = Value::from(value).to_string();
-            (quoted.clone(), format!("'{}'", quoted.replace('\'', "\\u0027")))
-        };
-        vec![
-            format!("unknown: linearizable only if every register begins as {value}, not as nil"),
-            format!(
-                "  If your test begins so, add `--initial {argument}`; else add `--initial nil`."
-            ),
-        ]
-    }
+/// Why a history has no verdict, and what to do.
+pub fn doubt_in_words(parsed: &Parsed, doubt: &Doubt) -> Vec<String> {
+    let Doubt::FirstValue(Needed { key, value, fits_all_keys }) = doubt else {
+        return vec![format!("unknown: {NO_REPLY}, so the history shows nothing about the store")];
+    };
+    let Some((value, argument)) = value.as_deref().filter(|_| *fits_all_keys).map(spelled) else {
+        let how = value
+            .as_deref()
+            .map_or("with a value".to_owned(), |it| format!("as {}", spelled(it).0));
+        return vec![
+            format!("unknown: linearizable only if key {key:?} begins {how}, not empty"),
+            "  If your store begins empty, add `--initial nil`; else begin the history with the \
+             writes of its keys."
+                .to_owned(),
+        ];
+    };
+    let (keys, empty) =
+        if parsed.has_registers() { ("register", "as nil") } else { ("key", "empty") };
+    vec![
+        format!("unknown: linearizable only if every {keys} begins as {value}, not {empty}"),
+        format!("  If your test begins so, add `--initial {argument}`; else add `--initial nil`."),
+    ]
+}
 
-    pub fn in_json(&self, name: &str) -> Value {
-        json!({
-            "file": name,
-            "operations": count(&self.parsed.history),
-            "verdict": "unknown",
-            "key": self.key,
-            "reason": "the verdict depends on the first value; give it with `--initial`",
-            "linearizableWithInitial": *self.value,
-        })
+/// A value as it is shown, and as it is typed into a shell.
+fn spelled(value: &str) -> (String, String) {
+    let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
+    let is_word = value.starts_with(char::is_alphanumeric) && value.chars().all(is_plain);
+    if is_word && value != "nil" || value.parse::<i64>().is_ok() {
+        return (value.to_owned(), value.to_owned());
     }
+    let quoted = Value::from(value).to_string();
+    let argument = format!("'{}'", quoted.replace('\'', "\\u0027"));
+    (quoted, argument)
+}
+
+pub fn doubt_in_json(name: &str, parsed: &Parsed, doubt: &Doubt) -> Value {
+    let operations = count(&parsed.history);
+    let mut object =
+        json!({ "file": name, "operations": operations, "verdict": "unknown", "reason": NO_REPLY });
+    if let Doubt::FirstValue(Needed { key, value, fits_all_keys }) = doubt {
+        object["key"] = (**key).into();
+        object["reason"] =
+            "the verdict depends on the first value; give it with `--initial`".into();
+        if let Some(value) = value.as_deref().filter(|_| *fits_all_keys) {
+            object["linearizableWithInitial"] = value.into();
+        }
+    }
+    object
 }
 
 /// Names `--initial` if a contradiction relies on a register that began as nil. Another first value
@@ -66,7 +80,7 @@ impl NeedsInitial<'_> {
 pub fn hint_at_initial(parsed: &Parsed, found: &Counterexample) -> Option<String> {
     let relies = found.culprits.iter().any(|one| one.could_have_seen.contains(&Answer::NoKey));
     let hint = "  Registers begin as nil here. If yours begin with a value, add `--initial VALUE`.";
-    (parsed.has_registers() && parsed.bars().is_empty() && relies).then(|| hint.to_owned())
+    (parsed.has_registers() && relies).then(|| hint.to_owned())
 }
 
 fn is_of_course(parsed: &Parsed) -> bool {
@@ -109,7 +123,7 @@ fn verdict(parsed: &Parsed, judged: &Judged) -> Vec<String> {
         }
         Judgement::Illegal(example) => {
             let Counterexample { key, stuck, prefix, culprits, is_minimal } = &**example;
-            let (count, line) = (prefix.len(), history.lines[*stuck]);
+            let (count, line) = (prefix.len(), place(parsed, *stuck));
             let set = if *is_minimal {
                 "these contradict each other, whatever the others do"
             } else {
@@ -118,8 +132,7 @@ fn verdict(parsed: &Parsed, judged: &Judged) -> Vec<String> {
             let mut lines = vec![
                 format!("NOT linearizable: the operations on key {key:?}{supposed}"),
                 format!(
-                    "  {count} of them can be ordered, up to the return of the one called on line \
-                     {line}"
+                    "  {count} of them can be ordered, up to the return of the one called on {line}"
                 ),
                 format!("  {set}:"),
             ];
@@ -206,7 +219,8 @@ fn culprit(parsed: &Parsed, Culprit { operation, could_have_seen }: &Culprit) ->
     };
     let line = history.lines[*operation];
     if parsed.bars().is_empty() {
-        format!("    line {line}: process {process}, {call} to {end}: {command} → {saw}{others}")
+        let line = place(parsed, *operation);
+        format!("    {line}: process {process}, {call} to {end}: {command} → {saw}{others}")
     } else if line == 0 {
         format!("    {}", as_typed(parsed, *operation))
     } else {
@@ -237,7 +251,7 @@ pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged) -> Value {
     match &judged.judgement {
         Judgement::Linearizable(points) => {
             put("verdict", "linearizable".into());
-            put("points", all(points, |point| point_in_json(history, point)));
+            put("points", all(points, |point| point_in_json(parsed, point)));
         }
         Judgement::Unknown { key, steps } => {
             put("verdict", "unknown".into());
@@ -249,7 +263,7 @@ pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged) -> Value {
             put("key", (*example.key).into());
             put("stuckAtLine", history.lines[example.stuck].into());
             put("minimal", example.is_minimal.into());
-            put("prefix", all(&example.prefix, |point| point_in_json(history, point)));
+            put("prefix", all(&example.prefix, |point| point_in_json(parsed, point)));
             put("culprits", all(&example.culprits, |one| culprit_in_json(parsed, one)));
         }
     }
@@ -260,8 +274,17 @@ fn all<T>(items: &[T], value: impl Fn(&T) -> Value) -> Value {
     Value::Array(items.iter().map(value).collect())
 }
 
-fn point_in_json(history: &History, point: &Point) -> Value {
-    json!({ "line": history.lines[point.operation], "at": point.at })
+/// Adds the line of a call to an object, and its file if the history is joined.
+fn with_place(mut object: Value, parsed: &Parsed, operation: usize) -> Value {
+    object["line"] = parsed.history.lines[operation].into();
+    if let Some(file) = parsed.file_of(operation) {
+        object["file"] = file.into();
+    }
+    object
+}
+
+fn point_in_json(parsed: &Parsed, point: &Point) -> Value {
+    with_place(json!({ "at": point.at }), parsed, point.operation)
 }
 
 fn culprit_in_json(parsed: &Parsed, Culprit { operation, could_have_seen }: &Culprit) -> Value {
@@ -272,13 +295,13 @@ fn culprit_in_json(parsed: &Parsed, Culprit { operation, could_have_seen }: &Cul
         Outcome::Refused => "refused".into(),
         Outcome::Unknown => Value::Null,
     };
-    json!({
-        "line": history.lines[*operation],
+    let object = json!({
         "client": parsed.client(whole),
         "call": call,
         "return": returned,
         "operation": command.to_string(),
         "saw": saw,
         "couldHaveSeen": all(could_have_seen, answer_value),
-    })
+    });
+    with_place(object, parsed, *operation)
 }

@@ -128,7 +128,7 @@ fn object(text: &str) -> Result<Document, Unknown> {
 /// before it.
 fn has_operations(text: &str) -> bool {
     let is_call = |line: &str| {
-        line.starts_with("{:")
+        line.trim_start_matches(['[', '(', '#', '_', ' ']).starts_with("{:")
             || line.starts_with("{\"") && line.contains("\"client\"") && line.contains("\"op\"")
             || line.contains(":invoke")
                 && history::Format::of(line) == Some(history::Format::Jepsen)

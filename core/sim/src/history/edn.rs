@@ -62,7 +62,7 @@ pub(super) fn value(text: &str) -> Result<(Datum, &str), Wrong> {
     read(text, DEPTH_MAX)
 }
 
-/// The rest of the text after white space, commas, comments and metadata.
+/// The rest of the text after white space, commas and comments.
 pub(super) fn skip_blank(text: &str) -> &str {
     let mut text = text;
     loop {
@@ -74,9 +74,22 @@ pub(super) fn skip_blank(text: &str) -> &str {
     }
 }
 
+/// The same, and after each value that `#_` discards.
+fn skip_ignored(text: &str, depth: usize) -> Result<&str, Wrong> {
+    let mut text = skip_blank(text);
+    while let Some(discarded) = text.strip_prefix("#_") {
+        text = skip_blank(read(discarded, deeper(depth)?)?.1);
+    }
+    Ok(text)
+}
+
+fn deeper(depth: usize) -> Result<usize, Wrong> {
+    depth.checked_sub(1).ok_or_else(|| Wrong::expected("a value less deep"))
+}
+
 fn read(text: &str, depth: usize) -> Result<(Datum, &str), Wrong> {
-    let text = skip_blank(text);
-    let deeper = || depth.checked_sub(1).ok_or_else(|| Wrong::expected("a value less deep"));
+    let text = skip_ignored(text, depth)?;
+    let deeper = || deeper(depth);
     let mut chars = text.chars();
     match chars.next() {
         Some('"') => quoted(chars.as_str()),
@@ -85,15 +98,52 @@ fn read(text: &str, depth: usize) -> Result<(Datum, &str), Wrong> {
         Some('{') => map(chars.as_str(), deeper()?),
         Some('#') => match chars.clone().next() {
             Some('{') => list(&chars.as_str()[1..], '}', deeper()?),
+            Some('"') => pattern(&chars.as_str()[1..]),
+            // `##Inf`, `##-Inf` and `##NaN`.
+            Some('#') => word(text),
             // Only the value counts; its tag is ignored.
             _ => read(chars.as_str().trim_start_matches(is_of_word), deeper()?),
         },
+        Some('\\') => character(chars.as_str()),
         _ => word(text),
     }
 }
 
+/// Parses a character after its backslash: `a`, `(`, `newline` or `u00e9`.
+fn character(text: &str) -> Result<(Datum, &str), Wrong> {
+    let wrong = || Wrong::expected("a character such as `\\a`, `\\newline` or `\\u00e9`");
+    let first = text.chars().next().ok_or_else(wrong)?;
+    let more = text.find(|c: char| !c.is_ascii_alphanumeric()).unwrap_or(text.len());
+    let (name, rest) = text.split_at(more.max(first.len_utf8()));
+    let code = |radix| u32::from_str_radix(&name[1..], radix).ok().and_then(char::from_u32);
+    let found = match name {
+        _ if name.len() == first.len_utf8() => Some(first),
+        "newline" => Some('\n'),
+        "return" => Some('\r'),
+        "space" => Some(' '),
+        "tab" => Some('\t'),
+        "backspace" => Some('\u{8}'),
+        "formfeed" => Some('\u{c}'),
+        _ if first == 'u' && name.len() == 5 => code(16),
+        _ => None,
+    };
+    Ok((Datum::Text(found.ok_or_else(wrong)?.into()), rest))
+}
+
+/// Parses a regular expression after its opening quote. Its backslashes belong to it.
+fn pattern(text: &str) -> Result<(Datum, &str), Wrong> {
+    let mut is_escaped = false;
+    let end = text.find(|c: char| {
+        let is_end = c == '"' && !is_escaped;
+        is_escaped = c == '\\' && !is_escaped;
+        is_end
+    });
+    let end = end.ok_or_else(|| Wrong::expected("a closing quote"))?;
+    Ok((Datum::Text(text[..end].to_owned()), &text[end + 1..]))
+}
+
 fn is_of_word(c: char) -> bool {
-    !c.is_whitespace() && !",\"()[]{};".contains(c)
+    !c.is_whitespace() && !",\"()[]{};\\".contains(c)
 }
 
 fn word(text: &str) -> Result<(Datum, &str), Wrong> {
@@ -114,7 +164,7 @@ fn word(text: &str) -> Result<(Datum, &str), Wrong> {
 }
 
 fn list(text: &str, end: char, depth: usize) -> Result<(Datum, &str), Wrong> {
-    let (mut items, mut rest) = (Vec::new(), skip_blank(text));
+    let (mut items, mut rest) = (Vec::new(), skip_ignored(text, depth)?);
     loop {
         if let Some(rest) = rest.strip_prefix(end) {
             return Ok((Datum::List(items), rest));
@@ -124,13 +174,13 @@ fn list(text: &str, end: char, depth: usize) -> Result<(Datum, &str), Wrong> {
         }
         let (item, behind) = read(rest, depth)?;
         items.push(item);
-        rest = skip_blank(behind);
+        rest = skip_ignored(behind, depth)?;
     }
 }
 
 /// Parses a map after its opening brace.
 fn map(text: &str, depth: usize) -> Result<(Datum, &str), Wrong> {
-    let (mut members, mut rest) = (Vec::new(), skip_blank(text));
+    let (mut members, mut rest) = (Vec::new(), skip_ignored(text, depth)?);
     loop {
         if let Some(rest) = rest.strip_prefix('}') {
             return Ok((Datum::Map(members), rest));
@@ -141,7 +191,7 @@ fn map(text: &str, depth: usize) -> Result<(Datum, &str), Wrong> {
         let (key, behind) = read(rest, depth)?;
         let (value, behind) = read(behind, depth)?;
         members.push((key, value));
-        rest = skip_blank(behind);
+        rest = skip_ignored(behind, depth)?;
     }
 }
 

@@ -13,7 +13,7 @@ pub struct History {
     /// The operations, in the order of the file.
     pub calls: Vec<Call>,
     /// For each operation, the line of its call, counted from 1. It is 0 for the write with which a
-    /// register of Jepsen begins if it has a first value, or if nil is written to it.
+    /// key begins if it has a first value, or if Jepsen's nil is written to it.
     pub lines: Vec<u64>,
 }
 
@@ -41,14 +41,23 @@ pub struct Bar {
 /// A history, with what its file says about the way to judge it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is a separate fact about the file")]
 pub struct Parsed {
     /// The history.
     pub history: History,
     /// Whether the file is a page of the course's tester since 2025.
-    is_of_course: bool,
+    pub(super) is_of_course: bool,
     /// Whether the file is Porcupine's page, where the numbers of clients have a sign.
-    is_page: bool,
+    pub(super) is_page: bool,
     pub(super) has_registers: bool,
+    /// Whether its times are those of a clock, and not lines or columns.
+    pub(super) has_clock: bool,
+    /// Whether the caller has given the first value of all keys.
+    pub(super) is_first_value_given: bool,
+    /// If it is joined from several files: the position of each one's first call, and its name.
+    pub(super) files: Vec<(usize, String)>,
+    /// Whether two of those files use one number for a client.
+    pub(super) shares_clients: bool,
     pub(super) bars: Vec<Bar>,
     /// Empty unless the history was typed as bars.
     pub(super) premises: Premises,
@@ -59,7 +68,7 @@ impl Parsed {
     pub fn semantics(&self, missing: MissingKey) -> Semantics {
         if self.is_of_course {
             Semantics::Course
-        } else if self.is_page {
+        } else if self.is_page || self.shares_clients {
             // Porcupine treats calls that share an instant as concurrent, even those of one client.
             Semantics::AnyStore(missing)
         } else {
@@ -333,6 +342,10 @@ impl Events {
             bars: Vec::new(),
             premises: Premises::default(),
             has_registers: self.has_registers,
+            has_clock: false,
+            is_first_value_given: false,
+            files: Vec::new(),
+            shares_clients: false,
             is_of_course: self.page == Some(Page::Versioned),
             is_page: self.page.is_some(),
         }

@@ -65,6 +65,8 @@
 
 mod bars;
 
+mod decision;
+
 mod edn;
 
 mod error;
@@ -74,6 +76,8 @@ mod events;
 mod initial;
 
 mod jepsen;
+
+mod join;
 
 mod pieces;
 
@@ -91,10 +95,14 @@ pub use json::{answer_value, to_line};
 #[cfg(feature = "json")]
 pub(crate) use page::has_data as is_page;
 
+#[doc(hidden)]
+pub use decision::{Decision, Doubt, Needed};
 pub use error::{LineError, Wrong};
 #[doc(hidden)]
 pub use events::Bar;
 pub use events::{History, Parsed};
+#[doc(hidden)]
+pub use join::partial_histories;
 
 use bars::Bars;
 use events::Events;
@@ -284,8 +292,10 @@ impl Reader {
             self.stranger = self.stranger.filter(|_| self.fences > 1);
             return true;
         }
+        // In a map, `##Inf` is a value.
+        let is_heading = text.starts_with("##") && !self.pieces.is_in_map();
         let is_comment =
-            text == "#" || ["//", "# ", "##", ";"].iter().any(|to| text.starts_with(to));
+            text == "#" || is_heading || ["//", "# ", ";"].iter().any(|to| text.starts_with(to));
         let is_prose = self.fences > 0
             && self.fences.is_multiple_of(2)
             && !text.starts_with(['[', '(', '#'])
@@ -435,6 +445,7 @@ impl Reader {
 
     fn into_parsed(self) -> Parsed {
         let mut parsed = self.events.finish();
+        parsed.has_clock = !parsed.has_registers && !self.bars.has_rows();
         if self.bars.has_rows() {
             self.bars.finish(&mut parsed);
         }
@@ -549,6 +560,9 @@ pub fn parse(text: &str) -> Result<History, LineError> {
 
 #[cfg(all(test, feature = "json"))]
 mod page_tests;
+
+#[cfg(all(test, feature = "json"))]
+mod verdict_tests;
 
 #[cfg(test)]
 mod tests;

@@ -14,6 +14,8 @@ pub(super) struct Pieces {
     is_in_text: bool,
     /// Whether the next character is escaped.
     is_escaped: bool,
+    /// The number of values outside any map that `#_` has yet to discard.
+    discards: usize,
 }
 
 impl Pieces {
@@ -25,8 +27,9 @@ impl Pieces {
         line: u64,
         mut each: impl FnMut(&str, u64) -> Result<(), Wrong>,
     ) -> Result<(), (u64, Wrong)> {
-        let (mut start, mut is_tag) = (0, false);
+        let (mut start, mut is_tag, mut is_word) = (0, false, false);
         for (at, byte) in text.bytes().enumerate() {
+            is_word &= !byte.is_ascii_whitespace() && !b",\"()[]{};".contains(&byte);
             if self.is_escaped {
                 self.is_escaped = false;
                 continue;
@@ -45,10 +48,16 @@ impl Pieces {
                     }
                     return Ok(());
                 }
-                b'{' if self.depth == 0 => (start, self.since, self.depth) = (at, line, 1),
+                b'{' | b'[' | b'(' if self.depth == 0 && (byte == b'{' || self.discards > 0) => {
+                    (start, self.since, self.depth, is_tag) = (at, line, 1, false);
+                }
                 b'"' if self.depth > 0 => self.is_in_text = true,
                 b'{' | b'[' | b'(' if self.depth > 0 => self.depth += 1,
                 b'}' | b']' | b')' if self.depth > 1 => self.depth -= 1,
+                b'}' | b']' | b')' if self.depth == 1 && self.discards > 0 => {
+                    self.pending.clear();
+                    (self.depth, self.discards) = (0, self.discards - 1);
+                }
                 b'}' if self.depth == 1 => {
                     self.depth = 0;
                     let piece = &text[start..=at];
@@ -63,12 +72,22 @@ impl Pieces {
                 b']' | b')' if self.depth == 1 => {
                     return Err((line, Wrong::expected("`}`")));
                 }
-                _ if self.depth > 0 => {}
+                _ if self.depth > 0 || is_word => {}
                 b'#' => is_tag = true,
+                b'_' if text[..at].ends_with('#') => {
+                    (self.discards, is_tag) = (self.discards + 1, false);
+                }
+                b']' | b')' if self.discards > 0 => {
+                    return Err((line, Wrong::expected("a value behind `#_`")));
+                }
                 b'[' | b'(' | b']' | b')' | b',' => {}
                 _ if byte.is_ascii_whitespace() => is_tag = false,
                 // The sign belongs to the name of a tag, as in `#jepsen.history.Op{…}`.
                 _ if is_tag => {}
+                _ if self.discards > 0 => {
+                    self.discards -= 1;
+                    (self.is_in_text, is_word) = (byte == b'"', byte != b'"');
+                }
                 _ => return Err((line, Wrong::expected("an operation that begins with `{`"))),
             }
         }
@@ -76,6 +95,11 @@ impl Pieces {
             self.keep(&text[start..]);
         }
         Ok(())
+    }
+
+    /// Whether the next line begins within a map.
+    pub(super) fn is_in_map(&self) -> bool {
+        self.depth > 0
     }
 
     /// Whether the next line begins within a string.

@@ -331,8 +331,11 @@ fn the_first_value_that_explains_a_history_is_found() {
         reader.bytes(text.as_bytes()).expect("it is a history");
         let parsed = reader.parsed().expect("it is whole");
         assert_ne!(check_calls(&parsed.history.calls, 10_000), Verdict::Linearizable, "{text}");
-        let found = parsed.with_other_beginning(key, 10_000);
-        assert_eq!(found.as_ref().map(|(value, _)| &**value), first, "{text}");
+        let doubt = parsed.decide(10_000, MissingKey::AsShown).doubt;
+        let needed = if let Some(Doubt::FirstValue(it)) = doubt { Some(it) } else { None };
+        assert!(needed.iter().all(|it| &*it.key == key), "{text}");
+        let found = needed.filter(|it| it.fits_all_keys).and_then(|it| it.value);
+        assert_eq!(found.as_deref(), first, "{text}");
     }
 }
 

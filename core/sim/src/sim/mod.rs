@@ -48,6 +48,8 @@ mod world;
 
 mod trial;
 
+mod ballot;
+
 mod calls;
 
 mod mail;
@@ -75,6 +77,8 @@ pub use action::{Action, DiskFault, KeyChoice, MessageAction, Outcome, RawReques
 pub use action_error::ActionError;
 pub(crate) use action_text::Percent;
 pub use action_text::quoted;
+#[doc(hidden)]
+pub use ballot::{Ballot, Chance};
 pub use client::{Client, Keys, Operation, Workload};
 #[doc(hidden)]
 pub use decisions::Decision;

@@ -30,6 +30,8 @@ export const answers = {
   'history.could': 'For {name}, a legal reply would be {values}.',
   'history.could-more': 'For {name}, a legal reply would be {values}, and there may be more.',
   'history.replies-unknown': 'The legal replies for {name} are unknown: the search stopped at its limit.',
+  'history.needs': 'Only a first value of {key} explains its calls. The text does not say how the keys begin.',
+  'history.no-reply': 'No call has a reply, so the history shows nothing about the store.',
   'history.needed': 'It is linearizable if every key begins as {value}. The text does not say how the keys begin.',
   or: ' or ',
 

@@ -7,6 +7,7 @@ export const election = {
   loses: 'cannot win: only {servers} would vote for it',
   'cut-off': 'cannot win now: {servers} would vote for it, but it cannot reach enough of them',
   'no-voter': 'is not a voter, and starts no election',
+  down: 'is down, and starts no election',
   grants: '{voter} votes for it:',
   refuses: '{voter} refuses:',
   term: '{voter} has the last term {theirs}, and {candidate} has {own}.',

@@ -6,7 +6,6 @@ export const historyFile = {
   'file.every-key': 'It is assumed that every key begins empty.',
   'file.missing-key': 'A missing key reads as "".',
   'file.course': 'The course’s model is used: a Put with ErrMaybe acts before it returns if its version fits.',
-  'file.drawn-with': 'The diagram assumes that value.',
   'file.minimal':
     '{count, plural, one {No order explains this call on {key}} other {These {count} calls on {key} contradict each other}}, whatever the others do',
   'file.among': 'Among these {count} calls on {key} is a contradiction; the search stopped before it found the fewest',

@@ -32,6 +32,8 @@ export const answers: Texts<keyof typeof english> = {
   'history.could': '对于 {name}，合法的回复是 {values}。',
   'history.could-more': '对于 {name}，合法的回复是 {values}，可能还有其他回复。',
   'history.replies-unknown': '搜索达到了上限，无法确定 {name} 的合法回复。',
+  'history.needs': '只有 {key} 带有初值，才能解释对它的调用。文本没有说明键的初值。',
+  'history.no-reply': '没有任何调用得到回复，所以这段历史说明不了存储的任何情况。',
   'history.needed': '如果每个键的初值都是 {value}，它就是线性一致的。文本没有说明键的初值。',
   or: ' 或 ',
 

@@ -9,6 +9,7 @@ export const election: Texts<keyof typeof english> = {
   loses: '不能当选：只有 {servers} 会投票给它',
   'cut-off': '现在不能当选：{servers} 会投票给它，但它联系得上的不够多',
   'no-voter': '不是投票者，不会发起选举',
+  down: '已宕机，不会发起选举',
   grants: '{voter} 投票给它：',
   refuses: '{voter} 拒绝：',
   term: '{voter} 最后的任期是 {theirs}，{candidate} 是 {own}。',

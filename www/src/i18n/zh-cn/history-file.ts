@@ -6,7 +6,6 @@ export const historyFile: Record<keyof typeof english, string> = {
   'file.every-key': '这里假定每个键起初为空。',
   'file.missing-key': '不存在的键读作 ""。',
   'file.course': '这里按课程的模型判断：回复为 ErrMaybe 的 Put 若版本相符，则在返回之前生效。',
-  'file.drawn-with': '图中假定了这个初值。',
   'file.minimal': '无论其他调用如何，对 {key} 的这 {count} 次调用都无法排序',
   'file.among': '对 {key} 的这 {count} 次调用中存在矛盾；搜索在找到最少的一组之前就停止了',
   'file.call': '{client}，第 {line} 行：{command} → {result}',

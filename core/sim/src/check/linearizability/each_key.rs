@@ -17,6 +17,26 @@ pub struct JudgedKey {
     pub judged: Judged,
 }
 
+impl JudgedKey {
+    /// Gives its operations other positions.
+    #[doc(hidden)]
+    pub fn renumber(&mut self, place: impl Fn(usize) -> usize) {
+        self.operations.iter_mut().for_each(|at| *at = place(*at));
+        let move_point = |point: &mut Point| point.operation = place(point.operation);
+        match &mut self.judged.judgement {
+            Judgement::Linearizable(points) => points.iter_mut().for_each(move_point),
+            Judgement::Illegal(found) => {
+                found.prefix.iter_mut().for_each(move_point);
+                found.stuck = place(found.stuck);
+                for culprit in &mut found.culprits {
+                    culprit.operation = place(culprit.operation);
+                }
+            }
+            Judgement::Unknown { .. } => {}
+        }
+    }
+}
+
 /// Judges each key like [`judge_calls_with`](super::judge_calls_with) judges a history, with `steps` for each. The keys are
 /// in the order in which they first occur.
 pub fn judge_keys(history: &[Call], steps: u64, missing: MissingKey) -> Vec<JudgedKey> {
@@ -43,20 +63,10 @@ pub fn judge_keys_as(history: &[Call], steps: u64, mut semantics: Semantics) -> 
     }
     let judge = |(key, operations): (&str, Vec<usize>)| {
         let calls: Vec<Call> = operations.iter().map(|&at| history[at].clone()).collect();
-        let mut judged = judge_calls_as(&calls, steps, semantics);
-        let in_history = |point: &mut Point| point.operation = operations[point.operation];
-        match &mut judged.judgement {
-            Judgement::Linearizable(points) => points.iter_mut().for_each(in_history),
-            Judgement::Illegal(found) => {
-                found.prefix.iter_mut().for_each(in_history);
-                found.stuck = operations[found.stuck];
-                for culprit in &mut found.culprits {
-                    culprit.operation = operations[culprit.operation];
-                }
-            }
-            Judgement::Unknown { .. } => {}
-        }
-        JudgedKey { key: key.into(), operations, judged }
+        let judged = judge_calls_as(&calls, steps, semantics);
+        let mut one = JudgedKey { key: key.into(), operations: (0..calls.len()).collect(), judged };
+        one.renumber(|at| operations[at]);
+        one
     };
     keys.into_iter().map(judge).collect()
 }

@@ -10,6 +10,7 @@
 //!   differently, the text is refused.
 //! - Bars of two rows that touch in one column are concurrent, so no history is illegal only because
 //!   of that column. Bars of one row are always in order.
+//! - A textbook's row has no bars: `P1: W(x)a  R(x)b`. Each call then lasts as long as its label.
 //! - A bar without its right stroke never returned. A read without a value, `Rx?`, constrains nothing.
 //! - A key begins empty. It begins as 0 if a client has seen 0, and an empty key cannot explain that.
 //!   A line such as `initially x = 5` above the rows gives other first values.
@@ -23,7 +24,7 @@ use super::error::{LineError, Wrong};
 use super::events::{Bar, History, Parsed};
 use crate::check::linearizability::{Call, Outcome, Verdict, check_calls};
 use crate::premises::{DividedLabel, FirstValue, Premises, UNUSED_MAX};
-use crate::sniff::has_bar;
+use crate::sniff::{has_drawn_bar, has_plain_row};
 use kvraft_engine::kv::{Answer, Command, Text};
 use row::Row;
 
@@ -74,7 +75,9 @@ impl Bars {
 
     /// Reads a line with its indentation, and returns whether it is a row.
     pub(super) fn line(&mut self, text: &str, line: u64) -> bool {
-        let is_row = has_bar(text) && !text.contains('{');
+        // Beside drawn bars, a row without any may have lost them.
+        let is_plain = has_plain_row(text) && self.rows.iter().all(|it| it.is_plain);
+        let is_row = (has_drawn_bar(text) && !text.contains('{')) || is_plain;
         if self.error.is_none() {
             self.error = if is_row { self.row(text, line) } else { self.text(text, line) }.err();
         }
@@ -118,7 +121,11 @@ impl Bars {
             Some(_) if !self.rows.is_empty() => return Err(expected(ONE_HISTORY, line)),
             _ => {}
         }
-        let row = Row::read(text, line).map_err(|what| expected(what, line))?;
+        let read = if has_drawn_bar(text) { Row::read } else { Row::read_plain };
+        let row = read(text, line).map_err(|what| expected(what, line))?;
+        if let Some(plain) = self.rows.first().filter(|it| it.is_plain && !row.is_plain) {
+            return Err(expected(row::BAR, plain.line));
+        }
         let is_again = !row.name.is_empty() && self.rows.iter().any(|it| it.name == row.name);
         // An empty line begins another history, unless there is one between all rows.
         let is_apart =
@@ -153,10 +160,27 @@ impl Bars {
         }
     }
 
+    /// If all other bars name one key, a read without a key, such as `read()`, has that one.
+    fn name_only_key(&mut self) {
+        let named = self.rows.iter().flat_map(|row| &row.bars).filter(|it| it.operation.has_key);
+        let mut keys = named.map(|it| it.operation.command.key());
+        let Some(only) = keys.next().filter(|first| keys.all(|it| it == *first)) else { return };
+        let only = Text::from(only);
+        for bar in self.rows.iter_mut().flat_map(|row| &mut row.bars) {
+            // In `Reply` or `R1`, the key may have been lost.
+            if let Command::Get { key, .. } = &mut bar.operation.command
+                && bar.label.contains(['(', '（'])
+            {
+                (*key, bar.operation.has_key) = (only.clone(), true);
+            }
+        }
+    }
+
     /// Checks what only all rows together show.
     pub(super) fn check(&mut self) -> Result<(), LineError> {
         self.error()?;
         self.read_letters_as_values();
+        self.name_only_key();
         let bars = || self.rows.iter().flat_map(|row| row.bars.iter().map(move |bar| (row, bar)));
         for (row, bar) in bars() {
             let is_before = |other: &row::Drawn, tab: usize| other.end[tab] < bar.start[tab];
@@ -180,6 +204,7 @@ impl Bars {
     /// Makes these rows the history of a file that has no other operations.
     pub(super) fn finish(mut self, parsed: &mut Parsed) {
         self.read_letters_as_values();
+        self.name_only_key();
         let mut keys: Vec<Text> = Vec::new();
         let mut premises = self.premises;
         for (process, row) in (1..).zip(self.rows) {
@@ -198,7 +223,6 @@ impl Bars {
             }
         }
         let stated = write_stated(&self.stated, &keys, &mut parsed.history, &mut premises);
-        parsed.has_registers = stated.is_empty();
         begin_with_zeros(&mut parsed.history);
         let first = |key: Text| {
             let (value, is_stated) = (parsed.history.first_value(&key), stated.contains(&key));

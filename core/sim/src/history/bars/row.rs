@@ -24,6 +24,8 @@ pub(super) struct Row {
     /// At least one.
     pub bars: Vec<Drawn>,
     pub has_tab: bool,
+    /// Whether it has only labels, without bars.
+    pub is_plain: bool,
     /// What follows the last bar, such as `(sent twice)`.
     pub remark: String,
 }
@@ -94,8 +96,27 @@ impl Row {
             name: name.to_owned(),
             bars,
             has_tab: text.contains('\t'),
+            is_plain: false,
             remark: remark.to_owned(),
         })
+    }
+
+    /// Reads a row such as `P1: W(x)a  R(x)b`.
+    pub fn read_plain(text: &str, line: u64) -> Result<Self, &'static str> {
+        let (before, labels) = text.trim_end().split_once([':', '：']).ok_or(BAR)?;
+        let (at, mut bars) = (text.trim_end().len() - labels.len(), Vec::new());
+        let mut width = text[..at].chars().fold([0; 2], widened);
+        for word in labels.split_inclusive(char::is_whitespace) {
+            let label = word.trim_end();
+            let (start, end) = (width.map(|it| it + 1), label.chars().fold(width, widened));
+            width = word.chars().fold(width, widened);
+            if !label.is_empty() {
+                let operation = label::operation(label)?;
+                bars.push(Drawn { label: label.to_owned(), operation, start, end, is_open: false });
+            }
+        }
+        let (name, has_tab) = (name(before).ok_or(BAR)?.to_owned(), text.contains('\t'));
+        Ok(Self { line, name, bars, has_tab, is_plain: true, remark: String::new() })
     }
 }
 
@@ -187,16 +208,23 @@ fn parts(text: &str) -> Vec<Part<'_>> {
             from = at + sign.len_utf8();
             start = end;
         }
-        for (width, tab) in width.iter_mut().zip(TABS) {
-            *width += match sign {
-                '\t' => tab - *width % tab,
-                '\u{feff}' | '\u{200b}' | '\u{300}'..='\u{36f}' => 0,
-                '\\' if text[at + 1..].starts_with('|') => 0,
-                '\u{2e80}'..='\u{d7a3}' | '！'..='｠' => 2,
-                _ => 1,
-            };
+        if !text[at..].starts_with("\\|") {
+            width = widened(width, sign);
         }
     }
     parts.push(Part { text: &text[from..], start, end: width });
     parts
+}
+
+/// The number of full columns after one more character, for each width of a tab.
+fn widened(mut width: [u64; 2], sign: char) -> [u64; 2] {
+    for (width, tab) in width.iter_mut().zip(TABS) {
+        *width += match sign {
+            '\t' => tab - *width % tab,
+            '\u{feff}' | '\u{200b}' | '\u{300}'..='\u{36f}' => 0,
+            '\u{2e80}'..='\u{d7a3}' | '！'..='｠' => 2,
+            _ => 1,
+        };
+    }
+    width
 }

@@ -1,5 +1,5 @@
 use super::label;
-use crate::check::linearizability::{Judgement, MissingKey, Outcome, judge_calls_as};
+use crate::check::linearizability::{Judgement, MissingKey, Outcome};
 use crate::history::{LineError, Parsed, Reader};
 use crate::premises::FirstValue;
 use kvraft_engine::rng::Rng;
@@ -12,10 +12,10 @@ fn parsed(text: &str) -> Result<Parsed, LineError> {
 
 fn is_linearizable(text: &str) -> bool {
     let parsed = parsed(text).unwrap_or_else(|error| panic!("{text}\n{error}"));
-    let semantics = parsed.semantics(MissingKey::AsShown);
-    match judge_calls_as(&parsed.history.calls, 100_000, semantics).judgement {
+    let decision = parsed.decide(100_000, MissingKey::AsShown);
+    match decision.judged.judgement {
         Judgement::Linearizable(_) => true,
-        Judgement::Illegal(found) => parsed.with_other_beginning(&found.key, 100_000).is_some(),
+        Judgement::Illegal(_) => decision.doubt.is_some(),
         Judgement::Unknown { .. } => panic!("{text}"),
     }
 }

@@ -120,6 +120,21 @@ impl Entry {
         ((is_word || command::is_certain(command)) && is_one).then_some(entry)
     }
 
+    /// Reads the inside of `<1, 2, inc>`. Which of the numbers is the term shows only in all entries.
+    pub(super) fn of_triple(tokens: &[Token]) -> Option<Self> {
+        let [one, comma, other, second_comma, rest @ ..] = tokens else { return None };
+        let is_word = kind_at(rest, skip(rest, 0, &[Kind::Quote])) == Some(Kind::Word);
+        let is_one = outermost(rest).iter().all(|&at| rest[at].word != ",");
+        let is_command = (is_word || command::is_certain(rest)) && is_one;
+        let fields =
+            vec![one.number()?.to_string(), other.number()?.to_string(), command::text(rest)?];
+        (comma.word == "," && second_comma.word == "," && is_command).then(|| Self {
+            form: Form::Struct,
+            fields,
+            ..Self::default()
+        })
+    }
+
     /// Reads the inside of Go's `{1 101}`.
     pub(super) fn without_names(tokens: &[Token]) -> Option<Self> {
         let mut starts = outermost(tokens);

@@ -32,6 +32,16 @@ fn assert_understood(cases: &[(&str, &str)]) {
 }
 
 #[test]
+fn triples_of_term_index_and_command_are_read_in_either_order() {
+    assert_understood(&[
+        ("S1: <1,1,inc> <2,2,dec>\nS2: <1,1,inc>", "1(inc) 2(dec); 1(inc)"),
+        ("S1: <1,1,inc> <1,2,inc> <3,3,dec>\nS2: <1,1,inc>", "1(inc) 1(inc) 3(dec); 1(inc)"),
+        ("S1: (1, 1, x=3) (2, 1, y=1) (3, 4, x=2)", "1(x=3) 1(y=1) 4(x=2)"),
+    ]);
+    assert!(understood("S1: <3,4,inc> <4,5,dec>").contains("line 1"));
+}
+
+#[test]
 fn tables_and_lists_are_read() {
     let texts = [
         "A: [t1][t1][t2]\nB: [t1]",

@@ -114,6 +114,7 @@ pub(super) fn group(cursor: &mut Cursor) -> Result<usize, FormatError> {
         && (cursor.style.has_structs || is_pointer || has(inner, &[Kind::Nothing]));
     let entry = Entry::with_names(inner)
         .or_else(|| Entry::of_pair(inner))
+        .or_else(|| Entry::of_triple(inner).filter(|_| rest[0].word != "["))
         .or_else(|| Entry::without_names(inner).filter(|_| is_struct));
     if let Some(entry) = entry {
         return cursor.push(entry, length);

@@ -1,0 +1,93 @@
+//! One history in several files, such as one for each client. No file alone can be judged: it lacks the
+//! writes of the others.
+
+use super::events::Parsed;
+use kvraft_engine::sorted::SortedMap;
+use std::ops::RangeInclusive;
+
+/// A clock that each run begins at 0 is taken to stay below this.
+const RELATIVE_MAX: u64 = 1_000_000_000;
+
+impl Parsed {
+    /// Whether it can be [joined](Self::joined) with others: their times come from a clock.
+    #[doc(hidden)]
+    pub fn can_be_joined(&self) -> bool {
+        self.has_clock && !self.is_page
+    }
+
+    /// The calls of these files, each with its name, as one history. None without a file.
+    #[doc(hidden)]
+    pub fn joined(files: Vec<(String, Self)>) -> Option<Self> {
+        let outlines: Vec<Outline<'_>> = files.iter().map(|(_, it)| Outline::of(it)).collect();
+        let shares_clients = pairs(&outlines).any(|(one, other)| one.shares_client(other));
+        let mut files = files.into_iter();
+        let (name, first) = files.next()?;
+        let mut whole = Self { files: vec![(0, name)], shares_clients, ..first };
+        for (name, Self { history, .. }) in files {
+            whole.files.push((whole.history.calls.len(), name));
+            whole.history.calls.extend(history.calls);
+            whole.history.lines.extend(history.lines);
+        }
+        Some(whole)
+    }
+
+    /// The file of a call of a joined history.
+    #[doc(hidden)]
+    pub fn file_of(&self, operation: usize) -> Option<&str> {
+        let file = self.files.iter().rfind(|(first, _)| *first <= operation);
+        file.filter(|_| self.history.lines[operation] > 0).map(|(_, name)| &**name)
+    }
+}
+
+/// For each history, whether it seems to be a part of one with some of the others.
+///
+/// Two parts have a key in common, and their clients differ. Programs that each count their clients from 1
+/// are known by an absolute clock, by which they have run at the same time.
+pub fn partial_histories(all: &[&Parsed]) -> Vec<bool> {
+    let outlines: Vec<Outline<'_>> = all.iter().map(|it| Outline::of(it)).collect();
+    // Without a clock, a collection of examples may have some pair with different clients.
+    let is_collection = pairs(&outlines).any(|(one, other)| one.shares_client(other));
+    let are_parts = |one: &Outline<'_>, other: &Outline<'_>| {
+        let have_clocks = one.parsed.has_clock && other.parsed.has_clock;
+        let start = *one.times.start().max(other.times.start());
+        let overlap = start > RELATIVE_MAX && start <= *one.times.end().min(other.times.end());
+        let are_apart = !one.shares_client(other) && (have_clocks || !is_collection);
+        // The course's tester writes all calls into its page.
+        (are_apart || (have_clocks && overlap))
+            && !(one.parsed.is_page || other.parsed.is_page)
+            && one.keys.iter().any(|(key, ())| other.keys.contains_key(key))
+    };
+    let is_part = |(at, one): (usize, &Outline<'_>)| {
+        let mut others = outlines[..at].iter().chain(&outlines[at + 1..]);
+        others.any(|other| are_parts(one, other))
+    };
+    outlines.iter().enumerate().map(is_part).collect()
+}
+
+struct Outline<'a> {
+    parsed: &'a Parsed,
+    clients: SortedMap<u64, ()>,
+    keys: SortedMap<&'a str, ()>,
+    times: RangeInclusive<u64>,
+}
+
+impl<'a> Outline<'a> {
+    fn of(parsed: &'a Parsed) -> Self {
+        let (mut clients, mut keys) = (SortedMap::new(), SortedMap::new());
+        let (mut first, mut last) = (u64::MAX, 0);
+        for call in &parsed.history.calls {
+            clients.insert(call.process, ());
+            keys.insert(call.command.key(), ());
+            (first, last) = (first.min(call.call), last.max(call.returned.unwrap_or(call.call)));
+        }
+        Self { parsed, clients, keys, times: first..=last }
+    }
+
+    fn shares_client(&self, other: &Self) -> bool {
+        self.clients.iter().any(|(client, ())| other.clients.contains_key(client))
+    }
+}
+
+fn pairs<T>(all: &[T]) -> impl Iterator<Item = (&T, &T)> {
+    all.iter().enumerate().flat_map(|(at, one)| all[..at].iter().map(move |other| (one, other)))
+}

@@ -1,0 +1,112 @@
+//! From the text of a file to its verdict.
+
+use super::{Decision, Doubt, LineError, Reader};
+use crate::check::linearizability::{Judgement, MissingKey};
+
+fn decide(text: &str) -> Result<Decision, LineError> {
+    let mut reader = Reader::default();
+    reader.bytes(text.as_bytes())?;
+    Ok(reader.parsed()?.decide(100_000, MissingKey::AsShown))
+}
+
+fn verdict(text: &str) -> String {
+    let Decision { judged, doubt } = decide(text).unwrap_or_else(|it| panic!("{text}\n{it}"));
+    match (doubt, judged.judgement) {
+        (Some(Doubt::NoReply), _) => "no reply".into(),
+        (Some(Doubt::FirstValue(it)), _) => {
+            format!("needs {}={}", it.key, it.value.as_deref().unwrap_or("?"))
+        }
+        (None, Judgement::Linearizable(_)) => "legal".into(),
+        (None, Judgement::Illegal(found)) => format!("illegal {}", found.key),
+        (None, Judgement::Unknown { .. }) => "unknown".into(),
+    }
+}
+
+/// JSON Lines for calls such as `put x a; get x {"value":"a"}`, one after the other. `x@2` has a version.
+fn in_turn(calls: &str) -> String {
+    let line = |(at, call): (u64, &str)| {
+        let words: Vec<&str> = call.split(' ').collect();
+        let (key, version) = words[1].split_once('@').unwrap_or((words[1], "null"));
+        let has_value = ["put", "append"].contains(&words[0]);
+        let value = if has_value { format!("{:?}", words[2]) } else { "null".into() };
+        let answer = words.get(2 + usize::from(has_value)).unwrap_or(&"\"ok\"");
+        format!(
+            r#"{{"client":1,"call":{at},"return":{},"op":"{}","key":"{key}","version":{version},"value":{value},"answer":{answer}}}"#,
+            at + 5,
+            words[0]
+        )
+    };
+    (0..).step_by(10).zip(calls.split("; ")).map(line).collect::<Vec<_>>().join("\n")
+}
+
+#[test]
+fn a_contradiction_counts_only_if_no_first_value_of_its_key_explains_it() {
+    for (calls, expected) in [
+        (r#"get x {"value":"old"}; put x a; get x {"value":"a"}"#, "needs x=old"),
+        (r#"get x {"value":"1"}; get y {"value":"2"}; get z "no-key""#, "needs x=1"),
+        (r#"append x a; append x b; get x {"value":"oldab"}"#, "needs x=old"),
+        (r#"append x a {"value":"old"}; get x {"value":"olda"}"#, "needs x=old"),
+        (r#"get x {"value":"old","version":5}; put x@5 a; put x@5 b "refused""#, "needs x=old"),
+        (r#"put x@7 a; get x {"value":"a","version":8}"#, "needs x=?"),
+        (r#"delete x; get x "no-key""#, "needs x=?"),
+        (r#"put x a; get x {"value":"old"}"#, "illegal x"),
+        (r#"get x "no-key"; get x {"value":"old"}"#, "illegal x"),
+        (r#"get x {"value":"old"}; get x {"value":"other"}"#, "illegal x"),
+        (r#"append x a; append x b; get x {"value":"ba"}"#, "illegal x"),
+        (r#"put x@7 a; put x@7 b"#, "illegal x"),
+        (r#"get x {"value":"old"}; put y a; get y "no-key""#, "illegal y"),
+        (r#"put x a "maybe"; get x "maybe""#, "no reply"),
+        (r#"put x a "maybe"; get x "no-key""#, "legal"),
+    ] {
+        assert_eq!(verdict(&in_turn(calls)), expected, "{calls}");
+    }
+    assert_eq!(verdict("0 :invoke :write 1\n0 :fail :write 1\n1 :invoke :read nil"), "no reply");
+}
+
+#[test]
+fn the_signs_of_edn_are_read_as_its_specification_says() {
+    let event = |kind, rest| format!("{{:process 0, :type :{kind}, {rest}}}");
+    let call = |rest| ["invoke", "ok"].map(|kind| event(kind, rest));
+    let [write, read] = [":f :write, :value 1", ":f :read, :value 1"].map(|it| call(it).join("\n"));
+    let [begun, ended] = call(":f :write, :value 2");
+    let nemesis = |value| format!("{{:process :nemesis, :type :info, :value {value}}}");
+    for between in [
+        format!("#_{begun}\n#_ {ended}"),
+        format!("#_\n{begun} #_#jepsen.history.Op{ended}"),
+        format!("#_ #_ {begun}\n{ended}"),
+        format!("#_[{begun}\n{ended}]"),
+        "#_note #_\"a { text\" #_:word".to_owned(),
+        nemesis("[##Inf ##-Inf\n##NaN]"),
+        nemesis(r#"[\( \} \" \; \\ \newline \u00e9 \键]"#),
+        nemesis(r#"[#"\d+\"[(" #_ #_ 1 2]"#),
+    ] {
+        assert_eq!(verdict(&format!("[{write}\n{between}\n{read}]")), "legal", "{between}");
+    }
+    for (written, seen, expected) in [
+        ("#_2 1 #_:a", "1", "legal"),
+        (r"\a", "\"a\"", "legal"),
+        ("##Inf", "##Inf", "legal"),
+        ("##Inf", "##-Inf", "illegal register"),
+    ] {
+        let calls = [format!(":f :write, :value {written}"), format!(":f :read, :value {seen}")];
+        let events = calls.iter().flat_map(|it| {
+            ["invoke", "ok"].map(|kind| format!("{{:process 0, :type :{kind}, {it}}}"))
+        });
+        assert_eq!(verdict(&events.collect::<Vec<_>>().join("\n")), expected, "{written}");
+    }
+    assert!(decide(&format!("[{write} #_]")).is_err());
+}
+
+#[test]
+fn a_read_without_a_key_and_a_row_without_bars_are_read() {
+    assert_eq!(verdict("Ann: |-write(k=7)-|\nBen:                 |-read()→7-|"), "legal");
+    assert_eq!(verdict("Ann: |-write(k=7)-|\nBen:                 |-read()→8-|"), "illegal k");
+    assert_eq!(verdict("P1: W(k)u\nP2:        R(k)u  W(k)v"), "legal");
+    assert_eq!(verdict("P1: W(k)u W(k)v\nP2:              R(k)u"), "illegal k");
+    assert_eq!(verdict("P1: W(k)u W(k)v\nP2:        R(k)u"), "legal");
+    for refused in
+        ["|-Wx1-| |-Wy1-| |-read()→1-|", "P1: |-Wx1-|\nP2: R(x)1", "P1: W(x)1\nP2: |-Rx1-|"]
+    {
+        assert!(decide(refused).is_err(), "{refused}");
+    }
+}
