@@ -3,6 +3,8 @@ package tests
 // Bugs of public solutions for which a report once blamed correct code.
 
 import (
+	"bytes"
+	"os"
 	"path/filepath"
 	"testing"
 )
@@ -96,4 +98,25 @@ func TestAFollowerIsNotAccusedWhenItsLeaderRepeatsAnEntry(t *testing.T) {
 	folder := labWith(t, "raft", "raft/replication.go", "prevTerm, entries, rf.commitIndex}", "prevTerm, append([]Entry{rf.at(prev)}, entries...), rf.commitIndex}")
 	edit(t, folder, "follower.go", "args.PrevLogIndex + len(args.Entries)", "args.Entries[len(args.Entries)-1].Index")
 	tap(t, folder, "-hunt -seeds 0..60 -tries 0").exits(0).lacks("deviation")
+}
+
+func TestAFailureOfRaftMarksNoLineOfTheService(t *testing.T) {
+	long(t)
+	t.Parallel()
+	for _, bug := range []string{"apply-out-of-order", "log-not-persisted"} {
+		huntIn(t, "lab/kvraft", bug, "-jobs 1 -seeds 100 -tries 100").exits(1).
+			says("Look at your Raft", `--> \S*raft/\w+\.go`, `\n1 bug `).lacks(`--> \S*(server|store|client)\.go`)
+	}
+}
+
+func TestATableOfTheServiceMayHaveTheNameOfAVariableOfRaft(t *testing.T) {
+	long(t)
+	t.Parallel()
+	folder := filepath.Join(filepath.Dir(variant(t)), "kvraft")
+	store := filepath.Join(folder, "store.go")
+	renamed := bytes.ReplaceAll(must(os.ReadFile(store)), []byte("Latest"), []byte("LastApplied"))
+	if err := os.WriteFile(store, renamed, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	huntIn(t, folder, "duplicates-by-equality", "-seeds 20 -failfast -tries 60").exits(1).says(`--> store\.go:33 in`)
 }

@@ -72,7 +72,7 @@ const ARROWS: [(&str, &[&str]); 31] = [
 
 /// The modules of the debugger. Each may name only those before it.
 const DEBUGGER: &str = "statement run finding read check diagnose report analysis \
-                        growing evidence hunt node live reference";
+                        growing quoting evidence hunt node live reference";
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
@@ -125,7 +125,7 @@ const PAGE_ARROWS: [(&str, &str); 22] = [
 ];
 
 /// The folders and files of `www/src/own-raft`, from the bottom. Each imports only earlier ones.
-const OWN_RAFT_LAYERS: &str = "speech.ts command-line.ts tap-link.ts common.styles.ts \
+const OWN_RAFT_LAYERS: &str = "speech.ts command-line.ts tap-link.ts save-trace.ts common.styles.ts \
     program sandbox controls trace feed watch \
     failed-test finding source recorded hunt node wasm intake result live editor \
     room.styles.ts room.ts";

@@ -228,18 +228,18 @@ func (h *hunt) keep(kept *keptFile) error {
 	list, _ := json.MarshalIndent(kept, "", "  ")
 	if len(traces) == 0 {
 		if code != "" {
-			replaceFile(filepath.Join(h.out, keptName), append(list, '\n')) // A clean hunt has its verdict in a read-only folder, too.
+			replaceFile(filepath.Join(h.out, keptName), append(list, '\n'), 0644) // A clean hunt has its verdict in a read-only folder, too.
 		}
 		return nil
 	}
 	var err error
 	for name, trace := range traces {
 		if err == nil {
-			err = replaceFile(name, trace)
+			err = h.judge.writeTrace(name, trace)
 		}
 	}
 	if err == nil {
-		err = replaceFile(filepath.Join(h.out, keptName), append(list, '\n'))
+		err = replaceFile(filepath.Join(h.out, keptName), append(list, '\n'), 0644)
 	}
 	return err
 }
@@ -276,12 +276,12 @@ func (h *hunt) traceOf(f *keptFinding) string {
 }
 
 // replaceFile leaves the old file or the new one, whenever it is stopped.
-func replaceFile(name string, text []byte) error {
+func replaceFile(name string, text []byte, mode os.FileMode) error {
 	if err := os.MkdirAll(filepath.Dir(name), 0755); err != nil {
 		return err
 	}
 	draft := fmt.Sprint(name, ".", os.Getpid())
-	if err := os.WriteFile(draft, text, 0644); err != nil {
+	if err := os.WriteFile(draft, text, mode); err != nil {
 		return err
 	}
 	return os.Rename(draft, name)

@@ -273,7 +273,7 @@ func (h *hunt) tellWrongSteps(all *reports) (told []toldStep, err error) {
 		if h.replayed != nil {
 			trace = h.replayed.traceIn(h.out)
 		}
-		if err := replaceFile(trace, kind.run.trace); err != nil {
+		if err := h.judge.writeTrace(trace, kind.run.trace); err != nil {
 			return told, err
 		}
 		kind, seen := kind, fmt.Sprintf("%d of %s. Trace: %s", kind.runs, counted(total(h.counted.judged), "checked run"), trace)

@@ -174,7 +174,7 @@ func (h *hunt) replay() (int, error) {
 	h.explainAll()
 	kept := &keptFile{}
 	kept.match(h.groups)
-	if err := replaceFile(run.traceIn(h.out), h.traceToKeep(p)); err != nil {
+	if err := h.judge.writeTrace(run.traceIn(h.out), h.traceToKeep(p)); err != nil {
 		return noVerdict, err
 	}
 	return h.report(kept, h.ctx.Err() != nil)

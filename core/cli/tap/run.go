@@ -241,14 +241,14 @@ func (r *runner) printReport(trace string, v verdict) error {
 
 // publish makes a new file. Two taps that wrote into one would mix their runs, and a mixed run shows false violations.
 func (r *runner) publish(trace []byte) error {
-	if old, err := os.Lstat(r.out); err == nil && old.Mode().IsRegular() {
-		os.Remove(r.out)
-	}
-	return os.WriteFile(r.out, trace, 0644)
+	return r.judge.writeTrace(r.out, trace)
 }
 
 func (r *runner) pointToTrace() {
 	fmt.Printf("The trace is in %s. Drop it on the page of KVRaft Lab to see the run.\n", r.out)
+	if _, err := os.Stat(r.out + sourceEnding); err == nil {
+		fmt.Printf("Drop %s with it to see your whole source. Do not share that file.\n", r.out+sourceEnding)
+	}
 }
 
 func counted(n int, noun string) string {

@@ -4,6 +4,8 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -78,6 +80,42 @@ func resolved(path string) string {
 }
 
 var sourceInTrace = regexp.MustCompile(`^\{("t":\d+,)?"e":"source","file":"([^"]*)"`)
+
+// The ending of the file that has the whole source of the trace beside it.
+const sourceEnding = ".source"
+
+// separateSource returns a trace whose lines `source` have only the bounds of functions, and those lines as they were.
+func separateSource(whole []byte) (trace, source []byte) {
+	for _, line := range bytes.SplitAfter(whole, []byte("\n")) {
+		if file := sourceInTrace.FindSubmatch(line); file != nil {
+			var told struct{ Functions json.RawMessage }
+			if json.Unmarshal(line, &told) != nil || told.Functions == nil {
+				told.Functions = []byte("[]")
+			}
+			source = append(source, line...)
+			line = []byte(fmt.Sprintf(`{"e":"source","file":"%s","from":1,"text":"","functions":%s}`+"\n", file[2], told.Functions))
+		}
+		trace = append(trace, line...)
+	}
+	return trace, source
+}
+
+// writeTrace keeps the student's source out of a trace, in a private file beside it. kvraft-lab then adds the lines that the findings show.
+func (j judge) writeTrace(name string, whole []byte) error {
+	trace, source := separateSource(whole)
+	if old, err := os.Lstat(name); err == nil && !old.Mode().IsRegular() {
+		return os.WriteFile(name, trace, 0644)
+	}
+	os.Remove(name + sourceEnding)
+	if err := replaceFile(name, trace, 0644); err != nil || source == nil {
+		return err
+	}
+	err := replaceFile(name+sourceEnding, source, 0600)
+	if err == nil && j.command != "" {
+		j.ask("--quote", name) // Without those lines, the trace is still whole.
+	}
+	return err
+}
 
 // withoutKnownSource drops the files that an earlier test has shown, and adds the others to those.
 func withoutKnownSource(trace []byte, shown map[string]bool) []byte {

@@ -15,9 +15,11 @@ pub use crate::diagnose::{ACCOUNT_WORDS, REPORT_WORDS};
 pub use crate::finding::catalogue::{ADVICE_WORDS, CAUSES, Harm};
 pub use crate::finding::{Cause, DUTIES, Duty, Finding, STEP_WORDS, Standing, Suspect};
 pub use crate::growing::{GrowingRun, Happening, Store};
+pub use crate::quoting::{Separated, separate_source};
 pub use crate::read::error::{READ_ERRORS, ReadError};
 pub use crate::read::parts::{Parts, Speakers};
 pub use crate::read::reader::{Limits, Reader, read};
+pub use crate::read::source_file::SOURCE_ENDING;
 #[doc(hidden)]
 pub use crate::report::CauseKeys;
 pub use crate::report::{CommonLine, Coverage, Report};

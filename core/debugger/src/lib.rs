@@ -25,6 +25,7 @@ macro_rules! words {
 
 #[cfg(feature = "json")]
 mod analysis;
+
 #[cfg(feature = "json")]
 mod check;
 #[cfg(feature = "json")]
@@ -41,6 +42,7 @@ pub mod hunt;
 pub mod live;
 #[cfg(feature = "json")]
 pub mod node;
+mod quoting;
 #[cfg(feature = "json")]
 mod read;
 #[cfg(feature = "json")]

@@ -50,6 +50,17 @@ const ADVISED: &[(&str, &str, &str)] = &[
         "`x 0 1 y`",
         "2024/01/05 08:00:00 get wrong value, key 0, wanted:\nx 0 0 yx 0 1 yx 0 2 y\n, got\nx 0 0 yx 0 2 y",
     ),
+    (
+        "append-missing",
+        "`x 2 1 y`",
+        "    kv_test.go:9: get wrong value, key 2, wanted:\n        x 2 0 yx 2 1 y\n        , got\n        x 2 0 y\n    \
+         kv_test.go:30: 2 client: waiting for the others\n--- FAIL: TestOne (1.0s)",
+    ),
+    (
+        "other-value",
+        "`x 4 0 yx 4 1 y`",
+        "2024/01/05 08:00:00 get wrong value, key 1, wanted:\nx 1 0 y\n, got\nx 4 0 yx 4 1 y",
+    ),
     ("untraced", "", "    kv_test.go:9: a worker is idle\n--- FAIL: TestOne (1.0s)"),
 ];
 

@@ -266,3 +266,9 @@ export function problemText({ name, value, expected, line, perhaps }: Problem, l
   const facts = { name, value: shown, expected: say(language, expected) };
   return line === undefined ? say(language, 'attribute', facts) : say(language, 'attribute.line', { ...facts, line });
 }
+
+/** Whether a link leads to a page by HTTP or HTTPS. One such as `javascript:…` would run its text. */
+export function isWebPage(address: string): boolean {
+  const base = 'https://host/';
+  return URL.canParse(address, base) && /^https?:$/.test(new URL(address, base).protocol);
+}

@@ -4,7 +4,7 @@
  */
 import { NOTES_REVISION } from '../engine/settings.ts';
 import { similarity } from '../ui/fuzzy-match.ts';
-import { ATTRIBUTES, type AttributeName, type BlockLines, type Problem } from './attributes.ts';
+import { isWebPage, ATTRIBUTES, type AttributeName, type BlockLines, type Problem } from './attributes.ts';
 
 export interface Block extends BlockLines {
   readonly attributes: ReadonlyMap<AttributeName, string>;
@@ -77,12 +77,6 @@ function nameLike(line: string): Name | undefined {
   const likeness = (name: Name): number => similarity(word.toLowerCase(), name);
   const best = NAMES.reduce((one, other) => (likeness(one) < likeness(other) ? other : one));
   return word !== '' && word.toLowerCase() !== 'log' && 0 < likeness(best) ? best : undefined;
-}
-
-/** A site that allows no HTML in its Markdown must not get a `javascript:` link from a block. */
-function isWebPage(address: string): boolean {
-  const base = 'https://host/';
-  return URL.canParse(address, base) && /^https?:$/.test(new URL(address, base).protocol);
 }
 
 function kindOf(body: string, ask = ''): AttributeName {

@@ -6,7 +6,7 @@
 import { ADDITIONS, linkIn, readSharedUrl } from '../simulation/url-options.ts';
 import { parseLanguage } from '../i18n/language.ts';
 import { define } from './element.ts';
-import { ATTRIBUTES } from './attributes.ts';
+import { ATTRIBUTES, isWebPage } from './attributes.ts';
 
 define({
   figure: () => import('./figure.ts'),
@@ -18,7 +18,8 @@ const figure = document.createElement('kvraft-lab');
 const query = new URLSearchParams(location.search);
 for (const name of ATTRIBUTES) {
   const value = query.get(name);
-  if (value !== null) figure.setAttribute(name, value);
+  // Anybody can write this URL, unlike an element in the author's own notes.
+  if (value !== null && (name !== 'page' || isWebPage(value))) figure.setAttribute(name, value);
 }
 const link = linkIn(location.hash);
 const isShared = link !== undefined || (readSharedUrl(location.search).options.scenario !== undefined && ADDITIONS.test(location.hash));

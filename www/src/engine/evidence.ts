@@ -107,6 +107,13 @@ export async function newGrowingRun(limit?: number): Promise<GrowingRun> {
   return new GrowingRun(limit);
 }
 
+/** A trace with only the source that its findings show. */
+export async function withoutSource(trace: Blob): Promise<Blob> {
+  await loadTools();
+  const tools = await import('../../../wasm/pkg/tools/kvraft_tools.js');
+  return new Blob([tools.withoutSource(await trace.text())]);
+}
+
 /** Joins a source file to the runs that name it. Resolves to the reason if none takes it. */
 export async function joinSource(evidence: Evidence, source: File): Promise<PhraseView | undefined> {
   // The core refuses a file that is longer than this, so its rest need not be read.

@@ -52,6 +52,8 @@ export const HUNT_WORDS: Readonly<Record<string, string>> = {
   'step-controller-cut': '{controller} 与所有服务器断开。',
   'step-controller-cut-until': '{controller} 与所有服务器断开，直到 {until} s。',
   'step-limit': '服务器的 `maxraftstate` 是 {bytes} 字节。',
+  'step-write-crash-at': '{server} 在 {at} 处写磁盘时崩溃。',
+  'step-write-crash-at-until': '{server} 在 {at} 处写磁盘时崩溃，宕机到 {until} s。',
   'step-write-crash-until': '{server} 在写磁盘时崩溃，宕机到 {until} s。',
   'step-snapshot': '{server} 的服务生成到索引 {index} 为止的快照。',
   'step-snapshots': '服务被要求每 {every} 个条目生成一次快照。',

@@ -23,12 +23,13 @@ export function recalledLevel(): Level {
 const KEYS = ['lang', 'theme', 'level', 'view', 'deeds', 'lessons', 'lab-words', 'challenges', 'hunts'];
 
 /**
- * Deletes what Settings list. Texts and figures stay, because their editors delete them one by one. So do the texts that
- * passed a stage, and the sessions of embedded figures.
+ * Deletes what Settings list. Texts and figures stay, because their editors delete them one by one. So do the sessions
+ * of embedded figures.
  */
 export function forgetAll(): void {
   for (const key of KEYS) forget(key);
   forgetKind('hunt');
+  forgetKind('stage');
   forgetRuns();
   try {
     indexedDB.deleteDatabase(DATABASE);

@@ -11,7 +11,7 @@ use super::{
 };
 use kvraft_debugger::evidence::{self, Evidence, Speakers};
 use kvraft_sim::check::linearizability::{Judgement, MissingKey};
-use kvraft_sim::history::Parsed;
+use kvraft_sim::history::{Decision, Parsed, partial_histories};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -31,7 +31,7 @@ use std::process::ExitCode;
 /// Jepsen, Maelstrom and Elle (`history.edn`, `history.txt`, JSON, the console's log), and the page
 /// or log of Porcupine. Also reads bars as lectures draw them, `C1: |-Wx1-| |-Rx2-|`, in which
 /// columns are times. Exits with 0 if all are linearizable, 1 if one is not, else 2 if one could
-/// not be decided within the budget or needs `--initial`; 64 for wrong arguments, 65 for a file that cannot be read.
+/// not be decided: it is over the budget, has no reply, or needs `--initial` or `--join`; 64 for wrong arguments, 65 for a file that cannot be read.
 ///
 /// With `--challenge`, the files are recordings (scenario files or links) that the page shares.
 /// Exits with 0 if all solve the challenge, else 2 if one breaks its rules, 1 if one does not reach
@@ -60,8 +60,8 @@ pub struct Arguments {
     /// `no-key`.
     #[arg(long, value_name = "HOW", value_enum, default_value_t = Missing::AsShown)]
     missing_key: Missing,
-    /// The value with which every register of a Jepsen history or of typed bars begins, such as 0. Without this, a
-    /// history that is linearizable only with a first value other than nil has no verdict.
+    /// The value with which every key of a history begins, such as 0, or `nil` for an empty store. Without
+    /// this, a history that is linearizable only if some key has a first value has no verdict.
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true, conflicts_with = "challenge")]
     initial: Option<String>,
     /// Also print how each line of the file was understood, and why a property was not checked.
@@ -71,21 +71,25 @@ pub struct Arguments {
     /// this, only the titles of the course's Raft tests say so.
     #[arg(long, conflicts_with = "challenge")]
     one_cluster: bool,
-    /// The files are the traces or logs of the servers of one cluster: check them as one run.
+    /// The files are the traces or logs of the servers of one cluster, or the histories of its clients:
+    /// check them as one.
     #[arg(long, conflicts_with = "challenge")]
     join: bool,
     /// Print only the findings of this kind, with all their steps. The kind is the word in a
     /// finding's brackets, or `violated-property`, `stall`, `deviation`, `note` or `failed-test`.
     #[arg(long, value_name = "KIND", conflicts_with_all = ["challenge", "json", "explain"])]
     only: Option<String>,
-    /// Your source files, for a trace that names source lines but does not contain the source. Give
-    /// them after the trace.
+    /// Your source files, for a trace that names source lines. Give them after the trace. A file such as
+    /// raft.jsonl.source beside the trace is read without this.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "challenge")]
     source: Vec<PathBuf>,
     /// Write the run of the first finding to this file, with only the source around the lines that
     /// it names. The page and this command open it at that finding.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["challenge", "json"])]
     for_ta: Option<PathBuf>,
+    /// For the tap: adds the source that the findings show to each trace, from the file beside it.
+    #[arg(long, hide = true)]
+    quote: bool,
     #[command(flatten)]
     skip: Skip,
 }
@@ -129,6 +133,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     if let Some(challenge) = &arguments.challenge {
         return super::attempt::run(challenge, &arguments.files, arguments.json);
     }
+    if arguments.quote {
+        let quoted = arguments.files.iter().try_for_each(|file| source::quote(file));
+        return ExitCode::from(
+            quoted.inspect_err(|words| complain(words)).map_or(UNREADABLE, |()| YES),
+        );
+    }
     let has_folder = arguments.files.iter().any(|file| file.is_dir());
     if has_folder && (arguments.join || arguments.for_ta.is_some()) {
         complain(
@@ -144,14 +154,18 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         return ExitCode::from(judge_joined(arguments));
     }
     let mut speakers = Speakers::default();
-    let mut codes = Vec::new();
+    let (mut codes, mut histories) = (Vec::new(), Vec::new());
     for file in &arguments.files {
         if file.is_dir() {
             codes.extend(judge_kept(file, arguments));
-        } else {
-            codes.push(judge(file, arguments, &mut speakers));
+            continue;
+        }
+        match content::read(file, reader(arguments)) {
+            Ok(Content::History(parsed)) => histories.push((file.display().to_string(), *parsed)),
+            other => codes.push(judge_content(file, other, arguments, &mut speakers)),
         }
     }
+    codes.extend(judge_histories(histories, arguments));
     if speakers.are_apart() {
         say_aside(parts::HINT);
         codes.push(RAN_OUT);
@@ -208,6 +222,12 @@ fn reader(arguments: &Arguments) -> evidence::Reader {
 fn judge_joined(arguments: &Arguments) -> u8 {
     let names: Vec<_> = arguments.files.iter().map(|file| file.display().to_string()).collect();
     let name = names.join(" + ");
+    if arguments.files.iter().any(|file| content::is_history(file)) {
+        return match parts::read_histories(&arguments.files) {
+            Ok(whole) => judge_history(&name, whole, arguments),
+            Err((file, failure)) => fail(&file.display().to_string(), failure, arguments),
+        };
+    }
     match parts::read(&arguments.files, reader(arguments)) {
         Ok(evidence) => judge_runs(&name, &arguments.files[0], evidence, arguments),
         Err((Some(file), failure)) => fail(&file.display().to_string(), failure, arguments),
@@ -217,55 +237,68 @@ fn judge_joined(arguments: &Arguments) -> u8 {
 
 /// Prints the verdict on one file, and returns its exit code.
 fn judge(file: &Path, arguments: &Arguments, speakers: &mut Speakers) -> u8 {
+    judge_content(file, content::read(file, reader(arguments)), arguments, speakers)
+}
+
+fn judge_content(
+    file: &Path,
+    content: Result<Content, Failure>,
+    arguments: &Arguments,
+    speakers: &mut Speakers,
+) -> u8 {
     let name = file.display().to_string();
-    match content::read(file, reader(arguments)) {
+    match content {
         Ok(Content::Evidence(evidence)) => {
             speakers.add(&name, &evidence);
             judge_runs(&name, file, *evidence, arguments)
-        }
-        Ok(Content::History(_)) if arguments.for_ta.is_some() || arguments.only.is_some() => {
-            complain(&format!(
-                "{name}: `--only` and `--for-ta` are for traces; this is a history."
-            ));
-            USAGE
         }
         Ok(Content::History(parsed)) => judge_history(&name, *parsed, arguments),
         Err(failure) => fail(&name, failure, arguments),
     }
 }
 
+/// Prints the verdict on each history that is not a part of another, and returns the exit codes.
+fn judge_histories(histories: Vec<(String, Parsed)>, arguments: &Arguments) -> Vec<u8> {
+    let all: Vec<&Parsed> = histories.iter().map(|(_, parsed)| parsed).collect();
+    let are_partial = if all.len() > 1 { partial_histories(&all) } else { vec![false] };
+    let judge = |((name, parsed), is_partial): ((String, Parsed), bool)| {
+        if !is_partial {
+            return judge_history(&name, parsed, arguments);
+        }
+        let words = parts::why_not_alone(&parsed);
+        let value = json!({ "file": name, "verdict": "unknown", "reason": words });
+        say(&if arguments.json { value.to_string() } else { format!("{name}: unknown: {words}") });
+        RAN_OUT
+    };
+    histories.into_iter().zip(are_partial).map(judge).collect()
+}
+
 /// Prints the verdict on a history, and returns its exit code.
 fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
+    if arguments.for_ta.is_some() || arguments.only.is_some() {
+        complain(&format!("{name}: `--only` and `--for-ta` are for traces; this is a history."));
+        return USAGE;
+    }
     if let Some(value) = &arguments.initial {
-        if !parsed.has_registers() {
-            complain(&format!(
-                "{name}: `--initial` is for histories of Jepsen; begin this history with a put."
-            ));
-            return USAGE;
-        }
         parsed.begin_with(value);
     }
-    let judged = history::judge(&parsed, arguments.budget, arguments.missing_key.into());
+    let Decision { judged, doubt } = parsed.decide(arguments.budget, arguments.missing_key.into());
     let (code, doubted) = match &judged.judgement {
         Judgement::Linearizable(_) => (YES, None),
         Judgement::Illegal(found) => (NO, arguments.initial.is_none().then_some(&**found)),
         Judgement::Unknown { .. } => (RAN_OUT, None),
     };
-    let needed = doubted.and_then(|found| {
-        let (value, _) = parsed.with_other_beginning(&found.key, arguments.budget)?;
-        Some(history::NeedsInitial { parsed: &parsed, key: &found.key, value })
-    });
     let explained = arguments.explain.then(|| explain::calls(&parsed.history));
     if arguments.json {
-        let mut verdict = match &needed {
-            Some(needed) => needed.in_json(name),
+        let mut verdict = match &doubt {
+            Some(doubt) => history::doubt_in_json(name, &parsed, doubt),
             None => history::in_json(name, &parsed, &judged),
         };
         history::add_premises(&mut verdict, &parsed);
         say_json(verdict, explained);
     } else {
-        let mut verdict = if let Some(needed) = &needed {
-            needed.in_words()
+        let mut verdict = if let Some(doubt) = &doubt {
+            history::doubt_in_words(&parsed, doubt)
         } else {
             let hint = doubted.and_then(|found| history::hint_at_initial(&parsed, found));
             history::in_words(&parsed, &judged).into_iter().chain(hint).collect()
@@ -275,7 +308,7 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
         say_explained(explained);
         say_lines(verdict);
     }
-    if needed.is_some() { RAN_OUT } else { code }
+    if doubt.is_some() { RAN_OUT } else { code }
 }
 
 /// Says why a file has no verdict, and returns the exit code for that.
@@ -307,6 +340,7 @@ fn refuse(name: &str, line: Option<u64>, words: &str, arguments: &Arguments) -> 
 
 /// Prints the verdict on a trace or a log, and returns its exit code.
 fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Arguments) -> u8 {
+    source::join_own(&mut evidence, file);
     if let Err(words) = source::join(&mut evidence, &arguments.source) {
         return refuse(name, None, &words, arguments);
     }

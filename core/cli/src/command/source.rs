@@ -1,15 +1,73 @@
-//! `check --source` and `--for-ta`: source comes into a run, and a run goes out with a little of it.
+//! A student's source comes into a run, and a run goes out with only a little of it.
 
 use super::findings::Reported;
 use super::{input, say_aside};
-use kvraft_debugger::evidence::{Evidence, Opening, SOURCE_MAX};
+use kvraft_debugger::evidence::{
+    Evidence, Opening, SOURCE_ENDING, SOURCE_MAX, Separated, separate_source,
+};
 use serde_json::Value;
 use std::fs::{self, File};
-use std::io::{BufRead, BufReader, Read};
+use std::io::{self, BufRead, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 
 /// The code of the refusal of a file in which no run names a place.
 const NOT_NAMED: &str = "source-not-named";
+
+/// The file with the source of a trace, which may have been packed since.
+fn beside(trace: &Path) -> PathBuf {
+    let name = trace.to_string_lossy();
+    format!("{}{SOURCE_ENDING}", name.strip_suffix(".gz").unwrap_or(&name)).into()
+}
+
+/// Joins the source that is beside a trace, if there is any.
+pub fn join_own(evidence: &mut Evidence, trace: &Path) {
+    let file = beside(trace);
+    if file.is_file()
+        && let Err(words) = join(evidence, &[file])
+    {
+        say_aside(&words);
+    }
+}
+
+/// Writes a trace with only the source that its findings show. The whole source goes into a private file beside it.
+pub fn write_trace(path: &Path, trace: &str) -> Result<(), String> {
+    write_separated(path, &separate_source(trace, ""))
+}
+
+/// Adds the source that its findings show to a trace of the tap, from the file beside it.
+pub fn quote(path: &Path) -> Result<(), String> {
+    let read = |path: &Path| {
+        fs::read_to_string(path).map_err(|error| format!("{}: {error}", path.display()))
+    };
+    write_separated(path, &separate_source(&read(path)?, &read(&beside(path))?))
+}
+
+/// Leaves the old files or the new ones, whenever it is stopped. A device or a link gets only the trace.
+fn write_separated(path: &Path, Separated { trace, source, .. }: &Separated) -> Result<(), String> {
+    let replace = |path: &Path, text: &str, is_private: bool| -> io::Result<()> {
+        path.parent().map(fs::create_dir_all).transpose()?;
+        let draft = path.with_added_extension(std::process::id().to_string());
+        let mut options = File::options();
+        #[cfg(unix)]
+        std::os::unix::fs::OpenOptionsExt::mode(
+            &mut options,
+            if is_private { 0o600 } else { 0o666 },
+        );
+        options.write(true).create(true).truncate(true).open(&draft)?.write_all(text.as_bytes())?;
+        fs::rename(&draft, path)
+    };
+    let write = || -> io::Result<()> {
+        if path.symlink_metadata().is_ok_and(|it| !it.is_file()) {
+            return fs::write(path, trace);
+        } else if source.is_empty() {
+            let _ = fs::remove_file(beside(path));
+        } else {
+            replace(&beside(path), source, true)?;
+        }
+        replace(path, trace, false)
+    };
+    write().map_err(|error| format!("{}: {error}", path.display()))
+}
 
 /// Joins source files to the runs that name them. It fails if one cannot be read, or none fits. A
 /// shell's `*.go` brings files that no run names, so only the others are complained of.

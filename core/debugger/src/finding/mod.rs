@@ -143,6 +143,11 @@ impl Finding {
         )
     }
 
+    /// Whether a service has been given an entry too early, too late, twice or not at all.
+    pub(crate) fn is_of_apply_order(&self) -> bool {
+        self.property == Some(Property::StateOrder) && self.topic == Topic::Apply
+    }
+
     /// The same finding as one of another kind.
     pub(crate) fn retitled(self, headline: Statement) -> Self {
         Self { kind: Kind::of_sentence(headline.code).unwrap_or(self.kind), headline, ..self }

@@ -5,5 +5,6 @@ pub(crate) mod error;
 pub(crate) mod old_failures;
 pub(crate) mod parts;
 pub(crate) mod reader;
+pub(crate) mod source_file;
 pub(crate) mod text;
 pub(crate) mod trace;

@@ -53,6 +53,8 @@ words! {
     CRASH_UNTIL "step-crash-until" "{server} crashes, and is down until {until} s."
     WRITE_CRASH "step-write-crash" "{server} crashes at a write to its disk."
     WRITE_CRASH_UNTIL "step-write-crash-until" "{server} crashes at a write to its disk, and is down until {until} s."
+    WRITE_CRASH_AT "step-write-crash-at" "{server} crashes at the write to its disk at {at}."
+    WRITE_CRASH_AT_UNTIL "step-write-crash-at-until" "{server} crashes at the write to its disk at {at}, and is down until {until} s."
     LAG "step-lag" "The next requests of {from} take {ms} ms each."
     CONTROLLER_STARTS "step-controller-starts" "A new controller, {controller}, starts."
     JOINS "step-joins" "{controller} lets {group} join."

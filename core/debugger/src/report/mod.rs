@@ -14,6 +14,7 @@ pub use cause::CauseKeys;
 pub use coverage::{CommonLine, Coverage};
 pub use needed::needed_steps;
 pub use opening::Opening;
+pub(crate) use opening::explained;
 pub use sending::SENDING_WORDS;
 
 use crate::check::Review;
@@ -104,7 +105,13 @@ impl Reporter<'_> {
         let sharding = file.sharding(run.test);
         for one in &mut explanations {
             add_handlers(one);
-            if one.places.is_empty() && one.class != Class::Note && run.test.is_hunt() {
+            // The last line that ran may be the service's.
+            let is_beneath = one.layer == Some(Layer::Raft);
+            if one.places.is_empty()
+                && one.class != Class::Note
+                && run.test.is_hunt()
+                && !is_beneath
+            {
                 one.places.extend(diagnose::last_place(run, &one.finding));
             }
             let steps = one.steps.iter_mut().map(|step| &mut step.statement);

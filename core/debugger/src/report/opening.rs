@@ -76,6 +76,10 @@ impl Evidence {
     /// Gives each explanation of a run that was sent the places that the sender saw: those of the
     /// nearest one of its kind.
     pub(crate) fn restore_places(&self, run: &TestRun, explanations: &mut [Explanation]) {
+        // With the whole source, they have been chosen again.
+        if self.sources(run).files().iter().any(|file| !file.flow.is_empty()) {
+            return;
+        }
         let read = |item: Member<'_>| {
             let item = item.object().ok()?;
             let places = item.get(&["places"])?.list(Ok).ok()?.into_iter().take(PLACES_MAX);

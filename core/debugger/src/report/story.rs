@@ -107,7 +107,12 @@ fn tell(event: &Event, until: Option<u64>) -> Statement {
         ("change", _) if does("leave") => &[words::LEAVES],
         ("change", _) if does("repeat") => &[words::CHANGES_AGAIN],
         ("switch-off", _) => &[words::SWITCHED_OFF],
-        ("crash-at-write", _) => &[words::WRITE_CRASH_UNTIL, words::WRITE_CRASH],
+        ("crash-at-write", _) => &[
+            words::WRITE_CRASH_AT_UNTIL,
+            words::WRITE_CRASH_AT,
+            words::WRITE_CRASH_UNTIL,
+            words::WRITE_CRASH,
+        ],
         ("snapshot", _) => &[words::SNAPSHOT, words::SNAPSHOTS, words::LIMIT],
         ("slow-reader", _) => &[words::SLOW_READER],
         ("pause", _) => &[words::PAUSE],

@@ -24,6 +24,12 @@ use wasm_bindgen::prelude::*;
 #[derive(Default)]
 pub struct EvidenceReader(Reader);
 
+/// A trace with only the source that its findings show.
+#[wasm_bindgen(js_name = withoutSource)]
+pub fn without_source(trace: &str) -> String {
+    kvraft_debugger::evidence::separate_source(trace, "").trace
+}
+
 #[wasm_bindgen]
 impl EvidenceReader {
     /// A reader at the beginning of a file.

@@ -25,7 +25,7 @@ export const settings = {
   'unit.percent': '%',
   'bugs': 'Bugs are switched on and off in Learn; nothing changes for them here.',
   'kept':
-    'Kept in this browser: language, theme, narrator level, your progress in lessons and challenges, your runs and bookmarks for a reload and for Back, and your last files in “Debug your lab”, with their source. Your code and your figures are deleted only in their editors. Nothing is sent anywhere.',
+    'Kept in this browser: language, theme, narrator level, your progress in lessons, challenges and stages, with the code that passed each stage, your runs and bookmarks for a reload and for Back, and your last files in “Debug your lab”, with their source. The files of the code editor and your figures are deleted only in their editors. Nothing is sent anywhere.',
   'kept.forget': 'Forget it',
   'kept.forgotten': 'Forgotten.',
 

@@ -2,6 +2,7 @@
 export const sourceFindings: Readonly<Record<string, string>> = {
   'source-no-places': '没有使用 `{name}`：轨迹没有提到任何源码行。',
   'source-not-named': '没有使用 `{name}`：轨迹只提到 {files} 中的源码行。',
+  'source-other-trace': '没有使用 `{name}`：它包含的是另一条轨迹的源码。',
   'source-ambiguous': '没有使用 `{name}`：轨迹提到了多个同名文件：{files}。',
   'source-too-large': '没有使用 `{name}`：源文件最多 4 MiB、100,000 行。',
   'source-no-text': '没有使用 `{name}`：它不是文本。',

@@ -25,6 +25,8 @@ import {
   type NamedText,
 } from './drafts.ts';
 import { isEditedSolution, isSolution, lastOwnDraft, ourText } from './given.ts';
+import { deleteFilesNamed } from '../intake/kept.ts';
+import { deletePassed } from './passed.ts';
 import { programOf, starter, withAdapter, withoutAdapter } from './starter.ts';
 import { sayIn, type Say } from './texts.ts';
 
@@ -52,6 +54,7 @@ export class Sheet implements Editable {
   #drafts = drafts.all();
   /** The text that was just deleted, until the reader goes on. */
   #deleted: Draft | undefined;
+  #restorePassed: (() => void) | undefined;
   /** The last run; earlier ones are no longer heard. */
   #program: Program | undefined;
   #problem: Fault | Reason | undefined;
@@ -146,12 +149,15 @@ export class Sheet implements Editable {
   readonly #delete = (): void => {
     const { draft } = this;
     deleteDraft(draft.id);
+    this.#restorePassed = deletePassed(draft);
+    void deleteFilesNamed(draft.name);
     this.#choose(lastOwnDraft() ?? this.#newDraft());
     this.#deleted = draft;
     requestAnimationFrame(() => this.#root.querySelector<HTMLElement>('.standing button')?.focus());
   };
 
   #restore(draft: Draft): void {
+    this.#restorePassed?.();
     this.#show(draft);
     this.#write(draft.text);
     this.code.view.focus();

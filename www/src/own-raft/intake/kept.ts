@@ -84,6 +84,12 @@ export async function keptFiles(): Promise<readonly KeptFile[]> {
   return filesIn((await inStore((store) => store.getAll()))?.result ?? []);
 }
 
+/** Deletes the runs of a program, whose traces have its source. */
+export async function deleteFilesNamed(program: string): Promise<void> {
+  const files = await keptFiles();
+  await Promise.all(files.filter(({ name }) => name === program).map(({ id }) => deleteFile(id)));
+}
+
 /** Why a file is not kept. */
 export type Refusal = 'too-large' | 'refused' | 'deleted';
 

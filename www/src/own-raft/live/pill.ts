@@ -5,6 +5,7 @@ import type { PhraseView } from '../../engine/evidence.ts';
 import { loadLiveTools } from '../../engine/live-tools.ts';
 import { copyText } from '../../ui/copy.ts';
 import { download } from '../../ui/download.ts';
+import { saveTrace } from '../save-trace.ts';
 import { menuStyles } from '../../ui/menu.styles.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import type { Speech } from '../speech.ts';
@@ -112,7 +113,7 @@ export class KvraftLivePill extends LitElement {
     return html`<button class="pill" popovertarget="menu" data-testid="live-pill"><b>${say(`live.pill.${state}`)}</b> <span>${program?.program.name}</span></button>
       <div class="choices" id="menu" popover role="group" aria-label=${say(`live.pill.${state}`)} @beforetoggle=${this.#opened}>
         ${program && this.#ofProgram(program)}
-        ${this.#item('trace', () => download(feed.trace(), 'raft.jsonl'), feed.recording === undefined)}
+        ${this.#item('trace', () => void saveTrace(feed.trace()), feed.recording === undefined)}
         <hr />
         ${this.#item(program === undefined ? 'leave' : 'stop', this.act.stop)}
       </div>

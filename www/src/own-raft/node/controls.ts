@@ -8,7 +8,7 @@ import { nodes as en } from '../../i18n/en/nodes.ts';
 import { texts } from '../../i18n/texts.ts';
 import type { Say } from '../../i18n/translate.ts';
 import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
-import { download } from '../../ui/download.ts';
+import { saveTrace } from '../save-trace.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { Translated } from '../../ui/translated.ts';
 import { HUNT } from '../program/hunt-name.ts';
@@ -158,7 +158,7 @@ class NodeControls extends Translated {
       <label><input name="among" type="checkbox" ?checked=${chosen.amongOurs} /> ${say('node.among')}</label>
       <div class="together">
         <button class="run">${say(isRunning ? 'node.stop' : 'node.run')}</button>
-        <button type="button" ?disabled=${trace === undefined} @click=${() => download(new Blob([trace ?? '']), 'raft.jsonl')}>${say('node.save')}</button>
+        <button type="button" ?disabled=${trace === undefined} @click=${() => void saveTrace(new Blob([trace ?? '']))}>${say('node.save')}</button>
       </div>
     </form>`;
   }

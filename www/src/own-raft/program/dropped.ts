@@ -4,7 +4,8 @@ const TRACE = /\.jsonl(\.gz)?$/i;
 const PROGRAM = /\.(wasm|m?js)$/i;
 const SCRIPT = /\.m?js$/i;
 const LOG = /\.(log|txt|out|gz)$/i;
-const SOURCE = /\.(go|rs|py|java|kt|scala|cs|c|cc|cpp|cxx|h|hh|hpp|m?ts|zig|rb|swift|exs?|erl|ml|hs)$/i;
+/** `raft.jsonl.source` has all files of a trace. */
+const SOURCE = /\.(source|go|rs|py|java|kt|scala|cs|c|cc|cpp|cxx|h|hh|hpp|m?ts|zig|rb|swift|exs?|erl|ml|hs)$/i;
 
 export const isProgram = (name: string): boolean => PROGRAM.test(name);
 export const isScript = (name: string): boolean => SCRIPT.test(name);

@@ -2,7 +2,7 @@
 import { Task, TaskStatus } from '@lit/task';
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { copyText } from '../../ui/copy.ts';
-import { download } from '../../ui/download.ts';
+import { saveTrace } from '../save-trace.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { Translated } from '../../ui/translated.ts';
 import { HUNT } from '../program/hunt-name.ts';
@@ -174,7 +174,7 @@ class WasmControls extends Translated {
       </div>
       <div class="together">
         <button type="button" @click=${() => this.#copy(ticket)}>${say('wasm.copy')}</button>
-        <button type="button" ?disabled=${trace === undefined} @click=${() => trace && download(trace, 'raft.jsonl')}>
+        <button type="button" ?disabled=${trace === undefined} @click=${() => trace && void saveTrace(trace)}>
           ${say('wasm.save')}
         </button>
       </div>

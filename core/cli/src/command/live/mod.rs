@@ -73,8 +73,7 @@ impl Wanted {
         }
         let (code, kept) = kept.expect("there is a live run, or a scenario and a seed");
         if let Some(out) = task.out {
-            std::fs::write(out, &kept.trace)
-                .map_err(|error| format!("{}: {error}", out.display()))?;
+            super::source::write_trace(out, &kept.trace)?;
             if !task.is_quiet && code != FOUND {
                 say(&format!("The trace is in {}.", out.display()));
             }

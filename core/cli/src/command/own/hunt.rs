@@ -9,6 +9,7 @@ use crate::command::explore::seeds;
 use crate::command::program::go::Tap;
 use crate::command::program::{SECRET_VARIABLES, Target};
 use crate::command::skip::Skip;
+use crate::command::source::write_trace;
 use clap::builder::PossibleValuesParser;
 use kvraft_debugger::hunt::Faults;
 use kvraft_debugger::hunt::search::{Part, Plan};
@@ -187,7 +188,9 @@ impl Arguments {
             wrong_steps.push(step);
             files.push((path, trace));
         }
-        let written = files.iter().try_for_each(|(path, text)| replace(path, text));
+        let written = files.iter().try_for_each(|(path, text)| {
+            if path.ends_with(LIST) { replace(path, text) } else { write_trace(path, text) }
+        });
         if self.json {
             schema::print_hunt(hunted, &self.subject.name(), &saved, &wrong_steps);
         } else {
@@ -198,7 +201,7 @@ impl Arguments {
 }
 
 /// Leaves the old file or the new one, whenever it is stopped.
-pub fn replace(path: &Path, text: &str) -> Result<(), String> {
+fn replace(path: &Path, text: &str) -> Result<(), String> {
     let draft = path.with_added_extension(std::process::id().to_string());
     let write = || -> io::Result<()> {
         path.parent().map(fs::create_dir_all).transpose()?;

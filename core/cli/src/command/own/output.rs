@@ -3,12 +3,13 @@
 use super::hunt_report::Saved;
 use super::schema;
 use super::subject::Subject;
-use super::testing::{self, Task};
+use super::testing::Task;
 use crate::command::live::{self, Wanted};
 use crate::command::program::go::Tap;
 use crate::command::program::{Played, Target};
 use crate::command::say;
 use crate::command::skip::Skip;
+use crate::command::source::write_trace;
 use serde_json::Value;
 use std::fs;
 use std::ops::Range;
@@ -36,7 +37,7 @@ impl Output<'_> {
         } else {
             tested.print(&saved);
         }
-        testing::write(self.out, tested.trace()).map(|()| code)
+        write_trace(self.out, tested.trace()).map(|()| code)
     }
 
     pub fn of_live(

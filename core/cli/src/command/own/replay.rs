@@ -1,6 +1,5 @@
 //! `kvraft-lab replay` for a run of somebody's own Raft: it is played on today's code.
 
-use super::hunt::replace;
 use super::kept::FOLDER;
 use super::output::Output;
 use super::subject::{Opened, Refusal, Subject, quoted};
@@ -9,6 +8,7 @@ use crate::command::findings::{Findings, Reported, Setting};
 use crate::command::live::Wanted;
 use crate::command::program::{Target, Ticket};
 use crate::command::skip::Skip;
+use crate::command::source::write_trace;
 use crate::command::{input, review, say, say_aside, say_lines, show};
 use kvraft_debugger::evidence::{self, Evidence};
 use kvraft_debugger::hunt::search::{Plan, Run};
@@ -216,7 +216,7 @@ fn of_hunt(target: &mut dyn Target, plan: Plan, output: &Output<'_>) -> Result<u
     let task = hunting::Task { plan, skip, is_json, jobs: Some(1), ..hunting::Task::default() };
     let hunted = hunting::run(target, task)?;
     let found = hunted.trials.first();
-    replace(output.out, found.map_or(&hunted.sums.last, |trial| &trial.played.trace))?;
+    write_trace(output.out, found.map_or(&hunted.sums.last, |trial| &trial.played.trace))?;
     if is_json {
         let saved = found.map(|_| output.saved(output.out));
         schema::print_hunt(&hunted, &output.subject.name(), saved.as_slice(), &[]);

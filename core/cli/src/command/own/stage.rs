@@ -2,9 +2,9 @@
 
 use super::output::Output;
 use super::subject::{NODE, Refusal};
-use super::testing::write;
 use crate::command::program::{Played, Player, Target};
 use crate::command::review::UNTOLD;
+use crate::command::source::write_trace;
 use crate::command::{FOUND, say, say_lines};
 use indicatif::{ProgressBar, ProgressFinish};
 use kvraft_debugger::node::Failure;
@@ -107,7 +107,7 @@ pub fn run(
         Ending::Failed => FOUND,
         Ending::NotReached | Ending::Given => UNTOLD,
     };
-    write(output.out, &last.run.trace)?;
+    write_trace(output.out, &last.run.trace)?;
     if output.is_json {
         let summary = json!({
             "type": "summary", "target": output.subject.name(), "verdict": (["clean", "failed", "none"][usize::from(code)]),

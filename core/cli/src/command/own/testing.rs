@@ -11,9 +11,8 @@ use crate::command::{FOUND, printable, say, say_lines, show};
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use kvraft_debugger::evidence::What;
 use std::ops::Range;
-use std::path::Path;
+use std::thread;
 use std::time::{Duration, Instant};
-use std::{fs, thread};
 
 pub struct Task<'a> {
     /// Neither is empty.
@@ -148,10 +147,6 @@ impl Task<'_> {
         let bar = if self.is_json { ProgressBar::hidden() } else { ProgressBar::new(runs) };
         bar.with_style(style.expect("the template is right")).with_finish(ProgressFinish::AndClear)
     }
-}
-
-pub fn write(file: &Path, trace: &str) -> Result<(), String> {
-    fs::write(file, trace).map_err(|error| format!("{}: {error}", file.display()))
 }
 
 impl Tested {

@@ -37,7 +37,7 @@ pub(crate) use words::{ADDS_ENTRY, LEADS};
 use crate::check::servers::Step;
 use crate::check::{Review, steps, words as judged};
 use crate::diagnose::explanation::{Class, Explanation, Place};
-use crate::finding::catalogue::{Topic, kinds};
+use crate::finding::catalogue::{Harm, Topic, hunted};
 use crate::finding::{Cause, Finding, Standing};
 use crate::run::file::Evidence;
 use crate::run::indexed::Run;
@@ -134,10 +134,17 @@ pub(crate) fn explain(
             && diagnoser.stalls_below_snapshot(found.record) == Some(true)
         {
             origin = Origin::Finding(found);
-        } else if found.is_of_entries() || found.kind.has(kinds::APPLIED_GAP) {
+        } else if found.is_of_entries() || found.is_of_apply_order() {
             damage.push((found, origin));
         }
         let mut new = diagnoser.explain(found, &subject, &chain, origin);
+        if found.topic == Topic::Service && diagnoser.has_raft_failed(found, &earlier, all) {
+            new.layer = Some(Layer::Raft);
+        }
+        if new.layer == Some(Layer::Raft) {
+            // The service has only passed on what Raft gave it.
+            new.places.retain(|place| !program.is_beside_raft(&place.at));
+        }
         let same = wrong.iter().find(|step| step.kind.code == found.kind.code);
         new.count = same.map_or_else(|| count(checked, found), |step| step.count);
         explained.iter().flatten().for_each(|other| diagnoser.add_rivals(&mut new, other));
@@ -168,6 +175,15 @@ impl<'a> Diagnoser<'a> {
     fn step_in(&self, record: usize) -> Option<&'a Step> {
         let server = subject::actor(self.run, record)?;
         self.timeline.of(server, record).last().filter(|step| step.now.at == record)
+    }
+
+    /// Whether a hunt has seen Raft fail beneath the service that has a finding.
+    fn has_raft_failed(&self, found: &Finding, earlier: &[&Finding], all: &[&Finding]) -> bool {
+        // Logs that a service has changed differ without a fault of Raft.
+        let is_changed = all.iter().any(|it| it.kind.has(hunted::CHANGED_COMMAND));
+        let is_said = self.run.finding_lines().any(|(_, line)| line.layer == Some(Layer::Raft));
+        let has_lost_entries = earlier.iter().any(|it| it.is_of_entries()) && !is_changed;
+        found.harm() == Harm::Damage && self.run.test.is_hunt() && (is_said || has_lost_entries)
     }
 
     /// The server that acts in a record.
@@ -272,6 +288,7 @@ impl<'a> Diagnoser<'a> {
             rule,
             places,
             is_line_unknown,
+            follows_wrong_apply: matches!(origin, Origin::Finding(first) if first != found && first.is_of_apply_order()),
             handlers,
             suspects,
             is_separate: false,

@@ -1,9 +1,9 @@
 //! The statements of all files of a run, and how they depend on each other in any run.
 
-use super::operands::{Operands, is_field, is_function, is_local, meaning};
+use super::operands::{Operands, is_field, is_function, is_local, is_sent, meaning};
 use crate::finding::catalogue::Operand;
 use crate::run::source::{Form, Section, Sources, Variable, split_place};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::iter::successors;
 
 /// The maximum number of nodes, of the names of one, and of the nodes that are followed from one.
@@ -99,17 +99,21 @@ impl<'a> Program<'a> {
             }
         }
         program.learn(meanings.clone());
-        // A map is known by its keys, and those only now.
-        for key in program.setters.get("[]").into_iter().flatten().map(|at| &program.nodes[*at]) {
+        // A map is known by its keys, and those only now. That of a service may have the name of one of
+        // Raft's variables, such as `lastApplied`.
+        let mut maps = BTreeMap::new();
+        for &at in program.setters.get("[]").into_iter().flatten() {
+            let key = &program.nodes[at];
             let map = if key.reads.has(Operand::Key) { Operand::Store } else { Operand::Table };
-            if let Some(name) = program.nodes[key.statement]
-                .sets
-                .iter()
-                .find(|it| is_field(it) && meaning(it).is_none())
-            {
-                meanings.entry(name).or_insert(Operands::of(map));
+            let is_map = |name: &&&str| {
+                let is_named = meanings.contains_key(*name);
+                is_field(name) && (!is_named || (!is_sent(name) && program.is_of_service(name)))
+            };
+            if let Some(name) = program.nodes[key.statement].sets.iter().find(is_map) {
+                maps.entry(*name).or_insert(Operands::of(map));
             }
         }
+        meanings.extend(maps);
         program.learn(meanings);
         for node in &mut program.nodes {
             let count = |is: fn(&str) -> bool| node.uses.iter().filter(|name| is(name)).count();
@@ -223,6 +227,26 @@ impl<'a> Program<'a> {
     pub fn is_of_raft(&self, at: usize) -> bool {
         let outermost = self.around(at).last().unwrap_or(at);
         self.nodes[outermost].sets.iter().any(|name| name.starts_with("Raft."))
+    }
+
+    /// Whether no file with methods of `Raft` uses a field.
+    fn is_of_service(&self, field: &str) -> bool {
+        let nodes = self.setters.get(field).into_iter().chain(self.users.get(field)).flatten();
+        let files: BTreeSet<&str> = nodes.map(|at| self.nodes[*at].file).collect();
+        !files.into_iter().any(|file| self.has_raft(file))
+    }
+
+    /// Whether a place is in a known file without any method of `Raft`.
+    pub fn is_beside_raft(&self, place: &str) -> bool {
+        let Some((file, _)) = split_place(place) else { return false };
+        let mut names = [Some(file), file.rsplit('/').next()].into_iter().flatten();
+        let known = names.find(|name| self.nodes.iter().any(|it| it.file == *name));
+        known.is_some_and(|file| !self.has_raft(file))
+    }
+
+    fn has_raft(&self, file: &str) -> bool {
+        let is_method = |it: &Node<'_>| it.sets.iter().any(|name| name.starts_with("Raft."));
+        self.nodes.iter().any(|it| it.file == file && is_method(it))
     }
 
     /// A node and those that enclose it.

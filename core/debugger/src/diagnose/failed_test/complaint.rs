@@ -3,7 +3,7 @@
 use super::words;
 use crate::finding::catalogue::{Complaint, Effect, Kind};
 use crate::read::old_failures;
-use crate::read::text::decisive;
+use crate::read::text::messages;
 use crate::run::file::Evidence;
 use crate::run::mark::FindingLine;
 use crate::run::test_run::TestRun;
@@ -42,9 +42,18 @@ pub(super) fn of(
         let complaint = code.and_then(Complaint::of_ours).or(of_hunt);
         return (complaint.unwrap_or(Complaint::Unknown), quoted(first));
     }
-    let lines = decisive(text);
-    let known = (0..lines.len()).rev().find_map(|at| Some((Complaint::of_lab(lines[at])?, at)));
-    let (complaint, at) = known.unwrap_or((Complaint::Unknown, 0));
+    let all = messages(text);
+    let known = |(earlier, lines): (usize, &Vec<&str>)| {
+        let mut found =
+            (0..lines.len()).rev().filter_map(|at| Some((Complaint::of_lab(lines[at])?, at)));
+        // `t.Log` may speak of a missing leader in any test, but not of damage.
+        let (complaint, at) =
+            found.find(|(it, _)| earlier == 0 || matches!(it, Complaint::Damage(_)))?;
+        Some((complaint, earlier, at))
+    };
+    let (complaint, message, at) =
+        all.iter().enumerate().find_map(known).unwrap_or((Complaint::Unknown, 0, 0));
+    let lines = all.get(message).map_or(&[][..], |lines| lines);
     let line = lines.get(at).copied().unwrap_or_default();
     (complaint, if line.ends_with(':') { quoted(&lines[at..].join(" ")) } else { quoted(line) })
 }

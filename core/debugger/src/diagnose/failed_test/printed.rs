@@ -4,7 +4,7 @@ use super::hint::{Hint, Spot};
 use super::values;
 use crate::finding::catalogue::complaint::VALUES;
 use crate::finding::catalogue::{Complaint, advice as mistake};
-use crate::read::text::{NO_PROGRAM, NOT_BUILT, RACE, UNKNOWN_RPC, decisive, is_compile_error};
+use crate::read::text::{NO_PROGRAM, NOT_BUILT, RACE, UNKNOWN_RPC, is_compile_error, messages};
 use crate::run::file::Evidence;
 use crate::run::record::What;
 use crate::run::test_run::TestRun;
@@ -17,10 +17,15 @@ fn end_of(run: &TestRun) -> (&str, usize) {
 /// The reason for a failure, if its complaint has it.
 pub(super) fn reason(run: &TestRun) -> Option<Hint> {
     let (text, at) = end_of(run);
-    not_built(text, at)
-        .or_else(|| no_program(text, at))
-        .or_else(|| unknown_rpc(text, at))
-        .or_else(|| values::wrong(&decisive(text), at))
+    not_built(text, at).or_else(|| no_program(text, at)).or_else(|| unknown_rpc(text, at)).or_else(
+        || {
+            // After a wrong Get, the tester goes on. Another failure has nothing to do with such a message.
+            let all = messages(text);
+            let of_last = all.first()?.iter().rev().find_map(|line| Complaint::of_lab(line));
+            let count = if of_last.is_none_or(|it| it == VALUES) { all.len() } else { 1 };
+            all[..count].iter().find_map(|lines| values::wrong(lines, at))
+        },
+    )
 }
 
 /// What else is worth following, whether or not it is the reason.

@@ -9,13 +9,14 @@ const IN_STEP: usize = 4;
 /// The maximum number of characters of a value that are quoted.
 const QUOTED: usize = 60;
 
-/// The Append that is twice in a value or missing from it, by the lines of a tester's message.
+/// The Append that is twice in a value, missing from it or made by another client, by the lines of a tester's message.
 pub(super) fn wrong(lines: &[&str], at: usize) -> Option<Hint> {
     let (mistake, part) = lines.iter().find_map(|line| named(line)).or_else(|| {
         let middle = lines.iter().position(|line| ["received:", ", got"].contains(&line.trim()))?;
         // An empty value may have no line.
         let expected = lines[..middle].last().filter(|line| !line.ends_with(':'))?;
-        compared(expected.trim(), lines.get(middle + 1).unwrap_or(&"").trim())
+        let (expected, read) = (expected.trim(), lines.get(middle + 1).unwrap_or(&"").trim());
+        of_other_client(expected, read).or_else(|| compared(expected, read))
     })?;
     Some(Hint::new(mistake, at, &[("value", &clipped(part, QUOTED))]))
 }
@@ -28,6 +29,16 @@ fn named(line: &str) -> Option<(&'static Mistake, &str)> {
         "missing" => Some((mistake::APPEND_MISSING, part)),
         _ => None,
     }
+}
+
+/// Where each client appends to its own key: a value that has only the Appends of another client.
+fn of_other_client<'a>(expected: &str, read: &'a str) -> Option<(&'static Mistake, &'a str)> {
+    fn only_client(value: &str) -> Option<&str> {
+        let mut clients =
+            value.split_inclusive('y').map(|it| it.strip_prefix("x ")?.split(' ').next());
+        clients.next()?.filter(|first| clients.all(|it| it == Some(first)))
+    }
+    (only_client(expected)? != only_client(read)?).then_some((mistake::OTHER_VALUE, read))
 }
 
 /// The tests append `x CLIENT NUMBER y`, or random letters. The first difference counts.

@@ -398,6 +398,10 @@ mistakes! {
         SAYS "why-appended-twice" "`{value}` is in a value twice: probably an Append took effect twice."
         TRY "try-appended-twice" "Detect a retried request when its entry is applied. Keep the table of duplicates in each snapshot, and move it with a shard."
         SEEN "seen-appended-twice" "The value that was read has `{value}` more often than the tester expected."
+    OTHER_VALUE:
+        SAYS "why-other-value" "A Get has returned `{value}`, which another client wrote to its own key: probably a handler replied with the result of another entry."
+        TRY "try-other-value" "After a change of leader, another command may be at the index that `Start` has returned. Reply only if the applied entry is the request’s own. The page shows this bug as `answer-by-index`."
+        SEEN "seen-other-value" "The value that was read, `{value}`, has none of the Appends that the tester expected."
     APPEND_MISSING:
         SAYS "why-append-missing" "`{value}` is missing from a value: probably a write was lost, or the read was stale."
         TRY "try-append-missing" "Reply only when the request’s own entry is applied, also to a Get, and take no new request for a duplicate. Apply no write to a shard that has moved."

@@ -9,7 +9,7 @@ use kvraft_sim::sniff::time_position;
 use std::ops::Range;
 
 /// The number of messages that are kept. A test may print many with `t.Log` before it fails.
-const MESSAGES_KEPT: usize = 8;
+const MESSAGES_KEPT: usize = 16;
 /// The number of different races that are kept.
 const RACES_KEPT: usize = 3;
 /// The maximum number of lines in a message that ends a test.
@@ -37,6 +37,8 @@ pub(super) struct Complaint {
 
 impl Complaint {
     pub(super) fn add(&mut self, message: String) {
+        // Each client that has stopped may report `failure`.
+        self.messages.retain(|known| *known != message);
         if self.messages.len() == MESSAGES_KEPT {
             self.messages.remove(0);
         }
@@ -151,21 +153,24 @@ pub(super) fn last_words(printed: &Printed<'_>, lines: Range<u32>) -> Vec<String
     (first..lines.end).map(|number| printed.get(number).into_owned()).collect()
 }
 
-/// The lines of the message with which a test has failed: that with `Fatal:`, or else the last. The
-/// others in its complaint may come from `t.Log`.
-pub(crate) fn decisive(complaint: &str) -> Vec<&str> {
+/// The lines of each message of a complaint. First comes the one with which the test has failed: that with
+/// `Fatal:`, or else the last. The others follow in their order, and may come from `t.Log`.
+pub(crate) fn messages(complaint: &str) -> Vec<Vec<&str>> {
     let is_fatal = |line: &str| line.starts_with("Fatal: ");
     let begins = |line: &str| {
         let is_of_test = file_of(line).is_some() && line.contains(": ") && !is_compile_error(line);
         is_of_test || is_fatal(line) || stacks::is_crash(line) || time_position(line).is_some()
     };
-    let lines: Vec<_> = complaint.lines().collect();
-    let messages = || lines.chunk_by(|_, next| !begins(next.trim_start()));
-    let fatal = messages().find(|message| is_fatal(message[0]));
-    let mut message = fatal.or(messages().next_back()).unwrap_or_default().to_vec();
     let is_text = |line: &&str| marks::of(line).is_none() && stacks::place(line).is_none();
-    message.truncate(message.iter().rposition(is_text).map_or(1, |last| last + 1));
-    message
+    let lines: Vec<_> = complaint.lines().collect();
+    let all = lines.chunk_by(|_, next| !begins(next.trim_start()));
+    let mut all: Vec<Vec<&str>> =
+        all.map(|lines| lines[..=lines.iter().rposition(is_text).unwrap_or(0)].to_vec()).collect();
+    let fatal = all.iter().position(|message| is_fatal(message[0]));
+    if let Some(decisive) = fatal.or(all.len().checked_sub(1)) {
+        all[..=decisive].rotate_right(1);
+    }
+    all
 }
 
 /// Whether a line is an error of the compiler: `./raft.go:12:2: undefined: leader`.

@@ -29,7 +29,7 @@ mod trust;
 mod wrapped;
 
 pub(crate) use beside::add_results;
-pub(crate) use complaint::{NO_PROGRAM, NOT_BUILT, UNKNOWN_RPC, decisive, is_compile_error};
+pub(crate) use complaint::{NO_PROGRAM, NOT_BUILT, UNKNOWN_RPC, is_compile_error, messages};
 pub(crate) use joined::{join, place_of};
 pub(crate) use stacks::RACE;
 pub(crate) use trust::Cluster;

@@ -32,7 +32,7 @@ mod messages;
 
 pub(crate) mod object;
 
-mod paths;
+pub(crate) mod paths;
 
 mod recap;
 

@@ -186,7 +186,7 @@ fn cycle(line: &Object<'_>) -> Option<Vec<Wait>> {
 }
 
 /// The file in a `source` line.
-pub(super) fn source(line: &Object<'_>) -> Option<SourceFile> {
+pub(crate) fn source(line: &Object<'_>) -> Option<SourceFile> {
     let (name, text) = (text(line.get(&["file"]))?, line.get(&["text"])?.text().ok()?);
     let from = line.read(&["from"], Member::count).ok().filter(|from| *from != Some(0))?;
     let function = |item: Member<'_>| {
@@ -200,6 +200,12 @@ pub(super) fn source(line: &Object<'_>) -> Option<SourceFile> {
     let functions = line.get(&["functions"]).filter(|_| name.len() <= SourceFile::NAME_MAX);
     let mut file = SourceFile::new(&name, &text, from);
     file.functions = functions.map(|list| items(list, function)).unwrap_or_default();
+    let part = |item: Member<'_>| {
+        let [from, text] = item.list(Ok).ok()?[..] else { return None };
+        Some(SourceFile::new(&name, &text.text().ok()?, Some(from.count().ok()?)))
+    };
+    let parts = line.get(&["parts"]).filter(|_| from.is_some());
+    parts.into_iter().flat_map(|list| items(list, part)).for_each(|part| file.add_lines(part));
     file.flow = line.get(&["flow"]).and_then(flow).unwrap_or_default();
     Some(file)
 }

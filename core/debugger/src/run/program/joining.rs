@@ -4,7 +4,7 @@ use super::outline;
 use super::words::{self, refusal};
 use crate::run::file::Evidence;
 use crate::run::record::What;
-use crate::run::source::{SourceFile, split_place};
+use crate::run::source::{Function, SourceFile, split_place};
 use crate::run::test_run::TestRun;
 use crate::statement::Statement;
 use kvraft_engine::encoding::Decoder;
@@ -54,11 +54,34 @@ impl Evidence {
         all.into_iter().map(str::to_owned).collect()
     }
 
-    /// Joins a source file to each run that names it, and that it does not contradict. Either name may
-    /// have more directories than the other. Bytes that are neither UTF-8 nor UTF-16 become U+FFFD.
-    /// Fails if no run takes it.
-    pub fn add_source(&mut self, name: &str, bytes: &[u8]) -> Result<(), Statement> {
-        let text = text_of(name, bytes)?;
+    /// Joins the files that were kept beside the trace, unless one is not the version that ran.
+    pub(crate) fn add_whole_source(
+        &mut self,
+        name: &str,
+        files: Vec<SourceFile>,
+    ) -> Result<(), Statement> {
+        let mut joined = Vec::new();
+        for file in files.into_iter().map(Arc::new) {
+            for run in &self.runs {
+                let Some(own) = self.sources(run).own(&file.name) else { continue };
+                let is_moved = |it: &&Function| !file.functions.contains(it);
+                let moved = own.functions.iter().find(is_moved).map(|it| it.first);
+                if let Some(line) = moved.or_else(|| first_difference(own, &file)) {
+                    let name = format!("{name}: {}", file.name);
+                    return Err(refusal(words::DIFFERS, &[("name", &name), ("line", &line)]));
+                }
+                joined.push((run.last_line(), Arc::clone(&file)));
+            }
+        }
+        if joined.is_empty() {
+            return Err(refusal(words::OTHER_TRACE, &[("name", &name)]));
+        }
+        joined.into_iter().for_each(|(until, file)| self.entries.asides.shelf.join(until, file));
+        Ok(())
+    }
+
+    /// Joins one file of a program. Either its name or that in the trace may have more directories.
+    pub(crate) fn add_source_text(&mut self, name: &str, text: &str) -> Result<(), Statement> {
         let mut files = BTreeMap::<String, Arc<SourceFile>>::new();
         let (mut joined, mut wrong) = (Vec::new(), None);
         // Runs in a row share a version, so each is compared once.
@@ -72,7 +95,7 @@ impl Evidence {
                 if last.is_none() && own.is_none() {
                     continue;
                 }
-                let file = files.entry(known.clone()).or_insert_with(|| outlined(known, &text));
+                let file = files.entry(known.clone()).or_insert_with(|| outlined(known, text));
                 let differs = own.and_then(|own| match compared.get(known) {
                     Some((same, line)) if std::ptr::eq(*same, own) => *line,
                     Some(_) | None => {
@@ -135,7 +158,7 @@ fn are_one_file(one: &str, other: &str) -> bool {
     pairs.peek().is_some() && pairs.all(|(one, other)| one == other)
 }
 
-fn text_of(name: &str, bytes: &[u8]) -> Result<String, Statement> {
+pub(crate) fn text_of(name: &str, bytes: &[u8]) -> Result<String, Statement> {
     let refuse = |word| refusal(word, &[("name", &name)]);
     if bytes.len() > SOURCE_MAX {
         return Err(refuse(words::TOO_LARGE));

@@ -14,5 +14,6 @@ mod words;
 pub(crate) use changes::Variables;
 pub use changes::{Change, Value, Write};
 pub use joining::SOURCE_MAX;
+pub(crate) use joining::text_of;
 pub use words::SOURCE_WORDS;
 pub(crate) use words::refusal;

@@ -9,6 +9,7 @@ words! {
     SOURCE_WORDS:
     NO_PLACES "source-no-places" "`{name}` is not used: the trace names no source line."
     NOT_NAMED "source-not-named" "`{name}` is not used: the trace names source lines only in {files}."
+    OTHER_TRACE "source-other-trace" "`{name}` is not used: it has the source of another trace."
     AMBIGUOUS "source-ambiguous" "`{name}` is not used: the trace names several files of this name, {files}."
     TOO_LARGE "source-too-large" "`{name}` is not used: a source file may have at most 4 MiB and 100,000 lines."
     NO_TEXT "source-no-text" "`{name}` is not used: it is no text."

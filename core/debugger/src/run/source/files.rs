@@ -75,6 +75,11 @@ impl SourceFile {
         Self { name: name.to_owned(), is_whole: from.is_none(), lines, ..Self::default() }
     }
 
+    /// Takes the lines of another excerpt.
+    pub(crate) fn add_lines(&mut self, other: Self) {
+        self.lines.extend(other.lines);
+    }
+
     /// The text of a line, counted from 1, without its line break.
     pub fn line(&self, number: u32) -> Option<&str> {
         self.lines.get(&number).map(|line| &**line)
