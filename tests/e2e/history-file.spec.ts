@@ -212,3 +212,18 @@ test('among 3,000 calls of 60 clients, the contradicting ones have labels @detai
   await expect(page.getByTestId('plot-tip')).toContainText('C159, line 3000');
   await expect(page.getByTestId('plot-tip')).toBeInViewport();
 });
+
+test('the files of single clients get no verdict one by one @tools', async ({ lab, page }) => {
+  await lab.open('?lang=en');
+  await page.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, line] of Object.entries({
+      'writer.jsonl': '{"client":1,"call":0,"return":9,"op":"put","key":"x","value":"a","answer":"ok"}',
+      'reader.jsonl': '{"client":2,"call":20,"return":29,"op":"get","key":"x","answer":"no-key"}',
+    }))
+      dataTransfer.items.add(new File([line], name));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
+  });
+  await expect(page.getByText('A history is judged only as one file.')).toBeVisible();
+  await expect(page.getByText('The history is linearizable.')).toHaveCount(0);
+});

@@ -161,3 +161,14 @@ for (const [name, size] of [
     });
   }
 }
+
+test('the URL of a frame gives only a link to a web page', async ({ page }) => {
+  const links = async (address: string): Promise<string> => {
+    await page.goto(`./embed.html?lang=en&seed=1&page=${encodeURIComponent(address)}`);
+    await expect(page.locator('kvraft-ring')).toBeVisible();
+    return (await page.locator('a').evaluateAll((all) => all.map((it) => it.getAttribute('href')))).join(' ');
+  };
+  expect(await links('https://notes.example/lab/')).toContain('https://notes.example/lab/');
+  for (const address of ['javascript:void(0)//', ' JAVA\tscript:void(0)//', 'data:text/html,void(0)'])
+    expect(await links(address)).not.toContain('void(0)');
+});

@@ -145,6 +145,19 @@ test('our solution leaves the progress, the stage and the kept runs as they are'
   await expect(page.getByTestId('own-kept-files')).toHaveCount(0);
 });
 
+test('Delete leaves no copy of a text that has passed a stage', async ({ page }) => {
+  const copies = (): Promise<number> =>
+    page.evaluate(
+      () => Object.keys(localStorage).filter((key) => localStorage.getItem(key)?.includes('only mine')).length,
+    );
+  await page.goto('./?lang=en#build&stage=vote');
+  await write(page, `// only mine\n${solution('vote')}`);
+  await page.getByTestId('editor-check').click();
+  await expect.poll(() => keysOf(page, 'stage'), LONG).toHaveLength(1);
+  await editorOf(page).getByRole('button', { name: 'Delete' }).click();
+  await expect.poll(copies).toBe(0);
+});
+
 test('the link to our solution opens the edited copy again, and offers the original', async ({ page }) => {
   await page.goto('./?lang=en#build&solution');
   await prepend(page, '// my edit\n');

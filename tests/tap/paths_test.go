@@ -63,7 +63,8 @@ func (rf *Raft) hang() {
 	t.Run("messages and persists", func(t *testing.T) { checkMessages(t, lines) })
 	t.Run("source", func(t *testing.T) {
 		var files []string
-		for _, l := range lines {
+		o.trace().lacks("package raft")
+		for _, l := range (outcome{t: t, file: o.file + ".source"}).pathLines() {
 			if l.E == "source" && (slices.Contains(files, l.File) || l.Text != string(must(os.ReadFile(filepath.Join(folder, l.File))))) {
 				t.Errorf("%s is there twice, or has another text", l.File)
 			}

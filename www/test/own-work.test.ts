@@ -7,12 +7,13 @@ import { afterEach, expect, test } from 'vitest';
 
 import { drafts, STARTER } from '../src/own-raft/editor/drafts.ts';
 import { givenUpTo, lastOwnDraft, ourText } from '../src/own-raft/editor/given.ts';
-import { notePassed, passed, stageToGoOn } from '../src/own-raft/editor/passed.ts';
+import { deletePassed, notePassed, passed, stageToGoOn } from '../src/own-raft/editor/passed.ts';
 import { cutSolution } from '../src/own-raft/editor/solution-cut.ts';
 import { STAGES } from '../src/own-raft/editor/stages.ts';
 import { KeptFindings } from '../src/own-raft/hunt/kept.ts';
 import type { Program } from '../src/own-raft/program/program.ts';
 import { authors, type Author } from '../src/own-raft/sandbox/author.ts';
+import { forgetAll } from '../src/page/preferences.ts';
 
 const IDS = STAGES.map(({ id }) => id);
 const SECOND = readFileSync(join(import.meta.dirname, '../../tests/stages/second-solution.txt'), 'utf8');
@@ -43,6 +44,18 @@ test('a text that goes on from our solution passes only later stages, and only a
   expect(passedIds()).toEqual([]);
   for (const stage of STAGES.slice(0, 3)) notePassed(stage, { ...given, text: `${given.text}// mine` });
   expect([passedIds(), passed('copy')?.from]).toEqual([['copy'], 'lead']);
+});
+
+test('the copy that has passed a stage goes with its file, and with Forget it', () => {
+  const draft = { id: '1', name: 'raft.mjs', text: 'mine', from: STARTER, time: 1 };
+  notePassed(STAGES[0], draft);
+  notePassed(STAGES[1]!, { ...draft, id: '2', text: 'another' });
+  const undo = deletePassed({ ...draft, text: 'edited since' });
+  expect(passedIds()).toEqual(['lead']);
+  undo();
+  expect(passedIds()).toEqual(['vote', 'lead']);
+  forgetAll();
+  expect(passedIds()).toEqual([]);
 });
 
 test('a saved copy of our solution is known by its name and its lines', () => {

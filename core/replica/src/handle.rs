@@ -101,6 +101,10 @@ fn new_session() -> Result<Caller, Error> {
     Ok(Caller { client, number: 1 })
 }
 
+#[expect(
+    clippy::needless_pass_by_value,
+    reason = "a future that keeps the value would need it to be `Sync`"
+)]
 fn encoded(value: impl Serialize + DeserializeOwned, version: u32) -> Result<Vec<u8>, Error> {
     let bytes = lossless::encode(&value).map(|bytes| stored::with_version(bytes, version));
     bytes.map_err(|why| Error::NotDone(format!("it cannot be sent: {why}")))

@@ -16,6 +16,7 @@ mod logs;
 mod mistakes;
 mod parts;
 mod printed;
+mod quoting;
 mod reading;
 mod reports;
 mod sending;

@@ -91,7 +91,9 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
     let (verdict, points, culprits): (_, &[Point], &[_]) = match &judged.judgement {
         Judgement::Linearizable(points) if doubt.is_none() => ("linearizable", points, &[]),
         Judgement::Illegal(found) if doubt.is_none() => ("illegal", &[], &found.culprits),
-        _ => ("unknown", &[], &[]),
+        Judgement::Linearizable(_) | Judgement::Illegal(_) | Judgement::Unknown { .. } => {
+            ("unknown", &[], &[])
+        }
     };
     let (mut processes, mut clients, mut bars) = (Vec::new(), Vec::new(), Vec::new());
     let asked = if verdict == "linearizable" { parsed.asked_reads() } else { Vec::new() };

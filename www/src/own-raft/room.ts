@@ -55,7 +55,7 @@ export class KvraftOwnRaft extends Translated {
   declare moved: () => void;
   readonly #intake = new Intake(
     this,
-    (content, name) => this.pass(content, name),
+    (...given) => this.pass(...given),
     (how) => void this.#run({ how }),
   );
   readonly #live = new LiveHost(this, this.#intake, () => this.#renew());

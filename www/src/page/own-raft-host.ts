@@ -95,7 +95,7 @@ export class OwnRaftHost {
   }
 
   /** The room is left only for a file that opens. */
-  readonly #pass: Pass = async (content, name) => {
+  readonly #pass: Pass = async (content, name, isAlone = true) => {
     await this.#page.ready;
     const kindOf = async (part: Blob): Promise<string> => {
       try {
@@ -106,6 +106,8 @@ export class OwnRaftHost {
     };
     const kind = (await kindOf(content.slice(0, HEAD))) === 'evidence' ? '' : await kindOf(content);
     if (kind === '' || kind === 'evidence') return 'evidence';
+    // Alone, the file of one client could pass although the whole history does not.
+    if (kind === 'history' && !isAlone) return 'part';
     const error = await this.#opener.open(new Uint8Array(await content.arrayBuffer()), name, false);
     if (error !== undefined) return error;
     this.#leave();

@@ -47,9 +47,8 @@ pub fn needed_steps(file: &Evidence, run: &TestRun, steps: &[Step]) -> Vec<bool>
             "call" if own.len() > 1 => None,
             _ if end.is_some_and(is_at) => Some(0),
             "crash" | "partition" | "one-way-cut" if is_meanwhile => Some(1),
-            // These name a line of the source.
-            "stall" | "crash-at-write" => Some(1),
-            "change" | "switch-off" => Some(1),
+            // The first two name a line of the source.
+            "stall" | "crash-at-write" | "change" | "switch-off" => Some(1),
             "leader" | "calm" | "snapshot" | "five-servers" => Some(2),
             _ => is_at(time(step.record)).then_some(3),
         }

@@ -53,9 +53,9 @@ pub struct Comparison {
     pub round_ends: u64,
     /// Whether all its places have passed a recheck.
     pub is_rechecked: bool,
-    /// Whether a round has ended since the start. Until then, this program may have applied entries
+    /// The tick at which a round first ended. Until then, this program may have applied entries
     /// differently than the one that has acknowledged them.
-    pub is_confirmed: bool,
+    pub confirmed_at: Option<u64>,
     /// The places that have changed during a recheck, and those that have passed the last one.
     varying: Places,
     steady: Places,

@@ -22,13 +22,19 @@ impl<W: Workload> World<W> {
     /// The new servers are a majority of the list, and start first.
     fn lengthen_list(&mut self, _: usize, _: usize) {
         let old = self.listed.clone();
-        old.iter().for_each(|&at| self.keep_down(at));
+        for &at in &old {
+            self.keep_down(at);
+        }
         (0..=old.len()).for_each(|_| _ = self.list_new_server());
         let new = self.listed[old.len()..].to_vec();
         self.require_no_founding(&new);
-        old.iter().for_each(|&at| self.sites[at].down_until = 0);
+        for &at in &old {
+            self.sites[at].down_until = 0;
+        }
         self.require_writes(5);
-        new.into_iter().for_each(|at| self.keep_down(at));
+        for at in new {
+            self.keep_down(at);
+        }
         self.listed = old;
     }
 

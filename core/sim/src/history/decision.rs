@@ -56,7 +56,9 @@ impl Parsed {
             Judgement::Linearizable(_) if !self.has_reply() => {
                 return Decision { judged, doubt: Some(Doubt::NoReply) };
             }
-            _ => return Decision { judged, doubt: None },
+            Judgement::Linearizable(_) | Judgement::Illegal(_) | Judgement::Unknown { .. } => {
+                return Decision { judged, doubt: None };
+            }
         }
         let (keys, doubt) = self.decide_keys(steps, missing);
         let is_illegal = |it: &JudgedKey| matches!(it.judged.judgement, Judgement::Illegal(_));
@@ -78,7 +80,9 @@ impl Parsed {
             if let Some(needed) = needed.flatten() {
                 first.get_or_insert(needed);
             } else if has_reply {
-                later.iter().for_each(|_| shift_back(judged));
+                if later.is_some() {
+                    shift_back(judged);
+                }
                 continue;
             }
             judged.judgement = Judgement::Unknown { key: key.clone(), steps: 0 };

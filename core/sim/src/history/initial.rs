@@ -51,7 +51,9 @@ impl Parsed {
         }
         self.history.remove_first_values();
         for (key, (process, value)) in &firsts {
-            value.iter().for_each(|value| self.history.write_first(*process, key, value));
+            if let Some(value) = value {
+                self.history.write_first(*process, key, value);
+            }
         }
         if self.has_registers && value.is_some_and(|it| it.is_empty()) {
             read_missing_as_empty(&mut self.history.calls);

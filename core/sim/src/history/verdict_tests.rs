@@ -53,7 +53,7 @@ fn a_contradiction_counts_only_if_no_first_value_of_its_key_explains_it() {
         (r#"get x "no-key"; get x {"value":"old"}"#, "illegal x"),
         (r#"get x {"value":"old"}; get x {"value":"other"}"#, "illegal x"),
         (r#"append x a; append x b; get x {"value":"ba"}"#, "illegal x"),
-        (r#"put x@7 a; put x@7 b"#, "illegal x"),
+        ("put x@7 a; put x@7 b", "illegal x"),
         (r#"get x {"value":"old"}; put y a; get y "no-key""#, "illegal y"),
         (r#"put x a "maybe"; get x "maybe""#, "no reply"),
         (r#"put x a "maybe"; get x "no-key""#, "legal"),

@@ -43,13 +43,13 @@ impl World {
         let asked = raft.would_ask();
         let (mut votes, mut absent, mut counted) = (Vec::new(), Vec::new(), Vec::new());
         for &id in asked.iter().flatten() {
-            let (voter, ends) = (self.node(id), [candidate, id].map(Address::Server));
+            let (other, ends) = (self.node(id), [candidate, id].map(Address::Server));
             let is_cut =
                 self.network().is_cut(ends[0], ends[1]) || self.network().is_cut(ends[1], ends[0]);
             let is_absent = is_cut
                 || also_absent.contains(&id)
-                || voter.is_none_or(|it| it.status() != Status::Up);
-            let grants = voter.is_some_and(|it| it.raft().would_vote_for(last));
+                || other.is_none_or(|it| it.status() != Status::Up);
+            let grants = other.is_some_and(|it| it.raft().would_vote_for(last));
             absent.extend(is_absent.then_some(id));
             votes.extend(grants.then_some(id));
             counted.extend((grants && !is_absent).then_some(id));

@@ -7,6 +7,8 @@ export const ownAccount = {
   'drop.others': 'Not opened: {names}. Files become one run only if each has one server.',
   'drop.one-server':
     'These lines come from only one server. Drop the files of all servers together, and they become one run.',
+  'drop.histories':
+    'A history is judged only as one file. If each client has its own, put all their lines into one file, or use `kvraft-lab check --join`.',
   'drop.bad-part': 'The files were not joined, because of {name}. {why}',
   'drop.waiting': 'Source without a run: {names}. Now drop the trace, and the source joins it.',
   'drop.stays': '{name} is still open.',

@@ -364,7 +364,8 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'why-appended-twice': '`{value}` 在值里出现了两次：很可能有一次 Append 生效了两次。',
   'try-appended-twice': '在应用条目时识别重试的请求。去重表要放进每个快照，并随分片一起迁移。',
   'seen-appended-twice': '读到的值里，`{value}` 出现的次数多于测试程序的预期。',
-  'why-other-value': 'Get 返回了 `{value}`，那是另一个客户端写到它自己的键上的：很可能处理函数用另一个条目的结果作了回复。',
+  'why-other-value':
+    'Get 返回了 `{value}`，那是另一个客户端写到它自己的键上的：很可能处理函数用另一个条目的结果作了回复。',
   'try-other-value':
     '领导者更换后，`Start` 返回的索引处可能是另一条命令。只在被应用的条目就是这个请求自己的条目时才回复。页面把这个缺陷叫作 `answer-by-index`。',
   'seen-other-value': '读到的值 `{value}` 里没有测试程序预期的任何 Append。',

@@ -27,8 +27,9 @@ export function passed(stage: string): Passed | undefined {
 }
 
 /** Our solution leaves no record. */
-export function notePassed(stage: Stage, draft: Draft): void {
-  if (earns(draft, stage)) stages.put(stage.id, { ...namedText(draft), draft: draft.id });
+export function notePassed(stage: Stage, text: Passed & { readonly id?: string }): void {
+  if (earns(text, stage))
+    stages.put(stage.id, { ...namedText(text), ...(text.id !== undefined && { draft: text.id }) });
 }
 
 /** Deletes the copies of a file. Returns a function that puts them back. */

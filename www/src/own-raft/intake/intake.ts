@@ -147,7 +147,8 @@ export class Intake {
         if (whole !== undefined)
           this.#take(await read(newFile(whole.name, whole), this.#reporter(whole.name, signal), signal));
         else if (main !== undefined && isProgram(name)) await this.#run(await programOf(main), signal);
-        else if (main !== undefined) await this.#openFile(main, handles[files.indexOf(main)], signal);
+        else if (main !== undefined)
+          await this.#openFile(main, handles[files.indexOf(main)], dropped.others.length === 0, signal);
       } catch (error) {
         // A CMakeLists.txt was no log, and the source beside it is for the open run. That of a bad trace is not.
         if (signal.aborted || !isLog(name)) throw error;
@@ -208,8 +209,9 @@ export class Intake {
     return lacks(shown.evidence, keeper.spot?.run ?? 0, name);
   }
 
-  async #openFile(file: File, handle: Handles[number], signal: AbortSignal): Promise<void> {
-    const found = await readOrPass(file, this.#pass, this.#reporter(file.name, signal), signal);
+  async #openFile(file: File, handle: Handles[number], isAlone: boolean, signal: AbortSignal): Promise<void> {
+    const pass: Pass = (content, name) => this.#pass(content, name, isAlone);
+    const found = await readOrPass(file, pass, this.#reporter(file.name, signal), signal);
     if (found === undefined) return;
     this.#take(found);
     void handle?.then((given) => this.#watch(found, file, given));

@@ -7,7 +7,11 @@ import { KEPT_MIB_MAX, type KeptFile } from './kept.ts';
 import { hasRun } from './reading-card.ts';
 
 /** Offers a file to the laboratory, which opens it, or says why it cannot; `evidence` if it is for the room. */
-export type Pass = (content: Blob, name: string) => Promise<'opened' | 'evidence' | LabError>;
+export type Pass = (
+  content: Blob,
+  name: string,
+  isAlone?: boolean,
+) => Promise<'opened' | 'evidence' | 'part' | LabError>;
 
 export interface Unread extends KeptFile {
   /** When it was last read again. */
@@ -76,9 +80,10 @@ export async function readOrPass(
   const passed = await pass(await unpacked(file), file.name);
   // The laboratory takes any text that begins with a brace for a scenario, and some logs do.
   const isLog = found !== undefined && hasRun(found.evidence) && !/\.(jsonl?|edn)$/i.test(file.name);
-  if (!signal.aborted && (passed === 'evidence' || (passed !== 'opened' && isLog))) return reading;
+  if (!signal.aborted && (passed === 'evidence' || (typeof passed !== 'string' && isLog))) return reading;
   found?.evidence.file.free();
   signal.throwIfAborted();
+  if (passed === 'part') throw new Unfit(({ say }) => say('drop.histories'));
   if (typeof passed === 'string') return undefined;
   throw passed;
 }

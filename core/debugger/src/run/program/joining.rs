@@ -76,7 +76,9 @@ impl Evidence {
         if joined.is_empty() {
             return Err(refusal(words::OTHER_TRACE, &[("name", &name)]));
         }
-        joined.into_iter().for_each(|(until, file)| self.entries.asides.shelf.join(until, file));
+        for (until, file) in joined {
+            self.entries.asides.shelf.join(until, file);
+        }
         Ok(())
     }
 
