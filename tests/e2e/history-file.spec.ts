@@ -224,6 +224,6 @@ test('the files of single clients get no verdict one by one @tools', async ({ la
       dataTransfer.items.add(new File([line], name));
     document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
   });
-  await expect(page.getByText('A history is judged only as one file.')).toBeVisible();
+  await expect(page.getByText('A history is checked only as one file.')).toBeVisible();
   await expect(page.getByText('The history is linearizable.')).toHaveCount(0);
 });

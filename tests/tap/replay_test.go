@@ -15,11 +15,12 @@ func TestAReplayRepeatsAHuntsRunAndKeepsItsFiles(t *testing.T) {
 	trace := o.finding("twice").Trace
 	out := filepath.Dir(trace)
 	expected, replay := filesOf(out), filepath.Join(out, "replay.jsonl")
-	expected[replay] = expected[trace]
+	expected[replay], expected[replay+".source"] = expected[trace], expected[trace+".source"]
 	tapAlone(t, "lab", "-replay "+trace+" -o "+out).exits(1).says("a write takes effect twice", `\[twice\]`)
 	setenv(t, "KVRAFT_BUG", "")
 	tapAlone(t, "lab", "-replay "+replay+" -o "+out).exits(0).says("no longer shows.*any edit can change a run", "kvraft-lab hunt kvraft")
 	check(os.Remove(filepath.Join(out, "replay-2.jsonl")))
+	check(os.Remove(filepath.Join(out, "replay-2.jsonl.source")))
 	if !reflect.DeepEqual(filesOf(out), expected) {
 		t.Error("the replay has another trace, or has changed a file")
 	}

@@ -15,6 +15,7 @@ func TestTheCommandOfTheGuideAddsOnlyTheTrace(t *testing.T) {
 	o := run(t, folder, "go", "run", "kvraft-tap.go", "-run", "Snapshot3D", "-v").says("--- PASS: TestSnapshot3D", "1 of 1 test passed")
 	o.file = filepath.Join(folder, "raft.jsonl")
 	before[o.file] = o.trace().output
+	before[o.file+".source"] = string(must(os.ReadFile(o.file + ".source")))
 	if !maps.Equal(before, filesOf(filepath.Dir(folder))) {
 		t.Error("the tap has changed the lab")
 	}

@@ -93,7 +93,7 @@ func separateSource(whole []byte) (trace, source []byte) {
 				told.Functions = []byte("[]")
 			}
 			source = append(source, line...)
-			line = []byte(fmt.Sprintf(`{"e":"source","file":"%s","from":1,"text":"","functions":%s}`+"\n", file[2], told.Functions))
+			line = []byte(fmt.Sprintf(`{%s"e":"source","file":"%s","from":1,"text":"","functions":%s}`+"\n", file[1], file[2], told.Functions))
 		}
 		trace = append(trace, line...)
 	}

@@ -35,7 +35,7 @@ pub fn separate_source(trace: &str, source: &str) -> Separated {
     let _ = evidence.add_source(SOURCE_ENDING, source.as_bytes());
     let (quoted, mut explanations) = shown_by_findings(&evidence);
     let rewritten = |(number, (line, file)): (u32, &(&str, Option<SourceFile>))| match file {
-        Some(file) => quotation(file, quoted.get(&*file.name)) + "\n",
+        Some(file) => quotation(line, file, quoted.get(&*file.name)) + "\n",
         None => match explanations.remove(&number) {
             Some(explained) => with_members(line, &json!({ "explained": explained })) + "\n",
             None => (*line).to_owned(),
@@ -64,8 +64,8 @@ fn shown_by_findings(evidence: &Evidence) -> (Quoted<'_>, BTreeMap<u32, Value>) 
     (quoted, explanations)
 }
 
-/// A `source` line with the bounds of a file's functions, and with these lines of it.
-fn quotation(file: &SourceFile, lines: Option<&BTreeMap<u32, &str>>) -> String {
+/// The `source` line in place of `old`, with the bounds of a file's functions, and with these lines of it.
+fn quotation(old: &str, file: &SourceFile, lines: Option<&BTreeMap<u32, &str>>) -> String {
     let lines: Vec<_> = lines.into_iter().flatten().collect();
     let part = |row: &[(&u32, &&str)]| {
         json!([row[0].0, row.iter().flat_map(|(_, text)| [**text, "\n"]).collect::<String>()])
@@ -74,7 +74,9 @@ fn quotation(file: &SourceFile, lines: Option<&BTreeMap<u32, &str>>) -> String {
     let bounds = |Function { name, first, last, .. }: &Function| json!([name, first, last]);
     let functions: Value = file.functions.iter().map(bounds).collect();
     let name = Value::from(&*file.name);
+    let time = old.split_inclusive(',').next().and_then(|first| first.strip_prefix('{'));
+    let time = time.filter(|it| it.starts_with(r#""t":"#)).unwrap_or_default();
     format!(
-        r#"{{"e":"source","file":{name},"from":1,"text":"","functions":{functions},"parts":{parts}}}"#
+        r#"{{{time}"e":"source","file":{name},"from":1,"text":"","functions":{functions},"parts":{parts}}}"#
     )
 }

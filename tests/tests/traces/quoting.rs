@@ -32,8 +32,10 @@ fn check_reads_the_source_beside_a_trace() {
         command.arg("check").arg(&path).output().expect("it was built").stdout
     };
     // Without any excerpt, only the second file can give the marked lines.
-    let is_kept = |line: &&str| !line.contains(r#""e":"source""#);
-    let bare: String = trace.split_inclusive('\n').filter(is_kept).collect();
+    let without_parts = |line: &str| {
+        line.split_once(r#","parts":"#).map_or(line.to_owned(), |(head, _)| format!("{head}}}\n"))
+    };
+    let bare: String = trace.split_inclusive('\n').map(without_parts).collect();
     let has_code = |output: Vec<u8>| String::from_utf8_lossy(&output).contains("^^^");
     assert_eq!([report(&bare, &source), report(&bare, "")].map(has_code), [true, false]);
 }
