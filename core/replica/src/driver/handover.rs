@@ -5,7 +5,7 @@ use crate::running::Halt;
 use crate::service::Service;
 use crate::unfit::Unfit;
 use kvraft_engine::raft::Input;
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{LogIndex, NodeId};
 use std::cmp::Reverse;
 
 /// No sync counts as overdue before this many ticks, however short the election timeout is.
@@ -19,6 +19,8 @@ pub struct Stopping {
     earliest: u64,
     latest: u64,
     has_successor: bool,
+    /// The commit index that it has last sent to all followers, and the tick of that.
+    told: Option<(LogIndex, u64)>,
     /// The tick from which only its last snapshot is left to do.
     pub closed_at: Option<u64>,
 }
@@ -26,11 +28,25 @@ pub struct Stopping {
 impl<S: Service> Driver<S> {
     pub(super) fn begin_stop(&mut self) {
         let (earliest, latest) = (self.now, self.now + STOP_TICKS_MAX);
-        let new = Stopping { earliest, latest, has_successor: false, closed_at: None };
+        let new = Stopping { earliest, latest, has_successor: false, told: None, closed_at: None };
         self.stopping.get_or_insert(new);
-        // Followers that stop too need the commit index for their last snapshots.
-        if self.raft.is_leader() {
-            self.step(Input::Heartbeat);
+    }
+
+    /// Tells the followers each new commit index: those that stop too need it for their last snapshots.
+    /// Returns whether they know the fate of all commands, which a new term would keep from them.
+    fn tell_last_commit(&mut self) -> bool {
+        let (commit, now) = (self.raft.commit_index(), self.now);
+        let is_settled = !self.has_commands(commit, self.raft.log().last_index());
+        let pause = self.raft.config().heartbeat_interval / 4;
+        let Some(stopping) = self.stopping.as_mut().filter(|_| S::IS_OF_USER) else { return true };
+        let is_late = now + STOP_TICKS_MAX / 2 >= stopping.latest;
+        match stopping.told {
+            Some((index, at)) if index == commit => is_late || (is_settled && now >= at + pause),
+            _ => {
+                stopping.told = Some((commit, now));
+                self.step(Input::Heartbeat);
+                is_late
+            }
         }
     }
 
@@ -73,7 +89,8 @@ impl<S: Service> Driver<S> {
         } else {
             self.fitter_successor()
         };
-        if let Some(to) = successor.filter(|_| self.accepts()) {
+        let may_leave = !self.raft.is_leader() || self.tell_last_commit();
+        if let Some(to) = successor.filter(|_| may_leave && self.accepts()) {
             log::info!("{} transfers leadership to {to}", self.options.id);
             self.step(Input::TransferLeadership { to });
         }
@@ -81,7 +98,10 @@ impl<S: Service> Driver<S> {
         stopping.has_successor |= successor.is_some();
         let awaits_election = stopping.has_successor && self.raft.leader().is_none();
         let can_finish = self.raft.is_leader() || self.peers.is_any_connected();
-        if successor.is_some() || (can_finish && (awaits_election || self.calls.len() > 0)) {
+        if successor.is_some()
+            || !may_leave
+            || (can_finish && (awaits_election || self.calls.len() > 0))
+        {
             // Calls may still be on their way here, and the last results must leave.
             stopping.earliest = self.now + self.raft.config().heartbeat_interval;
         }

@@ -17,7 +17,7 @@ impl<S: Service> Driver<S> {
         self.stopping.as_ref()?.closed_at.filter(|_| S::IS_OF_USER)
     }
 
-    fn has_commands(&self, after: LogIndex, last: LogIndex) -> bool {
+    pub(super) fn has_commands(&self, after: LogIndex, last: LogIndex) -> bool {
         let mut entries = after.up_to(last).filter_map(|index| self.raft.log().entry(index));
         entries.any(|entry| matches!(entry.payload, Payload::Command(_)))
     }

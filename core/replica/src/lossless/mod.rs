@@ -9,6 +9,7 @@ use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::io;
+use std::mem::discriminant;
 use std::ops::Range;
 
 /// Which values change on the way.
@@ -29,6 +30,8 @@ pub fn encode<T: Serialize + DeserializeOwned>(value: &T) -> Result<Vec<u8>, Str
     let decoded: T =
         guarded::decode(&bytes).map_err(|why| format!("it cannot be read back: {why}"))?;
     let is_same = run("serialize", || digest::total(value) == digest::total(&decoded))?;
+    // Two variants of an untagged enum may be written alike.
+    let is_same = is_same && discriminant(value) == discriminant(&decoded);
     is_same.then_some(bytes).ok_or_else(|| format!("it would arrive changed: {CHANGED_VALUES}"))
 }
 

@@ -433,3 +433,14 @@ fn if_all_logs_are_full_a_new_leader_still_answers() {
         world.clients.are_paused = false;
     });
 }
+
+#[test]
+fn servers_that_stop_at_once_learn_the_last_commit_before_a_new_term() {
+    for seed in 0..40 {
+        in_cluster(seed, 4 + usize::from(seed % 2 == 0), |world| {
+            world.run(200 + seed * 7);
+            world.change_program_at_once();
+        });
+        crate::simulation::recorded::RELEASE.set(0);
+    }
+}

@@ -154,6 +154,13 @@ impl<W: Workload> World<W> {
                 return;
             }
         }
+        // A restore refuses a newest folder that is outvoted, so the operator first ends each false alarm.
+        for at in self.listed.clone() {
+            if differs::read(&self.sites[at].folder).is_ok_and(|it| it.is_some()) {
+                self.keep_down(at);
+                differs::write(&self.sites[at].folder, None).expect("the faults have ended");
+            }
+        }
         let source = self.stop_and_read(&self.listed.clone()).expect("a folder is whole");
         self.restore(&self.listed.clone(), &source);
     }

@@ -13,6 +13,8 @@ const CHANCE: u32 = 400;
 impl<W: Workload> World<W> {
     /// Begins or ends a fault at one server.
     pub fn raise_doubt(&mut self) {
+        let mut unsaved = self.listed.clone();
+        unsaved.retain(|&at| self.status(at).is_some_and(|it| it.snapshot.0 == 0));
         let Some(rng) = &mut self.doubts else { return };
         let at = *rng.pick(&self.listed).expect("a cluster has servers");
         let site = &mut self.sites[at];
@@ -20,7 +22,9 @@ impl<W: Workload> World<W> {
             return;
         }
         if W::Service::IS_OF_USER && rng.chance(650) {
-            site.representation = rng.below(3);
+            // An outvoted server cannot keep the entries of its first snapshot. One damaged log more would
+            // then stop the cluster, and rightly so.
+            site.representation = rng.below(3) * u64::from(!unsaved.contains(&at));
             log::debug!("{}: {} has representation {}", self.now, site.id, site.representation);
         } else {
             site.folder.state().refuses_snapshots ^= true;

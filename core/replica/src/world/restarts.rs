@@ -58,9 +58,7 @@ impl<W: Workload> World<W> {
         let all = self.listed.clone();
         (0..self.sites.len()).filter(|at| !all.contains(at)).for_each(|at| self.keep_down(at));
         if self.rng.chance(300) {
-            self.stop_cleanly(&all);
-            self.workload.use_release(1);
-            return all.iter().for_each(|&at| self.sites[at].down_until = 0);
+            return self.change_program_at_once();
         }
         self.clients.are_paused = true;
         self.run_until("all calls end", |world| world.clients.are_idle());
@@ -80,6 +78,15 @@ impl<W: Workload> World<W> {
             }
         }
         self.clients.are_paused = false;
+    }
+
+    pub fn change_program_at_once(&mut self) {
+        let all = self.listed.clone();
+        self.stop_cleanly(&all);
+        self.workload.use_release(1);
+        for at in all {
+            self.sites[at].down_until = 0;
+        }
     }
 
     fn stop_cleanly(&mut self, sites: &[usize]) {

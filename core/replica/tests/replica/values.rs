@@ -105,3 +105,20 @@ async fn a_field_that_another_release_lacks_is_dropped_only_by_a_migration() {
     );
     Replica::<Last<New, (), 1>>::restore(&sources, &options).expect("it is migrated");
 }
+
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(untagged)]
+enum Alike {
+    #[default]
+    Nothing,
+    Add(u32),
+    Subtract(u32),
+}
+
+#[tokio::test]
+async fn a_command_that_would_be_read_as_another_variant_is_an_error() {
+    let cluster = Cluster::new("variants");
+    let handle = start::<Last<Alike>>(&cluster, 1, &[1]).handle();
+    eventually(|| handle.execute(Alike::Add(3))).await;
+    assert!(is_not_done(&handle.execute(Alike::Subtract(3)).await, "would arrive changed"));
+}
