@@ -115,6 +115,11 @@ fn the_secret_admits_clients_and_peers_and_is_never_shown() {
     let theirs = ["Authorization: Bearer another-secret-than-theirs"];
     let status = ask(servers.port(3), "GET /status", &theirs, "").json();
     assert!(status["leader"].is_null() && status["keys"].as_u64() < Some(2), "{status}");
+    let told = servers.client("status");
+    assert!(
+        told.out.contains("runs with another secret") && !told.out.contains("down"),
+        "{told:?}"
+    );
 
     for id in 1..=3 {
         let line = fs::read_to_string(format!("/proc/{}/cmdline", servers.process(id)));

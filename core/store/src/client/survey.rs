@@ -64,9 +64,9 @@ impl Survey {
         known.max_by_key(|report| report.term)?.leader
     }
 
-    /// Whether a server has refused the secret.
+    /// Whether a server has refused the secret, and none has taken it.
     pub fn is_denied(&self) -> bool {
-        self.0.iter().any(|(_, report)| report.as_ref().is_err_and(|why| why == DENIED))
+        self.reports().next().is_none() && self.denying().next().is_some()
     }
 
     /// A line for each server, below a heading.
@@ -81,6 +81,7 @@ impl Survey {
                     row.extend([term, last, commit, keys].map(u64::to_string));
                     row.extend(last_term.map(|it| it.to_string()));
                 }
+                Err(why) if why == DENIED => row.push("runs with another secret".to_owned()),
                 Err(why) => row.push(format!("down: {why}")),
             }
             row
@@ -88,8 +89,21 @@ impl Survey {
         table(&heading, rows)
     }
 
+    /// The servers that have refused the secret.
+    pub fn denying(&self) -> impl Iterator<Item = NodeId> {
+        self.0
+            .iter()
+            .filter(|(_, it)| it.as_ref().is_err_and(|why| why == DENIED))
+            .map(|it| it.0.id)
+    }
+
     pub fn problems(&self) -> impl Iterator<Item = String> {
-        self.reports().filter_map(|report| Some(format!("{}.", report.problem.as_ref()?)))
+        let denying = self
+            .denying()
+            .map(|id| format!("Give {id} the secret of the other servers, and restart it."));
+        self.reports()
+            .filter_map(|report| Some(format!("{}.", report.problem.as_ref()?)))
+            .chain(denying)
     }
 
     /// Whether a server waits to be restored like the others.

@@ -9,7 +9,8 @@ use kvraft_replica::members::spell;
 pub fn lines(survey: &Survey, config: &Config) -> Vec<String> {
     let mut lines: Vec<String> = survey.problems().collect();
     let voters = survey.voters();
-    let is_down = |id: &NodeId| survey.report(*id).is_none();
+    let is_down =
+        |id: &NodeId| survey.report(*id).is_none() && survey.denying().all(|it| it != *id);
     let down: Vec<NodeId> = config.servers.iter().map(|it| it.id).filter(is_down).collect();
     let serve = command_line("serve", config);
     lines.extend(down.iter().map(|id| {
