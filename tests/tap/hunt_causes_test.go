@@ -120,3 +120,14 @@ func TestATableOfTheServiceMayHaveTheNameOfAVariableOfRaft(t *testing.T) {
 	}
 	huntIn(t, folder, "duplicates-by-equality", "-seeds 20 -failfast -tries 60").exits(1).says(`--> store\.go:33 in`)
 }
+
+func TestATraceKeepsItsReportWithoutItsSource(t *testing.T) {
+	t.Parallel()
+	trace := huntIn(t, "lab/kvraft", "executes-twice", "-seeds 3..4 -tries 0 -failfast -json").exits(1).finding("twice").Trace
+	o := outcome{t: t, file: trace}
+	whole := o.judged().says("also executed the copy").output
+	check(os.Remove(trace + ".source"))
+	if alone := o.judged().output; alone != whole {
+		t.Errorf("without its source:\n%s\nwith it:\n%s", alone, whole)
+	}
+}

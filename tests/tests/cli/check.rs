@@ -159,7 +159,7 @@ fn get(answer: &str) -> String {
 
 #[test]
 fn the_files_of_single_clients_are_joined_or_have_no_verdict() {
-    for (writer, reader, now) in [(1, 2, 0), (1, 1, 1 << 40)] {
+    for (writer, reader, now) in [(1, 2, 0), (1, 1, 0), (1, 1, 1 << 40)] {
         file("writer.jsonl", &(call(writer, now, PUT) + &call(writer, now + 90, PUT)));
         file("stale.jsonl", &call(reader, now + 40, &get(r#""no-key""#)));
         file("right.jsonl", &call(reader, now + 40, &get(r#"{"value":"a"}"#)));
@@ -176,6 +176,12 @@ fn the_files_of_single_clients_are_joined_or_have_no_verdict() {
     file("run.jsonl", &call(1, 0, PUT));
     file("other-key.jsonl", &call(2, 0, &PUT.replace('x', "y")));
     assert_eq!(code(&["run.jsonl", "run.jsonl", "other-key.jsonl"]), Some(0));
+    file("first.jsonl", &(call(1, 0, PUT) + &call(2, 0, PUT)));
+    file("second.jsonl", &(call(2, 20, PUT) + &call(3, 20, PUT)));
+    assert_eq!(code(&["first.jsonl", "second.jsonl"]), Some(2));
+    file("row-1.txt", "C1: |-Wx1-|           |-Rx1-|");
+    file("row-2.txt", "C2:          |-Wx2-|");
+    assert_eq!(code(&["row-1.txt", "row-2.txt"]), Some(2));
     file("one.txt", "0 :invoke :write 4\n0 :ok :write 4\n");
     file("two.txt", "1 :invoke :read nil\n1 :ok :read nil\n");
     assert_eq!(code(&["one.txt", "two.txt"]), Some(2));
@@ -191,12 +197,14 @@ fn a_given_first_value_comes_before_every_call_in_each_format() {
         &(call(1, 0, &PUT.replace('x', "y")) + &call(2, 0, PUT) + &call(3, 40, &old)),
     );
     file("missing.jsonl", &(call(1, 0, &PUT.replace('x', "y")) + &call(2, 0, &get(r#""no-key""#))));
+    file("nil.jsonl", &call(1, 0, &get(r#"{"value":"nil"}"#)));
     file("bars.txt", "initially y = 1\nC1: |-R(x)=old-| |-Ry1-|\n");
     for (name, codes) in [
         ("used.jsonl", [2, 0, 1]),
         ("late.jsonl", [1, 1, 1]),
         ("missing.jsonl", [0, 1, 0]),
         ("bars.txt", [2, 0, 1]),
+        ("nil.jsonl", [2, 1, 1]),
     ] {
         let with = |value| code(&[name, "--initial", value]);
         assert_eq!([code(&[name]), with("old"), with("nil")], codes.map(Some), "{name}");

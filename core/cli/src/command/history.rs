@@ -29,6 +29,12 @@ pub fn doubt_in_words(parsed: &Parsed, doubt: &Doubt) -> Vec<String> {
     let Doubt::FirstValue(Needed { key, value, fits_all_keys }) = doubt else {
         return vec![format!("unknown: {NO_REPLY}, so the history shows nothing about the store")];
     };
+    if value.is_some() && parsed.history.first_value(key) == *value {
+        return vec![
+            format!("unknown: linearizable only if key {key:?} begins with a version above 1"),
+            "  Begin the history with the writes of its keys.".to_owned(),
+        ];
+    }
     let Some((value, argument)) = value.as_deref().filter(|_| *fits_all_keys).map(spelled) else {
         let how = value
             .as_deref()

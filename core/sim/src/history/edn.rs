@@ -127,7 +127,7 @@ fn character(text: &str) -> Result<(Datum, &str), Wrong> {
         _ if first == 'u' && name.len() == 5 => code(16),
         _ => None,
     };
-    Ok((Datum::Text(found.ok_or_else(wrong)?.into()), rest))
+    Ok((Datum::Text(format!("\\{}", found.ok_or_else(wrong)?)), rest))
 }
 
 /// Parses a regular expression after its opening quote. Its backslashes belong to it.
@@ -139,7 +139,7 @@ fn pattern(text: &str) -> Result<(Datum, &str), Wrong> {
         is_end
     });
     let end = end.ok_or_else(|| Wrong::expected("a closing quote"))?;
-    Ok((Datum::Text(text[..end].to_owned()), &text[end + 1..]))
+    Ok((Datum::Text(format!("#\"{}\"", &text[..end])), &text[end + 1..]))
 }
 
 fn is_of_word(c: char) -> bool {

@@ -79,7 +79,7 @@ impl Parsed {
             // The course's tester begins with an empty store.
             Vec::new()
         } else {
-            first_values(&own)
+            first_values(&own, self.has_registers)
         };
         // In a lecture, a read of 1 before the write of 1 is the mistake to be found.
         values.retain(|value| self.bars.is_empty() || !may_write(&own, value));
@@ -101,7 +101,8 @@ impl Parsed {
 
 impl History {
     /// The value of a key's write on line 0.
-    pub(super) fn first_value(&self, key: &str) -> Option<Text> {
+    #[doc(hidden)]
+    pub fn first_value(&self, key: &str) -> Option<Text> {
         let mut first =
             self.calls.iter().zip(&self.lines).rev().take_while(|(_, line)| **line == 0);
         first.find(|(call, _)| call.command.key() == key)?.0.command.values().next().cloned()
@@ -153,7 +154,7 @@ fn value_seen(call: &Call) -> Option<&Text> {
 
 /// The values that a key may have begun with: those that calls have seen before the first write
 /// returned, also without what was appended. After `cas [0 1]`, `read 1` it is only 0.
-fn first_values(calls: &[Call]) -> Vec<Text> {
+fn first_values(calls: &[Call], has_nil: bool) -> Vec<Text> {
     let is_append = |call: &Call| matches!(call.command, Command::Append { .. });
     let writes = calls.iter().filter(|it| it.outcome == Outcome::Answered(Answer::Ok));
     let written = writes.filter(|it| !is_append(it)).filter_map(|it| it.returned).min();
@@ -168,7 +169,10 @@ fn first_values(calls: &[Call]) -> Vec<Text> {
         let ends = appended.flat_map(|it| it.command.values()).map(|it| &**it);
         let mut ends: Vec<&str> = if at < TRIED_MAX { ends.collect() } else { Vec::new() };
         for value in without_ends(seen, &mut ends).into_iter().rev() {
-            if value != NIL && values.len() < TRIED_MAX && !values.iter().any(|it| **it == *value) {
+            if !(has_nil && value == NIL)
+                && values.len() < TRIED_MAX
+                && !values.iter().any(|it| **it == *value)
+            {
                 values.push(value.into());
             }
         }

@@ -42,7 +42,8 @@ impl Parsed {
 /// For each history, whether it seems to be a part of one with some of the others.
 ///
 /// Two parts have a key in common, and their clients differ. Programs that each count their clients from 1
-/// are known by an absolute clock, by which they have run at the same time.
+/// are known by an absolute clock, by which they have run at the same time, or by having only one client.
+/// Two runs of one test begin with the same client.
 pub fn partial_histories(all: &[&Parsed]) -> Vec<bool> {
     let outlines: Vec<Outline<'_>> = all.iter().map(|it| Outline::of(it)).collect();
     // Without a clock, a collection of examples may have some pair with different clients.
@@ -51,9 +52,15 @@ pub fn partial_histories(all: &[&Parsed]) -> Vec<bool> {
         let have_clocks = one.parsed.has_clock && other.parsed.has_clock;
         let start = *one.times.start().max(other.times.start());
         let overlap = start > RELATIVE_MAX && start <= *one.times.end().min(other.times.end());
-        let are_apart = !one.shares_client(other) && (have_clocks || !is_collection);
+        let are_apart = if have_clocks {
+            let have_one_client = one.clients.len() == 1 && other.clients.len() == 1;
+            let is_same = one.parsed.history == other.parsed.history;
+            overlap || (have_one_client && !is_same) || one.first_client() != other.first_client()
+        } else {
+            !one.shares_client(other) && !is_collection
+        };
         // The course's tester writes all calls into its page.
-        (are_apart || (have_clocks && overlap))
+        are_apart
             && !(one.parsed.is_page || other.parsed.is_page)
             && one.keys.iter().any(|(key, ())| other.keys.contains_key(key))
     };
@@ -84,7 +91,23 @@ impl<'a> Outline<'a> {
     }
 
     fn shares_client(&self, other: &Self) -> bool {
+        // Typed rows are numbered by their position, so their names tell.
+        let names = |it: &Self| -> SortedMap<&'a str, ()> {
+            let mut names = SortedMap::new();
+            for bar in it.parsed.bars() {
+                names.insert(&*bar.client, ());
+            }
+            names
+        };
+        let (own, others) = (names(self), names(other));
+        if !own.is_empty() && !others.is_empty() {
+            return own.iter().any(|(name, ())| others.contains_key(name));
+        }
         self.clients.iter().any(|(client, ())| other.clients.contains_key(client))
+    }
+
+    fn first_client(&self) -> Option<u64> {
+        self.clients.iter().next().map(|(client, ())| *client)
     }
 }
 

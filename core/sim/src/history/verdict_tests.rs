@@ -84,7 +84,9 @@ fn the_signs_of_edn_are_read_as_its_specification_says() {
     }
     for (written, seen, expected) in [
         ("#_2 1 #_:a", "1", "legal"),
-        (r"\a", "\"a\"", "legal"),
+        (r"\a", r"\u0061", "legal"),
+        (r"\a", "\"a\"", "illegal register"),
+        ("#\"a\"", "\"a\"", "illegal register"),
         ("##Inf", "##Inf", "legal"),
         ("##Inf", "##-Inf", "illegal register"),
     ] {
