@@ -61,6 +61,7 @@ test('who can be elected', async ({ lab, page }) => {
     await press('Who can be elected?');
     await expect(page.getByTestId('answer'), logs).toContainText(sentence);
     await showMarkdown(page, block('ask: election', logs));
+    await page.locator('kvraft-lab summary').click();
     await expect(page.locator('kvraft-lab details'), logs).toContainText(sentence);
   }
 });
@@ -75,6 +76,7 @@ test('whether a history is linearizable', async ({ lab, page }) => {
     await drop(page, 'bars.txt', input);
     await expect(page.getByTestId('slide'), input).toContainText(SENTENCES[verdict]);
     await showMarkdown(page, block('ask: linearizable', input));
+    await page.locator('kvraft-lab summary').click();
     await expect(page.locator('kvraft-lab details'), input).toContainText(SENTENCES[verdict]);
   }
 });

@@ -19,7 +19,7 @@ const SWITCHES: readonly Name[] = ['plain', 'autoplay'];
 /** Each of these says what the figure shows. The first one that a block has counts. */
 const SUBJECTS = ['lesson', 'history', 'scenario', 'logs'] as const;
 /** The start of a bar such as `|-Wx1-|`. The line below the head of a Markdown table has no letter. */
-const BAR = /[|[│├｜][-─━—–－]+ *\p{L}/u;
+const BAR = /[|[│├｜][-─━—–－]+ *\p{L}|^\s*[A-RT-Z]\d*[:：]\s*[WR]\(/imu;
 
 export function readBlock(source: string): Block {
   const text = source.replace(/\r\n?/g, '\n').trimEnd();

@@ -14,8 +14,8 @@ export type Brought =
   | { readonly kind: 'history' | 'evidence'; readonly bytes: Uint8Array }
   | { readonly kind: 'run'; readonly wanted: Wanted };
 
-/** A short text with the beginning of a bar before any JSON may be a typed history. */
-const BARS = /^[^{]*?[|[│├｜][-─━—–－]/;
+/** A short text with the beginning of a bar, or of a row such as `P1: W(x)a`, before any JSON may be a typed history. */
+const BARS = /^[^{]*?([|[│├｜][-─━—–－]|[:：]\s*[WRwr]\()/;
 const TYPED_MAX = 65_536;
 const SIZE = { servers: 5, clients: 2 };
 
