@@ -104,7 +104,8 @@ func TestAFailureOfRaftMarksNoLineOfTheService(t *testing.T) {
 	long(t)
 	t.Parallel()
 	for _, bug := range []string{"apply-out-of-order", "log-not-persisted"} {
-		huntIn(t, "lab/kvraft", bug, "-jobs 1 -seeds 100 -tries 100").exits(1).
+		setenv(t, "KVRAFT_BUG", bug)
+		tap(t, "lab/kvraft", "-hunt -jobs 1 -seeds 100 -tries 100").exits(1).
 			says("Look at your Raft", `--> \S*raft/\w+\.go`, `\n1 bug `).lacks(`--> \S*(server|store|client)\.go`)
 	}
 }
@@ -118,12 +119,14 @@ func TestATableOfTheServiceMayHaveTheNameOfAVariableOfRaft(t *testing.T) {
 	if err := os.WriteFile(store, renamed, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	huntIn(t, folder, "duplicates-by-equality", "-seeds 20 -failfast -tries 60").exits(1).says(`--> store\.go:33 in`)
+	setenv(t, "KVRAFT_BUG", "duplicates-by-equality")
+	tap(t, folder, "-hunt -seeds 20 -faults late-request -failfast -tries 60").exits(1).says(`--> store\.go:33 in`)
 }
 
 func TestATraceKeepsItsReportWithoutItsSource(t *testing.T) {
 	t.Parallel()
-	trace := huntIn(t, "lab/kvraft", "executes-twice", "-seeds 3..4 -tries 0 -failfast -json").exits(1).finding("twice").Trace
+	setenv(t, "KVRAFT_BUG", "executes-twice")
+	trace := tap(t, "lab/kvraft", "-hunt -seeds 3..4 -tries 0 -failfast -json").exits(1).finding("twice").Trace
 	o := outcome{t: t, file: trace}
 	whole := o.judged().says("also executed the copy").output
 	check(os.Remove(trace + ".source"))

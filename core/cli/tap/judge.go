@@ -127,10 +127,7 @@ func (j judge) check(trace string) (v verdict, err error) {
 			v.notes = append(v.notes, run.Notes...) // An older kvraft-lab explains nothing.
 		}
 	}
-	for i, e := range v.explained {
-		if e.LineUnknown {
-			v.explained[i].CauseKeys, e.CauseKeys = nil, nil // Up to 0.1.5, kvraft-lab has a guessed line there.
-		}
+	for _, e := range v.explained {
 		if note := (finding{Code: e.Kind, Text: e.Headline, Line: e.Line, class: e.Class, keys: e.CauseKeys}); e.Class == wrongStep || e.Class == "note" {
 			if len(e.Places) > 0 {
 				note.At = e.Places[0].At
