@@ -48,7 +48,7 @@ test('who can be elected', async ({ lab, page }) => {
   for (const [logs, electable] of LOGS) {
     const { stdout } = spawnSync(program, ['logs', logs, '--json'], { encoding: 'utf8' });
     expect(JSON.parse(stdout), logs).toMatchObject({ electable });
-    expect(fates(logs).electable, logs).toEqual(electable);
+    expect(fates(logs), logs).toMatchObject({ electable });
     const names = electable.map((id) => `S${id}`).join('(, | and )');
     const sentence = new RegExp(
       names === '' ? '(Nobody|No server) can be elected' : `(?<!(, |and ))${names} can be elected`,
