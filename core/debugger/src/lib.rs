@@ -25,7 +25,6 @@ macro_rules! words {
 
 #[cfg(feature = "json")]
 mod analysis;
-
 #[cfg(feature = "json")]
 mod check;
 #[cfg(feature = "json")]
@@ -42,6 +41,7 @@ pub mod hunt;
 pub mod live;
 #[cfg(feature = "json")]
 pub mod node;
+#[cfg(feature = "json")]
 mod quoting;
 #[cfg(feature = "json")]
 mod read;
