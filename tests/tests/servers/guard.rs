@@ -8,7 +8,7 @@ use std::process::Command;
 
 const SECRET: &str = "correct-horse-battery-staple";
 
-/// A command of a user who has given no secret.
+/// A command without the secret of the tests.
 fn without_secret(servers: &Servers, line: &str) -> Command {
     let mut command = servers.folder.command(&format!("{line} --config cluster.toml"));
     command.env_remove("KVRAFT_STORE_SECRET");

@@ -570,7 +570,7 @@ export class Engine {
   missingThings(): readonly MissingView[] {
     return this.#session.missing_things();
   }
-  /** The votes that a candidate would get in a new term. Those of the `absent` do not count for its win. */
+  /** The votes that a candidate would get in a new term. */
   ballot(candidate: number): BallotView | undefined {
     return this.#session.ballot(candidate);
   }

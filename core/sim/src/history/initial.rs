@@ -11,7 +11,7 @@ use kvraft_engine::sorted::SortedMap;
 /// five values.
 const TRIED_MAX: usize = 8;
 
-/// It stands for a first value that no reply shows.
+/// The placeholder for a first value that is in no reply.
 const UNSEEN: &str = "\0unseen";
 
 impl Parsed {
