@@ -158,6 +158,35 @@ test('Delete leaves no copy of a text that has passed a stage', async ({ page })
   await expect.poll(copies).toBe(0);
 });
 
+test('Delete removes the runs of its own text, not those of another with that name, and Undo puts them back', async ({
+  page,
+}) => {
+  const runs = (): Promise<number> =>
+    page.evaluate(
+      () =>
+        new Promise((resolve) => {
+          const opening = indexedDB.open('kvraft-lab.own-raft');
+          opening.onsuccess = () => {
+            const counting = opening.result.transaction('runs').objectStore('runs').count();
+            counting.onsuccess = () => resolve(counting.result);
+            opening.result.close();
+          };
+        }),
+    );
+  await page.goto('./?lang=en#build');
+  for (const [before, text] of ['// first', '// the second'].entries()) {
+    await editorOf(page).getByRole('button', { name: 'New' }).click();
+    await write(page, `${text}\n${THROWING}`);
+    await page.getByTestId('editor-tests').click();
+    await expect(page.locator('kvraft-own-result')).toBeVisible(LONG);
+    await expect.poll(runs, LONG).toBe(before + 1);
+  }
+  await editorOf(page).getByRole('button', { name: 'Delete' }).click();
+  await expect.poll(runs).toBe(1);
+  await editorOf(page).getByRole('button', { name: 'Undo' }).click();
+  await expect.poll(runs).toBe(2);
+});
+
 test('the link to our solution opens the edited copy again, and offers the original', async ({ page }) => {
   await page.goto('./?lang=en#build&solution');
   await prepend(page, '// my edit\n');

@@ -25,7 +25,7 @@ import {
   type NamedText,
 } from './drafts.ts';
 import { isEditedSolution, isSolution, lastOwnDraft, ourText } from './given.ts';
-import { deleteFilesNamed } from '../intake/kept.ts';
+import { deleteRunsOf } from '../intake/kept.ts';
 import { deletePassed } from './passed.ts';
 import { programOf, starter, withAdapter, withoutAdapter } from './starter.ts';
 import { sayIn, type Say } from './texts.ts';
@@ -54,7 +54,8 @@ export class Sheet implements Editable {
   #drafts = drafts.all();
   /** The text that was just deleted, until the reader goes on. */
   #deleted: Draft | undefined;
-  #restorePassed: (() => void) | undefined;
+  /** They put back the copies of that text. */
+  #undos: readonly (() => unknown)[] = [];
   /** The last run; earlier ones are no longer heard. */
   #program: Program | undefined;
   #problem: Fault | Reason | undefined;
@@ -149,15 +150,14 @@ export class Sheet implements Editable {
   readonly #delete = (): void => {
     const { draft } = this;
     deleteDraft(draft.id);
-    this.#restorePassed = deletePassed(draft);
-    void deleteFilesNamed(draft.name);
+    this.#undos = [deletePassed(draft), deleteRunsOf(draft)];
     this.#choose(lastOwnDraft() ?? this.#newDraft());
     this.#deleted = draft;
     requestAnimationFrame(() => this.#root.querySelector<HTMLElement>('.standing button')?.focus());
   };
 
   #restore(draft: Draft): void {
-    this.#restorePassed?.();
+    for (const undo of this.#undos) undo();
     this.#show(draft);
     this.#write(draft.text);
     this.code.view.focus();

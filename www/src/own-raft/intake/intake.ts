@@ -250,7 +250,7 @@ export class Intake {
       if (this.program?.id !== own.id) return;
       this.#maker = Object.assign(this.program, { how, run });
       const again = how === 'live' ? this.#maker.again : undefined;
-      await this.#renew({ ...own, blob, sources, again, time: Date.now() });
+      await this.#renew({ ...own, blob, sources, again, draft: authors.get(program)?.id, time: Date.now() });
     };
     for (const load of SOURCES) {
       const source = await load();

@@ -29,6 +29,8 @@ export interface KeptFile {
   readonly sources: readonly File[];
   /** For the trace of a live run in this page: how a program of the same kind repeats that run. */
   readonly again?: { readonly kind: Kind; readonly start: Start } | undefined;
+  /** For a run of a text in the editor: the id of that text. A run of release 0.1.7 or earlier lacks it. */
+  readonly draft?: string | undefined;
   /** When it was opened, in ms since 1970. */
   readonly time: number;
 }
@@ -84,10 +86,21 @@ export async function keptFiles(): Promise<readonly KeptFile[]> {
   return filesIn((await inStore((store) => store.getAll()))?.result ?? []);
 }
 
-/** Deletes the runs of a program, whose traces have its source. */
-export async function deleteFilesNamed(program: string): Promise<void> {
-  const files = await keptFiles();
-  await Promise.all(files.filter(({ name }) => name === program).map(({ id }) => deleteFile(id)));
+/**
+ * Deletes the runs of a text in the editor, which have its source. Returns a function that puts them back.
+ * If the text came as a file, or from release 0.1.7 or earlier, its first runs are known only by its name.
+ */
+export function deleteRunsOf(text: { id: string; name: string; from?: unknown }): () => Promise<void> {
+  const isOwn = ({ name, draft }: KeptFile): boolean =>
+    draft === undefined ? text.from === undefined && name === text.name : draft === text.id;
+  const deleted = keptFiles().then(async (files) => {
+    const runs = files.filter(isOwn);
+    await Promise.all(runs.map(({ id }) => deleteFile(id)));
+    return runs;
+  });
+  return async () => {
+    for (const run of await deleted) await inStore((store) => store.put(run));
+  };
 }
 
 /** Why a file is not kept. */
@@ -98,7 +111,7 @@ export type Refusal = 'too-large' | 'refused' | 'deleted';
  * If it `wasKept` and is gone, the reader has deleted it, here or in another tab.
  */
 export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal | undefined> {
-  const { id, name, blob, isHistory, isOneCluster, sources, again, time } = file;
+  const { id, name, blob, isHistory, isOneCluster, sources, again, draft, time } = file;
   const size = sources.reduce((sum, source) => sum + source.size, blob.size);
   let refusal: Refusal | undefined;
   const put = (store: IDBObjectStore): IDBRequest => {
@@ -113,7 +126,7 @@ export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal
       const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
       const places = isSample(name) ? 0 : KEPT_MAX - 1;
       for (const other of others) if (!staying.slice(0, places).includes(other)) store.delete(other.id);
-      const more = { ...(again && { again }), ...(isHistory === true && { isHistory }) };
+      const more = { ...(again && { again }), ...(isHistory === true && { isHistory }), ...(draft !== undefined && { draft }) };
       store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time, ...more });
     };
     return all;
