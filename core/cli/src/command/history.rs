@@ -5,18 +5,13 @@ use kvraft_sim::check::linearizability::{
     ANSWERS_MAX, Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point,
     Semantics, Verdict, check_calls,
 };
-use kvraft_sim::history::{Doubt, History, Needed, Parsed, answer_value};
+use kvraft_sim::history::{Doubt, Needed, Parsed, answer_value};
 use serde_json::{Map, Value, json};
 
 const NO_REPLY: &str = "no call has a reply";
 
 const COURSE: &str = "  checked with the course's model: a Put that is answered ErrMaybe has taken effect \
     by its return if its version fitted";
-
-/// The number of operations in the file, which does not have the first values of registers.
-fn count(history: &History) -> usize {
-    history.lines.iter().filter(|&&line| line > 0).count()
-}
 
 /// The place of a call: its line, with its file if the history is joined.
 fn place(parsed: &Parsed, operation: usize) -> String {
@@ -67,7 +62,7 @@ fn spelled(value: &str) -> (String, String) {
 }
 
 pub fn doubt_in_json(name: &str, parsed: &Parsed, doubt: &Doubt) -> Value {
-    let operations = count(&parsed.history);
+    let operations = parsed.history.in_file().count();
     let mut object =
         json!({ "file": name, "operations": operations, "verdict": "unknown", "reason": NO_REPLY });
     if let Doubt::FirstValue(Needed { key, value, fits_all_keys }) = doubt {
@@ -121,7 +116,8 @@ fn verdict(parsed: &Parsed, judged: &Judged) -> Vec<String> {
     let supposed = if judged.missing_reads_empty { "; a missing key reads as \"\"" } else { "" };
     match &judged.judgement {
         Judgement::Linearizable(points) => {
-            let verdict = format!("linearizable ({} operations{supposed})", count(history));
+            let verdict =
+                format!("linearizable ({} operations{supposed})", history.in_file().count());
             [verdict].into_iter().chain(order(parsed, points)).chain(asked_reads(parsed)).collect()
         }
         Judgement::Unknown { key, steps } => {
@@ -242,7 +238,7 @@ pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged) -> Value {
     let history = &parsed.history;
     let mut object = Map::new();
     object.insert("file".to_owned(), name.into());
-    object.insert("operations".to_owned(), count(history).into());
+    object.insert("operations".to_owned(), history.in_file().count().into());
     let mut put = |name: &str, value: Value| object.insert(name.to_owned(), value);
     if is_of_course(parsed) {
         put("model", "course".into());

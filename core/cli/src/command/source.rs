@@ -44,18 +44,6 @@ pub fn quote(path: &Path) -> Result<(), String> {
 
 /// Leaves the old files or the new ones, whenever it is stopped. A device or a link gets only the trace.
 fn write_separated(path: &Path, Separated { trace, source, .. }: &Separated) -> Result<(), String> {
-    let replace = |path: &Path, text: &str, is_private: bool| -> io::Result<()> {
-        path.parent().map(fs::create_dir_all).transpose()?;
-        let draft = path.with_added_extension(std::process::id().to_string());
-        let mut options = File::options();
-        #[cfg(unix)]
-        std::os::unix::fs::OpenOptionsExt::mode(
-            &mut options,
-            if is_private { 0o600 } else { 0o666 },
-        );
-        options.write(true).create(true).truncate(true).open(&draft)?.write_all(text.as_bytes())?;
-        fs::rename(&draft, path)
-    };
     let write = || -> io::Result<()> {
         if path.symlink_metadata().is_ok_and(|it| !it.is_file()) {
             return fs::write(path, trace);
@@ -67,6 +55,17 @@ fn write_separated(path: &Path, Separated { trace, source, .. }: &Separated) -> 
         replace(path, trace, false)
     };
     write().map_err(|error| format!("{}: {error}", path.display()))
+}
+
+/// Leaves the old file or the new one, whenever it is stopped.
+pub fn replace(path: &Path, text: &str, is_private: bool) -> io::Result<()> {
+    path.parent().map(fs::create_dir_all).transpose()?;
+    let draft = path.with_added_extension(std::process::id().to_string());
+    let mut options = File::options();
+    #[cfg(unix)]
+    std::os::unix::fs::OpenOptionsExt::mode(&mut options, if is_private { 0o600 } else { 0o666 });
+    options.write(true).create(true).truncate(true).open(&draft)?.write_all(text.as_bytes())?;
+    fs::rename(&draft, path)
 }
 
 /// Joins source files to the runs that name them. It fails if one cannot be read, or none fits. A

@@ -53,9 +53,9 @@ pub struct Comparison {
     pub round_ends: u64,
     /// Whether all its places have passed a recheck.
     pub is_rechecked: bool,
-    /// The tick at which a round first ended. Until then, this program may have applied entries
+    /// Whether a round has ended. Until then, this program may have applied entries
     /// differently than the one that has acknowledged them.
-    pub confirmed_at: Option<u64>,
+    pub is_confirmed: bool,
     /// The places that have changed during a recheck, and those that have passed the last one.
     varying: Places,
     steady: Places,

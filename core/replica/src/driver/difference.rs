@@ -124,7 +124,7 @@ impl<S: Service> Driver<S> {
     /// Call it when a digest, a peer's fitness or the members may have changed.
     pub(super) fn judge_state(&mut self) {
         if self.own_round().is_some() && !self.is_verdict_open() {
-            self.comparison.confirmed_at.get_or_insert(self.now);
+            self.comparison.is_confirmed = true;
         }
         let membership = self.raft.membership();
         let Some((index, round, own)) = self.own_round() else { return };

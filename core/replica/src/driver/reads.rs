@@ -36,7 +36,7 @@ impl<S: Service> Driver<S> {
     /// Whether a call is a read that this server answers itself, if it may use its state.
     pub(super) fn reads_here(&self, waiting: &Waiting<S>) -> bool {
         let is_behind = || waiting.is_late || self.lacks_snapshot();
-        let is_confirmed = !S::IS_OF_USER || self.comparison.confirmed_at.is_some();
+        let is_confirmed = !S::IS_OF_USER || self.comparison.is_confirmed;
         matches!(&waiting.ask, Ask::Call(call) if call.is_read())
             && match waiting.asker {
                 _ if self.raft.is_leader() => true,

@@ -117,7 +117,7 @@ impl Parsed {
 
 impl History {
     /// The calls without the writes of first values.
-    pub(super) fn in_file(&self) -> impl Iterator<Item = &Call> + Clone {
+    pub fn in_file(&self) -> impl Iterator<Item = &Call> + Clone {
         self.calls.iter().zip(&self.lines).filter(|(_, line)| **line > 0).map(|(call, _)| call)
     }
 

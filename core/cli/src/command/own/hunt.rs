@@ -9,13 +9,12 @@ use crate::command::explore::seeds;
 use crate::command::program::go::Tap;
 use crate::command::program::{SECRET_VARIABLES, Target};
 use crate::command::skip::Skip;
-use crate::command::source::write_trace;
+use crate::command::source::{replace, write_trace};
 use clap::builder::PossibleValuesParser;
 use kvraft_debugger::hunt::Faults;
 use kvraft_debugger::hunt::search::{Part, Plan};
 use serde_json::json;
 use sha2::{Digest, Sha256};
-use std::io;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -168,11 +167,15 @@ impl Arguments {
             });
             files.push((path, &*trial.played.trace));
         }
-        let kept = hunted.summary.kept.to_string();
-        files.extend((!saved.is_empty()).then(|| (folder.join(LIST), &*kept)));
-        if saved.is_empty() && self.continues() && hunted.search.tally().runs() > 0 {
+        let list = folder.join(LIST);
+        let keep = || replace(&list, &hunted.summary.kept.to_string(), false);
+        let mut written = files.drain(..).try_for_each(|(path, text)| write_trace(&path, text));
+        if !saved.is_empty() {
+            written =
+                written.and_then(|()| keep().map_err(|why| format!("{}: {why}", list.display())));
+        } else if self.continues() && hunted.search.tally().runs() > 0 {
             // A clean hunt has its verdict in a read-only folder, too.
-            let _ = replace(&folder.join(LIST), &kept);
+            let _ = keep();
         }
         let (mut wrong_steps, mut places) = (Vec::new(), Vec::new());
         for (note, runs, trace, cause) in hunted.sums.notes.wrong_steps() {
@@ -188,9 +191,8 @@ impl Arguments {
             wrong_steps.push(step);
             files.push((path, trace));
         }
-        let written = files.iter().try_for_each(|(path, text)| {
-            if path.ends_with(LIST) { replace(path, text) } else { write_trace(path, text) }
-        });
+        written = written
+            .and_then(|()| files.iter().try_for_each(|(path, text)| write_trace(path, text)));
         if self.json {
             schema::print_hunt(hunted, &self.subject.name(), &saved, &wrong_steps);
         } else {
@@ -198,17 +200,6 @@ impl Arguments {
         }
         written
     }
-}
-
-/// Leaves the old file or the new one, whenever it is stopped.
-fn replace(path: &Path, text: &str) -> Result<(), String> {
-    let draft = path.with_added_extension(std::process::id().to_string());
-    let write = || -> io::Result<()> {
-        path.parent().map(fs::create_dir_all).transpose()?;
-        fs::write(&draft, text)?;
-        fs::rename(&draft, path)
-    };
-    write().map_err(|error| format!("{}: {error}", path.display()))
 }
 
 type SecretSeeds = Box<dyn Fn(u64) -> u64 + Send>;
