@@ -254,7 +254,7 @@ test('a Chinese finding has no English @details', async ({ page }) => {
   await page.goto('./?lang=zh-CN#own-raft');
   const room = page.locator('kvraft-own-raft');
   await room.getByTestId('own-sample').click();
-  await expect(room.getByTestId('own-rule')).toContainText('同一任期的两个领导者');
+  await expect(room.getByTestId('own-rule')).toContainText('只有进入新任期才清除它');
   await choose(room, trace('stall'));
   await expect(room.getByTestId('own-stall')).toBeVisible();
   await show(room, 'tests');

@@ -132,7 +132,7 @@ export const STEPS = [
   inBrowser('journeys', 'journeys', ['--project=journeys']),
   inBrowser('tools journeys', 'tools', ['--project=tools']),
   inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox', '--project=webkit'], 'archive, example'),
-  inBrowser('details', 'details', ['--project=details']),
+  inBrowser('details', 'details', ['--project=details'], 'archive, example'),
   inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
   // Alone, because the guides' servers have fixed ports.
   { name: 'manual output', group: 'long', needs: ['command'], isAlone: true, run: checkManual },

@@ -44,6 +44,7 @@ const ROUNDS_MAX: usize = 8;
 pub type Round = BTreeMap<NodeId, Digest>;
 
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts")]
 pub struct Comparison {
     rounds: BTreeMap<LogIndex, Round>,
     /// The entry of this server's latest copy, and that of its latest digest.

@@ -15,11 +15,11 @@ use kvraft_debugger::hunt::Faults;
 use kvraft_debugger::hunt::search::{Part, Plan};
 use serde_json::json;
 use sha2::{Digest, Sha256};
+use std::env;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::time::Duration;
-use std::{env, fs};
 
 const FORGET: &str = "Delete the file to forget its findings, or give --out another folder.";
 
