@@ -1,7 +1,7 @@
 //! Code that several tests use: servers driven by hand, scripts, and the data of the command.
 
 pub use kvraft_engine_tests::{hand, pinned, public_histories, script, seeds};
-pub use kvraft_lab::{challenges, lab, observed};
+pub use kvraft_lab::{challenges, observed};
 
 pub mod made_histories;
 

@@ -36,7 +36,6 @@ const ARROWS: [(&str, &[&str]); 31] = [
         &["types", "sentence", "hash", "tape", "table", "sorted", "canon", "raft", "kv", "sim"],
     ),
     ("observed", &["types", "kv", "sim", "check"]),
-    ("course", &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed"]),
     ("premises", &["kv"]),
     ("history", &["sniff", "whole", "encoding", "sorted", "kv", "check", "premises"]),
     ("trace", &["types", "raft", "kv", "sim"]),
@@ -50,6 +49,10 @@ const ARROWS: [(&str, &[&str]); 31] = [
         ],
     ),
     ("document", &["encoding", "sentence", "history", "scenario", "sniff"]),
+    (
+        "course",
+        &["types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "observed", "scenario"],
+    ),
     (
         "session",
         &[
@@ -76,7 +79,7 @@ const DEBUGGER: &str = "statement run finding read check diagnose report analysi
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 22] = [
+const PAGE_ARROWS: [(&str, &str); 23] = [
     ("i18n", ""),
     ("storage", ""),
     ("engine", "i18n"),
@@ -100,10 +103,11 @@ const PAGE_ARROWS: [(&str, &str); 22] = [
         "i18n storage engine narration run player simulation ui glossary cluster panels slides \
          screen",
     ),
+    ("lab-tests", "i18n engine narration player simulation ui"),
     (
         "embed",
         "i18n storage engine narration run player simulation ui plain cluster diagrams panels slides \
-         screen lessons",
+         screen lessons lab-tests",
     ),
     (
         "dialogs",
@@ -114,12 +118,12 @@ const PAGE_ARROWS: [(&str, &str); 22] = [
     (
         "own-raft",
         "i18n storage engine narration run player simulation ui cluster diagrams panels screen \
-         dialogs/branches.ts dialogs/branch-tree.ts",
+         lab-tests dialogs/branches.ts dialogs/branch-tree.ts",
     ),
     (
         "page",
         "i18n storage engine narration run player simulation ui plain cluster diagrams lessons panels slides screen embed \
-         dialogs making own-raft",
+         lab-tests dialogs making own-raft",
     ),
     ("main.ts", "engine page"),
 ];
@@ -152,13 +156,14 @@ const PACKAGES: [(&str, &str); 12] = [
 
 /// The files that name a bug, besides the catalogue, the rules and the page's texts. None of them
 /// changes what a server does.
-const NAME_BUGS: [(&str, &str); 8] = [
+const NAME_BUGS: [(&str, &str); 9] = [
+    ("core/sim/src/course/gaps.rs", "says which feature the lab lacks to show each"),
     ("core/sim/src/logs/witness.rs", "a leader that appends no entry needs `no-noop`"),
     ("core/sim/src/session/fates.rs", "`no-noop` is the only bug that Figure 2 allows"),
     ("core/sim/src/model/bugs.rs", "has the scope in which to search for each"),
     ("core/sim/src/model/scope.rs", "a bug that treats servers differently forbids symmetry"),
     ("core/sim/src/model/state.rs", "a bug that counts old votes makes them part of a state"),
-    ("www/src/dialogs/bug-groups.ts", "sorts them into groups"),
+    ("www/src/simulation/bug-groups.ts", "sorts them into groups"),
     ("www/src/engine/engine.ts", "without no-ops, no leader may ever commit a safe entry"),
     ("www/src/engine/settings.ts", "shows the bug `no-noop` as a setting"),
 ];

@@ -4,17 +4,20 @@
 //! - `manual`: one server or Clerk, driven completely by hand. The caller delivers, drops or delays
 //!   each message;
 //! - `answers`: questions about typed logs and histories;
+//! - `course`: the lab's tests on our servers;
 //! - `tools`: exploring, shrinking and the debugger.
 //!
 //! This crate only converts values and calls the core; it has no logic of its own.
 #![cfg_attr(
     not(any(feature = "session", feature = "manual")),
-    allow(dead_code, reason = "the answers use few of the shared conversions")
+    allow(dead_code, reason = "the answers and the tests use few of the shared conversions")
 )]
 
 #[cfg(feature = "answers")]
 pub mod answers;
 mod convert;
+#[cfg(feature = "course")]
+pub mod course;
 pub mod error;
 #[cfg(feature = "manual")]
 pub mod manual;
@@ -22,6 +25,8 @@ pub mod manual;
 pub mod session;
 #[cfg(feature = "tools")]
 pub mod tools;
+#[cfg(any(feature = "session", feature = "course"))]
+mod violation;
 
 #[cfg(feature = "session")]
 pub use crate::session::{

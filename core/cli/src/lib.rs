@@ -1,5 +1,5 @@
-//! The command `kvraft-lab` with its data: the scenarios and challenges of the page, and the 6.824
-//! lab suite. It is a library, so that tests and benchmarks in the browser use the same code.
+//! The command `kvraft-lab` with its data: the scenarios and challenges of the page.
+//! It is a library, so that tests and benchmarks in the browser use the same code.
 
 pub mod gallery;
 
@@ -7,8 +7,6 @@ pub mod challenges;
 
 #[doc(inline)]
 pub use kvraft_sim::observed;
-
-pub mod lab;
 
 // The tests in the browser use only the other modules.
 #[cfg(not(target_family = "wasm"))]

@@ -128,10 +128,12 @@ reasons! {
     "woken" Woken { index: LogIndex },
     "displaced" Displaced { index: LogIndex, term: Term, own: Term },
     "released" Released { index: LogIndex, term: Term },
+    "timed-out" TimedOut { index: LogIndex, ticks: Count },
 
     // The Clerk.
     "called" Called,
     "no-reply" NoReply { silent: NodeId, ticks: Count },
+    "leaves-timed-out" LeavesTimedOut { silent: NodeId },
     "follows-hint" FollowsHint,
     "tries-next" TriesNext,
     "skips-hint" SkipsHint { silent: NodeId },

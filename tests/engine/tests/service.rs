@@ -95,7 +95,7 @@ fn versions_replace_sessions_under_faults() {
 
 #[test]
 fn sessions_are_bounded_and_every_replica_forgets_the_same() {
-    let kv = KvConfig { sessions_max: Some(3), max_raft_state: Some(500) };
+    let kv = KvConfig { sessions_max: Some(3), max_raft_state: Some(500), handler_timeout: None };
     let mut session = latest(Setup { clients: 10, kv, ..Setup::default() });
     session.advance(1000, u64::MAX);
     for client in 1..=10 {

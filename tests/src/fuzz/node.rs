@@ -94,6 +94,7 @@ impl Watched {
         let kv = KvConfig {
             max_raft_state: if bytes.arbitrary()? { Some(200) } else { None },
             sessions_max: if bytes.arbitrary()? { Some(1) } else { None },
+            handler_timeout: if bytes.arbitrary()? { Some(40) } else { None },
         };
         let is_instant: bool = bytes.arbitrary()?;
         let link = Link { loss: bytes.int_in_range(0..=100)?, ..Link::default() };

@@ -125,7 +125,7 @@ fn lab_and_test_point_to_each_other() {
     let unwrapped = |line| lab(line).1.split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(unwrapped("help lab").contains("`kvraft-lab test --test 3A`"));
     assert!(unwrapped("help test").contains("`kvraft-lab lab 3A`"));
-    let (code, printed) = lab("lab 3C");
+    let (code, printed) = lab("lab 5C");
     assert!(code == 64 && printed.contains("`kvraft-lab test --test 3A`"), "{printed}");
 }
 
@@ -136,7 +136,7 @@ fn every_error_begins_alike() {
         "run nowhere",
         "hunt nowhere",
         "hunt --x",
-        "lab 3C",
+        "lab 5C",
         "serve --id 1 --config nowhere",
     ] {
         let printed = lab(line).1;

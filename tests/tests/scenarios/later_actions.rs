@@ -41,7 +41,8 @@ fn typed_logs_give_a_memory_and_can_violate_a_property() {
 #[test]
 fn each_action_gives_its_line_back() {
     let lines = "compact 2; compact auto; disk 1 20 on 3; option 31 sessions_max off; \
-        request 2 101 7; request 2 101 7 open; sessions 1 100; timers 1000";
+        request 2 101 7; request 2 101 7 open; sessions 1 100; timers 1000; propose 2 x; \
+        option 1 handler_timeout 500";
     for line in lines.split("; ") {
         assert_eq!(action(line).to_string(), line);
     }

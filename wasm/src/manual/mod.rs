@@ -15,6 +15,7 @@ mod options;
 mod read;
 mod reply;
 mod server;
+mod service;
 mod session_rule;
 mod state;
 mod typescript;

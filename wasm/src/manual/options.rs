@@ -41,6 +41,10 @@ pub struct ServerOptions {
     /// In ticks; 50 by default. It must be shorter than `election_timeout_min`.
     #[tsify(optional)]
     pub heartbeat_interval: Option<u32>,
+    /// The ticks after which a waiting request gets the reply `ErrTimeout`; 500 by default. With 0, it waits as
+    /// long as the server leads.
+    #[tsify(optional)]
+    pub handler_timeout: Option<u32>,
     /// The maximum bytes of entries, or of a snapshot, in one message; 1 MiB by default. A larger entry
     /// is sent alone.
     #[tsify(optional)]
@@ -98,6 +102,9 @@ impl ServerOptions {
         limits.lag_entries = size(self.lag_entries).unwrap_or(limits.lag_entries);
         if let Some(bytes) = self.max_raft_state {
             options.compaction = Compaction::AfterBytes(bytes.into());
+        }
+        if let Some(ticks) = self.handler_timeout {
+            options.handler_timeout = (ticks > 0).then_some(ticks.into());
         }
         let writer = match self.log_before_rule {
             None => OldWriter::Unknown,

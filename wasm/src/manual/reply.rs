@@ -107,6 +107,7 @@ impl CallResult {
             Reply::Executed(Answer::ValueTooLong) => error(Failed, ReplyError::ErrValueTooLong),
             Reply::Executed(Answer::Maybe) => error(Unknown, ReplyError::ErrMaybe),
             Reply::WrongLeader { .. } => error(Retry, ReplyError::ErrWrongLeader),
+            Reply::Timeout => error(Retry, ReplyError::ErrTimeout),
             Reply::Outdated => error(Unknown, ReplyError::ErrOutdated),
             Reply::NoSession => error(Unknown, ReplyError::ErrNoSession),
         }
@@ -138,6 +139,7 @@ impl ServerReply {
             (Retry, Some(ReplyError::ErrWrongLeader), None) => {
                 return Some(Reply::WrongLeader { hint: self.hint.map(NodeId) });
             }
+            (Retry, Some(ReplyError::ErrTimeout), None) => return Some(Reply::Timeout),
             (Unknown, Some(ReplyError::ErrOutdated), None) => return Some(Reply::Outdated),
             (Unknown, Some(ReplyError::ErrNoSession), None) => return Some(Reply::NoSession),
             _ => return None,

@@ -7,6 +7,7 @@ use super::effect::ServerEffect;
 use super::message::MessageEnvelope;
 use super::options::{self, ServerOptions, stopped};
 use super::read::{Wrong, read};
+use super::service::ServiceState;
 use super::session_rule::SessionRule;
 use super::state::{ServerState, role_name};
 use crate::convert::{list, number, to_js};
@@ -201,6 +202,11 @@ impl Server {
         to_js(&self.core.raft().into())
     }
 
+    /// The three maps of its service: the store, the sessions and the waiting requests.
+    pub fn service(&self) -> Result<Ts<ServiceState>, JsValue> {
+        to_js(&(&self.core).into())
+    }
+
     /// Its id.
     pub fn id(&self) -> u32 {
         self.core.raft().id().0
@@ -238,6 +244,11 @@ impl Server {
     /// Ticks until its timer fires.
     pub fn timer(&self) -> f64 {
         number(self.core.raft().timer())
+    }
+
+    /// The ticks with which that timer began: its election timeout, or a leader's heartbeat interval.
+    pub fn timer_length(&self) -> f64 {
+        number(self.core.raft().timer_length())
     }
 
     /// The entries of its log after its snapshot; with `from`, only those from that index on.

@@ -425,6 +425,7 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
         }
         // These actions have events of their own.
         Action::Submit { .. }
+        | Action::Propose { .. }
         | Action::Crash(_)
         | Action::CrashAfter { .. }
         | Action::Restart(_)

@@ -17,7 +17,7 @@ const TIMEOUT: std::ops::RangeInclusive<u32> = 1..=3_600_000;
 
 /// The fields of [`SessionOptions`]. Any other name is an error, because a misspelt one would be
 /// ignored without notice.
-const NAMES: [&str; 8] = [
+const NAMES: [&str; 9] = [
     "servers",
     "clients",
     "seed",
@@ -25,6 +25,7 @@ const NAMES: [&str; 8] = [
     "members",
     "production",
     "max_raft_state",
+    "handler_timeout",
     "revision",
 ];
 
@@ -75,6 +76,7 @@ pub fn read(options: &JsValue) -> Result<SessionOptions, LabError> {
         members: whole("members")?,
         production: field(options, "production", SWITCH, JsValue::as_bool)?,
         max_raft_state: whole("max_raft_state")?,
+        handler_timeout: whole("handler_timeout")?,
         revision: whole("revision")?,
     })
 }
@@ -125,7 +127,8 @@ pub fn setup(options: &SessionOptions) -> Result<Setup, LabError> {
         default.raft.clone()
     };
     let max_raft_state = options.max_raft_state.map(u64::from);
-    let kv = KvConfig { max_raft_state, ..default.kv.clone() };
+    let handler_timeout = options.handler_timeout.filter(|&ticks| ticks > 0).map(u64::from);
+    let kv = KvConfig { max_raft_state, handler_timeout, ..default.kv.clone() };
     let seed = options.seed.as_deref().map_or(Ok(default.seed), seed)?;
     let clerk = ClerkConfig { give_up_after: Some(timeout.into()), ..default.clerk };
     let members = Some(members);

@@ -116,7 +116,7 @@ export type ActionVerb =
     | "loss" | "duplicate" | "late" | "reorder" | "order" | "bandwidth" | "disk" | "lie"
     | "disorder" | "full" | "clock" | "deliver" | "drop" | "copy" | "hold" | "release"
     | "detach" | "attach" | "work" | "rest" | "patience" | "retry" | "again" | "request"
-    | "sessions" | "timers";
+    | "sessions" | "timers" | "propose";
 
 /** An action with one of the known verbs. */
 export type ExactAction = ActionView & { verb: ActionVerb; command?: ExactCommand };

@@ -49,7 +49,7 @@ pub struct NodeFailureView {
 }
 
 impl From<Failure> for NodeFailureView {
-    fn from(Failure { code, sentence, server, input, output }: Failure) -> Self {
+    fn from(Failure { code, sentence, server, input, output, .. }: Failure) -> Self {
         Self { code, message: sentence.to_string(), facts: sentence, server, input, output }
     }
 }

@@ -2,6 +2,7 @@
 #![cfg(target_arch = "wasm32")]
 #![expect(clippy::float_cmp, reason = "small whole numbers, exact in JavaScript")]
 
+mod lab;
 mod store;
 
 use js_sys::{Error, Reflect};

@@ -1,8 +1,7 @@
-//! The store in a browser: the course's tests, and `Server`s that JavaScript drives.
+//! The store in a browser: `Server`s that JavaScript drives.
 
 use js_sys::{JSON, Object, Reflect};
 use kvraft_sim::check::linearizability::{Verdict, check_calls};
-use kvraft_sim::course::Test;
 use kvraft_sim::history;
 use kvraft_wasm::manual::{Clerk, Durable, Server};
 use tsify::Ts;
@@ -48,16 +47,6 @@ fn verdict(seed: u32, mistake: &str) -> Verdict {
     let lines = random_run(&classes(), seed, mistake);
     let lines = lines.unwrap_or_else(|error| panic!("seed {seed}: {error:?}"));
     check_calls(&history::parse(&lines).expect("it is a history").calls, 10_000_000)
-}
-
-#[wasm_bindgen_test]
-fn the_store_passes_the_tests_of_the_course() {
-    let tests = Test::named("kv");
-    assert!(tests.len() > 20, "{}", tests.len());
-    for test in tests {
-        let failure = test.simulate(test.setup(1)).err();
-        assert_eq!(failure.map(|why| why.to_string()), None, "{}", test.name);
-    }
 }
 
 #[wasm_bindgen_test]

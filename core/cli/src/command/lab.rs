@@ -1,29 +1,35 @@
 //! `kvraft-lab lab`: the tests of the 6.824 lab.
 
-use super::explore::seeds;
+use super::explore::{bug_id, seeds};
 use super::{FOUND, complain, say, say_aside};
-use crate::lab::{Figures, Row, TABLE};
-use kvraft_sim::check::linearizability::Verdict;
+use kvraft_engine::raft::{BugId, BugSet};
+use kvraft_sim::course::{Cost, Gap, Outcome, Part, Row, Verdict};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use std::process::ExitCode;
 use std::sync::{Mutex, mpsc};
 use std::thread;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 /// Run the tests of MIT 6.824's key/value lab on our Raft in virtual time, and print their table.
 ///
 /// To test your own code, use `kvraft-lab test`.
 ///
-/// Exits with 0 if all pass, else with 1; 64 for wrong arguments.
+/// Exits with 0 if all pass without a violation, else with 1; 64 for wrong arguments.
 #[derive(clap::Args)]
-#[command(after_help = "Example:\n  kvraft-lab lab TestBasic4B --seeds 0..10")]
+#[command(
+    after_help = "Example:\n  kvraft-lab lab TestBasic4B --seeds 0..10\n  kvraft-lab lab kv --bug forget-duplicates"
+)]
 pub struct Arguments {
     /// The seeds from A to before B. Each test runs once with each seed.
     #[arg(long, value_name = "A..B", value_parser = seeds, default_value = "1..2")]
     seeds: Range<u64>,
+    /// Switch on this bug of the museum in all servers. Separate several with commas.
+    #[arg(long, value_name = "NAME", value_parser = bug_id, value_delimiter = ',')]
+    bug: Vec<BugId>,
     /// Run only these tests: their names in Go, such as `TestBasic4B`, or parts of their titles.
+    /// `kv`, `snapshots` and `raft` are the three tables of the page.
     ///
     /// `3A` and `3B` are the two parts of the key/value lab, as they were called up to 2023. They
     /// were 4A and 4B in 2024, and are 4B and 4C since 2025. For today's Lab 3A, leader election,
@@ -62,31 +68,122 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         YEARS.into_iter().for_each(say_aside);
     }
     if !arguments.json {
-        say(Figures::HEAD);
+        say(HEAD);
     }
-    let (mut failed, start) = (0_u64, Instant::now());
+    let (mut counts, start) = ([0_u64; 3], Instant::now());
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let jobs = arguments.jobs.map_or(cores.min(JOBS), usize::from);
-    let tests = arguments.seeds.clone().flat_map(|seed| rows.iter().map(move |row| (seed, *row)));
-    let run =
-        |(seed, (lab, row)): (u64, (&'static str, &'static Row))| (seed, lab, row, row.run(seed));
-    in_order(tests, jobs, run, |(seed, lab, row, result)| {
-        failed += u64::from(result.is_err());
-        if arguments.json {
-            say(&object(lab, row, seed, &result).to_string());
-        } else {
-            match result {
-                Ok(figures) => say(&figures.to_string()),
-                Err(failure) => say(&format!("{}, seed {seed}: FAILED: {failure}", row.name)),
-            }
+    let bugs = BugSet::of(arguments.bug.iter().copied());
+    let tests = || rows.chunk_by(|one, other| one.test.name == other.test.name);
+    let runs = arguments.seeds.clone().flat_map(|seed| tests().map(move |rows| (seed, rows)));
+    let run = |(seed, rows): (u64, &[&'static Row])| {
+        let start = Instant::now();
+        let outcome = rows[0].run(seed, bugs);
+        (rows.to_vec(), Run { seed, outcome, wall: start.elapsed() })
+    };
+    in_order(runs, jobs, run, |(rows, run)| {
+        for row in rows {
+            counts[row.result(&run.outcome).verdict() as usize] += 1;
+            say(&if arguments.json { run.object(row).to_string() } else { run.line(row) });
         }
     });
+    let [passed, violated, failed] = counts;
     if !arguments.json {
-        let runs = rows.len() as u64 * (arguments.seeds.end - arguments.seeds.start);
-        let seconds = start.elapsed().as_secs_f64();
-        say(&format!("{} passed, {failed} failed, {seconds:.2} s", runs - failed));
+        let despite =
+            if violated == 0 { String::new() } else { format!(" ({violated} with a violation)") };
+        let (passed, seconds) = (passed + violated, start.elapsed().as_secs_f64());
+        say(&format!("{passed} passed{despite}, {failed} failed, {seconds:.2} s"));
+        if violated + failed == 0 {
+            arguments.bug.iter().for_each(|&bug| say(&unseen(bug, &rows)));
+        }
     }
-    if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
+    if violated + failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
+}
+
+/// Why no row shows a bug.
+fn unseen(bug: BugId, rows: &[&Row]) -> String {
+    let gaps: Option<Vec<Gap>> = rows.iter().map(|row| Gap::of(bug, row.part())).collect();
+    let why = match gaps.as_deref() {
+        Some([gap, ..]) => {
+            format!("These tests cannot catch the bug: they have no {}.", gap.words().1)
+        }
+        _ => "The bug did not show; try other `--seeds`.".to_owned(),
+    };
+    format!("{why} `kvraft-lab run bugs/{bug}` shows it.")
+}
+
+const HEAD: &str = "test                                                              \
+     virtual s  servers    RPCs    ops  RPCs/op  elections   checks  wall ms  verdict";
+
+/// One run of a test.
+struct Run {
+    seed: u64,
+    outcome: Outcome,
+    /// Real time. It is printed, but no test depends on it.
+    wall: Duration,
+}
+
+impl Run {
+    fn line(&self, row: &Row) -> String {
+        let Self { seed, outcome, wall } = self;
+        let (title, result) = (row.title, row.result(outcome));
+        if let Some(complaint) = result.complaint {
+            return format!("{title}, seed {seed}: FAILED: {}", complaint.failure);
+        }
+        if let Some(violation) = result.violation {
+            return format!("{title}, seed {seed}: passed, but VIOLATED {violation}");
+        }
+        let Cost { virtual_ms, rpcs, ops, .. } = result.cost.unwrap_or_default();
+        let tenths_per_op = (10 * rpcs).checked_div(ops).unwrap_or(0);
+        format!(
+            "{title:<64} {:>6}.{:03} {:>8} {rpcs:>7} {ops:>6} {:>6}.{} {:>10} {:>8} {:>8}  {}",
+            virtual_ms / 1000,
+            virtual_ms % 1000,
+            row.test.servers,
+            tenths_per_op / 10,
+            tenths_per_op % 10,
+            outcome.elections,
+            outcome.checks,
+            wall.as_millis(),
+            if row.part() == Part::Raft { "passed" } else { "linearizable" },
+        )
+    }
+
+    fn object(&self, row: &Row) -> Value {
+        let Self { seed, outcome, wall } = self;
+        let result = row.result(outcome);
+        let mut object = json!({
+            "lab": numbers(row)[0],
+            "test": row.title,
+            "id": row.id(),
+            "seed": seed,
+            "passed": result.verdict() != Verdict::Failed,
+            "result": result.verdict().id(),
+            "hash": format!("{:016x}", outcome.hash),
+        });
+        if let Some(violation) = result.violation {
+            object["violation"] = violation.to_string().into();
+        }
+        if let Some(complaint) = result.complaint {
+            object["failure"] = complaint.failure.to_string().into();
+            return object;
+        }
+        let Cost { virtual_ms, rpcs, ops, .. } = result.cost.unwrap_or_default();
+        let wall = u64::try_from(wall.as_millis()).unwrap_or(u64::MAX);
+        for (name, value) in [
+            ("servers", row.test.servers.into()),
+            ("virtualMs", virtual_ms),
+            ("rpcs", rpcs),
+            ("ops", ops),
+            ("elections", outcome.elections),
+            ("checks", outcome.checks),
+            ("wallMs", wall),
+        ] {
+            object[name] = value.into();
+        }
+        object["linearizable"] = true.into();
+        object
+    }
 }
 
 /// Runs tasks on `jobs` threads, and reports their results in the order of the tasks.
@@ -118,47 +215,38 @@ fn in_order<T, R: Send>(
     });
 }
 
-/// The rows that `tests` name, each with its lab's number up to 2023.
-fn chosen(tests: &[String]) -> Vec<(&'static str, &'static Row)> {
-    // 4B was the second lab in 2024, and is the first since 2025, so this name selects both.
-    let numbers = |row: &Row| match row.max_raft_state {
-        None => ["3A", "4A", "4B"],
-        Some(_) => ["3B", "4B", "4C"],
-    };
-    let rows = TABLE.iter().filter(|(known, row)| {
-        let (function, _part) = known.name.split_at(known.name.len() - 2);
-        let is_number = |text: &str| numbers(row).iter().any(|one| one.eq_ignore_ascii_case(text));
-        let is_meant = |test: &str| {
-            let rest = test.strip_prefix("Test").unwrap_or(test).strip_prefix(function);
-            is_number(test)
-                || row.name.contains(test)
-                || rest.is_some_and(|rest| rest.is_empty() || is_number(rest))
-        };
-        tests.is_empty() || tests.iter().any(|test| is_meant(test))
-    });
-    rows.map(|(_, row)| (numbers(row)[0], row)).collect()
+/// The numbers of a row's lab, from that up to 2023 to today's. 4B was the second key/value lab in 2024,
+/// and is the first since 2025, so this name selects both.
+fn numbers(row: &Row) -> Vec<String> {
+    let number = &row.test.name[row.test.name.len() - 2..];
+    match row.part() {
+        Part::Service => ["3A", "4A", "4B"].map(String::from).into(),
+        Part::Snapshots => ["3B", "4B", "4C"].map(String::from).into(),
+        Part::Raft => vec![number.replace('3', "2"), number.to_owned()],
+    }
 }
 
-fn object(lab: &str, row: &Row, seed: u64, result: &Result<Figures, String>) -> Value {
-    match result {
-        Ok(figures) => json!({
-            "lab": lab,
-            "test": row.name,
-            "seed": seed,
-            "passed": true,
-            "servers": row.servers,
-            "virtualMs": figures.virtual_ms,
-            "rpcs": figures.rpcs,
-            "ops": figures.ops,
-            "elections": figures.elections,
-            "checks": figures.checks,
-            "wallMs": u64::try_from(figures.wall.as_millis()).unwrap_or(u64::MAX),
-            "linearizable": figures.verdict == Verdict::Linearizable,
-        }),
-        Err(failure) => json!({
-            "lab": lab, "test": row.name, "seed": seed, "passed": false, "failure": failure,
-        }),
-    }
+/// The rows that `tests` name. A name means a test of Raft only if no key/value test has it.
+fn chosen(tests: &[String]) -> Vec<&'static Row> {
+    let is_named = |row: &Row, name: &str| {
+        let function = &row.test.name[..row.test.name.len() - 2];
+        let is_number = |text: &str| numbers(row).iter().any(|one| one.eq_ignore_ascii_case(text));
+        let rest = name.strip_prefix("Test").unwrap_or(name).strip_prefix(function);
+        is_number(name)
+            || name == row.part().id()
+            || row.title.contains(name)
+            || rest.is_some_and(|rest| rest.is_empty() || is_number(rest))
+    };
+    let is_of_service = |row: &Row| row.part() != Part::Raft;
+    let is_meant = |row: &Row, name: &str| {
+        let is_taken = Row::ALL.iter().any(|other| is_of_service(other) && is_named(other, name));
+        is_named(row, name) && (is_of_service(row) || !is_taken)
+    };
+    let is_chosen = |row: &&Row| match tests {
+        [] => is_of_service(row),
+        names => names.iter().any(|name| is_meant(row, name)),
+    };
+    Row::ALL.iter().filter(is_chosen).collect()
 }
 
 #[cfg(test)]
@@ -166,7 +254,7 @@ mod tests {
     use super::chosen;
 
     fn titles(test: &str) -> Vec<&'static str> {
-        chosen(&[test.to_owned()]).iter().map(|(_, row)| row.name).collect()
+        chosen(&[test.to_owned()]).iter().map(|row| row.title).collect()
     }
 
     #[test]
@@ -177,12 +265,16 @@ mod tests {
         assert_eq!(titles("TestSpeed4C"), ["ops complete fast enough, snapshots"]);
         assert_eq!(titles("TestPersistPartition4B"), ["restarts, partitions, many clients"]);
         assert_eq!(titles("TestOnePartition4B").len(), 3);
-        assert_eq!(titles("TestBasicAgree3B").len(), 0);
+        for name in ["TestBasicAgree2B", "TestBasicAgree3B"] {
+            assert_eq!(titles(name), ["basic agreement"], "{name}");
+        }
     }
 
     #[test]
     fn a_lab_is_found_by_its_number_of_any_year() {
         let counts = ["3A", "3b", "4A", "4B", "4C"].map(|lab| titles(lab).len());
         assert_eq!(counts, [16, 9, 16, 25, 9]);
+        let counts = ["kv", "snapshots", "raft", "2A"].map(|part| titles(part).len());
+        assert_eq!(counts, [16, 9, 28, 3]);
     }
 }

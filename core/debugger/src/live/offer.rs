@@ -65,6 +65,7 @@ fn check(action: &Action) -> Result {
         | Action::Patience { .. }
         | Action::Retry { .. }
         | Action::RawRequest(_)
+        | Action::Propose { .. }
         | Action::AskAgain { .. } => words::NO_CLERKS,
         Action::CompactAuto => words::NO_AUTO,
         Action::SetOption(_) | Action::ProposeRule { .. } | Action::Timers(_) => words::NO_OPTIONS,

@@ -44,7 +44,7 @@ impl Service {
         let has_limit = self.sessions.has_limit();
         let session = self.sessions.session_mut(client);
         let last = session.as_ref().map(|session| session.number());
-        let outcome = match rules::verdict(number, last, has_limit) {
+        let outcome = match rules::verdict(self.bugs, number, last, has_limit) {
             Verdict::Refuse => {
                 *reply = Some(Reply::NoSession);
                 return Execution::Nothing;

@@ -24,7 +24,7 @@ impl KvServer {
             service.sessions.last_used(client).write(out);
         }
         out.list(&service.waiting, |out, (index, waiting)| {
-            let Waiting { term, client, number } = *waiting;
+            let Waiting { term, client, number, .. } = *waiting;
             index.write(out);
             term.write(out);
             write_call(client, number, out);
@@ -90,6 +90,7 @@ impl Canonical for Reply {
             }
             Self::Outdated => out.tag(2),
             Self::NoSession => out.tag(3),
+            Self::Timeout => out.tag(4),
         }
     }
 }

@@ -292,7 +292,9 @@ impl Clerk {
         if call.sent().number != number {
             return Reason::LateReply;
         }
-        self.silent.retain(|&server| server != from);
+        if reply != Reply::Timeout {
+            self.silent.retain(|&server| server != from);
+        }
         match reply {
             Reply::Executed(answer) if call.is_opening() => {
                 self.handle_opening_answer(from, &answer, effects)
@@ -347,10 +349,15 @@ impl Clerk {
                 self.ask(effects);
                 reason
             }
+            Reply::Timeout if from == self.servers[self.target] && !call.pausing => {
+                self.leave_target();
+                self.ask(effects);
+                Reason::LeavesTimedOut { silent: from }
+            }
             Reply::Outdated if self.mode == Mode::OpensFirst => self.handle_outdated(effects),
             // The reply comes from a server asked earlier, or says that the answer was forgotten.
             // With a new id, only a former leader says that, to an opening.
-            Reply::WrongLeader { .. } | Reply::Outdated => Reason::LateReply,
+            Reply::WrongLeader { .. } | Reply::Outdated | Reply::Timeout => Reason::LateReply,
         }
     }
 
@@ -435,10 +442,7 @@ impl Clerk {
             if !call.pausing {
                 let silent = self.target();
                 reason = Reason::NoReply { silent, ticks: Count(self.config.retry_after) };
-                if self.revision.skips_silent_servers() && !self.has_timed_out(silent) {
-                    self.silent.push(silent);
-                }
-                self.rotate();
+                self.leave_target();
             }
             self.ask(effects);
             Some(reason)
@@ -456,6 +460,15 @@ impl Clerk {
             }
             self.ask(effects);
         }
+    }
+
+    /// The server that it has asked has timed out, so it chooses the next one.
+    fn leave_target(&mut self) {
+        let silent = self.target();
+        if self.revision.skips_silent_servers() && !self.has_timed_out(silent) {
+            self.silent.push(silent);
+        }
+        self.rotate();
     }
 
     fn rotate(&mut self) {

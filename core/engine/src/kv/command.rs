@@ -317,6 +317,9 @@ pub enum Reply {
     /// The client has no session: it never opened one, or it was removed to make room. If the
     /// client had one before, the request may have been executed in it.
     NoSession,
+    /// The request has waited for its entry for the whole `handler_timeout`. Ask another server, with
+    /// the same number. The command may still be executed.
+    Timeout,
 }
 
 impl fmt::Display for Answer {
@@ -342,6 +345,7 @@ impl fmt::Display for Reply {
             Self::WrongLeader { hint: None } => f.write_str("ErrWrongLeader"),
             Self::Outdated => f.write_str("ErrOutdated"),
             Self::NoSession => f.write_str("ErrNoSession"),
+            Self::Timeout => f.write_str("ErrTimeout"),
         }
     }
 }

@@ -160,4 +160,6 @@ pub struct Waiting {
     pub client: ClientId,
     /// The number of the request.
     pub number: RequestNumber,
+    /// When it began to wait, in ticks since the server's start.
+    pub since: u64,
 }

@@ -16,6 +16,7 @@
 //! | `Clerk.PutAppend` | `start_call` and `handle_reply` in `clerk.rs` |
 //! | `KVServer.PutAppend` | `handle_request` in `server.rs` |
 //! | the applier | `apply` in `service.rs`, and `apply_request` in `apply.rs` |
+//! | the handler's `select` with a timer | `timeout.rs` |
 //! | "have I seen this request?" | `verdict` in `rules.rs` |
 //!
 //! The log also holds a [`SessionRule`], which may limit the number of sessions (`session_rule.rs`).
@@ -53,6 +54,8 @@ mod effects;
 mod service;
 
 mod apply;
+
+mod timeout;
 
 mod error;
 

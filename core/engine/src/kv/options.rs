@@ -23,6 +23,9 @@ pub struct KvOptions {
     pub limits: Limits,
     /// When the server takes a snapshot. By default [`Compaction::Proportional`], from 64 KiB on.
     pub compaction: Compaction,
+    /// The ticks for which a request waits for its entry to be applied; 500 by default. The server then
+    /// replies [`Reply::Timeout`](super::Reply::Timeout). None: it waits as long as the server leads.
+    pub handler_timeout: Option<u64>,
     /// The session rule that a leader writes into the log, if the cluster has none. By default a new
     /// cluster keeps the 10,000 sessions that were used last, so writes must come from a
     /// [`Clerk`](super::Clerk). A cluster with data of an earlier release keeps the limit that it had.
@@ -50,6 +53,7 @@ impl Default for KvOptions {
                 ..Limits::default()
             },
             compaction: Compaction::Proportional { at_least: 64 << 10 },
+            handler_timeout: Some(500),
             session_rule: None,
             seed: 1,
             start_id: None,

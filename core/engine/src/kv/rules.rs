@@ -20,13 +20,15 @@ pub(super) enum Verdict {
 /// none if the client has none. With a limit on sessions, a client must open a session first.
 #[inline]
 pub(super) fn verdict(
+    bugs: BugSet,
     number: RequestNumber,
     last: Option<RequestNumber>,
     has_limit: bool,
 ) -> Verdict {
     match last {
         Some(last) if !number.shares_session(last) => Verdict::Refuse,
-        Some(last) if number <= last => Verdict::Duplicate,
+        Some(last) if number == last => Verdict::Duplicate,
+        Some(last) if number < last && skips_earlier_numbers(bugs) => Verdict::Duplicate,
         _ if has_limit && number.session().is_none() => Verdict::Refuse,
         None if number.session().is_some() => Verdict::Refuse,
         Some(_) | None => Verdict::Execute,
@@ -38,6 +40,16 @@ pub(super) fn verdict(
 pub fn answers_duplicates(bugs: BugSet, asked_here: bool) -> bool {
     !bugs.contains(BugId::ForgetDuplicates)
         && (asked_here || !bugs.contains(BugId::DeduplicateWhereAsked))
+}
+
+/// A late copy of an earlier request is a duplicate too, although its number is not the session's last.
+pub(super) fn skips_earlier_numbers(bugs: BugSet) -> bool {
+    !bugs.contains(BugId::EqualNumberOnly)
+}
+
+/// A duplicate gets a reply, because its client has not received the first one.
+pub(super) fn replies_to_duplicates(bugs: BugSet) -> bool {
+    !bugs.contains(BugId::SilentDuplicate)
 }
 
 /// A client that waits for an entry of term `waiting` receives the answer of `applied` only if that

@@ -22,6 +22,8 @@ const READS_MAX: usize = 10_000;
 pub struct KvServer {
     pub(super) raft: raft::Server<Op>,
     pub(super) service: Service,
+    /// The option `handler_timeout`.
+    pub(super) handler_timeout: Option<u64>,
     /// The term this server led when it last released waiting requests; none if it was not leader.
     pub(super) led: Option<Term>,
     pub(super) last_read: ReadId,
@@ -61,6 +63,7 @@ impl KvServer {
         match input {
             _ if self.service.error.is_some() => refuse(input, effects),
             KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}
+            KvInput::Raft(Input::Tick { elapsed }) => self.tick(elapsed, effects),
             KvInput::Raft(input) => self.step_raft(input, effects),
             KvInput::Request(request) => self.handle_request(request, effects),
             KvInput::Compact => self.compact(effects),
@@ -70,8 +73,8 @@ impl KvServer {
     /// Before the first step: it knows of this commit, and perhaps leads its term.
     #[doc(hidden)]
     pub fn assume(&mut self, commit: LogIndex, is_leader: bool, effects: &mut impl KvSink) {
-        let service = &mut self.service;
-        self.raft.assume(commit, is_leader, &mut Relay { service, proposed: None, effects });
+        let relay = &mut Relay { service: &mut self.service, proposed: None, now: 0, effects };
+        self.raft.assume(commit, is_leader, relay);
         self.led = is_leader.then(|| self.raft.current_term());
     }
 
@@ -87,7 +90,9 @@ impl KvServer {
     pub fn pass_quietly(&mut self, elapsed: u64) -> bool {
         let now = self.raft.uptime().saturating_add(elapsed);
         let oldest_read = self.service.reads.values().next();
-        oldest_read.is_none_or(|read| now < read.due) && self.raft.pass_quietly(elapsed)
+        oldest_read.is_none_or(|read| now < read.due)
+            && self.next_timeout().is_none_or(|due| now < due)
+            && self.raft.pass_quietly(elapsed)
     }
 
     /// The Raft server inside.
@@ -136,6 +141,14 @@ impl KvServer {
     pub fn forget_bugs(&mut self) {
         self.raft.forget_bugs();
         self.service.bugs = raft::BugSet::NONE;
+    }
+
+    #[inline(never)]
+    fn tick(&mut self, elapsed: u64, effects: &mut impl KvSink) {
+        self.step_raft_for(None, Input::Tick { elapsed }, effects);
+        if self.next_timeout().is_some_and(|due| due <= self.raft.uptime()) {
+            self.time_out(effects);
+        }
     }
 
     // A function of its own, so that `step` is small enough to be inlined. Most inputs are for
@@ -235,8 +248,8 @@ impl KvServer {
         input: Input<Op>,
         effects: &mut impl KvSink,
     ) {
-        let service = &mut self.service;
-        self.raft.step(input, &mut Relay { service, proposed, effects });
+        let (service, now) = (&mut self.service, self.raft.uptime());
+        self.raft.step(input, &mut Relay { service, proposed, now, effects });
         if self.service.has_displaced() {
             self.service.redirect_displaced(self.raft.leader(), effects);
         }
@@ -291,6 +304,7 @@ pub(super) fn reply_at_once(
         Reply::WrongLeader { hint: None } => Reason::NoLeader,
         Reply::Outdated => Reason::Outdated,
         Reply::NoSession => Reason::NoSession,
+        Reply::Timeout => unreachable!("only a waiting request times out"),
     });
     effects.push(KvEffect::Reply { client, number, reply });
 }

@@ -151,7 +151,9 @@ impl Service {
             match self.look_up(request) {
                 // A snapshot has dropped the value of this Get, so it goes through the log again.
                 Seen::New | Seen::Answered(Answer::Maybe) => {}
+                Seen::Answered(_) if !rules::replies_to_duplicates(self.bugs) => {}
                 Seen::Answered(answer) => return Err(Some(Reply::Executed(answer))),
+                Seen::Outdated if !rules::skips_earlier_numbers(self.bugs) => {}
                 Seen::Outdated => return Err(Some(Reply::Outdated)),
             }
             // A retry of a request that is already waiting needs no second entry. One reply will
@@ -239,8 +241,12 @@ impl Service {
             return self.displaced.extend(waiting);
         }
         effects.applied(id, request, outcome, self.store.digest());
-        let Some(waiting @ Waiting { client, number, term: own }) = waiting else { return };
+        let Some(waiting @ Waiting { client, number, term: own, .. }) = waiting else { return };
         match reply {
+            _ if outcome == Execution::Duplicate && !rules::replies_to_duplicates(self.bugs) => {
+                self.under_way.insert(client, number);
+                self.wait(index, waiting);
+            }
             Some(reply) if rules::is_the_awaited(self.bugs, waiting.term, id) => {
                 effects.reason(Some((client, number)), || Reason::Woken { index });
                 effects.push(KvEffect::Reply { client, number, reply });
@@ -320,7 +326,7 @@ impl Service {
             effects.reason(Some((client, number)), || match reply {
                 Reply::Executed(_) => Reason::ReadAnswered { index: raft.last_applied() },
                 Reply::NoSession => Reason::NoSession,
-                Reply::WrongLeader { .. } | Reply::Outdated => Reason::ReadRefused,
+                Reply::WrongLeader { .. } | Reply::Outdated | Reply::Timeout => Reason::ReadRefused,
             });
             effects.push(KvEffect::Reply { client, number, reply });
             false
@@ -349,7 +355,7 @@ impl Service {
         effects: &mut impl KvSink,
     ) {
         let (bugs, under_way) = (self.bugs, &mut self.under_way);
-        self.waiting.retain(|&(index, Waiting { term, client, number })| {
+        self.waiting.retain(|&(index, Waiting { term, client, number, .. })| {
             let keep = rules::keeps_waiting(bugs, term, leading);
             if !keep {
                 effects.reason(Some((client, number)), || Reason::Released { index, term });
@@ -373,6 +379,8 @@ pub(super) struct Relay<'a, S> {
     pub(super) service: &'a mut Service,
     /// The client and number of the request that is being proposed or read for, if any.
     pub(super) proposed: Option<(ClientId, RequestNumber)>,
+    /// The server's uptime when the step began.
+    pub(super) now: u64,
     pub(super) effects: &'a mut S,
 }
 
@@ -383,7 +391,7 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
     )]
     #[inline(always)]
     fn push(&mut self, effect: Effect<Op>) {
-        let Self { service, proposed, effects } = self;
+        let Self { service, proposed, now, effects } = self;
         match effect {
             Effect::Persist { id, write } => {
                 effects.persist(id, write);
@@ -412,7 +420,7 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
                 match outcome {
                     Ok(EntryId { index, term }) => {
                         effects.reason(*proposed, || Reason::Started { index, term });
-                        service.wait(index, Waiting { term, client, number });
+                        service.wait(index, Waiting { term, client, number, since: *now });
                     }
                     Err(NotLeader { leader: hint }) => {
                         effects.reason(*proposed, || Reason::Transferring);

@@ -33,8 +33,20 @@ impl KvServer {
         stored: Durable<Op>,
         options: KvOptions,
     ) -> Result<Self, KvError> {
-        let KvOptions { raft, limits, compaction, session_rule, seed, start_id, log_before_rule } =
-            options;
+        let KvOptions {
+            raft,
+            limits,
+            compaction,
+            handler_timeout,
+            session_rule,
+            seed,
+            start_id,
+            log_before_rule,
+        } = options;
+        if handler_timeout == Some(0) {
+            let zero = ConfigError::Zero { field: "handler_timeout" };
+            return Err(KvError::Start(StartError::Config(zero)));
+        }
         if log_before_rule.sessions_max == Some(0) {
             let zero = ConfigError::Zero { field: "sessions_max" };
             return Err(KvError::Start(StartError::Config(zero)));
@@ -47,7 +59,9 @@ impl KvServer {
         let raft = start_id.into_iter().fold(raft, raft::Server::with_start_id);
         let decides = Decides::of(log_before_rule, raft.log());
         let server = Self::around(raft, limits, compaction, log_before_rule, decides);
-        server.error().map_or(Ok(Self { rule_option: session_rule, ..server }), Err)
+        server
+            .error()
+            .map_or(Ok(Self { handler_timeout, rule_option: session_rule, ..server }), Err)
     }
 
     pub(super) fn around(
@@ -61,6 +75,7 @@ impl KvServer {
         Self {
             service: Service::new(compaction, old_log, decides, &raft),
             raft: raft.with_limits(limits, size_of),
+            handler_timeout: None,
             led: None,
             last_read: ReadId(0),
             rule_option: None,

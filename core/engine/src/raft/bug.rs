@@ -215,6 +215,12 @@ catalogue! {
     /// Knows a session only by its client, so a session that is opened again accepts the requests of
     /// one that was removed (diss. §6.3; this project had it). Judge: `exactly-once`.
     ReopenSession = "reopen-session",
+    /// Skips a duplicate, and does not reply to it. So a client whose first reply was lost retries for
+    /// ever (paper §8). Judge: `requests-finish`.
+    SilentDuplicate = "silent-duplicate",
+    /// Takes a request for a duplicate only if its number equals the session's last one. So a late copy
+    /// of an earlier request is executed again (paper §8). Judge: `exactly-once`.
+    EqualNumberOnly = "equal-number-only",
 }
 
 impl fmt::Display for BugId {

@@ -39,7 +39,7 @@ impl<C: Clone> Server<C> {
         let promised = self.lease_promise();
         self.vote_lockout = self.vote_lockout.max(promised);
         if promised > 0 && !self.config.pre_vote {
-            self.timer = promised;
+            self.start_timer(promised);
         } else {
             self.time_out(effects);
         }
@@ -169,7 +169,7 @@ impl<C: Clone> Server<C> {
         {
             match self.lease_promise() {
                 0 => self.start_election(Campaign::Timeout, effects),
-                promised => self.timer = promised,
+                promised => self.start_timer(promised),
             }
         }
     }

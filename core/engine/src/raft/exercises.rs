@@ -19,7 +19,7 @@ impl<C: Clone> Server<C> {
             self.is_sound &= self.voted_for == Some(self.id);
             effects.event(Event::BecameLeader { term: self.current_term });
             self.take_lead(Leader { owes_noop: true, ..Leader::default() });
-            self.timer = self.config.heartbeat_interval;
+            self.start_timer(self.config.heartbeat_interval);
         }
     }
 
@@ -31,7 +31,7 @@ impl<C: Clone> Server<C> {
         self.config.heartbeat_interval = config.heartbeat_interval;
         self.vote_lockout = self.vote_lockout.min(config.election_timeout_min);
         if self.is_leader() {
-            self.timer = self.timer.min(config.heartbeat_interval);
+            self.start_timer(self.timer.min(config.heartbeat_interval));
         } else {
             self.restart_election_timer();
         }

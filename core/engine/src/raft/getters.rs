@@ -150,4 +150,9 @@ impl<C: Clone> Server<C> {
     pub fn timer(&self) -> u64 {
         self.timer
     }
+
+    /// The ticks with which that timer began: its election timeout, or a leader's heartbeat interval.
+    pub fn timer_length(&self) -> u64 {
+        self.timer_length
+    }
 }

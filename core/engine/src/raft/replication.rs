@@ -195,7 +195,7 @@ impl<C: Clone> Server<C> {
     /// Begins a new round and sends every follower an AppendEntries, with entries if it may receive
     /// any.
     pub(super) fn send_heartbeats(&mut self, effects: &mut impl Sink<C>) {
-        self.timer = self.config.heartbeat_interval.max(1);
+        self.start_timer(self.config.heartbeat_interval.max(1));
         if let Role::Leader(leader) = &mut self.role {
             leader.begin_round();
         }

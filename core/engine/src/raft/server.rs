@@ -52,6 +52,8 @@ pub struct Server<C> {
     pub(super) uptime: u64,
     /// Ticks until the election timeout or, for a leader, until the next heartbeat.
     pub(super) timer: u64,
+    /// The ticks with which `timer` began.
+    pub(super) timer_length: u64,
     /// Ticks since this server last heard a leader, of this term or an earlier one. None if it
     /// never did, or if it has given that leader up.
     pub(super) ticks_since_leader_contact: Option<u64>,
@@ -179,6 +181,7 @@ impl<C: Clone> Server<C> {
             role: Role::Follower { leader: None },
             uptime: 0,
             timer: 0,
+            timer_length: 0,
             ticks_since_leader_contact: None,
             start: Start::Uncounted(durable.current_term),
             pre_votes: 0,
@@ -389,6 +392,11 @@ impl<C: Clone> Server<C> {
     /// Restarts the election timer with a new random timeout.
     pub(super) fn restart_election_timer(&mut self) {
         let Config { election_timeout_min, election_timeout_max, .. } = self.config;
-        self.timer = self.rng.between(election_timeout_min, election_timeout_max).max(1);
+        let ticks = self.rng.between(election_timeout_min, election_timeout_max).max(1);
+        self.start_timer(ticks);
+    }
+
+    pub(super) fn start_timer(&mut self, ticks: u64) {
+        (self.timer, self.timer_length) = (ticks, ticks);
     }
 }

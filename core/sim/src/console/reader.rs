@@ -140,6 +140,7 @@ impl<'a> Reader<'a> {
             "option" => return self.option(server),
             "request" => return self.raw_request(server),
             "sessions" => Action::ProposeRule { server, limit: self.number(expected::SESSIONS)? },
+            "propose" => Action::Propose { server, command: self.text(expected::VALUE)? },
             "restart" => Action::Restart(server),
             "wipe" => Action::Wipe(server),
             "pause" => Action::Pause(server),

@@ -53,6 +53,7 @@ pub const VERBS: &[(&str, &str)] = &[
     ("request", "SERVER CLIENT NUMBER"),
     ("sessions", "SERVER LIMIT"),
     ("timers", "MS"),
+    ("propose", "SERVER COMMAND"),
 ];
 
 /// Each verb with its synonyms.

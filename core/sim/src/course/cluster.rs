@@ -7,6 +7,11 @@ use kvraft_engine::sentence::Word;
 
 /// Servers and clients in virtual time. Both are numbered from 0, as in the course.
 pub trait Cluster {
+    /// The number that its first server and its first client show.
+    fn first_id(&self) -> u32 {
+        0
+    }
+
     /// The time in ms.
     fn now(&self) -> u64;
 

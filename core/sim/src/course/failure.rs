@@ -18,13 +18,63 @@ pub struct Failure {
     pub input: Option<String>,
     /// The beginning of the line that it printed then.
     pub output: Option<String>,
+    /// The call that has failed, if it is a single one.
+    pub call: Option<Box<FailedCall>>,
+}
+
+/// The last call of a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FailedCall {
+    /// The number that this client shows.
+    pub client: u32,
+    /// Where the value that it has read differs from the expected one.
+    pub mismatch: Option<Mismatch>,
+}
+
+/// Two values that differ: `before + found + after`, and `before + expected + after`. Long parts are
+/// cut, with `…`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mismatch {
+    /// Their common beginning.
+    pub before: String,
+    /// The part that only the value read has.
+    pub found: String,
+    /// The part that only the expected value has.
+    pub expected: String,
+    /// Their common end.
+    pub after: String,
+}
+
+impl Mismatch {
+    /// Compares whole Appends, which end with `;`. For `1;1;2;` and `1;2;`, the second `1;` is `found`.
+    pub(super) fn of(found: &str, expected: &str) -> Self {
+        /// The most Appends that are shown of a common part, and of one that differs.
+        const SHOWN: (usize, usize) = (3, 6);
+        let [found, expected] =
+            [found, expected].map(|value| value.split_inclusive(';').collect::<Vec<_>>());
+        let first = found.iter().zip(&expected).take_while(|(one, other)| one == other).count();
+        let ends = found[first..].iter().rev().zip(expected[first..].iter().rev());
+        let last = ends.take_while(|(one, other)| one == other).count();
+        let cut = |parts: &[&str], most: usize| match parts.split_at_checked(most) {
+            Some((shown, [_, ..])) => shown.concat() + "…",
+            _ => parts.concat(),
+        };
+        let skipped = first.saturating_sub(SHOWN.0);
+        Self {
+            before: String::from(if skipped > 0 { "…" } else { "" })
+                + &found[skipped..first].concat(),
+            found: cut(&found[first..found.len() - last], SHOWN.1),
+            expected: cut(&expected[first..expected.len() - last], SHOWN.1),
+            after: cut(&found[found.len() - last..], SHOWN.0),
+        }
+    }
 }
 
 impl Failure {
     /// A failure with one of this module's texts.
     pub fn new(text: &'static Word) -> Self {
         let sentence = Sentence::plain(text.english);
-        Self { code: text.code, sentence, server: None, input: None, output: None }
+        Self { code: text.code, sentence, server: None, input: None, output: None, call: None }
     }
 
     /// Adds a fact. A long one is cut.
@@ -40,6 +90,12 @@ impl Failure {
         facts.filter_map(
             |(name, fact)| if let Fact::Name(text) = fact { Some((*name, &**text)) } else { None },
         )
+    }
+
+    /// Names the client whose last call has failed.
+    pub(super) fn of_call(mut self, client: u32, mismatch: Option<Mismatch>) -> Self {
+        self.call = Some(Box::new(FailedCall { client, mismatch }));
+        self.with("client", &client)
     }
 
     /// Names the server.

@@ -2,7 +2,7 @@
 //! clients share keys, the judge of linearizability checks their history.
 
 use super::cluster::Limits;
-use super::failure::{self, Failure, Result, at_most, ensure};
+use super::failure::{self, Failure, Mismatch, Result, at_most, ensure};
 use super::raft::leader_and_followers;
 use super::tester::{ELECTION, Tester};
 use crate::check::linearizability::prefix::is_same;
@@ -40,7 +40,7 @@ fn finish(tester: &mut Tester<'_>, client: u32) -> Result {
 fn finish_by(tester: &mut Tester<'_>, client: u32, since: u64, patience: u64) -> Result {
     let left = (since + patience).saturating_sub(tester.cluster.now());
     ensure(tester.wait(left, |tester| !tester.cluster.is_calling(client))?, || {
-        Failure::new(failure::NO_REPLY).with("client", &client).with("seconds", &(patience / 1000))
+        tester.of_client(failure::NO_REPLY, client).with("seconds", &(patience / 1000))
     })?;
     // The history must show that the next call begins after this one has returned.
     tester.sleep(1)
@@ -52,7 +52,7 @@ fn complete(tester: &mut Tester<'_>, client: u32, command: Command) -> Result {
 }
 
 /// Compares two values. A failure shows them from shortly before their first difference.
-fn compare(client: u32, found: &str, expected: &str) -> Result {
+fn compare(tester: &Tester<'_>, client: u32, found: &str, expected: &str) -> Result {
     ensure(is_same(found, expected), || {
         let same =
             found.chars().zip(expected.chars()).take_while(|(one, other)| one == other).count();
@@ -60,7 +60,8 @@ fn compare(client: u32, found: &str, expected: &str) -> Result {
         let end = |value: &str| -> String {
             (skipped > 0).then_some('…').into_iter().chain(value.chars().skip(skipped)).collect()
         };
-        let failure = Failure::new(failure::WRONG_VALUE).with("client", &client);
+        let mismatch = Some(Mismatch::of(found, expected));
+        let failure = Failure::new(failure::WRONG_VALUE).of_call(tester.id(client), mismatch);
         failure.with("found", &end(found)).with("expected", &end(expected))
     })
 }
@@ -71,13 +72,16 @@ fn get(tester: &mut Tester<'_>, client: u32, key: &str) -> Result<Text> {
 }
 
 fn expect(tester: &mut Tester<'_>, client: u32, key: &str, value: &str) -> Result {
-    compare(client, &get(tester, client, key)?, value)
+    let found = get(tester, client, key)?;
+    compare(tester, client, &found, value)
 }
 
 /// A client of the generic test.
 #[derive(Default)]
 struct Worker {
     client: u32,
+    /// The number that it shows, also in its key and its values.
+    id: u32,
     has_own_key: bool,
     writes: u64,
     /// All that it has appended: the value of its own key.
@@ -87,23 +91,23 @@ struct Worker {
 impl Worker {
     fn check_read(&self, tester: &mut Tester<'_>) -> Result {
         match tester.cluster.take_read(self.client) {
-            Some(found) if self.has_own_key => compare(self.client, &found, &self.appended),
+            Some(found) if self.has_own_key => compare(tester, self.client, &found, &self.appended),
             _ => Ok(()),
         }
     }
 
     fn next_value(&mut self) -> String {
         self.writes += 1;
-        let value = format!("{}.{};", self.client, self.writes);
+        let value = format!("{}.{};", self.id, self.writes);
         self.appended.push_str(&value);
         value
     }
 
     fn call(&mut self, tester: &mut Tester<'_>) {
         let key = if self.has_own_key {
-            self.client.into()
+            self.id.into()
         } else {
-            tester.rng.below(tester.clients.into())
+            tester.rng.below(tester.clients.into()) + u64::from(tester.id(0))
         };
         let key = format!("k{key}");
         let command = if tester.rng.chance(500) {
@@ -118,7 +122,9 @@ impl Worker {
 }
 
 fn workers(tester: &Tester<'_>, has_own_key: bool) -> Vec<Worker> {
-    (0..tester.clients).map(|client| Worker { client, has_own_key, ..Worker::default() }).collect()
+    let worker =
+        |client| Worker { client, id: tester.id(client), has_own_key, ..Worker::default() };
+    (0..tester.clients).map(worker).collect()
 }
 
 pub fn generic(tester: &mut Tester<'_>, stress: Stress) -> Result {
@@ -152,7 +158,7 @@ pub fn generic(tester: &mut Tester<'_>, stress: Stress) -> Result {
         for worker in &workers {
             finish(tester, worker.client)?;
             worker.check_read(tester)?;
-            complete(tester, worker.client, Command::get(format!("k{}", worker.client)))?;
+            complete(tester, worker.client, Command::get(format!("k{}", worker.id)))?;
             worker.check_read(tester)?;
         }
         tester.check_log_sizes()?;
@@ -163,7 +169,8 @@ pub fn generic(tester: &mut Tester<'_>, stress: Stress) -> Result {
 pub fn speed(tester: &mut Tester<'_>) -> Result {
     // The first call waits for an election.
     expect(tester, 0, "x", "")?;
-    let (start, mut worker) = (tester.cluster.now(), Worker::default());
+    let (start, mut worker) =
+        (tester.cluster.now(), Worker { id: tester.id(0), ..Worker::default() });
     (0..1000).try_for_each(|_| complete(tester, 0, append("x", &worker.next_value())))?;
     at_most(
         usize::try_from((tester.cluster.now() - start) / 1000).unwrap_or(usize::MAX),
@@ -183,14 +190,13 @@ pub fn one_key(tester: &mut Tester<'_>) -> Result {
     }
     workers.iter().try_for_each(|worker| finish(tester, worker.client))?;
     let found = get(tester, 0, "x")?;
-    workers.iter().try_for_each(|Worker { client, appended, .. }| {
-        let own =
-            found.split_inclusive(';').filter(|value| value.starts_with(&format!("{client}.")));
-        compare(0, &own.collect::<String>(), appended)
+    workers.iter().try_for_each(|Worker { id, appended, .. }| {
+        let own = found.split_inclusive(';').filter(|value| value.starts_with(&format!("{id}.")));
+        compare(tester, 0, &own.collect::<String>(), appended)
     })?;
     // Nothing else is in it.
     let length = workers.iter().map(|worker| worker.appended.len()).sum();
-    compare(0, &found, found.get(..length).unwrap_or_default())
+    compare(tester, 0, &found, found.get(..length).unwrap_or_default())
 }
 
 pub fn one_partition(tester: &mut Tester<'_>) -> Result {
@@ -213,7 +219,7 @@ pub fn one_partition(tester: &mut Tester<'_>) -> Result {
     tester.sleep(2 * ELECTION)?;
     for client in [putting, getting] {
         ensure(tester.cluster.is_calling(client), || {
-            Failure::new(failure::MINORITY_REPLY).with("client", &client)
+            tester.of_client(failure::MINORITY_REPLY, client)
         })?;
     }
     expect(tester, in_majority, "x", "14")?;
@@ -246,7 +252,7 @@ pub fn snapshot_rpc(tester: &mut Tester<'_>) -> Result {
         expect(tester, 0, key, value)?;
     }
     let has_snapshot = tester.cluster.storage(2).snapshot.is_some();
-    ensure(has_snapshot, || Failure::new(failure::NO_SNAPSHOT).of(2))?;
+    ensure(has_snapshot, || tester.of_server(failure::NO_SNAPSHOT, 2))?;
     tester.partition(&[]);
     complete(tester, 0, put("e", "E"))?;
     let values = [("c", "C"), ("e", "E"), ("1", "1")];
@@ -261,6 +267,6 @@ pub fn snapshot_size(tester: &mut Tester<'_>) -> Result {
     tester.check_log_sizes()?;
     tester.all().try_for_each(|server| {
         let size = tester.cluster.storage(server).snapshot.unwrap_or_default();
-        at_most(size, 500, failure::LARGE_SNAPSHOT).map_err(|failure| failure.of(server))
+        at_most(size, 500, failure::LARGE_SNAPSHOT).map_err(|failure| failure.of(tester.id(server)))
     })
 }

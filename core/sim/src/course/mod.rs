@@ -2,7 +2,7 @@
 //! use them through `kvraft_core::course`.
 //!
 //! `suite.rs` is their table, and each has one script. A script runs on any `Cluster`: on this
-//! crate's servers (`on_sim.rs`), or on the debugger's nodes.
+//! crate's servers (`on_sim.rs`), or on the debugger's nodes. `rows.rs` has the table that the lab prints.
 
 pub mod failure;
 
@@ -21,7 +21,18 @@ mod suite;
 
 mod on_sim;
 
-pub use failure::Failure;
+mod outcome;
+
+mod simulate;
+
+mod rows;
+
+mod gaps;
+
+pub use failure::{FailedCall, Failure, Mismatch};
+pub use gaps::Gap;
 pub use kv::Stress;
-pub use on_sim::{Cost, LINEARIZABILITY_STEPS, MAX_RAFT_STATE, Passed};
+pub use outcome::{Complaint, Cost, Outcome, Passed};
+pub use rows::{Part, Row, RowResult, Verdict};
+pub use simulate::{LINEARIZABILITY_STEPS, MAX_RAFT_STATE};
 pub use suite::Test;

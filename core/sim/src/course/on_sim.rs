@@ -1,131 +1,43 @@
-//! The course's tests on this crate's servers, in the simulation and under all judges.
+//! This crate's servers as a cluster for the course's tests. The checkers watch, but end no run.
 
-use super::cluster::{Cluster, Limits, Reliability, Snapshots, Storage, Traffic};
-use super::failure::{Failure, Result, ensure};
-use super::kv::PATIENCE;
-use super::suite::Test;
+use super::cluster::{Cluster, Reliability, Storage, Traffic};
+use super::failure::{self, Failure, Result, ensure, text_of};
+use super::outcome::{Cost, Done};
 use crate::check::Checker;
-use crate::check::linearizability::{self, Verdict};
 use crate::sim::{Action, Event, Link, Node, Setup, Status, Summary, World};
-use kvraft_engine::kv::{Answer, Command, KvConfig, Op, Text};
-use kvraft_engine::raft::Config;
-use kvraft_engine::sentence::{Fact, Word};
+use kvraft_engine::kv::{Answer, Applied, Command, Text};
+use kvraft_engine::sentence::Word;
 use kvraft_engine::types::{ClientId, NodeId, Tick};
-use std::fmt;
 
-/// The course's `maxraftstate`: the bytes of applied commands after which the service takes a snapshot.
-pub const MAX_RAFT_STATE: u64 = 1000;
-/// The same in a test of Raft alone, where the course takes a snapshot every ten entries.
-const TEN_ENTRIES: u64 = 180;
+/// The most events of a run. The longest test of correct servers has about a third of them.
+const EVENTS_MAX: u64 = 3_000_000;
 
-/// The maximum number of configurations that the search for a linearization visits. The course's
-/// histories need a few thousand. The verdict Unknown fails a test, so a limit that is too low is
-/// noticed.
-pub const LINEARIZABILITY_STEPS: u64 = crate::observed::LINEARIZABILITY_STEPS;
+const BUSY: &Word =
+    &Word::new("busy", "The test was stopped after {most} events. The servers send too much.");
 
-const VIOLATION: &Word = &Word::new("violation", "{text}");
-const HISTORY: &Word = &Word::new("history", "The history of the calls is {text}.");
-const REPLICAS: &Word = &Word::new("replicas", "The replicas did not come to agree.");
-const LOST_KEY: &Word = &Word::new("lost-key", "The store lacks the applied command `{text}`.");
-const LARGE_LOG: &Word = &Word::new(
-    "large-log",
-    "{server} has saved a log of {count} bytes; with snapshots, expected at most {most}.",
-);
-
-/// The figures of a test that has passed in the simulation.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Passed {
-    /// The cost of each stage. `OnePartition4B` has a preparation and three stages; all others have one.
+pub struct OnSim {
+    pub world: World,
+    pub checker: Checker,
+    /// All actions so far.
+    pub actions: Vec<Done>,
+    /// The stages that have ended.
     pub stages: Vec<Cost>,
-    /// The number of elections started.
-    pub elections: u64,
-    /// The number of checks that the judges made.
-    pub checks: u64,
-}
-
-/// The cost of a stage of a test.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct Cost {
-    /// The virtual time in ms.
-    pub virtual_ms: u64,
-    /// The number of requests between servers and from clients, counted as in the course.
-    pub rpcs: u64,
-    /// The number of calls that clients made.
-    pub ops: u64,
-}
-
-impl Test {
-    /// The simulation for this test.
-    pub fn setup(&self, seed: u64) -> Setup {
-        let threshold = if self.clients == 0 { TEN_ENTRIES } else { MAX_RAFT_STATE };
-        Setup {
-            servers: self.servers,
-            // The replies to proposed commands go to the first client.
-            clients: self.clients.max(1),
-            seed,
-            raft: Config {
-                election_timeout_min: 250,
-                election_timeout_max: 400,
-                heartbeat_interval: 100,
-                ..Config::default()
-            },
-            kv: KvConfig {
-                max_raft_state: self.has_snapshots().then_some(threshold),
-                ..KvConfig::default()
-            },
-            link: link(self.network()),
-            disk: (0, 1),
-            ..Setup::default()
-        }
-    }
-
-    /// Runs the script under all checkers, and then compares the replicas and checks the history.
-    pub fn simulate(&self, setup: Setup) -> Result<Passed> {
-        let (seed, limits) = (setup.seed, self.limits(&setup));
-        let mut sim = OnSim::new(setup, self.clients == 0);
-        self.play(&mut sim, limits, seed)?;
-        sim.begin_stage();
-        sim.settle()?;
-        self.tester(&mut sim, limits, seed).check_log_sizes()?;
-        let OnSim { world, checker, stages, .. } = sim;
-        Ok(Passed {
-            stages,
-            elections: world.counts().elections,
-            checks: checker.report().all_checks(),
-        })
-    }
-
-    fn limits(&self, setup: &Setup) -> Limits {
-        let snapshots = setup.kv.max_raft_state.map(|bytes| Snapshots {
-            // A command counts as 17 bytes or more; the rest is room for no-ops.
-            due: bytes / 10 + 2,
-            log_max: size(bytes.saturating_mul(8)),
-            long_log: LARGE_LOG,
-        });
-        // All clients call at once and without rest, up to two calls a millisecond together.
-        let call_every = u64::from(self.clients / 2).max(1);
-        Limits { snapshots, burst: Some(200), in_churn: 6, call_every, call_chance: 1000 }
-    }
-}
-
-struct OnSim {
-    world: World,
-    checker: Checker,
+    /// Their cost together.
+    before_stage: Cost,
+    /// The tick of the world's last step, and the number of steps at it.
+    steps: (Tick, u64),
     sides: Vec<Option<u32>>,
     callers: Vec<Caller>,
-    /// Whether the test has no clients. Only then are `applied` and `sent` kept.
+    /// Whether the test has no clients. Only then are the other fields kept.
     is_raft_alone: bool,
-    /// The applied requests from index 1 on; none for a no-op.
-    applied: Vec<Option<Op>>,
+    /// The applied commands from index 1 on; none for a no-op.
+    applied: Vec<Option<Text>>,
+    /// The first entry that a server has applied wrongly. The next step fails with it.
+    wrong_entry: Option<Failure>,
     /// The number of all messages, and an estimate of their bytes.
     sent: (usize, usize),
     /// The length of the longest proposed command.
     longest: usize,
-    /// The stages that have ended, and their cost together.
-    stages: Vec<Cost>,
-    before_stage: Cost,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -136,18 +48,21 @@ struct Caller {
 }
 
 impl OnSim {
-    fn new(setup: Setup, is_raft_alone: bool) -> Self {
+    pub fn new(setup: Setup, is_raft_alone: bool) -> Self {
         Self {
             sides: vec![Some(0); setup.servers as usize],
             callers: vec![Caller::default(); setup.clients as usize],
             world: World::new(setup),
             checker: Checker::new(),
-            is_raft_alone,
-            applied: Vec::new(),
-            sent: (0, 0),
-            longest: 0,
+            actions: Vec::new(),
             stages: Vec::new(),
             before_stage: Cost::default(),
+            steps: (Tick(0), 0),
+            is_raft_alone,
+            applied: Vec::new(),
+            wrong_entry: None,
+            sent: (0, 0),
+            longest: 0,
         }
     }
 
@@ -155,9 +70,34 @@ impl OnSim {
         &self.world.nodes()[server as usize]
     }
 
-    fn act(&mut self, action: &Action) {
-        self.world.act(action).expect("a script does only what is possible");
+    pub fn act(&mut self, action: Action) {
+        let tick = self.world.now();
+        let after = self.is_due(tick).then(|| self.steps_at(tick));
+        self.world.act(&action).expect("a script does only what is possible");
+        self.actions.push(Done { tick, after, action });
         self.observe();
+    }
+
+    fn is_due(&self, end: Tick) -> bool {
+        self.world.next_due().is_some_and(|due| due <= end)
+    }
+
+    fn steps_at(&self, tick: Tick) -> u64 {
+        if self.steps.0 == tick { self.steps.1 } else { 0 }
+    }
+
+    fn step(&mut self) {
+        self.world.step();
+        self.steps = (self.world.now(), self.steps_at(self.world.now()) + 1);
+        self.observe();
+    }
+
+    /// Does all that is still due at this tick, as a player does. Messages without a delay may never
+    /// let a tick end, so this has a limit too.
+    pub fn end_tick(&mut self) {
+        while self.is_due(self.world.now()) && self.world.counts().events < EVENTS_MAX + 10_000 {
+            self.step();
+        }
     }
 
     fn observe(&mut self) {
@@ -167,18 +107,13 @@ impl OnSim {
                 let count =
                     if let Summary::AppendEntries { count, .. } = summary { *count } else { 0 };
                 self.sent = (self.sent.0 + 1, self.sent.1 + 100 + size(count) * self.longest);
-            } else if let Event::Applied { applied, .. } = event
-                && size(applied.id.index.0) > self.applied.len()
+            } else if let Event::Applied { server, applied } = event
+                && let Err(failure) = note_applied(&mut self.applied, applied)
             {
-                self.applied.push(applied.request.clone());
+                self.wrong_entry.get_or_insert(failure.of(server.0));
             }
         }
         self.world.clear_events();
-    }
-
-    fn check_judges(&self) -> Result {
-        let first = self.checker.report().violations().first();
-        first.map_or(Ok(()), |violation| Err(failure(VIOLATION, violation)))
     }
 
     fn link_client(&mut self, client: u32) {
@@ -186,53 +121,58 @@ impl OnSim {
         for (server, its_side) in (1..).map(NodeId).zip(self.sides.clone()) {
             let (client, reachable) =
                 (Some(ClientId(client + 1)), side.is_none() || side == its_side);
-            self.act(&Action::Reach { client, server, reachable });
+            self.act(Action::Reach { client, server, reachable });
         }
-    }
-
-    /// The end of a test. Each script leaves all servers up, and no call under way.
-    fn settle(&mut self) -> Result {
-        self.act(&Action::Heal);
-        self.act(&Action::Late { link: None, permille: 0 });
-        let end = self.now() + PATIENCE;
-        while !(self.world.leader().is_some() && self.world.replicas_agree()) {
-            ensure(self.step_until(end)?, || Failure::new(REPLICAS))?;
-        }
-        self.check_judges()?;
-        let store = self.node(0).server().store();
-        for key in self.applied.iter().flatten().map(|request| request.command.key()) {
-            ensure(store.get(key).is_some(), || failure(LOST_KEY, &key))?;
-        }
-        let history = self.world.history();
-        ensure(history.iter().all(|call| call.answer.is_some()), || {
-            failure(HISTORY, &"incomplete")
-        })?;
-        let verdict = linearizability::check(history, LINEARIZABILITY_STEPS);
-        ensure(verdict == Verdict::Linearizable, || failure(HISTORY, &format_args!("{verdict:?}")))
     }
 }
 
+/// The course's tester compares what the servers apply at each index.
+fn note_applied(commands: &mut Vec<Option<Text>>, applied: &Applied) -> Result {
+    let (index, last) = (size(applied.id.index.0), commands.len());
+    let found = applied.request.as_ref().and_then(|request| {
+        if let Command::Put { value, .. } = &request.command { Some(value) } else { None }
+    });
+    ensure(index <= last + 1, || {
+        Failure::new(failure::APPLY_ORDER).with("index", &index).with("applied", &last)
+    })?;
+    let Some(expected) = commands.get(index - 1) else {
+        commands.push(found.cloned());
+        return Ok(());
+    };
+    ensure(found == expected.as_ref(), || {
+        let [found, expected] =
+            [found, expected.as_ref()].map(|it| text_of(it.map(|text| &**text)));
+        let failure = Failure::new(failure::APPLY_DIFFERS).with("index", &index);
+        failure.with("found", &found).with("expected", &expected)
+    })
+}
+
 impl Cluster for OnSim {
+    fn first_id(&self) -> u32 {
+        1
+    }
+
     fn now(&self) -> u64 {
         self.world.now().0
     }
 
     fn step_until(&mut self, end: u64) -> Result<bool> {
-        let is_due = self.world.next_due().is_some_and(|due| due <= Tick(end));
+        let is_due = self.is_due(Tick(end));
         if is_due {
-            self.world.step();
-            self.observe();
+            self.step();
         } else {
             self.world.pass_time_until(Tick(end));
         }
-        self.check_judges().map(|()| is_due)
+        let is_short = self.world.counts().events < EVENTS_MAX;
+        ensure(is_short, || Failure::new(BUSY).with("most", &EVENTS_MAX))?;
+        self.wrong_entry.take().map_or(Ok(is_due), Err)
     }
 
     fn set_network(&mut self, network: Reliability) {
         let Link { delay_min: min, delay_max: max, shape, loss, late, .. } = link(network);
-        self.act(&Action::Delay { link: None, min, max, shape });
-        self.act(&Action::Loss { link: None, permille: loss });
-        self.act(&Action::Late { link: None, permille: late });
+        self.act(Action::Delay { link: None, min, max, shape });
+        self.act(Action::Loss { link: None, permille: loss });
+        self.act(Action::Late { link: None, permille: late });
     }
 
     fn arrange(&mut self, sides: &[Option<u32>]) {
@@ -243,7 +183,8 @@ impl Cluster for OnSim {
                 None => groups.push((side, vec![server])),
             }
         }
-        self.act(&Action::Partition(groups.into_iter().map(|(_, group)| group).collect()));
+        let groups: Vec<_> = groups.into_iter().map(|(_, group)| group).collect();
+        self.act(if groups.len() == 1 { Action::Heal } else { Action::Partition(groups) });
         self.sides = sides.to_vec();
         for client in 0..self.world.setup().clients {
             if self.callers[client as usize].side.is_some() {
@@ -258,11 +199,11 @@ impl Cluster for OnSim {
     }
 
     fn crash(&mut self, server: u32) {
-        self.act(&Action::Crash(NodeId(server + 1)));
+        self.act(Action::Crash(NodeId(server + 1)));
     }
 
     fn boot(&mut self, server: u32) -> Result {
-        self.act(&Action::Restart(NodeId(server + 1)));
+        self.act(Action::Restart(NodeId(server + 1)));
         Ok(())
     }
 
@@ -289,16 +230,18 @@ impl Cluster for OnSim {
     }
 
     fn propose(&mut self, server: u32, command: &str) -> Result<Option<u64>> {
+        if !self.is_up(server) || !self.is_leader(server) {
+            return Ok(None);
+        }
         self.longest = self.longest.max(command.len());
-        // This kind of write needs no session. Each command is a key of its own.
-        let write = Command::PutAt { key: command.into(), value: Text::default(), version: 0 };
-        let entry = self.world.start(NodeId(server + 1), write);
-        self.observe();
-        Ok(entry.map(|entry| entry.index.0))
+        let before = self.node(server).raft().log().last();
+        self.act(Action::Propose { server: NodeId(server + 1), command: command.into() });
+        let last = self.node(server).raft().log().last();
+        Ok((last != before).then_some(last.index.0))
     }
 
     fn command(&self, index: u64) -> Option<&str> {
-        Some(self.applied.get(size(index.checked_sub(1)?))?.as_ref()?.command.key())
+        self.applied.get(size(index.checked_sub(1)?))?.as_deref()
     }
 
     fn last_applied(&self) -> u64 {
@@ -312,7 +255,7 @@ impl Cluster for OnSim {
 
     fn call(&mut self, client: u32, command: Command) {
         self.callers[client as usize].call = Some(self.world.history().len());
-        self.act(&Action::Submit { client: ClientId(client + 1), command, first: None });
+        self.act(Action::Submit { client: ClientId(client + 1), command, first: None });
     }
 
     fn is_calling(&self, client: u32) -> bool {
@@ -338,7 +281,7 @@ impl Cluster for OnSim {
     }
 }
 
-fn link(network: Reliability) -> Link {
+pub fn link(network: Reliability) -> Link {
     let (delay_max, loss, late) = match network {
         Reliability::Reliable => (1, 0, 0),
         Reliability::Unreliable => (26, 100, 0),
@@ -347,13 +290,6 @@ fn link(network: Reliability) -> Link {
     Link { delay_min: 0, delay_max, loss, late, ..Link::default() }
 }
 
-fn size(count: u64) -> usize {
+pub fn size(count: u64) -> usize {
     usize::try_from(count).unwrap_or(usize::MAX)
-}
-
-/// A failure with a fact that is not cut.
-fn failure(word: &'static Word, text: &dyn fmt::Display) -> Failure {
-    let mut failure = Failure::new(word);
-    failure.sentence.facts.push(("text", Fact::name(text)));
-    failure
 }

@@ -2,7 +2,7 @@
 //! so a leader may begin its term with a no-op.
 
 use super::failure::{self, Failure, Result, at_most, ensure};
-use super::tester::{Attempts, ELECTION, Tester, follows, refused};
+use super::tester::{Attempts, ELECTION, Tester, follows};
 
 /// Not the course's: it demands only that the nodes speak the protocol, also after a restart.
 pub fn hello(tester: &mut Tester<'_>) -> Result {
@@ -25,7 +25,7 @@ pub fn initial_election(tester: &mut Tester<'_>) -> Result {
         tester.all().any(|server| tester.cluster.term(server) != term)
     })?;
     ensure(!differs, || Failure::new(failure::TERMS))?;
-    ensure(term > 0, || Failure::new(failure::TERM_ZERO).of(0))?;
+    ensure(term > 0, || tester.of_server(failure::TERM_ZERO, 0))?;
     tester.one_leader().map(drop)
 }
 
@@ -38,7 +38,7 @@ pub fn re_election(tester: &mut Tester<'_>) -> Result {
     tester.disconnect(&[second, other]);
     tester.sleep(2 * ELECTION)?;
     if let Some(leader) = tester.leader()? {
-        return Err(Failure::new(failure::MINORITY_LEADER).of(leader));
+        return Err(tester.of_server(failure::MINORITY_LEADER, leader));
     }
     tester.connect(&[other]);
     tester.one_leader()?;
@@ -125,7 +125,8 @@ pub fn fail_no_agree(tester: &mut Tester<'_>) -> Result {
     follows(tester.no_commit(&[leader], leader)?, first)?;
     tester.connect(&followers);
     let second = tester.one_leader()?;
-    let (index, _) = tester.start(second, 1)?.pop().ok_or_else(|| refused(second))?;
+    let accepted = tester.start(second, 1)?.pop();
+    let (index, _) = accepted.ok_or_else(|| tester.of_server(failure::REFUSED, second))?;
     tester.one(5)?;
     // Between the two are the no-ops of new leaders, and perhaps the command without a majority.
     let last = first + 2 + tester.no_ops(first + 1..index);

@@ -3,6 +3,7 @@
 use super::cluster::{Cluster, Limits, Storage};
 use super::failure::{self, Failure, Result, at_most, ensure, text_of};
 use kvraft_engine::rng::Rng;
+use kvraft_engine::sentence::Word;
 use std::ops::Range;
 
 /// The time that the course allows for an election, in ms.
@@ -33,6 +34,20 @@ pub enum Attempts {
 impl Tester<'_> {
     pub fn all(&self) -> Range<u32> {
         0..self.servers
+    }
+
+    /// The number that a server or a client shows.
+    pub fn id(&self, position: u32) -> u32 {
+        self.cluster.first_id() + position
+    }
+
+    pub fn of_server(&self, text: &'static Word, server: u32) -> Failure {
+        Failure::new(text).of(self.id(server))
+    }
+
+    pub fn of_client(&self, text: &'static Word, client: u32) -> Failure {
+        let id = self.id(client);
+        Failure::new(text).of_call(id, None)
     }
 
     pub fn sleep(&mut self, ms: u64) -> Result {
@@ -132,8 +147,8 @@ impl Tester<'_> {
             leaders.windows(2).find(|pair| pair[0].0 == pair[1].0)
         {
             return Err(Failure::new(failure::TWO_LEADERS)
-                .with("one", one)
-                .with("other", other)
+                .with("one", &self.id(*one))
+                .with("other", &self.id(*other))
                 .with("term", term));
         }
         Ok(leaders.last().map(|(_, server)| *server))
@@ -179,7 +194,7 @@ impl Tester<'_> {
     pub fn agree_at_once(&mut self, leader: u32, count: u64) -> Result {
         let (start, all) = (self.cluster.now(), self.servers as usize);
         let accepted = self.start(leader, count)?;
-        ensure(accepted.len() as u64 == count, || refused(leader))?;
+        ensure(accepted.len() as u64 == count, || self.of_server(failure::REFUSED, leader))?;
         accepted.windows(2).try_for_each(|pair| follows(pair[1].0, pair[0].0))?;
         for (index, command) in accepted {
             let is_in_time = self.wait_for_copies(index, &command, all)?
@@ -240,7 +255,7 @@ impl Tester<'_> {
         for (index, command) in accepted {
             ensure(self.cluster.command(index) != Some(&command), || committed(index))?;
         }
-        let index = at_leader.ok_or_else(|| refused(leader))?;
+        let index = at_leader.ok_or_else(|| self.of_server(failure::REFUSED, leader))?;
         ensure(self.cluster.last_applied() < index, || committed(index))?;
         Ok(index)
     }
@@ -256,13 +271,13 @@ impl Tester<'_> {
         self.all().try_for_each(|server| {
             let Storage { log, snapshot } = self.cluster.storage(server);
             let Some(snapshots) = self.limits.snapshots else {
-                let unasked = || Failure::new(failure::UNASKED_SNAPSHOT).of(server);
+                let unasked = || self.of_server(failure::UNASKED_SNAPSHOT, server);
                 return ensure(snapshot.is_none(), unasked);
             };
             let is_overdue = snapshot.is_none() && self.cluster.applied(server) >= snapshots.due;
-            ensure(!is_overdue, || Failure::new(failure::NO_SNAPSHOT).of(server))?;
+            ensure(!is_overdue, || self.of_server(failure::NO_SNAPSHOT, server))?;
             at_most(log, snapshots.log_max, snapshots.long_log)
-                .map_err(|failure| failure.of(server))
+                .map_err(|failure| failure.of(self.id(server)))
         })
     }
 }
@@ -272,10 +287,6 @@ pub fn follows(index: u64, before: u64) -> Result {
     ensure(index == before + 1, || {
         Failure::new(failure::WRONG_INDEX).with("index", &index).with("expected", &(before + 1))
     })
-}
-
-pub fn refused(leader: u32) -> Failure {
-    Failure::new(failure::REFUSED).of(leader)
 }
 
 fn no_agreement(command: &str, count: usize) -> Failure {

@@ -77,7 +77,9 @@ pub fn reach_of(bug: BugId) -> Reach {
         // The same server becomes leader twice, and a request of its first term arrives during its
         // second.
         BugId::EchoOldRound => small(2, 2).crashes(1).read(ReadMode::Index).few_messages(),
-        BugId::ReuseReadIds | BugId::ReopenSession => return Reach::Beyond(TOO_LONG),
+        BugId::ReuseReadIds | BugId::ReopenSession | BugId::EqualNumberOnly => {
+            return Reach::Beyond(TOO_LONG);
+        }
         BugId::LeaseOverTransfer => {
             small(2, 1).calls(1).read(ReadMode::Lease).few_messages().and(|scope| {
                 let raft = &mut scope.setup.raft;
@@ -104,6 +106,7 @@ pub fn reach_of(bug: BugId) -> Reach {
         | BugId::LastCompletionCounts
         | BugId::RefusalRestartsTimer
         | BugId::KeepOldVote
+        | BugId::SilentDuplicate
         | BugId::TransferForEver => return Reach::Beyond(LIVENESS),
         _ => return Reach::Beyond(UNLISTED),
     };

@@ -42,6 +42,7 @@ pub(super) fn random(seed: u64, bugs: BugSet, rng: &mut Rng) -> Setup {
             // There are as many sessions as clients, because a client whose session is removed does
             // not learn the result of its last call.
             sessions_max: rng.chance(300).then_some(6),
+            handler_timeout: None,
         },
         clerk: ClerkConfig {
             retry_after: rng.between(20, 400),

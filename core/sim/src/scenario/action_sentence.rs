@@ -64,6 +64,9 @@ fn sentences(action: &Action) -> Both {
                 "从现在起，选举超时为 {least} 到 {most} ms。"
             )
         }
+        Action::Propose { server, .. } => {
+            both!("{server} appends a command to its log.", "{server} 把一条命令追加到日志。")
+        }
         Action::Submit { client, command, first } => call(*client, command, *first),
         Action::AskAgain { client, server: Some(server) } => {
             both!("{client} retries its request at {server}.", "{client} 向 {server} 重试请求。")

@@ -50,8 +50,7 @@ use crate::console;
 use crate::scenario::{Condition, Scenario, Scene, Script, Told, Trouble, Verdict};
 use crate::sim::{Action, ActionError, Event, Outcome, Setup, Workload, World};
 use keyframes::Keyframes;
-use kvraft_engine::kv::Command;
-use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, Term, Tick};
+use kvraft_engine::types::{ClientId, LogIndex, Term, Tick};
 use run::{Limits, Run};
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -261,16 +260,6 @@ impl Session {
     pub fn set_workload(&mut self, client: ClientId, workload: Workload) {
         self.run.world.set_workload(client, workload);
         self.forget_the_past();
-    }
-
-    /// Proposes a command to one server, see [`World::start`]. For tests of Raft alone. It is not
-    /// recorded, and the session can no longer go back to before this moment.
-    pub fn start(&mut self, server: NodeId, command: Command) -> Option<EntryId> {
-        let started = self.run.world.start(server, command);
-        self.run.judge_events();
-        self.take_note();
-        self.forget_the_past();
-        started
     }
 
     fn forget_the_past(&mut self) {

@@ -7,10 +7,9 @@ use super::event::Event;
 use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{QUEUE_MAX, World};
-use kvraft_engine::kv::{ClerkInput, Command, CommandError, KvInput, Request};
+use kvraft_engine::kv::{ClerkInput, Command, CommandError, KvInput};
 use kvraft_engine::raft::{Change, Input, Membership};
-use kvraft_engine::types::{ClientId, EntryId, NodeId, RequestNumber};
-use std::sync::Arc;
+use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 impl World {
     /// Does something to the world at the current tick. After an error the world is as it was
@@ -91,6 +90,7 @@ impl World {
             Action::RawRequest(request) => self.deliver_raw_request(*request)?,
             Action::ProposeRule { server, limit } => self.propose_rule(*server, *limit)?,
             Action::Timers(least) => self.set_timers(*least)?,
+            Action::Propose { server, command } => self.propose(*server, command)?,
         }
         if action.is_setting() {
             self.emit(Event::Tuned { by: Box::new(action.clone()) });
@@ -128,22 +128,6 @@ impl World {
         }
         self.nodes[at].effects_until_crash = Some(effects);
         Ok(())
-    }
-
-    /// Proposes a command to one server, like the lab's `Start`, without a client that waits for
-    /// it. Returns the entry in that server's log; none if the server is not leader.
-    pub fn start(&mut self, server: NodeId, command: Command) -> Option<EntryId> {
-        let at = self.server_at(server).ok()?;
-        let node = &self.nodes[at];
-        if node.status != Status::Up || !node.raft().is_leader() {
-            return None;
-        }
-        let (client, number) = (ClientId(1), RequestNumber(u64::MAX));
-        let request = Arc::new(Request { client, number, command });
-        let before = node.raft().log().last();
-        self.step_server(at, KvInput::Request(request));
-        let after = self.nodes[at].raft().log().last();
-        (after != before).then_some(after)
     }
 
     fn act_crash(&mut self, server: NodeId) -> Result<(), ActionError> {

@@ -5,7 +5,7 @@
 use super::link::{Order, Shape};
 use super::message::{Address, Direction, MessageId};
 use super::options::OptionChange;
-use kvraft_engine::kv::{Command, ReadMode};
+use kvraft_engine::kv::{Command, ReadMode, Text};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// Something that is done to the world.
@@ -217,6 +217,13 @@ pub enum Action {
     },
     /// Gives all servers election timeouts from this many ticks to twice as many.
     Timers(u64),
+    /// Gives a leader a command for its log, like the lab's `Start`. No client waits for it.
+    Propose {
+        /// The leader.
+        server: NodeId,
+        /// The command.
+        command: Text,
+    },
     // A new variant goes here, because its position is part of trace hashes.
 }
 
@@ -267,6 +274,7 @@ impl Action {
         !matches!(
             self,
             Self::Submit { .. }
+                | Self::Propose { .. }
                 | Self::CompactAuto
                 | Self::Heartbeat(_)
                 | Self::AskAgain { .. }

@@ -26,6 +26,7 @@ impl Action {
             Self::RawRequest(_) => "request",
             Self::ProposeRule { .. } => "sessions",
             Self::Timers(_) => "timers",
+            Self::Propose { .. } => "propose",
             Self::Transfer(_) => "transfer",
             Self::Isolate(_) => "isolate",
             Self::Cut(..) => "cut",
@@ -73,6 +74,7 @@ impl Action {
             | Self::Reach { server, .. }
             | Self::Disk { server, .. }
             | Self::ProposeRule { server, .. }
+            | Self::Propose { server, .. }
             | Self::Clock { server, .. } => Some(server),
             Self::SetOption(change) => Some(change.server),
             Self::RawRequest(request) => Some(request.server),

@@ -100,6 +100,9 @@ impl fmt::Display for Action {
             }
             Self::ProposeRule { server, limit } => write!(f, "sessions {} {limit}", server.0),
             Self::Timers(least) => write!(f, "timers {least}"),
+            Self::Propose { server, command } => {
+                write!(f, "propose {} {}", server.0, Word(command))
+            }
         }
     }
 }

@@ -99,7 +99,8 @@ impl Node {
 
     /// When its timer started and when it expires; none unless the server is running.
     pub fn timer(&self) -> Option<(Tick, Tick)> {
-        (self.status == Status::Up).then(|| (self.timer_started, self.timer_due()))
+        (self.status == Status::Up)
+            .then(|| (self.timer_started, self.after_ticks(self.raft().timer())))
     }
 
     /// Whether a crash is planned after some more effects.
@@ -112,9 +113,8 @@ impl Node {
         self.clock_percent
     }
 
-    /// The first tick at which its clock shows that the timer has expired.
-    pub(super) fn timer_due(&self) -> Tick {
-        let timer = self.raft().timer();
+    /// The first tick at which its clock shows that a timer with so many ticks left has expired.
+    pub(super) fn after_ticks(&self, timer: u64) -> Tick {
         if self.clock_percent == 100 && self.clock_rest == 0 {
             return self.clock.plus(timer);
         }
@@ -125,7 +125,8 @@ impl Node {
     /// Whether telling the server the time is certain to have no effects.
     pub(super) fn is_quiet_until(&self, now: Tick) -> bool {
         let hundredths = now.since(self.clock).saturating_mul(self.clock_percent.into());
-        !self.disk.wants_sync() && self.raft().is_quiet_for(hundredths.div_ceil(100))
+        let ticks = hundredths.div_ceil(100);
+        !self.disk.wants_sync() && self.raft().is_quiet_for(ticks) && ticks < self.server.timer()
     }
 
     /// Advances the clock to `now`. Returns how many whole ticks it shows more than before. The

@@ -62,7 +62,7 @@ fn size(value: u64) -> usize {
 }
 
 /// All options. A new one goes at the end, because the position of an option is part of trace hashes.
-pub(crate) const OPTIONS: [ServerOption; 21] = [
+pub(crate) const OPTIONS: [ServerOption; 22] = [
     option("election_timeout_min", TICKS, |to, value| {
         to.raft.election_timeout_min = value;
         to.raft.election_timeout_max = to.raft.election_timeout_max.max(value);
@@ -103,6 +103,9 @@ pub(crate) const OPTIONS: [ServerOption; 21] = [
     }),
     option("session_rule", Values::NumberOrOff(0, SIZE_MAX), |to, value| {
         to.first_rule = u32::try_from(value).ok().map(SessionRule::from_number);
+    }),
+    option("handler_timeout", Values::NumberOrOff(1, 3_600_000), |to, value| {
+        to.kv.handler_timeout = (value != OFF).then_some(value);
     }),
 ];
 

@@ -1,4 +1,5 @@
-//! The action `request`: a client without a Clerk sends a request with a number of its own choice.
+//! The actions of a client without a Clerk. With `request` it chooses its request number, and with
+//! `propose` its command.
 //!
 //! Such a client may break every rule for numbers, so it is in no history, and gets no reply. It
 //! writes the empty key, which no other client can use.
@@ -8,8 +9,8 @@ use super::action_error::{ActionError, quantity};
 use super::node::Status;
 use super::setup::CLIENTS_MAX;
 use super::world::World;
-use kvraft_engine::kv::{Command, KvInput, Request};
-use kvraft_engine::types::ClientId;
+use kvraft_engine::kv::{Command, KvInput, Request, Text, VALUE_MAX};
+use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// The lowest id of a client without a Clerk.
 pub(crate) const FIRST_RAW_CLIENT: u32 = CLIENTS_MAX + 1;
@@ -38,6 +39,27 @@ impl World {
         let put = || Command::Put { key: "".into(), value: number.0.to_string().into() };
         let command = if is_opening { Command::OpenSession } else { put() };
         self.step_server(at, KvInput::Request(Request { client, number, command }.into()));
+        Ok(())
+    }
+
+    pub(super) fn propose(&mut self, server: NodeId, command: &Text) -> Result<(), ActionError> {
+        let at = self.server_at(server)?;
+        let node = &self.nodes[at];
+        if command.len() > VALUE_MAX {
+            return Err(ActionError::ValueTooLong { bytes: command.len() });
+        }
+        if node.status != Status::Up {
+            return Err(ActionError::NotRunning(server));
+        }
+        if !node.raft().is_leader() {
+            return Err(ActionError::NotLeading(server));
+        }
+        // The numbers ascend in each log, so no command is taken for a duplicate.
+        self.last_proposal += 1;
+        let number = RequestNumber(self.last_proposal);
+        let command = Command::Put { key: "".into(), value: command.clone() };
+        let request = Request { client: ClientId(LAST_RAW_CLIENT), number, command };
+        self.step_server(at, KvInput::Request(request.into()));
         Ok(())
     }
 }

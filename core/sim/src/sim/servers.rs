@@ -230,7 +230,7 @@ impl World {
         if node.status != Status::Up {
             return;
         }
-        let due = node.timer_due();
+        let due = node.after_ticks(node.server.timer());
         // If an alarm is too early, a new one is scheduled when it rings. That costs less than
         // moving it at every heartbeat.
         if node.alarm.is_none_or(|alarm| due < alarm) {
@@ -316,7 +316,7 @@ impl World {
         }
     }
 
-    /// Changes an option with which the server starts the next time.
+    /// Changes an option with which the server starts the next time. `handler_timeout` needs no restart.
     pub(super) fn set_option(&mut self, change: OptionChange) -> Result<(), ActionError> {
         let OptionChange { server, option, value } = change;
         let (at, option, what) = (self.server_at(server)?, &OPTIONS[option], quantity::OPTION);
@@ -334,8 +334,15 @@ impl World {
         (option.set)(Arc::make_mut(&mut node.options), value);
         self.removes_sessions |= node.options.kv.sessions_max.is_some()
             || node.options.first_rule.is_some_and(|rule| rule != SessionRule::KEEP_ALL);
+        let timeout = node.options.kv.handler_timeout;
         if node.status == Status::Crashed {
             self.reboot(at);
+        } else if timeout != node.server.handler_timeout() {
+            if node.status == Status::Up {
+                self.sync_clock(at);
+            }
+            self.nodes[at].server.set_handler_timeout(timeout);
+            self.set_alarm(at);
         }
         Ok(())
     }

@@ -79,6 +79,8 @@ pub struct World {
     pub(super) messages: Vec<Option<InFlight>>,
     pub(super) free_slots: Vec<usize>,
     pub(super) last_message: MessageId,
+    /// The request number of the last `propose`.
+    pub(super) last_proposal: u64,
     pub(super) disk_rng: Rng,
     pub(super) history: Tape<Operation>,
     pub(super) compaction: Compaction,
@@ -143,6 +145,7 @@ impl World {
             messages: Vec::new(),
             free_slots: Vec::new(),
             last_message: MessageId(0),
+            last_proposal: 0,
             disk_rng: root.fork(DISK_STREAM),
             history: Tape::default(),
             compaction: Compaction::default(),

@@ -39,7 +39,7 @@ pub fn simulated(
     sessions_max: Option<usize>,
     first_rule: Option<SessionRule>,
 ) -> Result<KvServer, KvError> {
-    let config = KvConfig { sessions_max, max_raft_state: None };
+    let config = KvConfig { sessions_max, ..KvConfig::default() };
     let server = KvServer::simulated(raft, &config, Limits::default(), first_rule);
     server.error().map_or(Ok(server), Err)
 }

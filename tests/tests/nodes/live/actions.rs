@@ -129,7 +129,7 @@ fn each_verb_is_offered_or_refused_with_its_reason() {
         ("option 1 pre_vote on; sessions 1 5; timers 500", "live-options"),
         ("duplicate 5; late 5; reorder 5; order fifo; bandwidth 5", "live-network"),
         ("detach 1; attach 1", "live-client-links"),
-        ("work 1 2; rest; patience 5; retry 5; again; request 1 101 7", "live-clerks"),
+        ("work 1 2; rest; patience 5; retry 5; again; request 1 101 7; propose 1 x", "live-clerks"),
         ("delete x; cas x 1 2", "live-operation"),
     ];
     let mut verbs = desk.live.offered();

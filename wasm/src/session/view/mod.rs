@@ -15,7 +15,7 @@ mod text;
 
 pub use self::action::{ActionView, Outcome, TuningView};
 pub(crate) use self::action::{action, percent, tuning};
-pub use self::checks::{JudgeView, ViolationView, judge, violation};
+pub use self::checks::{JudgeView, judge};
 pub(crate) use self::client::call_of;
 pub(crate) use self::client::result;
 pub use self::client::{ClientView, OperationView, OutcomeName, client, operation};
@@ -28,6 +28,7 @@ pub use self::server::{
 pub(crate) use self::server::{SnapshotView, pair, snapshot};
 pub use self::text::answer;
 pub(crate) use self::text::{VALUE_SHOWN, command, cut};
+pub use crate::violation::{ViolationView, violation};
 
 use serde::Serialize;
 use tsify::Tsify;
@@ -57,7 +58,10 @@ pub struct SessionOptions {
     /// Bytes of applied entries after which a server takes a snapshot; never by default.
     #[tsify(optional)]
     pub max_raft_state: Option<u32>,
-    /// The behaviour of servers and Clerks: 2 is today's, and 1 that of release 0.1.5. Without a `seed`,
+    /// The ticks after which a waiting request gets `ErrTimeout`; never by default.
+    #[tsify(optional)]
+    pub handler_timeout: Option<u32>,
+    /// The behaviour of servers and Clerks: 3 is today's, and 1 that of release 0.1.5. Without a `seed`,
     /// it is the latest by default. A `seed` without a revision plays as in release 0.1.6.
     #[tsify(optional)]
     pub revision: Option<u32>,

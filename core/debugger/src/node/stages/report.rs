@@ -241,7 +241,8 @@ impl<'a> Judged<'a> {
         let effect = stopped.filter(|(_, expected, _)| is_certain && expected.is_none());
         steps.extend(effect.map(|(.., step)| step));
         let Statement { code, sentence } = shown.statement.clone();
-        let failure = Failure { code, sentence, server: shown.server, input: None, output: None };
+        let failure =
+            Failure { code, sentence, server: shown.server, input: None, output: None, call: None };
         let (steps, first) = around(steps, shown);
         Some(Story {
             failure,

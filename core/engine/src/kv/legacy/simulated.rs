@@ -24,6 +24,8 @@ pub struct KvConfig {
     /// Set it on all servers or on none, and do not switch it on or off: a write could be executed
     /// twice. A server stops if its log shows such a change, but a snapshot hides it.
     pub sessions_max: Option<usize>,
+    /// The ticks after which a waiting request gets `ErrTimeout`. None: it waits as long as the server leads.
+    pub handler_timeout: Option<u64>,
 }
 
 impl KvServer {
@@ -41,6 +43,11 @@ impl KvServer {
         let old_log = OldLog { writer: OldWriter::StartFrom015, sessions_max: config.sessions_max };
         let compaction = config.max_raft_state.map_or(Compaction::Manual, Compaction::AfterBytes);
         let server = Self::around(raft, limits, compaction, old_log, decides);
-        Self { rule_option: first_rule, without_rule: Some(Unapplied::default()), ..server }
+        Self {
+            handler_timeout: config.handler_timeout,
+            rule_option: first_rule,
+            without_rule: Some(Unapplied::default()),
+            ..server
+        }
     }
 }

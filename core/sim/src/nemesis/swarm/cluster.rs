@@ -110,6 +110,7 @@ impl Cluster {
                 .kv
                 .sessions_max
                 .map(|_| rng.scale_size(1, self.clients.into())),
+            handler_timeout: None,
         };
         let mut limits = Limits::default();
         limits.revision = self.usual.limits.revision;
@@ -164,6 +165,7 @@ fn values(
         switch(*has_start_id),
         limits.revision.number().into(),
         first_rule.map_or(OFF, |rule| rule.number().into()),
+        kv.handler_timeout.unwrap_or(OFF),
     ]
 }
 

@@ -50,7 +50,7 @@ pub(super) static SCENARIO: Shape = Shape::Record(&[
     field(
         "revision",
         &REVISION,
-        "The behaviour of servers and Clerks: 2 is today's, and 1 that of release 0.1.5; 1 if absent.",
+        "The behaviour of servers and Clerks: 3 is today's, and 1 that of release 0.1.5; 1 if absent.",
     ),
     field(
         "preset",
@@ -162,6 +162,11 @@ static SERVICE: Shape = Shape::Record(&[
         "Bytes of entries after which a server takes a snapshot; null: never.",
     ),
     field("sessions_max", &SESSIONS_MAX, "Sessions kept, those used last; null: all."),
+    field(
+        "handler_timeout",
+        &Shape::OrNull(&PATIENCE),
+        "Ticks (ms) after which a waiting call gets ErrTimeout; null: never.",
+    ),
 ]);
 static MAX_RAFT_STATE: Shape = Shape::OrNull(&POSITIVE);
 static SESSIONS_MAX: Shape = Shape::OrNull(&POSITIVE);

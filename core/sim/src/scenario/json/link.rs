@@ -94,6 +94,7 @@ const WORDS: &[&str] = &[
     "request",
     "sessions",
     "timers",
+    "propose",
 ];
 
 const FIRST_WORD: u8 = 128;

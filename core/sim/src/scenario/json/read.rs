@@ -164,6 +164,7 @@ fn setup(file: &Value) -> Result<Setup, FormatError> {
     }
     if let Some(service) = file.get("service") {
         setup.kv.max_raft_state = optional(service, "max_raft_state", setup.kv.max_raft_state);
+        setup.kv.handler_timeout = optional(service, "handler_timeout", setup.kv.handler_timeout);
         let sessions = setup.kv.sessions_max.map(|most| most as u64);
         let sessions = optional(service, "sessions_max", sessions);
         setup.kv.sessions_max = sessions.map(|most| usize::try_from(most).unwrap_or(usize::MAX));

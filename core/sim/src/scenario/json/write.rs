@@ -55,6 +55,8 @@ fn write_setup(setup: &Setup, file: &mut Map<String, Value>) {
     put_if(&mut service, "max_raft_state", differs, || json!(kv.max_raft_state));
     let differs = kv.sessions_max != base.sessions_max;
     put_if(&mut service, "sessions_max", differs, || json!(kv.sessions_max));
+    let differs = kv.handler_timeout != base.handler_timeout;
+    put_if(&mut service, "handler_timeout", differs, || json!(kv.handler_timeout));
     put_if(file, "service", !service.is_empty(), || Value::Object(service));
     write_surroundings(setup, &default, file);
     let mut logs = Map::new();

@@ -28,6 +28,9 @@ pub(super) fn of_clerk(step: &Step<'_>) -> Option<Claim> {
                 && ticks.0 == old.config().retry_after
                 && number == old.last_number(),
         ),
+        Reason::LeavesTimedOut { silent } => {
+            claim(retries, silent == old.target() && *reply()? == Reply::Timeout)
+        }
         Reason::FollowsHint => claim(retries, hint()? == to),
         Reason::TriesNext => claim(
             retries,

@@ -120,6 +120,10 @@ pub(super) fn of_entry(step: &Step<'_>) -> Option<Claim> {
             replies && !waits(index),
             applied == Some((index, term)) && waited(index)? == own && own != term,
         ),
+        Reason::TimedOut { index, ticks } => claim(
+            replies && !waits(index),
+            waited(index).is_some() && old.server().handler_timeout() == Some(ticks.0),
+        ),
         Reason::Released { index, term } => claim(
             replies && !waits(index),
             waited(index)? == term && !(step.leads()? && step.term()? == term),
