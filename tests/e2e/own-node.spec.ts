@@ -28,8 +28,9 @@ test('the starter passes Hello, elects nobody, and is outvoted among our servers
   await controls.getByRole('combobox').selectOption('3A');
   await controls.getByLabel('First seed').fill('7');
   await page.keyboard.press('Enter');
-  await expect(controls.getByRole('status')).toHaveText('0 passed, then InitialElection3A failed with seed 7.');
-  await expect(controls.getByRole('alert')).toContainText('Expected one leader');
+  await expect(controls.getByRole('status')).toContainText('show InitialElection3A with seed 7.');
+  await expect(controls.locator('li[data-state=failed]')).toHaveCount(3);
+  await expect(controls.getByTestId('complaint')).toContainText('Expected one leader');
   expect(await problems(page)).toEqual([]);
 
   await controls.getByRole('checkbox').check();

@@ -93,3 +93,16 @@ test.each([
 test('a chunk is never empty', () => {
   expect(() => new Server({ id: 1, servers: [1], chunk_max: 0 })).toThrow('chunk_max');
 });
+
+test('a service has its store, its sessions, and the calls that wait until the handler’s timeout', () => {
+  const { leader } = cluster({ handler_timeout: 40 });
+  leader.propose({ client: 2, number: 1, command: { append: { key: 'sky', value: 'rain' } } });
+  settle(leader);
+  const { store, sessions, waiting, handler_timeout: timeout } = leader.service();
+  expect([store.map(({ key }) => key), timeout]).toEqual([['x'], 40]);
+  expect(sessions).toMatchObject([{ client: 1, call: 1, result: { outcome: 'ok' } }]);
+  expect(waiting).toEqual([{ index: 4, term: 1, client: 2, call: 1 }]);
+  leader.tick(40);
+  expect(JSON.stringify(leader.take_effects())).toContain('ErrTimeout');
+  expect(leader.service().waiting).toEqual([]);
+});

@@ -7,7 +7,7 @@ import { scenario_schema } from '../../wasm/pkg/tools/kvraft_tools.js';
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { www } from '../scripts/run.mjs';
 import { catalogue, simulatorCatalogue, tableFiller } from '../scripts/test/catalogue.mjs';
-import type { Exhibit } from '../src/dialogs/bug-catalog.ts';
+import type { Exhibit } from '../src/simulation/bug-catalog.ts';
 import { EVENT_KINDS } from '../src/engine/event-codes.ts';
 import { SETTINGS, withSettings } from '../src/engine/settings.ts';
 import type { LineView } from '../src/engine/evidence.ts';

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 
 import { describe, expect, test } from 'vitest';
 
+import { choiceIn } from '../src/lab-tests/choice.ts';
 import { meaningOf } from '../src/glossary/meanings.ts';
 import { TERMS, termsIn, type Term } from '../src/glossary/terms.ts';
 import { readLesson, type Part } from '../src/lessons/lesson-file.ts';
@@ -115,6 +116,7 @@ test('all that a lesson offers exists, and has its text in both languages', () =
     for (const { kind, id } of [...offers, ...(slides ? [{ kind: 'scenario', id: slides }] : [])]) {
       const file = kind === 'lesson' ? `en/${id}.md` : `../../../core/cli/gallery/${kind}s/${id}.json`;
       if (kind === 'stage') expect(stages).toContain(id);
+      else if (kind === 'tests') expect(choiceIn(`#lab-tests&${id}`).unknown).toEqual([]);
       else if (kind !== 'hunt') expect(existsSync(new URL(file, folder)), file).toBe(true);
     }
   }

@@ -8,8 +8,8 @@ import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { isTextKey } from '../src/i18n/translate.ts';
 import { museum as en } from '../src/i18n/en/museum.ts';
 import { museum as zhCN } from '../src/i18n/zh-cn/museum.ts';
-import { bugName, type Exhibit } from '../src/dialogs/bug-catalog.ts';
-import { GROUPS, type BugId } from '../src/dialogs/bug-groups.ts';
+import { bugName, type Exhibit } from '../src/simulation/bug-catalog.ts';
+import { GROUPS, type BugId } from '../src/simulation/bug-groups.ts';
 
 beforeAll(() => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);

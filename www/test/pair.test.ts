@@ -11,7 +11,7 @@ import { beside } from '../src/i18n/en/beside.ts';
 import { texts } from '../src/i18n/texts.ts';
 import { translator } from '../src/i18n/translate.ts';
 import { Engine } from '../src/engine/engine.ts';
-import { GROUPS } from '../src/dialogs/bug-groups.ts';
+import { GROUPS } from '../src/simulation/bug-groups.ts';
 
 beforeAll(() => {
   initSync({ module: readFileSync(new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url)) });

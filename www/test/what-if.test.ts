@@ -65,7 +65,7 @@ const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void>
     expect(entries.length).toBeGreaterThan(1);
     // A snapshot may have taken the entry in the same step.
     expect(engine.logs(index, index).servers[party - 1]?.entries[0]?.is_skipped ?? true).toBe(true);
-    expect(engine.inspect(party).store).toMatchObject([{ key: 'x', value: expect.stringMatching(/^(11|A)$/) }]);
+    expect(engine.inspect(party).store).toMatchObject([{ key: 'x', value: expect.stringMatching(/^(1!|A)$/) }]);
     expect(engine.operation(call.client, call.number)?.request?.verb).toBe('append');
   },
   'index-reused': ({ current, passed, whereabouts }) => {
@@ -76,6 +76,10 @@ const CHECKS: Record<Outcome, (following: Following, run: SimulatedRun) => void>
     expect(whereabouts).toMatchObject(
       retry ? { ...retry.facts, isReplaced: false } : { isCommitted: false, isReplaced: true },
     );
+  },
+  'handler-timeout': ({ current, engine, call }) => {
+    expect(current?.code).toBe('timed-out');
+    expect(engine.inspect(current!.party).waiting.filter(({ client }) => client === call.client)).toEqual([]);
   },
   'read-index': (following) => {
     expect(following.current?.code).toBe('read-waits');

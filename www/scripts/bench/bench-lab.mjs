@@ -1,59 +1,81 @@
-// node www/scripts/bench/bench-lab.mjs [--module=lab.wasm] [--against=other.wasm] [--rounds=5]
-// Measures the sixteen tests of Lab 3A as WebAssembly on one thread of Chromium: the first run in a new page, and the
-// second, for which the code is optimised and the memory has grown. Without --module it builds core/cli/examples/lab.rs.
-// With --against, another build runs in turn with it.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+// node www/scripts/bench/bench-lab.mjs [--folder=ANOTHER_BUILD]
+// Measures the table of the lab's tests in the built page, once its code is there: from the press to the first result
+// and to the last, and from the press of Watch to the run of each row. The times are medians of five seeds.
+import { parseArgs } from 'node:util';
 
-import { chromium } from '@playwright/test';
+import { say } from '../run.mjs';
+import { percentile } from './bench-page.mjs';
+import { launch, serve } from './browser-and-site.mjs';
 
-import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
-import { options, root, run, say } from '../run.mjs';
+/** @import { Locator, Page } from '@playwright/test' */
 
-const TARGET = 'wasm32-unknown-unknown';
-const BUILD = ['build', '--profile=fast', '--package', 'kvraft-lab', '--example', 'lab', '--target', TARGET];
-const { module, against, rounds } = options({
-  module: { type: 'string' },
-  against: { type: 'string' },
-  rounds: { type: 'string', default: '5' },
-});
+const SEEDS = 5;
 
-if (module === undefined && !(await run('cargo', BUILD)).ok) process.exit(1);
-const files = [module ?? join(root, 'target', TARGET, 'fast', 'examples', 'lab.wasm'), ...(against === undefined ? [] : [against])];
-
-const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
-try {
-  const builds = files.map((file) => ({ file, visits: [] }));
-  for (let round = 0; round < Number(rounds); round++) {
-    for (const { file, visits } of builds) visits.push(await visit(readFileSync(file, 'base64')));
-  }
-  for (const { file, visits } of builds) {
-    say(file);
-    for (const [at, name] of ['first', 'second'].entries()) {
-      const median = (key) => visits.map((runs) => runs[at][key]).sort((a, b) => a - b)[visits.length >> 1].toFixed(2);
-      say(`  ${name} run: ${median('thread')} s of the thread's processor time, ${median('real')} s of real time`);
+/**
+ * Presses a button, and returns the ms until each selector has matched, and a frame was drawn.
+ * @param {Locator} button
+ * @param {readonly string[]} selectors
+ * @returns {Promise<number[]>}
+ */
+function timed(button, selectors) {
+  return button.evaluate(async (/** @type {HTMLElement} */ element, wanted) => {
+    const page = document.querySelector('kvraft-app')?.shadowRoot;
+    const roots = [page, page?.querySelector('kvraft-lab-tests')?.shadowRoot];
+    const began = performance.now();
+    element.click();
+    const times = [];
+    for (const selector of wanted) {
+      do await new Promise(requestAnimationFrame);
+      while (!roots.some((root) => root?.querySelector(selector)));
+      times.push(performance.now() - began);
     }
+    return times;
+  }, selectors);
+}
+
+/**
+ * The ms until each row of the present table has opened.
+ * @param {Page} page
+ */
+async function openings(page) {
+  const times = [];
+  for (const row of await page.locator('button.test').all()) {
+    await row.click();
+    const began = performance.now();
+    await page.getByTestId('watch-test').click();
+    // The strip gets the focus when the run is at its moment.
+    await page.locator('[data-testid=all-tests]:focus').waitFor();
+    times.push(performance.now() - began);
+    await page.getByTestId('all-tests').click();
+  }
+  return times;
+}
+
+const { folder } = parseArgs({ options: { folder: { type: 'string' } } }).values;
+const { server, site } = await serve(folder);
+const browser = await launch('chromium');
+try {
+  say('| tests | first row, ms | all rows, ms | a row opens: median, ms | slowest, ms |');
+  for (const choice of ['tests=kv', 'tests=kv&bugs=commit-unverified', 'tests=snapshots', 'tests=raft']) {
+    const page = await browser.newPage({ locale: 'en' });
+    await page.goto(`${site}#lab-tests&${choice}`);
+    const again = page.getByRole('button', { name: 'Another seed' });
+    const open = "[data-state='running'], [data-state='waiting']";
+    /** @type {number[][]} */
+    const runs = [];
+    for (let seed = 0; seed < SEEDS; seed++)
+      runs.push(await timed(again, [`li:not(${open})`, `.tests:not(:has(${open}))`]));
+    const opened = await openings(page);
+    const medians = [0, 1].map((at) =>
+      percentile(
+        runs.map((times) => times[at] ?? 0),
+        0.5,
+      ),
+    );
+    say(`| ${choice} | ${[...medians, percentile(opened, 50), Math.max(...opened)].map(Math.round).join(' | ')} |`);
+    await page.close();
   }
 } finally {
   await browser.close();
-}
-
-async function visit(encoded) {
-  const page = await browser.newPage();
-  const tools = await page.context().newCDPSession(page);
-  await tools.send('Performance.enable');
-  const clocks = async () => Object.fromEntries((await tools.send('Performance.getMetrics')).metrics.map((one) => [one.name, one.value]));
-  const main = await page.evaluateHandle(async (encoded) => {
-    const { instance } = await WebAssembly.instantiateStreaming(fetch(`data:application/wasm;base64,${encoded}`));
-    return instance.exports.main;
-  }, encoded);
-  const timed = async () => {
-    const before = await clocks();
-    if ((await main.evaluate((main) => main(0, 0))) !== 0) throw new Error('A test failed; `kvraft-lab lab 3A` says which.');
-    const after = await clocks();
-    return { thread: after.ThreadTime - before.ThreadTime, real: after.Timestamp - before.Timestamp };
-  };
-  const runs = [await timed(), await timed()];
-  await page.close();
-  return runs;
+  server.kill();
 }

@@ -7,7 +7,7 @@ import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { layOutBindings, packBindings } from './bindings.mjs';
 import { buildEmbed } from './embed.mjs';
 import { buildExample } from './example.mjs';
-import { buildAnswers, buildCore, buildServer, buildTools } from './wasm.mjs';
+import { buildAnswers, buildCore, buildCourse, buildServer, buildTools } from './wasm.mjs';
 
 /** @param {Promise<boolean>[]} steps */
 async function all(...steps) {
@@ -19,6 +19,7 @@ function modules() {
   return all(
     step('core .wasm', buildCore),
     step('tools .wasm', buildTools),
+    step('course .wasm', buildCourse),
     step('answers .wasm', buildAnswers),
     step('server .wasm', buildServer),
   );
@@ -35,7 +36,7 @@ function buildBindings() {
 
 const began = Date.now();
 await setUpOrExit(FOR_PAGE);
-say('Building www/dist. The four .wasm files take most of the time …');
+say('Building www/dist. The .wasm files take most of the time …');
 const built =
   (await modules()) &&
   (await step('page', buildPage)) &&

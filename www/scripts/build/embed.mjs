@@ -16,14 +16,14 @@ import { describe, pack } from './archive.mjs';
 import { CHECKS } from './checks.mjs';
 import { chunkFileNames, renameMarkdown } from './jekyll.mjs';
 import { SITE } from './site-url.mjs';
-import { answersFile, wasmFile } from './wasm.mjs';
+import { answersFile, courseFile, wasmFile } from './wasm.mjs';
 
 export const embedFolder = join(www, 'dist', 'embed');
 /** The folder as an npm package, published beside the page: users need neither Rust nor this repository. */
 export const tarball = join(www, 'dist', 'kvraft-lab.tgz');
 const source = (name) => join(www, 'src', 'embed', name);
 /** The expression in the glue code from which it fetches its module. */
-const GLUE = /new URL\('kvraft_\w+_bg\.wasm', import\.meta\.url\)/;
+const GLUE = /new URL\(\s*['"][\w./]*kvraft_\w+_bg\.wasm['"], import\.meta\.url\)/;
 const define = { KVRAFT_SITE: JSON.stringify(SITE), 'process.env.NODE_ENV': '"production"' };
 /** No figure uses the module of the tools, so it need not be built. Its import is dropped as unused. */
 const TOOLS = /kvraft_tools\.js$/;
@@ -49,6 +49,7 @@ export async function elementFiles() {
   return new Map([
     ...(await modules()),
     ['kvraft-lab.standalone.js', await standaloneScript()],
+    ['kvraft-lab.tests.js', `document.currentScript.dataset.course = ${packed(courseFile)};\n`],
     ['kvraft-lab.anywidget.mjs', await inOneFile('anywidget.ts', { format: 'es' })],
     ...scenarios().map(([name, text]) => [`scenarios/${name}`, text]),
     ...helpers.map((name) => [name, readFileSync(join(www, 'package', name))]),
@@ -59,9 +60,10 @@ export async function elementFiles() {
 async function modules() {
   const { rolldown } = await import('rolldown');
   const [core, answers] = [asset('kvraft', wasmFile), asset('kvraft-answers', answersFile)];
+  const course = asset('kvraft-course', courseFile);
   const bundle = await rolldown({
     input: { 'kvraft-lab': source('index.ts') },
-    plugins: [glue('kvraft_wasm.js', core.address), glue('kvraft_answers.js', answers.address), inside(), ownUnit(), texts(), rawFiles(), slim()],
+    plugins: [glue('kvraft_wasm.js', core.address), glue('kvraft_answers.js', answers.address), ...courseAt(course.address), inside(), ownUnit(), texts(), rawFiles(), slim()],
     ...target,
     onLog(level, log, print) {
       // The narrator imports the reasons late for the page's sake. The figure has them at once, with its inspector.
@@ -75,7 +77,7 @@ async function modules() {
     entryFileNames: '[name].js',
     chunkFileNames,
   });
-  return [core.file, answers.file, ...output.map(({ fileName, code }) => [fileName, code])];
+  return [core.file, answers.file, course.file, ...output.map(({ fileName, code }) => [fileName, code])];
 }
 
 /** A .wasm file beside the chunks, and the expression for its address. */
@@ -96,7 +98,7 @@ async function inOneFile(entry, output) {
   const bundle = await rolldown({
     input: source(entry),
     // The page passes the core to the glue code, which fetches nothing.
-    plugins: [glue('kvraft_wasm.js', 'undefined'), glue('kvraft_answers.js', 'undefined'), inside(), ownUnit(), texts(), rawFiles(), slim()],
+    plugins: [glue('kvraft_wasm.js', 'undefined'), glue('kvraft_answers.js', 'undefined'), ...courseAt('undefined'), inside(), ownUnit(), texts(), rawFiles(), slim()],
     ...target,
   });
   const made = await bundle.generate({
@@ -123,12 +125,29 @@ function rawFiles() {
   };
 }
 
+/** The course's module is fetched by `engine/course.ts`, which passes it to workers, and not by its glue code. */
+function courseAt(address) {
+  return [glue('kvraft_course.js', 'undefined'), glue('course.ts', address), inlineWorker()];
+}
+
+/** Makes the script of the course's worker a string in the script that starts it. */
+function inlineWorker() {
+  return {
+    name: 'kvraft-inline-worker',
+    async load(id) {
+      if (basename(id) !== 'new-worker.ts') return null;
+      const script = JSON.stringify(await inOneFile('../lab-tests/course.worker.ts', { format: 'iife' }));
+      return `let url;\nexport const newWorker = () => new Worker((url ??= URL.createObjectURL(new Blob([${script}], { type: 'text/javascript' }))));\n`;
+    },
+  };
+}
+
 /** Replaces the address of a module in its glue code. */
 function glue(file, address) {
   return {
     name: 'kvraft-glue',
     transform(code, id) {
-      if (!id.endsWith(file)) return null;
+      if (basename(id) !== file) return null;
       if (!GLUE.test(code)) this.error('the glue of the wasm does not say any more where it fetches the core');
       return code.replace(GLUE, address);
     },
@@ -175,10 +194,7 @@ function forColumn(styles, id) {
 /** Provides the core, the scenarios and the lessons as modules. */
 function inside() {
   const modules = {
-    'virtual:kvraft-wasm': () => {
-      const packed = (file) => JSON.stringify(gzipSync(readFileSync(file), { level: 9 }).toString('base64'));
-      return `export const wasm = ${packed(wasmFile)};\nexport const answers = ${packed(answersFile)};\n`;
-    },
+    'virtual:kvraft-wasm': () => `export const wasm = ${packed(wasmFile)};\nexport const answers = ${packed(answersFile)};\n`,
     'virtual:kvraft-scenarios': () => {
       // Browsers parse JSON faster than the same data as JavaScript.
       const files = JSON.stringify(JSON.stringify(Object.fromEntries(scenarios())));
@@ -192,6 +208,11 @@ function inside() {
     resolveId: (wanted) => (wanted in modules ? `\0${wanted}` : null),
     load: (id) => (id.startsWith('\0virtual:kvraft-') ? modules[id.slice(1)]() : null),
   };
+}
+
+/** A file, compressed, as a string in JavaScript. */
+function packed(file) {
+  return JSON.stringify(gzipSync(readFileSync(file), { level: 9 }).toString('base64'));
 }
 
 function lessonsModule(language) {

@@ -9,7 +9,7 @@ import { root, say, SetupError, spoken, www } from '../run.mjs';
 import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { elementFiles } from './embed.mjs';
 import { takenNames, writeOwnFiles } from './own-files.mjs';
-import { buildAnswers, buildCore } from './wasm.mjs';
+import { buildAnswers, buildCore, buildCourse } from './wasm.mjs';
 
 const USAGE = 'Name one folder for the files, such as: npm --prefix www run figures -- ../notes/kvraft';
 const SAMPLE = 'sample.html';
@@ -60,9 +60,13 @@ async function main([name, ...others]) {
   const folder = resolve(process.env.INIT_CWD ?? '.', name);
   checkWritable(folder);
   await setUpOrExit(FOR_PAGE);
-  say('Building the figures’ files. The two .wasm files take most of the time …');
+  say('Building the figures’ files. The .wasm files take most of the time …');
   let element = new Map();
-  const modules = await Promise.all([step('core .wasm', buildCore), step('answers .wasm', buildAnswers)]);
+  const modules = await Promise.all([
+    step('core .wasm', buildCore),
+    step('course .wasm', buildCourse),
+    step('answers .wasm', buildAnswers),
+  ]);
   if (modules.includes(false) || !(await step('element', async () => (element = await elementFiles())))) {
     throw new SetupError('The build failed: see the output above.');
   }

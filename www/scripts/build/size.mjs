@@ -16,6 +16,8 @@ const LIMITS = {
   core: 425_000,
   // The module with the answers about typed logs and histories.
   answers: 250_000,
+  // The module with the lab's tests.
+  course: 400_000,
   // The module with the tools.
   tools: 1_830_000,
   // The element in one file, with its core, the answers, and all scenarios and lessons.
@@ -45,7 +47,7 @@ export function checkSize() {
   const files = readdirSync(join(www, 'dist'), { recursive: true, encoding: 'utf8' })
     .map((name) => ({ name, path: join(www, 'dist', name) }))
     .filter(({ path }) => statSync(path).isFile());
-  const total = { firstVisit: 0, core: 0, element: 0, tools: 0, answers: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
+  const total = { firstVisit: 0, core: 0, element: 0, tools: 0, answers: 0, course: 0, script: 0, embedEntry: 0, embedScript: 0, embedWasm: 0 };
   for (const name of ['sw.js', ...cachedAtOnce(join(www, 'dist'))]) total.firstVisit += gzipSync(readFileSync(join(www, 'dist', name)), { level: 9 }).length;
   total.server = [serverFile, serverScript].reduce((sum, file) => sum + gzipSync(readFileSync(file)).length, 0);
   const entry = embedEntry();
@@ -61,7 +63,7 @@ export function checkSize() {
       if (entry.includes(path)) total.embedEntry += zipped;
       continue;
     }
-    if (name.endsWith('.wasm')) total[/kvraft_(tools|answers)/.exec(name)?.[1] ?? 'core'] += zipped;
+    if (name.endsWith('.wasm')) total[/kvraft_(tools|answers|course)/.exec(name)?.[1] ?? 'core'] += zipped;
     if (name.endsWith('.js')) total.script += zipped;
   }
   // If a wasm were inlined into a script, its own file would be missing.

@@ -20,13 +20,14 @@ const SMALLEST = ['--config', 'profile.small.package.kvraft-sim.opt-level="z"'];
 /**
  * Every visit waits for the page's module, which runs only whole sessions. The tools have all bindings: the page fetches
  * them on demand, and they are the main module of the npm package. `server` is that package's small module. The page and
- * the element fetch `answers` for typed logs and histories.
- * @type {Record<'page' | 'tools' | 'server' | 'answers', Module>}
+ * the element fetch `answers` for typed logs and histories, and `course` for the lab's tests.
+ * @type {Record<'page' | 'tools' | 'server' | 'answers' | 'course', Module>}
  */
 const MODULES = {
   page: { name: 'kvraft_wasm', folder: join(pkg, 'page'), features: ['page'] },
   tools: { name: 'kvraft_tools', folder: join(pkg, 'tools'), features: ['tools'] },
   answers: { name: 'kvraft_answers', folder: join(pkg, 'answers'), features: ['answers'], options: SMALLEST },
+  course: { name: 'kvraft_course', folder: join(pkg, 'course'), features: ['course'] },
   // With the same features of the simulator as the page has, the two share its build.
   server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual', 'kvraft-sim/_bare-schema'] },
 };
@@ -72,6 +73,7 @@ export const LabError: abstract new () => LabError;
 export const wasmFile = fileOf(MODULES.page);
 export const toolsFile = fileOf(MODULES.tools);
 export const answersFile = fileOf(MODULES.answers);
+export const courseFile = fileOf(MODULES.course);
 export const serverFile = fileOf(MODULES.server);
 export const serverScript = join(MODULES.server.folder, `${MODULES.server.name}.js`);
 
@@ -85,9 +87,9 @@ function fileOf({ name, folder }) {
  * @returns {Promise<boolean>} whether wasm/pkg is up to date now
  */
 export async function buildWasm() {
-  const built = await Promise.all([buildCore(), buildTools(), buildAnswers()]);
+  const built = await Promise.all([buildCore(), buildTools(), buildAnswers(), buildCourse()]);
   if (built.includes(false)) return false;
-  for (const file of [wasmFile, answersFile, toolsFile]) say(wasmSize(file));
+  for (const file of [wasmFile, answersFile, courseFile, toolsFile]) say(wasmSize(file));
   return true;
 }
 
@@ -100,9 +102,9 @@ export function buildQuickly(module) {
   return build(MODULES[module], 'serve');
 }
 
-/** Builds the modules that every page and element needs quickly: the core and the answers. */
+/** Builds the modules that every page and element needs quickly: the core, the answers and the lab's tests. */
 export async function buildPageQuickly() {
-  return (await buildQuickly('page')) && buildQuickly('answers');
+  return (await buildQuickly('page')) && (await buildQuickly('answers')) && buildQuickly('course');
 }
 
 /** The same, and the tools. */
@@ -118,6 +120,11 @@ export function buildCore() {
 /** Builds the optimised module for typed logs and histories. */
 export function buildAnswers() {
   return build(MODULES.answers, 'small');
+}
+
+/** Builds the optimised module of the lab's tests. */
+export function buildCourse() {
+  return build(MODULES.course, 'small');
 }
 
 /** Builds the optimised module with all bindings. */

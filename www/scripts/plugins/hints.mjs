@@ -7,7 +7,7 @@ const PAGE = '/index.html';
 
 /** The parameters that choose no run, and the fragments that open something else than the introduction. */
 const LOOKS = ['lang', 'theme'];
-const FRAGMENTS = '^#([rh]=|(build|own-raft)(&|$))';
+const FRAGMENTS = '^#([rh]=|(build|own-raft|lab-tests)(&|$))';
 
 /** What a page says without its scripts, by its protocol and its language. */
 const NO_SCRIPTS = {

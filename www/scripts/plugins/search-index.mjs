@@ -3,6 +3,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
 import { glossaryRows } from '../../src/glossary/rows.ts';
+import { labRows as english } from '../../src/i18n/en/lab-rows.ts';
+import { ROW_TITLES } from '../../src/i18n/lab-row-titles.ts';
+import { labRows as chinese } from '../../src/i18n/zh-cn/lab-rows.ts';
 import { galleryFiles } from './exhibits.mjs';
 
 /** @import { Answer, SearchTexts, Topic } from '../../src/dialogs/library-search.ts' */
@@ -47,7 +50,22 @@ export function searchTexts() {
     ],
     answers: [...answerFiles().flatMap((name) => json(`search/${name}`)), ...glossary()],
     synonyms: json('search/synonyms.json'),
+    tests: tests(),
   };
+}
+
+/** @returns {SearchTexts['tests']} */
+function tests() {
+  const complaints = json('search/complaints.json');
+  return /** @type {(keyof typeof english)[]} */ (Object.keys(english)).map((id) => ({
+    kind: 'test',
+    id,
+    title: { en: ROW_TITLES[id]?.en ?? id, 'zh-CN': ROW_TITLES[id]?.['zh-CN'] ?? id },
+    about: { en: english[id], 'zh-CN': chinese[id] },
+    words: '',
+    steps: [],
+    complaints: complaints[id] ?? [],
+  }));
 }
 
 /** If a query names several answers, they are shown in this order. */

@@ -1,16 +1,16 @@
-/** A bug in the table of contents: its effect, its origin, its switch, and two ways to watch it. */
+/** A bug in the table of contents: its effect, its origin, its switch, two ways to watch it, and the lab's tests with it. */
 import { css, html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { museum as english } from '../i18n/en/museum.ts';
 import { texts } from '../i18n/texts.ts';
 import { isTextKey, type Translate } from '../i18n/translate.ts';
 import { museum as chinese } from '../i18n/zh-cn/museum.ts';
-import { isFamous } from './bug-groups.ts';
+import { isFamous } from '../simulation/bug-groups.ts';
 import { nameOf, type BugItem } from './topics.ts';
 
 const sayIn = texts(english, chinese);
 
-type BugActions = Readonly<Record<'toggle' | 'beside' | 'watch', () => void>>;
+type BugActions = Readonly<Record<'toggle' | 'beside' | 'watch' | 'test', () => void>>;
 
 export function bugRow(bug: BugItem, isOn: boolean, act: BugActions, t: Translate): TemplateResult {
   const { id, exhibit } = bug;
@@ -33,6 +33,7 @@ export function bugRow(bug: BugItem, isOn: boolean, act: BugActions, t: Translat
     <div class="row">
       <button data-testid="beside-${id}" aria-label=${say('beside.label', { name })} @click=${act.beside}>${say('beside')}</button>
       <button class="plain bite" aria-label=${say('bite.label', { name })} @click=${act.watch}>${say('bite')}</button>
+      <button class="plain" data-testid="tests-${id}" aria-label=${say('tests.label', { name })} @click=${act.test}>${say('tests')}</button>
     </div>
   </li>`;
 }

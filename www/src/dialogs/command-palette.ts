@@ -25,7 +25,7 @@ import { palette as english } from '../i18n/en/palette.ts';
 import { settings as englishSettings } from '../i18n/en/settings.ts';
 import { palette as chinese } from '../i18n/zh-cn/palette.ts';
 import { settings as chineseSettings } from '../i18n/zh-cn/settings.ts';
-import { fetchExhibits } from './bug-catalog.ts';
+import { fetchExhibits } from '../simulation/bug-catalog.ts';
 import type { Theme } from '../simulation/url-options.ts';
 import { PRESETS, SETTINGS, type Preset } from '../engine/settings.ts';
 import { recall, remember } from '../storage/keeper.ts';
@@ -50,6 +50,8 @@ export interface PaletteHost {
   readonly story: (id: string, step?: number) => void;
   readonly guide: (kind: 'lesson' | 'challenge', id: string, step?: number) => void;
   readonly bugs: (bugs: readonly string[]) => void;
+  /** Opens the table of the lab's tests at a row. */
+  readonly tests: (row: string) => void;
   readonly preset: (preset: Preset) => void;
   readonly theme: (theme: Theme) => void;
   readonly language: (language: Language) => void;
@@ -375,6 +377,9 @@ export class KvraftPalette extends Translated {
       case 'lesson':
       case 'challenge':
         host.guide(action.kind, action.id, action.step);
+        break;
+      case 'test':
+        host.tests(action.id);
         break;
       case 'bug': {
         const others = host.read().bugs.filter((bug) => bug !== action.id);

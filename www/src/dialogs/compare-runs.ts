@@ -25,7 +25,7 @@ import { shared } from '../ui/shared.styles.ts';
 import { briefOf } from '../panels/log-command.ts';
 import { Translated } from '../ui/translated.ts';
 import { signal } from '../ui/view-events.ts';
-import { storyId } from './bug-catalog.ts';
+import { storyId } from '../simulation/bug-catalog.ts';
 import { besideStyles } from './compare-runs.styles.ts';
 import { marksOf } from './lost-entry.ts';
 import { momentsOf, type PairMoment } from './pair-moments.ts';

@@ -7,16 +7,18 @@ import { offerStyles } from '../lessons/lesson-offers.ts';
 import { firstSentence } from '../simulation/captions.ts';
 import { textIn, type Story } from '../simulation/scenario.ts';
 import { addressOfNamed, copyButton, copyText } from '../ui/copy.ts';
+import { TESTS } from '../ui/room-address.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
 import { longSheetStyles } from '../ui/sheet.styles.ts';
 import { Sheet } from '../ui/sheet.ts';
-import { storyId } from './bug-catalog.ts';
-import { isFamous } from './bug-groups.ts';
+import { storyId } from '../simulation/bug-catalog.ts';
+import { isFamous } from '../simulation/bug-groups.ts';
 import { bugRow, bugStyles } from './bug-row.ts';
 import { contentsStyles } from './contents.styles.ts';
 import { sayIn } from './contents-texts.ts';
 import { courseStyles } from './course-map.styles.ts';
 import { courseMap, deeperLessons, nextLesson, type CourseActions } from './course-map.ts';
+import type { Topic } from './library-search.ts';
 import { ownScenario } from './own-scenario.ts';
 import { runStrip, stripStyles } from './run-strip.ts';
 import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
@@ -100,7 +102,9 @@ export class KvraftLearn extends Sheet {
     const say = sayIn(this);
     const found = fetched && this.#search.find(typed, fetched.items);
     const none = this.#search.state === 'loading' ? 'searching' : 'found.none';
-    const count = found && say(found.items.length === 0 ? none : 'found', { count: found.items.length });
+    const tests = this.#search.tests(typed);
+    const results = (found?.items.length ?? 0) + tests.length;
+    const count = found && say(results === 0 ? none : 'found', { count: results });
     return html`
       ${this.story && !this.guide ? this.#current(this.story) : nothing}
       <div class="head">
@@ -116,6 +120,7 @@ export class KvraftLearn extends Sheet {
             @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)} />
           <span class="muted" role="status" data-testid="learn-found">${fetched ? count : say('loading')}</span>
           <button data-testid="learn-follow" @click=${() => this.#leaveTo('follow')}>${t('step.follow')}</button>
+          <button data-testid="learn-tests" @click=${() => this.#leaveToTests('')}>${say('tests')}</button>
           <button ?hidden=${this.bugs.length === 0} @click=${() => void this.#break([], '')}>${say('bugs.off')}</button>
         </div>
         <div class="said" role="status" data-testid="learn-said">${this.said}</div>
@@ -126,13 +131,18 @@ export class KvraftLearn extends Sheet {
         </div>
       </div>
       ${answerCard(found?.answer, this.language)}
-      ${found ? html`<div class="found">${this.#list(found.items, true)}</div>` : fetched && this.#contents(fetched.items)}
+      ${found ? html`<div class="found">${this.#tests(tests)}${this.#list(found.items, true)}</div>` : fetched && this.#contents(fetched.items)}
     `;
   }
 
   #leaveTo(id: 'follow' | 'build'): void {
     this.close();
     signal(this, 'lab-action', { id });
+  }
+
+  #leaveToTests(choice: string): void {
+    this.close();
+    signal(this, 'lab-tests', TESTS + choice);
   }
 
   #current({ title, caption, source }: Story): TemplateResult {
@@ -213,6 +223,16 @@ export class KvraftLearn extends Sheet {
     return html`<ul>${items.map((item) => (item.kind === 'bug' ? this.#bug(item) : this.#row(item, namesKind)))}</ul>`;
   }
 
+  #tests(tests: readonly Topic[]): TemplateResult | typeof nothing {
+    const { language } = this;
+    const row = ({ id, title, about }: Topic): TemplateResult => html`<li>
+      <button class="plain" data-entry="test/${id}" @click=${() => this.#leaveToTests(`&row=${id}`)}>
+        ${words(inLanguage(title, language), `${sayIn(this)('test')} · ${inLanguage(about, language)}`)}
+      </button>
+    </li>`;
+    return tests.length === 0 ? nothing : html`<ul>${tests.map(row)}</ul>`;
+  }
+
   #row(item: Exclude<Item, BugItem>, namesKind: boolean): TemplateResult {
     const { kind, id } = item;
     const { language, guide: current = { kind: 'scenario', id: this.story?.id } } = this;
@@ -253,6 +273,7 @@ export class KvraftLearn extends Sheet {
       toggle: () => void this.#break(isOn ? this.bugs.filter((id) => id !== bug.id) : [...this.bugs, bug.id], name),
       beside: () => void this.#try(this.act.beside(bug.id), name),
       watch: () => this.#open(bug),
+      test: () => this.#leaveToTests(`&bugs=${bug.id}`),
     };
     return bugRow(bug, isOn, act, this.t);
   }

@@ -9,7 +9,7 @@ import { loadCore, loadTools, type EngineReader, type FindingView } from '../eng
 import { toLabError, type LabError } from '../engine/errors.ts';
 import { parseSeed } from '../player/numbers.ts';
 import { writeLink } from '../simulation/run-link.ts';
-import { bugName, fetchExhibits, type Exhibit } from './bug-catalog.ts';
+import { bugName, fetchExhibits, type Exhibit } from '../simulation/bug-catalog.ts';
 import { Shrinks, type Shrink, type ShownRun } from './explore-shrinks.ts';
 import { withViolationIn } from './explore-story.ts';
 import { Explorer, LATEST, numberOf, pageThread, versionOf, worker } from './explore-workers.ts';

@@ -6,7 +6,7 @@ type InLanguages = Readonly<Record<string, string>>;
 
 /** Something that the page can open. */
 export interface Topic {
-  readonly kind: 'lesson' | 'challenge' | 'scenario' | 'bug';
+  readonly kind: 'lesson' | 'challenge' | 'scenario' | 'bug' | 'test';
   readonly id: string;
   readonly title: InLanguages;
   readonly about: InLanguages;
@@ -32,11 +32,17 @@ export interface Answer {
   readonly see: readonly string[];
 }
 
+/** A row of the lab's tests. Only its name or one of the tester's `complaints` finds it. */
+export interface TestTopic extends Topic {
+  readonly complaints: readonly string[];
+}
+
 /** What scripts/plugins/search-index.mjs collects. */
 export interface SearchTexts {
   readonly topics: readonly Topic[];
   readonly answers: readonly Answer[];
   readonly synonyms: readonly (readonly string[])[];
+  readonly tests: readonly TestTopic[];
 }
 
 /** A topic, or one of its steps, counted from 1. */
@@ -72,13 +78,15 @@ function fieldsOf(result: Result): { readonly text: string; readonly words?: str
 
 export class Library {
   readonly topics: readonly Topic[];
+  readonly #tests: readonly TestTopic[];
   readonly #results: readonly Result[];
   readonly #index: MiniSearch;
   /** Each answer with the queries that name it. */
   readonly #named: readonly (readonly [Answer, readonly string[]])[];
 
-  constructor({ topics = [], answers = [], synonyms = [] }: Partial<SearchTexts> = {}) {
+  constructor({ topics = [], answers = [], synonyms = [], tests = [] }: Partial<SearchTexts> = {}) {
     this.topics = topics;
+    this.#tests = tests;
     const moments = topics.flatMap((topic) => [{ topic }, ...topic.steps.map((_, i) => ({ topic, step: i + 1 }))]);
     this.#results = [...answers, ...moments];
     this.#named = answers.map((each) => [
@@ -116,6 +124,22 @@ export class Library {
     const fits = (own: string): boolean => own === key || (/\w .+ \w/.test(own) && ` ${key} `.includes(` ${own} `));
     const phrased = this.#named.flatMap(([answer, keys]) => (key !== '' && keys.some(fits) ? answer : []));
     return [...new Set([...having((name) => name === test), ...begun, ...phrased])];
+  }
+
+  /** The rows of the test that a query names, or else those with a complaint that it contains. */
+  testsIn(typed: string): readonly Topic[] {
+    const query = typed.slice(0, QUERY_MOST).toLowerCase().replace(/\s+/g, ' ').trim();
+    const name = testNamedIn(typed.slice(0, QUERY_MOST));
+    const named = this.#tests.filter(
+      ({ id, title }) =>
+        id.toLowerCase().replace(/[34][a-d](\.\d)?$/, '') === name ||
+        Object.values(title).some(
+          (each) => query === each.toLowerCase() || query.includes(`test: ${each.toLowerCase()} (`),
+        ),
+    );
+    return 0 < named.length
+      ? named
+      : this.#tests.filter((test) => test.complaints.some((each) => query.includes(each)));
   }
 
   /** The best first, and each topic once. A named answer is followed by what shows it. */

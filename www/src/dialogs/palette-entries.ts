@@ -12,7 +12,7 @@ import { timeText, type EnglishTexts, type Language, type Say, type TextKey, typ
 import type { palette as english } from '../i18n/en/palette.ts';
 import { linkItems, menuItems, messageItems } from '../cluster/menu-items.ts';
 import { describe } from '../narration/message-text.ts';
-import { bugName, type Exhibit } from './bug-catalog.ts';
+import { bugName, type Exhibit } from '../simulation/bug-catalog.ts';
 import { SERVERS_MAX, type Theme } from '../simulation/url-options.ts';
 import { speedText } from '../run/playback.ts';
 import type { Preset } from '../engine/settings.ts';
@@ -30,7 +30,7 @@ export type EntryAction =
   | { readonly kind: 'fill'; readonly line: string }
   | { readonly kind: 'view'; readonly tab: PagePanel }
   | { readonly kind: 'sheet'; readonly sheet: SheetName; readonly field?: string }
-  | { readonly kind: 'story' | 'lesson' | 'challenge'; readonly id: string; readonly step?: number | undefined }
+  | { readonly kind: 'story' | 'lesson' | 'challenge' | 'test'; readonly id: string; readonly step?: number | undefined }
   | { readonly kind: 'bug'; readonly id: string; readonly on: boolean }
   | { readonly kind: 'preset'; readonly preset: Preset }
   | { readonly kind: 'theme'; readonly theme: Theme }
@@ -73,8 +73,8 @@ export interface Circumstances {
 /** Whether an entry is of use while the simulation is out of sight. */
 export function isGeneral({ action, group }: PaletteEntry): boolean {
   if (action.kind === 'sheet') return action.sheet === 'learn';
-  if (action.kind === 'page') return action.what === 'help';
-  return group === 'group.answers' || ['story', 'lesson', 'challenge', 'theme', 'language'].includes(action.kind);
+  if (action.kind === 'page') return action.what === 'help' || action.what === 'lab-tests';
+  return group === 'group.answers' || ['story', 'lesson', 'challenge', 'test', 'theme', 'language'].includes(action.kind);
 }
 
 /** Data that are fetched for the list. */
@@ -333,6 +333,7 @@ function pageEntries({ language }: Circumstances, make: EntryBuilder): readonly 
     page(make.own('new-seed'), 'new-seed'),
     page([...make.page('step.follow'), ...make.own('follow.words')], 'follow'),
     page(make.page('calm.figure'), 'figure'),
+    page([...make.own('group.tests'), ...make.own('tests.words')], 'lab-tests'),
     page(make.page('header.build'), 'build'),
     page([...make.page('header.own'), ...make.own('own.words')], 'own-raft'),
     ...themes.map((theme) =>

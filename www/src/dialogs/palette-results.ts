@@ -1,7 +1,7 @@
 /** The palette's list for a typed text: answers first and commands after, unless the text is a command. Pure. */
 import type { Language } from '../i18n/language.ts';
 import { bestFit } from '../ui/fuzzy-match.ts';
-import { storyId } from './bug-catalog.ts';
+import { storyId } from '../simulation/bug-catalog.ts';
 import { QUERY_MOST, type Library, type Result, type Topic } from './library-search.ts';
 import {
   findEntries,
@@ -27,15 +27,16 @@ const GROUPS = {
   challenge: 'group.challenges',
   scenario: 'group.stories',
   bug: 'group.bugs',
+  test: 'group.tests',
 } as const;
 /** From this score on, a name has the typed words, not only their letters. */
 const CLOSE_FIT = 6;
 
 export function topicEntry({ kind, id, title, about }: Topic, language: Language, step?: number): PaletteEntry {
   const action: EntryAction =
-    kind === 'lesson' || kind === 'challenge'
-      ? { kind, id, step }
-      : { kind: 'story', id: kind === 'bug' ? storyId(id) : id, step };
+    kind === 'scenario' || kind === 'bug'
+      ? { kind: 'story', id: kind === 'bug' ? storyId(id) : id, step }
+      : { kind, id, step };
   const texts = { text: title[language] ?? id, about: about[language] ?? '', also: Object.values(title) };
   return { id: `${action.kind} ${action.id}`, group: GROUPS[kind], ...texts, action };
 }
@@ -78,7 +79,9 @@ export function paletteResults(typed: string, searched: Searched): readonly Pale
   const isLine = /\s|^\d/.test(text) && ['run', 'fill'].includes(named[0]?.action.kind ?? 'run');
   // `append twice` names an answer; `append x twice` and `break no-noop` give orders.
   const [answer] = library.named(text).filter(({ phrases }) => phrases !== undefined);
-  const first = answer ? found.slice(0, 1 + answer.see.length) : isLine ? asTyped : [];
+  const tests = library.testsIn(text).map((topic) => resultEntry({ topic }, searched));
+  const answered = answer ? found.slice(0, 1 + answer.see.length) : isLine && tests.length === 0 ? asTyped : [];
+  const first = [...answered, ...tests];
   // "Isolate the leader" begins like a command, but is the name of an action.
   const isTyped = (name: string): boolean => name.toLowerCase() === text.toLowerCase().replace(/\s+/g, ' ');
   const actions = entries.filter(

@@ -27,6 +27,8 @@ export interface ShareMoreActions {
   readonly isLocal: () => boolean;
   /** The run's file, if that begins with given logs. */
   readonly logs: () => string | undefined;
+  /** The scenario of the lab's test that the run is, if it is one. */
+  readonly test: () => string | undefined;
   /** The current drawing of the cluster, and its caption. */
   readonly drawing: () => Drawing | undefined;
   /** The words and the picture of a scenario's step, if one is shown as a slide. */
@@ -353,7 +355,10 @@ export class KvraftShareMore extends Translated {
       return;
     }
     const name = 'kvraft-figure.html';
-    download(new Blob([fileCode(embedding, script, language, KVRAFT_VERSION)], { type: 'text/html' }), name);
+    // The script lacks the lab's tests, so the file gets the run of a test, and not its name.
+    const test = this.act.test();
+    const attributes = embedding.attributes.map(([key, value]) => [key, (key === 'scenario' && test) || value] as const);
+    download(new Blob([fileCode({ ...embedding, attributes }, script, language, KVRAFT_VERSION)], { type: 'text/html' }), name);
     this.filed = this.#say('saved', { name });
   }
 

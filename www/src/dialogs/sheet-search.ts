@@ -28,6 +28,11 @@ export class SheetSearch {
     this.#host.requestUpdate();
   }
 
+  /** The rows of the lab's tests that a query names. */
+  tests(typed: string): readonly Topic[] {
+    return this.#library.testsIn(typed);
+  }
+
   /** The step of an item that the last search has found, counted from 1, and its sentence. */
   stepOf({ kind, id }: Pick<Topic, 'kind' | 'id'>): { readonly step: number; readonly text: Topic['about'] } | undefined {
     const { topic, step } = this.#moments.find(({ topic }) => topic.kind === kind && topic.id === id) ?? {};

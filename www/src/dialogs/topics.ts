@@ -9,8 +9,8 @@ import {
 } from '../lessons/lesson-list.ts';
 import { isSolved, recalledLesson } from '../lessons/saved-progress.ts';
 import { fetchGallery, fetchStrips, type GalleryEntry, type Strip } from '../simulation/scenario-files.ts';
-import { fetchExhibits, type Exhibit } from './bug-catalog.ts';
-import { GROUPS, type BugId, type Group } from './bug-groups.ts';
+import { fetchExhibits, type Exhibit } from '../simulation/bug-catalog.ts';
+import { GROUPS, type BugId, type Group } from '../simulation/bug-groups.ts';
 
 export const TOPICS = ['elections', 'replication', 'clients', 'disks', 'reads', 'membership'] as const;
 export type TopicId = (typeof TOPICS)[number];

@@ -197,6 +197,13 @@ export interface KvraftApi {
    */
   lesson?: string;
   /**
+   * The table of the lab's tests in place of a run: `kv`, `snapshots` or `raft`. `ready` works, the other methods reject,
+   * and `kvraft-ready` is not fired.
+   */
+  tests?: string;
+  /** The bugs of the museum that these tests run with, separated by commas. */
+  bugs?: string;
+  /**
    * Whether the figure is only a picture of its logs, on white or on no ground. It then has no run: `ready` and
    * `export('svg')` work, the other methods reject, and `kvraft-ready` is not fired.
    */

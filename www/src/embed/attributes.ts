@@ -17,6 +17,7 @@ const ABOUT_HISTORY: readonly KvraftQuestion[] = ['linearizable'];
 export type Source =
   | { readonly kind: 'own' }
   | { readonly kind: 'name'; readonly name: string; readonly fragment?: string }
+  | { readonly kind: 'test'; readonly test: string; readonly settings: PageOptions['settings']; readonly fragment: string | undefined }
   | { readonly kind: 'url'; readonly url: string }
   | { readonly kind: 'link'; readonly link: string }
   | { readonly kind: 'inline'; readonly json: string };
@@ -25,6 +26,8 @@ export interface FigureOptions {
   readonly source: Source;
   /** The name or the URL of a lesson, which takes the place of all else. */
   readonly lesson: string | undefined;
+  /** The table of the lab's tests, which takes the place of the source. It checks these values itself. */
+  readonly tests: { readonly tests: string; readonly bugs: string } | undefined;
   /** A typed history, which takes the place of the source. */
   readonly history: string | undefined;
   /** Whether Markdown may have removed the indentation of the history's rows. */
@@ -65,6 +68,8 @@ export const ATTRIBUTES = [
   'logs',
   'history',
   'lesson',
+  'tests',
+  'bugs',
   'plain',
   'ask',
   'seed',
@@ -89,7 +94,7 @@ export const ATTRIBUTES = [
 export type AttributeName = (typeof ATTRIBUTES)[number];
 
 /** Changing one of these attributes starts another run. */
-export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'lesson', 'plain', 'ask', 'seed', 'revision', 'servers', 'session'];
+export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'lesson', 'tests', 'bugs', 'plain', 'ask', 'seed', 'revision', 'servers', 'session'];
 
 /** An invalid attribute, or a line of a block that has no effect. `expected` is a text of the element's catalog. */
 export interface Problem {
@@ -138,6 +143,8 @@ export function readAttributes(
   const json = inline ?? (block && /^\s*\{.*/s.exec(get('scenario') ?? '')?.[0]);
   const source: Source = json === undefined ? sourceOf(get('scenario') || given) : { kind: 'inline', json };
   const lesson = get('lesson')?.trim() || undefined;
+  const tests = lesson === undefined ? get('tests') : null;
+  const bugs = read('bugs', '', (text) => (tests === null ? undefined : text));
   const servers = read('servers', undefined as number | undefined, parseServers);
   const shared = sharedOptions(source, get('scenario') ?? '');
   const follow = read('follow', shared.follow, parseFollow);
@@ -150,10 +157,11 @@ export function readAttributes(
   const options: FigureOptions = {
     source,
     lesson,
+    tests: tests === null ? undefined : { tests, bugs },
     history,
     mayLackIndentation: !get('history') && isFlush(history ?? ''),
     isTyped: history !== undefined || (source.kind === 'inline' && source.json === given),
-    plain: isPlain && lesson === undefined ? (ground === 'transparent' ? ground : 'white') : undefined,
+    plain: isPlain && lesson === undefined && tests === null ? (ground === 'transparent' ? ground : 'white') : undefined,
     ask: read('ask', [], listOf(history === undefined ? ABOUT_LOGS : ABOUT_HISTORY)),
     seed: read('seed', shared.seed, parseSeed),
     revision: read('revision', shared.revision, parseRevision),
@@ -181,14 +189,15 @@ export function readAttributes(
 /** The run that a figure asks for, once its source has been `read`. Without a scenario, it has two clients. */
 export function wantedBy(options: FigureOptions, read: Pick<Wanted, 'link' | 'file' | 'id'>): Wanted {
   const { source, servers, seed, revision, at, slide, follow, watch: key } = options;
-  const fragment = source.kind === 'name' ? source.fragment : undefined;
-  return { ...read, servers, clients: 2, seed, revision, fragment, key, place: { at, slide, follow } };
+  const fragment = source.kind === 'name' || source.kind === 'test' ? source.fragment : undefined;
+  const ofTest = source.kind === 'test' ? { test: source.test, settings: source.settings } : {};
+  return { ...read, ...ofTest, servers, clients: 2, seed, revision, fragment, key, place: { at, slide, follow } };
 }
 
 /** What the query of a link from Share says. A run in the fragment has its own seed and moment. */
 function sharedOptions({ kind }: Source, scenario: string): Partial<PageOptions> {
   const { seed, revision, at, caption, follow } = readSharedUrl(scenario).options;
-  if (kind === 'name') return { seed, revision, at, caption, follow };
+  if (kind === 'name' || kind === 'test') return { seed, revision, at, caption, follow };
   return kind === 'link' ? { caption, follow } : {};
 }
 
@@ -250,7 +259,8 @@ export function sourceOf(scenario: string): Source {
   if (link !== undefined) return { kind: 'link', link };
   // The link that Share gives for an untouched scenario.
   const { options, fragment } = readSharedUrl(text);
-  const name = options.scenario;
+  const { scenario: name, test, settings } = options;
+  if (test !== undefined) return { kind: 'test', test, settings, fragment };
   if (name !== undefined && fragment !== undefined) return { kind: 'name', name, fragment };
   // Treat anything else as an unknown name.
   return parseName(text) === undefined && /[./:]/.test(text)

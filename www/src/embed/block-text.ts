@@ -17,7 +17,7 @@ type Name = (typeof NAMES)[number];
 /** These need neither a colon nor a value. */
 const SWITCHES: readonly Name[] = ['plain', 'autoplay'];
 /** Each of these says what the figure shows. The first one that a block has counts. */
-const SUBJECTS = ['lesson', 'history', 'scenario', 'logs'] as const;
+const SUBJECTS = ['lesson', 'tests', 'history', 'scenario', 'logs'] as const;
 /** The start of a bar such as `|-Wx1-|`. The line below the head of a Markdown table has no letter. */
 const BAR = /[|[│├｜][-─━—–－]+ *\p{L}|^\s*[A-RT-Z]\d*[:：]\s*[WR]\(/imu;
 

@@ -3,19 +3,34 @@ import { scenarios } from 'virtual:kvraft-scenarios';
 import { answers, wasm } from 'virtual:kvraft-wasm';
 
 import { compileAnswersWith } from '../engine/answers.ts';
+import { compileCourseWith } from '../engine/course.ts';
 import { bundledLessons } from './bundled-lessons.ts';
 import { define } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
 
+const COURSE = 'kvraft-lab.tests.js';
+
 /** `script` is the address of the file, if known. */
 export function defineInside(script: string | undefined): void {
   compileAnswersWith(() => compiled(answers));
+  compileCourseWith(async () => compiled(await courseBeside(script)));
   define({
     figure: () => import('./figure.ts'),
     scenarios: (name) => Promise.resolve(scenarios[name]),
     lessons: bundledLessons,
     page: hostedPage(script),
     core: () => compiled(wasm),
+  });
+}
+
+/** The module of the lab's tests is a script of its own, because few notes need it. From disk, only a script can be loaded. */
+function courseBeside(script: string | undefined): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const missing = (): void => reject(new Error(`${COURSE} must be beside kvraft-lab.standalone.js`));
+    if (!script) return missing();
+    const tag = Object.assign(document.createElement('script'), { src: new URL(COURSE, script).href, onerror: missing });
+    tag.onload = (): void => resolve(tag.dataset['course'] ?? '');
+    document.head.append(tag);
   });
 }
 

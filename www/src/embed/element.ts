@@ -23,6 +23,7 @@ import { child } from './child.ts';
 import { addFailureBox } from './failure-box.ts';
 import type { LessonFigure } from './lesson-figure.ts';
 import type { PlainFigure } from './plain-figure.ts';
+import type { TestsFigure } from './tests-figure.ts';
 import { heightOf, LESSON_HEIGHT, plainHeightOf } from './reserved-height.ts';
 import { languageOf, schemeOf } from './host-language-and-theme.ts';
 import { codeOf, say, tell, type Failure } from './failure-texts.ts';
@@ -43,6 +44,7 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 let figureModule: Awaited<ReturnType<Supplies['figure']>> | undefined;
 let plainModule: typeof import('./plain-figure.ts') | undefined;
 let lessonModule: typeof import('./lesson-figure.ts') | undefined;
+let testsModule: typeof import('./tests-figure.ts') | undefined;
 
 interface Deferred {
   readonly promise: Promise<void>;
@@ -68,10 +70,11 @@ export class KvraftLab extends Base implements KvraftApi {
   /** Shown if the element contains the rest of the page by mistake. */
   readonly #rest: HTMLElement;
   readonly #watch: Watch;
-  /** At most one of these three exists. */
+  /** At most one of these four exists. */
   #figure: Figure | undefined;
   #plain: PlainFigure | undefined;
   #lesson: LessonFigure | undefined;
+  #tests: TestsFigure | undefined;
   #loading: Promise<void> | undefined;
   #ready = deferred();
   #options: FigureOptions | undefined;
@@ -164,6 +167,18 @@ export class KvraftLab extends Base implements KvraftApi {
   }
   set lesson(value: string) {
     this.#write('lesson', value);
+  }
+  get tests(): string {
+    return this.#text('tests');
+  }
+  set tests(value: string) {
+    this.#write('tests', value);
+  }
+  get bugs(): string {
+    return this.#text('bugs');
+  }
+  set bugs(value: string) {
+    this.#write('bugs', value);
   }
   get plain(): boolean | 'transparent' {
     const { plain } = this.#read().options;
@@ -369,6 +384,7 @@ export class KvraftLab extends Base implements KvraftApi {
     await this.#loaded();
     if (this.#plain !== undefined) throw new Error('a plain figure has no run');
     if (this.#lesson !== undefined) throw new Error('only its reader controls a lesson');
+    if (this.#tests !== undefined) throw new Error('only its reader controls the table of tests');
     if (this.#figure === undefined) throw new Error('the figure was taken out of the page');
     return use(this.#figure);
   }
@@ -435,7 +451,7 @@ export class KvraftLab extends Base implements KvraftApi {
   }
 
   #showWithoutRun(): void {
-    const content = this.#plain ?? this.#lesson;
+    const content = this.#plain ?? this.#lesson ?? this.#tests;
     if (content === undefined) return;
     const { options, problems } = this.#read();
     content.show(options, this.#language, schemeOf(this, options.theme), problems);
@@ -443,19 +459,19 @@ export class KvraftLab extends Base implements KvraftApi {
 
   /** Reserves the figure's height, and shows a message as long as nothing runs. */
   #arrange(): void {
-    const { view, controls, height, plain, history, lesson, ask } = this.#currentOptions();
+    const { view, controls, height, plain, history, lesson, tests, ask } = this.#currentOptions();
     const { style } = this.#root;
     if (height === undefined) style.removeProperty('--height');
     else style.setProperty('--height', height);
     const plainHeight = plain && plainHeightOf(history === undefined ? 'log' : 'history', history ?? this.logs, ask.length);
     for (const width of ['narrow', 'wide'] as const) {
-      style.setProperty(`--${width}`, `${lesson ? LESSON_HEIGHT[width] : (plainHeight ?? heightOf(view, controls, width))}px`);
+      style.setProperty(`--${width}`, `${lesson || tests ? LESSON_HEIGHT[width] : (plainHeight ?? heightOf(view, controls, width))}px`);
     }
     this.#root.toggleAttribute('data-plain', plain !== undefined);
     const { dataset } = this.#root;
     dataset['state'] = this.#failure !== undefined ? 'failed' : (dataset['state'] ?? 'waiting');
     this.#root.lang = this.#language;
-    this.#root.setAttribute('aria-label', say(this.#language, lesson ? 'figure.lesson' : plain ? 'figure.plain' : 'figure'));
+    this.#root.setAttribute('aria-label', say(this.#language, lesson ? 'figure.lesson' : tests ? 'figure.tests' : plain ? 'figure.plain' : 'figure'));
     if (dataset['state'] !== 'ready') this.#announce();
   }
 
@@ -498,11 +514,13 @@ export class KvraftLab extends Base implements KvraftApi {
       const kind = this.#kind;
       if (kind === 'plain') plainModule ??= await import('./plain-figure.ts');
       else if (kind === 'lesson') lessonModule ??= await import('./lesson-figure.ts');
+      else if (kind === 'tests') testsModule ??= await import('./tests-figure.ts');
       else figureModule ??= await KvraftLab.supplies.figure();
       // If the kind has changed meanwhile, another load is under way.
       if (!this.isConnected || kind !== this.#kind) return;
       if (kind === 'plain') this.#plain ??= plainModule && new plainModule.PlainFigure(this.#place());
       else if (kind === 'lesson') this.#lesson ??= lessonModule && new lessonModule.LessonFigure(this.#place());
+      else if (kind === 'tests') this.#tests ??= testsModule && new testsModule.TestsFigure(this.#place());
       else this.#figure ??= figureModule && new figureModule.Figure(this.#place());
     } catch (error) {
       this.#fail({ code: 'parts', message: messageOf(error), name: '' });
@@ -511,14 +529,15 @@ export class KvraftLab extends Base implements KvraftApi {
     await this.#begin();
   }
 
-  get #kind(): 'run' | 'plain' | 'lesson' {
-    const { lesson, plain } = this.#currentOptions();
+  get #kind(): 'run' | 'plain' | 'lesson' | 'tests' {
+    const { lesson, tests, plain } = this.#currentOptions();
     if (lesson !== undefined) return 'lesson';
+    if (tests !== undefined) return 'tests';
     return plain === undefined ? 'run' : 'plain';
   }
 
-  get #content(): Figure | PlainFigure | LessonFigure | undefined {
-    return this.#figure ?? this.#plain ?? this.#lesson;
+  get #content(): Figure | PlainFigure | LessonFigure | TestsFigure | undefined {
+    return this.#figure ?? this.#plain ?? this.#lesson ?? this.#tests;
   }
 
   #place(): FigurePlace {
@@ -609,8 +628,8 @@ export class KvraftLab extends Base implements KvraftApi {
     this.#ready = deferred();
     this.#root.dataset['state'] = 'waiting';
     this.#arrange();
-    const isLoaded = { run: this.#figure, plain: this.#plain, lesson: this.#lesson }[this.#kind] !== undefined;
-    if (isLoaded) (this.#plain ?? this.#lesson)?.clear();
+    const isLoaded = { run: this.#figure, plain: this.#plain, lesson: this.#lesson, tests: this.#tests }[this.#kind] !== undefined;
+    if (isLoaded) (this.#plain ?? this.#lesson ?? this.#tests)?.clear();
     else this.#freeContent();
     this.#loading = isLoaded ? this.#begin() : undefined;
     void this.#load();
@@ -684,6 +703,7 @@ export class KvraftLab extends Base implements KvraftApi {
   #freeContent(): void {
     this.#content?.free();
     this.#lesson = undefined;
+    this.#tests = undefined;
     this.#figure = undefined;
     this.#plain = undefined;
   }

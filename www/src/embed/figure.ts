@@ -2,7 +2,8 @@
 import type { KvraftSpacetime } from '../diagrams/spacetime.ts';
 import { factsOf } from '../screen/panels.ts';
 import { fill } from '../ui/fill.ts';
-import { loadedAnswers, prepareFor } from '../engine/answers.ts';
+import { loadedAnswers } from '../engine/answers.ts';
+import { prepareFor } from '../engine/playable.ts';
 import { loadCore, type EngineReader } from '../engine/engine.ts';
 import { toLabError, mistake } from '../engine/errors.ts';
 import { leaderOf } from '../engine/frame.ts';

@@ -14,6 +14,7 @@ import { embedStyles } from './figure.styles.ts';
 import type { FigurePlace } from './figure.ts';
 import { lessonFailure, lessonFrom, lessonsLike, lessonSourceOf } from './lesson-source.ts';
 import { LessonView, lessonViewStyles } from './lesson-view.ts';
+import { nestedStyles } from './nested-figure.ts';
 
 type Scheme = 'light' | 'dark';
 
@@ -26,7 +27,7 @@ export class LessonFigure {
   constructor(place: FigurePlace) {
     this.#place = place;
     place.mount.append(Object.assign(this.#view, { className: 'mount', page: place.page }));
-    adoptStyles(place.host, [embedStyles, lessonViewStyles]);
+    adoptStyles(place.host, [embedStyles, lessonViewStyles, nestedStyles]);
   }
 
   /** Begins the lesson; resolves to the failure, or to undefined. */

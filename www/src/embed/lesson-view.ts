@@ -23,16 +23,6 @@ export const lessonViewStyles = css`
     overflow: hidden auto;
     container: lesson / size;
   }
-  .face > kvraft-lab {
-    flex: 1;
-    min-height: 0;
-    margin: 0;
-    --kvraft-height: 100%;
-    --kvraft-radius: 0;
-  }
-  .face > kvraft-lab::part(figure) {
-    border-width: 1px 0 0;
-  }
   @media print {
     .lesson {
       container-type: inline-size;

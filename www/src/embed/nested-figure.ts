@@ -1,5 +1,5 @@
-/** A run inside another figure: the proof of an answer, or the experiment of a lesson. */
-import { html, nothing, type TemplateResult } from 'lit';
+/** A run inside another figure: the proof of an answer, the experiment of a lesson, or a test. */
+import { css, html, nothing, type TemplateResult } from 'lit';
 
 import type { Language } from '../i18n/language.ts';
 import type { KvraftControls } from './api.ts';
@@ -15,6 +15,20 @@ export interface Nested {
   readonly view?: string;
   readonly height?: string;
 }
+
+/** A run that fills the rest of the frame. */
+export const nestedStyles = css`
+  .face > kvraft-lab {
+    flex: 1;
+    min-height: 0;
+    margin: 0;
+    --kvraft-height: 100%;
+    --kvraft-radius: 0;
+  }
+  .face > kvraft-lab::part(figure) {
+    border-width: 1px 0 0;
+  }
+`;
 
 /** Its events are not those of the element around it. */
 const stop = (event: Event): void => event.stopPropagation();

@@ -29,6 +29,7 @@ export async function readScenario({ scenarios, bundled }: ScenarioParts, name: 
 export async function readSource(source: Source): Promise<{ link?: string; file?: string | Uint8Array; id?: string }> {
   switch (source.kind) {
     case 'own':
+    case 'test':
       return {};
     case 'inline':
       return { file: source.json };

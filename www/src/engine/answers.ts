@@ -55,14 +55,3 @@ export const loadAnswers = /* @__PURE__ */ once(async (): Promise<Answers> => {
 });
 
 export const loadedAnswers = (): Answers | undefined => loaded;
-
-/** Typed logs, and logs with a leader, may lack terms and votes. */
-export const mayLackTerms = (file: string): boolean => /"logs"\s*:\s*"|"leader"\s*:\s*true/.test(file);
-
-/** Fetches the module if a scenario file may need it. If that fails, the core says so when the file is played. */
-export function prepareFor(file: string): Promise<unknown> | undefined {
-  return loaded === undefined && mayLackTerms(file) ? loadAnswers().catch(() => undefined) : undefined;
-}
-
-/** A scenario file for the core, after `prepareFor`. */
-export const playable = (file: string): string => (loaded && mayLackTerms(file) ? loaded.complete(file) : file);

@@ -36,7 +36,7 @@ import { branchRecord, goTo, planIn, switchTo, toTick, type BranchRecord, type O
 import { decisionOf, stationOf, type Decision, type Station } from './decisions.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
-import { playable } from './answers.ts';
+import { playable } from './playable.ts';
 import { guard, once, toLabError, type LabError } from './errors.ts';
 import { atOnce, PORTION_EVENTS, type Portions } from './portions.ts';
 import { toolsGate } from './tools-gate.ts';

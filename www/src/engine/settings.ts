@@ -47,6 +47,9 @@ export const FIRST_REVISION = 1;
 /** The default of a block, and of typed logs that need it. It never changes, so that published notes keep their runs. */
 export const NOTES_REVISION = 2;
 
+/** The ms after which a Clerk asks another server, unless the run has its own setting. */
+export const USUAL_RETRY = 150;
+
 const HOUR = 3_600_000;
 const DAY = 86_400_000;
 const MANY = 4_294_967_295;
@@ -121,12 +124,20 @@ export const SETTINGS: readonly Setting[] = [
     usual: null,
   },
   {
+    key: 'service.handler_timeout',
+    group: 'service',
+    kind: 'count-or-none',
+    unit: 'ms',
+    limits: [1, DAY],
+    usual: null,
+  },
+  {
     key: 'clerk.retry_after',
     group: 'clients',
     kind: 'count',
     unit: 'ms',
     limits: [1, DAY],
-    usual: 150,
+    usual: USUAL_RETRY,
   },
   {
     key: 'clerk.pause',

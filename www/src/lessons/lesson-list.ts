@@ -22,8 +22,8 @@ export interface LessonEntry {
 
 /** Something that belongs to a lesson. */
 export interface Offer {
-  readonly use: 'watch' | 'break' | 'try' | 'deeper' | 'build' | 'debug' | 'slides';
-  readonly kind: 'lesson' | 'scenario' | 'challenge' | 'stage' | 'hunt';
+  readonly use: 'watch' | 'break' | 'try' | 'deeper' | 'build' | 'debug' | 'slides' | 'test';
+  readonly kind: 'lesson' | 'scenario' | 'challenge' | 'stage' | 'hunt' | 'tests';
   readonly id: string;
   readonly text: Readonly<Record<string, string>>;
 }

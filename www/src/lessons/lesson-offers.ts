@@ -2,15 +2,16 @@
 import { css, html, type TemplateResult } from 'lit';
 
 import type { Language } from '../i18n/language.ts';
-import { ADDRESS, BUILD } from '../ui/room-address.ts';
+import { ADDRESS, BUILD, TESTS } from '../ui/room-address.ts';
 import { addressOfNamed } from '../ui/copy.ts';
+import { signal } from '../ui/view-events.ts';
 import { sayIn } from './learn-texts.ts';
 import { inLanguage, type LessonEntry, type Offer } from './lesson-list.ts';
 
 export interface OfferActions {
   /** Opens something in this page, which keeps the reader's run. */
   readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string) => void;
-  /** Called before the browser follows a link to Build or to the hunt. */
+  /** Called before the browser follows a link to Build, to the hunt or to the lab's tests. */
   readonly leave?: () => void;
 }
 
@@ -58,12 +59,15 @@ export function linkTo({ kind, id }: Pick<Offer, 'kind' | 'id'>, text: string, a
   if (kind === 'stage' || kind === 'hunt') {
     return html`<a href=${kind === 'hunt' ? ADDRESS : `${BUILD}&stage=${id}`} data-offer="${kind}/${id}" @click=${act.leave}>${text}</a>`;
   }
+  const address = kind === 'tests' ? [TESTS, id].filter(Boolean).join('&') : addressOfNamed(kind, id);
   const open = (event: MouseEvent): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    act.open(kind, id);
+    if (kind !== 'tests') return act.open(kind, id);
+    signal(event.currentTarget as Element, 'lab-tests', address);
+    act.leave?.();
   };
-  return html`<a href=${addressOfNamed(kind, id)} data-offer="${kind}/${id}" @click=${open}>${text}</a>`;
+  return html`<a href=${address} data-offer="${kind}/${id}" @click=${open}>${text}</a>`;
 }
 
 export function offerList(lesson: LessonEntry, language: Language, act: OfferActions): TemplateResult {

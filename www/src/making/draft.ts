@@ -1,4 +1,5 @@
 /** The figure that is being edited. It is an ordinary scenario file, which the page plays again after each change. No DOM. */
+import { scenarioOf } from '../engine/playable.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { FileOrigin } from '../simulation/origin.ts';
 import { stageOf, type Show, type StepPanel } from '../slides/step-picture.ts';
@@ -119,7 +120,7 @@ export class Draft {
     const [{ origin, touched, engine }, slide, { now }] = [run, run.captions.index, run.view];
     if (engine === undefined) return;
     const isScripted = origin.kind === 'file' && run.story !== undefined;
-    let json = isScripted ? origin.json : engine.export();
+    let json = isScripted ? scenarioOf(origin.json) : engine.export();
     // An export would lack the scenario's later steps.
     if (isScripted && touched)
       json = JSON.stringify(withInsertions(JSON.parse(engine.script() ?? json) as ScenarioFile, actionsIn(this.run)));

@@ -7,7 +7,7 @@ import { partyName } from './message-text.ts';
 export function tuningText({ client, tuning }: EventView, t: Translate): string | undefined {
   if (tuning === undefined) return undefined;
   const { verb, word, value = word ?? '', max = value, option, server = 0, from, to } = tuning;
-  const key = [`tuning.${verb}.${value}`, `tuning.${verb}`].find(isTextKey);
+  const key = [`tuning.${verb}.${option ?? value}`, `tuning.${verb}`].find(isTextKey);
   if (key === undefined) return undefined;
   const who = client === undefined ? t('tuning.everyone') : `C${client}`;
   const text = t(key, {

@@ -1,5 +1,4 @@
-/** The room's texts in the reader's language, and the core's findings as text and markup. */
-import { html, type TemplateResult } from 'lit';
+/** The room's texts in the reader's language, and the core's findings as text. */
 import type { LabError } from '../engine/errors.ts';
 import type { PhraseView } from '../engine/evidence.ts';
 import { tellDebugger } from '../i18n/debugger-words.ts';
@@ -45,11 +44,6 @@ export function speechIn(language: Language): Speech {
     error: (error) => (language === 'en' ? undefined : (tellError(error) ?? tellDebugger(error))) ?? errorText(error, language),
     judge: (property) => promiseName(property, t),
   };
-}
-
-/** A text whose parts between backticks are code. */
-export function withCode(text: string): readonly (string | TemplateResult)[] {
-  return text.split('`').map((part, i) => (i % 2 === 0 ? part : html`<code>${part}</code>`));
 }
 
 export const plain = (text: string): string => text.replaceAll('`', '');

@@ -13,15 +13,16 @@ import type { Guide } from '../lessons/open-lesson.ts';
 import { loadFirstTexts, timeText, translator, type TextKey, type Translate } from '../i18n/translate.ts';
 import { preferredLanguage, type Language } from '../i18n/language.ts';
 import { onPageKey, redirectStrayKey } from '../screen/keyboard.ts';
-import type { LessonStep } from '../simulation/origin.ts';
+import { testOf, type LessonStep } from '../simulation/origin.ts';
 import { SimulatedRun } from '../simulation/simulated-run.ts';
 import { spaceAfterClick } from '../ui/space-key.ts';
-import { bugName, fetchExhibits, storyId, type Exhibit } from '../dialogs/bug-catalog.ts';
+import { bugName, fetchExhibits, storyId, type Exhibit } from '../simulation/bug-catalog.ts';
 import { readOptions, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import { paintInWorker } from '../cluster/painter-thread.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { HistoryHost } from './history-host.ts';
-import { isHistory } from '../ui/room-address.ts';
+import type { TestsHost } from './tests-host.ts';
+import { coverIn, TESTS, type Cover } from '../ui/room-address.ts';
 import { appStyles } from './app.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { printStyles } from './print.styles.ts';
@@ -88,7 +89,7 @@ export class KvraftApp extends LitElement implements PageState {
     wide: { state: true },
     problems: { state: true },
     trouble: { state: true },
-    showsHistory: { reflect: true, type: Boolean },
+    cover: { reflect: true },
     selection: { state: true },
     allEvents: { state: true },
     searching: { state: true },
@@ -109,7 +110,7 @@ export class KvraftApp extends LitElement implements PageState {
   declare problems: readonly OptionProblem[];
   declare trouble: Trouble | undefined;
   declare note: TextKey | undefined;
-  declare showsHistory: boolean;
+  declare cover: Cover | undefined;
   declare selection: Selection | undefined;
   declare allEvents: boolean;
   declare searching: boolean;
@@ -150,6 +151,7 @@ export class KvraftApp extends LitElement implements PageState {
   #editor: FigureHost | undefined;
   #offer: ReplayOffer | undefined;
   #history: HistoryHost | undefined;
+  #tests: TestsHost | undefined;
   /** Removes all event listeners outside the element. */
   #connected = new AbortController();
   /** The bugs whose names were last requested. */
@@ -174,7 +176,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.wide = false;
     this.problems = problems;
     this.trouble = undefined;
-    this.showsHistory = false;
+    this.cover = undefined;
     this.selection = undefined;
     this.allEvents = false;
     this.searching = false;
@@ -196,6 +198,7 @@ export class KvraftApp extends LitElement implements PageState {
     addSimulatorPanels(this.#screen, this);
     this.#screen.eachFrame.push(({ events, action }) => (events || action) && this.guide?.kind === 'challenge' && this.guide.look());
     onSignal(this, 'lab-widen', () => (this.wide = !this.wide));
+    onSignal(this, 'lab-tests', (hash) => void this.openTests(hash));
     onSignal(this, 'lab-found', (found) => (this.found = found));
     this.ready = startPage(opening, { page: this, run: this.#run, opener: this.#opener, lessons: this.#lessons, layout: this.#layout });
     if (historyEntry().isDraft) void this.makeFigure();
@@ -268,22 +271,37 @@ export class KvraftApp extends LitElement implements PageState {
 
   async #fetchHistory(): Promise<HistoryHost> {
     const { HistoryHost } = await import('./history-host.ts');
-    return (this.#history ??= new HistoryHost(this, this.#run, () => {
-      this.#ownRaft.hide();
-      this.#beside.close();
-    }));
+    return (this.#history ??= new HistoryHost(this, this.#run, this.#uncover));
+  }
+
+  readonly #uncover = (): void => {
+    this.#ownRaft.hide();
+    this.#beside.close();
+  };
+
+  async openTests(hash = TESTS): Promise<void> {
+    (await this.#fetchTests())?.open(hash);
+  }
+
+  /** The page has a note for a part that cannot be fetched. */
+  async #fetchTests(): Promise<TestsHost | undefined> {
+    const part = await import('./tests-host.ts').catch(() => undefined);
+    const needs = { page: this, run: this.#run, opener: this.#opener, lessons: this.#lessons, uncover: this.#uncover };
+    return part && (this.#tests ??= new part.TestsHost(needs));
   }
 
   /** Once it is fetched, the host follows the address itself. The page has a note for a part that cannot be fetched. */
   readonly #followHistory = (): void => {
-    if (!isHistory()) return;
+    const cover = coverIn(location.hash);
+    if (cover === undefined) return;
     // Otherwise the address bar would replace the fragment meanwhile.
-    this.showsHistory = true;
-    this.#fetchHistory().catch(() => (this.showsHistory = false));
+    this.cover = cover;
+    const fetched = cover === 'tests' ? this.#fetchTests() : this.#fetchHistory().catch(() => undefined);
+    void fetched.then((host) => host ?? (this.cover = undefined));
   };
 
   get isCovered(): boolean {
-    return this.own || this.showsHistory;
+    return this.own || this.cover !== undefined;
   }
 
   openBuild(): Promise<void> {
@@ -294,6 +312,7 @@ export class KvraftApp extends LitElement implements PageState {
     await this.ready;
     if (this.own) this.#ownRaft.back();
     this.#history?.leave();
+    this.#tests?.leave();
     const leaves = this.#run.title !== '' || this.#run.guide !== undefined;
     if (leaves) await this.#opener.leaveScenario();
     if (this.#run.clients === 0) this.#run.open.restart({ servers: this.#run.start.servers, clients: 2 });
@@ -351,17 +370,20 @@ export class KvraftApp extends LitElement implements PageState {
     const { t } = run;
     const isLesson = !this.#layout.isShown;
     const title = this.#layout.titleOfSteps;
+    const cover = this.cover && { history: this.#history, tests: this.#tests }[this.cover];
+    const bugs = run.faults.map((bug) => bugName(bug, this.exhibits, this.language));
+    const ofTest = title === undefined ? this.#tests?.strip(bugs) : undefined;
     return html`
-      ${this.showsHistory ? this.#history?.bar(this.#actions.header) : title === undefined ? this.#header(t) : stepsBar(title, this.#leaveSteps, this.#actions.header, t)}
+      ${this.cover ? cover?.bar(this.#actions.header) : title === undefined ? this.#header(t) : stepsBar(title, this.#leaveSteps, this.#actions.header, t)}
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.isCovered ? nothing : [title === undefined ? wayBack(run, this.#openLesson) : nothing, this.#offer?.render(title !== undefined), this.#keeper.render()]}
         ${noteBar(this.note, () => (this.note = undefined), t)}
-        ${isLesson || this.isCovered ? nothing : brokenBar(run.faults.map((bug) => bugName(bug, this.exhibits, this.language)), this.#actions.mendBugs, this.#trigger(), t)}
+        ${isLesson || this.isCovered ? nothing : (ofTest ?? brokenBar(bugs, this.#actions.mendBugs, this.#trigger(), t))}
       </div>
       ${announcer}
       <main>${this.#parts < 2 ? nothing : isLesson ? this.#lessons.render(t) : this.#layout.isSlide ? this.#layout.slide?.render() : this.#layout.follower.isFollowing ? followedCall(this.#layout) : wholePage(this, this.#layout, this.#contents(t))}</main>
-      ${this.showsHistory ? this.#history?.render() : nothing}
+      ${cover?.render()}
       ${this.#parts < PARTS ? nothing : this.#above(t)}
     `;
   }
@@ -497,6 +519,7 @@ export class KvraftApp extends LitElement implements PageState {
     this.#provider.setValue((this.#run.t = translator(this.language)));
     void this.#lessons.follow();
     if (this.#run.draft && !this.#editor) void this.makeFigure();
+    if (!this.#tests && testOf(this.#run.origin)) void this.#fetchTests();
     if (0 < this.#opener.history.asides.length && !this.#offer) void this.#fetchOffer();
     this.guided = this.guide?.kind;
     const bugs = this.#run.bugs.join(' ');
@@ -548,7 +571,7 @@ export class KvraftApp extends LitElement implements PageState {
     const { caption, isSlide } = this.#layout;
     const isWholePage = 0 < captions.list.length && !captions.isPresented;
     const inRun = { caption, isSlide, isWholePage, step: this.#lessons.step };
-    return { ...inRun, beside: this.#beside.shown, isInRoom: this.isCovered, lang: this.language, theme: this.theme };
+    return { ...inRun, beside: this.#beside.shown, isInRoom: this.isCovered, hasNoRun: this.cover === 'tests', lang: this.language, theme: this.theme };
   }
 
   /** What Space does; undefined where it is not the page's key. */
@@ -562,7 +585,7 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #alwaysActions: ActionRuns = { palette: () => this.#actions.run('palette'), help: () => this.#actions.run('help') };
 
   shownActions(): ActionRuns {
-    if (this.showsHistory) return this.#alwaysActions;
+    if (this.cover) return this.#alwaysActions;
     if (!this.own && this.guided !== 'lesson') return this.#screen.actions;
     const shown = this.renderRoot.querySelector<KvraftOwnRaft | KvraftLesson>(this.own ? 'kvraft-own-raft' : 'kvraft-lesson');
     return { ...this.#alwaysActions, ...shown?.actions };

@@ -1,6 +1,6 @@
 /** Shows a bug beside the correct run, and fetches that dialog on first use. It has an entry in the browser's history. */
 import type { ReactiveController } from 'lit';
-import { bugName, fetchExhibits } from '../dialogs/bug-catalog.ts';
+import { bugName, fetchExhibits } from '../simulation/bug-catalog.ts';
 import type { KvraftBeside } from '../dialogs/compare-runs.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import { loadLanguage } from '../i18n/translate.ts';

@@ -7,8 +7,10 @@ import type { SettingsActions } from '../dialogs/settings.ts';
 import type { ShareActions } from '../dialogs/share.ts';
 import type { StatisticsActions } from '../dialogs/statistics.ts';
 import { isLocal, publicPage } from '../embed/hosted-page.ts';
+import { scenarioOf } from '../engine/playable.ts';
 import { timeText, type Translate } from '../i18n/translate.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
+import { testOf } from '../simulation/origin.ts';
 import { pageAddress } from '../simulation/url-options.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { BesideHost } from './beside-host.ts';
@@ -60,6 +62,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
         now: () => run.view.now,
         isLocal: () => isLocal(pageAddress()),
         logs: () => (run.story?.logs && run.origin.kind === 'file' ? run.origin.json : undefined),
+        test: () => (run.origin.kind === 'file' && testOf(run.origin) && !run.touched ? scenarioOf(run.origin.json) : undefined),
         drawing: () => screen.find('kvraft-ring')?.drawing,
         step: () => page.renderRoot.querySelector<HTMLElement>('[data-testid=slide]'),
         told: () => `${timeText(run.view.now)} · ${narrator.latest()}`,

@@ -88,17 +88,6 @@ export const historyScreenStyles = css`
 
 /** What the page needs around that screen. */
 export const historyPlaceStyles = css`
-  :host([showshistory]) > main {
-    display: none;
-  }
-  .bar > .history-back svg {
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 1.75;
-  }
-  .history-back ~ h1 {
-    flex: 1;
-  }
   kvraft-history-screen > button.plain {
     min-height: var(--target-row);
     padding-inline: var(--gap-1);

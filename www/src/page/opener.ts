@@ -1,5 +1,5 @@
 /** Opens what the reader provides or chooses: files, links, scenarios, client histories. */
-import { prepareFor } from '../engine/answers.ts';
+import { prepareFor } from '../engine/playable.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import type { StartOptions } from '../engine/settings.ts';
 import { reducedMotion } from '../screen/controls.ts';

@@ -25,7 +25,7 @@ export type Source =
   /** `plain` has the seed and the size of the options, and `settings` also their settings. */
   | { readonly kind: 'introduction' | 'plain' | 'settings' }
   | { readonly kind: 'link'; readonly link: string }
-  | { readonly kind: 'scenario' | 'lesson' | 'challenge'; readonly id: string };
+  | { readonly kind: 'scenario' | 'lesson' | 'challenge' | 'test'; readonly id: string };
 
 /** What becomes of the kept run. */
 export type Return =
@@ -68,12 +68,13 @@ export function openingOf(visit: Visit): Opening {
   };
 }
 
-function sourceOf({ search, hash, kept }: Visit, { scenario, lesson, challenge, settings }: PageOptions): Source {
+function sourceOf({ search, hash, kept }: Visit, { scenario, lesson, challenge, test, settings }: PageOptions): Source {
   const link = linkIn(hash);
   if (link !== undefined) return { kind: 'link', link };
   if (lesson !== undefined) return { kind: 'lesson', id: lesson };
   if (challenge !== undefined) return { kind: 'challenge', id: challenge };
   if (scenario !== undefined) return { kind: 'scenario', id: scenario };
+  if (test !== undefined) return { kind: 'test', id: test };
   if (0 < Object.keys(settings).length) return { kind: 'settings' };
   return { kind: namesRun(search) || isRoom(hash) || kept !== undefined ? 'plain' : 'introduction' };
 }

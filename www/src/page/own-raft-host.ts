@@ -68,7 +68,7 @@ export class OwnRaftHost {
     page.own = true;
     this.#run.playback.pause();
     if (!isRoom()) {
-      this.#before = page.showsHistory ? '' : location.hash;
+      this.#before = page.cover ? '' : location.hash;
       history.pushState(ENTRY, '', files === undefined ? this.#inside : ADDRESS);
     }
     this.#inside = ADDRESS;

@@ -15,6 +15,7 @@ import type { KvraftConsole } from '../panels/console.ts';
 import { runTyped } from '../player/console.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Theme } from '../simulation/url-options.ts';
+import { TESTS } from '../ui/room-address.ts';
 import type { DialogHost } from './dialog-host.ts';
 import type { HeaderActions } from './header.ts';
 import type { LessonHost } from './lesson-host.ts';
@@ -53,6 +54,7 @@ export class PageActions {
       figure: () => void page.makeFigure(),
       build: () => void page.openBuild(),
       'own-raft': () => void page.openOwnRaft(),
+      'lab-tests': () => void page.openTests(),
       level: () => this.speakTo(narrator.level === 'expert' ? 'newcomer' : 'expert'),
     };
   }
@@ -195,6 +197,7 @@ export class PageActions {
     view: (panel) => this.#page.choose(panel),
     story: (id, step) => void this.#lessons.openAt('scenario', id, step, true),
     guide: (kind, id, step) => void this.#lessons.openAt(kind, id, step, true),
+    tests: (row) => void this.#page.openTests(`${TESTS}&row=${row}`),
     bugs: (bugs) => this.#setBugs(bugs),
     preset: (preset) => {
       const { settings } = this.#run;

@@ -8,6 +8,7 @@ import type { TextKey } from '../i18n/translate.ts';
 import type { Guide } from '../lessons/open-lesson.ts';
 import type { ActionRuns } from '../player/actions.ts';
 import type { OptionProblem, Theme } from '../simulation/url-options.ts';
+import type { Cover } from '../ui/room-address.ts';
 import type { Trouble } from '../ui/scenario-error.ts';
 import type { PagePanel } from '../screen/panels.ts';
 import type { Selection } from '../ui/view-events.ts';
@@ -49,11 +50,13 @@ export interface PageState extends LitElement {
   /** Shows that room, with a file if one is given. */
   openOwnRaft(file?: File): Promise<void>;
   openBuild(): Promise<void>;
-  /** Whether a history from a file is shown in place of the simulator. */
-  showsHistory: boolean;
-  /** Shows such a history. Throws a `LabError`. */
+  /** What is shown in place of the simulator. */
+  cover: Cover | undefined;
+  /** Shows the lab's tests, with the choice in a fragment. */
+  openTests(hash?: string): Promise<void>;
+  /** Shows a history from a file. Throws a `LabError`. */
   openHistory(bytes: Uint8Array, name: string): Promise<void>;
-  /** Whether the room or a history is shown. */
+  /** Whether the room or a `cover` is shown. */
   readonly isCovered: boolean;
   /** Leaves what has no store of the reader's, sends a Put, and follows it. */
   followWrite(): Promise<void>;

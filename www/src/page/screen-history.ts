@@ -42,8 +42,8 @@ interface Entry {
   readonly home?: number | undefined;
   /** The oldest first. */
   readonly asides?: readonly Aside[];
-  /** What the entry before shows, if Experiment has added this entry. */
-  readonly left?: 'lesson' | 'slides' | 'request' | undefined;
+  /** What the entry before shows, if Experiment or the table of tests has added this entry. */
+  readonly left?: 'lesson' | 'slides' | 'request' | 'tests' | undefined;
   /** The number of actions with which that experiment began. */
   readonly began?: number | undefined;
   /** The `screen` of an experiment with the reader's actions, which the reader has left for this entry. */

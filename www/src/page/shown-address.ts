@@ -14,6 +14,8 @@ export interface ShownPlace extends Pick<RunChoices, 'caption' | 'isWholePage' |
   readonly isSlide: boolean;
   /** Whether Build or the debugger is shown. The fragment is then theirs. */
   readonly isInRoom: boolean;
+  /** Whether the fragment says all, as for the lab's tests. */
+  readonly hasNoRun?: boolean;
 }
 
 type Address = Pick<Location, 'search' | 'hash'>;
@@ -35,7 +37,7 @@ export function shownAddress(run: SimulatedRun, place: ShownPlace, present: Addr
   const { lang, theme, beside, isInRoom } = place;
   const looks = { ...NO_RUN, lang, theme };
   const other = ADDITIONS.test(present.hash) || present.hash === NO_LINK ? '' : present.hash;
-  if (run.isIntroduction) return writeOptions(present.search, { ...looks, beside }) + other;
+  if (run.isIntroduction || place.hasNoRun) return writeOptions(present.search, { ...looks, beside }) + other;
 
   const station = run.station();
   const named = {

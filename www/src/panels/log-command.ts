@@ -21,6 +21,8 @@ export function briefOf({ command, members, isOpaque, text: own }: EntryView): B
     };
   if (command === undefined)
     return isOpaque ? { verb: '', text: own, isIdle: false } : { verb: 'no-op', text: '', isIdle: true };
+  // Only a command of no Clerk has the empty key.
+  if (command.key === '' && command.value) return { verb: '', text: command.value, isIdle: false };
   return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
 }
 

@@ -250,6 +250,7 @@ export class KvraftLogs extends Translated {
       place: this.place,
       named: followed?.indexes ?? [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),
       spoken: followed ? this.inside?.entry : spoken,
+      size: { servers: this.view.servers.length, clients: this.view.clients.length },
       isRushing: this.isRushing,
       marked: marks.find(({ index }) => index !== undefined)?.index,
       notes: notes || this.plain || followed || !hasLog ? longest : undefined,

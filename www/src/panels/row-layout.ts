@@ -46,6 +46,8 @@ export interface RowLayout {
   /** The heights of an open row's KVServer and Persister, each with its arrows. */
   readonly above: number;
   readonly below: number;
+  /** The number of rows that each table of the KVServer can show. */
+  readonly lines: number;
   /** The room for the indexes, the names and the entries. */
   readonly logs: { readonly width: number; readonly height: number };
 }
@@ -61,6 +63,10 @@ const INDEXES = 22;
 const CLERKS = 30;
 /** A line of a label below its server's entries. */
 const LABEL = 20;
+/** The rows in a table of an open row, and the height of each. Large text needs more. */
+const LINES = { usual: 2, tall: 3, height: 19 };
+export const ROWS_MAX = 5;
+const LARGE_LINE = 1.25;
 const NAMES = 48;
 const OPENER = 24;
 /** The least height of a row for which its button is large enough to be pressed. */
@@ -107,5 +113,25 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const isHigh = LARGE_TEXT.row * Math.max(1, servers) <= logs.height - INDEXES;
   const isLarge = isHigh && (needs.hasRange ? LARGE_TEXT.given : LARGE_TEXT.log) <= logs.width;
   const looks = { isFramed, isCompact, isLarge, isNarrow, hasWideGutter, hasTitles, hasOpener };
-  return { ...looks, gutter, labels, store, opener, above, below, logs };
+  return {
+    ...looks,
+    gutter,
+    labels,
+    store,
+    opener,
+    above,
+    below,
+    lines: LARGE <= inner && !isLarge ? LINES.tall : LINES.usual,
+    logs,
+  };
+}
+
+/** The layout with room for up to five rows in each table of an open row, as far as the logs can spare it. */
+export function withLines(layout: RowLayout, wanted: number, servers: number): RowLayout {
+  if (layout.above === 0) return layout;
+  const spare = Math.floor((layout.logs.height - INDEXES - COMPACT.least * servers) / LINES.height);
+  const added = Math.max(0, Math.min(Math.min(wanted, ROWS_MAX) - layout.lines, spare));
+  const height = added * LINES.height * (layout.isLarge ? LARGE_LINE : 1);
+  const logs = { ...layout.logs, height: layout.logs.height - height };
+  return { ...layout, lines: layout.lines + added, above: layout.above + height, logs };
 }

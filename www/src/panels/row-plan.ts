@@ -2,7 +2,7 @@
 import type { FollowedCall, KeyNeeds } from './column-needs.ts';
 import { LARGE, claimsOf, planOf, roomIn, type Plan, type Wishes } from './log-plan.ts';
 import type { LogReader, Range } from './log-reader.ts';
-import type { RowLayout } from './row-layout.ts';
+import { withLines, type RowLayout } from './row-layout.ts';
 import { storeColumns, type StoreColumns } from './store-columns.ts';
 
 export interface RowPlan {
@@ -16,6 +16,8 @@ export interface RowWishes extends Omit<Wishes, 'width' | 'height' | 'isLarge'> 
   readonly hasLog: boolean;
   /** Undefined without a store. */
   readonly keys: KeyNeeds | undefined;
+  /** The numbers of servers and clients. An open row has room for a line for each client. */
+  readonly size?: { readonly servers: number; readonly clients: number };
 }
 
 /** While a call is followed: the width for each column, and the most columns. */
@@ -23,7 +25,7 @@ const FOLLOWED = { column: 150, most: 5 };
 /** The width of an open row's tables, which are above its log. */
 const TABLES = 440;
 
-export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, ...others }: RowWishes): RowPlan {
+export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, size, ...others }: RowWishes): RowPlan {
   const wishes = { ...others, ...usual.logs, isLarge: usual.isLarge };
   if (keys === undefined) return { layout: usual, plan: planOf(logs, wishes), store: undefined };
   const scale = usual.isLarge ? LARGE : 1;
@@ -32,8 +34,13 @@ export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, ...o
   const log = hasLog ? claimsOf(logs, wishes, room).map((claim) => Math.max(claim, least)) : [];
   const store = storeColumns({ ...keys, room, usual: usual.store / scale, log });
   const width = usual.logs.width + usual.store - store.width * scale;
-  const layout = { ...usual, store: store.width * scale, logs: { ...usual.logs, width } };
-  return { layout, plan: planOf(logs, { ...wishes, width }), store };
+  const lines = Math.max(size?.clients ?? 0, store.more === 0 ? 0 : keys.count);
+  const layout = withLines(
+    { ...usual, store: store.width * scale, logs: { ...usual.logs, width } },
+    lines,
+    size?.servers ?? 0,
+  );
+  return { layout, plan: planOf(logs, { ...wishes, ...layout.logs }), store };
 }
 
 /** The indexes of a followed call, with as many earlier ones as fit. */

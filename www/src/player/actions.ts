@@ -95,6 +95,7 @@ export const ACTIONS = {
   figure: { keys: [] },
   build: { keys: [] },
   'own-raft': { keys: [] },
+  'lab-tests': { keys: [] },
 } as const satisfies Readonly<Record<string, Action>>;
 
 export type ActionId = keyof typeof ACTIONS;

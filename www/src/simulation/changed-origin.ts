@@ -1,12 +1,15 @@
 /** A scenario with another seed or other settings. No DOM. */
 import type { Core } from '../engine/engine.ts';
+import { scenarioOf } from '../engine/playable.ts';
 import { FIRST_REVISION, settingsOf, withSettings, type Settings } from '../engine/settings.ts';
 import { startIn } from './opened-run.ts';
-import type { FileOrigin } from './origin.ts';
+import { testOf, type FileOrigin } from './origin.ts';
 import { withoutCaptions, withSeed } from './scenario.ts';
 
 /** Without a `seed`, the file keeps its own. Throws a `LabError`. */
 export function reseeded(core: Core, origin: FileOrigin, seed: string | undefined, wanted?: number): FileOrigin {
+  const test = testOf(origin);
+  if (test !== undefined) return { ...origin, json: JSON.stringify({ ...test, seed: seed ?? test.seed }) };
   const own = startIn(core, origin);
   // Before the page's files had a revision, a URL could name one of them with any seed or settings.
   const revision = wanted ?? (origin.id === undefined ? undefined : FIRST_REVISION);
@@ -28,6 +31,7 @@ export function reconfigured(
   caption: string,
   recording = origin.json,
 ): FileOrigin {
-  if (withSettings(origin.json, settings) === withSettings(origin.json, settingsOf(origin.json))) return origin;
+  const file = scenarioOf(origin.json);
+  if (withSettings(file, settings) === withSettings(file, settingsOf(file))) return origin;
   return { kind: 'file', json: withoutCaptions(withSettings(recording, settings), caption) };
 }

@@ -53,6 +53,7 @@ export const COMMANDS: readonly (readonly [syntax: string, meaning: ReferenceKey
   ['c2 patience 500 · c2 retry 100', 'help.patience'],
   ['c2 again @3', 'help.again'],
   ['sessions leader 100', 'help.sessions'],
+  ['propose leader c1', 'help.propose'],
   ['request 3 101 7', 'help.request'],
   ['play · stop · step · back', 'help.time'],
   ['rewind · bookmark NAME', 'help.rewind'],

@@ -1,5 +1,5 @@
 /** Reads a run that a release up to 0.1.7 has kept in the browser into a record. Fetched for such a run. No DOM. */
-import { prepareFor } from '../engine/answers.ts';
+import { prepareFor } from '../engine/playable.ts';
 import type { BranchView, Core, Engine } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';
 import { inTasks, type Portions } from '../engine/portions.ts';

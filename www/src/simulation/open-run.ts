@@ -4,6 +4,7 @@
  */
 import { loadCore, type Core, type DocumentView, type Engine } from '../engine/engine.ts';
 import { mistake, toLabError } from '../engine/errors.ts';
+import { scenarioOf } from '../engine/playable.ts';
 import { inTasks } from '../engine/portions.ts';
 import {
   faultsOf,
@@ -20,7 +21,7 @@ import { after, type Soon } from '../run/run.ts';
 import { reconfigured, reseeded } from './changed-origin.ts';
 import type { FollowWish } from './follow-place.ts';
 import { OpenedRun, type RunSlot } from './opened-run.ts';
-import type { Collection, FileOrigin, Origin } from './origin.ts';
+import { testOf, type Collection, type FileOrigin, type Origin } from './origin.ts';
 import { repeats, replay } from './replay.ts';
 import { UNASKED_EVENTS_MAX, type RunRecord } from './run-record.ts';
 import type { LoadState, Simulation } from './simulation.ts';
@@ -249,8 +250,10 @@ export class RunOpener {
     if (origin.kind === 'options' || lesson !== undefined)
       return this.#again({ kind: 'options', ...start, ...size, settings: trimmed(this.#withoutLesson(settings)) });
     if (origin.isDraft) return this.draft(withSettings(origin.json, settings));
-    if (story !== undefined)
-      return this.#again(reconfigured(origin, settings, t('scenario.changed'), captions.recording));
+    if (story !== undefined) {
+      const recording = captions.recording ?? scenarioOf(origin.json);
+      return this.#again(reconfigured(origin, settings, t('scenario.changed'), recording));
+    }
     this.#again({
       kind: 'file',
       json: JSON.stringify({ ...JSON.parse(withSettings(origin.json, settings)), ...size }),
@@ -259,10 +262,13 @@ export class RunOpener {
 
   /**
    * Begins again with these bugs. A scenario, a lesson and a challenge have setups for their own purpose, so there a
-   * further bug gets a plain cluster for itself.
+   * further bug gets a plain cluster for itself. One of the lab's tests is run again with them.
    */
   setBugs(bugs: readonly string[]): void {
     const { settings, story, guide, lesson, shownBugs } = this.#run;
+    const { origin } = this.#run;
+    const test = testOf(origin);
+    if (origin.kind === 'file' && test) return this.#again({ ...origin, json: JSON.stringify({ ...test, bugs }) });
     const added = bugs.filter((bug) => !shownBugs.includes(bug));
     if (added.length === 0 || (story ?? guide ?? lesson) === undefined) return this.configure(withBugs(settings, bugs));
     const options = { servers: 5, clients: 2, ...this.seeded(), settings: withBugs({}, added) };

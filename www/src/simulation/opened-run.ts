@@ -1,5 +1,6 @@
 /** One run from its beginning: its engine, and what the reader has done in it. `SimulatedRun` shows one at a time. */
 import type { Core, Engine } from '../engine/engine.ts';
+import { scenarioOf } from '../engine/playable.ts';
 import { settingsOf, withRunningTimers, type Settings, type StartOptions } from '../engine/settings.ts';
 import { FIRST_FORM, type FormValues } from '../run/command.ts';
 import { guideOf, type Origin } from './origin.ts';
@@ -46,7 +47,7 @@ export class OpenedRun {
     this.engine = engine;
     this.origin = origin;
     this.start = startOf(engine);
-    const settings = origin.kind === 'file' ? settingsOf(origin.json) : (origin.settings ?? {});
+    const settings = origin.kind === 'file' ? settingsOf(scenarioOf(origin.json)) : (origin.settings ?? {});
     this.settings = origin.kind === 'file' && origin.lesson ? withRunningTimers(settings) : settings;
     this.story = origin.kind === 'file' ? storyOf(engine, origin.isDraft) : undefined;
     this.linesOfActions = new Map(linesOfActions);

@@ -1,4 +1,5 @@
 /** How a simulated run begins, and what it belongs to. Pure. */
+import { testIn, type TestFile } from '../engine/playable.ts';
 import type { StartOptions } from '../engine/settings.ts';
 
 /** The page's collections of files. */
@@ -13,10 +14,10 @@ export interface LessonStep {
 export interface FileOrigin {
   readonly kind: 'file';
   readonly json: string;
-  /** The name of the page's scenario, lesson or challenge. */
+  /** The name of the page's scenario, lesson or challenge, or of a row of the lab's tests. */
   readonly id?: string | undefined;
   /** The collection that the name belongs to. */
-  readonly place?: Collection;
+  readonly place?: Collection | 'test';
   /** The lesson's step at which Experiment has begun this run. */
   readonly lesson?: LessonStep | undefined;
   /** Whether the run uses another seed than the file. */
@@ -46,10 +47,15 @@ export function isVaried({ reseeded, revised }: FileOrigin): boolean {
 export function guideOf(origin: Origin): GuideName | undefined {
   if (origin.kind !== 'file' || origin.id === undefined) return undefined;
   const { place = 'scenario', id } = origin;
-  return place === 'scenario' ? undefined : { place, id };
+  return place === 'scenario' || place === 'test' ? undefined : { place, id };
 }
 
 /** The id of the scenario of the gallery or the museum that a run plays, if any. */
 export function scenarioIdOf(origin: Origin): string | undefined {
-  return origin.kind === 'file' && guideOf(origin) === undefined ? origin.id : undefined;
+  return origin.kind === 'file' && (origin.place ?? 'scenario') === 'scenario' ? origin.id : undefined;
+}
+
+/** The lab's test that a run plays, if any. */
+export function testOf(origin: Origin): TestFile | undefined {
+  return origin.kind === 'file' ? testIn(origin.json) : undefined;
 }

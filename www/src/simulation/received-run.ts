@@ -1,5 +1,5 @@
 /** Reads links and files into a record, whichever release has written them. Their actions become the reader's own. No DOM. */
-import { prepareFor } from '../engine/answers.ts';
+import { prepareFor } from '../engine/playable.ts';
 import type { BranchRecord, OwnStep } from '../engine/branch-record.ts';
 import type { Core } from '../engine/engine.ts';
 import { LabError } from '../engine/errors.ts';

@@ -1,7 +1,7 @@
 /** Writes a run as a URL. `wanted-run.ts` reads it. */
 import type { EngineReader } from '../engine/engine.ts';
 import { followText } from './follow-place.ts';
-import { isVaried, scenarioIdOf } from './origin.ts';
+import { isVaried, scenarioIdOf, testOf } from './origin.ts';
 import { writeFragment, writeLink, type Additions } from './run-link.ts';
 import type { Place } from './run-record.ts';
 import { hasScript, isBare, isRecording, withoutTexts } from './scenario.ts';
@@ -35,6 +35,8 @@ export function addressOf(run: SimulatedRun, page: string, place: Place): string
 
 /** The query of a place, and the fragment that contains the run. An embedded figure accepts it as its scenario. */
 export function linkAddress(run: SimulatedRun, place: Place): string {
+  // A test has too many actions for a link.
+  if (!run.touched && testOf(run.origin) !== undefined) return namedAddress(run, place);
   const { link, additions } = linkOf(run);
   return `${queryOf(place)}#r=${writeLink(link, { ...additionsOf(run, place), ...additions })}`;
 }
@@ -79,7 +81,8 @@ export function recordingOf(run: SimulatedRun, engine: EngineReader): { recordin
   const { origin, touched, captions, story, lesson } = run;
   const script = origin.kind === 'file' ? (engine.script() ?? '') : '{}';
   const { id, place = 'scenario' } = origin.kind === 'file' ? origin : {};
-  const of = lesson ? { place: 'lesson' as const, ...lesson } : id === undefined ? undefined : { place, id };
+  const isNamed = id !== undefined && place !== 'test';
+  const of = lesson ? { place: 'lesson' as const, ...lesson } : isNamed ? { place, id } : undefined;
   if (story === undefined || isBare(script)) return { recording: withoutTexts(engine.export()), additions: { of } };
 
   // The scenario's actions are known only as far as the run has been simulated.

@@ -1,5 +1,5 @@
 /** Fetches the scenarios that come with the page: a list, and one file for each. */
-import { prepareFor } from '../engine/answers.ts';
+import { prepareFor } from '../engine/playable.ts';
 import { LabError, mistake } from '../engine/errors.ts';
 import { parseName } from './url-options.ts';
 

@@ -5,9 +5,9 @@
  */
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { SPEED_DEFAULT } from '../run/playback.ts';
-import { FIRST_REVISION, LATEST_REVISION, PRESETS, SETTING_NAMES, settingParameters, settingsIn, type Settings, type StartOptions } from '../engine/settings.ts';
+import { FIRST_REVISION, LATEST_REVISION, PRESETS, SETTING_NAMES, settingParameters, settingsIn, withBugs, type Settings, type StartOptions } from '../engine/settings.ts';
 import { type Language, parseLanguage } from '../i18n/language.ts';
-import { isVaried, type Origin } from './origin.ts';
+import { isVaried, testOf, type Origin } from './origin.ts';
 import { parseFollow, type FollowWish } from './follow-place.ts';
 import type { Place } from './run-record.ts';
 
@@ -39,6 +39,8 @@ export interface PageOptions {
   /** The name of the lesson or challenge to open. */
   readonly lesson: string | undefined;
   readonly challenge: string | undefined;
+  /** The row of the lab's tests to play. Its only setting is `bugs`. */
+  readonly test: string | undefined;
   /** The moment at which the run opens, paused, in virtual ms. */
   readonly at: number | undefined;
   /** The number of the scenario's caption at which it opens, paused; from 1. */
@@ -69,6 +71,7 @@ export interface OptionProblem {
     | 'expected.scenario'
     | 'expected.lesson'
     | 'expected.challenge'
+    | 'expected.test'
     | 'expected.at'
     | 'expected.caption'
     | 'expected.view'
@@ -82,7 +85,7 @@ export interface OptionProblem {
 }
 
 /** The page's own parameters; the others are settings of the run. */
-export const OWN = ['seed', 'revision', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'caption', 'view', 'step', 'beside', 'follow'];
+export const OWN = ['seed', 'revision', 'servers', 'clients', 'lang', 'theme', 'speed', 'scenario', 'at', 'lesson', 'challenge', 'test', 'caption', 'view', 'step', 'beside', 'follow'];
 const KNOWN = [...OWN, ...SETTING_NAMES];
 
 /** Whether a query says anything about the run or its view. */
@@ -151,6 +154,7 @@ export function readOptions(search: string): {
     view: read('view', undefined as 'page' | undefined, (text) => (text === 'page' ? text : undefined), 'expected.view'),
     step: read('step', undefined as number | undefined, integer(1, Infinity), 'expected.step'),
     beside: read('beside', undefined as string | undefined, parseId, 'expected.beside'),
+    test: read('test', undefined as string | undefined, parseTest, 'expected.test'),
     follow: read('follow', undefined as FollowWish | undefined, parseFollow, 'expected.follow'),
     settings: {},
   };
@@ -158,6 +162,10 @@ export function readOptions(search: string): {
   for (const name of ['scenario', 'lesson', 'challenge'].some((each) => query.has(each)) ? ['servers', 'clients'] : []) {
     const value = query.get(name);
     if (value !== null) problems.push({ name, value, expected: 'expected.own' });
+  }
+  for (const name of options.test === undefined ? [] : ['servers', 'clients', 'revision', ...SETTING_NAMES]) {
+    const value = query.get(name);
+    if (value !== null && name !== 'bugs') problems.push({ name, value, expected: 'expected.test' });
   }
   read('preset', undefined as string | undefined, parsePreset, 'expected.preset');
   if (problems.some(({ expected }) => expected === 'expected.preset')) query.delete('preset');
@@ -194,6 +202,10 @@ function parsePreset(text: string): string | undefined {
   return Object.hasOwn(PRESETS, text) ? text : undefined;
 }
 
+function parseTest(text: string): string | undefined {
+  return /^[A-Za-z][\w.]{0,79}$/.test(text) ? text : undefined;
+}
+
 function parseId(text: string): string | undefined {
   return /^[a-z0-9][a-z0-9-]{0,63}$/.test(text) ? text : undefined;
 }
@@ -213,6 +225,7 @@ export interface RunChoices {
   readonly scenario?: string | undefined;
   readonly lesson?: string | undefined;
   readonly challenge?: string | undefined;
+  readonly test?: string | undefined;
   readonly servers: number;
   readonly clients: number;
   readonly settings?: Settings;
@@ -229,6 +242,8 @@ export interface RunChoices {
 /** The parameters that the URL of a run with this origin needs. */
 export function choicesFor(origin: Origin, start: StartOptions, settings: Settings = {}): RunChoices {
   if (origin.kind === 'options') return { ...start, settings };
+  const test = testOf(origin);
+  if (test) return { test: test.test, seed: test.seed, settings: withBugs({}, test.bugs), servers: 5, clients: 2 };
   const { id, place = 'scenario' } = origin;
   // Lessons store their seed, and challenges have a fixed one.
   const { seed, revision }: Partial<StartOptions> = id !== undefined && place === 'scenario' && isVaried(origin) ? start : {};
@@ -253,6 +268,7 @@ export function writeOptions(search: string, run: RunChoices): string {
   if (run.scenario !== undefined) query.set('scenario', run.scenario);
   if (run.lesson !== undefined) query.set('lesson', run.lesson);
   if (run.challenge !== undefined) query.set('challenge', run.challenge);
+  if (run.test !== undefined) query.set('test', run.test);
   if (run.seed !== undefined) query.set('seed', run.seed);
   if (run.revision !== undefined) query.set('revision', String(run.revision));
   if (run.servers !== 5) query.set('servers', String(run.servers));

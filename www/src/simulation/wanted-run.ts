@@ -1,7 +1,7 @@
 /** Makes a record of the run that a URL or an element asks for. No DOM. */
-import { prepareFor } from '../engine/answers.ts';
+import { prepareFor } from '../engine/playable.ts';
 import { mistake, once } from '../engine/errors.ts';
-import { settingsOf, trimmed, type Settings } from '../engine/settings.ts';
+import { bugsOf, settingsOf, trimmed, type Settings } from '../engine/settings.ts';
 import { FIRST_FORM } from '../run/command.ts';
 import { reconfigured, reseeded } from './changed-origin.ts';
 import type { FileOrigin, Origin } from './origin.ts';
@@ -11,7 +11,7 @@ import { playedRecording } from './scenario.ts';
 import type { SimulatedRun } from './simulated-run.ts';
 import { placeIn, type PageOptions } from './url-options.ts';
 
-export interface Wanted extends Context, Partial<Pick<PageOptions, 'seed' | 'revision' | 'settings'>> {
+export interface Wanted extends Context, Partial<Pick<PageOptions, 'seed' | 'revision' | 'settings' | 'test'>> {
   /** The text after `#r=`. */
   readonly link?: string | undefined;
   /** A scenario file, and its name in the page's collection. */
@@ -35,6 +35,10 @@ export function wantedIn(options: PageOptions, source: Pick<Wanted, 'link' | 'fi
 
 /** Links and the reader's files need code that the first load does without. */
 export const fetchReader = once(() => import('./received-run.ts'));
+const fetchTestRun = once(() => import('./test-run.ts'));
+
+/** The seed of the lab's tests, unless a URL or a tag names another. */
+export const TEST_SEED = '1';
 
 /** Throws a `LabError`. */
 export async function wantedRun(run: SimulatedRun, wanted: Wanted): Promise<Received> {
@@ -52,6 +56,12 @@ async function readSource(run: SimulatedRun, wanted: Wanted): Promise<Received> 
     const { within, bookmarks, form, key, hash } = readFragment(wanted.fragment ?? '');
     return { record: { origin, place: { within, ...place }, bookmarks, form, key, hash } };
   };
+  if (given === undefined && wanted.test !== undefined) {
+    const { testRecord } = await fetchTestRun();
+    const own = await testRecord({ test: wanted.test, seed: seed ?? TEST_SEED, bugs: bugsOf(settings) });
+    const { record } = named(own.origin);
+    return { record: { ...record, ...own, place: { ...record.place, at: place?.at ?? own.place?.at } } };
+  }
   if (given === undefined)
     return named({ kind: 'options', servers, clients, ...open.seeded(seed, revision), settings: trimmed(settings) });
   // A link may be followed by the full stop of a sentence, even in a URL.

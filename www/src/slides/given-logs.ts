@@ -1,5 +1,6 @@
 /** The look of logs that a scenario begins with: terms in the cells, and marks where Raft cannot produce them. */
-import { loadedAnswers, mayLackTerms } from '../engine/answers.ts';
+import { loadedAnswers } from '../engine/answers.ts';
+import { mayLackTerms } from '../engine/playable.ts';
 import type { ViolationView } from '../engine/engine.ts';
 import { sayIn } from '../narration/figure-texts.ts';
 import { promiseName } from '../narration/violation-text.ts';

@@ -1,4 +1,4 @@
-/** The addresses of the room, and of a history from a file. A link to the run of a program has more after them. */
+/** The addresses of the room, of a history from a file, and of the lab's tests. A link to the run of a program has more after them. */
 
 export const ADDRESS = '#own-raft';
 /** The room with its editor. */
@@ -7,12 +7,18 @@ export const BUILD = '#build';
 /** Before the id of a kept history. It is no link, and says so. */
 export const HISTORY = '#only-in-this-browser=';
 
+export const TESTS = '#lab-tests';
+
+/** A screen that takes the place of the simulator. */
+export type Cover = 'history' | 'tests';
+
 /** The state of an entry that the room has added. As with every text as a state, the tab's last run lies below it. */
 const INNER_ENTRY = 'in-own-raft';
 
 export const isBuild = (hash = location.hash): boolean => hash.split('&')[0] === BUILD;
 export const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === ADDRESS || isBuild(hash);
-export const isHistory = (): boolean => location.hash.startsWith(HISTORY);
+export const coverIn = (hash: string): Cover | undefined =>
+  hash.startsWith(HISTORY) ? 'history' : hash.split('&')[0] === TESTS ? 'tests' : undefined;
 
 /** A teacher's link with this offers no solutions. Each later address of the room keeps it. */
 export const NO_SOLUTIONS = '&solutions=off';

@@ -37,6 +37,8 @@ export interface Signals {
   /** Opens a server's row, or closes the open one. */
   'lab-open': { readonly server: number | undefined };
   'lab-follow': CallId;
+  /** Opens the lab's tests at this fragment. */
+  'lab-tests': string;
   'lab-pause': null;
   /** The reader takes the scrubber, drags it to a tick, and releases it. */
   'lab-hold': { readonly holds: boolean };

@@ -14,6 +14,8 @@ export const contents = {
   'half.store': 'A store on top of it',
   more: 'More on “{name}”',
   deeper: 'Go deeper',
+  tests: 'The lab’s tests',
+  test: 'Test',
   'deeper.lab': 'For MIT’s labs',
   all: 'All scenarios, bugs and challenges',
   slides: 'Slides',

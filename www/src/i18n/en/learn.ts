@@ -40,6 +40,7 @@ export const learn = {
   'offer.try': 'Try it',
   'offer.deeper': 'Go deeper',
   'offer.build': 'Build it',
+  'offer.test': 'Test it',
   'offer.debug': 'Debug your lab',
   'offer.slides': 'For a lecture',
   'offer.as-slides': 'Show it as slides',

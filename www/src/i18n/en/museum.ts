@@ -7,6 +7,8 @@ export const museum = {
   'bite.label': 'Watch it fail: {name}',
   beside: 'Beside the correct one',
   'beside.label': 'Beside the correct one: {name}',
+  tests: 'Run the lab’s tests',
+  'tests.label': 'Run the lab’s tests: {name}',
   story: 'Its scenario:',
   source: 'Rule, and systems that broke it',
   judge: 'Caught by',
@@ -98,6 +100,8 @@ export const museum = {
     'Only the server that received the request recognises a retry; the others execute it.',
   'bug.reuse-read-ids':
     'A follower numbers its reads from 1 at every start, so the response to a read from before a restart confirms a read after it.',
+  'bug.silent-duplicate': 'A server skips a duplicate and does not reply to it, so a client whose reply was lost retries for ever.',
+  'bug.equal-number-only': 'Only the last request number counts as a duplicate, so a late copy of an earlier request is executed again.',
   'bug.reopen-session':
     'A session that is removed and opened again accepts late copies of requests that were already executed.',
   'bug.answer-by-index':

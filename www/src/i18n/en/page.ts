@@ -45,6 +45,7 @@ export const page = {
   'expected.lang': 'lang is en or zh-CN',
   'expected.theme': 'theme is auto, light or dark',
   'expected.lesson': 'lesson is the name of a lesson: small letters, digits and hyphens',
+  'expected.test': 'test is the name of one of the lab’s tests, such as Unreliable4B, and takes only seed and bugs',
   'expected.challenge': 'challenge is the name of a challenge: small letters, digits and hyphens',
   'expected.preset': 'preset is paper, production or lab',
   'expected.at': 'at is a moment from 0 to 86400000, in virtual ms',

@@ -189,11 +189,17 @@ export const reasons = {
     '{request} waited for entry {index} of term {own}, but {s} has applied an entry of term {term} there.',
   released: '{s} stops waiting, and replies ErrWrongLeader.',
   'released.why': '{s} no longer leads term {term}. Entry {index} may or may not be committed, so {c} must retry (§8).',
+  'timed-out': '{s} stops waiting, and replies ErrTimeout.',
+  'timed-out.why':
+    'No result of entry {index} has come within {ticks} ms. The request may still take effect, so {c} must retry (§8).',
   called: '{c}’s Clerk sends request {number} to {to}.',
   'called.why': 'The request has the client’s id and a new number, so that servers can detect a retry (§8).',
   'no-reply': '{c} times out, and retries at {to}.',
   'no-reply.why':
     'The Clerk has waited {ticks} ms for S{silent}. The request may have been executed, so it keeps its number (§8).',
+  'leaves-timed-out': '{c} gets ErrTimeout, and retries at {to}.',
+  'leaves-timed-out.why':
+    'S{silent} has given up waiting. The request may still be executed, so it keeps its number (§8).',
   'follows-hint': '{c} retries at {to}.',
   'follows-hint.why': '{p} has named {to} as the leader. The request keeps its number (§8).',
   'tries-next': '{c} retries at {to}.',

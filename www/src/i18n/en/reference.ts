@@ -56,6 +56,7 @@ export const reference = {
   'help.calm': 'reset links, disks and clocks to the start',
   'help.all': 'all clients; which keys and calls',
   'help.patience': 'when it gives up; when it retries',
+  'help.propose': 'give a leader a command for its log, like the lab’s Start; no client waits for it',
   'help.sessions': 'set the session rule: keep at most 100 sessions; 0 keeps all',
   'help.request': 'give server 3 request number 7 of client 101, which has no Clerk',
   'help.again': 'retry now, with server 3',

@@ -82,6 +82,8 @@ export const settings = {
   'service.sessions_max': 'Sessions kept',
   'service.sessions_max.note':
     'Only the most recently used sessions are kept; a client must open one before it writes. None: all.',
+  'service.handler_timeout': 'Handler’s timeout',
+  'service.handler_timeout.note': 'A call that waits this long for its entry gets ErrTimeout. None: it waits while the server leads.',
   'clerk.retry_after': 'Try another after',
   'clerk.retry_after.note': 'How long a client waits for a reply before it tries another server.',
   'clerk.pause': 'Pause between rounds',

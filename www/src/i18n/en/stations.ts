@@ -57,6 +57,9 @@ export const stations = {
   'displaced.more': '{c} was waiting for index {index}, but another entry has been applied there.',
   released: '{s} tells {c} to retry.',
   'released.more': '{s} no longer leads, and cannot know whether another leader commits entry {index}.',
+  'timed-out.more':
+    'The handler has waited {ticks} ms for entry {index}. ErrTimeout leaves open whether the request takes effect.',
+  'leaves-timed-out.more': 'The Clerk tries another server. The request keeps its number, so it is executed only once.',
   'read-waits.more': 'The read gets no entry. It waits until a majority has responded to {s}’s heartbeats.',
   'no-lease': '{s} has no lease, so it asks a majority.',
   'no-lease.more': 'The read waits for a round of heartbeats.',
@@ -97,6 +100,9 @@ export const stations = {
   'cause.index-reused': '{s} is cut off from the other servers.',
   'cause.index-reused.more':
     'It does not know that, and adds the request to its log as entry {index}. No copy gets through.',
+  'cause.handler-timeout': '{s} is cut off, and its handler has a timeout.',
+  'cause.handler-timeout.more':
+    '{s} adds the request to its log as entry {index}. Without a majority, it cannot commit it.',
   'cause.read-index': '{c} reads, and its Get stays out of the log.',
   'cause.read-index.more': 'The leader must first make sure that it still leads. This way to read is called ReadIndex.',
   'cause.read-lease': '{c} reads, and lets the leader use its lease.',

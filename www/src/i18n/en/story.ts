@@ -107,6 +107,7 @@ export const story = {
   'tuning.sessions': 'S{server} is asked to limit the sessions to {value}.',
   'tuning.sessions.0': 'S{server} is asked to keep all sessions.',
   'tuning.option': 'At its next start, S{server} has the option {setting}.',
+  'tuning.option.handler_timeout': 'From now on, S{server} has the option {setting}.',
   'tuning.disk': 'A write to disk now takes {range} ms.',
   'say.tuned.lie': "{s}'s disk lies from now on: it reports writes before they are safe.",
   'say.tuned.honest': "{s}'s disk no longer lies, and has written what it had only claimed.",

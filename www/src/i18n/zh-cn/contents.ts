@@ -15,6 +15,8 @@ export const contents: Readonly<Record<keyof typeof english, string>> = {
   'half.store': '在它之上建键值存储',
   more: '“{name}”的延伸内容',
   deeper: '深入学习',
+  tests: '课程实验的测试',
+  test: '测试',
   'deeper.lab': '配合 MIT 课程实验',
   all: '全部场景、缺陷和挑战',
   slides: '幻灯片',

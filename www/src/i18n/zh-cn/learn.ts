@@ -41,6 +41,7 @@ export const learn: Readonly<Record<keyof typeof english, string>> = {
   'offer.try': '试一试',
   'offer.deeper': '深入一步',
   'offer.build': '动手写',
+  'offer.test': '测一测',
   'offer.debug': '调试你的实验',
   'offer.slides': '用于讲课',
   'offer.as-slides': '以幻灯片形式查看',

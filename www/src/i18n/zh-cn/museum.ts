@@ -8,6 +8,8 @@ export const museum: Readonly<Record<keyof typeof english, string>> = {
   'bite.label': '观看出错过程：{name}',
   beside: '与正确的并排',
   'beside.label': '与正确的并排：{name}',
+  tests: '运行课程实验的测试',
+  'tests.label': '运行课程实验的测试：{name}',
   story: '场景：',
   source: '规则，以及违反过它的系统',
   judge: '由谁发现',
@@ -82,6 +84,8 @@ export const museum: Readonly<Record<keyof typeof english, string>> = {
   'bug.forget-duplicates': '重试的请求会再次执行。',
   'bug.deduplicate-where-asked': '只有收到请求的那台服务器识别重试，其余照样执行。',
   'bug.reuse-read-ids': '跟随者每次启动都从 1 开始给读编号，于是重启前某次读的响应确认了重启后的读。',
+  'bug.silent-duplicate': '服务器跳过重复请求却不回复，于是丢了回复的客户端永远在重试。',
+  'bug.equal-number-only': '只有最后一个请求编号才算重复，于是更早请求的迟到副本被再次执行。',
   'bug.reopen-session': '会话被删除后重新打开，又接受了已经执行过的请求的迟到副本。',
   'bug.answer-by-index': '不论某个索引提交了哪条命令，都回复在那里等待的客户端。',
 

@@ -46,6 +46,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'expected.lang': 'lang 应为 en 或 zh-CN',
   'expected.theme': 'theme 应为 auto、light 或 dark',
   'expected.lesson': 'lesson 应为教程的名称：小写字母、数字和连字符',
+  'expected.test': 'test 应为课程实验中某个测试的名称，例如 Unreliable4B，并且只接受 seed 和 bugs',
   'expected.challenge': 'challenge 应为挑战的名称：小写字母、数字和连字符',
   'expected.preset': 'preset 应为 paper、production 或 lab',
   'expected.at': 'at 应为 0 到 86400000 之间的时刻（虚拟 ms）',

@@ -57,6 +57,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'help.calm': '链路、磁盘、时钟恢复到初始状态',
   'help.all': '全部客户端；哪些键和请求',
   'help.patience': '何时放弃；何时重试',
+  'help.propose': '让领导者把一条命令写入日志，如同实验中的 Start；没有客户端等待它',
   'help.sessions': '设置会话规则：最多保留 100 个会话；0 表示全部保留',
   'help.request': '把没有 Clerk 的客户端 101 的 7 号请求交给服务器 3',
   'help.again': '立即重试，找服务器 3',

@@ -73,6 +73,8 @@ export const settings: Readonly<Record<keyof typeof english, string>> = {
   'service.max_raft_state.note': '日志增长到这么多时服务器做快照。无：从不。',
   'service.sessions_max': '保留的会话数',
   'service.sessions_max.note': '只保留最近使用的会话，客户端写入前须先打开会话。无：全部保留。',
+  'service.handler_timeout': '处理函数的超时',
+  'service.handler_timeout.note': '调用等待条目超过这个时间，就得到 ErrTimeout。无：只要服务器还是领导者就一直等。',
   'clerk.retry_after': '多久后换一台',
   'clerk.retry_after.note': '客户端等多久没有回复就换另一台服务器。',
   'clerk.pause': '两轮之间的停顿',

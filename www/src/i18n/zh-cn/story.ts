@@ -102,6 +102,7 @@ export const story: Readonly<Record<keyof typeof english, string>> = {
   'tuning.sessions': '要求 S{server} 把会话数限制为 {value}。',
   'tuning.sessions.0': '要求 S{server} 保留所有会话。',
   'tuning.option': 'S{server} 下次启动时使用选项 {setting}。',
+  'tuning.option.handler_timeout': '从现在起，S{server} 使用选项 {setting}。',
   'tuning.disk': '写入磁盘现在需要 {range} ms。',
   'say.tuned.lie': '{s} 的磁盘从现在起说谎：还没有写完就报告已写入。',
   'say.tuned.honest': '{s} 的磁盘不再说谎，并补写了谎报的内容。',

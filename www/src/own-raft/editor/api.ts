@@ -7,7 +7,8 @@ import { html, type TemplateResult } from 'lit';
 
 import type { Language } from '../../i18n/language.ts';
 import { API, type ApiGroup, type ApiItem } from '../../i18n/stage-api.ts';
-import { plain, withCode } from '../speech.ts';
+import { plain } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { usesClasses } from './starter.ts';
 
 /** The fields of what the events are given, by the starter's names for that. */

@@ -2,7 +2,7 @@
 import { html, type TemplateResult } from 'lit';
 
 import type { Language } from '../../i18n/language.ts';
-import { withCode } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { sayIn } from './texts.ts';
 
 const INPUTS = ['init', 'timer', 'message', 'response', 'start', 'snapshot'] as const;

@@ -6,7 +6,8 @@ import { hueOf } from '../../ui/tokens.ts';
 import { depthOf, percent, placeOf, secondsText, type Period } from './chart-scale.ts';
 import { TEXT_HEIGHT, curve, endLabel, type Row } from './chart.ts';
 import { listed } from '../trace/joining.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 
 /** The number of a share's stretches that a screen reader hears. */
 const TOLD_MAX = 3;

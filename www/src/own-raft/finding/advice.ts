@@ -6,7 +6,8 @@ import { stakesText } from '../../narration/why-it-matters.ts';
 import { addressOfNamed } from '../../ui/copy.ts';
 import type { Recording } from '../trace/recording.ts';
 import { RULES, WITHOUT_GO } from './rules.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 
 /** The shape of a mistake is invented code, so it is shown only where the reader's own is missing. */
 export function suspects({ suspects: all }: ExplanationView, hasSource: boolean, { say, tell }: Speech): unknown {

@@ -5,7 +5,7 @@ import type { Evidence, JudgedRun, PromiseView } from '../../engine/evidence.ts'
 import { grouped } from '../../i18n/translate.ts';
 import type { Recording } from '../trace/recording.ts';
 import type { Found, Screen } from '../trace/screen.ts';
-import { withCode } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { groups, standing } from '../trace/summary.ts';
 import { sign, whyUntold } from './test-list.ts';
 import { headlineOf } from './verdict.ts';

@@ -10,7 +10,8 @@ import { commonStyles } from '../common.styles.ts';
 import { listed, type Saying } from '../trace/joining.ts';
 import type { Recording } from '../trace/recording.ts';
 import { accountText, fileNameOf, findingText } from './send-text.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 
 const ICONS = { copy: 'M6 6h8v8H6zM3.5 10H2V2h8v1.5', save: 'M8 2v8M4.5 7L8 10.5L11.5 7M2.5 14h11' };
 type Way = keyof typeof ICONS;

@@ -4,7 +4,8 @@ import { css, html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun, WaitView } from '../../engine/evidence.ts';
 import { serverName } from '../trace/groups.ts';
 import { placeLink, type OpenPlace } from '../trace/place-link.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { groups } from '../trace/summary.ts';
 
 /** The most places that are drawn, in the cycle and beside it. */

@@ -3,7 +3,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 
 import type { ExplainedStepView, ExplanationView } from '../../engine/evidence.ts';
 import type { Screen } from '../trace/screen.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { headlineOf } from './verdict.ts';
 
 /** The kinds of lines whose fields are shown below their step. The story of a hunt is too long for that. */

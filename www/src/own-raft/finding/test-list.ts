@@ -2,7 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { JudgedRun, PromiseView } from '../../engine/evidence.ts';
 import { withPlaces, type OpenPlace } from '../trace/place-link.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { groups, hasFailed, isBroken, mostUrgent, standing } from '../trace/summary.ts';
 import { testName } from './verdict.ts';
 

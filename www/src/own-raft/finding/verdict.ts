@@ -7,7 +7,8 @@ import { accountHeadline, accountSummary } from '../failed-test/account.ts';
 import { HUNT } from '../program/hunt-name.ts';
 import { placeLink, placesIn, withPlaces, type OpenPlace } from '../trace/place-link.ts';
 import type { Recording } from '../trace/recording.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { entryOf, standing, supposesOneCluster, totals } from '../trace/summary.ts';
 
 /** A headline with more letters is set smaller. A Chinese character counts as two. */

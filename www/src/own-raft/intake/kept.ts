@@ -126,7 +126,11 @@ export async function keepFile(file: KeptFile, wasKept = false): Promise<Refusal
       const staying = others.filter((other) => other.name !== name || other.blob.size !== blob.size);
       const places = isSample(name) ? 0 : KEPT_MAX - 1;
       for (const other of others) if (!staying.slice(0, places).includes(other)) store.delete(other.id);
-      const more = { ...(again && { again }), ...(isHistory === true && { isHistory }), ...(draft !== undefined && { draft }) };
+      const more = {
+        ...(again && { again }),
+        ...(isHistory === true && { isHistory }),
+        ...(draft !== undefined && { draft }),
+      };
       store.put({ version: VERSION, id, name, blob, isOneCluster, sources, time, ...more });
     };
     return all;

@@ -5,7 +5,8 @@ import type { Intake } from './intake.ts';
 import { listed } from '../trace/joining.ts';
 import type { Keeper } from './keeper.ts';
 import { KEPT_MAX, KEPT_MIB_MAX, type KeptFile } from './kept.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 
 export interface KeptActions {
   readonly open: (file: KeptFile) => void;

@@ -23,6 +23,11 @@ export const styles = css`
   [role='alert'] {
     font-weight: 600;
   }
+  .tests {
+    grid-template-rows: minmax(0, 1fr);
+    height: min(17rem, 45vh);
+    margin-bottom: 0.5rem;
+  }
   .welcome {
     flex-basis: 100%;
     padding-block: 4rem;

@@ -1,6 +1,7 @@
 /** The controls for a reader's own node: tests, seeds, and the company of our servers. */
 import { Task, TaskStatus } from '@lit/task';
 import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 
 import { loadNodeTools } from '../../engine/node-tools.ts';
 import { compileTools } from '../../engine/tools-module.ts';
@@ -8,6 +9,7 @@ import { nodes as en } from '../../i18n/en/nodes.ts';
 import { texts } from '../../i18n/texts.ts';
 import type { Say } from '../../i18n/translate.ts';
 import { nodes as zhCN } from '../../i18n/zh-cn/nodes.ts';
+import { testListStyles } from '../../lab-tests/test-list.styles.ts';
 import { saveTrace } from '../save-trace.ts';
 import { shared } from '../../ui/shared.styles.ts';
 import { Translated } from '../../ui/translated.ts';
@@ -20,29 +22,36 @@ import { explain, trouble } from '../sandbox/trouble.ts';
 import { sourceStyles } from '../controls/source.styles.ts';
 import type { Program } from '../program/program.ts';
 import type { RunOfProgram, RunSource, SourceHost } from '../controls/source.ts';
-import { speechIn, withCode } from '../speech.ts';
+import { speechIn } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { styles } from './controls.styles.ts';
-import { search, type Outcome, type Position } from './search.ts';
+import { search, type Outcome, type Position, type Search, type TestResult } from './search.ts';
+import { nodeTable, type NodeTable } from './table.ts';
 
 const sayIn = texts(en, zhCN);
 
 const GROUPS = ['Raft', 'KV', '3A', '3B', '3C', '3D', '4B', '4C'];
 
 /** The choices of the last search. They stay when the reader drops the next version of the file. */
-let chosen = { test: 'Hello', seed: 0, seeds: 1, amongOurs: false };
+let chosen = { test: '', seed: 0, seeds: 1, amongOurs: false };
+
+/** What the task does: a search, or one run of its table. */
+type Order = { readonly failed: RunOfProgram | undefined } | { readonly watched: TestResult };
 
 class NodeControls extends Translated {
-  static override styles = [shared, sourceStyles, styles];
+  static override styles = [shared, sourceStyles, testListStyles, styles];
 
   readonly #program: Program;
   readonly #host: SourceHost;
   /** The course's tests; empty until the tools are loaded. */
   #tests: readonly string[] = [];
   #at: Position | undefined;
+  /** The last search of several tests. */
+  #table: (NodeTable & Pick<Search, 'amongOurs'>) | undefined;
   /** A search, or else an outcome that is known already. */
-  readonly #task = new Task<[Outcome | undefined, (RunOfProgram | undefined)?], Outcome>(this, {
+  readonly #task = new Task<[Outcome | Order], Outcome>(this, {
     autoRun: false,
-    task: ([known, failed], { signal }) => known ?? this.#search(signal, failed),
+    task: ([given], { signal }) => ('kind' in given ? given : this.#search(signal, given)),
   });
 
   constructor(program: Program, host: SourceHost) {
@@ -62,14 +71,20 @@ class NodeControls extends Translated {
   }
 
   test(failed?: RunOfProgram): void {
-    void this.#task.run([undefined, failed]);
+    void this.#task.run([{ failed }]);
   }
 
   showHunted({ seed, only, played }: Example): void {
     const outcome: Outcome = { kind: 'ended', at: { passed: 0, test: HUNT, seed }, run: played, isClean: false, kinds: 0 };
     this.#tellAuthor(outcome);
+    this.#table = undefined;
     void this.#task.run([outcome]);
     void this.#host.show(new Blob([played.trace]), 'hunt', { test: HUNT, seed, ...(only && { only: only.map(String) }) });
+  }
+
+  /** The editor's button runs the lab's tests. A dropped file begins with the test of the protocol. */
+  get #test(): string {
+    return chosen.test || (authors.has(this.#program) ? 'Raft' : 'Hello');
   }
 
   get #isRunning(): boolean {
@@ -104,16 +119,31 @@ class NodeControls extends Translated {
     chosen = { test: String(form.get('test')), seed: Number(form.get('seed')), seeds: Number(form.get('seeds')), amongOurs: form.has('among') };
   }
 
-  async #search(signal: AbortSignal, failed: RunOfProgram | undefined): Promise<Outcome> {
+  /** Undefined if the tools cannot be fetched. A search begins a new table. */
+  async #wanted(order: Order): Promise<Search | undefined> {
+    const program = this.#program;
+    if ('watched' in order) {
+      const { test, seed } = order.watched;
+      return { program, tests: [test], seed, seeds: 1, amongOurs: this.#table?.amongOurs ?? false };
+    }
+    if (order.failed !== undefined) await include(order.failed, this.#test);
+    const tools = await fetchTools();
+    if (tools === undefined) return undefined;
+    const [tests, { amongOurs }] = [tools.tests(this.#test), chosen];
+    this.#table = 1 < tests.length ? { tests, rows: tools.rows(), results: new Map(), amongOurs } : undefined;
+    return { ...chosen, program, tests };
+  }
+
+  async #search(signal: AbortSignal, order: Order): Promise<Outcome> {
     this.#at = undefined;
-    if (failed !== undefined) await include(failed);
-    const wanted = { ...chosen, program: this.#program };
-    const tests = await testsNamed(wanted.test);
-    const progress = (at: Position): void => {
+    const wanted = await this.#wanted(order);
+    if (wanted === undefined) return trouble('worker');
+    const results = 'watched' in order ? undefined : this.#table?.results;
+    const begins = (at: Position): void => {
       this.#at = at;
       this.requestUpdate();
     };
-    const outcome = tests === undefined ? trouble('worker') : await search({ ...wanted, tests }, signal, progress);
+    const outcome = await search(wanted, signal, { begins, ends: (result) => results?.set(result.test, result) });
     if (signal.aborted) return outcome;
     this.#tellAuthor(outcome);
     if (outcome.kind === 'ended') {
@@ -136,14 +166,34 @@ class NodeControls extends Translated {
     return html`${this.#form()}
       <p role="status" class="muted">${this.#status()}</p>
       ${at === undefined ? nothing : html`<p class="muted">${this.#say('node.progress', factsOf(at))}</p>`}
-      ${this.#warning()} ${this.#details()}
+      ${this.#rows(at)} ${this.#warning()} ${this.#details()}
       ${this.#task.status === TaskStatus.INITIAL ? html`<p class="welcome">${this.#say('node.welcome')}</p>` : nothing}`;
+  }
+
+  #rows(at: Position | undefined): TemplateResult | typeof nothing {
+    const table = this.#table;
+    if (table === undefined) return nothing;
+    const choose = (test: string): void => {
+      table.chosen = test;
+      this.requestUpdate();
+    };
+    const watch = (watched: TestResult): void => {
+      [table.chosen, table.isFolded] = [watched.test, true];
+      this.renderRoot.querySelector<HTMLElement>('.table summary')?.focus();
+      void this.#task.run([{ watched }]);
+    };
+    const toggle = (event: ToggleEvent): unknown => (table.isFolded = event.newState === 'closed');
+    const passed = [...table.results.values()].filter(({ verdict }) => verdict === 'passed').length;
+    return html`<details class="table" ?open=${live(!table.isFolded)} @toggle=${toggle}>
+      <summary>${this.#say('node.table', { passed, all: table.tests.length })}</summary>
+      ${nodeTable(table, at?.test, { choose, watch }, this.language)}
+    </details>`;
   }
 
   #form(): TemplateResult {
     const [say, isRunning] = [this.#say, this.#isRunning];
     const trace = this.#outcome?.kind === 'ended' ? this.#outcome.run.trace : undefined;
-    const option = (name: string, label = name): TemplateResult => html`<option value=${name} ?selected=${name === chosen.test}>${label}</option>`;
+    const option = (name: string, label = name): TemplateResult => html`<option value=${name} ?selected=${name === this.#test}>${label}</option>`;
     return html`<form ?novalidate=${isRunning} @submit=${this.#submit} @change=${this.#choose}>
       <label>
         ${say('node.test')}
@@ -170,6 +220,7 @@ class NodeControls extends Translated {
     if (outcome.kind === 'trouble') return '';
     if (outcome.kind === 'stopped') return say('node.stopped', { passed: this.#at?.passed ?? 0 });
     if (outcome.at.test === HUNT) return say('node.hunted', factsOf(outcome.at));
+    if (this.#table !== undefined && outcome.kinds === 0) return say('node.shown', factsOf(outcome.at));
     if (outcome.kinds > 0) return say('node.noted', { passed: outcome.at.passed + 1 });
     if (outcome.isClean) return say('node.passed', { passed: outcome.at.passed + 1 });
     return say(outcome.run.failure === undefined ? 'node.broken' : 'node.failed', factsOf(outcome.at));
@@ -178,7 +229,7 @@ class NodeControls extends Translated {
   #warning(): TemplateResult | typeof nothing {
     const outcome = this.#outcome;
     if (outcome?.kind === 'trouble') return html`<p role="alert">${explain(outcome, this.#program.name, this.language)}</p>`;
-    if (outcome?.kind !== 'ended' || outcome.run.failure === undefined || outcome.at.test === HUNT) return nothing;
+    if (outcome?.kind !== 'ended' || outcome.run.failure === undefined || outcome.at.test === HUNT || this.#table) return nothing;
     const { code, message: text, facts } = outcome.run.failure;
     return html`<p role="alert">${withCode(speechIn(this.language).tell({ code, text, facts }))}</p>`;
   }
@@ -196,20 +247,16 @@ class NodeControls extends Translated {
 }
 
 /** Chooses a run, unless the chosen search has it. */
-async function include({ test, seed }: RunOfProgram): Promise<void> {
+async function include({ test, seed }: RunOfProgram, group: string): Promise<void> {
   const hasSeed = chosen.seed <= seed && seed < chosen.seed + chosen.seeds;
-  if (hasSeed && (await testsNamed(chosen.test))?.includes(test) === true) return;
+  if (hasSeed && (await testsNamed(group))?.includes(test) === true) return;
   if ((await testsNamed('all'))?.includes(test) === true) chosen = { ...chosen, test, seed, seeds: 1 };
 }
 
 /** Undefined if the tools cannot be fetched. */
-async function testsNamed(name: string): Promise<readonly string[] | undefined> {
-  try {
-    return (await loadNodeTools(await compileTools())).tests(name);
-  } catch {
-    return undefined;
-  }
-}
+const fetchTools = () => compileTools().then(loadNodeTools).catch(() => undefined);
+
+const testsNamed = async (name: string): Promise<readonly string[] | undefined> => (await fetchTools())?.tests(name);
 
 const factsOf = ({ test, seed, passed }: Position) => ({ test, seed: String(seed), passed });
 

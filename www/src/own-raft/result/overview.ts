@@ -2,7 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { DiagnosisView, JudgedRun } from '../../engine/evidence.ts';
 import { grouped } from '../../i18n/translate.ts';
-import { withCode, type Speech } from '../speech.ts';
+import { type Speech } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 import { groups, standing, totals } from '../trace/summary.ts';
 import { sign, whyUntold } from '../finding/test-list.ts';
 import { testName } from '../finding/verdict.ts';

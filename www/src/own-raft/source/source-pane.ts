@@ -11,7 +11,7 @@ import './source-listing.ts';
 import type { Marks } from './source-listing.ts';
 import { recentPlace, sightOf, splitPlace, type Sight } from './source-sight.ts';
 import { functionAt, hasLine } from '../trace/source-text.ts';
-import { withCode } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 
 /** `button` goes into its upper corner. */
 export function sourcePane(screen: Screen, button?: TemplateResult): TemplateResult {

@@ -1,7 +1,7 @@
 /** A `file:line` as a button that opens the reader's source there. */
 import { html, type TemplateResult } from 'lit';
 
-import { withCode } from '../speech.ts';
+import { withCode } from '../../ui/with-code.ts';
 
 /** Opens a place. With a record, the cursor goes there, too. */
 export type OpenPlace = (at: string, record?: number) => void;

@@ -74,7 +74,7 @@ export const layerStyles = css`
   .tables {
     display: grid;
     flex: 1;
-    grid-template: minmax(0, 1fr) / auto minmax(0, 15em) minmax(0, 15em);
+    grid-template: minmax(0, 1fr) / auto minmax(0, 15em) minmax(0, 30em);
     align-items: center;
     justify-content: start;
     gap: 0 0.6em;
@@ -104,20 +104,57 @@ export const layerStyles = css`
   .table.sessions {
     grid-column: 3;
   }
+  .grid:not(.narrow) .table.sessions:not(.double) {
+    max-width: 15em;
+  }
+  .table.double {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    align-content: start;
+    column-gap: 1em;
+  }
+  .table.double small {
+    grid-column: 1 / -1;
+  }
   .narrow .table {
     grid-column: 1;
   }
   .narrow .table.sessions {
     grid-column: 2;
   }
+  .service {
+    position: relative;
+  }
+  /* It covers the store's columns. */
+  .grid:not(.narrow) .stored {
+    position: absolute;
+    z-index: 1;
+    box-shadow: -2px 0 0 2px var(--surface);
+    inset: 4px var(--opener) var(--arrows) auto;
+    grid-column: auto;
+    width: calc(var(--store) - 4px);
+  }
+  .narrow .tables:has(.stored) {
+    grid-template-columns: repeat(3, minmax(0, 1fr));
+  }
+  .narrow .table.stored {
+    grid-column: 3;
+  }
   .table > *,
+  .table small span,
   .disk p {
     display: block;
     overflow: hidden;
     text-overflow: ellipsis;
     white-space: nowrap;
   }
+  .table small b {
+    margin-left: auto;
+    color: var(--ink);
+  }
   .table small {
+    display: flex;
+    gap: 0.5em;
     color: var(--muted);
     font-size: var(--size-1);
   }

@@ -5,14 +5,12 @@ import { valueText } from '../../run/values.ts';
 import { placeOf } from '../log-columns.ts';
 import type { ServerDrawing } from '../server-row.ts';
 import { rangeText, serverFields } from './fields.ts';
+import { ROWS_MAX } from '../row-layout.ts';
 import type { Inside } from './inside.ts';
 import type { Arrow } from './request-path.ts';
 import { kindOf } from './route.ts';
 import type { ServerState } from './server-state.ts';
-import { sayIn, type Say } from './texts.ts';
-
-/** The rows of a table that its card shows. "All fields" has the others. */
-const ROWS = 2;
+import { sayIn } from './texts.ts';
 
 export function layersOf(server: ServerState, inside: Inside, drawing: ServerDrawing): TemplateResult {
   const { role, showsFields, toggleFields, isPlain, t } = drawing;
@@ -21,7 +19,7 @@ export function layersOf(server: ServerState, inside: Inside, drawing: ServerDra
   return html`<div role="row" class="layer service" aria-label="KVServer">
       <div role=${role} class="tables">
         ${layerName(say('layer.service'), 'KVServer')}
-        ${server.status === 'crashed' ? nothing : [waitingCard(server, inside, say), sessionCard(server, inside, say)]}
+        ${server.status === 'crashed' ? nothing : [waitingCard, sessionCard, storeCard].map((each) => each(server, inside, drawing))}
       </div>
       <div class="arrows" aria-hidden="true">${upperArrows(inside, drawing)}</div>
     </div>
@@ -58,42 +56,82 @@ export function raftFacts(server: ServerState, { entry, path }: Inside, { role, 
     </p>`;
 }
 
+/** The least width of the logs for a table with two columns. */
+const DOUBLE = 560;
+
 interface CardRow {
-  readonly client: number;
+  /** Whether it belongs to the call that the picture is about. */
+  readonly isOwn: boolean;
   readonly text: string;
 }
 
-function card(
-  part: 'waiting' | 'sessions',
-  name: string,
-  rows: readonly CardRow[],
-  { path, call, isAboutSessions, hidden }: Inside,
-  say: Say,
-): unknown {
-  if (hidden?.has(part)) return nothing;
-  const isLit = path?.lit.includes(part) === true;
-  if (rows.length === 0 && !isLit && !(part === 'sessions' && isAboutSessions)) return nothing;
-  const isOwn = ({ client }: CardRow): boolean => client === call?.client;
-  const shown = [...rows.filter(isOwn), ...rows.filter((row) => !isOwn(row))].slice(0, ROWS);
-  const more = rows.length - shown.length;
-  return html`<div class="table ${part} ${isLit ? 'lit' : ''}" data-testid="server-${part}">
-    <small>${name}${more === 0 ? nothing : ` (${rows.length})`}</small>
-    ${shown.length === 0 ? html`<p class="muted">${say('empty')}</p>` : shown.map((row) => html`<p class=${isOwn(row) ? 'own' : ''}>${row.text}</p>`)}
+interface Card {
+  readonly part: 'waiting' | 'sessions' | 'stored';
+  readonly name: string;
+  readonly rows: readonly CardRow[];
+  /** The number of all rows, if `rows` has only the first. */
+  readonly count?: number;
+  readonly isLit: boolean;
+}
+
+/** "All fields" has the rows that do not fit. */
+function card({ part, name, rows, count = rows.length, isLit }: Card, { layout, t }: ServerDrawing): TemplateResult {
+  const say = sayIn(t);
+  // In a low window, a wide row has the sessions in two columns.
+  const isDouble = part === 'sessions' && layout.lines < Math.min(ROWS_MAX, count) && DOUBLE <= layout.logs.width;
+  const most = Math.min(ROWS_MAX, layout.lines * (isDouble ? 2 : 1));
+  const wanted = [...rows.filter(({ isOwn }) => isOwn), ...rows.filter(({ isOwn }) => !isOwn)].slice(0, most);
+  const shown = rows.filter((row) => wanted.includes(row));
+  const more = count - shown.length;
+  return html`<div class="table ${part} ${isDouble ? 'double' : ''} ${isLit ? 'lit' : ''}" data-testid="server-${part}">
+    <small><span>${name}</span>${more === 0 ? nothing : html` <b>${say('more', { count: more })}</b>`}</small>
+    ${shown.length === 0 ? html`<p class="muted">${say('empty')}</p>` : shown.map(({ isOwn, text }) => html`<p class=${isOwn ? 'own' : ''} title=${text}>${text}</p>`)}
   </div>`;
 }
 
-function waitingCard({ waiting, reads = [] }: ServerState, inside: Inside, say: Say): unknown {
-  const rows = [...waiting, ...reads].map(({ index, term, client, number }) => {
-    return { client, text: `${term === 0 ? say('read') : index} → ${say('call', { client, number })}` };
-  });
-  return card('waiting', `${say('waiting.short')} · waitApplyCh`, rows, inside, say);
+/** An empty table is left out only where the picture is about something else: a lesson's step, or the way of a call. */
+function tableCard(
+  part: 'waiting' | 'sessions',
+  name: string,
+  rows: readonly CardRow[],
+  inside: Inside,
+  drawing: ServerDrawing,
+): unknown {
+  const { path, isAboutSessions, hidden } = inside;
+  const isLit = path?.lit.includes(part) === true;
+  const isSubject = isLit || (part === 'sessions' && isAboutSessions) || (path ?? hidden) === undefined;
+  return hidden?.has(part) || (rows.length === 0 && !isSubject) ? nothing : card({ part, name, rows, isLit }, drawing);
 }
 
-function sessionCard({ sessions }: ServerState, inside: Inside, say: Say): unknown {
-  const rows = sessions.map(({ client, number, result }) => {
-    return { client, text: `C${client} → ${say('session', { number, result: valueText(result) })}` };
-  });
-  return card('sessions', say('sessions'), rows, inside, say);
+function waitingCard({ waiting, reads = [] }: ServerState, inside: Inside, drawing: ServerDrawing): unknown {
+  const say = sayIn(drawing.t);
+  const rows = [...waiting, ...reads].map(({ index, term, client, number }) => ({
+    isOwn: client === inside.call?.client,
+    text: `${term === 0 ? say('read') : index} → ${say('call', { client, number })}`,
+  }));
+  return tableCard('waiting', `${say('waiting.short')} · waitApplyCh`, rows, inside, drawing);
+}
+
+function sessionCard({ sessions }: ServerState, inside: Inside, drawing: ServerDrawing): unknown {
+  const say = sayIn(drawing.t);
+  const rows = sessions.map(({ client, number, result }) => ({
+    isOwn: client === inside.call?.client,
+    text: `C${client} → ${say('session', { number, result: valueText(result) })}`,
+  }));
+  return tableCard('sessions', say('sessions'), rows, inside, drawing);
+}
+
+/** The store has this form only if some of its keys have no column. */
+function storeCard(
+  { store, store_keys: count }: ServerState,
+  { call, path, isCovered }: Inside,
+  drawing: ServerDrawing,
+): unknown {
+  if (isCovered || count === 0 || (drawing.store?.more ?? 0) === 0) return nothing;
+  const chosen = call?.request?.key ?? drawing.store?.chosen;
+  const rows = store.map(({ key, value }) => ({ isOwn: key === chosen, text: `${key} → ${valueText(value)}` }));
+  const isLit = path?.lit.includes('store') === true;
+  return card({ part: 'stored', name: sayIn(drawing.t)('stored'), rows, count, isLit }, drawing);
 }
 
 /** An arrow at the column of the call's entry. It is drawn once the call has reached it. */

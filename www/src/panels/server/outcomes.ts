@@ -10,6 +10,8 @@ export interface Causes {
   readonly request: Command;
   readonly number: number;
   readonly stops: readonly Stop[];
+  /** The ms for which the Clerk waits for a reply, before it asks another server. */
+  readonly retryAfter: number;
   /** Acts just before or after a stop. */
   at(side: 'before' | 'after', stop: Stop | undefined, lines: (view: ClusterView) => readonly string[]): boolean;
   /** Sends another request after the call has returned, and follows that one. */
@@ -79,10 +81,11 @@ function majorityCrashes(leader: number, view: ClusterView): readonly string[] {
     .map(({ id }) => `crash ${id}`);
 }
 
-/** A Put that ran twice would leave the same value, so an Append takes its place. */
+/** A Put that ran twice would leave the same value, so an Append takes its place. With the Put's own value, it would look executed twice. */
 function withAppend(run: Causes): boolean {
   const { verb, key, value } = run.request;
-  return (verb === 'append' && Boolean(value)) || run.send({ verb: 'append', key, value: value || 'rain' }, theLeader);
+  const more = value === 'rain' ? 'bow' : value?.endsWith('!') ? '?' : '!';
+  return (verb === 'append' && Boolean(value)) || run.send({ verb: 'append', key, value: more }, theLeader);
 }
 
 function aFollower(view: ClusterView): number | undefined {
@@ -144,6 +147,22 @@ const RECORDS = {
     first: isTaken,
     result: ({ code }) => code === 'index-reused',
     others: [is('leader'), is('start')],
+  },
+  'handler-timeout': {
+    group: 'fault',
+    isOffered: canChangeLeader,
+    cause: (run) => {
+      // The reply must arrive while the Clerk still waits for this server.
+      const ticks = Math.min(500, Math.ceil(run.retryAfter / 2));
+      const lines = (leader: number): readonly string[] => [
+        `isolate ${leader}`,
+        `option ${leader} handler_timeout ${ticks}`,
+      ];
+      return onLeader(run, 'before', isTaken, lines);
+    },
+    first: isTaken,
+    result: ({ code }) => code === 'timed-out',
+    others: [({ code }) => code === 'leaves-timed-out', is('leader'), is('commit')],
   },
   'read-index': {
     group: 'read',

@@ -4,7 +4,7 @@ import type { Station } from '../../engine/decisions.ts';
 /** The codes of the reasons for each kind of station. */
 const CODES = {
   request: 'called opens-session session-opened',
-  retry: 'follows-hint tries-next skips-hint retries reads-again',
+  retry: 'follows-hint tries-next skips-hint leaves-timed-out retries reads-again',
   timeout: 'no-reply',
   start: 'started',
   wait: 'already-waiting queued pauses',
@@ -18,7 +18,7 @@ const CODES = {
   reply: 'woken',
   remembered: 'remembered',
   refuse: 'not-leader no-leader transferring outdated read-refused stopped',
-  released: 'displaced released',
+  released: 'displaced released timed-out',
   check: 'read-waits no-lease read-forwarded',
   lease: 'lease-held',
   confirm: 'read-confirmed',
@@ -124,7 +124,9 @@ function afterSession(stops: readonly Stop[]): readonly Stop[] {
 }
 
 function isAttempt(stop: Stop, firstCheck: Stop | undefined): boolean {
-  const { kind, party } = stop;
+  const { kind, party, code } = stop;
+  // This retry ends the story of a handler's timeout, so it keeps its stop.
+  if (code === 'leaves-timed-out') return false;
   // A read outside the log is checked again for each attempt.
   if (kind === 'check') return stop !== firstCheck;
   return ['timeout', 'retry', 'refuse', 'wait', 'ignore'].includes(kind) || (kind === 'lost' && 0 < party);

@@ -34,7 +34,7 @@ const CHANGED: readonly (readonly [codes: readonly string[], fields: readonly (k
     ['applied', 'executed', 'executed-unchecked', 'duplicate', 'woken'],
     ['last_applied', 'store', 'store_keys', 'sessions', 'waiting'],
   ],
-  [['displaced', 'released'], ['waiting']],
+  [['displaced', 'released', 'timed-out'], ['waiting']],
   [['read-answered'], ['reads']],
 ];
 

@@ -2,6 +2,7 @@
 import { leaderOf, type ClusterView, type ServerNode } from '../../engine/frame.ts';
 import type { TimeCursor } from '../../engine/engine.ts';
 import { atOnce } from '../../engine/portions.ts';
+import { USUAL_RETRY } from '../../engine/settings.ts';
 import { runLines } from '../../player/console.ts';
 import { linesOf, repair, requestLine } from '../../player/steps.ts';
 import type { Command } from '../../run/command.ts';
@@ -199,6 +200,7 @@ export class WhatIf {
     if (request === undefined) return undefined;
     return {
       request,
+      retryAfter: Number(this.#run.settings['clerk.retry_after'] ?? USUAL_RETRY),
       get number() {
         return following().call.number;
       },

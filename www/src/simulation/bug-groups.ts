@@ -1,4 +1,4 @@
-/** The order of the bugs in the museum. Only dialogs need it, so the first load does without. */
+/** The order of the bugs in the museum. The first load does without it. */
 
 /** The bugs, grouped by what they break, in the order of the museum. */
 export const GROUPS = {
@@ -68,7 +68,14 @@ export const GROUPS = {
     'lease-too-long',
     'lease-over-transfer',
   ],
-  clients: ['forget-duplicates', 'deduplicate-where-asked', 'answer-by-index', 'reopen-session'],
+  clients: [
+    'forget-duplicates',
+    'deduplicate-where-asked',
+    'silent-duplicate',
+    'equal-number-only',
+    'answer-by-index',
+    'reopen-session',
+  ],
   disks: ['send-before-persist', 'count-undurable', 'last-completion-counts'],
 } as const;
 

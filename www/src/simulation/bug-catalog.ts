@@ -1,5 +1,5 @@
 /** The museum: bugs from real systems, each with a switch and a scenario that shows it. Pure except for fetching. */
-import { fetchScenarioList } from '../simulation/scenario-files.ts';
+import { fetchScenarioList } from './scenario-files.ts';
 import type { Language } from '../i18n/language.ts';
 
 /** The description of a bug's scenario, from the list in the scenarios' folder. */

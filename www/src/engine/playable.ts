@@ -1,0 +1,42 @@
+/** Turns a file of the page into one that the core can play. Typed logs and the lab's tests need a module for that. */
+import { loadAnswers, loadedAnswers } from './answers.ts';
+import type { Course, TestChoice } from './course.ts';
+
+/** It stands for the scenario of a test, which has up to a megabyte. It begins with `test`. */
+export interface TestFile extends TestChoice {
+  readonly title: Readonly<Record<string, string>>;
+}
+
+let course: Course | undefined;
+
+/** Typed logs, and logs with a leader, may lack terms and votes. */
+export const mayLackTerms = (file: string): boolean => /"logs"\s*:\s*"|"leader"\s*:\s*true/.test(file);
+
+export function testIn(file: string): TestFile | undefined {
+  if (!file.startsWith('{"test":')) return undefined;
+  const test = JSON.parse(file) as TestFile;
+  return { ...test, seed: String(test.seed) };
+}
+
+/** Rejects if the module cannot be fetched. */
+export async function fetchCourse(): Promise<Course> {
+  return (course ??= await (await import('./course.ts')).loadCourse());
+}
+
+/** Fetches the module that a file may need. Without the answers, the core says so when the file is played. */
+export function prepareFor(file: string): Promise<unknown> | undefined {
+  if (course === undefined && testIn(file) !== undefined) return fetchCourse();
+  return loadedAnswers() === undefined && mayLackTerms(file) ? loadAnswers().catch(() => undefined) : undefined;
+}
+
+/** The scenario that a file stands for, after `prepareFor`. */
+export function scenarioOf(file: string): string {
+  const test = testIn(file);
+  if (test === undefined || course === undefined) return file;
+  return `${course.play(test).scenario.slice(0, -1)},"title":${JSON.stringify(test.title)}}`;
+}
+
+/** A scenario file for the core, after `prepareFor`. */
+export function playable(file: string): string {
+  return mayLackTerms(file) ? (loadedAnswers()?.complete(file) ?? file) : scenarioOf(file);
+}
