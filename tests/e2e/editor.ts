@@ -28,8 +28,6 @@ export async function run(page: Page, text: string, how: 'live' | 'tests' | 'hun
   await page.getByTestId(`editor-${how}`).click();
 }
 
-/** Hello has passed: alone, or as the first row of a table that has ended. */
 export async function expectPass(page: Page): Promise<void> {
-  const controls = page.locator('kvraft-node-controls');
-  await expect(controls).toContainText(/\b1 passed, none failed|The views below.*Hello\s+passed/s, { timeout: 60_000 });
+  await expect(page.locator('kvraft-node-controls').getByRole('status')).toContainText('1 passed', { timeout: 60_000 });
 }

@@ -104,7 +104,7 @@ test.describe('on a phone', () => {
     await page.getByTestId('what-if').click();
     await page.getByTestId('what-if-duplicate').click();
     await page.getByRole('button', { name: 'skip' }).click();
-    await expect(page.locator('.is-opened .cell.command')).toHaveText(['x+=hello', 'x+=hello']);
+    await expect(page.locator('.is-opened .cell.command', { hasText: 'x+=' })).toHaveText(['x+=!', 'x+=!']);
   });
 
   test('of two long entries, the one that the headline speaks of keeps its command', async ({ lab, page }) => {

@@ -408,7 +408,7 @@ test('an outcome begins at its cause, leads on to the next, and leaves the reade
   expect(await actions()).toBe(own);
 
   await whatIf(page, 'duplicate');
-  await expect(page.getByTestId('server-clerk')).toContainText('x+=hello');
+  await expect(page.getByTestId('server-clerk')).toContainText('x+=!');
   await page.getByRole('button', { name: 'return' }).click();
   await next(page, 1);
   await expect(page.locator('header h1')).toHaveText('What if? The index is used again');

@@ -65,7 +65,7 @@ class Start {
   async finish(module: 'page' | 'tools', { ok } = { ok: true }): Promise<void> {
     await expect.poll(() => this.#building, SLOWLY).toEqual([module]);
     this.#building = [];
-    const folders = module === 'page' ? ['page', 'answers'] : [module];
+    const folders = module === 'page' ? ['page', 'answers', 'course'] : [module];
     for (const folder of ok ? folders : [])
       cpSync(join(root, 'wasm/pkg', folder), join(this.#folder, 'wasm/pkg', folder), { recursive: true });
     this.#process.send(ok);

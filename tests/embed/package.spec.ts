@@ -55,6 +55,7 @@ test('it packs what is needed, and nothing else', () => {
     'kvraft-lab.js',
     'kvraft-lab.mdbook.js',
     'kvraft-lab.standalone.js',
+    'kvraft-lab.tests.js',
     'node.js',
     'package.json',
     'scenarios/*',
@@ -62,7 +63,7 @@ test('it packs what is needed, and nothing else', () => {
   ]);
   expect(paths).toContain('scenarios/figure-8.json');
   expect(paths).toContain('scenarios/bugs/vote-twice.json');
-  expect(paths.filter((path) => path.endsWith('.wasm'))).toHaveLength(2);
+  expect(paths.filter((path) => path.endsWith('.wasm'))).toHaveLength(3);
 });
 
 test('all that it exports is there, and no path in it is absolute', () => {

@@ -242,6 +242,8 @@ mod today {
         start_id: Option<u64>,
     ) -> kv::KvServer {
         let mut own = shared(options, start_id);
+        // The same chapter: Clerks of the last release cannot read the reply of this timeout.
+        own.handler_timeout = None;
         let writer = match options.constructor {
             Constructor::Open => None,
             Constructor::Start => Some(kv::OldWriter::StartFrom015),

@@ -67,7 +67,7 @@ fn errors_are_typed_error_objects() {
         (r#"{"production":1}"#, "`production` must be true or false"),
         (
             r#"{"server":3}"#,
-            "`server` is none of servers, clients, seed, request_timeout, members, production, max_raft_state, revision",
+            "`server` is none of servers, clients, seed, request_timeout, members, production, max_raft_state, handler_timeout, revision",
         ),
     ] {
         let strange = Ts::new_unchecked(js_sys::JSON::parse(json).expect("it is JSON"));

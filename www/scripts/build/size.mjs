@@ -17,11 +17,11 @@ const LIMITS = {
   // The module with the answers about typed logs and histories.
   answers: 250_000,
   // The module with the lab's tests.
-  course: 400_000,
+  course: 260_000,
   // The module with the tools.
   tools: 1_830_000,
   // The element in one file, with its core, the answers, and all scenarios and lessons.
-  element: 1_180_000,
+  element: 1_250_000,
   // All that a program loads for `kvraft-wasm/server`.
   server: 150_000,
 };

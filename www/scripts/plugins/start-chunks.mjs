@@ -3,6 +3,7 @@
 /** Modules with everything that they import: the page, the figure in a frame, and the script that waits for the figure. */
 const PAGE = '/src/page/app.ts';
 const FIGURE = '/src/embed/figure.ts';
+const TESTS = '/src/embed/tests-figure.ts';
 const FRAME = '/embed.html';
 /** The panels beside the ring, which the page fetches after its first picture. */
 const ROWS = '/src/page/open-panels.ts';
@@ -18,7 +19,8 @@ export function startChunkOf(id, graph) {
   const isUsedBy = (name) => [...users].some((user) => user.endsWith(name));
   if (!isUsedBy(PAGE)) return isUsedBy(ROWS) ? 'open-panels' : null;
   if (isUsedBy(FRAME)) return 'base';
-  return isUsedBy(FIGURE) ? 'cluster' : null;
+  // What the page shares with the element's table would otherwise be small files of their own.
+  return isUsedBy(FIGURE) || isUsedBy(TESTS) ? 'cluster' : null;
 }
 
 /** The scripts whose functions mostly run at the start. */

@@ -2,6 +2,7 @@
 import { html, type CSSResult, type LitElement, type TemplateResult } from 'lit';
 
 import type { Language } from '../i18n/language.ts';
+import { loadLanguage, translator, type Translate } from '../i18n/translate.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { tokens } from '../ui/tokens.ts';
 import { problemText, type Problem } from './attributes.ts';
@@ -12,6 +13,16 @@ export function adoptStyles({ shadowRoot: shadow }: HTMLElement, styles: readonl
   if (shadow === null) return;
   const sheets = [shared, tokens, ...styles].flatMap(({ styleSheet }) => styleSheet ?? []);
   shadow.adoptedStyleSheets = [...sheets, ...shadow.adoptedStyleSheets.filter((sheet) => !sheets.includes(sheet))];
+}
+
+/** The language that each view was asked for last. */
+const asked = new WeakMap<object, Language>();
+
+/** Gives a view the texts of a language. If they cannot be fetched, it keeps those that it has. */
+export function speak(view: { t: Translate }, language: Language): void {
+  asked.set(view, language);
+  const change = (): unknown => asked.get(view) === language && (view.t = translator(language));
+  loadLanguage(language).then(change, () => undefined);
 }
 
 export const hasPage = (page: string): boolean => !['', 'none'].includes(page);

@@ -9,7 +9,7 @@ import { fill } from '../ui/fill.ts';
 import type { KvraftFinished } from './api.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 import type { Failure } from './failure-texts.ts';
-import { adoptStyles } from './figure-frame.ts';
+import { adoptStyles, speak } from './figure-frame.ts';
 import { embedStyles } from './figure.styles.ts';
 import type { FigurePlace } from './figure.ts';
 import { lessonFailure, lessonFrom, lessonsLike, lessonSourceOf } from './lesson-source.ts';
@@ -21,8 +21,6 @@ type Scheme = 'light' | 'dark';
 export class LessonFigure {
   readonly #place: FigurePlace;
   readonly #view = new LessonView();
-  /** The language that was asked for last. */
-  #language: Language = 'en';
 
   constructor(place: FigurePlace) {
     this.#place = place;
@@ -58,7 +56,6 @@ export class LessonFigure {
         const detail: KvraftFinished = { lesson: attribute, title: session.lesson.title };
         host.dispatchEvent(new CustomEvent('kvraft-finished', { detail, bubbles: true, composed: true }));
       };
-      this.#language = language;
       fill(this.#view, { session, finish, isFile: source.isFile, t: translator(language), scheme, problems });
     } catch (error) {
       await loadLanguage(language).catch(() => undefined);
@@ -72,10 +69,7 @@ export class LessonFigure {
 
   show(_options: FigureOptions, language: Language, scheme: Scheme, problems: readonly Problem[]): void {
     fill(this.#view, { scheme, problems });
-    this.#language = language;
-    const speak = (): unknown => this.#language === language && (this.#view.t = translator(language));
-    // If the texts cannot be fetched, the lesson keeps its language.
-    loadLanguage(language).then(speak, () => undefined);
+    speak(this.#view, language);
   }
 
   /** Shows nothing, because a message takes the figure's place. */

@@ -9,7 +9,7 @@ import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { fill } from '../ui/fill.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 import type { Failure } from './failure-texts.ts';
-import { adoptStyles } from './figure-frame.ts';
+import { adoptStyles, speak } from './figure-frame.ts';
 import { embedStyles } from './figure.styles.ts';
 import type { FigurePlace } from './figure.ts';
 import { readScenario } from './scenario-source.ts';
@@ -19,8 +19,6 @@ type Scheme = 'light' | 'dark';
 
 export class TestsFigure {
   readonly #view = new TestsView();
-  /** The language that was asked for last. */
-  #language: Language = 'en';
 
   constructor({ mount, host, page, parts }: FigurePlace) {
     mount.append(Object.assign(this.#view, { className: 'mount', page }));
@@ -39,7 +37,6 @@ export class TestsFigure {
       const [course] = await Promise.all([fetchCourse(), loadLanguage(language)]);
       const fields = { ...options.tests, seed: options.seed, row: undefined };
       const read = readChoice((name) => fields[name]);
-      this.#language = language;
       fill(this.#view, { course, read, t: translator(language), scheme, problems, shown: undefined });
       return undefined;
     } catch (error) {
@@ -50,10 +47,7 @@ export class TestsFigure {
 
   show(_options: FigureOptions, language: Language, scheme: Scheme, problems: readonly Problem[]): void {
     fill(this.#view, { scheme, problems });
-    this.#language = language;
-    const speak = (): unknown => this.#language === language && (this.#view.t = translator(language));
-    // If the texts cannot be fetched, the table keeps its language.
-    loadLanguage(language).then(speak, () => undefined);
+    speak(this.#view, language);
   }
 
   /** Shows nothing, because a message takes the figure's place. */

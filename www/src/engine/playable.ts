@@ -1,22 +1,12 @@
 /** Turns a file of the page into one that the core can play. Typed logs and the lab's tests need a module for that. */
 import { loadAnswers, loadedAnswers } from './answers.ts';
-import type { Course, TestChoice } from './course.ts';
-
-/** It stands for the scenario of a test, which has up to a megabyte. It begins with `test`. */
-export interface TestFile extends TestChoice {
-  readonly title: Readonly<Record<string, string>>;
-}
+import type { Course } from './course.ts';
+import { testIn } from './test-file.ts';
 
 let course: Course | undefined;
 
 /** Typed logs, and logs with a leader, may lack terms and votes. */
 export const mayLackTerms = (file: string): boolean => /"logs"\s*:\s*"|"leader"\s*:\s*true/.test(file);
-
-export function testIn(file: string): TestFile | undefined {
-  if (!file.startsWith('{"test":')) return undefined;
-  const test = JSON.parse(file) as TestFile;
-  return { ...test, seed: String(test.seed) };
-}
 
 /** Rejects if the module cannot be fetched. */
 export async function fetchCourse(): Promise<Course> {

@@ -48,10 +48,5 @@ export const NODE_FAILURES: Readonly<Record<string, string>> = {
   'no-commit': '领导者接受了新命令，但在没有故障的 {seconds} 秒内，没有服务器应用其中任何一条。',
   'left-behind': '索引 {index} 已被应用，但在没有故障的 {seconds} 秒之后，{server} 仍停在索引 {applied}。',
   'storm': '{server} 向 S{to} 发送了 {count} 次相同的 `{kind}` 请求，每次都是立即重发，却没有任何进展。响应是 `{response}`。',
-  'few-commits': '大部分时间都有多数派连通，却只有 {count} 条命令被应用。',
-  'busy': '测试在 {most} 个事件之后被停止。服务器发送的消息太多。',
-  'leaderless': '应当有一个领导者，但连通的服务器中没有领导者。',
-  'not-linearizable': '历史不是线性一致的：`{key}` 上的调用无论怎样排序，都无法解释给 C{client} 的回复。',
-  'large-log': '{server} 保存的日志有 {count} 字节；使用快照时最多应为 {most} 字节。',
   'slow': '每次操作平均用时 {count} ms；最多应为 {most} ms。新条目应立即发送，不要等下一次心跳。',
 };

@@ -3,12 +3,12 @@ import { css, html, type TemplateResult } from 'lit';
 
 import type { LabComplaint } from '../engine/course.ts';
 import type { Language } from '../i18n/language.ts';
-import { NODE_FAILURES } from '../i18n/node-failures.ts';
+import { COURSE_FAILURES } from '../i18n/course-failures.ts';
 import { teller } from '../i18n/teller.ts';
 import { withCode } from '../ui/with-code.ts';
 import { sayIn } from './texts.ts';
 
-const inChinese = teller({ sentences: NODE_FAILURES, words: {}, comma: '、', or: '或', inLine: '' });
+const inChinese = teller({ sentences: COURSE_FAILURES, words: {}, comma: '、', or: '或', inLine: '' });
 
 /** Two values that differ stand one above the other, with the difference marked. */
 export function complaintText(complaint: LabComplaint, language: Language): TemplateResult {

@@ -10,7 +10,7 @@ export const tableStyles = css`
     min-height: 0;
     padding-bottom: var(--gap-3);
   }
-  header {
+  .head {
     display: flex;
     flex-wrap: wrap;
     align-items: center;

@@ -89,7 +89,7 @@ export class KvraftLabTests extends Translated {
       : run.isDone
         ? (['seed.other', this.#nextSeed] as const)
         : (['go-on', () => void run.start()] as const);
-    return html`<header>
+    return html`<div class="head">
         <div class="words">
           <h2 tabindex="-1" aria-live="polite" data-testid="tests-headline">${title}</h2>
           <p class="muted"><span data-testid="tests-about">${about}</span>
@@ -99,7 +99,7 @@ export class KvraftLabTests extends Translated {
           ${choiceFields(choice, this.exhibits ?? new Map(), this.#change, language)}
           <button class="act" data-testid="tests-action" @click=${act}>${say(action)}</button>
         </div>
-      </header>
+      </div>
       ${unknown.map(({ name, value }) => html`<p class="unknown" role="alert">${say(`unknown.${name}`, { value: value.slice(0, 60) })}</p>`)}
       ${testList({ rows: this.#rows(run), chosen: choice.row, choose: (id) => this.#change('row', id), details: this.#details, language })}`;
   }

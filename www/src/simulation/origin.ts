@@ -1,5 +1,5 @@
 /** How a simulated run begins, and what it belongs to. Pure. */
-import { testIn, type TestFile } from '../engine/playable.ts';
+import { testIn, type TestFile } from '../engine/test-file.ts';
 import type { StartOptions } from '../engine/settings.ts';
 
 /** The page's collections of files. */

@@ -1,7 +1,8 @@
 /** The run of one of the lab's tests, as a record. Fetched for the first such run. */
 import type { LabResult, TestChoice } from '../engine/course.ts';
 import { mistake } from '../engine/errors.ts';
-import { fetchCourse, type TestFile } from '../engine/playable.ts';
+import { fetchCourse } from '../engine/playable.ts';
+import type { TestFile } from '../engine/test-file.ts';
 import { partsByYear, testTitle } from '../narration/test-text.ts';
 import type { RunRecord } from './run-record.ts';
 

@@ -57,8 +57,10 @@ export const stations = {
   'displaced.more': '{c} was waiting for index {index}, but another entry has been applied there.',
   released: '{s} tells {c} to retry.',
   'released.more': '{s} no longer leads, and cannot know whether another leader commits entry {index}.',
+  'timed-out': '{s} stops waiting, and tells {c} to try again.',
   'timed-out.more':
-    'The handler has waited {ticks} ms for entry {index}. ErrTimeout leaves open whether the request takes effect.',
+    'The handler has waited {ticks} ms for entry {index}. Its reply leaves open whether the request takes effect.',
+  'leaves-timed-out': '{c} retries at {to}.',
   'leaves-timed-out.more': 'The Clerk tries another server. The request keeps its number, so it is executed only once.',
   'read-waits.more': 'The read gets no entry. It waits until a majority has responded to {s}’s heartbeats.',
   'no-lease': '{s} has no lease, so it asks a majority.',

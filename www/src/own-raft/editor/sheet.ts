@@ -27,7 +27,7 @@ import {
 import { isEditedSolution, isSolution, lastOwnDraft, ourText } from './given.ts';
 import { deleteRunsOf } from '../intake/kept.ts';
 import { deletePassed } from './passed.ts';
-import { programOf, starter, withAdapter, withoutAdapter } from './starter.ts';
+import { programOf, starter, usesClasses, withAdapter, withoutAdapter } from './starter.ts';
 import { sayIn, type Say } from './texts.ts';
 
 export interface SheetHost {
@@ -186,6 +186,7 @@ export class Sheet implements Editable {
       id: draft.id,
       isFile: draft.from === undefined,
       isSolution: isSolution(draft),
+      isWholeNode: !usesClasses(draft.text),
       kept: {
         differsFrom: () => kept().text !== draft.text,
         take: () => {

@@ -82,9 +82,9 @@ class NodeControls extends Translated {
     void this.#host.show(new Blob([played.trace]), 'hunt', { test: HUNT, seed, ...(only && { only: only.map(String) }) });
   }
 
-  /** The editor's button runs the lab's tests. A dropped file begins with the test of the protocol. */
+  /** The code of the stages begins with the lab's tests, and a whole node with the test of the protocol. */
   get #test(): string {
-    return chosen.test || (authors.has(this.#program) ? 'Raft' : 'Hello');
+    return chosen.test || (authors.get(this.#program)?.isWholeNode === false ? 'Raft' : 'Hello');
   }
 
   get #isRunning(): boolean {

@@ -18,6 +18,8 @@ export interface Author {
   readonly isFile: boolean;
   /** Whether the text began as our whole solution. */
   readonly isSolution: boolean;
+  /** Whether the text speaks the protocol by itself, and not through the adapter of the stages. */
+  readonly isWholeNode: boolean;
   /** The text as the browser keeps it, for the time after the editor has closed. */
   readonly kept: Editable;
   /** A run begins, so the console of the one before is cleared. */

@@ -3,6 +3,7 @@ import { css } from 'lit';
 /** An open row. Its layers have fixed heights, so that nothing moves from one station to the next. */
 export const layerStyles = css`
   .box.is-opened {
+    position: relative;
     --arrows: 1.6em;
     --first-line: calc(var(--above) - var(--arrows) - 4px);
     border-color: var(--ink);
@@ -122,15 +123,13 @@ export const layerStyles = css`
   .narrow .table.sessions {
     grid-column: 2;
   }
-  .service {
-    position: relative;
-  }
   /* It covers the store's columns. */
   .grid:not(.narrow) .stored {
     position: absolute;
     z-index: 1;
     box-shadow: -2px 0 0 2px var(--surface);
-    inset: 4px var(--opener) var(--arrows) auto;
+    inset: 4px calc(var(--opener) + 4px) auto auto;
+    height: var(--first-line);
     grid-column: auto;
     width: calc(var(--store) - 4px);
   }

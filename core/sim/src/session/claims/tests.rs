@@ -84,7 +84,7 @@ impl Findings {
         setup.revision_of_clerks = Revision::LATEST;
         self.check_script(setup, "timeout 1; 200; partition 1 2; put x 1 @1; 1000");
         // timed-out and leaves-timed-out
-        let lines = "timeout 1; 200; isolate 1; option 1 handler_timeout 50; put x 1 @1; 200";
+        let lines = "timeout 1; 200; isolate 1; option 1 handler_timeout 50; put x 1 @1; 400";
         self.check_script(with(&[]), lines);
         // rival-leader
         self.check_script(with(&[BugId::VoteTwice]), "timeout 1; timeout 2; 500");
