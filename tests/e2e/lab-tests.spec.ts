@@ -119,15 +119,13 @@ test('Back leads from the table to the history that it covers @details', async (
   await expect(page.getByTestId('history-file')).toHaveText('calls.edn');
 });
 
-test('a call that gets no reply is never said to have one, and a low window shows five sessions @details', async ({
-  page,
-}) => {
+test('a followed call gets the handler’s timeout, and a low window shows five sessions @details', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('./?lang=en&test=Unreliable4B&bugs=silent-duplicate&seed=4');
   await page.getByTestId('follow-complaint').click();
   await expect(page).toHaveURL(/follow=/);
   const at = (station: number) => page.goto(page.url().replace(/(follow=\d+\.\d+)\.\d+/, `$1.${station}`));
-  await at(19);
-  await expect(page.locator('main')).toContainText('The entry is committed, but C1 does not know that.');
+  await at(20);
+  await expect(page.locator('main')).toContainText('S1 stops waiting, and tells C1 to try again.');
   await expect(page.getByTestId('server-sessions').locator('p')).toHaveCount(5);
 });

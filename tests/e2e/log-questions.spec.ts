@@ -36,6 +36,8 @@ test('the editor answers at once, and Watch how leads back to the draft @details
   await expect(page.getByTestId('arising')).toHaveAttribute('data-verdict', 'yes');
   expect(await problems(page)).toEqual([]);
   await press(page, 'Watch how');
+  // Until then, the draft's own slide is shown.
+  await expect(page.getByTestId('headline')).toHaveText('How can these logs arise?');
   await toLastSlide(page);
   await expect(page.getByTestId('headline')).toHaveText('These are the given logs.');
   expect(await lab.ask((app) => app.view.servers.map((server) => server.lastIndex))).toEqual([3, 2, 2, 1, 2]);

@@ -159,7 +159,7 @@ export class Following {
     if (current === undefined) return { title: usual.title, more: usualMore };
     this.#step ??= explainStep(this.engine, current.before);
     const isAnswered = this.passed.some(
-      ({ party, number, answer, reply }) => 0 < party && number !== 0 && answer !== undefined && reply !== 0,
+      ({ party, number, answer }) => 0 < party && number !== 0 && answer !== undefined,
     );
     const leader = leaderOf(view);
     const { request, reply } = leader ? exchangeAfter(this.passed, leader.id, view.messages) : {};

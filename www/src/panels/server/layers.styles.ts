@@ -133,12 +133,6 @@ export const layerStyles = css`
     grid-column: auto;
     width: calc(var(--store) - 4px);
   }
-  .narrow .tables:has(.stored) {
-    grid-template-columns: repeat(3, minmax(0, 1fr));
-  }
-  .narrow .table.stored {
-    grid-column: 3;
-  }
   .table > *,
   .table small span,
   .disk p {

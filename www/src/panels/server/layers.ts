@@ -121,13 +121,13 @@ function sessionCard({ sessions }: ServerState, inside: Inside, drawing: ServerD
   return tableCard('sessions', say('sessions'), rows, inside, drawing);
 }
 
-/** The store has this form only if some of its keys have no column. */
+/** The store has this form only if some of its keys have no column. A narrow row has no room for a third table. */
 function storeCard(
   { store, store_keys: count }: ServerState,
   { call, path, isCovered }: Inside,
   drawing: ServerDrawing,
 ): unknown {
-  if (isCovered || count === 0 || (drawing.store?.more ?? 0) === 0) return nothing;
+  if (isCovered || drawing.layout.isNarrow || count === 0 || (drawing.store?.more ?? 0) === 0) return nothing;
   const chosen = call?.request?.key ?? drawing.store?.chosen;
   const rows = store.map(({ key, value }) => ({ isOwn: key === chosen, text: `${key} → ${valueText(value)}` }));
   const isLit = path?.lit.includes('store') === true;
