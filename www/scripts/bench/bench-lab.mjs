@@ -69,7 +69,7 @@ try {
     const medians = [0, 1].map((at) =>
       percentile(
         runs.map((times) => times[at] ?? 0),
-        0.5,
+        50,
       ),
     );
     say(`| ${choice} | ${[...medians, percentile(opened, 50), Math.max(...opened)].map(Math.round).join(' | ')} |`);
