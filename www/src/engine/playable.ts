@@ -19,7 +19,7 @@ export function prepareFor(file: string): Promise<unknown> | undefined {
   return loadedAnswers() === undefined && mayLackTerms(file) ? loadAnswers().catch(() => undefined) : undefined;
 }
 
-/** The scenario that a file stands for, after `prepareFor`. */
+/** The whole scenario of a test's file, and any other file unchanged, after `prepareFor`. */
 export function scenarioOf(file: string): string {
   const test = testIn(file);
   if (test === undefined || course === undefined) return file;

@@ -1,7 +1,7 @@
 /** The small file of a run of one of the lab's tests. Pure. */
 import type { TestChoice } from './course.ts';
 
-/** It stands for the scenario of a test, which has up to a megabyte. It begins with `test`. */
+/** It names a test in place of its scenario, which is much larger. It begins with `test`. */
 export interface TestFile extends TestChoice {
   readonly title: Readonly<Record<string, string>>;
 }

@@ -265,8 +265,7 @@ export class RunOpener {
    * further bug gets a plain cluster for itself. One of the lab's tests is run again with them.
    */
   setBugs(bugs: readonly string[]): void {
-    const { settings, story, guide, lesson, shownBugs } = this.#run;
-    const { origin } = this.#run;
+    const { origin, settings, story, guide, lesson, shownBugs } = this.#run;
     const test = testOf(origin);
     if (origin.kind === 'file' && test) return this.#again({ ...origin, json: JSON.stringify({ ...test, bugs }) });
     const added = bugs.filter((bug) => !shownBugs.includes(bug));

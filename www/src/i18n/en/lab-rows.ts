@@ -11,8 +11,8 @@ export const labRows = {
     'The leader and one follower are cut off. A client of the other three servers must be able to write and read.',
   'OnePartition4B.2': 'Two clients reach only the old leader and its follower. Their Put and Get must not return.',
   'OnePartition4B.3': 'The network heals. The waiting Put and Get must return, and the Put must take effect.',
-  ManyPartitionsOneClient4B: 'One client appends and reads, while the servers are split anew about once a second.',
-  ManyPartitionsManyClients4B: 'Five clients append and read, while the servers are split anew about once a second.',
+  ManyPartitionsOneClient4B: 'One client appends and reads, while the partition changes about once a second.',
+  ManyPartitionsManyClients4B: 'Five clients append and read, while the partition changes about once a second.',
   PersistOneClient4B: 'One client appends and reads. After each of three rounds, all servers crash and restart.',
   PersistConcurrent4B: 'Five clients append and read. After each of three rounds, all servers crash and restart.',
   PersistConcurrentUnreliable4B:
