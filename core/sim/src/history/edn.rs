@@ -29,8 +29,7 @@ impl Datum {
     }
 }
 
-/// Numbers and strings print without quotes, because as keys and values of a store they are the
-/// same.
+/// Strings print without quotes, as the keys and values of a store; see [`super::spelling`].
 impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -1,6 +1,8 @@
 //! Combines lines to operations, and rejects sequences that no client can produce.
 
+use super::edn::Datum;
 use super::error::Wrong;
+use super::spelling::{Spellings, values_of};
 use crate::check::linearizability::{Call, MissingKey, Outcome, Semantics};
 use crate::premises::Premises;
 use kvraft_engine::encoding::NotUnicode;
@@ -132,6 +134,8 @@ pub(super) struct Events {
     pub(super) has_keys: Option<bool>,
     /// The keys to which nil is written, each with a process that does so.
     pub(super) reset: SortedMap<Text, u64>,
+    keys: Spellings,
+    values: Spellings,
 }
 
 /// The kinds of pages that Porcupine draws for the course.
@@ -169,6 +173,16 @@ impl Events {
     /// Looks at all texts of a call or an outcome, which its debug form has.
     fn note_lost(&mut self, part: &impl std::fmt::Debug) {
         self.is_garbled |= self.stray.is_some() && format!("{part:?}").contains(LOST);
+    }
+
+    /// Fails if an earlier key of Jepsen has the same text and another type.
+    pub(super) fn note_key(&mut self, key: &Datum) -> Result<(), Wrong> {
+        self.keys.note(key, self.calls.iter().map(|call| call.command.key()))
+    }
+
+    /// The same for a value.
+    pub(super) fn note_value(&mut self, value: &Datum) -> Result<(), Wrong> {
+        self.values.note(value, self.calls.iter().flat_map(values_of).map(|text| &**text))
     }
 
     /// Adds a call.

@@ -208,7 +208,7 @@ fn happened(record: Record, line: u64, events: &mut Events) -> Result<(), Wrong>
             events.called(line, Call { process, command, call, returned: None, outcome })
         }
         Kind::Ok => {
-            let answer = answer(&events.open(process)?.command, record)?;
+            let answer = answer(record, events)?;
             events.returned(line, process, Outcome::Answered(answer));
             Ok(())
         }
@@ -295,7 +295,7 @@ fn command(record: Record, events: &mut Events) -> Result<Command, Wrong> {
     let key: Text = match key {
         None => REGISTER.into(),
         Some(Datum::Nil) => return Err(Wrong::Member("key", "a text")),
-        Some(key) => key.to_string().into(),
+        Some(key) => events.note_key(&key).map(|()| key.to_string().into())?,
     };
     // A call whose key was not recognised would be judged against the wrong writes.
     let names_register = has_key && *key == *REGISTER;
@@ -303,28 +303,33 @@ fn command(record: Record, events: &mut Events) -> Result<Command, Wrong> {
     if !names_register && *events.has_keys.get_or_insert(has_key) != has_key {
         return Err(Wrong::expected("a key in every call, as in `[KEY VALUE]`, or in none"));
     }
-    let mut written = |value: &Datum| {
+    let written = |value: &Datum, events: &mut Events| {
         if *value != Datum::Nil {
-            return text(value);
+            return text(value, events);
         }
+        events.note_value(value)?;
         events.reset.insert(key.clone(), process);
         Ok(NIL.into())
     };
     match &*operation {
         "read" | "get" | "r" => Ok(Command::get(key)),
-        "write" | "put" | "w" => Ok(Command::Put { value: written(&value)?, key }),
+        "write" | "put" | "w" => Ok(Command::Put { value: written(&value, events)?, key }),
         "append" if matches!(value, Datum::Text(_)) => {
-            Ok(Command::Append { key, value: text(&value)? })
+            Ok(Command::Append { key, value: text(&value, events)? })
         }
         "append" => Err(Wrong::Member("value", "a text")),
         _ => {
             let pair = if let Datum::List(pair) = value { pair } else { Vec::new() };
             let pair: Result<[Datum; 2], _> = pair.try_into();
             match pair.map_err(|_| Wrong::expected(CAS))? {
-                [Datum::Nil, new] => Ok(Command::PutAt { value: written(&new)?, key, version: 0 }),
-                [expected, new] => {
-                    Ok(Command::Cas { expected: text(&expected)?, new: written(&new)?, key })
+                [Datum::Nil, new] => {
+                    Ok(Command::PutAt { value: written(&new, events)?, key, version: 0 })
                 }
+                [expected, new] => Ok(Command::Cas {
+                    expected: text(&expected, events)?,
+                    new: written(&new, events)?,
+                    key,
+                }),
             }
         }
     }
@@ -332,9 +337,11 @@ fn command(record: Record, events: &mut Events) -> Result<Command, Wrong> {
 
 /// The value of a register. A set or the balances of a bank need another model, so they are not
 /// reported as a wrong value.
-fn text(value: &Datum) -> Result<Text, Wrong> {
+fn text(value: &Datum, events: &mut Events) -> Result<Text, Wrong> {
     match value {
-        Datum::Number(_) | Datum::Word(_) | Datum::Text(_) => Ok(value.to_string().into()),
+        Datum::Number(_) | Datum::Word(_) | Datum::Text(_) => {
+            events.note_value(value).map(|()| value.to_string().into())
+        }
         Datum::Nil | Datum::List(_) | Datum::Map(_) => {
             Err(Wrong::Member("value", "a number or a text"))
         }
@@ -342,8 +349,9 @@ fn text(value: &Datum) -> Result<Text, Wrong> {
 }
 
 /// The answer to a command whose event was `:ok`.
-fn answer(command: &Command, record: Record) -> Result<Answer, Wrong> {
+fn answer(record: Record, events: &mut Events) -> Result<Answer, Wrong> {
     let process = record.process;
+    let command = &events.open(process)?.command;
     // If the call has no key before its value, a list in the answer is the value itself.
     let is_register = command.key() == REGISTER && record.key.is_none();
     let is_read = READS.contains(&&*record.operation);
@@ -365,7 +373,7 @@ fn answer(command: &Command, record: Record) -> Result<Answer, Wrong> {
     }
     Ok(match (command, value) {
         (Command::Get { .. }, Datum::Nil) => Answer::NoKey,
-        (Command::Get { .. }, value) => Answer::Value(text(&value)?),
+        (Command::Get { .. }, value) => Answer::Value(text(&value, events)?),
         _ => Answer::Ok,
     })
 }

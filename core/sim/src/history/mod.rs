@@ -81,6 +81,8 @@ mod join;
 
 mod pieces;
 
+mod spelling;
+
 #[cfg(feature = "json")]
 mod json;
 

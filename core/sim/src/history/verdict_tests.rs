@@ -112,3 +112,31 @@ fn a_read_without_a_key_and_a_row_without_bars_are_read() {
         assert!(decide(refused).is_err(), "{refused}");
     }
 }
+
+#[test]
+fn values_that_differ_only_in_their_type_get_no_verdict() {
+    let history = |calls: &str| {
+        let events =
+            calls.split("; ").flat_map(|it| ["invoke", "ok"].map(|to| format!("0 :{to} :{it}")));
+        events.collect::<Vec<_>>().join("\n")
+    };
+    for (calls, line) in [
+        (r#"write 1; read "1""#, 4),
+        (r#"write "1"; write 2; read 2; cas [1 3]"#, 7),
+        (r#"write nil; read "nil""#, 4),
+        (r#"write :a; write 1; read "a""#, 6),
+        (r#"write [1 5]; read ["1" 5]"#, 3),
+    ] {
+        let error = decide(&history(calls)).expect_err(calls);
+        assert!(error.line == line && error.to_string().contains("one type"), "{calls}: {error}");
+    }
+    for calls in [
+        r#"write 1; write "2"; read "2"; write :a; read :a; cas [:a 1]; read 1"#,
+        r#"write "1"; append "2"; read "12""#,
+        r#"write 1; write nil; read nil; write 1; read 1"#,
+        r#"read nil; write "nil"; read "nil""#,
+        r#"write [1 "1"]; read [1 "1"]; write [:a "a"]"#,
+    ] {
+        assert_eq!(verdict(&history(calls)), "legal", "{calls}");
+    }
+}

@@ -244,6 +244,7 @@ export const errors: ErrorTexts = {
     'a `:keyword`': '“:关键字”',
     'a `:keyword` or `}`': '“:关键字”或“}”',
     'a closing quote': '右引号',
+    'each key and value in one type; `1` and `"1"` are not the same': '每个键和值只用一种类型；1 和 "1" 并不相同',
     'a key in every call, as in `[KEY VALUE]`, or in none': '每次调用都带键（如 [KEY VALUE]），或者都不带',
     'a line of less than 16 MiB': '不到 16 MiB 的一行',
     'a number': '数字',
