@@ -207,6 +207,22 @@ fn the_table_of_the_lab_does_not_depend_on_the_threads() {
 }
 
 #[test]
+fn the_lab_switches_on_each_of_several_bugs() {
+    let row = |bugs| object(&["lab", "TestUnreliable4B", "--json", "--bug", bugs]);
+    let both = row("forget-duplicates,silent-heartbeats");
+    assert_eq!(both["hash"], row("silent-heartbeats,forget-duplicates")["hash"]);
+    for one in ["forget-duplicates", "silent-heartbeats"] {
+        assert_ne!(both["hash"], row(one)["hash"], "{one}");
+    }
+}
+
+#[test]
+fn a_test_of_raft_has_no_history_to_be_linearizable() {
+    assert_eq!(object(&["lab", "TestBasicAgree3B", "--json"]).get("linearizable"), None);
+    assert_eq!(object(&["lab", "TestUnreliable4B", "--json"])["linearizable"], true);
+}
+
+#[test]
 fn explore_goes_past_a_skipped_judge_and_its_replay_does_too() {
     let search = ["explore", "--seeds", "0..14", "--bug", "vote-twice", "--json"];
     let first = object(&search)["findings"][0].clone();

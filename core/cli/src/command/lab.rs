@@ -145,7 +145,7 @@ impl Run {
             outcome.elections,
             outcome.checks,
             wall.as_millis(),
-            if row.part() == Part::Raft { "passed" } else { "linearizable" },
+            if outcome.is_linearizable { "linearizable" } else { "passed" },
         )
     }
 
@@ -181,7 +181,9 @@ impl Run {
         ] {
             object[name] = value.into();
         }
-        object["linearizable"] = true.into();
+        if outcome.is_linearizable {
+            object["linearizable"] = true.into();
+        }
         object
     }
 }

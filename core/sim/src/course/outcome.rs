@@ -14,6 +14,9 @@ pub struct Outcome {
     pub complaint: Option<Complaint>,
     /// The first violation that a checker has seen. The test cannot see it.
     pub violation: Option<Violation>,
+    /// Whether the clients' history is known to be linearizable. It is not if the test has no clients
+    /// or has failed, or if the search has run out of steps. As in the course, that fails no test.
+    pub is_linearizable: bool,
     /// The cost of each stage that has begun. `OnePartition4B` has a preparation and three stages.
     pub stages: Vec<Cost>,
     /// The number of elections started.

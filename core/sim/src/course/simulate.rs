@@ -27,6 +27,7 @@ pub const LINEARIZABILITY_STEPS: u64 = crate::observed::LINEARIZABILITY_STEPS;
 const VIOLATION: &Word = &Word::new("violation", "{text}");
 const HISTORY: &Word = &Word::new("history", "The history of the calls is {text}.");
 const REPLICAS: &Word = &Word::new("replicas", "The replicas did not come to agree.");
+const LOST_WRITE: &Word = &Word::new("lost-write", "The store lacks the applied command `{text}`.");
 const NO_LEADER: &Word =
     &Word::new("leaderless", "Expected one leader, but no connected server leads.");
 const NOT_LINEARIZABLE: &Word = &Word::new(
@@ -68,8 +69,16 @@ impl Test {
         let (mut sim, played) = self.play_on_sim(setup.clone());
         sim.end_tick();
         let history = sim.world.history();
+        let mut is_linearizable = false;
         let complaint = match played {
-            Ok(()) => illegal_call(&sim).map(|(failure, call)| complaint(failure, call)),
+            // The verdict alone is much faster than its reasons.
+            Ok(()) => match linearizability::check(history, LINEARIZABILITY_STEPS) {
+                Verdict::Illegal { key } => illegal_call(&sim, &key),
+                verdict @ (Verdict::Linearizable | Verdict::Unknown { .. }) => {
+                    is_linearizable = verdict == Verdict::Linearizable && self.clients > 0;
+                    None
+                }
+            },
             Err(failure) => {
                 let client = failure.call.as_ref().map(|call| call.client);
                 let last = history.iter().rev().find(|call| Some(call.client.0) == client);
@@ -83,6 +92,7 @@ impl Test {
         Outcome {
             complaint,
             violation: checker.report().violations().first().cloned(),
+            is_linearizable,
             stages,
             elections: world.counts().elections,
             checks: checker.report().all_checks(),
@@ -139,20 +149,16 @@ fn complaint(failure: Failure, call: &Operation) -> Complaint {
     Complaint { failure, call: Some((call.client, call.number)), tick }
 }
 
-/// The call at whose return the history stops being linearizable. As in the course, a search that runs
-/// out of steps fails no test.
-fn illegal_call(sim: &OnSim) -> Option<(Failure, &Operation)> {
+/// Names the call at whose return the history of a key stops being linearizable.
+fn illegal_call(sim: &OnSim, key: &str) -> Option<Complaint> {
     let history = sim.world.history();
-    // The verdict alone is much faster than its reasons.
-    let Verdict::Illegal { key } = linearizability::check(history, LINEARIZABILITY_STEPS) else {
-        return None;
-    };
-    let of_key: Vec<&Operation> = history.iter().filter(|it| it.command.key() == &*key).collect();
+    let of_key: Vec<&Operation> = history.iter().filter(|it| it.command.key() == key).collect();
     let stuck = match linearizability::judge(of_key.iter().copied(), LINEARIZABILITY_STEPS) {
         Judgement::Illegal(example) => of_key[example.stuck],
         Judgement::Linearizable(_) | Judgement::Unknown { .. } => *of_key.last()?,
     };
-    Some((Failure::new(NOT_LINEARIZABLE).with("key", &key).of_call(stuck.client.0, None), stuck))
+    let failure = Failure::new(NOT_LINEARIZABLE).with("key", &key).of_call(stuck.client.0, None);
+    Some(complaint(failure, stuck))
 }
 
 /// Each script leaves all servers up, and no call under way.
@@ -162,6 +168,11 @@ fn settle(sim: &mut OnSim) -> Result {
     let end = sim.now() + PATIENCE;
     while !(sim.world.leader().is_some() && sim.world.replicas_agree()) {
         ensure(sim.step_until(end)?, || Failure::new(REPLICAS))?;
+    }
+    // Each proposed command is a Put of the empty key.
+    if let Some(last) = (1..=sim.last_applied()).rev().find_map(|index| sim.command(index)) {
+        let stored = sim.world.nodes()[0].server().store().get("");
+        ensure(stored == Some(last), || failure(LOST_WRITE, &last))?;
     }
     let history = sim.world.history();
     ensure(history.iter().all(|call| call.answer.is_some()), || failure(HISTORY, &"incomplete"))?;

@@ -113,7 +113,7 @@ impl Node {
         self.clock_percent
     }
 
-    /// The first tick at which its clock shows that a timer with so many ticks left has expired.
+    /// The tick at which `timer` ticks have passed on its own clock.
     pub(super) fn after_ticks(&self, timer: u64) -> Tick {
         if self.clock_percent == 100 && self.clock_rest == 0 {
             return self.clock.plus(timer);
