@@ -129,3 +129,20 @@ test('a followed call gets the handler’s timeout, and a low window shows five 
   await expect(page.locator('main')).toContainText('S1 stops waiting, and tells C1 to try again.');
   await expect(page.getByTestId('server-sessions').locator('p')).toHaveCount(5);
 });
+
+for (const [width, height] of [
+  [1366, 650],
+  [390, 664],
+] as const)
+  test(`an open row shows five sessions and five keys at ${width}×${height} @details`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./?lang=en&test=Unreliable4B&seed=1&at=2500');
+    await page.getByTestId('all-tests').waitFor();
+    await page.locator('kvraft-logs').evaluate((logs) => {
+      logs.dispatchEvent(new CustomEvent('lab-open', { detail: { server: 2 }, bubbles: true, composed: true }));
+    });
+    for (const table of [page.getByTestId('server-sessions'), page.getByTestId('server-stored')]) {
+      await expect(table.locator('p')).toHaveCount(5);
+      expect(await table.evaluate((card) => card.scrollHeight - card.clientHeight)).toBe(0);
+    }
+  });

@@ -64,8 +64,10 @@ const CLERKS = 30;
 /** A line of a label below its server's entries. */
 const LABEL = 20;
 /** The rows in a table of an open row, and the height of each. Large text needs more. */
-const LINES = { usual: 2, tall: 3, height: 19 };
+const LINES = { usual: 2, tall: 3, height: 16 };
 export const ROWS_MAX = 5;
+/** The name and the border of a table, in rows. */
+const STORE_HEAD = 1.7;
 const LARGE_LINE = 1.25;
 const NAMES = 48;
 const OPENER = 24;
@@ -126,12 +128,16 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   };
 }
 
-/** The layout with room for up to five rows in each table of an open row, as far as the logs can spare it. */
-export function withLines(layout: RowLayout, wanted: number, servers: number): RowLayout {
+/** The layout with room for up to five rows in each table of an open row. A narrow row has the store below the other tables. */
+export function withLines(layout: RowLayout, servers: number, clients: number, keys: number): RowLayout {
   if (layout.above === 0) return layout;
+  const { isNarrow, lines: usual } = layout;
+  // More rows would push the Clerk of a followed call off a phone's screen.
   const spare = Math.floor((layout.logs.height - INDEXES - COMPACT.least * servers) / LINES.height);
-  const added = Math.max(0, Math.min(Math.min(wanted, ROWS_MAX) - layout.lines, spare));
+  const most = isNarrow && 0 < layout.gutter ? usual + spare : ROWS_MAX;
+  const lines = Math.max(usual, Math.min(ROWS_MAX, most, Math.max(clients, isNarrow ? 0 : keys)));
+  const added = lines - usual + (isNarrow && 0 < keys ? STORE_HEAD + Math.min(ROWS_MAX, keys) : 0);
   const height = added * LINES.height * (layout.isLarge ? LARGE_LINE : 1);
   const logs = { ...layout.logs, height: layout.logs.height - height };
-  return { ...layout, lines: layout.lines + added, above: layout.above + height, logs };
+  return { ...layout, lines, above: layout.above + height, logs };
 }

@@ -34,11 +34,11 @@ export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, size
   const log = hasLog ? claimsOf(logs, wishes, room).map((claim) => Math.max(claim, least)) : [];
   const store = storeColumns({ ...keys, room, usual: usual.store / scale, log });
   const width = usual.logs.width + usual.store - store.width * scale;
-  const lines = Math.max(size?.clients ?? 0, store.more === 0 ? 0 : keys.count);
   const layout = withLines(
     { ...usual, store: store.width * scale, logs: { ...usual.logs, width } },
-    lines,
     size?.servers ?? 0,
+    size?.clients ?? 0,
+    store.more === 0 ? 0 : keys.count,
   );
   return { layout, plan: planOf(logs, { ...wishes, ...layout.logs }), store };
 }

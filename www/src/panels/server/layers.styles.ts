@@ -75,7 +75,7 @@ export const layerStyles = css`
   .tables {
     display: grid;
     flex: 1;
-    grid-template: minmax(0, 1fr) / auto minmax(0, 15em) minmax(0, 30em);
+    grid-template: minmax(0, 1fr) / auto minmax(0, 15em) minmax(0, 18em);
     align-items: center;
     justify-content: start;
     gap: 0 0.6em;
@@ -105,23 +105,15 @@ export const layerStyles = css`
   .table.sessions {
     grid-column: 3;
   }
-  .grid:not(.narrow) .table.sessions:not(.double) {
-    max-width: 15em;
-  }
-  .table.double {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
-    align-content: start;
-    column-gap: 1em;
-  }
-  .table.double small {
-    grid-column: 1 / -1;
-  }
   .narrow .table {
     grid-column: 1;
   }
   .narrow .table.sessions {
     grid-column: 2;
+  }
+  .narrow .table.stored {
+    grid-area: 3 / 1 / auto / -1;
+    margin-top: 4px;
   }
   /* It covers the store's columns. */
   .grid:not(.narrow) .stored {

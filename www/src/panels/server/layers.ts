@@ -56,9 +56,6 @@ export function raftFacts(server: ServerState, { entry, path }: Inside, { role, 
     </p>`;
 }
 
-/** The least width of the logs for a table with two columns. */
-const DOUBLE = 560;
-
 interface CardRow {
   /** Whether it belongs to the call that the picture is about. */
   readonly isOwn: boolean;
@@ -77,13 +74,11 @@ interface Card {
 /** "All fields" has the rows that do not fit. */
 function card({ part, name, rows, count = rows.length, isLit }: Card, { layout, t }: ServerDrawing): TemplateResult {
   const say = sayIn(t);
-  // In a low window, a wide row has the sessions in two columns.
-  const isDouble = part === 'sessions' && layout.lines < Math.min(ROWS_MAX, count) && DOUBLE <= layout.logs.width;
-  const most = Math.min(ROWS_MAX, layout.lines * (isDouble ? 2 : 1));
+  const most = part === 'stored' ? ROWS_MAX : layout.lines;
   const wanted = [...rows.filter(({ isOwn }) => isOwn), ...rows.filter(({ isOwn }) => !isOwn)].slice(0, most);
   const shown = rows.filter((row) => wanted.includes(row));
   const more = count - shown.length;
-  return html`<div class="table ${part} ${isDouble ? 'double' : ''} ${isLit ? 'lit' : ''}" data-testid="server-${part}">
+  return html`<div class="table ${part} ${isLit ? 'lit' : ''}" data-testid="server-${part}">
     <small><span>${name}</span>${more === 0 ? nothing : html` <b>${say('more', { count: more })}</b>`}</small>
     ${shown.length === 0 ? html`<p class="muted">${say('empty')}</p>` : shown.map(({ isOwn, text }) => html`<p class=${isOwn ? 'own' : ''} title=${text}>${text}</p>`)}
   </div>`;
@@ -121,13 +116,13 @@ function sessionCard({ sessions }: ServerState, inside: Inside, drawing: ServerD
   return tableCard('sessions', say('sessions'), rows, inside, drawing);
 }
 
-/** The store has this form only if some of its keys have no column. A narrow row has no room for a third table. */
+/** The store has this form only if some of its keys have no column. */
 function storeCard(
   { store, store_keys: count }: ServerState,
   { call, path, isCovered }: Inside,
   drawing: ServerDrawing,
 ): unknown {
-  if (isCovered || drawing.layout.isNarrow || count === 0 || (drawing.store?.more ?? 0) === 0) return nothing;
+  if (isCovered || count === 0 || (drawing.store?.more ?? 0) === 0) return nothing;
   const chosen = call?.request?.key ?? drawing.store?.chosen;
   const rows = store.map(({ key, value }) => ({ isOwn: key === chosen, text: `${key} → ${valueText(value)}` }));
   const isLit = path?.lit.includes('store') === true;
