@@ -14,7 +14,7 @@ const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'replica', 'store', 'lab'
 /** It names no feature: `kvraft-lab` switches on the core's `json`. */
 const PROGRAM = `
 fn main() -> std::process::ExitCode {
-    let _: Option<kvraft_core::evidence::Evidence> = None::<kvraft_debugger::evidence::Evidence>;
+    let _: Option<kvraft_core::live::Live> = None::<kvraft_debugger::live::Live>;
     kvraft_lab::command::run()
 }`;
 
@@ -79,9 +79,7 @@ test('the line of the README runs the tests of the bindings with wasm-pack @inst
     symlinkSync(path, test.info().outputPath(name));
   }
   const PATH = [test.info().outputPath(), process.env['PATH']].join(delimiter);
-  const sources = ['main.rs', 'store.rs'].map((name) => readFileSync(join(root, 'wasm', 'tests', 'web', name), 'utf8'));
-  const tests = sources.join('').match(/^#\[wasm_bindgen_test\]/gm);
-  expect(await must('sh', ['-c', line], { env: { PATH } })).toContain(
-    `test result: ok. ${tests?.length} passed; 0 failed`,
-  );
+  const printed = await must('sh', ['-c', line], { env: { PATH } });
+  expect(printed).toMatch(/test result: ok. \d+ passed; 0 failed/);
+  expect(printed.match(/^test lab::Test\w+4[BC] \.\.\. ok/gm), 'each of the key/value tests').toHaveLength(23);
 });
