@@ -7,16 +7,17 @@ mod node;
 mod texts;
 
 pub use node::{node, node_with};
-pub use texts::{console, history, link, scenario};
+pub use texts::{console, history, link, scenario, story};
 
 /// A target: its name, which is also that of its folder in the corpus, and its function.
 pub type Target = (&'static str, fn(&[u8]));
 
 /// All targets.
-pub const TARGETS: [Target; 5] = [
+pub const TARGETS: [Target; 6] = [
     ("scenario", scenario),
     ("link", link),
     ("console", console),
     ("history", history),
     ("node", node),
+    ("story", story),
 ];

@@ -4,7 +4,7 @@
 use kvraft_core::check::linearizability::{Judgement, judge_calls, verify_calls};
 use kvraft_core::history::{self, Limits, Reader, Wrong};
 use kvraft_core::kv::Command;
-use kvraft_core::scenario::Scenario;
+use kvraft_core::scenario::{Scenario, story_file};
 use kvraft_core::session::{Recorded, Session};
 use kvraft_core::sim::{Action, Setup};
 use kvraft_core::types::NodeId;
@@ -20,6 +20,15 @@ pub fn scenario(data: &[u8]) {
     match Scenario::from_json(&text) {
         Ok(scenario) => understood(scenario),
         Err(error) => assert!(!error.to_string().is_empty()),
+    }
+}
+
+/// A story. Its error names a line.
+pub fn story(data: &[u8]) {
+    let text = String::from_utf8_lossy(data);
+    match story_file(&text) {
+        Ok(file) => understood(Scenario::from_json(&file).expect("its file can be read")),
+        Err(error) => assert!(error.to_string().contains("line "), "{error}: {text}"),
     }
 }
 

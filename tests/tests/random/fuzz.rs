@@ -104,6 +104,11 @@ fn node() {
 }
 
 #[test]
+fn story() {
+    replay(TARGETS[5]);
+}
+
+#[test]
 fn the_target_for_servers_notices_bugs() {
     let inputs = corpus("node");
     for bug in [BugId::VoteTwice, BugId::InstallOldSnapshot, BugId::ForgetVote] {

@@ -113,6 +113,7 @@ fn says_wrong(condition: &Condition) -> bool {
         | Condition::Members { .. }
         | Condition::Truncated(_)
         | Condition::Waiting { .. }
+        | Condition::Logged { .. }
         | Condition::Committed { .. }
         | Condition::Applied { .. }
         | Condition::Running { .. }

@@ -13,4 +13,5 @@ mod planned;
 mod repairs;
 mod shrunk;
 mod stored_runs;
+mod stories;
 mod typed_logs;

@@ -38,9 +38,18 @@ pub fn recognize(bytes: &[u8]) -> Result<Ts<DocumentView>, JsValue> {
     to_js(&DocumentView { kind, text, at: at.map(number) })
 }
 
+/// The scenario file of a story, the text of a block. The `path` of its `LabError` is a line, such as `line 3`.
+#[wasm_bindgen]
+pub fn story_file(text: &str) -> Result<String, JsValue> {
+    Ok(kvraft_sim::scenario::story_file(text).map_err(LabError::from)?)
+}
+
 impl From<Unknown> for LabError {
     fn from(error: Unknown) -> Self {
         if let Unknown::Link(error) = error {
+            return error.into();
+        }
+        if let Unknown::Story(error) = error {
             return error.into();
         }
         Self::new(error.code(), error.into_sentence())

@@ -62,6 +62,7 @@ export function conditionText(it: Facts, t: Translate): string {
   if (given('waiting')) {
     return say('that.waiting', { client: word('waiting'), time: timeText(Number(it['for'])) });
   }
+  if (given('logged')) return say('that.logged', { client: word('logged'), times: Number(it['times']) });
   if (given('truncated')) {
     const server = word('truncated') === 'any' ? say('that.some-server') : word('truncated');
     return say('that.truncated', { server });

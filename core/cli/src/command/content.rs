@@ -111,6 +111,7 @@ fn seeming(found: &Result<Document, Unknown>, text: &str) -> String {
         Ok(Document::Scenario(json)) if Scenario::from_json(json).is_ok() => {
             format!("This is a scenario; {played}")
         }
+        Err(Unknown::Story(error)) => format!("This seems to be a story; {error}"),
         Ok(Document::Scenario(_)) => "This seems to be JSON of another kind.".to_owned(),
         Ok(_) | Err(Unknown::Link(_) | Unknown::Links(_)) => format!("This is a link; {played}"),
         Err(error @ Unknown::Trace) => error.to_string(),

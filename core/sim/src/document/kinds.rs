@@ -1,6 +1,6 @@
 //! The kinds of documents, and the errors for texts that are none.
 
-use crate::scenario::LinkError;
+use crate::scenario::{FormatError, LinkError};
 use kvraft_engine::encoding::{Binary, NotUnicode};
 use kvraft_engine::sentence::{self, Fact, Facts, Sentence};
 use std::fmt;
@@ -9,7 +9,7 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Document {
-    /// A scenario or a recording, as JSON.
+    /// A scenario, a recording or a story, as JSON.
     Scenario(String),
     /// A run in a link.
     Link {
@@ -50,6 +50,8 @@ pub enum Unknown {
     Links(usize),
     /// It is an archive, a picture or the like.
     Binary(Binary),
+    /// It is a story with a mistake.
+    Story(FormatError),
 }
 
 impl Unknown {
@@ -62,6 +64,7 @@ impl Unknown {
             Self::Trace => "file-trace",
             Self::Links(_) => "many-links",
             Self::Link(error) => error.code(),
+            Self::Story(error) => error.code(),
         }
     }
 
@@ -69,6 +72,7 @@ impl Unknown {
     pub fn into_sentence(self) -> Sentence {
         match self {
             Self::Link(error) => error.into_sentence(),
+            Self::Story(error) => error.problem.into_sentence(),
             Self::Empty
             | Self::Encoding(_)
             | Self::Begins(_)
@@ -90,7 +94,7 @@ impl Unknown {
                 "This trace was exported for other tools. Open the run by its link or its scenario file."
             }
             Self::Links(_) => "The text has {count} links with different runs; open one at a time.",
-            Self::Begins(_) | Self::Link(_) => {
+            Self::Begins(_) | Self::Link(_) | Self::Story(_) => {
                 "This is neither a scenario file nor a link, and no trace, log or history. A scenario file begins with a brace; this one begins with `{found}`."
             }
         }
@@ -107,7 +111,7 @@ impl Unknown {
                 let (_, fact, name) = binary.refusal();
                 vec![(fact, Fact::name(&name))]
             }
-            Self::Empty | Self::Trace | Self::Link(_) => Facts::new(),
+            Self::Empty | Self::Trace | Self::Link(_) | Self::Story(_) => Facts::new(),
         }
     }
 }
@@ -116,6 +120,7 @@ impl fmt::Display for Unknown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Link(error) => error.fmt(f),
+            Self::Story(error) => error.fmt(f),
             Self::Empty
             | Self::Encoding(_)
             | Self::Begins(_)

@@ -3,7 +3,7 @@
 //!
 //! | document | condition |
 //! | --- | --- |
-//! | [`Document::Scenario`] | it begins with a brace, and is none of the others: a scenario, a recording |
+//! | [`Document::Scenario`] | it begins with a brace, and is none of the others: a scenario, a recording; or it is [a story](scenario::story_file) |
 //! | [`Document::Link`] | it contains `#r=`, in an address, a tag, Markdown or a mail; or it is the part after `#r=` |
 //! | [`Document::Address`] | it names a scenario of the page: an address with `scenario=`, a tag |
 //! | [`Document::History`] | [`history`] can read it |
@@ -20,6 +20,7 @@ pub use kinds::{Document, Unknown};
 pub use link::{FoundLink, links};
 
 use crate::history;
+use crate::scenario;
 use crate::sniff;
 use kvraft_engine::encoding::{self, Binary, Decoder};
 use serde_json::{Deserializer, Value};
@@ -41,7 +42,7 @@ pub fn open(bytes: &[u8]) -> Result<Document, Unknown> {
 
 /// Recognises a text.
 pub fn recognize(text: &str) -> Result<Document, Unknown> {
-    let text = bare(text);
+    let (whole, text) = (text, bare(text));
     match text.chars().next() {
         None => Err(Unknown::Empty),
         Some('{') => object(text),
@@ -54,6 +55,9 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
         Some('(') if text[1..].trim_start().starts_with("{:") => Ok(Document::History),
         Some('<') if history::is_page(text) => Ok(Document::History),
         Some(_) if sniff::is_trace(text) => Ok(Document::Evidence),
+        Some(_) if scenario::is_story(text) => {
+            scenario::story_file(whole).map(Document::Scenario).map_err(Unknown::Story)
+        }
         Some(_) => lines(text),
     }
 }

@@ -4,7 +4,8 @@
 use crate::check::linearizability::{self, Verdict};
 use crate::check::{Property, Report};
 use crate::sim::{Address, Client, Event, Node, Status, Summary, World};
-use kvraft_engine::raft::{self, Role};
+use kvraft_engine::raft::{self, Payload, Role};
+use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, RequestNumber, Term};
 
 /// A statement that is true or false at a moment of a run.
@@ -131,6 +132,13 @@ pub enum Condition {
         client: ClientId,
         /// Minimum time it has been waiting, in ticks.
         ticks: u64,
+    },
+    /// A server's log has the same request of a client several times, as after a retry.
+    Logged {
+        /// The client.
+        client: ClientId,
+        /// Minimum number of entries with that request.
+        times: u32,
     },
     /// A call has returned, now or earlier.
     Returned {
@@ -284,6 +292,9 @@ impl Condition {
             Self::Returned { client, number, answer } => {
                 returned(scene.world, *client, *number, answer.as_deref())
             }
+            Self::Logged { client, times } => {
+                scene.world.nodes().iter().any(|node| has_logged(node, *client, *times))
+            }
             Self::Violation(None) => !scene.report.is_clean(),
             Self::Violation(Some(property)) => scene.report.breaches(*property) > 0,
             Self::Linearizable(expected) => {
@@ -360,6 +371,18 @@ impl Condition {
 
 fn at_least(count: u32, nodes: &[Node], is: impl Fn(&&Node) -> bool) -> bool {
     nodes.iter().filter(is).count() >= count as usize
+}
+
+fn has_logged(node: &Node, client: ClientId, times: u32) -> bool {
+    let (log, mut counts) = (node.raft().log(), SortedMap::<RequestNumber, u32>::new());
+    log.base().index.up_to(log.last_index()).filter_map(|index| log.entry(index)).any(|entry| {
+        let Payload::Command(request) = &entry.payload else { return false };
+        request.client == client && {
+            let count = counts.get_or_default(request.number);
+            *count += 1;
+            *count >= times
+        }
+    })
 }
 
 fn has_terms(node: &Node, terms: &[Term]) -> bool {

@@ -19,7 +19,11 @@ pub use challenge::{Challenge, Goal, verb_of};
 pub(crate) use condition::Scene;
 pub use condition::{Condition, MESSAGES, RoleName};
 #[cfg(feature = "json")]
-pub use json::{BYTES_MAX, FormatError, LinkError, Problem, VERSION, challenge_schema, schema};
+pub(crate) use json::is_story;
+#[cfg(feature = "json")]
+pub use json::{
+    BYTES_MAX, FormatError, LinkError, Problem, VERSION, challenge_schema, schema, story_file,
+};
 #[cfg(feature = "json")]
 #[doc(hidden)]
 pub use json::{VOCABULARY, given_logs, logs_with_premises, pack, unpack, with_complete_logs};

@@ -290,6 +290,7 @@ fn is_costly(condition: &Condition) -> bool {
         | Condition::Members { .. }
         | Condition::Truncated(_)
         | Condition::Waiting { .. }
+        | Condition::Logged { .. }
         | Condition::Committed { .. }
         | Condition::Applied { .. }
         | Condition::Running { .. }

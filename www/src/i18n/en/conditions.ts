@@ -25,6 +25,7 @@ export const conditions = {
   'that.compacted': '{on} or more have compacted up to {index}',
   'that.members': 'the members are {members}, according to {on} or more',
   'that.waiting': '{client} has waited for {time}',
+  'that.logged': 'a log has the same request of {client} at least {times} times',
   'that.truncated': '{server} removes entries',
   'that.log': 'the log of {server} has terms {terms}',
   'that.store': '{key} is {value} on {server}',

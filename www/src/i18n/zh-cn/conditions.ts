@@ -26,6 +26,7 @@ export const conditions: Readonly<Record<keyof typeof english, string>> = {
   'that.compacted': '至少 {on} 台已压缩到 {index}',
   'that.members': '至少 {on} 台采用的成员是 {members}',
   'that.waiting': '{client} 已等待 {time}',
+  'that.logged': '某个日志中 {client} 的同一个请求至少出现 {times} 次',
   'that.truncated': '{server} 删除条目',
   'that.log': '{server} 的日志中各条目的任期为 {terms}',
   'that.store': '{server} 上 {key} 为 {value}',

@@ -191,6 +191,14 @@ export const errors: ErrorTexts = {
     'wait': '等待回复的时间',
 
     // Reasons.
+    'settled-with-conditions': '含有 settled 的文件不能有 when 或 rules。',
+    'too-long-to-settle': '为确定各步骤的时间已用去五百万个事件。请减少步骤，或为它们写明时间。',
+    'setting-twice': '前面已有一行给出了这项设置。',
+    'no-time': '应为时间，例如 wait 500 或 at 2s。',
+    'no-slide': '这一行应紧跟在以 > 开头的幻灯片之后。',
+    'empty-slide': '> 之后需要写说明文字。',
+    'no-first-leader': '应为服务器（如 S2），或 none。',
+    'late-row': '日志应写在第一个操作和第一张幻灯片之前。',
     'after-without-at': '“after”是在“at”所指的那一刻之内计数的，两者须一起写。',
     'show-without-say': '“show”须与“say”一起写。',
     'change-under-way': '上一次成员变更正在进行；请等它完成。',

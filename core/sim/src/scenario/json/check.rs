@@ -375,7 +375,7 @@ pub(super) fn join(path: &str, key: &str) -> String {
     }
 }
 
-fn unknown_key(path: &str, found: &str, known: Vec<&'static str>) -> FormatError {
+pub(super) fn unknown_key(path: &str, found: &str, known: Vec<&'static str>) -> FormatError {
     let suggestion = console::nearest(found, &known);
     let found = console::shortened(found);
     FormatError::new(path, Problem::UnknownKey { found, known, suggestion })

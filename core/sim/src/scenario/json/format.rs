@@ -255,6 +255,7 @@ static STEP: Shape = Shape::Record(&[
         "With `at`: after so many of the things due at that tick, not after all.",
     ),
     field("when", &CONDITION, "It is taken when this is true."),
+    field("settled", &Shape::Yes, "It is taken when the step before has had its effect."),
     field("wait", &TICK, "So many ticks (ms) later than that."),
     field("do", &LINES, "Lines of the action language."),
     field("say", &Shape::Texts, "What the narrator says."),
@@ -401,6 +402,12 @@ pub(super) static CONDITION: Shape = Shape::Choice(&[
         &Shape::Client,
         &[required("for", &TICK, "At least so many ticks (ms).")],
         "This client has been waiting for an answer.",
+    ),
+    variant(
+        "logged",
+        &Shape::Client,
+        &[required("times", &POSITIVE, "At least so often.")],
+        "A server's log has one request of this client several times.",
     ),
     variant(
         "violation",

@@ -26,7 +26,11 @@ mod read;
 
 mod schema;
 
+mod settled;
+
 mod shape;
+
+mod story;
 
 mod typed;
 
@@ -39,6 +43,8 @@ pub use format::VERSION;
 pub use link::LinkError;
 pub use link::{pack, unpack};
 pub use read::BYTES_MAX;
+pub(crate) use story::is_story;
+pub use story::story_file;
 
 use super::Scenario;
 use crate::logs::Logs;
@@ -119,5 +125,5 @@ pub fn schema() -> Value {
 #[doc(hidden)]
 pub const VOCABULARY: Vocabulary = Vocabulary {
     codes: &[error::CODES, link::CODES],
-    words: &[challenge::WORDS, check::WORDS, read::WORDS, typed::WORDS],
+    words: &[challenge::WORDS, check::WORDS, read::WORDS, story::WORDS, typed::WORDS],
 };

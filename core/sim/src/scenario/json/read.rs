@@ -3,6 +3,7 @@
 use super::check::{self, Limits, join, numbered, range, seed, server_key, share};
 use super::error::{FormatError, Problem};
 use super::given;
+use super::settled;
 use super::shape::{Kind, Place, SETTINGS};
 use crate::check::Property;
 use crate::console;
@@ -30,6 +31,14 @@ listed!(
     const SHOW_WITHOUT_SAY: &Word = &Word::new("show-without-say", "`show` needs `say`.");
     const AFTER_WITHOUT_AT: &Word =
         &Word::new("after-without-at", "`after` counts within the tick that `at` names.");
+    const SETTLED_WITH_CONDITIONS: &Word = &Word::new(
+        "settled-with-conditions",
+        "A file with `settled` can have neither `when` nor `rules`.",
+    );
+    const TOO_LONG_TO_SETTLE: &Word = &Word::new(
+        "too-long-to-settle",
+        "Finding the times of the steps has taken five million events. Give fewer steps, or give them times.",
+    );
     const NO_ELECTION_TIMEOUT: &Word = &Word::new(
         "no-election-timeout",
         "An election timeout of 0 would leave no time for anything else.",
@@ -79,11 +88,29 @@ pub(super) fn limits(file: &Value) -> Limits {
 
 /// Reads a file that is already parsed.
 pub(super) fn read_value(file: &Value) -> Result<Scenario, FormatError> {
+    played(file).map(|(scenario, _)| scenario)
+}
+
+/// The same. A file with `settled` steps is played in advance, so the result also has its first action
+/// that is impossible at its moment.
+pub(super) fn played(file: &Value) -> Result<(Scenario, Option<FormatError>), FormatError> {
     let whole = completed(file)?;
     let file = whole.as_ref().unwrap_or(file);
-    let scenario = scenario(file)?;
+    let mut scenario = scenario(file)?;
     rehearse(&scenario)?;
-    Ok(scenario)
+    let steps = file["steps"].as_array().into_iter().flatten();
+    let waits: Vec<bool> = steps.map(|step| step.get("settled").is_some()).collect();
+    if !waits.contains(&true) {
+        return Ok((scenario, None));
+    }
+    let has_condition = |step: &Step| matches!(step.trigger, Trigger::When(_));
+    if !scenario.rules.is_empty() || scenario.steps.iter().any(has_condition) {
+        return Err(contradiction("steps", SETTLED_WITH_CONDITIONS));
+    }
+    let place = |at| format!("steps[{at}]");
+    let impossible = settled::fix_times(&mut scenario, &waits)
+        .map_err(|settled::TooLong(at)| contradiction(&place(at), TOO_LONG_TO_SETTLE))?;
+    Ok((scenario, impossible.map(|(at, problem)| FormatError::new(&place(at), problem))))
 }
 
 /// The file with its logs as an object, if they are typed.
@@ -337,6 +364,10 @@ fn step(value: &Value, path: &str) -> Result<Step, FormatError> {
             let problem = Problem::TwoChoices { first: "at", second: "when" };
             return Err(FormatError::new(path, problem));
         }
+        (Some(_), None) if value.get("settled").is_some() => {
+            let problem = Problem::TwoChoices { first: "at", second: "settled" };
+            return Err(FormatError::new(path, problem));
+        }
         (None, _) if after.is_some() => {
             return Err(contradiction(path, AFTER_WITHOUT_AT));
         }
@@ -405,6 +436,8 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
         Condition::Truncated(server("truncated"))
     } else if let Some(client) = value.get("waiting").and_then(|value| numbered(value, 'C')) {
         Condition::Waiting { client: ClientId(client), ticks: number(value, "for")? }
+    } else if let Some(client) = value.get("logged").and_then(|value| numbered(value, 'C')) {
+        Condition::Logged { client: ClientId(client), times: number(value, "times").map(small)? }
     } else if let Some(term) = number(value, "term") {
         Condition::Term(Term(term))
     } else if let Some(index) = number(value, "committed") {
@@ -521,6 +554,6 @@ pub(super) fn small(number: u64) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-fn contradiction(path: &str, reason: &'static Word) -> FormatError {
+pub(super) fn contradiction(path: &str, reason: &'static Word) -> FormatError {
     FormatError::new(path, Problem::Contradiction(reason))
 }

@@ -215,6 +215,10 @@ fn condition(it: &Condition) -> Value {
             set("waiting", name(&client));
             set("for", json!(ticks));
         }
+        Condition::Logged { client, times } => {
+            set("logged", name(&client));
+            set("times", json!(times));
+        }
         Condition::Term(term) => set("term", json!(term.0)),
         Condition::Roles { .. }
         | Condition::Held { .. }

@@ -1,0 +1,163 @@
+//! Finds the times of the steps that wait until the step before has had its effect.
+//!
+//! It plays the scenario in advance. An effect is a change of a log, a store or the leader, or a call that
+//! returns. A step is taken at the last effect after which all servers agree and no call waits, or none
+//! follows for [`QUIET`] ticks. Stored stories depend on this rule, so it must not change.
+
+use super::error::Problem;
+use crate::console;
+use crate::scenario::{Scenario, Step, Trigger};
+use crate::sim::{Event, World};
+use kvraft_engine::raft;
+use kvraft_engine::types::{NodeId, Tick};
+
+/// Long enough for an election that needs three rounds of a story's timeouts.
+const QUIET: u64 = 6_000;
+/// Effects that still occur after this many ticks do not end, as with a workload.
+const ENDLESS: u64 = 12_000;
+/// Then the next step is taken after this many.
+const GLANCE: u64 = 3_000;
+/// The most events for one scenario. A line of five servers needs about 2,000.
+const EVENTS_MAX: u64 = 5_000_000;
+
+/// The scenario has needed too many events before the step at this position.
+pub(super) struct TooLong(pub usize);
+
+/// The position of the first step with a line that is impossible when its turn comes, and the reason.
+pub(super) type Impossible = Option<(usize, Problem)>;
+
+/// Gives each step a fixed time. Without an end, the scenario ends at its last step. It must have no
+/// conditions and no rules.
+pub(super) fn fix_times(scenario: &mut Scenario, waits: &[bool]) -> Result<Impossible, TooLong> {
+    let world = World::new(scenario.setup.clone());
+    let mut play = Play { world, taken: 0, events_left: EVENTS_MAX };
+    let (mut impossible, mut has_acted, mut slide) = (None, false, None);
+    for (at, (step, &waits)) in scenario.steps.iter_mut().zip(waits).enumerate() {
+        let (mut tick, mut after) = (play.world.now(), None);
+        if let Trigger::At { tick: wanted, after: place } = step.trigger {
+            (tick, after) = (tick.max(wanted), place);
+        } else if waits && std::mem::take(&mut has_acted) {
+            tick = play.last_effect().ok_or(TooLong(at))?;
+        }
+        tick = tick.plus(std::mem::take(&mut step.wait));
+        // A slide shows the end of its tick, and must not show the next action.
+        if step.trigger == Trigger::Then && slide == Some(tick) && !step.lines.is_empty() {
+            tick = tick.plus(1);
+        }
+        step.trigger = Trigger::At { tick, after };
+        play.go_to(tick, after).ok_or(TooLong(at))?;
+        for line in &step.lines {
+            has_acted = true;
+            impossible = impossible.or(play.act(line).err().map(|error| (at, error)));
+        }
+        if !step.say.is_empty() {
+            slide = Some(tick);
+        }
+    }
+    scenario.until.get_or_insert(play.world.now());
+    scenario.steps.retain(|Step { lines, say, .. }| !lines.is_empty() || !say.is_empty());
+    Ok(impossible)
+}
+
+/// Its methods return none when the events are used up.
+struct Play {
+    world: World,
+    /// The number of things that the world has done at its present tick.
+    taken: u64,
+    events_left: u64,
+}
+
+impl Play {
+    fn act(&mut self, line: &str) -> Result<(), Problem> {
+        let action = console::parse(line, self.world.leader()).map_err(Problem::Line)?;
+        self.world.act(&action).map(drop).map_err(Problem::Action)
+    }
+
+    fn go_to(&mut self, tick: Tick, after: Option<u64>) -> Option<()> {
+        let has_arrived =
+            |play: &Self| play.world.now() == tick && after.is_some_and(|it| it <= play.taken);
+        while let Some(due) = self.world.next_due().filter(|&due| due <= tick) {
+            self.pass_time_until(due);
+            if has_arrived(self) {
+                break;
+            }
+            step(&mut self.world, &mut self.events_left)?;
+            self.taken += 1;
+        }
+        self.pass_time_until(tick);
+        Some(())
+    }
+
+    fn pass_time_until(&mut self, tick: Tick) {
+        if self.world.now() < tick {
+            self.world.pass_time_until(tick);
+            self.taken = 0;
+        }
+    }
+
+    fn last_effect(&mut self) -> Option<Tick> {
+        let (mut ahead, start) = (self.world.clone(), self.world.now());
+        let (mut last, mut unsaved) = (start, Vec::new());
+        while ahead.next_due().is_some_and(|due| due <= last.plus(QUIET)) {
+            step(&mut ahead, &mut self.events_left)?;
+            for event in ahead.events() {
+                if is_effect(event, &mut unsaved) {
+                    last = ahead.now();
+                }
+            }
+            // What a lossy network causes later is no effect of this step.
+            if last == ahead.now() && start < last && is_at_rest(&ahead) {
+                break;
+            }
+            if last.since(start) > ENDLESS {
+                return Some(start.plus(GLANCE));
+            }
+        }
+        Some(last)
+    }
+}
+
+fn is_at_rest(world: &World) -> bool {
+    world.clients().iter().all(|it| it.is_done(world.now()))
+        && world.leader().is_some()
+        && world.replicas_agree()
+}
+
+/// Afterwards the world has only the events of this step.
+fn step(world: &mut World, events_left: &mut u64) -> Option<()> {
+    world.clear_events();
+    world.step();
+    *events_left = events_left.checked_sub(world.events().len().max(1) as u64)?;
+    Some(())
+}
+
+/// `unsaved` has the servers whose new entries are not yet on their disks. Terms and votes do not count,
+/// because a server that is cut off changes them for ever.
+#[expect(
+    clippy::wildcard_enum_match_arm,
+    reason = "a new kind of event must not change stored stories"
+)]
+fn is_effect(event: &Event, unsaved: &mut Vec<NodeId>) -> bool {
+    use raft::Event::{Appended, BecameLeader, Committed, Compacted, SteppedDown, Truncated};
+    match event {
+        Event::Raft { server, event: Appended { .. } } => {
+            unsaved.push(*server);
+            true
+        }
+        Event::Persisted { server, .. } => {
+            let before = unsaved.len();
+            unsaved.retain(|it| it != server);
+            unsaved.len() < before
+        }
+        Event::Raft { event, .. } => matches!(
+            event,
+            BecameLeader { .. }
+                | SteppedDown { was_leader: true, .. }
+                | Truncated { .. }
+                | Committed { .. }
+                | Compacted { .. }
+        ),
+        Event::Restored { .. } | Event::Returned { .. } | Event::Crashed { .. } => true,
+        _ => false,
+    }
+}

@@ -1,0 +1,91 @@
+//! The kinds of lines in a story.
+
+use super::settings;
+use crate::console::{self, ParseError};
+use crate::sim::Action;
+use crate::sniff::bare;
+use kvraft_engine::types::NodeId;
+
+/// A line, with the text that follows its first word.
+pub(super) enum Line<'a> {
+    Blank,
+    Slide(&'a str),
+    Setting(String, &'a str),
+    Wait(&'a str),
+    At(&'a str),
+    Show(&'a str),
+    Look(&'a str),
+    Label(&'a str),
+    Action(Action),
+    /// A row of typed logs, or a line such as `term 9` beside them.
+    Row,
+    Unknown(ParseError),
+}
+
+/// The lines of a text, without the blanks around them.
+pub(super) fn lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().flat_map(|line| line.split('\r')).map(bare)
+}
+
+pub(super) fn kind(line: &str) -> Line<'_> {
+    if line.is_empty() || line.starts_with(['#', '＃']) || line.starts_with("```") {
+        return Line::Blank;
+    }
+    if let Some(caption) = line.strip_prefix(['>', '＞']) {
+        return Line::Slide(caption.trim_start());
+    }
+    let named = line
+        .split_once([':', '：'])
+        .map(|(name, value)| (name.trim().to_ascii_lowercase(), value.trim()));
+    let named = named.or_else(|| (line == "autoplay").then(|| (line.to_owned(), "")));
+    if let Some((name, value)) = named.clone().filter(|(name, _)| settings::is_known(name)) {
+        return Line::Setting(name, value);
+    }
+    let (word, rest) = first_word(line);
+    match &*word.to_ascii_lowercase() {
+        "wait" => return Line::Wait(rest),
+        "at" => return Line::At(rest),
+        "show" => return Line::Show(rest),
+        "look" => return Line::Look(rest),
+        "label" => return Line::Label(rest),
+        "term" | "leader" | "commit" | "first" => return Line::Row,
+        _ => {}
+    }
+    let is_word = |name: &str| {
+        name.len() > 2 && name.bytes().all(|it| it.is_ascii_lowercase() || b"._".contains(&it))
+    };
+    match (console::parse(line, Some(NodeId(1))), named) {
+        (Ok(action), _) => Line::Action(action),
+        (_, Some((name, value))) if is_word(&name) => Line::Setting(name, value),
+        (_, Some((name, _))) if !name.contains(' ') => Line::Row,
+        _ if line.starts_with(|it: char| it.is_ascii_digit() || it == '|') => Line::Row,
+        (Err(error), _) => Line::Unknown(error),
+    }
+}
+
+pub(super) fn first_word(text: &str) -> (&str, &str) {
+    text.split_once(char::is_whitespace)
+        .map_or((text, ""), |(word, rest)| (word, rest.trim_start()))
+}
+
+/// A caption, a label or a title. One in double quotes with a backslash is read as in JSON, so that it can
+/// have line breaks. Other quotes belong to the text.
+pub(super) fn words(text: &str) -> String {
+    let escaped =
+        text.contains('\\').then(|| serde_json::from_str::<serde_json::Value>(text).ok()).flatten();
+    escaped.as_ref().and_then(|it| it.as_str()).unwrap_or(text).to_owned()
+}
+
+/// Reads `500`, `500 ms` or `2s` as ms. Also returns the rest of the text.
+pub(super) fn time(text: &str) -> Option<(u64, &str)> {
+    let (digits, rest) =
+        text.split_at(text.find(|it: char| !it.is_ascii_digit()).unwrap_or(text.len()));
+    let (count, rest) = (digits.parse::<u64>().ok()?, rest.trim_start());
+    let (unit, behind) =
+        rest.split_at(rest.find(|it: char| !it.is_ascii_alphabetic()).unwrap_or(rest.len()));
+    match unit {
+        "ms" => Some((count, behind.trim_start())),
+        "s" => Some((count.checked_mul(1000)?, behind.trim_start())),
+        _ => Some((count, rest)),
+    }
+}

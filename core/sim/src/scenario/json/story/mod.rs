@@ -1,0 +1,306 @@
+//! Stories: scenarios in the console's own lines, as a block in course notes has them.
+//!
+//! ```text
+//! servers: 3
+//! put sky rain
+//! > All three servers have sky = rain.
+//! ```
+//!
+//! A story becomes a scenario file whose steps are `settled`. People store stories, so the defaults here
+//! never change.
+
+mod line;
+
+mod settings;
+
+use super::check::{join, numbered};
+use super::error::{FormatError, Problem};
+use super::read::{self, BYTES_MAX, contradiction};
+use crate::sim::{Action, Address};
+use crate::sniff::IS_PAGE_MODULE;
+use kvraft_engine::sentence::{Word, listed};
+use line::{Line, first_word, kind, lines, time, words};
+use serde_json::{Value, json};
+
+const REVISION: u64 = 3;
+/// Much longer than a line needs, so that a server which is cut off for a few lines starts no election.
+const ELECTION_TIMEOUT: [u64; 2] = [1000, 2000];
+const CLIENTS: u32 = 2;
+
+listed!(
+    pub(super) const WORDS: &[&Word];
+
+    const SETTING_TWICE: &Word = &Word::new("setting-twice", "An earlier line has this setting.");
+    const NO_TIME: &Word = &Word::new("no-time", "Expected a time, as in `wait 500` or `at 2s`.");
+    const NO_SLIDE: &Word =
+        &Word::new("no-slide", "This line belongs directly below a slide, which begins with `>`.");
+    const EMPTY_SLIDE: &Word = &Word::new("empty-slide", "A slide needs a caption after `>`.");
+    const NO_LEADER: &Word =
+        &Word::new("no-first-leader", "Expected a server such as `S2`, or `none`.");
+    const LATE_ROW: &Word =
+        &Word::new("late-row", "Logs belong above the first action and the first slide.");
+);
+
+/// Whether most lines are those of a story, and one of them acts or is a slide. Quoted mail is none.
+pub(crate) fn is_story(text: &str) -> bool {
+    let (mut known, mut unknown, mut actions, mut slides) = (0, 0, 0, 0);
+    for line in lines(text).take(200) {
+        match kind(line) {
+            Line::Blank => {}
+            Line::Slide(_) => slides += 1,
+            Line::Action(_) => actions += 1,
+            Line::Setting(name, _) if settings::is_known(&name) => known += 1,
+            Line::Wait(_) | Line::At(_) | Line::Show(_) | Line::Look(_) | Line::Label(_) => {
+                known += 1;
+            }
+            Line::Row if line.starts_with(['S', 's']) && line.len() < 80 => known += 1,
+            Line::Row | Line::Setting(..) | Line::Unknown(_) => unknown += 1,
+        }
+    }
+    actions + slides > 0 && actions + known > unknown
+}
+
+/// The scenario file of a story. The path of an error is its line, such as `line 3`.
+pub fn story_file(text: &str) -> Result<String, FormatError> {
+    if text.len() > BYTES_MAX {
+        return Err(FormatError::new("", Problem::TooLong { bytes: text.len(), max: BYTES_MAX }));
+    }
+    let mut story = Story::default();
+    for (number, line) in (1..).zip(lines(text)) {
+        story.number = number;
+        story.take(line).map_err(|error| in_line(error, number))?;
+    }
+    let file = story.file()?;
+    // The page reads typed logs in another module, when it plays the file.
+    let checked = if IS_PAGE_MODULE && file["logs"].is_string() {
+        read::checked(&file).map(drop)
+    } else {
+        read::played(&file).and_then(|(_, impossible)| impossible.map_or(Ok(()), Err))
+    };
+    checked.map(|()| file.to_string()).map_err(|error| story.placed(error))
+}
+
+fn in_line(error: FormatError, number: usize) -> FormatError {
+    FormatError { path: format!("line {number}"), ..error }
+}
+
+/// The parts of a file, with the numbers of their lines.
+#[derive(Default)]
+struct Story<'a> {
+    /// The line that is being read.
+    number: usize,
+    settings: Vec<(usize, String, &'a str)>,
+    /// The typed logs, in their own lines.
+    rows: Vec<&'a str>,
+    steps: Vec<(usize, Value)>,
+    /// The keys that say when the next step is taken, if it does not wait for an effect.
+    timing: Option<Value>,
+    /// Places below a slide, such as `line 7.show.panel`.
+    places: Vec<(usize, String)>,
+    /// Whether the first action is `timeout`; none before it.
+    begins_with_timeout: Option<bool>,
+    /// Whether an action concerns what only the ring shows.
+    needs_ring: bool,
+    clients: u32,
+}
+
+impl<'a> Story<'a> {
+    fn take(&mut self, line: &'a str) -> Result<(), FormatError> {
+        let wrong = |word| Err(contradiction("", word));
+        match kind(line) {
+            Line::Blank => {}
+            Line::Setting(name, _) if self.setting(&name).is_some() => return wrong(SETTING_TWICE),
+            Line::Setting(name, value) => self.settings.push((self.number, name, value)),
+            Line::Row if !self.steps.is_empty() => return wrong(LATE_ROW),
+            Line::Row => {
+                self.rows.resize(self.number - 1, "");
+                self.rows.push(line);
+            }
+            Line::Slide("") => return wrong(EMPTY_SLIDE),
+            Line::Slide(caption) => {
+                self.push(json!({ "say": words(caption), "show": { "wait": 0 } }));
+            }
+            Line::Action(action) => self.act(line, &action),
+            Line::Wait(rest) => {
+                let Some((ticks, "")) = time(rest) else { return wrong(NO_TIME) };
+                self.take_time(json!({ "wait": ticks }));
+            }
+            Line::At(rest) => return self.take_at(rest),
+            Line::Show(rest) if rest.starts_with('{') => {
+                let keys = read::parse(rest)?;
+                for (key, value) in keys.as_object().into_iter().flatten() {
+                    *self.shown(key)? = value.clone();
+                }
+            }
+            Line::Show(rest) => *self.shown("panel")? = rest.split_whitespace().collect(),
+            Line::Look(rest) => *self.shown("subject")? = rest.split_whitespace().collect(),
+            Line::Label(rest) => {
+                let ((on, say), labels) = (first_word(rest), self.shown("labels")?);
+                let mut all = labels.as_array().cloned().unwrap_or_default();
+                all.push(json!({ "on": on, "say": words(say) }));
+                let place = format!("labels[{}]", all.len() - 1);
+                *labels = all.into();
+                self.note_shown(&place);
+            }
+            Line::Unknown(error) => return Err(FormatError::new("", Problem::Line(error))),
+        }
+        Ok(())
+    }
+
+    /// Reads what follows `at`, such as `500`, `500: crash 1` or `500 after 2: crash 1`.
+    fn take_at(&mut self, text: &'a str) -> Result<(), FormatError> {
+        let no_time = || contradiction("", NO_TIME);
+        let (tick, mut rest) = time(text).ok_or_else(no_time)?;
+        let mut timing = json!({ "at": tick });
+        if let Some(place) = rest.strip_prefix("after ") {
+            let (count, behind) = time(place).ok_or_else(no_time)?;
+            (timing["after"], rest) = (count.into(), behind);
+        }
+        self.take_time(timing);
+        let rest = rest.trim_start_matches([':', '：']).trim_start();
+        if matches!(kind(rest), Line::At(_) | Line::Row) { Err(no_time()) } else { self.take(rest) }
+    }
+
+    fn take_time(&mut self, timing: Value) {
+        if self.timing.is_some() {
+            self.push(json!({}));
+        }
+        self.timing = Some(timing);
+    }
+
+    fn push(&mut self, mut step: Value) {
+        let timing = self.timing.take().unwrap_or_else(|| json!({ "settled": true }));
+        for (key, value) in timing.as_object().into_iter().flatten() {
+            step[key] = value.clone();
+        }
+        self.steps.push((self.number, step));
+    }
+
+    fn act(&mut self, line: &str, action: &Action) {
+        use Action::{Bridge, Cut, Isolate, OneWay, Partition, Timeout};
+        self.begins_with_timeout.get_or_insert(matches!(action, Timeout(_)));
+        self.needs_ring |= matches!(
+            action,
+            Partition(_)
+                | Bridge(_)
+                | OneWay { .. }
+                | Isolate(_)
+                | Timeout(_)
+                | Cut(Address::Server(_), Address::Server(_))
+        );
+        if let Action::Submit { client, .. } = action {
+            self.clients = self.clients.max(client.0);
+        }
+        self.push(json!({ "do": line }));
+    }
+
+    /// A key of the last slide's `show`.
+    fn shown(&mut self, key: &str) -> Result<&mut Value, FormatError> {
+        self.note_shown(key);
+        let show = self.steps.last_mut().and_then(|(_, step)| step.get_mut("show"));
+        show.map(|show| &mut show[key]).ok_or_else(|| contradiction("", NO_SLIDE))
+    }
+
+    fn note_shown(&mut self, place: &str) {
+        let slide = self.steps.last().map_or(0, |(number, _)| *number);
+        self.places.push((self.number, format!("line {slide}.show.{place}")));
+    }
+
+    fn setting(&self, name: &str) -> Option<(usize, &'a str)> {
+        self.settings
+            .iter()
+            .find(|(_, other, _)| other == name)
+            .map(|(number, _, value)| (*number, *value))
+    }
+
+    fn file(&mut self) -> Result<Value, FormatError> {
+        let mut file =
+            json!({ "format": 1, "revision": REVISION, "clients": self.clients.max(CLIENTS) });
+        let preset = self.setting("preset").map(|(_, name)| name);
+        if preset.is_none() {
+            file["config"]["election_timeout"] = ELECTION_TIMEOUT.into();
+        } else if preset == Some("lab") {
+            settings::LAB
+                .iter()
+                .try_for_each(|(name, value)| settings::set(&mut file, name, value))?;
+        }
+        for (number, name, value) in &self.settings {
+            if name != "leader" && (name != "preset" || preset != Some("lab")) {
+                settings::set(&mut file, name, value).map_err(|error| in_line(error, *number))?;
+            }
+        }
+        if !self.rows.is_empty() {
+            file["logs"] = self.rows.join("\n").into();
+        }
+        if self.timing.is_some() || file.get("until").is_none() {
+            self.push(json!({}));
+        }
+        // The last step ends the story, also if a time precedes it.
+        if file.get("until").is_none()
+            && self.steps.iter().all(|(_, step)| step.get("settled").is_none())
+        {
+            self.steps.push((self.number, json!({ "settled": true })));
+        }
+        self.elect(&file)?;
+        self.inherit_panels();
+        file["steps"] = self.steps.iter().map(|(_, step)| step.clone()).collect();
+        Ok(file)
+    }
+
+    /// Puts the first leader's election before all steps. It loses no message, so that its result is sure.
+    fn elect(&mut self, file: &Value) -> Result<(), FormatError> {
+        let is_chosen = file.get("logs").is_some() || self.begins_with_timeout == Some(true);
+        let (number, name) =
+            self.setting("leader").unwrap_or((1, if is_chosen { "none" } else { "S1" }));
+        if name == "none" {
+            return Ok(());
+        }
+        let server = numbered(&settings::value(name), 'S');
+        let server = server.ok_or_else(|| in_line(contradiction("", NO_LEADER), number))?;
+        let timeout = json!({ "do": format!("timeout {server}") });
+        let steps = if file["network"].get("loss").is_some() {
+            // `calm` has no effect to wait for.
+            for step in self.steps.iter_mut().filter_map(|(_, step)| step.as_object_mut()) {
+                step.remove("settled");
+                if step.contains_key("do") {
+                    break;
+                }
+            }
+            vec![json!({ "do": "loss 0" }), timeout, json!({ "settled": true, "do": "calm" })]
+        } else {
+            vec![timeout]
+        };
+        self.steps.splice(0..0, steps.into_iter().map(|step| (number, step)));
+        Ok(())
+    }
+
+    /// A slide without `show` has the panels of the slide before.
+    fn inherit_panels(&mut self) {
+        let usual = &["ring", "log", "stores"][usize::from(!self.needs_ring)..];
+        let shows = || self.steps.iter().filter_map(|(_, step)| step["show"].get("panel"));
+        let mut panels = shows().next().cloned().unwrap_or_else(|| usual.into());
+        for show in self.steps.iter_mut().filter_map(|(_, step)| step.get_mut("show")) {
+            panels = show.get("panel").cloned().unwrap_or(panels);
+            show["panel"] = panels.clone();
+        }
+    }
+
+    /// The error of the file, at the line that has caused it. An error in typed logs names its own line.
+    fn placed(&self, error: FormatError) -> FormatError {
+        let step = error.path.strip_prefix("steps[").and_then(|rest| rest.split_once(']'));
+        let step =
+            step.and_then(|(at, rest)| Some((self.steps.get(at.parse::<usize>().ok()?)?.0, rest)));
+        let mut path =
+            step.map_or(error.path.clone(), |(number, rest)| format!("line {number}{rest}"));
+        if let Problem::UnknownKey { found, .. } = &error.problem {
+            path = join(&path, found);
+        }
+        let shown = self.places.iter().filter(|(_, place)| path.starts_with(place));
+        let shown = shown.max_by_key(|(_, place)| place.len());
+        let setting = self.setting(path.split('[').next().unwrap_or_default());
+        match shown.map(|it| it.0).or(step.map(|it| it.0)).or(setting.map(|it| it.0)) {
+            Some(number) => in_line(error, number),
+            None => FormatError { path: String::new(), ..error },
+        }
+    }
+}
