@@ -6,7 +6,7 @@ import { expect, type Page } from './notes.ts';
 const EXPECTED: readonly ((figure: Locator) => Promise<void>)[] = [
   async (figure) => {
     await expect(figure.getByTestId('next-caption')).toBeVisible();
-    await expect(figure.locator('> [slot=caption]')).toContainText(/1.*Put/);
+    await expect(figure.locator('> [slot=caption]')).toContainText(/ 1\W/);
   },
   (figure) => expect(figure.locator('[data-server]')).toHaveCount(5),
   async (figure) => {

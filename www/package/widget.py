@@ -31,6 +31,7 @@ class KvraftLab(anywidget.AnyWidget):
     _esm = pathlib.Path(__file__).parent / "kvraft-lab.anywidget.mjs"
 
     scenario = traitlets.CUnicode("").tag(sync=True, to_json=_scenario_for_browser)
+    story = traitlets.Unicode("").tag(sync=True)
     logs = traitlets.Unicode("").tag(sync=True)
     history = traitlets.Unicode("").tag(sync=True)
     lesson = traitlets.Unicode("").tag(sync=True)
@@ -42,7 +43,7 @@ class KvraftLab(anywidget.AnyWidget):
     view = traitlets.Unicode("").tag(sync=True)
     follow = traitlets.Unicode("").tag(sync=True)
     watch = traitlets.Unicode("").tag(sync=True)
-    controls = traitlets.Unicode("full").tag(sync=True)
+    controls = traitlets.Unicode("").tag(sync=True)
     autoplay = traitlets.Bool(False).tag(sync=True)
     speed = traitlets.CUnicode("").tag(sync=True)
     at = traitlets.Int(None, allow_none=True).tag(sync=True)

@@ -7,7 +7,8 @@ import { KvraftLab } from '../src/embed/element.ts';
 import { withOfferedSteps } from '../src/embed/offered-steps.ts';
 import { heightOf } from '../src/embed/reserved-height.ts';
 import { codeOf, kindOf, say, tell } from '../src/embed/failure-texts.ts';
-import { ATTRIBUTES, VIEWS, readAttributes, sourceOf } from '../src/embed/attributes.ts';
+import { SETTING_NAMES } from '../src/engine/settings.ts';
+import { PROPERTIES, VIEWS, readAttributes, sourceOf } from '../src/embed/attributes.ts';
 import { embed as en } from '../src/i18n/en/embed.ts';
 
 const wish = (attributes: Readonly<Record<string, string>>): ReturnType<typeof readAttributes> =>
@@ -109,7 +110,7 @@ test.each([
 });
 
 test('the error for each attribute says what is allowed', () => {
-  for (const name of ATTRIBUTES) expect(Object.keys(en)).toContain(`expected.${name}`);
+  for (const name of PROPERTIES) expect(Object.keys(en)).toContain(`expected.${name}`);
 });
 
 test('every failure is explained in both languages, with what to do', () => {
@@ -177,7 +178,8 @@ const sources = [
   .join('\n');
 
 test('the manifest lists exactly the attributes and members of the class', () => {
-  expect(names(declared?.attributes ?? [])).toEqual([...KvraftLab.observedAttributes].sort());
+  const all = new Set([...names(declared?.attributes ?? []), ...SETTING_NAMES]);
+  expect([...all].sort()).toEqual([...KvraftLab.observedAttributes].sort());
   const members = Object.getOwnPropertyNames(KvraftLab.prototype).filter(
     (name) => !/Callback$|^constructor$/.test(name),
   );

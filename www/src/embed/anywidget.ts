@@ -22,7 +22,7 @@ interface Request {
   readonly args?: readonly unknown[];
 }
 
-const TRAITS = ['scenario', 'logs', 'history', 'lesson', 'plain', 'ask', 'seed', 'revision', 'servers', 'view', 'watch', 'follow', 'controls', 'autoplay', 'speed', 'at', 'slide', 'until', 'lang', 'theme', 'height', 'page'] as const;
+const TRAITS = ['scenario', 'story', 'logs', 'history', 'lesson', 'plain', 'ask', 'seed', 'revision', 'servers', 'view', 'watch', 'follow', 'controls', 'autoplay', 'speed', 'at', 'slide', 'until', 'lang', 'theme', 'height', 'page'] as const;
 const METHODS: readonly string[] = ['play', 'pause', 'step', 'seek', 'reset', 'act', 'submit', 'check', 'export'];
 /** The interval for writing `time` back, in real ms. */
 const TOLD = 500;

@@ -186,6 +186,12 @@ export interface KvraftApi {
   scenario: string;
   /** Without a scenario: the logs at the start, such as `S1: 5 6 7; S2: 5 8; S3: 5 8`. */
   logs?: string;
+  /** A story: the console's lines, and captions that begin with `>`. */
+  story?: string;
+  /** From 0 to 50, for a run without a scenario. */
+  clients?: number;
+  /** `paper`, `production` or `lab`. Single settings, such as `network.loss`, are only attributes. */
+  preset?: string;
   /**
    * A history as rows of bars, such as `C1: |-Wx1-| |-Rx1-|`, in which columns are times. It may also be the text of a
    * child `<pre>` or `<script type="text/plain">`. It is always a plain figure.

@@ -1,12 +1,14 @@
 /** Reads the attributes of `<kvraft-lab>`. An invalid value is reported and replaced by the default. Pure. */
+import { SETTING_NAMES, type Settings } from '../engine/settings.ts';
 import { FIGURE_PANELS, panelNamed } from '../screen/panels.ts';
 import { parseFollow, type FollowWish } from '../simulation/follow-place.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import type { Language } from '../i18n/language.ts';
-import { parseName, parseRevision, parseServers, parseSlide, parseTheme, parseTick, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
+import { parseName, parseRevision, parseServers, parseSlide, parseTheme, parseTick, readOptions, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
 import type { Wanted } from '../simulation/wanted-run.ts';
 import type { KvraftControls, KvraftQuestion, KvraftTheme, KvraftView } from './api.ts';
 import { say, type EmbedKey } from './failure-texts.ts';
+import { isStory } from './story-lines.ts';
 
 export const VIEWS: readonly KvraftView[] = FIGURE_PANELS;
 const CONTROLS: readonly KvraftControls[] = ['full', 'playback', 'none'];
@@ -20,6 +22,7 @@ export type Source =
   | { readonly kind: 'test'; readonly test: string; readonly settings: PageOptions['settings']; readonly fragment: string | undefined }
   | { readonly kind: 'url'; readonly url: string }
   | { readonly kind: 'link'; readonly link: string }
+  | { readonly kind: 'story'; readonly text: string }
   | { readonly kind: 'inline'; readonly json: string };
 
 export interface FigureOptions {
@@ -42,6 +45,9 @@ export interface FigureOptions {
   readonly servers: number;
   /** Whether the attribute states that number. */
   readonly hasServers: boolean;
+  readonly clients: number;
+  /** As in the page's URL. The core checks their values. */
+  readonly settings: Settings;
   /** At least one view, without repetitions. */
   readonly view: readonly KvraftView[];
   /** Whether the attribute names the views. Otherwise a scenario chooses its own. */
@@ -50,10 +56,14 @@ export interface FigureOptions {
   readonly watch: string | undefined;
   readonly follow: FollowWish | undefined;
   readonly controls: KvraftControls;
+  /** Whether the attribute asks for all controls. Otherwise a figure with steps shows them after Experiment. */
+  readonly hasAllControls: boolean;
+  /** Whether it is known before the run that the figure has steps. */
+  readonly hasSteps: boolean;
   readonly autoplay: boolean;
   readonly speed: number | undefined;
   readonly at: number | undefined;
-  /** The number of the scenario's caption at which it opens; from 1. */
+  /** The number of the scenario's caption, or of the lesson's step, at which it opens; from 1. */
   readonly slide: number | undefined;
   readonly until: number | undefined;
   readonly theme: KvraftTheme;
@@ -63,8 +73,10 @@ export interface FigureOptions {
   readonly session: string;
 }
 
-export const ATTRIBUTES = [
+/** The element's own attributes. Each is also a property, but for `step`. */
+export const PROPERTIES = [
   'scenario',
+  'story',
   'logs',
   'history',
   'lesson',
@@ -75,6 +87,8 @@ export const ATTRIBUTES = [
   'seed',
   'revision',
   'servers',
+  'clients',
+  'preset',
   'view',
   'watch',
   'follow',
@@ -83,6 +97,7 @@ export const ATTRIBUTES = [
   'speed',
   'at',
   'slide',
+  'step',
   'until',
   'lang',
   'theme',
@@ -91,14 +106,34 @@ export const ATTRIBUTES = [
   'session',
   'page',
 ] as const;
-export type AttributeName = (typeof ATTRIBUTES)[number];
+export type AttributeName = (typeof PROPERTIES)[number];
+/** With the settings of the page's URL, such as `network.loss`. */
+export const ATTRIBUTES: readonly string[] = [...new Set([...PROPERTIES, ...SETTING_NAMES])];
 
 /** Changing one of these attributes starts another run. */
-export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'logs', 'history', 'lesson', 'tests', 'bugs', 'plain', 'ask', 'seed', 'revision', 'servers', 'session'];
+export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'story', 'logs', 'history', 'lesson', 'tests', 'plain', 'ask', 'seed', 'revision', 'servers', 'clients', 'session', ...SETTING_NAMES];
+/** Those that a story can also have as its own lines. */
+const OF_STORY = ['logs', 'seed', 'revision', 'servers', 'clients', ...SETTING_NAMES];
+
+const OF_ALL = ['lang', 'theme', 'height', 'loading', 'page'];
+/** The attributes that have an effect on each kind of figure without a run. */
+const USED = {
+  lesson: [...OF_ALL, 'lesson', 'step', 'slide', 'seed', 'session'],
+  tests: [...OF_ALL, 'tests', 'bugs', 'seed'],
+  plain: [...OF_ALL, 'scenario', 'logs', 'history', 'plain', 'ask', 'servers', 'seed', 'revision'],
+};
+
+function hasEffect(name: string, { lesson, tests, plain, source, isTyped }: FigureOptions): boolean {
+  const kind = lesson === undefined ? (tests === undefined ? plain && 'plain' : 'tests') : 'lesson';
+  if (kind !== undefined) return USED[kind].includes(name);
+  if (isTyped || source.kind === 'own' || source.kind === 'story') return true;
+  const hasOwnSettings = source.kind === 'link' || source.kind === 'test';
+  return !['servers', 'clients', ...(hasOwnSettings ? SETTING_NAMES : [])].includes(name);
+}
 
 /** An invalid attribute, or a line of a block that has no effect. `expected` is a text of the element's catalog. */
 export interface Problem {
-  readonly name?: AttributeName;
+  readonly name?: string;
   readonly value: string;
   readonly expected: Extract<EmbedKey, `expected.${string}` | 'unused'>;
   /** Its line in a block, from 1. */
@@ -136,15 +171,22 @@ export function readAttributes(
     return fallback;
   };
   const view = read('view', DEFAULT_VIEW, parseView);
-  const title = { en: say('en', 'given'), 'zh-CN': say('zh-CN', 'given') };
-  const clients = view.views.includes('form') || view.views.includes('console') ? 2 : 0;
+  const isGiven = (name: string): boolean => Boolean(get(name)?.trim());
+  const query = new URLSearchParams(['clients', ...SETTING_NAMES].filter(isGiven).map((name) => [name, get(name)?.trim() ?? '']));
+  const run = readOptions(query.toString());
+  for (const { name, value } of run.problems) {
+    problems.push({ name, value, expected: name === 'preset' ? 'expected.preset' : 'expected.clients', line: block?.lines.get(name) });
+  }
+  const hasCalls = ['clients', 'follow'].some(isGiven) || view.views.includes('form') || view.views.includes('console');
+  const clients = hasCalls ? run.options.clients : 0;
   // The empty lines at the start of a block's text keep the numbers of its lines.
-  const given = read('logs', '', (logs) => JSON.stringify({ format: 1, title, clients, logs: block ? get('logs') : logs }));
+  const given = read('logs', '', (logs) => JSON.stringify({ format: 1, clients, logs: block ? get('logs') : logs }));
   const json = inline ?? (block && /^\s*\{.*/s.exec(get('scenario') ?? '')?.[0]);
-  const source: Source = json === undefined ? sourceOf(get('scenario') || given) : { kind: 'inline', json };
+  const story = storyIn(text, get, block);
+  const other: Source = story === undefined ? sourceOf(get('scenario') || given) : { kind: 'story', text: story };
+  const source: Source = json === undefined ? other : { kind: 'inline', json };
   const lesson = get('lesson')?.trim() || undefined;
   const tests = lesson === undefined ? get('tests') : null;
-  const bugs = read('bugs', '', (text) => (tests === null ? undefined : text));
   const servers = read('servers', undefined as number | undefined, parseServers);
   const shared = sharedOptions(source, get('scenario') ?? '');
   const follow = read('follow', shared.follow, parseFollow);
@@ -157,7 +199,7 @@ export function readAttributes(
   const options: FigureOptions = {
     source,
     lesson,
-    tests: tests === null ? undefined : { tests, bugs },
+    tests: tests === null ? undefined : { tests, bugs: get('bugs') ?? '' },
     history,
     mayLackIndentation: !get('history') && isFlush(history ?? ''),
     isTyped: history !== undefined || (source.kind === 'inline' && source.json === given),
@@ -167,15 +209,19 @@ export function readAttributes(
     revision: read('revision', shared.revision, parseRevision),
     servers: servers ?? 5,
     hasServers: servers !== undefined,
+    clients: run.options.clients,
+    settings: run.options.settings,
     view: views,
     hasView: views !== DEFAULT_VIEW.views,
     watch: get('watch') || undefined,
     follow,
     controls: read('controls', 'full', wordOf(CONTROLS)),
+    hasAllControls: get('controls')?.trim() === 'full',
+    hasSteps: follow !== undefined || source.kind === 'name' || /^\s*(at .*?)?>|"say"/m.test(story ?? json ?? ''),
     autoplay: get('autoplay') !== null && get('autoplay') !== 'false',
     speed: read('speed', undefined as number | undefined, parseSpeed),
     at: read('at', shared.at, parseTick),
-    slide: read('slide', shared.caption, parseSlide),
+    slide: read('slide', read('step', shared.caption, parseSlide), parseSlide),
     until: read('until', undefined as number | undefined, parseTick),
     theme: read('theme', 'auto', parseTheme),
     height: read('height', undefined as string | undefined, lengthOf(isLength)),
@@ -183,15 +229,27 @@ export function readAttributes(
     session: get('session')?.trim() ?? '',
   };
   if (view.unknown !== '') problems.push({ name: 'view', value: block ? (get('view') ?? '') : view.unknown, expected: 'expected.view', line: block?.lines.get('view') });
-  return { options, problems };
+  const unused = ATTRIBUTES.filter((name) => isGiven(name) && !hasEffect(name, options));
+  for (const name of unused) problems.push({ name, value: get(name) ?? '', expected: 'expected.effect', line: block?.lines.get(name) });
+  return { options, problems: problems.filter(({ name = '', expected }) => expected === 'expected.effect' || !unused.includes(name)) };
 }
 
-/** The run that a figure asks for, once its source has been `read`. Without a scenario, it has two clients. */
+/** A block is the story itself. Those attributes of a tag that set up the run become its last lines. */
+function storyIn(content: string | undefined, get: (name: string) => string | null, block?: BlockLines): string | undefined {
+  const isOther = ['scenario', 'history', 'plain', 'ask'].some((name) => get(name) !== null);
+  // The line of the start tag does not count.
+  const story = get('story') || (content !== undefined && !isOther && isStory(content) ? content.replace(/^\n/, '') : undefined);
+  if (story === undefined || block !== undefined) return story && block?.text;
+  return [story, ...OF_STORY.flatMap((name) => (get(name) ? `${name}: ${get(name)?.replaceAll('\n', ';')}` : []))].join('\n');
+}
+
+/** The run that a figure asks for, once its source has been `read`. */
 export function wantedBy(options: FigureOptions, read: Pick<Wanted, 'link' | 'file' | 'id'>): Wanted {
-  const { source, servers, seed, revision, at, slide, follow, watch: key } = options;
+  const { source, servers, clients, seed, revision, settings, at, slide, follow, watch: key } = options;
+  if (source.kind === 'story') return { story: source.text, servers, clients, key, place: { at, slide, follow } };
   const fragment = source.kind === 'name' || source.kind === 'test' ? source.fragment : undefined;
   const ofTest = source.kind === 'test' ? { test: source.test, settings: source.settings } : {};
-  return { ...read, ...ofTest, servers, clients: 2, seed, revision, fragment, key, place: { at, slide, follow } };
+  return { ...read, settings, ...ofTest, servers, clients, seed, revision, fragment, key, place: { at, slide, follow } };
 }
 
 /** What the query of a link from Share says. A run in the fragment has its own seed and moment. */
@@ -272,6 +330,7 @@ export function sourceOf(scenario: string): Source {
 export function problemText({ name, value, expected, line, perhaps }: Problem, language: Language, longest = 40): string {
   const shown = longest < value.length ? `${value.slice(0, longest - 1)}…` : value;
   if (perhaps !== undefined) return say(language, 'unused.perhaps', { line: line ?? 0, text: shown, name: perhaps });
+  if (expected === 'expected.effect' && line !== undefined) return say(language, 'unused', { line, text: `${name}: ${shown}` });
   if (name === undefined) return say(language, 'unused', { line: line ?? 0, text: shown });
   const facts = { name, value: shown, expected: say(language, expected) };
   return line === undefined ? say(language, 'attribute', facts) : say(language, 'attribute.line', { ...facts, line });

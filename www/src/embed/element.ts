@@ -24,13 +24,13 @@ import { addFailureBox } from './failure-box.ts';
 import type { LessonFigure } from './lesson-figure.ts';
 import type { PlainFigure } from './plain-figure.ts';
 import type { TestsFigure } from './tests-figure.ts';
-import { heightOf, LESSON_HEIGHT, plainHeightOf } from './reserved-height.ts';
+import { LESSON_HEIGHT, plainHeightOf, runHeightOf } from './reserved-height.ts';
 import { languageOf, schemeOf } from './host-language-and-theme.ts';
 import { codeOf, say, tell, type Failure } from './failure-texts.ts';
 import { whenIdle } from './idle-queue.ts';
 import { roomInSlide } from './slide-room.ts';
 import { Watch, type Sight } from './visibility.ts';
-import { ATTRIBUTES, RUN_ATTRIBUTES, problemText, readAttributes, type AttributeName, type FigureOptions } from './attributes.ts';
+import { ATTRIBUTES, PROPERTIES, RUN_ATTRIBUTES, problemText, readAttributes, type AttributeName, type FigureOptions } from './attributes.ts';
 
 /** The parts of the element: fetched on demand, or contained in one file. */
 export interface Supplies extends FigureParts {
@@ -150,6 +150,12 @@ export class KvraftLab extends Base implements KvraftApi {
   set scenario(value: string) {
     this.#write('scenario', value);
   }
+  get story(): string {
+    return this.#text('story');
+  }
+  set story(value: string) {
+    this.#write('story', value);
+  }
   get logs(): string {
     return this.#text('logs');
   }
@@ -211,6 +217,18 @@ export class KvraftLab extends Base implements KvraftApi {
   }
   set servers(value: number) {
     this.#write('servers', value);
+  }
+  get clients(): number {
+    return this.#currentOptions().clients;
+  }
+  set clients(value: number) {
+    this.#write('clients', value);
+  }
+  get preset(): string {
+    return this.#text('preset');
+  }
+  set preset(value: string) {
+    this.#write('preset', value);
   }
   get view(): string {
     return this.#currentOptions().view.join(' ');
@@ -352,8 +370,9 @@ export class KvraftLab extends Base implements KvraftApi {
   /** Properties set before the element was defined would hide the accessors of the class. */
   #upgrade(): void {
     const own = this as Record<string, unknown>;
-    for (const name of ATTRIBUTES) {
-      if (name === 'lang' || !Object.hasOwn(own, name)) continue;
+    for (const name of PROPERTIES) {
+      // The element has a method `step`.
+      if (name === 'lang' || name === 'step' || !Object.hasOwn(own, name)) continue;
       const value = own[name];
       delete own[name];
       own[name] = value;
@@ -459,13 +478,14 @@ export class KvraftLab extends Base implements KvraftApi {
 
   /** Reserves the figure's height, and shows a message as long as nothing runs. */
   #arrange(): void {
-    const { view, controls, height, plain, history, lesson, tests, ask } = this.#currentOptions();
+    const options = this.#currentOptions();
+    const { height, plain, history, lesson, tests, ask } = options;
     const { style } = this.#root;
     if (height === undefined) style.removeProperty('--height');
     else style.setProperty('--height', height);
     const plainHeight = plain && plainHeightOf(history === undefined ? 'log' : 'history', history ?? this.logs, ask.length);
     for (const width of ['narrow', 'wide'] as const) {
-      style.setProperty(`--${width}`, `${lesson || tests ? LESSON_HEIGHT[width] : (plainHeight ?? heightOf(view, controls, width))}px`);
+      style.setProperty(`--${width}`, `${lesson || tests ? LESSON_HEIGHT[width] : (plainHeight ?? runHeightOf(options, width))}px`);
     }
     this.#root.toggleAttribute('data-plain', plain !== undefined);
     const { dataset } = this.#root;

@@ -2,6 +2,7 @@
 import { texts } from '../i18n/texts.ts';
 import type { Language } from '../i18n/translate.ts';
 import { embed as en } from '../i18n/en/embed.ts';
+import { placeText } from '../i18n/place-text.ts';
 import type { Params } from '../i18n/message.ts';
 import { embed as zhCN } from '../i18n/zh-cn/embed.ts';
 
@@ -92,12 +93,13 @@ function detailOf(kind: Advice, message: string, path: string | undefined, langu
     case 'lesson-missing':
       return '';
     case 'lesson':
-    case 'typed':
       return message;
+    case 'typed':
+      return path?.startsWith('line ') ? `${placeText(path, language)}: ${message}` : message;
     case 'file':
     case 'link':
     case 'other-version':
-      return path === undefined || message.startsWith(path) ? message : `${path}: ${message}`;
+      return path === undefined || message.startsWith(path) ? message : `${placeText(path, language)}: ${message}`;
     default:
       return say(language, 'reason', { reason: message });
   }

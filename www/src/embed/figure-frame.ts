@@ -34,11 +34,14 @@ export function pageLink(page: string, address: () => string, language: Language
     ><span>${say(language, 'open')}</span><svg viewBox="0 0 16 16" aria-hidden="true"><path d="M6 3.5h6.5V10M12.5 3.5L4 12"></path></svg></a>`;
 }
 
+/** The figure shows the views that it knows. */
+const HAVE_NO_DEFAULT: readonly string[] = ['expected.view', 'expected.effect', 'expected.in-page'];
+
 export function problemNotice(problems: readonly Problem[], language: Language): TemplateResult | undefined {
   if (problems.length === 0) return undefined;
   return html`<div class="notice" role="alert" data-testid="notice" part="message">
     ${problems.map((problem) => html`<p>${problemText(problem, language)}</p> `)}
-    ${problems.some(({ name }) => name !== undefined) ? html`<p>${say(language, 'attribute.default')}</p>` : undefined}
+    ${problems.some(({ name, expected }) => name !== undefined && !HAVE_NO_DEFAULT.includes(expected)) ? html`<p>${say(language, 'attribute.default')}</p>` : undefined}
   </div>`;
 }
 

@@ -8,10 +8,13 @@ import { fetchNotation } from '../narration/event-text.ts';
 import '../panels/console.ts';
 import '../panels/inspector.ts';
 import '../panels/logs.ts';
+import '../panels/stepper.ts';
+import type { StepActions, Steps } from '../panels/stepper.ts';
 import { PAUSE, PLAY } from '../panels/transport.ts';
 import { isPossible } from '../player/steps.ts';
 import type { Step } from '../run/step.ts';
 import { ClusterScreen } from '../screen/cluster-screen.ts';
+import { reducedMotion } from '../screen/controls.ts';
 import type { OpenServer } from '../screen/open-server.ts';
 import { addSimulatorPanels } from '../screen/simulator-panels.ts';
 import {
@@ -49,10 +52,9 @@ const WIDE = 638;
 
 export class FigureView extends LitElement {
   static override properties = Object.fromEntries(
-    ['options', 'problems', 'note', 'scheme', 'selection', 'hasAllControls', 'left', 'isNarrow'].map((name) => [
-      name,
-      { state: true },
-    ]),
+    ['options', 'problems', 'note', 'scheme', 'selection', 'hasAllControls', 'left', 'leftSlide', 'isNarrow'].map(
+      (name) => [name, { state: true }],
+    ),
   );
 
   /** Undefined while a message takes the figure's place. */
@@ -66,6 +68,8 @@ export class FigureView extends LitElement {
   declare isNarrow: boolean | undefined;
   /** The station that the reader has left for an experiment. */
   declare left: FollowPlace | undefined;
+  /** The same for a slide. */
+  declare leftSlide: number | undefined;
   /** The page for the link "open in KVRaft Lab". */
   declare page: () => string;
 
@@ -77,6 +81,7 @@ export class FigureView extends LitElement {
   readonly #provider = new ContextProvider(this, { context: textsContext });
   /** The stage that is rendered. */
   #stage: Stage | undefined;
+  #slide = -1;
   #server: OpenServer | undefined;
 
   constructor() {
@@ -89,10 +94,11 @@ export class FigureView extends LitElement {
     );
     onSignal(this, 'lab-follow', (call) => this.#server?.follow(call) && this.#server.focus());
     onSignal(this, 'lab-open', ({ server }) => this.#server?.open(server));
-    this.screen.adapt = (said) => withOfferedSteps(said, this.options?.controls ?? 'none');
+    this.screen.adapt = (said) =>
+      withOfferedSteps(said, this.#isAtSlides ? 'none' : (this.options?.controls ?? 'none'));
     this.screen.ontold = () => {
       showStep(this, this.#run, this.screen.run.values);
-      if (this.#stage !== currentStage(this.#run)) this.requestUpdate();
+      if (this.#stage !== currentStage(this.#run) || this.#slide !== this.#run.captions.index) this.requestUpdate();
     };
   }
 
@@ -129,7 +135,7 @@ export class FigureView extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     this.#provider.setValue(this.#run.t);
-    this.#stage = currentStage(this.#run);
+    [this.#stage, this.#slide] = [currentStage(this.#run), this.#run.captions.index];
     // Without its code the panel stays empty, and the others work.
     if (this.#addsServer) this.loadServer().catch(() => undefined);
     if (changed.has('selection') && this.selection?.kind === 'server' && this.#rowParts.includes('server'))
@@ -169,6 +175,33 @@ export class FigureView extends LitElement {
     return hasView || this.#stage === undefined ? view.filter(isOfRows) : rowPartsOf(this.#stage);
   }
 
+  /** Whether the figure shows only a sentence, a picture, Back and Next. */
+  get #isAtSlides(): boolean {
+    const { controls = 'none', hasAllControls = false } = this.options ?? {};
+    const isPlain = controls !== 'none' && !hasAllControls && this.leftSlide === undefined;
+    return isPlain && 0 < this.#run.captions.list.length && !this.#server?.following;
+  }
+
+  /** Whether the reader can act on the cluster. */
+  get #acts(): boolean {
+    return this.options?.controls === 'full' && !this.#isAtSlides;
+  }
+
+  readonly #stepActions: StepActions = {
+    go: (step) => this.#run.captions.go(step),
+    move: (way) => this.#run.captions.step(way, !reducedMotion.matches),
+    experiment: () => {
+      this.leftSlide = Math.max(0, this.#run.captions.index);
+      void focusWayBack(this);
+    },
+  };
+
+  #stepper(): TemplateResult {
+    const { list, index, ways } = this.#run.captions;
+    const steps: Steps = { count: list.length, at: index, ways };
+    return html`<kvraft-stepper part="controls" .steps=${steps} .act=${this.#stepActions}></kvraft-stepper>`;
+  }
+
   readonly #act = (step: Step): void =>
     step === 'moment' ? this.screen.run.narrator.toViolation() : this.screen.player.act(step);
 
@@ -176,24 +209,37 @@ export class FigureView extends LitElement {
     if (this.options === undefined) return nothing;
     const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
     const { t, language, title, faults: bugs, start, view } = this.#run;
+    const [isAtSlides, acts, { source, hasAllControls }] = [this.#isAtSlides, this.#acts, this.options];
+    const isAtSteps = isAtSlides || (this.#server?.following !== undefined && !hasAllControls);
+    // The title of a built-in scenario is not the author's.
+    const hasTitle = title !== '' && (!isAtSteps || source.kind !== 'name');
+    const hasLink = hasPage(this.page()) && !isAtSteps;
+    const looks = {
+      following: this.#server?.following,
+      'all-controls': this.hasAllControls,
+      'at-slides': isAtSlides,
+      experiment: this.options.hasSteps && (this.left ?? this.leftSlide) !== undefined,
+    };
     const has = (step: Step): boolean => isPossible(step, view) && (step !== 'write' || !views.includes('form'));
-    return html`<div class="face ${this.#server?.following ? 'following' : ''} ${this.hasAllControls ? 'all-controls' : ''}" data-controls=${controls}>
-      <div class="head" part="head">
-        <strong class="title" part="title" data-testid="title">${title || say(language, 'run')}</strong>
-        ${hasPage(this.page()) ? pageLink(this.page(), () => this.address ?? '', language) : nothing}
+    return html`<div class="face ${Object.entries(looks)
+      .flatMap(([name, is]) => (is ? name : []))
+      .join(' ')}" data-controls=${controls}>
+      <div class="head" part="head" ?hidden=${!hasTitle && !hasLink}>
+        <strong class="title" part="title" data-testid="title">${title}</strong>
+        ${hasLink ? pageLink(this.page(), () => this.address ?? '', language) : nothing}
       </div>
       ${problemNotice(this.problems, language)} ${this.#wayBack()}
       ${this.note && html`<p class="notice" role="status" data-testid="note" part="message">${t(this.note)}</p>`}
       ${warnings(this.#run)}
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
-      <div class="says" part="narrator"><kvraft-headline role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
+      <div class="says" part="narrator"><kvraft-headline ?bare=${isAtSlides} role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
       <div class="stage ${this.#stage?.labels.length && views.join() === 'ring' ? 'alone' : ''}"><div class="views" part="stage">
         ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
-        ${controls === 'full' && !this.#server?.following && this.openedAt !== this.#run.jumps ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
+        ${acts && !this.#server?.following && this.openedAt !== this.#run.jumps ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels>${historyStep(this.#stage)}</div>
-      ${controls === 'full' && asked.includes('ring') && 0 < views.length ? html`<div class="scene try ${views.join() === 'ring' ? '' : 'folds'}" data-testid="try">${actionBar(player, has)}</div>` : nothing}
-      ${controls === 'none' ? nothing : this.#bar()}
+      ${acts && !isAtSteps && asked.includes('ring') && 0 < views.length ? html`<div class="scene try ${views.join() === 'ring' ? '' : 'folds'}" data-testid="try">${actionBar(player, has)}</div>` : nothing}
+      ${isAtSlides ? this.#stepper() : controls === 'none' || isAtSteps ? nothing : this.#bar()}
       <p class="moment" aria-hidden="true">${t('title')} · ${t('header.seed')} ${start.seed} · ${timeText(view.now)}</p>
     </div>`;
   }
@@ -206,7 +252,16 @@ export class FigureView extends LitElement {
   };
 
   #wayBack(): TemplateResult | undefined {
-    const [{ left }, { t, engine }] = [this, this.#run];
+    const [{ left, leftSlide }, { t, engine }] = [this, this.#run];
+    if (leftSlide !== undefined && !this.#server?.following) {
+      const back = (): void => {
+        if (this.#run.touched) this.#run.restart();
+        this.leftSlide = undefined;
+        this.#run.captions.go(leftSlide);
+        void this.updateComplete.then(() => this.screen.find('kvraft-stepper')?.focus());
+      };
+      return wayBack(t('experiment.slides'), t('experiment.back.slides'), back);
+    }
     if (left === undefined || this.#server?.following || !engine?.operation(left.client, left.number)) return undefined;
     const back = (): void => {
       this.left = undefined;
@@ -216,12 +271,7 @@ export class FigureView extends LitElement {
   }
 
   #panel(view: KvraftView, side: string): TemplateResult {
-    const [{ t }, { player }, { selection, scheme }, acts] = [
-      this.#run,
-      this.screen,
-      this,
-      this.options?.controls === 'full',
-    ];
+    const [{ t }, { player }, { selection, scheme }, acts] = [this.#run, this.screen, this, this.#acts];
     const calls = this.#views.includes('server') ? this.#run : undefined;
     if (view === 'form') return html`<div class="form" part="form">${storeForm(player, calls)}</div>`;
     const parts = this.#rowParts;
@@ -230,7 +280,7 @@ export class FigureView extends LitElement {
       const hasRing = this.#views.includes('ring');
       return html`<div class="panel rows ${side} ${this.#addsServer ? 'added' : ''}" part=${parts.join(' ')} role="group" aria-label=${t(factsOf(view).title)}>
         ${serverRows(player, { selection, parts, opens, hasRing })} ${this.#server?.labWords(false)}
-        ${this.#server?.stepper(acts, { experiment: this.#experiment })}
+        ${this.#server?.stepper(this.options?.controls === 'full', { experiment: this.#experiment })}
       </div>`;
     }
     const hasValues = parts.every((part) => part === 'log');

@@ -1,5 +1,5 @@
 import { css } from 'lit';
-import { OPEN_ROW } from './reserved-height.ts';
+import { EXPERIMENT, OPEN_ROW } from './reserved-height.ts';
 
 /** A figure in a column of text: compact, with the colour scheme of the text, and adapted to its width. */
 export const embedStyles = css`
@@ -62,6 +62,9 @@ export const embedStyles = css`
     justify-content: space-between;
     gap: 12px;
     padding: 7px 14px 0;
+  }
+  .head[hidden] {
+    display: none;
   }
   .title {
     min-width: 0;
@@ -207,6 +210,25 @@ export const embedStyles = css`
   .root:has(.added) {
     --added: ${OPEN_ROW}px;
   }
+  .root:has(.experiment) {
+    --added: ${EXPERIMENT}px;
+  }
+  .root:has(.experiment .added) {
+    --added: ${OPEN_ROW + EXPERIMENT}px;
+  }
+  .face > kvraft-stepper {
+    flex: none;
+    margin: 4px 10px 8px;
+  }
+  .at-slides .says {
+    height: 96px;
+  }
+  .head[hidden] ~ .says {
+    padding-top: 8px;
+  }
+  .at-slides .panel {
+    border-block-start: 0;
+  }
   .form {
     grid-column: 1 / -1;
   }
@@ -282,6 +304,9 @@ export const embedStyles = css`
   @container (min-width: 640px) {
     .says {
       height: 84px;
+    }
+    .at-slides .says {
+      height: 72px;
     }
     .views {
       grid-template: var(--rows-wide) / repeat(2, minmax(0, 1fr));
@@ -363,7 +388,7 @@ export const embedStyles = css`
       print-color-adjust: exact;
       -webkit-print-color-adjust: exact;
     }
-    .says {
+    .face .says {
       height: auto;
     }
     .views {
@@ -377,6 +402,7 @@ export const embedStyles = css`
     .form,
     .corner.end,
     .bar,
+    .face > kvraft-stepper,
     .stop,
     .past,
     .way-back,

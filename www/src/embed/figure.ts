@@ -18,6 +18,7 @@ import { fileOf } from '../simulation/run-file.ts';
 import type { RunRecord } from '../simulation/run-record.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { fetchReader, wantedRun } from '../simulation/wanted-run.ts';
+import { currentStage, hasClerkRows } from '../slides/step-views.ts';
 import { hasCtrl } from '../ui/command-key.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { sceneStyles } from '../ui/scene.styles.ts';
@@ -25,6 +26,8 @@ import { spaceAfterClick } from '../ui/space-key.ts';
 import { stateOf, outcomeOf, answerTo, verdictOf, traceOf } from './api-results.ts';
 import type { KvraftState, KvraftOutcome, KvraftResult, KvraftVerdict, KvraftExport, KvraftView } from './api.ts';
 import { wantedBy, type FigureOptions, type Problem } from './attributes.ts';
+import { placeInBlock } from './block-place.ts';
+import { blocks } from './blocks.ts';
 import { decisiveStep } from './decisive-step.ts';
 import type { Failure } from './failure-texts.ts';
 import { eventsOf } from './figure-events.ts';
@@ -135,7 +138,7 @@ export class Figure {
     this.#running = false;
     run.playback.pause();
     this.#view.scheme = scheme;
-    const { source, servers, seed, revision } = options;
+    const { source, servers, clients, seed, revision } = options;
     let failure: Failure | undefined;
     let opened: RunRecord | 'restored' | undefined;
     // The rows must be there first.
@@ -158,7 +161,11 @@ export class Figure {
           (await wantedRun(run, wantedBy(options, { ...read, file: typed?.file ?? read.file }))).record,
         );
       } catch (error) {
-        failure = { ...(await failureOf(error, source)), isTyped: options.isTyped };
+        const [{ path, code, facts }, block] = [toLabError(error), blocks.get(this.#place.host)];
+        const isOwnText = block !== undefined && source.kind !== 'url';
+        const place = isOwnText ? placeInBlock(path, code === 'unknown-key' && facts['found'], block) : path;
+        const isTyped = options.isTyped || source.kind === 'story';
+        failure = { ...(await failureOf(error, source)), path: place, isTyped };
       }
       return true;
     };
@@ -170,7 +177,7 @@ export class Figure {
       const { code, message } = toLabError(error);
       return { code, message, name: '' };
     }
-    await run.open.first({ servers, clients: 2, revision }, seed, begin);
+    await run.open.first({ servers, clients, revision }, seed, begin);
     if (run.load.kind === 'failed') return { code: 'load', message: run.load.detail, name: '' };
     if (failure !== undefined) return failure;
     this.setUntil(options.until);
@@ -179,7 +186,7 @@ export class Figure {
     run.captions.isPresented ||= run.captions.list.some(({ tick }) => tick === at);
     const hasStation = typeof station === 'object' && 1 < station.station;
     this.#isMomentChosen = opened === 'restored' || at !== undefined || slide !== undefined || hasStation;
-    fill(this.#view, { options, selection: undefined, left: undefined });
+    fill(this.#view, { options, selection: undefined, left: undefined, leftSlide: undefined });
     this.complain(problems);
     this.#view.screen.player.choose(run.key);
     if (station !== undefined && options.view.includes('server')) await this.follow(station);
@@ -202,6 +209,8 @@ export class Figure {
     if (restored === 'restored') return restored;
     if (restored === 'failed') this.#view.note = 'note.not-restored';
     await open.record(own);
+    // The rows of a story show its Clerks from the start.
+    if (hasClerkRows(currentStage(this.#run))) await this.#view.loadServer();
     return own;
   }
 
@@ -399,16 +408,17 @@ export class Figure {
     this.#run.playback.invalidate();
   }
 
-  /** Slides around a figure have the same keys. So those of captions go on to them after the last one, and arrows count only in the headline. */
+  /** Slides around a figure have the same keys. So those of captions go on to them after the last one, and arrows count only beside the words. */
   #key(event: KeyboardEvent): void {
     const { bookmark: _, ...actions } = this.#view.screen.actions;
-    const turns = event.key.startsWith('Page') || event.target === this.#view.screen.find('kvraft-headline');
+    const turns =
+      event.key.startsWith('Page') || (event.target as Element).matches('kvraft-headline, .face > kvraft-stepper');
     if (!turns || !this.#run.captions.ways.back) delete actions['previous-caption'];
     if (!turns || !this.#run.captions.ways.next) delete actions['next-caption'];
     if (this.#running) onPageKey(event, this.#place.host, actions);
     this.#isMomentChosen ||=
       event.key !== 'Tab' && !hasCtrl(event) && !['Control', 'Meta', 'Shift'].includes(event.key);
-    if (isTyping(event) || (event.defaultPrevented && (turns || event.key === ' '))) event.stopPropagation();
+    if (isTyping(event) || event.defaultPrevented) event.stopPropagation();
   }
 
   #print(): void {

@@ -51,7 +51,8 @@ export class LessonFigure {
         load,
       };
       const session = new LessonSession(source.id, lesson, around, key === undefined ? undefined : recalledLesson(key));
-      if (source.step !== undefined && session.step === 0) session.go(source.step - 1);
+      const step = options.slide ?? source.step;
+      if (step !== undefined && session.step === 0) session.go(step - 1);
       const finish = (): void => {
         const detail: KvraftFinished = { lesson: attribute, title: session.lesson.title };
         host.dispatchEvent(new CustomEvent('kvraft-finished', { detail, bubbles: true, composed: true }));

@@ -1,5 +1,6 @@
 /** The height reserved for a figure before and after it is loaded, in px, depending on its views. Pure. */
 import type { KvraftControls, KvraftView } from './api.ts';
+import type { FigureOptions } from './attributes.ts';
 import { factsOf, isOfRows, PANELS } from '../screen/panels.ts';
 
 /** What a scenario's open row adds to a wide figure. */
@@ -33,6 +34,26 @@ export function heightOf(
   // More than two pictures would be too low to read.
   const fitsPhone = width === 'narrow' && inRows(view).filter((each) => each !== 'form').length <= 2;
   return fitsPhone ? Math.min(PHONE, height) : height;
+}
+
+/** What Experiment adds to a wide figure with steps. */
+export const EXPERIMENT = 130;
+/** The sentence above steps and the buttons below them, and the rows of a story: each one, and their head. */
+const STEPS = { narrow: 96 + 92, wide: 72 + 92 };
+/** The sentence of a followed call. */
+const FOLLOWED = 90;
+const STORY = { row: 42, head: 76 };
+const RING_LINE = /^\s*(at .*?:)?\s*(partition|bridge|oneway|isolate|timeout|cut +S?\d+ +S?\d|show .*(ring|server))/im;
+
+export function runHeightOf(options: FigureOptions, width: 'narrow' | 'wide'): number {
+  const { view, controls, source, servers, follow } = options;
+  const whole = heightOf(view, controls, width);
+  if (!options.hasSteps || options.hasAllControls || controls === 'none') return whole;
+  if (source.kind === 'story' && !options.hasView && !RING_LINE.test(source.text))
+    return Math.min(whole, STEPS[width] + STORY.head + STORY.row * servers);
+  // The stations of a call are a part of its view.
+  const views = rowsOf(view, width).reduce((sum, { height }) => sum + height, 0);
+  return width === 'narrow' ? whole : views + (follow === undefined ? STEPS.wide : FOLLOWED);
 }
 
 export const LESSON_HEIGHT = { narrow: PHONE, wide: 620 };

@@ -30,6 +30,7 @@ export async function readSource(source: Source): Promise<{ link?: string; file?
   switch (source.kind) {
     case 'own':
     case 'test':
+    case 'story':
       return {};
     case 'inline':
       return { file: source.json };

@@ -125,6 +125,8 @@ export interface Core {
   linkOf(json: string): string;
   /** Content that was pasted or dropped: a scenario, a link or a client history. Throws a `LabError` for anything else. */
   recognize(bytes: Uint8Array): DocumentView;
+  /** The scenario file of a story. Throws a `LabError` whose path is a line. */
+  storyFile(story: string): string;
   /** A fresh seed, decimal. */
   randomSeed(): string;
   /** Typed or pasted text, line by line and in plain words. */
@@ -168,6 +170,7 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
     revisionOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.revision())),
     linkOf: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script_link() ?? '')),
     recognize: (bytes) => guard(() => wasm.recognize(bytes)),
+    storyFile: (story) => guard(() => wasm.story_file(story)),
     randomSeed: () => wasm.random_seed(),
     typedLines: (text) => guard(() => wasm.typed_lines(text)),
     challenge: (json) => guard(() => new wasm.Challenge(json)),

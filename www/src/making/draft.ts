@@ -180,8 +180,10 @@ export class Draft {
     return this.run.touched ? withInsertions(this.file, actionsIn(this.run)) : this.file;
   }
 
-  #play(json: string, field?: string): void {
+  #play(file: string, field?: string): void {
     const { run } = this;
+    // The editor shows and changes the time of each step.
+    const json = /"settled"\s*:/.test(file) ? run.open.core.normalised(file) : file;
     this.follow();
     const isSameField = field !== undefined && field === this.#field && !run.touched;
     const before = run.draft === undefined ? undefined : JSON.stringify(this.withActions());

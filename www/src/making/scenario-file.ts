@@ -8,6 +8,7 @@ export interface FileStep {
   readonly at?: number | undefined;
   readonly after?: number | undefined;
   readonly when?: unknown;
+  readonly settled?: true;
   readonly wait?: number | undefined;
   readonly do?: string | readonly string[] | undefined;
   readonly say?: Words | undefined;

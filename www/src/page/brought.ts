@@ -1,5 +1,5 @@
 /** Recognises what the reader has dropped, pasted or chosen. Fetched for the first such thing. */
-import { readAttributes, wantedBy, type AttributeName } from '../embed/attributes.ts';
+import { readAttributes, wantedBy, type FigureOptions } from '../embed/attributes.ts';
 import { readBlock } from '../embed/block-text.ts';
 import { readSource } from '../embed/scenario-source.ts';
 import { loadAnswers } from '../engine/answers.ts';
@@ -48,24 +48,23 @@ async function unpackedBytes(bytes: Uint8Array): Promise<Uint8Array> {
 
 /** The run of the first tag or block in a text, as Share writes them. Undefined for a figure that needs another file. */
 async function figureIn(text: string): Promise<Wanted | undefined> {
-  const get = attributesIn(text);
-  const options = get && readAttributes(get).options;
+  const options = optionsIn(text);
   if (options === undefined || options.isTyped || options.lesson !== undefined) return undefined;
   const { source, seed } = options;
   if (source.kind === 'url' || (source.kind === 'own' && seed === undefined)) return undefined;
   return wantedBy(options, await readSource(source));
 }
 
-function attributesIn(text: string): ((name: string) => string | null) | undefined {
+function optionsIn(text: string): FigureOptions | undefined {
   const [, block] = /```kvraft[^\n]*\n(.*?)\n\s*```/s.exec(text) ?? [];
   const start = text.search(/<kvraft-lab\b/);
   if (block !== undefined && (start < 0 || text.indexOf('```kvraft') < start)) {
-    const { attributes } = readBlock(block);
-    return (name) => attributes.get(name as AttributeName) ?? null;
+    const lines = readBlock(block);
+    return readAttributes((name) => lines.attributes.get(name) ?? null, undefined, undefined, undefined, lines).options;
   }
   const tag = text.slice(start, text.indexOf('</kvraft-lab>', start) + 1 || undefined);
   const element = new DOMParser().parseFromString(tag, 'text/html').querySelector('kvraft-lab');
-  return element === null ? undefined : (name) => element.getAttribute(name);
+  return element === null ? undefined : readAttributes((name) => element.getAttribute(name)).options;
 }
 
 /** A scenario file with a history that was typed as bars, and its verdict; undefined for another text. */

@@ -11,7 +11,15 @@ import { givenLogs, withoutTerms } from '../slides/given-logs.ts';
 import '../panels/stepper.ts';
 import type { StepActions, Steps } from '../panels/stepper.ts';
 import { warnings } from '../slides/warnings.ts';
-import { currentStage, historyStep, partiesOfStep, rowPartsOf, showStep, shows } from '../slides/step-views.ts';
+import {
+  currentStage,
+  hasClerkRows,
+  historyStep,
+  partiesOfStep,
+  rowPartsOf,
+  showStep,
+  shows,
+} from '../slides/step-views.ts';
 import type { Selection } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
 import { scenarioSlideStyles } from './scenario-slide.styles.ts';
@@ -98,7 +106,7 @@ export class ScenarioSlide {
     const hasRing = shows(stage, 'ring', 'majority');
     const parts = rowPartsOf(stage);
     const hasServer = parts.includes('server');
-    if (hasServer) this.#server ??= this.#fetchServer();
+    if (hasServer || hasClerkRows(stage)) this.#server ??= this.#fetchServer();
     const ring = hasRing ? html`<kvraft-ring .acts=${false}></kvraft-ring>` : nothing;
     const rows =
       parts.length === 0 ? nothing : serverRows(this.#layout.screen.player, { parts, hasRing, opens: hasServer });

@@ -419,7 +419,7 @@ export class ScreenHistory implements ReactiveController {
 
 function stationIn(url: string): FollowPlace | undefined {
   const { follow } = readOptions(new URL(url).search).options;
-  return follow === 'write' ? undefined : follow;
+  return typeof follow === 'string' ? undefined : follow;
 }
 
 /** Up to release 0.1.7, a followed call had the `screen` of its run, and its station was only in the URL. */

@@ -25,6 +25,7 @@ import type { CallId, Command } from '../run/command.ts';
 import type { Headline } from '../run/headline.ts';
 import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { currentStage, hasClerkRows } from '../slides/step-views.ts';
 import '../glossary/lab-words.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
@@ -32,6 +33,9 @@ import type { ClusterScreen } from './cluster-screen.ts';
 const CLERKS_MAX = 3;
 /** The entries of a retry keep their columns only if they are at most this far apart. */
 const APART_MAX = 2;
+
+/** The virtual ms in which a Put usually reaches all stores. */
+const WRITE_TIME = 300;
 
 const NO_SUBJECT: StepSubject = { all: [], labelled: [] };
 
@@ -110,8 +114,9 @@ export class OpenServer {
 
   /** Shows the station of a record. Returns false if the run has no such call. */
   resume(wish: FollowWish): boolean {
-    const call = wish === 'write' ? this.sendWrite('put') : wish;
-    return call !== undefined && this.follow(call, wish === 'write' ? 1 : wish.station);
+    if (typeof wish !== 'string') return this.follow(wish, wish.station);
+    const call = wish === 'read' ? this.#sendRead() : this.sendWrite(wish === 'write' ? 'put' : wish);
+    return call !== undefined && this.follow(call);
   }
 
   /** Goes to a station of a call; they count from 1, and 0 stays at the present moment. Returns false if the run has no such call. */
@@ -146,15 +151,28 @@ export class OpenServer {
   /** Sends a write straight to the leader, so that its way is the plain one. Links with `follow=write` send the Put. */
   sendWrite(verb: 'put' | 'append'): CallId | undefined {
     const run = this.#run;
-    run.playback.pause();
-    awaitLeader(run);
-    const { view } = run;
-    const client = view.clients.find(({ waiting }) => !waiting)?.id ?? 1;
-    const leader = serverAmong([], view);
-    const command: Command =
+    return this.#send(() =>
       verb === 'put'
         ? { verb, key: run.key ?? 'x', value: 'hello' }
-        : { verb, key: run.unusedKey('sky'), value: 'rain' };
+        : { verb, key: run.unusedKey('sky'), value: 'rain' },
+    );
+  }
+
+  /** A Put comes first, so that there is a value to read. */
+  #sendRead(): CallId | undefined {
+    const key = this.#run.key ?? 'x';
+    if (this.sendWrite('put') === undefined) return undefined;
+    this.#run.travel.moved((engine) => engine.seek(engine.now() + WRITE_TIME));
+    return this.#send(() => ({ verb: 'get', key }));
+  }
+
+  #send(commandNow: () => Command): CallId | undefined {
+    const run = this.#run;
+    run.playback.pause();
+    awaitLeader(run);
+    const [{ view }, command] = [run, commandNow()];
+    const client = view.clients.find(({ waiting }) => !waiting)?.id ?? 1;
+    const leader = serverAmong([], view);
     const sent = runLine(run, requestLine(view, client, command, leader));
     return sent !== undefined && 'kind' in sent && sent.kind === 'request'
       ? { client, number: sent.number }
@@ -294,7 +312,8 @@ export class OpenServer {
   #ofStep({ parts, hasRing }: KvraftLogs, engine: EngineReader): Inside | undefined {
     const { view, values, captions, ownCall, playback } = this.#run;
     const isAlwaysOpen = parts.includes('server');
-    const { all: subject, labelled, isAboutSessions = false } = isAlwaysOpen ? this.subject() : NO_SUBJECT;
+    const hasClerks = isAlwaysOpen || hasClerkRows(currentStage(this.#run));
+    const { all: subject, labelled, isAboutSessions = false } = hasClerks ? this.subject() : NO_SUBJECT;
     // Without a leader, the row of the last one stays open.
     this.#shown = serverAmong(subject, view) ?? Math.min(this.#shown, view.servers.length);
     const id = this.#openRow(isAlwaysOpen ? this.#shown : undefined);
@@ -304,7 +323,7 @@ export class OpenServer {
     if (id !== undefined)
       inside = isAtStep ? withPath(engine, view, id, call) : { server: readServer(engine, id), call };
     inside &&= { ...inside, isAboutSessions };
-    if (!isAlwaysOpen || hasRing || view.clients.length === 0) return inside;
+    if (!hasClerks || hasRing || view.clients.length === 0) return inside;
     const clerks = this.#clientsOf({ all: subject, labelled }, call?.client).map((each) =>
       clerkOf(each, inside?.path, { engine, view, values }),
     );

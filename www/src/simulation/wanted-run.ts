@@ -17,6 +17,8 @@ export interface Wanted extends Context, Partial<Pick<PageOptions, 'seed' | 'rev
   /** A scenario file, and its name in the page's collection. */
   readonly file?: string | Uint8Array | undefined;
   readonly id?: string | undefined;
+  /** The text of a story, which has its own settings. */
+  readonly story?: string | undefined;
   /** The size of a run without a link or a file. */
   readonly servers: number;
   readonly clients: number;
@@ -50,7 +52,8 @@ export async function wantedRun(run: SimulatedRun, wanted: Wanted): Promise<Rece
 
 async function readSource(run: SimulatedRun, wanted: Wanted): Promise<Received> {
   const { open } = run;
-  const { link, file, id, servers, clients, seed, revision, settings = {}, place } = wanted;
+  const { link, story, id, servers, clients, seed, revision, settings = {}, place } = wanted;
+  const file = story === undefined ? wanted.file : open.core.storyFile(story);
   const given = link === undefined ? file : `#r=${link}`;
   const named = (origin: Origin): Received => {
     const { within, bookmarks, form, key, hash } = readFragment(wanted.fragment ?? '');

@@ -69,6 +69,11 @@ export function shows(picture: Stage | StepPicture | undefined, ...panels: reado
   return picture?.panels.some((panel) => panels.includes(panel)) ?? false;
 }
 
+/** Whether the Clerks stand above the rows, because a scenario has logs and stores, but no ring. */
+export function hasClerkRows(stage: Stage | undefined): boolean {
+  return shows(stage, 'log') && shows(stage, 'stores') && !shows(stage, 'ring', 'majority');
+}
+
 /** What the rows show in a scenario; nothing if it has no rows. */
 export function rowPartsOf(stage: Stage | undefined): readonly RowPart[] {
   const isShown = { log: shows(stage, 'log', 'terms'), stores: shows(stage, 'stores'), server: shows(stage, 'server') };

@@ -52,7 +52,7 @@ export const page = {
   'expected.view': 'view is page',
   'expected.step': 'step is the number of one of the lesson’s steps, from 1',
   'expected.caption': 'caption is the number of one of the scenario’s captions, from 1',
-  'expected.follow': 'follow is a client, its request and a station, such as 1.1.4, or write',
+  'expected.follow': 'follow is a client, its request and a station, such as 1.1.4, or one of write, append and read',
   'expected.beside': 'beside is the name of a bug, such as vote-twice',
   'expected.scenario': 'scenario is the name of a scenario: small letters, digits and hyphens',
   'expected.known': 'only {names}, preset, bugs and settings such as network.loss are known',

@@ -53,7 +53,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'expected.view': 'view 只能是 page',
   'expected.step': 'step 是教程中某一步的序号，从 1 开始',
   'expected.caption': 'caption 应为场景中某条旁白的编号，从 1 开始',
-  'expected.follow': 'follow 应为客户端、它的请求和一站，例如 1.1.4，或者是 write',
+  'expected.follow': 'follow 应为客户端、它的请求和一站，例如 1.1.4，或者是 write、append 或 read',
   'expected.beside': 'beside 应为缺陷的名称，例如 vote-twice',
   'expected.scenario': 'scenario 应为场景的名称：小写字母、数字和连字符',
   'expected.known': '可用的只有 {names}、preset、bugs，以及 network.loss 这样的设置',
