@@ -171,6 +171,12 @@ function facts(run: SimulatedRun, withPlace = true) {
   };
 }
 
+/** A story has the actions of a scenario and of its reader as one list, and neither the form nor bookmarks. */
+function factsOfStory(run: SimulatedRun, withPlace: boolean) {
+  const { setup, key, place, now, stores } = facts(run, withPlace);
+  return { setup, key, place, now: now?.slice(0, 3), stores };
+}
+
 /** What the browser and a file keep besides. A received branch may not have been simulated to its end yet. */
 const branchesOf = (run: SimulatedRun) =>
   run
@@ -218,10 +224,13 @@ async function passOn(run: SimulatedRun, about: string) {
   for (const [name, give] of Object.entries(FORMS)) {
     const other = (await newReader()).run;
     expect((await give(run, other))?.note, `${about}, ${name}`).toBeUndefined();
-    expect(facts(other, hasPlace), `${about}, ${name}`).toEqual(facts(run, hasPlace));
+    const isStory = name === 'block' && embedding(run).body !== undefined;
+    const keptOf = (each: SimulatedRun) => (isStory ? factsOfStory(each, hasPlace) : facts(each, hasPlace));
+    expect(keptOf(other), `${about}, ${name}`).toEqual(keptOf(run));
     if (name === 'file' && 1 < run.branches.length) expect(branchesOf(other), about).toEqual(branchesOf(run));
-    if (hasPlace) expect(other.callToFollow(), `${about}, ${name}`).toEqual(run.callToFollow());
-    receivers.push(other);
+    if (hasPlace && !isStory) expect(other.callToFollow(), `${about}, ${name}`).toEqual(run.callToFollow());
+    if (isStory) other.close();
+    else receivers.push(other);
   }
   return receivers;
 }

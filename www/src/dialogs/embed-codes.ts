@@ -1,4 +1,5 @@
 /** Creates the codes that embed a run in other pages: a tag, a frame, Markdown, or a whole HTML file. Pure. */
+import { quoted } from './story-text.ts';
 
 export interface Embedding {
   /** The address of KVRaft Lab, ending with a slash. */
@@ -7,7 +8,11 @@ export interface Embedding {
   readonly folder: string;
   /** The attributes of the element. */
   readonly attributes: readonly (readonly [name: string, value: string])[];
+  /** What a block has in place of a `scenario` with a link: a story, or JSON. */
+  readonly body?: string | undefined;
   readonly title: string;
+  /** Whether the run has a title of its own. */
+  readonly hasTitle?: boolean;
   /** The address of the run for readers; undefined if the run is too long for a URL. */
   readonly address: string | undefined;
   /** The height of the frame in a column of text, in pixels. */
@@ -27,13 +32,14 @@ export function tagCode({ page, folder, attributes, title, address = page }: Emb
   ].join('\n');
 }
 
-/** A fenced block for Markdown. Logs, or a scenario's JSON, are its body. */
-export function blockCode({ attributes, title }: Embedding): string {
-  const isBody = ([name, value]: Embedding['attributes'][number]): boolean => name === 'logs' || value.startsWith('{');
+/** A fenced block for Markdown. A story, logs, or a scenario's JSON, are its body. */
+export function blockCode({ attributes, body, title, hasTitle = true }: Embedding): string {
+  const isBody = ([name, value]: Embedding['attributes'][number]): boolean =>
+    name === 'logs' || (name === 'scenario' && (body !== undefined || value.startsWith('{')));
   const lines = [
-    ...attributes.filter((each) => !isBody(each)).map(([name, value]) => `${name}: ${oneLine(value)}`),
-    `caption: ${oneLine(title)}`,
-    ...attributes.filter(isBody).map(([, value]) => value),
+    ...attributes.filter((each) => !isBody(each)).map(([name, value]) => `${name}: ${quoted(value)}`),
+    ...(hasTitle ? [`caption: ${quoted(oneLine(title))}`] : []),
+    ...attributes.filter(isBody).map(([, value]) => body ?? value),
   ];
   return ['```kvraft', ...lines, '```'].join('\n');
 }

@@ -1,13 +1,16 @@
 /** Describes the page's run as an embedded figure: the attributes of the element. */
+import { settingParameters } from '../engine/settings.ts';
 import { FIRST_FORM } from '../run/command.ts';
 import { followText } from '../simulation/follow-place.ts';
-import { addressOf, LINK_MAX, linkAddress } from '../simulation/run-address.ts';
+import { addressOf, LINK_MAX, linkAddress, recordingOf } from '../simulation/run-address.ts';
 import type { Place } from '../simulation/run-record.ts';
 import { pinned, type Embedding } from './embed-codes.ts';
 import type { KvraftView } from '../embed/api.ts';
 import { heightOf, OPEN_ROW } from '../embed/reserved-height.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { textIn } from '../simulation/scenario.ts';
+import type { ScenarioFile } from '../making/scenario-file.ts';
+import { storyText } from './story-text.ts';
+import { hasScript, textIn } from '../simulation/scenario.ts';
 import { choicesFor } from '../simulation/url-options.ts';
 import { stageOf } from '../slides/step-picture.ts';
 import { FIGURE_PANELS, factsOf, type PagePanel } from '../screen/panels.ts';
@@ -39,21 +42,36 @@ export function embeddingOf({ run, page, shows }: SeenRun, place: Place): Embedd
   const shown: readonly KvraftView[] = follow ? ['server'] : ['ring', ...FIGURE_PANELS.filter(isShown)];
   const views: readonly KvraftView[] = 0 < view.clients.length ? [...shown, 'form'] : shown;
   const title = story === undefined ? '' : textIn(story.title, language);
+  const source = runAttributes(run, place);
+  const hasLink = source.some(([name, value]) => name === 'scenario' && value.includes('#r='));
   return {
     page,
     folder: pinned(page, KVRAFT_SITE, KVRAFT_RELEASE),
     attributes: [
-      ...runAttributes(run, place),
+      ...source,
       ...(first ? [] : [['view', views.join(' ')] as const]),
       ...(follow === undefined ? [] : [['follow', follow] as const]),
       ...(key === undefined ? [] : [['watch', key] as const]),
       ...(at === undefined ? [] : [['at', String(at)] as const]),
       ...(slide === 1 ? [] : [['slide', String(slide)] as const]),
     ],
+    body: hasLink && place.within === undefined ? bodyOf(run) : undefined,
+    hasTitle: title !== '',
     title: title === '' ? run.t('title') : title,
     address: address.length <= LINK_MAX ? address : undefined,
     height: (first ? roomFor(run) : heightOf(views, 'full', 'wide')) + FRAME,
   };
+}
+
+/** A scenario that a story cannot tell stays JSON. Undefined for a run that needs its link. */
+function bodyOf(run: SimulatedRun): string | undefined {
+  const { origin, touched, engine } = run;
+  if (engine === undefined || run.guide !== undefined) return undefined;
+  const isOwnFile = origin.kind === 'file' && origin.id === undefined && !touched && hasScript(origin.json);
+  const { page: _, ...file } = JSON.parse(isOwnFile ? origin.json : recordingOf(run, engine).recording) as ScenarioFile;
+  // JavaScript rounds a large seed.
+  const exact = Number(file['seed']) > Number.MAX_SAFE_INTEGER ? { ...file, seed: run.start.seed } : file;
+  return storyText(exact) ?? (isOwnFile ? JSON.stringify(exact, undefined, 2) : undefined);
 }
 
 /** A figure without `view` has the height of the usual views, and adds that of an open server. */
@@ -76,10 +94,10 @@ function runAttributes(run: SimulatedRun, { at, within }: Place): readonly (read
     ...(revision === undefined ? [] : [['revision', String(revision)] as const]),
   ];
   if (!touched && isScenario && origin.id !== undefined) return [['scenario', origin.id], ...seeded];
-  const usual = start.clients === CLIENTS && Object.keys(settings).length === 0;
-  if (!touched && origin.kind === 'options' && usual && run.until === undefined) {
+  if (!touched && origin.kind === 'options' && run.until === undefined) {
     const servers = start.servers === SERVERS ? [] : [['servers', String(start.servers)] as const];
-    return [...seeded, ...servers];
+    const clients = start.clients === CLIENTS ? [] : [['clients', String(start.clients)] as const];
+    return [...seeded, ...servers, ...clients, ...settingParameters(settings)];
   }
   return [['scenario', linkAddress(run, within ? { at, within } : {})]];
 }

@@ -21,7 +21,7 @@ export function plainEmbedding(embedding: Embedding, file: string, answers: Answ
   const source = isReadAs(text, logs, answers)
     ? (['logs', text] as const)
     : (['scenario', onlyLogs(JSON.parse(file))] as const);
-  return { ...embedding, attributes: [source, ['plain', 'white']] };
+  return { ...embedding, body: undefined, attributes: [source, ['plain', 'white']] };
 }
 
 function isReadAs(text: string, logs: GivenLogsView, answers: Answers): boolean {
