@@ -53,3 +53,26 @@ test('the picture of an open server has its layers', async ({ lab, page }) => {
   const text = (await page.evaluate<string[]>(SAVED_LINES)).join('').replace(/\s/g, '');
   expect(text).toMatch(/KVServer.*request8,OK.*Persisterterm1·entries1–9/);
 });
+
+test('the lines of a saved step stay apart and inside the picture, in a wider font', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await lab.open('?scenario=leader-crash&caption=4&lang=en');
+  await expect(page.getByTestId('label').first()).toBeVisible();
+  await page.evaluate(KEEP_FILES);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByTestId('picture-svg').click();
+  await expect(page.getByTestId('picture-said')).toContainText('Saved');
+  const file = await page.evaluate<string>(`saved['image/svg+xml'].text()`);
+  await page.goto('about:blank');
+  await page.setContent(`${file}<style>text { font-family: monospace }</style>`);
+  const faults = await page.evaluate(() => {
+    const edge = document.querySelector('svg')!.getBoundingClientRect().right;
+    const lines = [...document.querySelectorAll('text')].map((it) => ({ it, box: it.getBoundingClientRect() }));
+    const runsInto = (one: DOMRect, next: DOMRect): boolean =>
+      Math.abs(one.y - next.y) < 3 && one.left < next.left && next.left + 2 < one.right;
+    return lines
+      .filter(({ box }) => edge < box.right || lines.some((other) => runsInto(box, other.box)))
+      .map(({ it }) => it.textContent);
+  });
+  expect(faults).toEqual([]);
+});

@@ -125,6 +125,11 @@ function inline(shown: Element, copy: Element): void {
   const names = isGroup ? OF_GROUPS : isText ? [...OF_SHAPES, ...OF_TEXTS] : OF_SHAPES;
   copy.removeAttribute('style');
   for (const name of names) copy.setAttribute(name, plainValue(name, style.getPropertyValue(name)));
+  // A file is shown in the reader's fonts, which may be wider. A text of several lines has no single length.
+  if (shown instanceof SVGTextElement && shown.querySelector('[x]') === null) {
+    copy.setAttribute('textLength', shown.getComputedTextLength().toFixed(2));
+    copy.setAttribute('lengthAdjust', 'spacingAndGlyphs');
+  }
   // librsvg ignores `pathLength`, which is the unit of a timer's dashes.
   if (shown instanceof SVGGeometryElement && shown.hasAttribute('pathLength')) {
     const unit = shown.getTotalLength() / shown.pathLength.baseVal;

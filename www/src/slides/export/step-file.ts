@@ -4,9 +4,13 @@ import { plainSvg } from './plain-svg.ts';
 
 /** In px. On the screen, the slide's bars keep the words away from the edge. */
 const MARGIN = 16;
+const FONTS = "Inter, Arial, 'Liberation Sans', sans-serif";
 
 export async function stepFile(step: HTMLElement, form: 'svg' | 'png'): Promise<Blob> {
-  const text = svgText(plainSvg(step, MARGIN));
+  const picture = plainSvg(step, MARGIN);
+  // The page's own fonts are unknown outside it. Arial is narrower, so it also fits where `textLength` is ignored.
+  for (const line of picture.querySelectorAll('[font-family*=Inter]')) line.setAttribute('font-family', FONTS);
+  const text = svgText(picture);
   if (form === 'svg') return new Blob([text], { type: 'image/svg+xml' });
   const image = await imageOf(text);
   const [width, height] = [SCALE * image.width, SCALE * image.height];

@@ -1,5 +1,5 @@
 /** Writes HTML text as SVG text, with the line breaks of the screen. */
-import { painted, shape, type Effects } from './svg-shapes.ts';
+import { numbers, painted, shape, type Effects } from './svg-shapes.ts';
 
 /** The part of a text node that is on one line. */
 interface Run {
@@ -33,6 +33,9 @@ export class TextWriter {
       const y = place.top + place.height * this.#baseline(style);
       const line = this.#lineAt(place.left, y, style.fontFamily, into);
       line.append(shape('tspan', look, text));
+      // A file is shown in the reader's fonts, which may be wider.
+      line.setAttribute('textLength', numbers(place.right - Number(line.getAttribute('x'))));
+      line.setAttribute('lengthAdjust', 'spacingAndGlyphs');
       this.#last = { line, x: place.right, y };
     }
   }
@@ -70,7 +73,8 @@ export class TextWriter {
         [run.text, run.place.x, run.place.width] = [run.text + text, x, right - x];
       }
     }
-    return isCut ? runs.map((run) => ({ ...run, text: `${run.text}…` })) : runs;
+    for (const run of isCut ? runs : []) [run.text, run.place.width] = [`${run.text}…`, run.place.width + 0.9 * em];
+    return runs;
   }
 
   /** The share of a run's height that is above its baseline. */
