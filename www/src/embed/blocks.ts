@@ -1,11 +1,10 @@
 /** Puts a figure in the place of each code block of the language `kvraft`, also of those that come later. */
 import type { BlockLines } from './attributes.ts';
+import { blocksIn, textOfBlock, warnOfLostLanguage } from './block-markup.ts';
 import { readBlock } from './block-text.ts';
+import { watchPage } from './page-changes.ts';
 
-/** How the tools for Markdown mark such a block, or the box around it. */
-const MARKED = '.language-kvraft, .highlight-kvraft, pre.kvraft, code.kvraft';
 const MADE = 'data-block';
-const HYDRATED = 'data-has-hydrated';
 
 /** The block from which a figure was made. */
 export const blocks = new WeakMap<Element, BlockLines>();
@@ -14,31 +13,21 @@ export const blocks = new WeakMap<Element, BlockLines>();
 const figures = new Map<HTMLElement, { readonly figure: Element; readonly text: string }>();
 
 export function watchBlocks(page: Document): void {
-  const convert = (): void => {
-    // The parser may have read only a part of a block. Docusaurus renders its page again if that changes before it is hydrated.
-    if (page.readyState !== 'loading' && page.documentElement.getAttribute(HYDRATED) !== 'false') convertAll(page);
-  };
-  new MutationObserver(convert).observe(page, {
-    childList: true,
-    characterData: true,
-    attributeFilter: [HYDRATED],
-    subtree: true,
+  watchPage(page, () => {
+    convertAll(page);
+    warnOfLostLanguage(page);
   });
-  page.addEventListener('readystatechange', convert);
-  convert();
 }
 
 function convertAll(page: Document): void {
+  const found = blocksIn(page);
   for (const [box, { figure }] of figures) {
-    if (box.isConnected) continue;
+    if (found.has(box)) continue;
     figure.remove();
     figures.delete(box);
   }
-  for (const marked of page.querySelectorAll<HTMLElement>(MARKED)) {
-    const box = marked.closest('pre') ?? marked;
-    const code = box.querySelector('pre') ?? (box.matches('pre') ? box : null);
-    if (code === null || box.isContentEditable || box.parentElement?.closest(`${MARKED}, kvraft-lab`)) continue;
-    const text = textOf(code.querySelector('code') ?? code);
+  for (const [box, code] of found) {
+    const text = textOfBlock(code);
     const made = figures.get(box);
     if (made?.text === text && made.figure.isConnected) continue;
     made?.figure.remove();
@@ -50,12 +39,6 @@ function convertAll(page: Document): void {
     box.style.setProperty('display', 'none', 'important');
     box.after(figure);
   }
-}
-
-/** Some tools end each line with `<br>`. */
-function textOf(node: Node): string {
-  if (node.nodeName === 'BR') return '\n';
-  return node.nodeType === Node.TEXT_NODE ? (node.nodeValue ?? '') : [...node.childNodes].map(textOf).join('');
 }
 
 function figureOf(text: string, page: Document): Element {

@@ -16,9 +16,11 @@ export function roomInSlide(host: Element, box: HTMLElement): number | undefined
   const zoom = own.height / box.offsetHeight;
   for (const each of ancestors(host)) {
     const { overflowY } = getComputedStyle(each);
-    if (overflowY === 'auto' || overflowY === 'scroll') return undefined;
+    const canScroll = overflowY === 'auto' || overflowY === 'scroll';
+    // A box that is meant to scroll sideways has that style too, but grows with its content.
+    if (canScroll && each.clientHeight + 1 < each.scrollHeight) return undefined;
     // A low box that hides its content is a folded section, which will open.
-    if (overflowY === 'visible' || each.clientHeight < SLIDE_MIN) continue;
+    if (canScroll || overflowY === 'visible' || each.clientHeight < SLIDE_MIN) continue;
     const beyond = (own.bottom - each.getBoundingClientRect().bottom) / zoom;
     if (beyond > 0 && box.offsetHeight - beyond - MARGIN >= LEAST)
       return Math.floor(box.offsetHeight - beyond - MARGIN);
