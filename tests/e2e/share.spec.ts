@@ -60,7 +60,7 @@ test('the tag shows the same run at the same moment on another page @journey', a
   const moment = await momentOf(lab);
   await share(page);
   const code = page.getByTestId('code');
-  await expect(code).toHaveValue(/^<script type="module"[\s\S]*<kvraft-lab scenario="#r=[\w-]+&amp;h=[\w.]+" view="ring log stores form" at="1600">/);
+  await expect(code).toHaveValue(/^<script defer[\s\S]*<kvraft-lab scenario="#r=[\w-]+&amp;h=[\w.]+" view="ring log stores form" at="1600">/);
   await page.getByTestId('link-at-moment').uncheck();
   await expect(code).not.toHaveValue(/at="/);
   await page.getByTestId('link-at-moment').check();

@@ -93,7 +93,7 @@ describe.each(['en', 'zh-CN'])('the guides in %s', (language) => {
       `cargo install --locked --git ${REPOSITORY} kvraft-lab`,
       `cargo add kvraft-core --git ${REPOSITORY} `,
       `npm install ${SITE}kvraft-lab.tgz`,
-      `<script type="module" src="${SITE}embed/kvraft-lab.js">`,
+      `<script defer src="${SITE}embed/kvraft-lab.auto.js">`,
       `](${REPOSITORY}/blob/HEAD/core/examples/tcp)`,
     ]) {
       expect(all(PUBLISHED)).toContain(line);

@@ -16,7 +16,7 @@ const FIGURE: Embedding = {
 };
 
 test('the tag is a script and an element, with a link to the page for readers without scripts', () => {
-  expect(tagCode(FIGURE)).toBe(`<script type="module" src="https://a.edu/lab/embed/kvraft-lab.js"></script>
+  expect(tagCode(FIGURE)).toBe(`<script defer src="https://a.edu/lab/embed/kvraft-lab.auto.js"></script>
 <kvraft-lab scenario="figure-8" view="ring spacetime" at="1200">
 <a href="https://a.edu/lab/?scenario=figure-8&amp;lang=en&amp;at=1200">Figure 8: [old] &quot;entries&quot; &amp; &lt;more&gt;</a>
 </kvraft-lab>`);
@@ -56,7 +56,7 @@ test('a title of several lines does not end its Markdown block', () => {
 test('tag and frame name the release in place of a page that changes', () => {
   const site = 'https://a.edu/lab/';
   const folder = pinned(site, site, 'v1.2.3');
-  expect(tagCode({ ...FIGURE, folder })).toContain('src="https://a.edu/lab/v1.2.3/embed/kvraft-lab.js"');
+  expect(tagCode({ ...FIGURE, folder })).toContain('src="https://a.edu/lab/v1.2.3/embed/kvraft-lab.auto.js"');
   expect(frameCode({ ...FIGURE, folder })).toContain('src="https://a.edu/lab/v1.2.3/embed.html?');
   expect(pinned(`${site}latest/`, site, 'v1.2.3')).toBe(folder);
   // An older release and a copy on another host have no such folder, and a site may have no release.

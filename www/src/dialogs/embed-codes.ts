@@ -19,13 +19,18 @@ export interface Embedding {
   readonly height: number;
 }
 
+/** The line that loads the element, as in the README. It also works in notes on disk, and with a host without CORS. */
+export function scriptCode(folder: string): string {
+  return `<script defer src="${escaped(folder)}embed/kvraft-lab.auto.js"></script>`;
+}
+
 /**
  * A script and the element. Markdown must treat them as one HTML block, so each tag has its own line, and no line is
  * empty.
  */
 export function tagCode({ page, folder, attributes, title, address = page }: Embedding): string {
   return [
-    `<script type="module" src="${escaped(folder)}embed/kvraft-lab.js"></script>`,
+    scriptCode(folder),
     `<kvraft-lab${written(attributes)}>`,
     `<a href="${escaped(address)}">${escaped(oneLine(title))}</a>`,
     '</kvraft-lab>',

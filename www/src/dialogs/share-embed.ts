@@ -4,7 +4,7 @@ import { texts } from '../i18n/texts.ts';
 import { pageAddress } from '../simulation/url-options.ts';
 import { download } from '../ui/download.ts';
 import { Translated } from '../ui/translated.ts';
-import { blockCode, fileCode, frameCode, markdownCode, tagCode, type Embedding } from './embed-codes.ts';
+import { blockCode, fileCode, frameCode, markdownCode, scriptCode, tagCode, type Embedding } from './embed-codes.ts';
 import { canFilm, film } from './record-video.ts';
 import { grouped, type Say } from '../i18n/translate.ts';
 import { share as english } from '../i18n/en/share.ts';
@@ -240,7 +240,7 @@ export class KvraftShareMore extends Translated {
             >`,
           )}
         </fieldset>
-        <p class="muted" ?hidden=${this.form !== 'block'}>${say('block.note', { script: `${folder}embed/kvraft-lab.js` })}</p>
+        <p class="muted" ?hidden=${this.form !== 'block'}>${say('block.note', { script: scriptCode(folder) })}</p>
         <textarea
           readonly
           rows="5"
