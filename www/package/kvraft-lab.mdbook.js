@@ -1,7 +1,8 @@
 // For `additional-js` in an mdBook that has this folder as src/kvraft. It loads the element in every chapter.
 {
+  // The query keeps the browser from using the module of an earlier release, which names files that are gone.
   // @ts-expect-error: mdBook gives each page `path_to_root`.
-  const loaded = import(new URL(`${path_to_root}kvraft/kvraft-lab.js`, location.href).href);
+  const loaded = import(new URL(`${path_to_root}kvraft/kvraft-lab.js?${Date.now()}`, location.href).href);
   const print = window.print.bind(window);
   /** The longest wait for the figures, in ms. */
   const PATIENCE = 15_000;

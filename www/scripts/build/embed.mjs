@@ -24,10 +24,26 @@ export const tarball = join(www, 'dist', 'kvraft-lab.tgz');
 const source = (name) => join(www, 'src', 'embed', name);
 /** The expression in the glue code from which it fetches its module. */
 const GLUE = /new URL\(\s*['"][\w./]*kvraft_\w+_bg\.wasm['"], import\.meta\.url\)/;
-const define = { KVRAFT_SITE: JSON.stringify(SITE), 'process.env.NODE_ENV': '"production"' };
 /** No figure uses the module of the tools, so it need not be built. Its import is dropped as unused. */
 const TOOLS = /kvraft_tools\.js$/;
-const target = { transform: { target: 'es2022', define }, checks: CHECKS, external: [TOOLS] };
+/** A browser decodes a classic script in the encoding of its page, unless the script begins with this mark. */
+const UTF8_MARK = '\uFEFF';
+
+/** The options that all bundles share. */
+function target() {
+  const define = {
+    KVRAFT_SITE: JSON.stringify(SITE),
+    // The queries of files whose names have no hash, so that no cache gives an older file to a newer script.
+    KVRAFT_SCENARIOS_HASH: JSON.stringify(hashOf(JSON.stringify(scenarios()))),
+    KVRAFT_COURSE_HASH: JSON.stringify(hashOf(readFileSync(courseFile))),
+    'process.env.NODE_ENV': '"production"',
+  };
+  return { transform: { target: 'es2022', define }, checks: CHECKS, external: [TOOLS] };
+}
+
+function hashOf(content) {
+  return createHash('sha256').update(content).digest('hex').slice(0, 8);
+}
 
 /** Builds the element. Build the page first, because that empties the folder. */
 export async function buildEmbed() {
@@ -45,18 +61,19 @@ export async function buildEmbed() {
  * @returns {Promise<Map<string, string | Uint8Array>>}
  */
 export async function elementFiles() {
-  const helpers = ['kvraft-lab.auto.js', 'kvraft-lab.mdbook.js', 'widget.py'];
+  const helpers = ['kvraft-lab.mdbook.js', 'widget.py'];
   return new Map([
     ...(await modules()),
-    ['kvraft-lab.standalone.js', await standaloneScript()],
-    ['kvraft-lab.tests.js', `document.currentScript.dataset.course = ${packed(courseFile)};\n`],
+    ['kvraft-lab.auto.js', UTF8_MARK + (await inOneFile('auto.ts', { format: 'iife' }))],
+    ['kvraft-lab.standalone.js', UTF8_MARK + (await standaloneScript())],
+    ['kvraft-lab.tests.js', `${UTF8_MARK}document.currentScript.dataset.course = ${packed(courseFile)};\n`],
     ['kvraft-lab.anywidget.mjs', await inOneFile('anywidget.ts', { format: 'es' })],
     ...scenarios().map(([name, text]) => [`scenarios/${name}`, text]),
     ...helpers.map((name) => [name, readFileSync(join(www, 'package', name))]),
   ]);
 }
 
-/** One small entry, with its chunks and the core beside it; all addresses are relative. */
+/** One tiny entry, which auto.ts fetches at each visit, with its chunks and the core beside it. All addresses are relative. */
 async function modules() {
   const { rolldown } = await import('rolldown');
   const [core, answers] = [asset('kvraft', wasmFile), asset('kvraft-answers', answersFile)];
@@ -64,7 +81,7 @@ async function modules() {
   const bundle = await rolldown({
     input: { 'kvraft-lab': source('index.ts') },
     plugins: [glue('kvraft_wasm.js', core.address), glue('kvraft_answers.js', answers.address), ...courseAt(course.address), inside(), ownUnit(), texts(), rawFiles(), slim()],
-    ...target,
+    ...target(),
     onLog(level, log, print) {
       // The narrator imports the reasons late for the page's sake. The figure has them at once, with its inspector.
       const isMeant = log.code === 'INEFFECTIVE_DYNAMIC_IMPORT' && log.message.includes('reason-text.ts is dynamically');
@@ -76,6 +93,7 @@ async function modules() {
     minify: true,
     entryFileNames: '[name].js',
     chunkFileNames,
+    codeSplitting: { groups: [{ name: 'element', test: (id) => id !== source('index.ts'), tags: ['$initial'] }] },
   });
   return [core.file, answers.file, course.file, ...output.map(({ fileName, code }) => [fileName, code])];
 }
@@ -84,7 +102,7 @@ async function modules() {
 function asset(prefix, file) {
   const bytes = readFileSync(file);
   // A new name for each content, so that old glue code never loads a newer module.
-  const name = `${prefix}-${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}.wasm`;
+  const name = `${prefix}-${hashOf(bytes)}.wasm`;
   return { file: [`assets/${name}`, bytes], address: `new URL('./${name}', import.meta.url)` };
 }
 
@@ -99,7 +117,7 @@ async function inOneFile(entry, output) {
     input: source(entry),
     // The page passes the core to the glue code, which fetches nothing.
     plugins: [glue('kvraft_wasm.js', 'undefined'), glue('kvraft_answers.js', 'undefined'), ...courseAt('undefined'), inside(), ownUnit(), texts(), rawFiles(), slim()],
-    ...target,
+    ...target(),
   });
   const made = await bundle.generate({
     ...output,

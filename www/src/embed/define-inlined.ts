@@ -8,6 +8,9 @@ import { bundledLessons } from './bundled-lessons.ts';
 import { define } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
 
+/** Inserted by the build. */
+declare const KVRAFT_COURSE_HASH: string;
+
 const COURSE = 'kvraft-lab.tests.js';
 
 /** `script` is the address of the file, if known. */
@@ -27,8 +30,8 @@ export function defineInside(script: string | undefined): void {
 function courseBeside(script: string | undefined): Promise<string> {
   return new Promise((resolve, reject) => {
     const missing = (): void => reject(new Error(`${COURSE} must be beside kvraft-lab.standalone.js`));
-    if (!script) return missing();
-    const tag = Object.assign(document.createElement('script'), { src: new URL(COURSE, script).href, onerror: missing });
+    if (!script || !URL.canParse(COURSE, script)) return missing();
+    const tag = Object.assign(document.createElement('script'), { src: new URL(`${COURSE}?${KVRAFT_COURSE_HASH}`, script).href, onerror: missing });
     tag.onload = (): void => resolve(tag.dataset['course'] ?? '');
     document.head.append(tag);
   });

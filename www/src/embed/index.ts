@@ -2,9 +2,13 @@
 import { bundledLessons } from './bundled-lessons.ts';
 import { define, KvraftLab } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
+import { renewIfOutdated } from './outdated-entry.ts';
+
+/** Inserted by the build. */
+declare const KVRAFT_SCENARIOS_HASH: string;
 
 /** A constant, because bundlers would treat a folder in `new URL(…)` as a file. */
-const FOLDER = './scenarios/';
+const FOLDER = `./scenarios/?${KVRAFT_SCENARIOS_HASH}`;
 
 define({
   figure: () => import('./figure.ts'),
@@ -14,5 +18,6 @@ define({
   lessons: bundledLessons,
   page: hostedPage(import.meta.url),
 });
+renewIfOutdated(import.meta.url);
 
 export { KvraftLab };

@@ -6,7 +6,7 @@ import type { Failure } from './failure-texts.ts';
 import type { Source } from './attributes.ts';
 
 export interface ScenarioParts {
-  /** The folder of the element's scenarios, or a function that returns them by file name. */
+  /** The folder of the element's scenarios, with the query for each file, or a function that returns them by file name. */
   readonly scenarios: URL | ReadScenario;
   /** All scenarios, for bundled pages, where the folder is missing. */
   readonly bundled?: () => Promise<Readonly<Record<string, string>>>;
@@ -17,7 +17,7 @@ export interface ScenarioParts {
  */
 export async function readScenario({ scenarios, bundled }: ScenarioParts, name: string): Promise<string | undefined> {
   if (!(scenarios instanceof URL)) return scenarios(name);
-  const fetched = get(new URL(name, scenarios));
+  const fetched = get(new URL(name + scenarios.search, scenarios));
   if (bundled === undefined) return fetched;
   const text = await fetched.catch(() => undefined);
   if (text !== undefined) return text;
