@@ -50,6 +50,7 @@ const KINDS: readonly Advice[] = [
   'session-taken',
   'scenario-missing',
   'scenario-unreachable',
+  'needs-server',
   'other-version',
   'no-logs',
   'lesson-missing',
@@ -89,6 +90,7 @@ function detailOf(kind: Advice, message: string, path: string | undefined, langu
     case 'too-old':
     case 'wasm-off':
     case 'scenario-missing':
+    case 'needs-server':
     case 'no-logs':
     case 'lesson-missing':
       return '';

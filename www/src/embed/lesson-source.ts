@@ -11,6 +11,7 @@ import { readSharedUrl } from '../simulation/url-options.ts';
 import { textOf } from '../storage/file-text.ts';
 import type { Failure } from './failure-texts.ts';
 import type { FigureParts } from './figure.ts';
+import { needsServer } from './scenario-source.ts';
 import { mostLike } from './similar-names.ts';
 
 export interface LessonSource {
@@ -55,6 +56,7 @@ export function lessonFailure(error: unknown, { id: name, isFile }: LessonSource
   if (error instanceof LessonError) return { code: 'lesson', message: error.message, name };
   const lab = toLabError(error);
   const { code, message } = lab;
+  if (isFile && needsServer(code, name)) return { code: 'needs-server', message, name };
   if (code === 'lesson-missing' || code === 'scenario-unreachable' || (isFile && error instanceof TypeError)) {
     return { code: 'lesson-missing', message, name };
   }

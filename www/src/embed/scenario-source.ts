@@ -53,6 +53,12 @@ function addressOf(text: string): URL {
   }
 }
 
+/** Whether a file could not be fetched because it is on disk. */
+export function needsServer(code: string, address: string): boolean {
+  if (code !== 'scenario-unreachable' || !URL.canParse(address, document.baseURI)) return false;
+  return location.protocol === 'file:' && new URL(address, document.baseURI).protocol === 'file:';
+}
+
 /** The reason for a failure, with similar names that exist. */
 export async function failureOf(error: unknown, source: Source): Promise<Failure> {
   const lab = toLabError(error);
@@ -60,6 +66,7 @@ export async function failureOf(error: unknown, source: Source): Promise<Failure
   const detail = (language: Language): string => errorText(lab, language);
   const name =
     source.kind === 'name' ? source.name : source.kind === 'url' ? source.url : source.kind === 'link' ? '#r=…' : '';
+  if (source.kind === 'url' && needsServer(code, name)) return { code: 'needs-server', message, name };
   if (code !== 'scenario-missing' || source.kind !== 'name') return { code, message, path, name, detail };
   const { namesLike } = await import('./similar-names.ts');
   return { code, message, path, name, detail, perhaps: await namesLike(name) };

@@ -35,6 +35,8 @@ export const embed = {
   'failed.scenario-unreachable': 'The scenario at “{name}” could not be loaded.',
   'advice.scenario-unreachable':
     'Check that the URL leads to a JSON file. Another site must send it with Access-Control-Allow-Origin.',
+  'failed.needs-server': 'A page that is opened from disk cannot read the file “{name}”.',
+  'advice.needs-server': 'Open the page from a web server. For example, run python3 -m http.server in its folder.',
   'failed.other-version': 'This scenario was made for a newer version of KVRaft Lab.',
   'advice.other-version': 'Use the current files of the element.',
   'failed.link': 'The link cannot be read: a part of it is missing or was changed.',

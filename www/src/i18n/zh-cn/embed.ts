@@ -34,6 +34,8 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   'failed.scenario-unreachable': '未能加载“{name}”处的场景。',
   'advice.scenario-unreachable':
     '请检查该 URL 是否指向 JSON 文件。若在另一个网站上，该网站发送时须带 Access-Control-Allow-Origin。',
+  'failed.needs-server': '从磁盘打开的网页无法读取文件“{name}”。',
+  'advice.needs-server': '请通过 Web 服务器打开网页。例如，在网页所在的文件夹里运行 python3 -m http.server。',
   'failed.other-version': '此场景是为更高版本的 KVRaft Lab 制作的。',
   'advice.other-version': '请使用此元素的最新文件。',
   'failed.link': '无法读取链接：有一部分缺失或被改动。',
