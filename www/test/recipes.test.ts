@@ -17,7 +17,13 @@ const SAMPLES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^Sphinx/, ['sphinx']],
   [/^mdBook/, ['mdbook']],
   [/^Docusaurus/, ['docusaurus']],
-  [/^Vite/, ['vite']],
+  [/^Quarto/, ['quarto']],
+  [/^Hugo/, ['hugo']],
+  [/^Hexo/, ['hexo']],
+  [/^VitePress/, ['vitepress']],
+  [/^Astro/, ['astro']],
+  [/^docsify/, ['docsify']],
+  [/^Vite\b/, ['vite']],
 ];
 
 const bare = (text: string): string => text.replaceAll(/\s+/g, '');
@@ -32,7 +38,7 @@ function textOf(file: string): string {
 function sourcesOf(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
-    if (entry.isDirectory()) return /^(node_modules|static|\.docusaurus)$/.test(entry.name) ? [] : sourcesOf(path);
+    if (entry.isDirectory()) return /^(node_modules|static|\.venv|\.docusaurus)$/.test(entry.name) ? [] : sourcesOf(path);
     return statSync(path).size < 20_000 ? [textOf(path)] : [];
   });
 }

@@ -1,4 +1,5 @@
 // Other people's programs that the tests need. A suitable one on the PATH is used before one is installed.
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { programIn, targetFolder } from '../cargo.mjs';
@@ -34,6 +35,24 @@ export async function cargoProgram({ name, oldest, version, flags = [] }, folder
   const args = ['install', name, '--version', version, '--locked', '--debug', '--force', '--root', folder, ...flags];
   await must('cargo', args, { env: { CARGO_PROFILE_DEV_DEBUG: '0' } });
   return kept;
+}
+
+/**
+ * A suitable program on the PATH, or else conda-forge's, which micromamba installs and which stays for the next run.
+ * @param {{ name: string, oldest: string, version: string, versionArgs?: string[] }} program
+ * @param {string} folder where an installed program stays
+ * @returns {Promise<((args: string[], cwd: string) => Promise<string>) | undefined>} runs it; undefined without either
+ */
+export async function condaProgram({ name, oldest, version, versionArgs }, folder) {
+  const onPath = suitable(name, oldest, versionArgs);
+  if (onPath !== undefined) return (args, cwd) => must(onPath, args, { cwd });
+  if (!which('micromamba')) return undefined;
+  const prefix = ['--prefix', join(folder, version)];
+  if (!existsSync(join(folder, version, 'bin', name))) {
+    say(`Set-up: ${name} ${version}, from conda-forge (a minute or two, once) …`);
+    await must('micromamba', ['create', '--yes', ...prefix, '--channel', 'conda-forge', `${name}=${version}`]);
+  }
+  return (args, cwd) => must('micromamba', ['run', ...prefix, name, ...args], { cwd });
 }
 
 /** @returns {Promise<string>} the path of mdBook */

@@ -2,7 +2,7 @@
 // Builds the sample notes in tests/embed/tools with the real tools, following the teachers' guide: copies the sources,
 // adds the element's files and a scenario, and runs the tool. The results are in tests/embed/tools/build.
 import { createHash } from 'node:crypto';
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
@@ -11,13 +11,14 @@ import { tarball } from '../build/embed.mjs';
 import { pythonOf } from '../python.mjs';
 import { must, options, root, runNpm, say, SetupError, spoken, www } from '../run.mjs';
 import { GUIDE_LANGUAGES, guideExamples } from './guide-examples.mjs';
-import { mdbook } from './programs.mjs';
+import { condaProgram, mdbook } from './programs.mjs';
 
 const tools = join(root, 'tests', 'embed', 'tools');
 const built = join(tools, 'build');
 const embed = join(www, 'dist', 'embed');
 /** The path under which serve.mjs serves the results: Docusaurus needs it at build time. */
 const PLACE = '/some/samples/';
+const SCRIPT = '<script defer src="kvraft/kvraft-lab.auto.js"></script>\n\n';
 
 /** Each function builds its sample, or returns why it cannot. The slowest come first. */
 const SAMPLES = {
@@ -97,9 +98,63 @@ const SAMPLES = {
     const to = copied('pandoc', 'kvraft', join(built, 'pandoc'));
     story(to);
     const program = await must((await python())('python'), ['-c', 'import pypandoc; print(pypandoc.get_pandoc_path())']);
-    for (const name of ['crash', ...examples(to, '<script defer src="kvraft/kvraft-lab.auto.js"></script>\n\n')]) {
+    for (const name of ['crash', ...examples(to, SCRIPT)]) {
       await must(program.trim(), ['--standalone', `${name}.md`, '--output', `${name}.html`], { cwd: to });
     }
+    // Each in a folder without other files.
+    for (const script of ['auto', 'standalone']) {
+      const [name] = examples(to, SCRIPT.replace('auto', script));
+      const output = join(to, `one-file-${script}`, 'notes.html');
+      mkdirSync(join(output, '..'));
+      await must(program.trim(), ['--standalone', '--embed-resources', `${name}.md`, '--output', output], { cwd: to });
+    }
+  },
+
+  async quarto() {
+    const run = await condaProgram({ name: 'quarto', oldest: '1.4', version: '1.9.38' }, join(tools, 'quarto', '.venv'));
+    if (run === undefined) return 'it needs quarto or micromamba';
+    const source = await withArchive('quarto', 'kvraft');
+    examples(source, SCRIPT);
+    await run(['render'], source);
+    return copy(join(source, '_site'), join(built, 'quarto'));
+  },
+
+  async hugo() {
+    const hugo = { name: 'hugo', oldest: '0.111', version: '0.162.1', versionArgs: ['version'] };
+    const run = await condaProgram(hugo, join(tools, 'hugo', '.venv'));
+    if (run === undefined) return 'it needs hugo or micromamba';
+    const source = await withArchive('hugo', 'static/kvraft');
+    examples(join(source, 'content'));
+    return void (await run(['--destination', join(built, 'hugo')], source));
+  },
+
+  async hexo() {
+    const source = await withArchive('hexo', 'source/kvraft');
+    examples(join(source, 'source'), readFileSync(join(source, 'head.md'), 'utf8'));
+    await must(process.execPath, [join(source, 'node_modules', 'hexo', 'bin', 'hexo'), 'generate', '--bail'], { cwd: source });
+    copy(join(source, 'public'), join(built, 'hexo'));
+  },
+
+  async vitepress() {
+    const source = await withArchive('vitepress', 'public/kvraft');
+    examples(source);
+    const program = join(source, 'node_modules', 'vitepress', 'bin', 'vitepress.js');
+    await must(process.execPath, [program, 'build', '--outDir', join(built, 'vitepress')], { cwd: source });
+  },
+
+  async astro() {
+    const source = await withArchive('astro', 'public/kvraft');
+    examples(join(source, 'src', 'pages'), readFileSync(join(source, 'head.md'), 'utf8'));
+    const program = join(source, 'node_modules', 'astro', 'astro.js');
+    await must(process.execPath, [program, 'build'], { cwd: source, env: { ASTRO_TELEMETRY_DISABLED: '1' } });
+    copy(join(source, 'dist'), join(built, 'astro'));
+  },
+
+  async docsify() {
+    const source = await withArchive('docsify', 'kvraft');
+    examples(source);
+    copy(join(tools, 'docsify', 'node_modules', 'docsify', 'dist'), join(source, 'docsify'));
+    renameSync(source, join(built, 'docsify'));
   },
 
   async vite() {
@@ -164,6 +219,7 @@ function story(folder) {
  * @param {string} separator between two examples
  */
 function examples(folder, head = '', separator = '\n') {
+  mkdirSync(folder, { recursive: true });
   return GUIDE_LANGUAGES.map((language) => {
     const parts = ['# Examples\n', ...guideExamples(language), 'What stands below the figures is there, too.\n'];
     writeFileSync(join(folder, `examples-${language}.md`), head + parts.join(separator));
@@ -177,6 +233,18 @@ function copied(name, place, to = join(built, 'sources', name)) {
   const own = (path) => !/[\\/](node_modules|\.venv)([\\/]|$)/.test(path.slice(tools.length));
   cpSync(join(tools, name), to, { recursive: true, filter: own });
   if (place !== undefined) copy(embed, join(to, place));
+  return to;
+}
+
+/** Copies a sample's sources with its npm packages, if any, and unpacks the archive at `place`. That has Markdown files, too. */
+async function withArchive(name, place) {
+  const to = copied(name);
+  mkdirSync(join(to, place), { recursive: true });
+  await must('tar', ['-xzmf', tarball, '--strip-components=1'], { cwd: join(to, place) });
+  if (existsSync(join(to, 'package-lock.json'))) {
+    await npmCi(join(tools, name));
+    symlinkSync(join(tools, name, 'node_modules'), join(to, 'node_modules'), 'junction');
+  }
   return to;
 }
 

@@ -1,0 +1,3 @@
+export default {
+  markdown: { syntaxHighlight: { type: 'shiki', excludeLangs: ['kvraft'] } },
+};

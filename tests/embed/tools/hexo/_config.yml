@@ -1,0 +1,3 @@
+skip_render: kvraft/**
+highlight:
+  exclude_languages: [kvraft]

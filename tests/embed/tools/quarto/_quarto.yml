@@ -1,0 +1,4 @@
+project:
+  type: website
+  resources: [kvraft]
+  render: ["*.md", "*.qmd", "!kvraft/"]
