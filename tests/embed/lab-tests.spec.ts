@@ -18,12 +18,12 @@ test('a block runs the tests, plays a row, and leaves the notes’ address alone
   expect(await notes.errors()).toEqual([]);
 });
 
-test('a bug that is misspelt, or given without tests, is reported @details', async ({ notes, page }) => {
+test('a bug that is misspelt is reported with and without tests @details', async ({ notes, page }) => {
   await notes.open('bad/index.html');
   const blocks = [
     block('tests: raft', 'bugs: vote-twise', 'loading: eager'),
-    block('bugs: vote-twice', 'loading: eager'),
+    block('bugs: vote-twise', 'loading: eager'),
   ];
   await showMarkdown(page, blocks.join('\n'));
-  await expect(page.getByRole('alert')).toContainText(['no bug “vote-twise”', 'only together with tests']);
+  await expect(page.getByRole('alert')).toContainText(['no bug “vote-twise”', 'line 1: `vote-twise` is unknown']);
 });

@@ -29,7 +29,7 @@ test('the PDF has all logs and labels of a low figure, and a diagram, under a st
     document.body.replaceChildren(...figures.map((each) => Object.assign(document.createElement('kvraft-lab'), each)));
   });
   await expectAllReady(page, 2);
-  const [logs, diagram] = (await printed(page)).split('Yourownrun');
+  const [logs, diagram] = (await printed(page)).split(/(?<=Seed\d+·0ms)/);
   for (const part of ['S11114455666', 'S711122233333', 'missingandextra.']) expect(logs).toContain(part);
   expect(diagram).toMatch(/Space-timediagram.*S1.*S2.*S3.*S4.*S5.*Seed1·900ms/);
   expect(await heardBy(page, 'policy')).toEqual([]);
@@ -70,11 +70,11 @@ for (const width of [420, 720, 1200]) {
     await expectAllReady(page, 1);
     const store = page.locator('[data-store="9"]');
     await expect(store).toContainText('value-');
-    const before = await store.boundingBox();
+    const before = await page.locator('kvraft-logs').boundingBox();
     const cards = await page.locator('kvraft-logs :is(.name, .table p, .disk p)').allTextContents();
     expect(cards.length).toBeGreaterThan(10);
     const text = await printed(page);
     for (const rows of cards) expect(text).toContain(squeezed(rows));
-    expect(await store.boundingBox()).toEqual(before);
+    expect(await page.locator('kvraft-logs').boundingBox()).toEqual(before);
   });
 }

@@ -13,6 +13,7 @@ test('the first picture is that of the first words, and the page keys step', asy
   await expect(page.getByTestId('headline')).toContainText('Are requests lost');
   await expect(page.locator('[data-server="1"]')).toHaveAttribute('data-role', 'candidate');
   await expect(page.getByTestId('label').first()).toBeVisible();
+  await page.getByTestId('experiment').click();
   await page.getByTestId('all-controls').click();
   await expect(page.locator('[part~=log]')).toBeVisible();
   await page.keyboard.press('Space');

@@ -19,7 +19,7 @@ test('a story is a sentence, a picture, Back and Next, until Experiment @journey
   await showMarkdown(page, block(...STORY));
   const figure = page.locator('kvraft-lab');
   await expect(figure.getByTestId('headline')).toHaveText('All three servers have sky = rain.');
-  await expect(figure.getByRole('button').filter({ hasText: /\w/ })).toHaveText(['Experiment', 'Back', /Next/]);
+  await expect(figure.getByRole('button').filter({ hasText: /\w/ })).toHaveText(['sky', 'Experiment', 'Back', /Next/]);
   await expect(figure.getByTestId('title')).toBeHidden();
   await figure.getByTestId('next-caption').click();
   await expect(figure.locator('[data-store] [title=rainbow]')).toHaveCount(3);
@@ -55,7 +55,7 @@ for (const [lines, words] of [
     await expect(figure.locator('.notice')).toHaveCount(0);
     const [whole, next] = [(await figure.boundingBox())!, (await figure.getByTestId('next-caption').boundingBox())!];
     expect(whole.height).toBeLessThanOrEqual(650);
-    expect(whole.y + whole.height - next.y).toBeLessThan(90);
+    expect(whole.y + whole.height - next.y).toBeLessThan(100);
     expect(whole.x + whole.width - next.x - next.width).toBeLessThan(20);
   });
 

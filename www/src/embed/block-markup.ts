@@ -13,7 +13,7 @@ const WRAPPER = '.sourceCode, .code-copy-outer-scaffold, .code-toolbar, .highlig
 const LINE_NUMBER = '.linenos, .lineno, .ln, .gutter';
 /** What Hexo, Astro and Hugo make of a language that they do not know. */
 const RENAMED = '.highlight.plaintext .code pre, pre[data-language=plaintext], code.language-fallback';
-const USUAL_START = /^(follow|scenario|lesson|ask|servers|view|caption):/;
+const USUAL_START = /^((follow|scenario|lesson|ask|servers|view|caption):|put |> )/;
 
 const examined = new WeakSet<Element>();
 

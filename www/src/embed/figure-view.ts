@@ -179,7 +179,8 @@ export class FigureView extends LitElement {
   get #isAtSlides(): boolean {
     const { controls = 'none', hasAllControls = false } = this.options ?? {};
     const isPlain = controls !== 'none' && !hasAllControls && this.leftSlide === undefined;
-    return isPlain && 0 < this.#run.captions.list.length && !this.#server?.following;
+    const { isPresented, list } = this.#run.captions;
+    return isPlain && isPresented && 0 < list.length && !this.#server?.following;
   }
 
   /** Whether the reader can act on the cluster. */
@@ -190,6 +191,7 @@ export class FigureView extends LitElement {
   readonly #stepActions: StepActions = {
     go: (step) => this.#run.captions.go(step),
     move: (way) => this.#run.captions.step(way, !reducedMotion.matches),
+    play: () => this.#run.playback.toggle(),
     experiment: () => {
       this.leftSlide = Math.max(0, this.#run.captions.index);
       void focusWayBack(this);
@@ -198,7 +200,9 @@ export class FigureView extends LitElement {
 
   #stepper(): TemplateResult {
     const { list, index, ways } = this.#run.captions;
-    const steps: Steps = { count: list.length, at: index, ways };
+    const playback = this.#run.playback.playing ? 'playing' : 'paused';
+    // What starts by itself must have a button that stops it.
+    const steps: Steps = { count: list.length, at: index, ways, ...(this.options?.autoplay && { playback }) };
     return html`<kvraft-stepper part="controls" .steps=${steps} .act=${this.#stepActions}></kvraft-stepper>`;
   }
 
@@ -257,6 +261,7 @@ export class FigureView extends LitElement {
       const back = (): void => {
         if (this.#run.touched) this.#run.restart();
         this.leftSlide = undefined;
+        this.#run.captions.isPresented = true;
         this.#run.captions.go(leftSlide);
         void this.updateComplete.then(() => this.screen.find('kvraft-stepper')?.focus());
       };

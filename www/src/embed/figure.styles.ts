@@ -1,5 +1,5 @@
 import { css } from 'lit';
-import { EXPERIMENT, OPEN_ROW } from './reserved-height.ts';
+import { EXPERIMENT, OPEN_ROW, OPEN_ROW_AT_SLIDES } from './reserved-height.ts';
 
 /** A figure in a column of text: compact, with the colour scheme of the text, and adapted to its width. */
 export const embedStyles = css`
@@ -209,6 +209,9 @@ export const embedStyles = css`
   /* A scenario's open row makes the figure higher. */
   .root:has(.added) {
     --added: ${OPEN_ROW}px;
+  }
+  .root:has(.at-slides .added) {
+    --added: ${OPEN_ROW_AT_SLIDES}px;
   }
   .root:has(.experiment) {
     --added: ${EXPERIMENT}px;

@@ -36,6 +36,8 @@ export function heightOf(
   return fitsPhone ? Math.min(PHONE, height) : height;
 }
 
+/** The same as `OPEN_ROW` for slides, which must fit a laptop with their caption. */
+export const OPEN_ROW_AT_SLIDES = 116;
 /** What Experiment adds to a wide figure with steps. */
 export const EXPERIMENT = 130;
 /** The sentence above steps and the buttons below them, and the rows of a story: each one, and their head. */
@@ -56,7 +58,7 @@ export function runHeightOf(options: FigureOptions, width: 'narrow' | 'wide'): n
   return width === 'narrow' ? whole : views + (follow === undefined ? STEPS.wide : FOLLOWED);
 }
 
-export const LESSON_HEIGHT = { narrow: PHONE, wide: 620 };
+export const LESSON_HEIGHT = { narrow: PHONE, wide: 612 };
 
 /** The height of a row in a plain figure, and of the rest of its picture. */
 const PLAIN = { log: { row: 42, rest: 26 }, history: { row: 50, rest: 16 } };
