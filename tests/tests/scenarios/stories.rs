@@ -60,6 +60,20 @@ fn each_line_is_taken_when_the_one_before_has_had_its_effect() {
 }
 
 #[test]
+fn with_a_timeout_only_a_call_waits_for_another_election() {
+    let leaders: Vec<String> =
+        slides("chosen-candidate", "x").iter().map(|it| it[..2].into()).collect();
+    assert_eq!(leaders, ["S0", "S0", "S2"]);
+}
+
+#[test]
+fn a_client_stays_on_its_side_of_a_partition() {
+    let slides = slides("client-in-minority", "x");
+    assert!(slides[1].ends_with(" 3:old 4:new 4:new waiting 1"), "{slides:?}");
+    assert!(slides[2].ends_with(":lost waiting 0"), "{slides:?}");
+}
+
+#[test]
 fn a_wait_overrides_that() {
     let slides = slides("concurrent", "y");
     assert!(slides[0].ends_with("waiting 2") && slides[1].ends_with("waiting 0"), "{slides:?}");

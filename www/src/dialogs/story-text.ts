@@ -8,8 +8,8 @@ const USUAL: Readonly<Record<string, Value>> = {
   servers: 5,
   clients: 2,
   revision: 3,
-  'config.election_timeout': [1000, 2000],
 };
+const TIMEOUTS = { usual: [1000, 2000], withTimeout: [7000, 9000] };
 const PLAIN = ['servers', 'members', 'clients', 'seed', 'revision', 'preset', 'bugs', 'until'];
 const PARTS = ['config', 'service', 'clerk', 'network', 'disks'];
 /** A block has its own caption in place of these texts. */
@@ -32,9 +32,10 @@ export function storyText(file: ScenarioFile): string | undefined {
   const isChosen = logs !== '' || /^timeout /.test(own.flatMap((step) => step.do ?? [])[0] ?? '');
   const leaderLine =
     (leader ?? 'none') === (isChosen ? 'none' : '1') ? [] : [`leader: ${leader ? `S${leader}` : 'none'}`];
+  const hasTimeout = own.flatMap((step) => step.do ?? []).some((line) => /^timeout /.test(line));
   const lines = stepLines(own);
   if (!own.some((step) => step.do ?? step.say)) return undefined;
-  return [[...settingLines(file), ...leaderLine], rows.filter(Boolean), lines]
+  return [[...settingLines(file, hasTimeout), ...leaderLine], rows.filter(Boolean), lines]
     .filter(({ length }) => 0 < length)
     .map((part) => part.join('\n').trim())
     .join('\n\n');
@@ -66,7 +67,8 @@ function onlyText(words: Words): string | undefined {
   return other === undefined ? text : undefined;
 }
 
-function settingLines(file: ScenarioFile): readonly string[] {
+function settingLines(file: ScenarioFile, hasTimeout: boolean): readonly string[] {
+  const usual: typeof USUAL = { ...USUAL, 'config.election_timeout': TIMEOUTS[hasTimeout ? 'withTimeout' : 'usual'] };
   const inParts = PARTS.flatMap((part) =>
     Object.entries(file[part] ?? {}).map(([key, value]) => [`${part}.${key}`, value as Value] as const),
   );
@@ -77,7 +79,7 @@ function settingLines(file: ScenarioFile): readonly string[] {
   given.set('revision', given.get('revision') ?? 1);
   if (!given.has('config.election_timeout')) given.set('preset', given.get('preset') ?? 'paper');
   const isUsual = (name: string, value: Value): boolean =>
-    isSame(value, USUAL[name] ?? '') && !(name === 'servers' && file.logs) && !(name.includes('.') && file['preset']);
+    isSame(value, usual[name] ?? '') && !(name === 'servers' && file.logs) && !(name.includes('.') && file['preset']);
   return [...given].flatMap(([name, value]) =>
     value === undefined || isUsual(name, value) ? [] : `${name}: ${valueText(value)}`,
   );

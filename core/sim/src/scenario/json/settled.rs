@@ -13,8 +13,10 @@ use kvraft_engine::types::{NodeId, Tick};
 
 /// Long enough for an election that needs three rounds of a story's timeouts.
 const QUIET: u64 = 6_000;
+/// The same while a call waits: two rounds of the long timeouts that a story with `timeout` has.
+const QUIET_IN_CALL: u64 = 20_000;
 /// Effects that still occur after this many ticks do not end, as with a workload.
-const ENDLESS: u64 = 12_000;
+const ENDLESS: u64 = 30_000;
 /// Then the next step is taken after this many.
 const GLANCE: u64 = 3_000;
 /// The most events for one scenario. A line of five servers needs about 2,000.
@@ -98,7 +100,8 @@ impl Play {
     fn last_effect(&mut self) -> Option<Tick> {
         let (mut ahead, start) = (self.world.clone(), self.world.now());
         let (mut last, mut unsaved) = (start, Vec::new());
-        while ahead.next_due().is_some_and(|due| due <= last.plus(QUIET)) {
+        let quiet = |world: &World| if has_calls(world) { QUIET_IN_CALL } else { QUIET };
+        while ahead.next_due().is_some_and(|due| due <= last.plus(quiet(&ahead))) {
             step(&mut ahead, &mut self.events_left)?;
             for event in ahead.events() {
                 if is_effect(event, &mut unsaved) {
@@ -117,10 +120,12 @@ impl Play {
     }
 }
 
+fn has_calls(world: &World) -> bool {
+    !world.clients().iter().all(|client| client.is_done(world.now()))
+}
+
 fn is_at_rest(world: &World) -> bool {
-    world.clients().iter().all(|it| it.is_done(world.now()))
-        && world.leader().is_some()
-        && world.replicas_agree()
+    !has_calls(world) && world.leader().is_some() && world.replicas_agree()
 }
 
 /// Afterwards the world has only the events of this step.

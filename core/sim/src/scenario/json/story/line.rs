@@ -1,10 +1,11 @@
 //! The kinds of lines in a story.
 
+use super::super::check::numbered;
 use super::settings;
 use crate::console::{self, ParseError};
-use crate::sim::Action;
+use crate::sim::{Action, CLIENTS_MAX, SERVERS_MAX};
 use crate::sniff::bare;
-use kvraft_engine::types::NodeId;
+use kvraft_engine::types::{ClientId, NodeId};
 
 /// A line, with the text that follows its first word.
 pub(super) enum Line<'a> {
@@ -17,6 +18,8 @@ pub(super) enum Line<'a> {
     Look(&'a str),
     Label(&'a str),
     Action(Action),
+    /// A partition with clients on its sides.
+    Actions(Vec<Action>),
     /// A row of typed logs, or a line such as `term 9` beside them.
     Row,
     Unknown(ParseError),
@@ -48,6 +51,11 @@ pub(super) fn kind(line: &str) -> Line<'_> {
         "show" => return Line::Show(rest),
         "look" => return Line::Look(rest),
         "label" => return Line::Label(rest),
+        "partition" => {
+            if let Some(actions) = with_clients(rest) {
+                return Line::Actions(actions);
+            }
+        }
         "term" | "leader" | "commit" | "first" => return Line::Row,
         _ => {}
     }
@@ -61,6 +69,35 @@ pub(super) fn kind(line: &str) -> Line<'_> {
         _ if line.starts_with(|it: char| it.is_ascii_digit() || it == '|') => Line::Row,
         (Err(error), _) => Line::Unknown(error),
     }
+}
+
+/// Reads the sides `S1 C1 | S2 S3` as a partition, and cuts each client off from the servers of the other sides.
+fn with_clients(sides: &str) -> Option<Vec<Action>> {
+    let id = |word: &str, letter| numbered(&settings::value(word), letter);
+    let (mut groups, mut clients) = (Vec::new(), Vec::new());
+    for (side, words) in sides.split('|').enumerate() {
+        groups.push(Vec::new());
+        for word in words.split([' ', ',']).filter(|it| !it.is_empty()) {
+            match id(word, 'S') {
+                Some(server) => groups[side].push(NodeId(server)),
+                None => clients.push((side, ClientId(id(word, 'C')?))),
+            }
+        }
+    }
+    let count = clients.len() + groups.concat().len();
+    if clients.is_empty() || count > (SERVERS_MAX + CLIENTS_MAX) as usize {
+        return None;
+    }
+    let mut actions = vec![Action::Partition(groups.clone())];
+    for &(side, client) in &clients {
+        let others = groups.iter().enumerate().filter(|(at, _)| *at != side).flat_map(|it| it.1);
+        actions.extend(others.map(|&server| Action::Reach {
+            client: Some(client),
+            server,
+            reachable: false,
+        }));
+    }
+    Some(actions)
 }
 
 pub(super) fn first_word(text: &str) -> (&str, &str) {

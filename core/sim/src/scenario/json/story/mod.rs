@@ -25,6 +25,8 @@ use serde_json::{Value, json};
 const REVISION: u64 = 3;
 /// Much longer than a line needs, so that a server which is cut off for a few lines starts no election.
 const ELECTION_TIMEOUT: [u64; 2] = [1000, 2000];
+/// In a story with `timeout`, the author chooses the candidates. Only a call waits for these timers.
+const LONG_TIMEOUT: [u64; 2] = [7000, 9000];
 const CLIENTS: u32 = 2;
 
 listed!(
@@ -48,7 +50,7 @@ pub(crate) fn is_story(text: &str) -> bool {
         match kind(line) {
             Line::Blank => {}
             Line::Slide(_) => slides += 1,
-            Line::Action(_) => actions += 1,
+            Line::Action(_) | Line::Actions(_) => actions += 1,
             Line::Setting(name, _) if settings::is_known(&name) => known += 1,
             Line::Wait(_) | Line::At(_) | Line::Show(_) | Line::Look(_) | Line::Label(_) => {
                 known += 1;
@@ -99,6 +101,7 @@ struct Story<'a> {
     places: Vec<(usize, String)>,
     /// Whether the first action is `timeout`; none before it.
     begins_with_timeout: Option<bool>,
+    has_timeout: bool,
     /// Whether an action concerns what only the ring shows.
     needs_ring: bool,
     clients: u32,
@@ -121,6 +124,14 @@ impl<'a> Story<'a> {
                 self.push(json!({ "say": words(caption), "show": { "wait": 0 } }));
             }
             Line::Action(action) => self.act(line, &action),
+            Line::Actions(all) => {
+                for (at, action) in all.iter().enumerate() {
+                    if at > 0 {
+                        self.take_time(json!({ "wait": 0 }));
+                    }
+                    self.act(&action.to_string(), action);
+                }
+            }
             Line::Wait(rest) => {
                 let Some((ticks, "")) = time(rest) else { return wrong(NO_TIME) };
                 self.take_time(json!({ "wait": ticks }));
@@ -179,6 +190,7 @@ impl<'a> Story<'a> {
     fn act(&mut self, line: &str, action: &Action) {
         use Action::{Bridge, Cut, Isolate, OneWay, Partition, Timeout};
         self.begins_with_timeout.get_or_insert(matches!(action, Timeout(_)));
+        self.has_timeout |= matches!(action, Timeout(_));
         self.needs_ring |= matches!(
             action,
             Partition(_)
@@ -188,7 +200,7 @@ impl<'a> Story<'a> {
                 | Timeout(_)
                 | Cut(Address::Server(_), Address::Server(_))
         );
-        if let Action::Submit { client, .. } = action {
+        if let Action::Submit { client, .. } | Action::Reach { client: Some(client), .. } = action {
             self.clients = self.clients.max(client.0);
         }
         self.push(json!({ "do": line }));
@@ -218,7 +230,8 @@ impl<'a> Story<'a> {
             json!({ "format": 1, "revision": REVISION, "clients": self.clients.max(CLIENTS) });
         let preset = self.setting("preset").map(|(_, name)| name);
         if preset.is_none() {
-            file["config"]["election_timeout"] = ELECTION_TIMEOUT.into();
+            let timeout = if self.has_timeout { LONG_TIMEOUT } else { ELECTION_TIMEOUT };
+            file["config"]["election_timeout"] = timeout.into();
         } else if preset == Some("lab") {
             settings::LAB
                 .iter()
