@@ -46,7 +46,8 @@ function makeChecker() {
     const others = [
       words,
       ...inside('kvraft-logs', '.name'),
-      ...inside('kvraft-logs', '[data-store]'),
+      // The table of an open row's store covers that row's columns.
+      ...inside('kvraft-logs', '[data-store]').map((store) => store.closest('.box')?.querySelector('.stored') ?? store),
       ...inside('kvraft-stepper', '.way'),
       ...root.querySelectorAll(':is(.answers, .extras) button:enabled'),
     ];

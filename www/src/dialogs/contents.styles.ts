@@ -3,14 +3,15 @@ import { css } from 'lit';
 export const contentsStyles = css`
   :host { width: calc(100vw - 1rem); padding: 0 max(var(--gap-4), 2vw, 50vw - 44rem); background: var(--paper);
     /* A focused row must not scroll under the search field. */
-    scroll-padding-top: 5rem; }
+    scroll-padding-top: 7.5rem; }
   .head { display: grid; grid-template: 'heading close' auto 'more more' auto 'begin begin' auto / minmax(0, 1fr) auto; gap: var(--gap-1) var(--gap-3); padding-top: var(--gap-3); }
   .head h2 { grid-area: heading; padding: 0; font-size: clamp(1.25rem, min(2.2vw, 4.2vh), 2rem); letter-spacing: -0.02em; line-height: 1.2; }
   .head p { grid-area: more; padding-bottom: var(--gap-1); font-size: var(--size-3); }
   .close { grid-area: close; width: var(--target); padding: 0; }
   .begin { grid-area: begin; align-self: center; min-height: 2.75rem; padding-inline: var(--gap-4); border-radius: var(--round-3); font-size: var(--size-3); white-space: normal; }
   .top { padding-block: 0 var(--gap-1); border: 0; background: var(--paper); }
-  .top .row > input { max-width: 34rem; }
+  .top .row { flex-wrap: wrap; }
+  .top .row > input { flex-basis: 12rem; max-width: 34rem; }
   .current { padding-block: var(--gap-3); border-bottom: 1px solid var(--line); }
   .all, .found, .answer { max-width: 48rem; }
   .all { margin-top: var(--gap-2); }
