@@ -36,7 +36,7 @@ test('a story is a sentence, a picture, Back and Next, until Experiment @journey
 
 test('a mistake in a story or in a setting is named with its line, in both languages', async ({ page }) => {
   const alert = page.getByRole('alert');
-  await showMarkdown(page, block('caption: One', '', ...STORY.with(3, 'cutt S1 C1')));
+  await showMarkdown(page, block('caption: One', '', ...STORY.map((line) => line.replace('cut', 'cutt'))));
   await expect(alert).toContainText('line 6: There is no command `cutt`');
   await showMarkdown(page, block('lang: zh-CN', 'clients: 3', 'network.loss: 500'));
   await expect(alert).toContainText('第 3 行');

@@ -172,7 +172,7 @@ function facts(run: SimulatedRun, withPlace = true) {
 }
 
 /** A story has the actions of a scenario and of its reader as one list, and neither the form nor bookmarks. */
-function factsOfStory(run: SimulatedRun, withPlace: boolean) {
+function factsOfStory(run: SimulatedRun, withPlace = true) {
   const { setup, key, place, now, stores } = facts(run, withPlace);
   return { setup, key, place, now: now?.slice(0, 3), stores };
 }

@@ -29,13 +29,13 @@ export function storyText(file: ScenarioFile): string | undefined {
     logs === '' && first?.at === undefined && !first?.wait && second?.settled === true && !hasLoss(file);
   const leader = isElected && typeof first?.do === 'string' ? ELECTION.exec(first.do)?.[1] : undefined;
   const own = leader === undefined ? steps : steps.slice(1);
-  const isChosen = logs !== '' || /^timeout /.test(own.flatMap((step) => step.do ?? [])[0] ?? '');
+  const timeouts = own.flatMap((step) => step.do ?? []).map((line) => line.startsWith('timeout '));
+  const isChosen = logs !== '' || timeouts[0] === true;
   const leaderLine =
     (leader ?? 'none') === (isChosen ? 'none' : '1') ? [] : [`leader: ${leader ? `S${leader}` : 'none'}`];
-  const hasTimeout = own.flatMap((step) => step.do ?? []).some((line) => /^timeout /.test(line));
   const lines = stepLines(own);
   if (!own.some((step) => step.do ?? step.say)) return undefined;
-  return [[...settingLines(file, hasTimeout), ...leaderLine], rows.filter(Boolean), lines]
+  return [[...settingLines(file, timeouts.includes(true)), ...leaderLine], rows.filter(Boolean), lines]
     .filter(({ length }) => 0 < length)
     .map((part) => part.join('\n').trim())
     .join('\n\n');

@@ -133,7 +133,7 @@ fn values_that_differ_only_in_their_type_get_no_verdict() {
     for calls in [
         r#"write 1; write "2"; read "2"; write :a; read :a; cas [:a 1]; read 1"#,
         r#"write "1"; append "2"; read "12""#,
-        r#"write 1; write nil; read nil; write 1; read 1"#,
+        "write 1; write nil; read nil; write 1; read 1",
         r#"read nil; write "nil"; read "nil""#,
         r#"write [1 "1"]; read [1 "1"]; write [:a "a"]"#,
     ] {
