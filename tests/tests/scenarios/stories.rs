@@ -64,6 +64,9 @@ fn with_a_timeout_only_a_call_waits_for_another_election() {
     let leaders: Vec<String> =
         slides("chosen-candidate", "x").iter().map(|it| it[..2].into()).collect();
     assert_eq!(leaders, ["S0", "S0", "S2"]);
+    let chosen = played("servers: 3\ncrash S1\nput x 1\n> C1 waits.\ntimeout S3");
+    assert_eq!(chosen.world().leader(), Some(NodeId(3)));
+    assert!(chosen.world().now().0 < 1000);
 }
 
 #[test]
@@ -71,6 +74,8 @@ fn a_client_stays_on_its_side_of_a_partition() {
     let slides = slides("client-in-minority", "x");
     assert!(slides[1].ends_with(" 3:old 4:new 4:new waiting 1"), "{slides:?}");
     assert!(slides[2].ends_with(":lost waiting 0"), "{slides:?}");
+    let moved = played("servers: 3\npartition 1 C1 | 2 3\nput x 1\npartition 1 | 2 3 C1");
+    assert!(moved.world().history()[0].answer.is_some());
 }
 
 #[test]

@@ -7,14 +7,17 @@
 use super::error::Problem;
 use crate::console;
 use crate::scenario::{Scenario, Step, Trigger};
-use crate::sim::{Event, World};
+use crate::sim::{Action, Event, World};
 use kvraft_engine::raft;
 use kvraft_engine::types::{NodeId, Tick};
 
 /// Long enough for an election that needs three rounds of a story's timeouts.
 const QUIET: u64 = 6_000;
-/// The same while a call waits: two rounds of the long timeouts that a story with `timeout` has.
+/// The same while a call waits, unless a later step has a `timeout`. It is two rounds of the long timeouts
+/// that a story with `timeout` has.
 const QUIET_IN_CALL: u64 = 20_000;
+/// Votes count only so soon after a step, because a minority votes for ever.
+const VOTING: u64 = 100;
 /// Effects that still occur after this many ticks do not end, as with a workload.
 const ENDLESS: u64 = 30_000;
 /// Then the next step is taken after this many.
@@ -34,12 +37,16 @@ pub(super) fn fix_times(scenario: &mut Scenario, waits: &[bool]) -> Result<Impos
     let world = World::new(scenario.setup.clone());
     let mut play = Play { world, taken: 0, events_left: EVENTS_MAX };
     let (mut impossible, mut has_acted, mut slide) = (None, false, None);
+    let is_timeout =
+        |line: &String| matches!(console::parse(line, Some(NodeId(1))), Ok(Action::Timeout(_)));
+    let last_timeout = scenario.steps.iter().rposition(|step| step.lines.iter().any(is_timeout));
     for (at, (step, &waits)) in scenario.steps.iter_mut().zip(waits).enumerate() {
         let (mut tick, mut after) = (play.world.now(), None);
         if let Trigger::At { tick: wanted, after: place } = step.trigger {
             (tick, after) = (tick.max(wanted), place);
         } else if waits && std::mem::take(&mut has_acted) {
-            tick = play.last_effect().ok_or(TooLong(at))?;
+            let in_call = if last_timeout < Some(at) { QUIET_IN_CALL } else { QUIET };
+            tick = play.last_effect(in_call).ok_or(TooLong(at))?;
         }
         tick = tick.plus(std::mem::take(&mut step.wait));
         // A slide shows the end of its tick, and must not show the next action.
@@ -97,14 +104,16 @@ impl Play {
         }
     }
 
-    fn last_effect(&mut self) -> Option<Tick> {
+    fn last_effect(&mut self, quiet_in_call: u64) -> Option<Tick> {
         let (mut ahead, start) = (self.world.clone(), self.world.now());
         let (mut last, mut unsaved) = (start, Vec::new());
-        let quiet = |world: &World| if has_calls(world) { QUIET_IN_CALL } else { QUIET };
+        let quiet = |world: &World| if has_calls(world) { quiet_in_call } else { QUIET };
         while ahead.next_due().is_some_and(|due| due <= last.plus(quiet(&ahead))) {
             step(&mut ahead, &mut self.events_left)?;
             for event in ahead.events() {
-                if is_effect(event, &mut unsaved) {
+                if is_effect(event, &mut unsaved)
+                    || is_vote(event) && ahead.now() <= start.plus(VOTING)
+                {
                     last = ahead.now();
                 }
             }
@@ -118,6 +127,11 @@ impl Play {
         }
         Some(last)
     }
+}
+
+fn is_vote(event: &Event) -> bool {
+    use raft::Event::{VoteGranted, VoteRefused};
+    matches!(event, Event::Raft { event: VoteGranted { .. } | VoteRefused { .. }, .. })
 }
 
 fn has_calls(world: &World) -> bool {
@@ -136,8 +150,8 @@ fn step(world: &mut World, events_left: &mut u64) -> Option<()> {
     Some(())
 }
 
-/// `unsaved` has the servers whose new entries are not yet on their disks. Terms and votes do not count,
-/// because a server that is cut off changes them for ever.
+/// `unsaved` has the servers whose new entries are not yet on their disks. Terms do not count, because a
+/// server that is cut off raises its term for ever.
 #[expect(
     clippy::wildcard_enum_match_arm,
     reason = "a new kind of event must not change stored stories"

@@ -71,7 +71,7 @@ pub(super) fn kind(line: &str) -> Line<'_> {
     }
 }
 
-/// Reads the sides `S1 C1 | S2 S3` as a partition, and cuts each client off from the servers of the other sides.
+/// Reads the sides `S1 C1 | S2 S3` as a partition, in which each client reaches the servers of its own side.
 fn with_clients(sides: &str) -> Option<Vec<Action>> {
     let id = |word: &str, letter| numbered(&settings::value(word), letter);
     let (mut groups, mut clients) = (Vec::new(), Vec::new());
@@ -90,12 +90,11 @@ fn with_clients(sides: &str) -> Option<Vec<Action>> {
     }
     let mut actions = vec![Action::Partition(groups.clone())];
     for &(side, client) in &clients {
-        let others = groups.iter().enumerate().filter(|(at, _)| *at != side).flat_map(|it| it.1);
-        actions.extend(others.map(|&server| Action::Reach {
-            client: Some(client),
-            server,
-            reachable: false,
-        }));
+        for (at, group) in groups.iter().enumerate() {
+            let link =
+                |&server| Action::Reach { client: Some(client), server, reachable: at == side };
+            actions.extend(group.iter().map(link));
+        }
     }
     Some(actions)
 }
