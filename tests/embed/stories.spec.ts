@@ -1,4 +1,6 @@
 /** A block in the console's own lines, and the frame of a figure with steps. */
+import { drop } from '../e2e/drop.ts';
+import { openSheet, started } from '../e2e/run-ways.ts';
 import { block, showMarkdown } from './markdown.ts';
 import { expect, test } from './notes.ts';
 
@@ -63,4 +65,17 @@ test('a block has the settings of the URL', async ({ notes, page }) => {
   await showMarkdown(page, block('clients: 3', 'preset: lab', 'bugs: vote-twice', 'network.loss: 5'));
   const file = JSON.parse(await notes.ask((figure) => figure.export('json'), 'kvraft-lab'));
   expect(file).toMatchObject({ clients: 3, bugs: ['vote-twice'], network: { loss: 5, delay: [0, 26] } });
+});
+
+test('a story opens as a dropped file, and Share gives its lines back', async ({ page }) => {
+  await page.goto('./?lang=en');
+  await started(page);
+  await drop(page, 'typo.txt', 'put sky rain\nput sky\nget sky');
+  await expect(page.getByTestId('trouble')).toContainText('line 2');
+  await drop(page, 'retry.txt', STORY.join('\n'));
+  await expect(page.getByTestId('headline')).toHaveText('All three servers have sky = rain.');
+  await openSheet(page, 'share');
+  await page.getByLabel('Markdown block').check();
+  const lines = (await page.getByTestId('code').inputValue()).split('\n');
+  expect(lines.filter((line) => STORY.includes(line))).toEqual(STORY);
 });
