@@ -52,7 +52,10 @@ func TestTheRulesAgreeOnTheBugsOfTheLab(t *testing.T) {
 		t.Skip("KVRAFT_TAP is not set; run: npm --prefix www test -- --only=tap")
 	}
 	seen := map[string]bool{}
-	for _, bug := range strings.Fields("none forgotten-vote cleared-vote minority-elects unlocked-round vote-not-persisted log-not-persisted") {
+	bugs := strings.Fields("none forgotten-vote cleared-vote minority-elects unlocked-round vote-not-persisted log-not-persisted")
+	// The lab's tests choose their faults at random, so one round may miss a rule.
+	for run := 0; run < len(bugs) || len(seen) < 3 && run < 8*len(bugs); run++ {
+		bug := bugs[run%len(bugs)]
 		trace := filepath.Join(t.TempDir(), bug+".jsonl")
 		cmd := exec.Command(os.Getenv("KVRAFT_TAP"), "-virtual", "-count=4", "-run=ReElection|Persist|Figure8", "-o", trace)
 		cmd.Dir, cmd.Env = "../../../tests/tap/lab/raft", append(os.Environ(), "KVRAFT_BUG="+bug)
