@@ -109,12 +109,12 @@ const PAGE_ARROWS: [(&str, &str); 23] = [
         "i18n storage engine narration run player simulation ui plain cluster diagrams panels slides \
          screen lessons lab-tests",
     ),
+    ("making", "i18n storage engine narration simulation ui plain slides screen/panels.ts"),
     (
         "dialogs",
         "i18n storage engine narration run player simulation ui plain cluster diagrams lessons panels slides screen \
-         embed/api.ts embed/reserved-height.ts",
+         embed/api.ts embed/reserved-height.ts making/scenario-file.ts",
     ),
-    ("making", "i18n storage engine narration simulation ui plain slides screen/panels.ts"),
     (
         "own-raft",
         "i18n storage engine narration run player simulation ui cluster diagrams panels screen \

@@ -83,10 +83,10 @@ fn the_guides_are_the_same_in_both_languages() {
                 let is_code = line.starts_with("<!-- copy: ") && !line.contains(".md ");
                 is_code || line.starts_with("<kvraft-lab") || line.starts_with("## ")
             };
-            // A tag is the same in both languages and compared as a whole. Titles are translated,
-            // so only the kind of line counts.
+            // A tag is the same in both languages and compared as a whole. Titles and stories are
+            // translated, so only the kind of line counts.
             let kind = |line: &str| {
-                let is_tag = line.starts_with('<');
+                let is_tag = line.starts_with('<') && !line.contains(" story=");
                 if is_tag { line } else { line.split(' ').next().unwrap_or_default() }.to_owned()
             };
             guide.lines().filter(is_shape).map(kind).collect()

@@ -25,7 +25,6 @@ import type { CallId, Command } from '../run/command.ts';
 import type { Headline } from '../run/headline.ts';
 import type { FollowPlace, FollowWish } from '../simulation/follow-place.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { currentStage, hasClerkRows } from '../slides/step-views.ts';
 import '../glossary/lab-words.ts';
 import type { ClusterScreen } from './cluster-screen.ts';
 
@@ -312,8 +311,9 @@ export class OpenServer {
   #ofStep({ parts, hasRing }: KvraftLogs, engine: EngineReader): Inside | undefined {
     const { view, values, captions, ownCall, playback } = this.#run;
     const isAlwaysOpen = parts.includes('server');
-    const hasClerks = isAlwaysOpen || hasClerkRows(currentStage(this.#run));
-    const { all: subject, labelled, isAboutSessions = false } = hasClerks ? this.subject() : NO_SUBJECT;
+    const ofStep = isAlwaysOpen || !hasRing ? this.subject() : NO_SUBJECT;
+    const hasClerks = isAlwaysOpen || ofStep.hasClerks === true;
+    const { all: subject, labelled, isAboutSessions = false } = hasClerks ? ofStep : NO_SUBJECT;
     // Without a leader, the row of the last one stays open.
     this.#shown = serverAmong(subject, view) ?? Math.min(this.#shown, view.servers.length);
     const id = this.#openRow(isAlwaysOpen ? this.#shown : undefined);

@@ -61,6 +61,7 @@ export function partiesOfStep(run: SimulatedRun, values: Values): StepSubject {
   return {
     all,
     labelled: labels.flatMap(({ on }) => on.servers.slice(0, 1)),
+    hasClerks: hasClerkRows(currentStage(run)),
     isAboutSessions: /\bsessions?\b/i.test(text),
   };
 }

@@ -8,6 +8,8 @@ import { readServer } from './server-state.ts';
 import { readWhereabouts } from './whereabouts.ts';
 
 export interface StepSubject {
+  /** Whether the Clerks are drawn, although no row is open. */
+  readonly hasClerks?: boolean;
   /** The servers and clients that a scenario's step is about, and those of them that have a label. */
   readonly all: readonly number[];
   readonly labelled: readonly number[];

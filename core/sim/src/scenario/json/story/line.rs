@@ -104,14 +104,6 @@ pub(super) fn first_word(text: &str) -> (&str, &str) {
         .map_or((text, ""), |(word, rest)| (word, rest.trim_start()))
 }
 
-/// A caption, a label or a title. One in double quotes with a backslash is read as in JSON, so that it can
-/// have line breaks. Other quotes belong to the text.
-pub(super) fn words(text: &str) -> String {
-    let escaped =
-        text.contains('\\').then(|| serde_json::from_str::<serde_json::Value>(text).ok()).flatten();
-    escaped.as_ref().and_then(|it| it.as_str()).unwrap_or(text).to_owned()
-}
-
 /// Reads `500`, `500 ms` or `2s` as ms. Also returns the rest of the text.
 pub(super) fn time(text: &str) -> Option<(u64, &str)> {
     let (digits, rest) =

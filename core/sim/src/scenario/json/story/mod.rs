@@ -19,8 +19,9 @@ use super::read::{self, BYTES_MAX, contradiction};
 use crate::sim::{Action, Address};
 use crate::sniff::IS_PAGE_MODULE;
 use kvraft_engine::sentence::{Word, listed};
-use line::{Line, first_word, kind, lines, time, words};
+use line::{Line, first_word, kind, lines, time};
 use serde_json::{Value, json};
+use settings::words;
 
 const REVISION: u64 = 3;
 /// Much longer than a line needs, so that a server which is cut off for a few lines starts no election.

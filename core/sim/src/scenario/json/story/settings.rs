@@ -2,7 +2,6 @@
 
 use super::super::check::unknown_key;
 use super::super::error::FormatError;
-use super::line::words;
 use serde_json::Value;
 
 /// The settings of the run, besides those such as `network.loss`.
@@ -68,4 +67,11 @@ pub(super) fn value(text: &str) -> Value {
             Value::from,
         ),
     }
+}
+
+/// A caption, a label or a title. One in double quotes with a backslash is read as in JSON, so that it can
+/// have line breaks. Other quotes belong to the text.
+pub(super) fn words(text: &str) -> String {
+    let escaped = text.contains('\\').then(|| serde_json::from_str::<Value>(text).ok()).flatten();
+    escaped.as_ref().and_then(|it| it.as_str()).unwrap_or(text).to_owned()
 }
