@@ -7,7 +7,7 @@ import { languageOf } from './host-language-and-theme.ts';
 import { watchPage } from './page-changes.ts';
 
 const sayIn = texts(en, zhCN);
-const STYLE = 'padding: 0.5em 0.75em; border: 1px solid; border-radius: 8px; overflow-wrap: anywhere';
+const STYLE = 'padding: 0.5em 0.75em; border: 1px solid; overflow-wrap: anywhere';
 
 /** Also for blocks that come later. The messages go if another script defines the element. */
 export function showNotLoaded(reason: keyof typeof en, file = ''): void {
