@@ -86,8 +86,8 @@ function makeChecker() {
     const hidden = hiddenIn(root, speaker().querySelector('.words')!);
     if (0 < hidden.length) faults.push(`${place}: ${hidden.join(', ')}`);
     const slide = root.querySelector('[data-testid=slide]');
-    // The paper's Figure 7 alone has up to 96 numbers.
-    const most = place.startsWith('figure-7') ? 160 : 130;
+    // The paper's Figure 7 alone has up to 96 numbers. One slide shows a whole store beside its sessions.
+    const most = place.startsWith('figure-7') ? 160 : place.startsWith('install-snapshot') ? 140 : 130;
     if (slide !== null && most < wordsIn(slide)) faults.push(`${place}: ${wordsIn(slide)} words`);
     count++;
   };
