@@ -1,4 +1,5 @@
 /** What the page says about a history from a file. */
+// @module-tag tools
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 

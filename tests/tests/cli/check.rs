@@ -144,6 +144,11 @@ fn a_history_that_needs_a_first_value_is_not_accused_and_names_the_option() {
     file("stale.txt", &(read("0") + write + &read("0")));
     assert!(words("stale.txt").contains("`--initial VALUE`"));
     assert_eq!([code(&["stale.txt"]), code(&["stale.txt", "--initial", "0"])], [Some(1); 2]);
+    let get = |time, value: &str| {
+        call(1, time, &format!(r#""op":"get","key":"x","answer":{{"value":"{value}"}}"#))
+    };
+    file("used.jsonl", &(get(0, "old") + "\n" + &get(20, "other")));
+    assert!(words("used.jsonl").contains("Keys begin empty here"), "{}", words("used.jsonl"));
 }
 
 /// A line of a history. The call lasts for ten units.
@@ -179,12 +184,20 @@ fn the_files_of_single_clients_are_joined_or_have_no_verdict() {
     file("first.jsonl", &(call(1, 0, PUT) + &call(2, 0, PUT)));
     file("second.jsonl", &(call(2, 20, PUT) + &call(3, 20, PUT)));
     assert_eq!(code(&["first.jsonl", "second.jsonl"]), Some(2));
+    // Two programs that each count their clients from 1.
+    for (now, later) in [(0, get(r#""no-key""#)), (1 << 40, PUT.to_owned())] {
+        file("earlier.jsonl", &(call(1, now, PUT) + &call(2, now, PUT)));
+        file("later.jsonl", &(call(1, now + 500, &later) + &call(2, now + 500, &later)));
+        assert_eq!(code(&["earlier.jsonl", "later.jsonl"]), Some(2));
+    }
     file("row-1.txt", "C1: |-Wx1-|           |-Rx1-|");
     file("row-2.txt", "C2:          |-Wx2-|");
     assert_eq!(code(&["row-1.txt", "row-2.txt"]), Some(2));
     file("one.txt", "0 :invoke :write 4\n0 :ok :write 4\n");
     file("two.txt", "1 :invoke :read nil\n1 :ok :read nil\n");
     assert_eq!(code(&["one.txt", "two.txt"]), Some(2));
+    file("three.txt", "0 :invoke :write [7 1]\n0 :ok :write [7 1]\n");
+    assert_eq!(code(&["one.txt", "two.txt", "three.txt"]), Some(2));
     assert_eq!(code(&["--join", "one.txt", "two.txt"]), Some(65));
 }
 

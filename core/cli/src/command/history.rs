@@ -67,8 +67,13 @@ pub fn doubt_in_json(name: &str, parsed: &Parsed, doubt: &Doubt) -> Value {
         json!({ "file": name, "operations": operations, "verdict": "unknown", "reason": NO_REPLY });
     if let Doubt::FirstValue(Needed { key, value, fits_all_keys }) = doubt {
         object["key"] = (**key).into();
-        object["reason"] =
-            "the verdict depends on the first value; give it with `--initial`".into();
+        let is_given = value.is_some() && parsed.history.first_value(key) == *value;
+        object["reason"] = if is_given {
+            "the verdict depends on the first version; begin the history with the writes of its keys"
+        } else {
+            "the verdict depends on the first value; give it with `--initial`"
+        }
+        .into();
         if let Some(value) = value.as_deref().filter(|_| *fits_all_keys) {
             object["linearizableWithInitial"] = value.into();
         }
@@ -76,12 +81,16 @@ pub fn doubt_in_json(name: &str, parsed: &Parsed, doubt: &Doubt) -> Value {
     object
 }
 
-/// Names `--initial` if a contradiction relies on a register that began as nil. Another first value
+/// Names `--initial` if a contradiction relies on a key that began empty. Another first value
 /// would then show another contradiction.
 pub fn hint_at_initial(parsed: &Parsed, found: &Counterexample) -> Option<String> {
     let relies = found.culprits.iter().any(|one| one.could_have_seen.contains(&Answer::NoKey));
-    let hint = "  Registers begin as nil here. If yours begin with a value, add `--initial VALUE`.";
-    (parsed.has_registers() && relies).then(|| hint.to_owned())
+    let (begin, relies) = if parsed.has_registers() {
+        ("Registers begin as nil", relies)
+    } else {
+        ("Keys begin empty", relies && found.prefix.is_empty() && !is_of_course(parsed))
+    };
+    relies.then(|| format!("  {begin} here. If yours begin with a value, add `--initial VALUE`."))
 }
 
 fn is_of_course(parsed: &Parsed) -> bool {

@@ -9,8 +9,10 @@ pub(super) enum Datum {
     Nil,
     /// A number, as written in the file.
     Number(String),
-    /// A keyword without its colon, a symbol, or a boolean.
+    /// A keyword without its colon.
     Word(String),
+    /// A symbol, a character, a pattern or a boolean.
+    Symbol(String),
     Text(String),
     /// A vector, a list or a set.
     List(Vec<Datum>),
@@ -22,7 +24,7 @@ impl Datum {
     /// The text of a name, written either as a keyword or as a string.
     pub(super) fn name(&self) -> Option<&str> {
         match self {
-            Self::Word(name) => Some(name),
+            Self::Word(name) | Self::Symbol(name) => Some(name),
             Self::Text(name) => Some(name.strip_prefix(':').unwrap_or(name)),
             Self::Nil | Self::Number(_) | Self::List(_) | Self::Map(_) => None,
         }
@@ -34,7 +36,9 @@ impl fmt::Display for Datum {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Nil => f.write_str("nil"),
-            Self::Number(text) | Self::Word(text) | Self::Text(text) => f.write_str(text),
+            Self::Number(text) | Self::Word(text) | Self::Symbol(text) | Self::Text(text) => {
+                f.write_str(text)
+            }
             Self::List(items) => {
                 f.write_str("[")?;
                 for (at, item) in items.iter().enumerate() {
@@ -126,7 +130,7 @@ fn character(text: &str) -> Result<(Datum, &str), Wrong> {
         _ if first == 'u' && name.len() == 5 => code(16),
         _ => None,
     };
-    Ok((Datum::Text(format!("\\{}", found.ok_or_else(wrong)?)), rest))
+    Ok((Datum::Symbol(format!("\\{}", found.ok_or_else(wrong)?)), rest))
 }
 
 /// Parses a regular expression after its opening quote. Its backslashes belong to it.
@@ -138,7 +142,7 @@ fn pattern(text: &str) -> Result<(Datum, &str), Wrong> {
         is_end
     });
     let end = end.ok_or_else(|| Wrong::expected("a closing quote"))?;
-    Ok((Datum::Text(format!("#\"{}\"", &text[..end])), &text[end + 1..]))
+    Ok((Datum::Symbol(format!("#\"{}\"", &text[..end])), &text[end + 1..]))
 }
 
 fn is_of_word(c: char) -> bool {
@@ -157,7 +161,7 @@ fn word(text: &str) -> Result<(Datum, &str), Wrong> {
         None if digits.starts_with(|c: char| c.is_ascii_digit()) => {
             Datum::Number(word.trim_start_matches('+').trim_end_matches(['N', 'M']).to_owned())
         }
-        None => Datum::Word(word.to_owned()),
+        None => Datum::Symbol(word.to_owned()),
     };
     Ok((datum, rest))
 }

@@ -7,9 +7,8 @@ use crate::check::linearizability::{Call, Judgement, Outcome, Semantics};
 use kvraft_engine::kv::{Answer, Command, Text};
 use kvraft_engine::sorted::SortedMap;
 
-/// The maximum number of first values that are tried, and of first versions. Jepsen's tests usually write
-/// five values.
-const TRIED_MAX: usize = 8;
+/// The maximum number of first values that are tried, and of first versions. With more, a key has no verdict.
+const TRIED_MAX: usize = 64;
 
 /// The placeholder for a first value that is in no reply.
 const UNSEEN: &str = "\0unseen";
@@ -93,9 +92,12 @@ impl Parsed {
             history.write_first(own[0].process, &key, value);
             !matches!(history.judge(steps, semantics).judgement, Judgement::Illegal(_))
         };
-        let value = values.into_iter().find(|value| versions.iter().any(|&it| fits(value, it)))?;
-        let value = Some(value).filter(|it| **it != *UNSEEN);
-        Some(Needed { key, value, fits_all_keys: false })
+        let is_cut = values.len() > TRIED_MAX || !values.is_empty() && versions.len() > TRIED_MAX;
+        let mut tried = values.into_iter().take(TRIED_MAX);
+        let found = tried.find(|value| versions.iter().take(TRIED_MAX).any(|&it| fits(value, it)));
+        let is_needed = found.is_some() || is_cut;
+        let value = found.filter(|it| **it != *UNSEEN);
+        is_needed.then_some(Needed { key, value, fits_all_keys: false })
     }
 }
 
@@ -152,43 +154,74 @@ fn value_seen(call: &Call) -> Option<&Text> {
     }
 }
 
+/// Whether a call may have changed its key before `other` took effect, and whether it must have.
+fn precedes(call: &Call, other: &Call) -> (bool, bool) {
+    let has_written = match (&call.command, &call.outcome) {
+        (Command::Get { .. }, _) | (_, Outcome::Refused) => return (false, false),
+        (Command::Append { .. }, Outcome::Answered(Answer::Value(_))) => true,
+        (_, outcome) => *outcome == Outcome::Answered(Answer::Ok),
+    };
+    let may = !std::ptr::eq(call, other) && other.returned.is_none_or(|time| call.call <= time);
+    (may, may && has_written && call.returned.is_some_and(|time| time < other.call))
+}
+
 /// The values that a key may have begun with: those that calls have seen before the first write
-/// returned, also without what was appended. After `cas [0 1]`, `read 1` it is only 0.
+/// returned, without what was appended. After `cas [0 1]`, `read 1` it is only 0. The search ends when it
+/// has more than can be tried.
 fn first_values(calls: &[Call], has_nil: bool) -> Vec<Text> {
-    let is_append = |call: &Call| matches!(call.command, Command::Append { .. });
-    let writes = calls.iter().filter(|it| it.outcome == Outcome::Answered(Answer::Ok));
-    let written = writes.filter(|it| !is_append(it)).filter_map(|it| it.returned).min();
+    let is_append = |call: &&Call| matches!(call.command, Command::Append { .. });
+    let writes = || calls.iter().filter(|it| !is_append(it));
+    let written = writes().filter(|it| it.outcome == Outcome::Answered(Answer::Ok));
+    let written = written.filter_map(|it| it.returned).min();
     let early = calls.iter().filter(|call| written.is_none_or(|time| call.call <= time));
     let mut early: Vec<(&Call, &Text)> =
         early.filter_map(|it| Some((it, value_seen(it)?))).collect();
     early.sort_by_key(|(call, _)| call.returned.unwrap_or(u64::MAX));
     let mut values: Vec<Text> = Vec::new();
-    for (at, (call, seen)) in early.into_iter().enumerate() {
-        let appended = calls.iter().filter(|it| is_append(it) && call.returned >= Some(it.call));
-        let appended = appended.filter(|it| !std::ptr::eq(*it, call));
-        let ends = appended.flat_map(|it| it.command.values()).map(|it| &**it);
-        let mut ends: Vec<&str> = if at < TRIED_MAX { ends.collect() } else { Vec::new() };
-        for value in without_ends(seen, &mut ends).into_iter().rev() {
-            if !(has_nil && value == NIL)
-                && values.len() < TRIED_MAX
-                && !values.iter().any(|it| **it == *value)
-            {
+    for (call, seen) in early {
+        let (mut ends, mut least) = (Vec::new(), 0);
+        for append in calls.iter().filter(is_append) {
+            let (end, (may, must)) = (append.command.values().next(), precedes(append, call));
+            ends.extend(end.map(|it| &**it).filter(|it| may && !it.is_empty()));
+            least += end.filter(|_| must).map_or(0, |it| it.len());
+        }
+        for value in without_ends(seen, &ends, least) {
+            let is_known = (has_nil && value == NIL) || values.iter().any(|it| **it == *value);
+            if !is_known {
                 values.push(value.into());
             }
         }
+        // If nothing can have replaced the first value, this reply begins with it.
+        let is_sure =
+            matches!(call.outcome, Outcome::Answered(Answer::Value(_) | Answer::Versioned { .. }))
+                && !writes().any(|it| precedes(it, call).0);
+        if is_sure || values.len() > TRIED_MAX {
+            break;
+        }
     }
-    values.push(UNSEEN.into());
+    // If this one fits, the history does not say which value it was.
+    values.insert(0, UNSEEN.into());
     values
 }
 
-/// A value, and what is left of it as these texts are taken from its end, each once.
-fn without_ends<'a>(mut value: &'a str, ends: &mut Vec<&str>) -> Vec<&'a str> {
-    ends.retain(|end| !end.is_empty());
-    let mut values = vec![value];
-    while let Some(at) = ends.iter().rposition(|end| value.ends_with(end)) {
-        value = &value[..value.len() - ends.remove(at).len()];
-        values.push(value);
+/// What can be left of a value if at least `least` bytes are taken from its end in these pieces. The
+/// shortest comes first.
+fn without_ends<'a>(value: &'a str, ends: &[&str], least: usize) -> Vec<&'a str> {
+    let most: usize = ends.iter().map(|end| end.len()).sum();
+    let mut is_reached = vec![false; value.len() + 1];
+    is_reached[value.len()] = true;
+    let mut values = Vec::new();
+    for length in (value.len().saturating_sub(most)..=value.len()).rev() {
+        if !is_reached[length] {
+            continue;
+        }
+        let rest = &value[..length];
+        values.extend((length + least <= value.len()).then_some(rest));
+        for end in ends.iter().filter(|end| rest.ends_with(**end)) {
+            is_reached[length - end.len()] = true;
+        }
     }
+    values.reverse();
     values
 }
 
@@ -208,8 +241,14 @@ fn version_seen(call: &Call) -> Option<u64> {
 
 /// The versions that a key may have begun with: 1, or the lowest that was seen, less the writes before.
 fn first_versions(calls: &[Call]) -> Vec<u64> {
-    let lowest = calls.iter().filter_map(version_seen).min().unwrap_or(0);
-    std::iter::once(1).chain((2..=lowest).rev().take(TRIED_MAX)).collect()
+    let seen = calls.iter().filter_map(|call| Some((version_seen(call)?, call)));
+    let Some((lowest, call)) = seen.min_by_key(|(version, _)| *version) else { return vec![1] };
+    let (mut may, mut must) = (0, 0);
+    for (is_possible, is_sure) in calls.iter().map(|it| precedes(it, call)) {
+        (may, must) = (may + u64::from(is_possible), must + u64::from(is_sure));
+    }
+    let others = lowest.saturating_sub(may).max(2)..=lowest.saturating_sub(must);
+    std::iter::once(1).chain(others.rev().take(TRIED_MAX)).collect()
 }
 
 /// Renumbers the versions of a call, so that `first` becomes 1.

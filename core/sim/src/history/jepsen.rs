@@ -104,7 +104,7 @@ pub(super) fn take(
     }
     let [process, kind, operation, key, value] = known;
     // The nemesis injects faults; it makes no operations.
-    if matches!(process, Some(Datum::Word(_) | Datum::Text(_))) {
+    if matches!(process, Some(Datum::Word(_) | Datum::Symbol(_) | Datum::Text(_))) {
         return Ok(());
     }
     let has_value = value.is_some();
@@ -259,7 +259,9 @@ fn parts(record: Record) -> Result<(String, Option<Datum>, Datum), Wrong> {
         let is_of_list = match &with {
             Datum::Text(_) => false,
             Datum::List(_) => operation != "cas",
-            Datum::Nil | Datum::Number(_) | Datum::Word(_) | Datum::Map(_) => operation == "append",
+            Datum::Nil | Datum::Number(_) | Datum::Word(_) | Datum::Symbol(_) | Datum::Map(_) => {
+                operation == "append"
+            }
         };
         if is_of_list {
             return Err(Wrong::expected(SINGLE));
@@ -339,7 +341,7 @@ fn command(record: Record, events: &mut Events) -> Result<Command, Wrong> {
 /// reported as a wrong value.
 fn text(value: &Datum, events: &mut Events) -> Result<Text, Wrong> {
     match value {
-        Datum::Number(_) | Datum::Word(_) | Datum::Text(_) => {
+        Datum::Number(_) | Datum::Word(_) | Datum::Symbol(_) | Datum::Text(_) => {
             events.note_value(value).map(|()| value.to_string().into())
         }
         Datum::Nil | Datum::List(_) | Datum::Map(_) => {

@@ -2,8 +2,8 @@
 //! writes of the others.
 
 use super::events::Parsed;
+use kvraft_engine::kv::Command;
 use kvraft_engine::sorted::SortedMap;
-use std::ops::RangeInclusive;
 
 /// A clock that each run begins at 0 is taken to stay below this.
 const RELATIVE_MAX: u64 = 1_000_000_000;
@@ -41,23 +41,24 @@ impl Parsed {
 
 /// For each history, whether it seems to be a part of one with some of the others.
 ///
-/// Two parts have a key in common, and their clients differ. Programs that each count their clients from 1
-/// are known by an absolute clock, by which they have run at the same time, or by having only one client.
-/// Two runs of one test begin with the same client.
+/// Two parts have a key in common. They are taken for two runs of one test only if both write, both have
+/// the same clients, and no absolute clock could relate them. Jepsen gives a client a new number after a
+/// timeout, so its runs only begin with the same client.
 pub fn partial_histories(all: &[&Parsed]) -> Vec<bool> {
     let outlines: Vec<Outline<'_>> = all.iter().map(|it| Outline::of(it)).collect();
-    // Without a clock, a collection of examples may have some pair with different clients.
-    let is_collection = pairs(&outlines).any(|(one, other)| one.shares_client(other));
     let are_parts = |one: &Outline<'_>, other: &Outline<'_>| {
-        let have_clocks = one.parsed.has_clock && other.parsed.has_clock;
-        let start = *one.times.start().max(other.times.start());
-        let overlap = start > RELATIVE_MAX && start <= *one.times.end().min(other.times.end());
-        let are_apart = if have_clocks {
-            let have_one_client = one.clients.len() == 1 && other.clients.len() == 1;
-            let is_same = one.parsed.history == other.parsed.history;
-            overlap || (have_one_client && !is_same) || one.first_client() != other.first_client()
+        let (own, theirs) = (one.parsed, other.parsed);
+        let are_apart = if !(own.has_clock && theirs.has_clock) {
+            !one.shares_client(other)
+        } else if own.history == theirs.history {
+            false
+        } else if one.clients.len() == 1 && other.clients.len() == 1 {
+            true
+        } else if own.has_registers && theirs.has_registers {
+            one.clients().next() != other.clients().next()
         } else {
-            !one.shares_client(other) && !is_collection
+            let is_absolute = one.start.max(other.start) > RELATIVE_MAX;
+            is_absolute || !one.writes || !other.writes || one.clients().ne(other.clients())
         };
         // The course's tester writes all calls into its page.
         are_apart
@@ -75,19 +76,22 @@ struct Outline<'a> {
     parsed: &'a Parsed,
     clients: SortedMap<u64, ()>,
     keys: SortedMap<&'a str, ()>,
-    times: RangeInclusive<u64>,
+    /// The time of its first call.
+    start: u64,
+    writes: bool,
 }
 
 impl<'a> Outline<'a> {
     fn of(parsed: &'a Parsed) -> Self {
         let (mut clients, mut keys) = (SortedMap::new(), SortedMap::new());
-        let (mut first, mut last) = (u64::MAX, 0);
+        let (mut start, mut writes) = (u64::MAX, false);
         for call in &parsed.history.calls {
             clients.insert(call.process, ());
             keys.insert(call.command.key(), ());
-            (first, last) = (first.min(call.call), last.max(call.returned.unwrap_or(call.call)));
+            start = start.min(call.call);
+            writes |= !matches!(call.command, Command::Get { .. });
         }
-        Self { parsed, clients, keys, times: first..=last }
+        Self { parsed, clients, keys, start, writes }
     }
 
     fn shares_client(&self, other: &Self) -> bool {
@@ -106,8 +110,8 @@ impl<'a> Outline<'a> {
         self.clients.iter().any(|(client, ())| other.clients.contains_key(client))
     }
 
-    fn first_client(&self) -> Option<u64> {
-        self.clients.iter().next().map(|(client, ())| *client)
+    fn clients(&self) -> impl Iterator<Item = u64> {
+        self.clients.iter().map(|(client, ())| *client)
     }
 }
 

@@ -35,7 +35,7 @@ pub(super) fn is_cut_short(text: &str) -> bool {
 fn datum(value: Value) -> Datum {
     match value {
         Value::Null => Datum::Nil,
-        Value::Bool(truth) => Datum::Word(truth.to_string()),
+        Value::Bool(truth) => Datum::Symbol(truth.to_string()),
         Value::Number(number) => Datum::Number(number.to_string()),
         Value::String(text) => Datum::Text(text),
         Value::Array(items) => Datum::List(items.into_iter().map(datum).collect()),

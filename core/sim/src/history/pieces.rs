@@ -40,6 +40,11 @@ impl Pieces {
                 continue;
             }
             match byte {
+                // A character, a string or a pattern that `#_` discards.
+                b'\\' | b'"' if self.depth == 0 && self.discards > 0 && !is_word => {
+                    (self.discards, is_tag, is_word) = (self.discards - 1, false, byte != b'"');
+                    (self.is_in_text, self.is_escaped) = (byte == b'"', byte != b'"');
+                }
                 b'\\' => self.is_escaped = true,
                 b';' => {
                     // The rest of the line is a comment.
@@ -73,6 +78,9 @@ impl Pieces {
                     return Err((line, Wrong::expected("`}`")));
                 }
                 _ if self.depth > 0 || is_word => {}
+                b'#' if self.discards > 0 && text[..at].ends_with('#') => {
+                    (self.discards, is_tag, is_word) = (self.discards - 1, false, true);
+                }
                 b'#' => is_tag = true,
                 b'_' if text[..at].ends_with('#') => {
                     (self.discards, is_tag) = (self.discards + 1, false);
@@ -84,10 +92,7 @@ impl Pieces {
                 _ if byte.is_ascii_whitespace() => is_tag = false,
                 // The sign belongs to the name of a tag, as in `#jepsen.history.Op{…}`.
                 _ if is_tag => {}
-                _ if self.discards > 0 => {
-                    self.discards -= 1;
-                    (self.is_in_text, is_word) = (byte == b'"', byte != b'"');
-                }
+                _ if self.discards > 0 => (self.discards, is_word) = (self.discards - 1, true),
                 _ => return Err((line, Wrong::expected("an operation that begins with `{`"))),
             }
         }

@@ -60,6 +60,25 @@ fn a_contradiction_counts_only_if_no_first_value_of_its_key_explains_it() {
     ] {
         assert_eq!(verdict(&in_turn(calls)), expected, "{calls}");
     }
+    let puts = "put x a; ".repeat(20);
+    assert_eq!(
+        verdict(&in_turn(&format!(r#"{puts}get x {{"value":"a","version":28}}"#))),
+        "needs x=?"
+    );
+    let slow =
+        |client, rest| format!(r#"{{"client":{client},"call":0,"return":900,"key":"x",{rest}}}"#);
+    let appends = ["11,", "1,"]
+        .map(|it| slow(it.len(), format!(r#""op":"append","value":"{it}","answer":"ok""#)));
+    let late = r#"{"client":9,"call":950,"return":960,"op":"get","key":"x","answer":{"value":"old,1,11,"}}"#;
+    assert_eq!(verdict(&format!("{}\n{late}", appends.join("\n"))), "needs x=old,");
+    let early = |count: usize| {
+        let puts = (0..count)
+            .map(|it| slow(10 + it, format!(r#""op":"put","value":"{it}","answer":"ok""#)));
+        let gets: Vec<_> = (0..count).map(|it| format!(r#"get x {{"value":"{it}"}}"#)).collect();
+        let old = slow(2, r#""op":"get","answer":{"value":"old"}"#.to_owned());
+        puts.chain([in_turn(&gets.join("; ")), old]).collect::<Vec<_>>().join("\n")
+    };
+    assert_eq!(verdict(&early(9)), "needs x=old");
     assert_eq!(verdict("0 :invoke :write 1\n0 :fail :write 1\n1 :invoke :read nil"), "no reply");
 }
 
@@ -81,6 +100,13 @@ fn the_signs_of_edn_are_read_as_its_specification_says() {
         nemesis(r#"[#"\d+\"[(" #_ #_ 1 2]"#),
     ] {
         assert_eq!(verdict(&format!("[{write}\n{between}\n{read}]")), "legal", "{between}");
+    }
+    for discarded in ["##Inf", r"\a", r"\(", r#"#"a""#, r#"#inst "2027""#] {
+        let stale = format!(
+            "{write}\n{begun}\n#_{discarded}\n{ended}\n{}",
+            read.replace(":process 0", ":process 1")
+        );
+        assert_eq!(verdict(&stale), "illegal register", "{discarded}");
     }
     for (written, seen, expected) in [
         ("#_2 1 #_:a", "1", "legal"),
@@ -106,9 +132,13 @@ fn a_read_without_a_key_and_a_row_without_bars_are_read() {
     assert_eq!(verdict("P1: W(k)u\nP2:        R(k)u  W(k)v"), "legal");
     assert_eq!(verdict("P1: W(k)u W(k)v\nP2:              R(k)u"), "illegal k");
     assert_eq!(verdict("P1: W(k)u W(k)v\nP2:        R(k)u"), "legal");
-    for refused in
-        ["|-Wx1-| |-Wy1-| |-read()→1-|", "P1: |-Wx1-|\nP2: R(x)1", "P1: W(x)1\nP2: |-Rx1-|"]
-    {
+    for refused in [
+        "|-Wx1-| |-Wy1-| |-read()→1-|",
+        "P1: |-Wx1-|\nP2: R(x)1",
+        "P1: W(x)1\nP2: |-Rx1-|",
+        "P1: W(x)a W(x)b\nP2            R(x)a",
+        "Alice: W(x)a W(x)b\nP2:           R(x)a",
+    ] {
         assert!(decide(refused).is_err(), "{refused}");
     }
 }
@@ -125,6 +155,8 @@ fn values_that_differ_only_in_their_type_get_no_verdict() {
         (r#"write "1"; write 2; read 2; cas [1 3]"#, 7),
         (r#"write nil; read "nil""#, 4),
         (r#"write :a; write 1; read "a""#, 6),
+        ("write :a; read a", 4),
+        ("write true; read :true", 4),
         (r#"write [1 5]; read ["1" 5]"#, 3),
     ] {
         let error = decide(&history(calls)).expect_err(calls);

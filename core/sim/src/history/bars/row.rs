@@ -2,6 +2,7 @@
 
 use super::label::{self, Operation};
 use crate::check::linearizability::Outcome;
+use crate::sniff::is_plain_label;
 
 pub(super) const BAR: &str = "bars such as `|-Wx1-|`, and only a client's name before them";
 const CLOSED: &str =
@@ -134,7 +135,12 @@ pub(super) fn seems_damaged(text: &str) -> bool {
     let has_stroke = text.contains(['|', '│', '├', '┤', '｜']);
     let mut parts = text.split(is_stroke).skip(1);
     let has_label = parts.any(|it| it.contains(char::is_alphabetic)) || text.contains("-|");
+    // A textbook's row with another name than `P1:`.
+    let mut labels = text.split_whitespace().skip_while(|it| !is_plain_label(it));
+    let is_plain =
+        text.split_whitespace().take(3).any(is_plain_label) && labels.all(is_plain_label);
     behind_name(text).is_some()
+        || is_plain
         || (has_stroke && has_label)
         || text.split_whitespace().any(is_operation)
 }
