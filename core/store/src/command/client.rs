@@ -26,7 +26,7 @@ pub struct Arguments {
     /// server runs]
     #[arg(long, value_name = "TIME", value_parser = timeout)]
     timeout: Option<u32>,
-    /// One command; the value `-` of `put` or `append` is the standard input. Without a command, each
+    /// One command; the value `-` of `put`, `append` or `cas` is the standard input. Without a command, each
     /// line of the input is one.
     #[arg(value_name = "COMMAND", allow_negative_numbers = true)]
     words: Vec<String>,
@@ -51,8 +51,9 @@ fn commands_and_codes() -> String {
 pub fn run(arguments: &Arguments, runtime: &Runtime) -> Result<Exit, Failed> {
     let mut words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
     let input;
-    if let [verb, _, value @ "-"] | [verb, _, value @ "-", "at", _] = &mut words[..]
-        && ["put", "append"].contains(&verb.to_ascii_lowercase().as_str())
+    if let [verb, _, value @ "-"] | [verb, _, _, value @ "-"] | [verb, _, value @ "-", "at", _] =
+        &mut words[..]
+        && ["put", "append", "cas"].contains(&verb.to_ascii_lowercase().as_str())
     {
         input = prompt::value()?;
         *value = &input;
