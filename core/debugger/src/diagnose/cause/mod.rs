@@ -141,7 +141,8 @@ pub(crate) fn explain(
         if found.topic == Topic::Service && diagnoser.has_raft_failed(found, &earlier, all) {
             new.layer = Some(Layer::Raft);
         }
-        if new.layer == Some(Layer::Raft) {
+        if new.layer == Some(Layer::Raft) || (found.is_of_apply_order() && diagnoser.blames_raft())
+        {
             // The service has only passed on what Raft gave it.
             new.places.retain(|place| !program.is_beside_raft(&place.at));
         }
@@ -181,9 +182,15 @@ impl<'a> Diagnoser<'a> {
     fn has_raft_failed(&self, found: &Finding, earlier: &[&Finding], all: &[&Finding]) -> bool {
         // Logs that a service has changed differ without a fault of Raft.
         let is_changed = all.iter().any(|it| it.kind.has(hunted::CHANGED_COMMAND));
-        let is_said = self.run.finding_lines().any(|(_, line)| line.layer == Some(Layer::Raft));
         let has_lost_entries = earlier.iter().any(|it| it.is_of_entries()) && !is_changed;
-        found.harm() == Harm::Damage && self.run.test.is_hunt() && (is_said || has_lost_entries)
+        found.harm() == Harm::Damage
+            && self.run.test.is_hunt()
+            && (self.blames_raft() || has_lost_entries)
+    }
+
+    /// Whether the trace itself says that Raft has failed.
+    fn blames_raft(&self) -> bool {
+        self.run.finding_lines().any(|(_, line)| line.layer == Some(Layer::Raft))
     }
 
     /// The server that acts in a record.
