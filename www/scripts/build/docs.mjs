@@ -68,8 +68,8 @@ async function guides(sphinx, language) {
 }
 
 async function rustReference() {
-  // With the default features, the core's dependencies are the three crates that have its sources.
-  await must('cargo', ['doc', '--quiet', '--package', 'kvraft-core']);
+  // With this feature, the core's dependencies include the three crates that have its sources.
+  await must('cargo', ['doc', '--quiet', '--package', 'kvraft-core', '--features', 'json']);
   const made = join(targetFolder(), 'doc');
   // The folder may also contain the documentation of other crates: leave out their pages.
   for (const name of readdirSync(made)) {
