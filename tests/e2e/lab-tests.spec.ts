@@ -34,6 +34,7 @@ test('a complaint leads to the entry that is executed again, and Back returns to
   await expect(page.getByTestId('test-strip')).toContainText('ran again at index 20');
   await page.getByTestId('go-violation').click();
   await expect.poll(() => timeOf(page)).toBe(912);
+  await expect(page.locator('#e20-5')).toContainText('k4+=4.1;');
   await page.getByTestId('follow-violation').click();
   await expect(page).toHaveURL(/follow=4\.1\.1/);
   await page.goBack();
@@ -62,6 +63,39 @@ test('the table says why it misses a bug, outlasts a reload, and leaves the read
   await page.getByTestId('history-back').click();
   await expect(page.locator('[data-server="2"]').first()).not.toHaveAttribute('data-status', 'up');
   expect(troubles).toEqual([]);
+});
+
+test('the table takes the bugs and the seed of the query, unless the fragment has its own @details', async ({
+  page,
+}) => {
+  await page.goto('./?lang=en&bugs=vote-twice&seed=5#lab-tests&tests=raft&seed=6');
+  await expect(page.locator('select[name=bugs]')).toHaveValue('vote-twice');
+  await expect(page).toHaveURL(/\?lang=en#lab-tests&tests=raft&seed=6&bugs=vote-twice$/);
+  await page.locator('select[name=bugs]').selectOption('');
+  await page.reload();
+  await expect(page.locator('select[name=bugs]')).toHaveValue('');
+});
+
+test('the table names a row that it lacks @details', async ({ page }) => {
+  await page.goto('./?lang=en#lab-tests&tests=raft&row=Basic4B');
+  await expect(page.getByRole('alert')).toHaveText('These tests have no row “Basic4B”. Choose one in the table.');
+});
+
+test('the field shows the table’s seed again after a wrong one @details', async ({ page }) => {
+  await page.goto('./?lang=en#lab-tests&tests=raft&seed=4');
+  await page.locator('input[name=seed]').fill('abc');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('“abc” is no seed');
+  await expect(page.locator('input[name=seed]')).toHaveValue('4');
+});
+
+test('a press that ends the typing of a seed does not stop its tests @details', async ({ page }) => {
+  await page.goto('./?lang=en#lab-tests&tests=raft');
+  await expect(headline(page)).toHaveText('All 28 tests pass.');
+  await page.locator('input[name=seed]').fill('7');
+  await page.getByRole('button', { name: 'Another seed' }).click();
+  await expect(headline(page)).toHaveText('All 28 tests pass.');
+  await expect(page).toHaveURL(/seed=7/);
 });
 
 test('the keyboard walks the rows in Chinese, and a run opens from its URL with the table’s hash @details', async ({
@@ -119,21 +153,27 @@ test('Back leads from the table to the history that it covers @details', async (
   await expect(page.getByTestId('history-file')).toHaveText('calls.edn');
 });
 
-test('a followed call gets the handler’s timeout, and a low window shows five sessions @details', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await page.goto('./?lang=en&test=Unreliable4B&bugs=silent-duplicate&seed=4');
-  await page.getByTestId('follow-complaint').click();
-  await expect(page).toHaveURL(/follow=/);
-  const at = (station: number) => page.goto(page.url().replace(/(follow=\d+\.\d+)\.\d+/, `$1.${station}`));
-  await at(20);
-  await expect(page.locator('main')).toContainText('S1 stops waiting, and tells C1 to try again.');
-  await expect(page.getByTestId('server-sessions').locator('p')).toHaveCount(5);
-});
-
 for (const [width, height] of [
   [1366, 650],
   [390, 664],
-] as const)
+] as const) {
+  test(`a followed call gets the handler’s timeout, and has five sessions and five keys at ${width}×${height} @details`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.goto('./?lang=en&test=Unreliable4B&bugs=silent-duplicate&seed=4&follow=1.15.20');
+    await expect(page.locator('main')).toContainText('S1 stops waiting, and tells C1 to try again.');
+    await expect(page.getByTestId('server-sessions').locator('.own')).toBeInViewport({ ratio: 1 });
+    for (const table of ['server-sessions', 'server-stored']) {
+      const lines = page.getByTestId(table).locator('p');
+      await expect(lines).toHaveCount(5);
+      await lines.last().scrollIntoViewIfNeeded();
+      await expect(lines.last()).toBeInViewport({ ratio: 0.9 });
+      await expect(page.getByText('C1 · Clerk')).toBeInViewport({ ratio: 1 });
+    }
+    expect((await problems(page)).filter((problem) => problem.startsWith('scrollable'))).toEqual([]);
+  });
+
   test(`an open row shows five sessions and five keys at ${width}×${height} @details`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto('./?lang=en&test=Unreliable4B&seed=1&at=2500');
@@ -145,4 +185,8 @@ for (const [width, height] of [
       await expect(table.locator('p')).toHaveCount(5);
       expect(await table.evaluate((card) => card.scrollHeight - card.clientHeight)).toBe(0);
     }
+    const name = await page.locator('.service .layer-name code').boundingBox();
+    const store = await page.locator('.is-opened .store').boundingBox();
+    expect((name?.x ?? NaN) + (name?.width ?? NaN)).toBeLessThan(store?.x ?? NaN);
   });
+}

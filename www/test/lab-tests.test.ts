@@ -54,10 +54,8 @@ test('a stopped table keeps its rows, and goes on with the others', async () => 
   expect(run.results.get('InitialElection3A')).toBe(first);
 });
 
-test('each row has the core’s title and a sentence, and each gap has a name', () => {
-  expect(Object.entries(ROW_TITLES).map(([id, { en }]) => [id, en])).toEqual(
-    course.rows.map(({ id, title }) => [id, title]),
-  );
+test('each row has a Chinese title and a sentence, and each gap has a name', () => {
+  expect(Object.keys(ROW_TITLES)).toEqual(course.rows.map(({ id }) => id));
   expect(course.rows.filter(({ id }) => testSentence(id, 'en') === '')).toEqual([]);
   const gaps = Object.values(GROUPS)
     .flat()
@@ -110,8 +108,18 @@ test.each([
   ['Test: unreliable net, many clients (3A) ...', ['Unreliable4B']],
   ['test_test.go:116: duplicate element x 3 1 y in Append result', ['Unreliable4B', 'UnreliableOneKey4B']],
   ['history is not linearizable', ['PersistPartitionUnreliableLinearizable4B']],
+  ['The command `c1` was not applied in time by 3 of the servers.', ['FailAgree3B']],
   ['leader', []],
   ['append x twice', []],
 ])('the search finds for “%s” the tests %j', (typed, ids) => {
   expect(library.testsIn(typed).map(({ id }) => id)).toEqual(ids);
+});
+
+test.each([
+  ['test_test.go:293: get wrong value, key 0, wanted: x 0 0 y, got x 0 0 yx 0 0 y', 'linearizability'],
+  ['test_test.go:112: 0 missing element x 0 5 y in Append result x 0 0 y', 'linearizability'],
+  ['wrong order for element x 1 2 y in Append result', 'linearizability'],
+  ['test_test.go:116: duplicate element x 3 1 y in Append result', 'applied-twice'],
+])('the first answer to “%s” is %s', (typed, id) => {
+  expect(library.find(typed)[0]).toMatchObject({ id });
 });

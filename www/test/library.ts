@@ -2,5 +2,5 @@
 import { searchTexts } from '../scripts/plugins/search-index.mjs';
 import { libraryOf } from '../src/dialogs/library-files.ts';
 
-export const texts = searchTexts();
+export const texts = await searchTexts();
 export const library = libraryOf(texts);

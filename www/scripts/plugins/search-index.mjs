@@ -3,9 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
 import { glossaryRows } from '../../src/glossary/rows.ts';
-import { labRows as english } from '../../src/i18n/en/lab-rows.ts';
-import { ROW_TITLES } from '../../src/i18n/lab-row-titles.ts';
-import { labRows as chinese } from '../../src/i18n/zh-cn/lab-rows.ts';
+import { testSentence, testTitle } from '../../src/narration/test-text.ts';
 import { galleryFiles } from './exhibits.mjs';
 
 /** @import { Answer, SearchTexts, Topic } from '../../src/dialogs/library-search.ts' */
@@ -21,6 +19,7 @@ import { galleryFiles } from './exhibits.mjs';
  */
 
 const NAME = 'search.json';
+const course = new URL('../../../wasm/pkg/course/', import.meta.url);
 
 /** @param {string} path */
 const text = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8').replaceAll('\r\n', '\n');
@@ -34,8 +33,8 @@ const plain = (markdown) =>
     .replace(/\s+/g, ' ')
     .trim();
 
-/** @returns {SearchTexts} */
-export function searchTexts() {
+/** @returns {Promise<SearchTexts>} */
+export async function searchTexts() {
   const files = galleryFiles();
   const read = (/** @type {string} */ name) => JSON.parse(files.get(`${name}.json`) ?? '');
   /** @type {(kind: Topic['kind'], place: string) => Topic[]} */
@@ -50,21 +49,24 @@ export function searchTexts() {
     ],
     answers: [...answerFiles().flatMap((name) => json(`search/${name}`)), ...glossary()],
     synonyms: json('search/synonyms.json'),
-    tests: tests(),
+    tests: await tests(),
   };
 }
 
-/** @returns {SearchTexts['tests']} */
-function tests() {
+/** @returns {Promise<SearchTexts['tests']>} */
+async function tests() {
+  /** @type {typeof import('../../../wasm/pkg/course/kvraft_course.js')} */
+  const wasm = await import(new URL('kvraft_course.js', course).href);
+  wasm.initSync({ module: readFileSync(new URL('kvraft_course_bg.wasm', course)) });
   const complaints = json('search/complaints.json');
-  return /** @type {(keyof typeof english)[]} */ (Object.keys(english)).map((id) => ({
+  return wasm.lab_rows().map((row) => ({
     kind: 'test',
-    id,
-    title: { en: ROW_TITLES[id]?.en ?? id, 'zh-CN': ROW_TITLES[id]?.['zh-CN'] ?? id },
-    about: { en: english[id], 'zh-CN': chinese[id] },
+    id: row.id,
+    title: { en: testTitle(row, 'en'), 'zh-CN': testTitle(row, 'zh-CN') },
+    about: { en: testSentence(row.id, 'en'), 'zh-CN': testSentence(row.id, 'zh-CN') },
     words: '',
     steps: [],
-    complaints: complaints[id] ?? [],
+    complaints: complaints[row.id] ?? [],
   }));
 }
 
@@ -119,12 +121,15 @@ function glossary() {
 export function searchIndex() {
   return {
     name: 'search-index',
-    generateBundle() {
-      this.emitFile({ type: 'asset', fileName: NAME, source: JSON.stringify(searchTexts()) });
+    async generateBundle() {
+      this.emitFile({ type: 'asset', fileName: NAME, source: JSON.stringify(await searchTexts()) });
     },
     configureServer(server) {
-      server.middlewares.use(`/${NAME}`, (_request, response) => {
-        response.setHeader('content-type', 'application/json').end(JSON.stringify(searchTexts()));
+      server.middlewares.use(`/${NAME}`, (_request, response, next) => {
+        searchTexts().then(
+          (texts) => response.setHeader('content-type', 'application/json').end(JSON.stringify(texts)),
+          next,
+        );
       });
     },
   };

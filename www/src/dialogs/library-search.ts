@@ -76,6 +76,13 @@ function fieldsOf(result: Result): { readonly text: string; readonly words?: str
     : { text: all(steps[result.step - 1]), words: all(title) };
 }
 
+const plain = (typed: string): string => typed.slice(0, QUERY_MOST).toLowerCase().replace(/\s+/g, ' ').trim();
+
+function complaintsIn(typed: string, { complaints }: TestTopic): readonly string[] {
+  const query = plain(typed);
+  return complaints.filter((each) => query.includes(each));
+}
+
 export class Library {
   readonly topics: readonly Topic[];
   readonly #tests: readonly TestTopic[];
@@ -113,22 +120,24 @@ export class Library {
     this.#index.addAll(this.#results.map((result, id) => ({ id, ...fieldsOf(result) })));
   }
 
-  /** The answers that a query names exactly, by a title, a phrase or a test. */
+  /** The answers that a query names exactly, by a title, a phrase or a test, or by a tester's complaint in it. */
   named(typed: string): readonly Answer[] {
     const query = typed.slice(0, QUERY_MOST);
     const [key, test] = [keyOf(query), testNamedIn(query)];
     const having = (isMeant: (name: string) => boolean): readonly Answer[] =>
       this.#named.flatMap(([answer]) => (answer.tests?.some((name) => isMeant(name.toLowerCase())) ? answer : []));
     const begun = test !== undefined && /^test/i.test(query) ? having((name) => name.startsWith(test)) : [];
+    const complaints = this.#tests.flatMap((each) => complaintsIn(query, each)).map(keyOf);
     // An English phrase of three terms or more also counts inside a pasted message.
-    const fits = (own: string): boolean => own === key || (/\w .+ \w/.test(own) && ` ${key} `.includes(` ${own} `));
+    const fits = (own: string): boolean =>
+      own === key || complaints.includes(own) || (/\w .+ \w/.test(own) && ` ${key} `.includes(` ${own} `));
     const phrased = this.#named.flatMap(([answer, keys]) => (key !== '' && keys.some(fits) ? answer : []));
     return [...new Set([...having((name) => name === test), ...begun, ...phrased])];
   }
 
   /** The rows of the test that a query names, or else those with a complaint that it contains. */
   testsIn(typed: string): readonly Topic[] {
-    const query = typed.slice(0, QUERY_MOST).toLowerCase().replace(/\s+/g, ' ').trim();
+    const query = plain(typed);
     const name = testNamedIn(typed.slice(0, QUERY_MOST));
     const named = this.#tests.filter(
       ({ id, title }) =>
@@ -137,9 +146,7 @@ export class Library {
           (each) => query === each.toLowerCase() || query.includes(`test: ${each.toLowerCase()} (`),
         ),
     );
-    return 0 < named.length
-      ? named
-      : this.#tests.filter((test) => test.complaints.some((each) => query.includes(each)));
+    return 0 < named.length ? named : this.#tests.filter((test) => 0 < complaintsIn(typed, test).length);
   }
 
   /** The best first, and each topic once. A named answer is followed by what shows it. */

@@ -17,7 +17,7 @@ export interface TestsChoice {
 
 /** A value that has no effect. */
 export interface Unknown {
-  readonly name: 'tests' | 'bugs' | 'seed' | 'name';
+  readonly name: 'tests' | 'bugs' | 'seed' | 'row' | 'name';
   readonly value: string;
 }
 

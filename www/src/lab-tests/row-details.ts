@@ -18,7 +18,7 @@ export function rowDetails(result: LabResult, bugs: readonly BugId[], t: Transla
   const { complaint, violation, verdict } = result;
   const why = (bug: BugId): TemplateResult => html`<p>${museum(`bug.${bug}`)}</p>`;
   return html`
-    ${complaint && html`<p class="part">${say('tester')}</p>${complaintText(complaint, t.language)}`}
+    ${complaint && html`<p class="part">${say(result.calls === undefined ? 'tester.earlier' : 'tester')}</p>${complaintText(complaint, t.language)}`}
     ${violation && html`<p class="part">${say(complaint ? 'checker' : 'checker.unseen')}</p><p data-testid="violation"><i>${promiseName(violation.judge, t)}</i> · ${breachText(violation, t)}</p>`}
     ${bugs.length === 0 ? nothing : html`<p class="part">${say(verdict === 'passed' ? 'the-bug' : 'why')}</p>${bugs.map(why)}`}
   `;

@@ -9,7 +9,7 @@ import { sayIn } from './texts.ts';
 
 export interface StripActions {
   readonly back: () => void;
-  readonly go: (tick: number, property?: string) => void;
+  readonly go: (tick: number, violation?: LabResult['violation']) => void;
   readonly follow: (call: LabCall) => void;
 }
 
@@ -38,7 +38,7 @@ export function runStrip(
     </div>
     <div class="says">
       ${complaint ? line('complaint', say('run.tester'), complaintText(complaint, t.language), () => act.go(complaint.tick), complaint.call) : html`<p>${say(result ? 'run.passed' : 'run.changed')}</p>`}
-      ${violation && line('violation', say('run.checker', { time: timeText(violation.tick) }), breachText(violation, t), () => act.go(violation.tick, violation.judge), violatedCall)}
+      ${violation && line('violation', say('run.checker', { time: timeText(violation.tick) }), breachText(violation, t), () => act.go(violation.tick, violation), violatedCall)}
     </div>
   </section>`;
 }

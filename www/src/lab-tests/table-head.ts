@@ -51,7 +51,10 @@ export function choiceFields(
 ): TemplateResult {
   const say = sayIn({ language });
   const onChange = ({ target }: Event): void => {
-    const { name, value } = target as HTMLInputElement;
+    const field = target as HTMLInputElement;
+    const { name, value } = field;
+    // Only a valid seed replaces the table's seed.
+    if (name === 'seed') field.value = seed;
     change(name as keyof TestsChoice, value);
   };
   const option = (value: string, text: string, chosen: string): TemplateResult =>

@@ -41,6 +41,8 @@ export class KvraftLabTests extends Translated {
   declare exhibits: ReadonlyMap<string, Exhibit> | undefined;
 
   #run: TableRun | undefined;
+  /** What the button offered when the pointer last went down on it. */
+  #pressed: string | undefined;
 
   override connectedCallback(): void {
     super.connectedCallback();
@@ -81,7 +83,10 @@ export class KvraftLabTests extends Translated {
     const run = this.#run;
     if (run === undefined) return nothing;
     const { language, host } = this;
-    const [say, { choice, unknown }] = [sayIn(this), this.read];
+    const [say, { choice }] = [sayIn(this), this.read];
+    const unknown = [...this.read.unknown];
+    if (choice.row !== undefined && !run.rows.some(({ id }) => id === choice.row))
+      unknown.push({ name: 'row', value: choice.row });
     const { title, about, hasMissed } = headlineOf(run, choice, host.course, language);
     const [bug] = choice.bugs;
     const [action, act] = run.isRunning
@@ -89,6 +94,10 @@ export class KvraftLabTests extends Translated {
       : run.isDone
         ? (['seed.other', this.#nextSeed] as const)
         : (['go-on', () => void run.start()] as const);
+    // Leaving the seed's field starts the tests, so the button may become Stop during a press.
+    const click = ({ detail }: MouseEvent): void => {
+      if (detail === 0 || this.#pressed === action) act();
+    };
     return html`<div class="head">
         <div class="words">
           <h2 tabindex="-1" aria-live="polite" data-testid="tests-headline">${title}</h2>
@@ -97,7 +106,7 @@ export class KvraftLabTests extends Translated {
         </div>
         <div class="fields">
           ${choiceFields(choice, this.exhibits ?? new Map(), this.#change, language)}
-          <button class="act" data-testid="tests-action" @click=${act}>${say(action)}</button>
+          <button class="act" data-testid="tests-action" @pointerdown=${() => (this.#pressed = action)} @click=${click}>${say(action)}</button>
         </div>
       </div>
       ${unknown.map(({ name, value }) => html`<p class="unknown" role="alert">${say(`unknown.${name}`, { value: value.slice(0, 60) })}</p>`)}
@@ -109,7 +118,7 @@ export class KvraftLabTests extends Translated {
       const result = results.get(row.id);
       return {
         ...row,
-        title: testTitle(row.id, this.language),
+        title: testTitle(row, this.language),
         sentence: testSentence(row.id, this.language),
         calls: result?.calls,
         state: result?.verdict ?? (running.has(row.test) ? 'running' : 'waiting'),

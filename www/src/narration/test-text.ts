@@ -1,4 +1,5 @@
 /** The names of the lab's tests, and what each does. Pure. */
+import type { LabRow } from '../engine/course.ts';
 import { labRows as english } from '../i18n/en/lab-rows.ts';
 import type { Language } from '../i18n/language.ts';
 import { texts } from '../i18n/texts.ts';
@@ -7,8 +8,8 @@ import { ROW_TITLES } from '../i18n/lab-row-titles.ts';
 
 const sayIn = texts(english, chinese);
 
-export function testTitle(id: string, language: Language): string {
-  return ROW_TITLES[id]?.[language] ?? id;
+export function testTitle({ id, title }: LabRow, language: Language): string {
+  return language === 'en' ? title : (ROW_TITLES[id] ?? title);
 }
 
 export function testSentence(id: string, language: Language): string {

@@ -180,7 +180,12 @@ export class TestsHost {
     const table = fragmentOf({ tests, bugs, seed: test.seed, row: test.test });
     const act: StripActions = {
       back: () => (historyEntry().left === 'tests' ? history.back() : this.open(table)),
-      go: (tick, property) => (property ? run.travel.toFinding(property, tick) : void run.travel.reach(tick)),
+      go: (tick, violation) => {
+        if (violation === undefined) void run.travel.reach(tick);
+        else run.travel.toFinding(violation.judge, tick);
+        // Entries that lie far apart are drawn as a bar, without their commands.
+        page.selection = violation?.index === undefined ? undefined : { kind: 'entry', index: violation.index };
+      },
       follow: (call) => signal(page, 'lab-follow', call),
     };
     return runStrip(run.touched ? undefined : this.#course.play(test).result, names, act, run.t);

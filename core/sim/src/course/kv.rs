@@ -191,8 +191,14 @@ pub fn one_key(tester: &mut Tester<'_>) -> Result {
     workers.iter().try_for_each(|worker| finish(tester, worker.client))?;
     let found = get(tester, 0, "x")?;
     workers.iter().try_for_each(|Worker { id, appended, .. }| {
-        let own = found.split_inclusive(';').filter(|value| value.starts_with(&format!("{id}.")));
-        compare(tester, 0, &own.collect::<String>(), appended)
+        // The value as it would be if this client's Appends were right. The others may be in any place.
+        let (prefix, mut own) = (format!("{id}."), appended.split_inclusive(';').peekable());
+        let mut expected: String = found
+            .split_inclusive(';')
+            .filter(|value| !value.starts_with(&prefix) || own.next_if_eq(value).is_some())
+            .collect();
+        expected.extend(own);
+        compare(tester, 0, &found, &expected)
     })?;
     // Nothing else is in it.
     let length = workers.iter().map(|worker| worker.appended.len()).sum();
