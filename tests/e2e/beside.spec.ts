@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-import type { KvraftBeside } from '../../www/src/dialogs/compare-runs.ts';
+import type { KvraftBeside } from '../../www/src/beside/compare-runs.ts';
 import { problems } from './axe.ts';
 import { expect, seek, test, type LabPage } from './lab.ts';
 import { screenshot } from './screenshot.ts';

@@ -61,7 +61,7 @@ test('no challenge is solved by one press of a button @details', async ({ lab, p
     const found: string[] = [];
     while (!panel()?.others.length) await frame();
     for (const { id } of panel().others) {
-      panel().act.open('challenge', id);
+      panel().act!.open('challenge', id);
       while (panel()?.session.id !== id) await frame();
       const { session } = panel();
       for (const button of buttons()) {

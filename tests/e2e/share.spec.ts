@@ -298,7 +298,8 @@ test('the cluster is saved as a self-contained picture, in its colours', async (
       const canvas = new OffscreenCanvas(image.width, image.height);
       const pen = canvas.getContext('2d')!;
       pen.drawImage(image, 0, 0);
-      const scale = image.width / drawing.viewBox.baseVal.width;
+      // The file has two pixels for each of the page, and the ring at its upper left corner.
+      const scale = 2;
       // A point inside the disc that no text covers.
       const x = (box.x - of.x + box.width * 0.5) * scale;
       const y = (box.y - of.y + box.height * 0.12) * scale;

@@ -76,3 +76,20 @@ test('the lines of a saved step stay apart and inside the picture, in a wider fo
   });
   expect(faults).toEqual([]);
 });
+
+test('the picture of a run without slides has its logs and values beside the ring', async ({ lab, page }) => {
+  await lab.open('?seed=42&lang=en');
+  await lab.ask((app) => app.seek(700));
+  await page.getByRole('button', { name: 'Put', exact: true }).click();
+  await lab.ask((app) => {
+    app.pause();
+    app.seek(1500);
+  });
+  await page.evaluate(KEEP_FILES);
+  await page.getByRole('button', { name: 'Share' }).click();
+  await page.getByTestId('picture-svg').click();
+  await expect(page.getByTestId('picture-said')).toContainText('Saved');
+  const lines = await page.evaluate<string[]>(SAVED_LINES);
+  expect(lines).toContain('in touch');
+  for (const cell of ['x=hello', 'hello']) expect(lines.filter((line) => line === cell)).toHaveLength(5);
+});

@@ -54,14 +54,14 @@ const WAYS: Record<string, Way> = {
   'a figure': {
     at: `${MODULE}<kvraft-lab view="ring stores form"></kvraft-lab>`,
     modules: ['core'],
-    limit: 242,
+    limit: 246,
     works: figure,
   },
-  'a figure in a frame': { at: 'embed.html?scenario=figure-8', modules: ['core'], limit: 255, works: figure },
+  'a figure in a frame': { at: 'embed.html?scenario=figure-8', modules: ['core'], limit: 260, works: figure },
   'typed logs': {
     at: `${MODULE}<kvraft-lab logs="S1: 5 6 7; S2: 5 8"></kvraft-lab>`,
     modules: ['answers', 'core'],
-    limit: 246,
+    limit: 250,
     works: figure,
   },
 };

@@ -110,7 +110,7 @@ test('a lesson goes on, and explains an answer', async ({ webkit }) => {
 
 test('a figure in course notes plays to its next step', async ({ webkit }) => {
   await webkit.open('../notes/plain/course/week-3/');
-  await webkit.shows(id('title'), /Figure 8/);
+  await webkit.shows('.next-caption', /Next/);
   const time = () => webkit.evaluate<number>("document.querySelector('#figure').time");
   const before = await time();
   await webkit.click('.next-caption');

@@ -138,3 +138,23 @@ test('a history is a plain figure, from the attribute or from the content', asyn
     expect(await notes.ask((figure) => figure.export('svg'))).toBe(svg);
   }
 });
+
+test('a sheet of answers names its figure by the caption, or else by the picture', async ({ notes, page }) => {
+  await show(notes, page, { logs: POSSIBLE, ask: 'election' });
+  await page.getByText('Who can be elected?').click();
+  expect((await sheets(page))[1]).toMatch(/^Answersfor:Figure1\.Whocanbeelected/);
+  await page.locator('span[slot=caption]').evaluate((caption) => caption.remove());
+  expect((await sheets(page))[1]).toMatch(/^Answersforthisfigure:.*S1567S258S358/);
+});
+
+test('without a ground, only the texts in boxes keep their dark ink in dark notes', async ({ notes, page }) => {
+  const light = 'rgb(231, 233, 238)';
+  const textOf = (words: string) => page.locator('.picture text').getByText(words, { exact: true });
+  await show(notes, page, { logs: POSSIBLE, plain: 'transparent' });
+  await page.locator('html').evaluate((html) => (html.dataset['theme'] = 'dark'));
+  for (const words of ['S1', '1']) await expect(textOf(words)).toHaveCSS('fill', light);
+  await expect(textOf('7')).toHaveCSS('fill', 'rgb(27, 31, 37)');
+  await notes.ask((figure) => void Object.assign(figure, { logs: '', history: 'C1: |-Wx1-|' }));
+  await expect(textOf('Wx1')).toHaveCSS('fill', light);
+  await expect(page.locator('.picture path').first()).toHaveCSS('stroke', light);
+});

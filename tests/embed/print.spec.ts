@@ -1,5 +1,6 @@
 import { DRAWN, frames } from '../e2e/frames.ts';
 import { printed, squeezed } from '../e2e/pdf.ts';
+import { block, showMarkdown } from './markdown.ts';
 import { expect, heardBy, keepBusy, test, type Page } from './notes.ts';
 
 async function expectAllReady(page: Page, count: number): Promise<void> {
@@ -78,3 +79,44 @@ for (const width of [420, 720, 1200]) {
     expect(await page.locator('kvraft-logs').boundingBox()).toEqual(before);
   });
 }
+
+test('an untouched lesson prints its conclusion and says what it is, and printing is no progress', async ({
+  notes,
+  page,
+}) => {
+  await showMarkdown(
+    page,
+    ['one-server', 'elections'].map((name) => block(`lesson: ${name}`, 'loading: eager')).join(''),
+  );
+  await expectAllReady(page, 2);
+  await page.evaluate(() => document.addEventListener('kvraft-finished', () => (document.title = 'finished')));
+  const text = await printed(page);
+  expect(text).toMatch(/Thelogissafe.*sky=sun.*Step6of6ofthelesson“Oneserverandalog”\.Inabrowser/);
+  expect(text).toContain('Step8of8');
+  await expect(page.getByTestId('step-place')).toHaveText(['1 of 6', '1 of 8']);
+  await expect(page).toHaveTitle('Notes');
+
+  await showMarkdown(page, block('lesson: replication', 'step: 4'));
+  await notes.ready('kvraft-lab');
+  await expect(page.getByText('Click your answer')).toBeVisible();
+  const question = await printed(page);
+  expect(question).toMatch(/Wholearnsnext.*Step4of9/);
+  expect(question).not.toContain('Clickyouranswer');
+});
+
+test('in dark notes with their own colours, the pictures for paper are light', async ({ page }) => {
+  const kinds = [['view: spacetime history'], ['scenario: leader-crash'], ['lesson: replication']];
+  await showMarkdown(page, kinds.map((lines) => block(...lines, 'theme: dark', 'loading: eager')).join(''));
+  await page.addStyleTag({ content: 'kvraft-lab { --kvraft-bg: #111; --kvraft-fg: #fedcba }' });
+  await expectAllReady(page, 3);
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await page.emulateMedia({ media: 'print' });
+  const grounds = await page
+    .locator('.printed > svg')
+    .evaluateAll((all) => all.map((each) => getComputedStyle(each.querySelector('[fill]')!).fill));
+  expect(grounds).toEqual(Array(4).fill('rgb(255, 255, 255)'));
+  const inks = await page
+    .locator('.printed :is(text, tspan), .face')
+    .evaluateAll((all) => all.flatMap((each) => [getComputedStyle(each).fill, getComputedStyle(each).color]));
+  expect(inks).not.toContain('rgb(254, 220, 186)');
+});

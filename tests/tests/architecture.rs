@@ -79,7 +79,7 @@ const DEBUGGER: &str = "statement run finding read check diagnose report analysi
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
 /// `engine` may import the core, from `wasm/pkg`.
-const PAGE_ARROWS: [(&str, &str); 23] = [
+const PAGE_ARROWS: [(&str, &str); 24] = [
     ("i18n", ""),
     ("storage", ""),
     ("engine", "i18n"),
@@ -103,11 +103,12 @@ const PAGE_ARROWS: [(&str, &str); 23] = [
         "i18n storage engine narration run player simulation ui glossary cluster panels slides \
          screen",
     ),
+    ("beside", "i18n engine narration run player simulation ui cluster panels screen"),
     ("lab-tests", "i18n engine narration player simulation ui"),
     (
         "embed",
         "i18n storage engine narration run player simulation ui plain cluster diagrams panels slides \
-         screen lessons lab-tests",
+         screen lessons lab-tests beside",
     ),
     ("making", "i18n storage engine narration simulation ui plain slides screen/panels.ts"),
     (
@@ -123,7 +124,7 @@ const PAGE_ARROWS: [(&str, &str); 23] = [
     (
         "page",
         "i18n storage engine narration run player simulation ui plain cluster diagrams lessons panels slides screen embed \
-         lab-tests dialogs making own-raft",
+         lab-tests beside dialogs making own-raft",
     ),
     ("main.ts", "engine page"),
 ];
@@ -597,8 +598,8 @@ fn the_page_reaches_the_simulator_only_through_its_run() {
 }
 
 /// The files that play a run of their own, beside the reader's.
-const WITH_OWN_ENGINE: &str = "lessons/experiment.ts lessons/lesson-run.ts dialogs/paired-runs.ts \
-    dialogs/compare-runs.ts dialogs/lost-entry.ts dialogs/explore-story.ts \
+const WITH_OWN_ENGINE: &str = "lessons/experiment.ts lessons/lesson-run.ts beside/paired-runs.ts \
+    beside/compare-runs.ts beside/lost-entry.ts dialogs/explore-story.ts \
     own-raft/trace/correct-run.ts";
 
 /// The run gives out only an `EngineReader` or a `TimeCursor`, and neither can act.

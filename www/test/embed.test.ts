@@ -92,7 +92,7 @@ test('more views need more height, and less when they are side by side', () => {
 test.each([
   ['ring', 'full', 574, 564],
   // Narrow frames of 724 and 1,050 px were measured. These two figures are lower.
-  ['ring log', 'playback', 616, 486],
+  ['ring log', 'playback', 612, 486],
   ['log inspector ring console', 'none', 1030, 934],
 ] as const)('frames that were measured for view="%s" controls="%s" still fit', (view, controls, narrow, wide) => {
   const views = wish({ view }).options.view;

@@ -11,6 +11,7 @@ import { LabError, mistake, toLabError } from '../src/engine/errors.ts';
 import { decodeFrame } from '../src/engine/frame.ts';
 import { errorText, loadLanguage } from '../src/i18n/translate.ts';
 import { errors } from '../src/i18n/zh-cn/errors.ts';
+import { LessonError } from '../src/lessons/block-lines.ts';
 import { notWatching, requestOf } from '../src/own-raft/watch/request.ts';
 import { conditionIn } from '../src/simulation/run-until.ts';
 
@@ -216,6 +217,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'scenario-unreachable': [
     (): LabError => mistake('scenario-unreachable', 'There is no file at {url}.', { url: 'https://x.org/' }),
     (): LabError => mistake('scenario-unreachable', '“{found}” is no address.', { found: 'x:' }),
+    (): LabError => mistake('scenario-unreachable', '{address} lacks {header}.', { address: 'https://x.org/', header: 'Access-Control-Allow-Origin' }),
     (): LabError => new LabError({ code: 'scenario-unreachable' }, 'The scenario could not be fetched: Failed to fetch.'),
   ],
   'too-many-steps': [trouble({
@@ -235,6 +237,8 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'no-moves-left': [(): LabError => mistake('no-moves-left', 'The challenge allows no more actions.')],
   'lesson-halts': [(): LabError => mistake('lesson-halts', 'In a lesson time stops where the lesson says.')],
   'lesson-missing': [(): LabError => mistake('lesson-missing', 'There is no lesson “{id}” here.', { id: 'x' })],
+  'lesson-mistake': [(): LabError => new LessonError('a.txt', 3, 'Expected an object.').placed],
+  'dropped-missing': [(): LabError => mistake('dropped-missing', 'This browser does not have the file of “{name}”.', { name: 'x' })],
   'challenge-missing': [(): LabError => mistake('challenge-missing', 'There is no challenge “{id}” here.', { id: 'x' })],
   'other-start': [challenge({ seed: 7 })],
   'forbidden': [attempt('heal')],

@@ -4,9 +4,9 @@ import { beforeAll, describe, expect, test } from 'vitest';
 
 import { exhibitFiles } from '../scripts/plugins/exhibits.mjs';
 import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
-import { Pair, corrected } from '../src/dialogs/paired-runs.ts';
-import { marksOf } from '../src/dialogs/lost-entry.ts';
-import { momentsOf } from '../src/dialogs/pair-moments.ts';
+import { Pair, corrected } from '../src/beside/paired-runs.ts';
+import { marksOf } from '../src/beside/lost-entry.ts';
+import { momentsOf } from '../src/beside/pair-moments.ts';
 import { beside } from '../src/i18n/en/beside.ts';
 import { texts } from '../src/i18n/texts.ts';
 import { translator } from '../src/i18n/translate.ts';

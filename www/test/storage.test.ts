@@ -1,6 +1,7 @@
 // @vitest-environment jsdom
 import { afterEach, expect, test, vi } from 'vitest';
 
+import { ownText } from '../src/lessons/own-files.ts';
 import { isSolved, keepLesson, keepSolved, recalledLesson } from '../src/lessons/saved-progress.ts';
 import { keptFigures } from '../src/making/kept-figures.ts';
 import { draftOf, drafts } from '../src/own-raft/editor/drafts.ts';
@@ -203,4 +204,12 @@ test('Settings delete all but texts and figures; later runs stay in memory for B
   keepRun(0.5, RUN);
   expect(Object.keys(localStorage).sort()).toEqual([`kvraft-lab.draft.${id}`, 'other']);
   expect([Object.keys(sessionStorage), runOf(0.5)]).toEqual([['kvraft-lab.draft'], RUN]);
+});
+
+test('a dropped lesson that 0.2.0 stored opens', async () => {
+  localStorage.setItem(
+    'kvraft-lab.dropped.lesson.dropped:Week 4',
+    '{"version":1,"text":"# Week 4\\n","time":1799218800000}',
+  );
+  expect(await ownText({ place: 'lesson', id: 'dropped:Week 4' })).toBe('# Week 4\n');
 });

@@ -6,11 +6,13 @@ import { beforeAll, expect, test } from 'vitest';
 import { blockCode } from '../src/dialogs/embed-codes.ts';
 import { storyText } from '../src/dialogs/story-text.ts';
 import { ATTRIBUTES, problemText, readAttributes } from '../src/embed/attributes.ts';
-import { placeInBlock } from '../src/embed/block-place.ts';
 import { readBlock } from '../src/embed/block-text.ts';
+import { inBlock } from '../src/embed/scenario-source.ts';
 import type { Core } from '../src/engine/engine.ts';
+import { LabError } from '../src/engine/errors.ts';
 import { PRESETS, settingsOf } from '../src/engine/settings.ts';
 import { quoted } from '../src/run/command.ts';
+import { OWN } from '../src/simulation/url-options.ts';
 
 import { directed } from './directed.ts';
 import { randomOf, SEED_FACTOR, seeds } from './seeds.ts';
@@ -42,7 +44,9 @@ function outcomeOf(json: string) {
 
 test.each(readdirSync(SAMPLES))('the story %s is written as the same run', (name) => {
   const story = readFileSync(new URL(name, SAMPLES), 'utf8');
-  expect(runOf(storyText(JSON.parse(core.storyFile(story)))!)).toEqual(runOf(story));
+  const file = JSON.parse(core.storyFile(story));
+  const serverNames = file.names && { list: file.names, line: (line: string) => core.withNames(line, file.names) };
+  expect(runOf(storyText(file, { serverNames })!)).toEqual(runOf(story));
 });
 
 test('a story is written with the lines that its author has typed', () => {
@@ -119,7 +123,7 @@ test.each(Object.entries(PRESETS))('the preset %s of a story is that of the page
 });
 
 test('the core knows each attribute that can stand beside a story', () => {
-  const others = ['scenario', 'story', 'history', 'lesson', 'tests', 'plain', 'ask'];
+  const others = ['scenario', 'story', 'history', 'lesson', 'challenge', 'beside', 'test', 'tests', 'plain', 'ask'];
   const isUnknown = (name: string) => {
     try {
       return !core.storyFile(`${name}: 1\n> Now.`);
@@ -138,7 +142,8 @@ test.each([
   ['preset: fast', 'Line 1 has “preset: fast”'],
   ['network.lose: 10', 'Did you mean “network.loss”?'],
   ['captoin: One\n{ "format": 1 }', 'line 1: “captoin: One”. Did you mean “caption”?'],
-  ['beside: vote-twice', 'only in the URL of the page'],
+  ['beside: vote-twice\nservers: 3', 'Not used in line 2'],
+  ['challenge: two-leaders\nseed: 3', 'Not used in line 2'],
 ])('a line without an effect gets a message: %j', (text, message) => {
   expect(figureOf(text).problems.map((problem) => problemText(problem, 'en'))).toEqual([
     expect.stringContaining(message),
@@ -150,11 +155,35 @@ test('an error in a block’s JSON or settings has its line', () => {
     'network.loss: 500\n{ "format": 1, "steps": [\n{ "do": "a, [b" },\n{ "at": 1,\n"sya": "x", "do": ["heal",\n"isolat 1"] }] }',
   );
   const places = [['network.loss'], ['steps[0].do'], ['steps[1]', 'sya'], ['steps[1].do[1]'], ['until']];
-  expect(places.map(([path, key]) => placeInBlock(path, key, block))).toEqual([
+  const errorAt = ([path, found]: string[]) =>
+    new LabError(found ? { code: 'unknown-key', facts: { found } } : { code: 'wrong' }, '', undefined, path);
+  expect(places.map((place) => inBlock(errorAt(place), block).path)).toEqual([
     'line 1',
     'line 3',
     'line 5',
     'line 6',
     'until',
   ]);
+});
+
+test('each parameter of the page’s URL is a line of a block', () => {
+  expect(OWN.filter((name) => !ATTRIBUTES.includes(name))).toEqual(['caption']);
+});
+
+test.each([
+  'Which entries are safe?\n> From the exam of 2019.\nS1: 1 1\nS2: 1',
+  '> Consider these logs:\n> S1: 1 1\n> S2: 1',
+  'S1: 1 1\nS2: 1\nWhich server can\nget elected?',
+  '> 哪个能当选？\n假设如下。\nS1: 1 1\nS2: 1',
+  '> Figure 7\n| S1 | 1 | 1 |\n| S2 | 1 | |',
+])('a block of release 0.1.7 with text beside its logs is not a story: %j', (text) => {
+  expect(figureOf(text).options).toMatchObject({ source: { kind: 'inline' }, isTyped: true, revision: 2 });
+});
+
+test.each(['', 'view: ring form\n', 'seed: 7\n'])('captions do not change the run of logs: %j', (settings) => {
+  const logs = 'S1: 1 1\nS2: 1\nS3: 1';
+  const { source, seed, revision } = figureOf(settings + logs).options;
+  const before = { ...JSON.parse((source as { json: string }).json), revision, ...(seed && { seed }) };
+  const { steps, until, ...setup } = runOf(`${settings}> Who can win?\n${logs}`);
+  expect([setup, steps.length, until]).toEqual([JSON.parse(core.normalised(JSON.stringify(before))), 1, 0]);
 });

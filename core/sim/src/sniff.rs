@@ -16,16 +16,18 @@ pub fn has_bar(text: &str) -> bool {
 
 /// Whether a text has a textbook's row, such as `P1: W(x)a  R(x)b`. A row `S1:` has a server's log.
 pub(crate) fn has_plain_row(text: &str) -> bool {
-    let is_label = |word: &str| {
-        word.starts_with(['W', 'R', 'w', 'r']) && word[1..].starts_with('(') && word.contains(')')
-    };
     text.split(['\n', '\r']).filter_map(|line| bare(line).split_once([':', '：'])).any(
         |(name, rest)| {
             let is_client = name.trim_end_matches(|it: char| it.is_ascii_digit()).len() == 1
                 && name.starts_with(|it: char| it.is_ascii_alphabetic() && !"Ss".contains(it));
-            is_client && !rest.trim().is_empty() && rest.split_whitespace().all(is_label)
+            is_client && !rest.trim().is_empty() && rest.split_whitespace().all(is_plain_label)
         },
     )
+}
+
+/// Whether a word is a call in such a row.
+pub(crate) fn is_plain_label(word: &str) -> bool {
+    word.starts_with(['W', 'R', 'w', 'r']) && word[1..].starts_with('(') && word.contains(')')
 }
 
 /// Whether a text has a bar such as `|-Wx1-|`.

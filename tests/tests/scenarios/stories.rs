@@ -70,12 +70,50 @@ fn with_a_timeout_only_a_call_waits_for_another_election() {
 }
 
 #[test]
+fn an_effect_is_what_the_line_itself_leads_to() {
+    assert_eq!(slides("new-leader", "x"), ["S2 3:1 3:1 3:1 waiting 0"]);
+    assert_eq!(slides("one-cut", "x"), ["S1 2:1 2:1 1:- waiting 0", "S1 2:1 2:1 2:1 waiting 0"]);
+    let slides = slides("endless-retries", "sky");
+    assert!(slides[0].ends_with(" 3:rainbow waiting 1"), "{slides:?}");
+    assert!(slides[1].ends_with(" 4:rainbowbow waiting 0"), "{slides:?}");
+}
+
+#[test]
 fn a_client_stays_on_its_side_of_a_partition() {
     let slides = slides("client-in-minority", "x");
     assert!(slides[1].ends_with(" 3:old 4:new 4:new waiting 1"), "{slides:?}");
     assert!(slides[2].ends_with(":lost waiting 0"), "{slides:?}");
+    let alone = played("servers: 3\npartition C1 | S1 S2 S3\nput x 1");
+    assert!(alone.world().history()[0].answer.is_none());
     let moved = played("servers: 3\npartition 1 C1 | 2 3\nput x 1\npartition 1 | 2 3 C1");
     assert!(moved.world().history()[0].answer.is_some());
+}
+
+#[test]
+fn lines_mean_the_servers_by_their_typed_names() {
+    assert!(slides("typed-names", "x")[0].starts_with("S2 "));
+    let file = story_file(&sample("typed-names")).expect("it is a story");
+    assert!(file.contains(r#""names":["S0","S1","S2"]"#) && file.contains(r#""S2:3""#), "{file}");
+    let letters = played("(a) 1 1\n(b) 1\n(c) 1\npartition a b C1 | c\ntimeout (a)");
+    assert_eq!(letters.world().leader(), Some(NodeId(1)));
+}
+
+/// Release 0.1.7 played such a block, and warned of the line with `>`.
+#[test]
+fn logs_with_only_captions_keep_the_run_of_their_block() {
+    let logs = r#"{"format":1,"revision":2,"clients":0,"logs":"S1: 1 1\nS2: 1\nS3: 1"}"#;
+    let story = story_file("> Who can win?\nS1: 1 1\nS2: 1\nS3: 1").expect("it is a story");
+    let setup = |file| Scenario::from_json(file).expect("it can be read").setup;
+    assert_eq!(setup(&story), setup(logs));
+}
+
+#[test]
+fn a_lesson_and_a_challenge_are_recognised() {
+    let text = |name| fs::read_to_string(path(name)).expect("it is there");
+    let lesson = text("../www/public/lessons/en/clients.md").replace('\n', "\r\n");
+    assert!(matches!(recognize(&lesson), Ok(Document::Lesson(_))));
+    let challenge = text("../core/cli/gallery/challenges/two-leaders.json");
+    assert!(matches!(recognize(&challenge), Ok(Document::Challenge(_))));
 }
 
 #[test]
@@ -113,6 +151,8 @@ fn a_mistake_is_named_with_its_line() {
         ("> One.\nlabel S1 Good.\nlabel X Bad.\nlook S1", 3, "found \"X\""),
         ("> One.\nshow logz", 2, "Did you mean"),
         ("put x 1\nS1: 1 1", 2, "Logs belong above"),
+        ("S0: 1\nS1: 1\ncrash S2", 3, "as in the logs"),
+        ("S0: 1\nS1: 1\n> One.\nlook S2:1", 4, "No server in the logs"),
         ("leader: nobody\nput x 1", 1, "Expected a server"),
         ("servers: 3\nleader: S4\nput x 1", 2, "no server 4"),
         ("# A comment\nS1: 1 x y\n> One.", 2, "`x`"),
@@ -129,7 +169,6 @@ fn a_mistake_is_named_with_its_line() {
 #[test]
 fn a_story_is_recognised_as_editors_save_it() {
     let story = sample("lost-reply");
-    let file = Ok(Document::Scenario(story_file(&story).expect("it is one")));
     let indented = story.replace('\n', "  \n\t");
     let fenced = format!("```kvraft\n{story}```\n");
     for text in [
@@ -139,7 +178,8 @@ fn a_story_is_recognised_as_editors_save_it() {
         indented,
         fenced,
     ] {
-        assert_eq!(recognize(&text), file, "{text:?}");
+        let Ok(Document::Story(found)) = recognize(&text) else { panic!("{text:?}") };
+        assert_eq!(story_file(&found), story_file(&story), "{text:?}");
     }
     for other in [
         "> Dear class,\n> put your links here.",

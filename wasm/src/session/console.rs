@@ -14,3 +14,25 @@ pub fn typed_lines(text: &str) -> Vec<String> {
 pub fn quote(word: &str) -> String {
     kvraft_sim::sim::quoted(word)
 }
+
+/// For the page: a line whose servers have these `names`, separated by spaces, as `Session.run` reads it.
+#[cfg(not(feature = "answers"))]
+#[wasm_bindgen]
+pub fn line_with_ids(line: &str, names: &str) -> Result<String, JsValue> {
+    let found = kvraft_sim::console::with_ids(line, &names_in(names));
+    Ok(found.map_err(|error| {
+        crate::error::LabError::from(kvraft_sim::session::LineError::Parse(error))
+    })?)
+}
+
+/// The reverse of `line_with_ids`.
+#[cfg(not(feature = "answers"))]
+#[wasm_bindgen]
+pub fn line_with_names(line: &str, names: &str) -> String {
+    kvraft_sim::console::with_names(line, &names_in(names))
+}
+
+#[cfg(not(feature = "answers"))]
+pub(super) fn names_in(names: &str) -> Vec<String> {
+    names.split_whitespace().map(String::from).collect()
+}

@@ -8,7 +8,7 @@ import { pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
 import { copy, remove } from '../files.mjs';
-import { scenarioFiles } from '../plugins/exhibits.mjs';
+import { challengeFiles, scenarioFiles } from '../plugins/exhibits.mjs';
 import { writeWorker } from '../plugins/offline.mjs';
 import { say, www } from '../run.mjs';
 import { slim } from '../plugins/slim.mjs';
@@ -209,7 +209,7 @@ function forColumn(styles, id) {
   }, styles);
 }
 
-/** Provides the core, the scenarios and the lessons as modules. */
+/** Provides the core, the scenarios, the challenges and the lessons as modules. */
 function inside() {
   const modules = {
     'virtual:kvraft-wasm': () => `export const wasm = ${packed(wasmFile)};\nexport const answers = ${packed(answersFile)};\n`,
@@ -217,6 +217,11 @@ function inside() {
       // Browsers parse JSON faster than the same data as JavaScript.
       const files = JSON.stringify(JSON.stringify(Object.fromEntries(scenarios())));
       return `export const scenarios = JSON.parse(${files});\n`;
+    },
+    'virtual:kvraft-challenges': () => {
+      const files = [...challengeFiles()].filter(([name]) => name !== 'index.json');
+      const texts = files.map(([name, text]) => [basename(name, '.json'), JSON.stringify(JSON.parse(text))]);
+      return `export const challenges = ${JSON.stringify(Object.fromEntries(texts))};\n`;
     },
     'virtual:kvraft-lessons-en': () => lessonsModule('en'),
     'virtual:kvraft-lessons-zh-cn': () => lessonsModule('zh-cn'),

@@ -11,9 +11,9 @@ import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 // modules each way in needs, and has the limits of its other files.
 const LIMITS = {
   // All that a first visit and then the service worker fetch.
-  firstVisit: 1_500_000,
+  firstVisit: 1_560_000,
   // The page's core.
-  core: 425_000,
+  core: 440_000,
   // The module with the answers about typed logs and histories.
   answers: 250_000,
   // The module with the lab's tests.

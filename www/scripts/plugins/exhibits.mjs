@@ -27,6 +27,8 @@ function filesIn(place) {
 /** All scenarios, including those of the bugs: `figure-8.json`, `bugs/vote-twice.json`. */
 export const scenarioFiles = () => filesIn('scenarios/');
 
+export const challengeFiles = () => filesIn('challenges/');
+
 /** The scenarios of the bugs only: `vote-twice.json`. */
 export const exhibitFiles = () => filesIn(BUGS);
 

@@ -54,7 +54,7 @@ function row(item: MenuItem, t: Translate, actions: MenuActions): TemplateResult
     @click=${choose}
   >
     <span>${t(item.label, item.kind === 'action' ? item.params : undefined)}</span>
-    ${item.kind === 'action' ? html`<span class="line" aria-hidden="true">${item.lines.join('; ')}</span>` : nothing}
+    ${item.kind === 'action' ? html`<span class="line" aria-hidden="true">${item.lines.map((line) => t.serverNames?.line(line) ?? line).join('; ')}</span>` : nothing}
   </button>`;
 }
 

@@ -38,11 +38,18 @@ const [LARGEST, SMALLEST] = [15, 10];
 /** The layers of the drawing from bottom to top, all of one size. */
 export type Drawing = readonly [SVGSVGElement, ...SVGSVGElement[]];
 
-/** The drawing as an SVG file, with this background colour. */
-export function standing(drawing: Drawing, ground: string): string {
-  const { width, height } = sizeOf(drawing);
+/** The drawing as an SVG file, with this background colour. `rows` is a finished picture, which goes to its right. */
+export function standing(drawing: Drawing, ground: string, rows?: SVGSVGElement): string {
+  const { width, height } = sizeOf(drawing, rows);
   const [copy, ...above] = drawing.map(styledCopy) as [SVGSVGElement, ...SVGSVGElement[]];
   for (const layer of above) copy.append(...layer.childNodes);
+  if (rows !== undefined) {
+    const group = copy.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'g'));
+    group.setAttribute('transform', `translate(${sizeOf(drawing).width} 0)`);
+    // Its first shape is its own background.
+    group.append(...[...rows.children].slice(1));
+    copy.setAttribute('viewBox', `0 0 ${width} ${height}`);
+  }
   copy.setAttribute('xmlns', 'http://www.w3.org/2000/svg');
   copy.setAttribute('width', String(width));
   copy.setAttribute('height', String(height));
@@ -73,11 +80,12 @@ export async function paint(
   canvas: HTMLCanvasElement,
   drawing: Drawing,
   told: string,
+  rows?: SVGSVGElement,
 ): Promise<void> {
   const ground = groundOf(drawing[0]);
   const { color, fontFamily } = getComputedStyle(drawing[0]);
-  const { width, height } = sizeOf(drawing);
-  const image = await imageOf(standing(drawing, ground));
+  const { width, height } = sizeOf(drawing, rows);
+  const image = await imageOf(standing(drawing, ground, rows));
   // Video encoders need even numbers.
   const [w, h] = [width, height + STRIP].map((each) => 2 * Math.round((each * SCALE) / 2)) as [number, number];
   // Setting a canvas's size clears it and restarts its recording, so do it only when the size changes.
@@ -109,9 +117,10 @@ export function groundOf(drawing: Element): string {
   return '#fff';
 }
 
-function sizeOf([lowest]: Drawing): { readonly width: number; readonly height: number } {
+function sizeOf([lowest]: Drawing, rows?: SVGSVGElement): { readonly width: number; readonly height: number } {
   const { width, height } = lowest.viewBox.baseVal;
-  return { width, height };
+  const more = rows?.viewBox.baseVal;
+  return more ? { width: width + more.width + MARGIN, height: Math.max(height, more.height) } : { width, height };
 }
 
 function inline(shown: Element, copy: Element): void {

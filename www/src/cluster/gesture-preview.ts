@@ -1,5 +1,6 @@
 /** The preview of a gesture: a line, a loop or a dragged server, and the effect of releasing it. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
@@ -21,15 +22,15 @@ export function gestureText(gesture: Gesture, view: ClusterView, scene: Scene, t
   const wish = wishOf(gesture, view, scene);
   if (wish === undefined) return t(gesture.kind === 'carry' ? 'carry.none' : 'wall.none');
   if (wish.kind === 'heal') return t('carry.heal');
-  const named = wish.sides.map((side) => side.map((id) => partyName(id, view.first)).join(' ')).join(' | ');
-  return t('wall.hint', { sides: named });
+  const sides = wish.sides.map((side) => side.map((id) => partyName(id, view.first)).join(' ')).join(' | ');
+  return t('wall.hint', { sides });
 }
 
-export function gestureDrawing(gesture: Gesture, scene: Scene, first?: number): SVGTemplateResult | typeof nothing {
+export function gestureDrawing(gesture: Gesture, scene: Scene, first: number | undefined, t: Translate): SVGTemplateResult | typeof nothing {
   if (gesture.kind === 'carry') {
     const radius = scene.servers[gesture.server - 1]?.radius ?? 30;
     return svg`<g class="carried" transform="translate(${gesture.at.x} ${gesture.at.y})">
-      <circle r=${radius}></circle><text class="name" y="5">${partyName(gesture.server, first)}</text>
+      <circle r=${radius}></circle><text class="name" y="5">${named(partyName(gesture.server, first), t)}</text>
     </g>`;
   }
   const { path } = gesture;

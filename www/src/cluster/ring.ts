@@ -454,7 +454,7 @@ export class KvraftRing extends Translated {
         ${wallLines(scene, view.first, t)}
         ${this.#bridges?.bridgeLine(this.#bridges.bridgesOf(view, scene, bridged), scene)}
         ${askingLines(view, scene, bridged)}
-        ${cutLines(scene, view.first)}
+        ${cutLines(scene, view.first, t)}
         ${grounds(view, scene, t)}
         <g class="messages probe"></g>
         <g class="flows probe"></g>
@@ -501,7 +501,7 @@ export class KvraftRing extends Translated {
         })}
         ${this.hints ? cutHint(scene) : nothing}
         <g class="names" aria-hidden="true"></g>
-        ${this.gesture === undefined ? nothing : controls?.gestureDrawing(this.gesture, scene, view.first)}
+        ${this.gesture === undefined ? nothing : controls?.gestureDrawing(this.gesture, scene, view.first, t)}
       </svg>
       ${
         this.menu === undefined

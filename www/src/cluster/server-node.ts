@@ -1,5 +1,6 @@
 /** One server of the ring: an SVG button whose accessible name says what it shows, with its signs beside it. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import {
   hasBit,
   majoritiesOf,
@@ -66,7 +67,7 @@ export function serverNode(
   const values = state.values && (mark?.isCovered ? 'covered' : state.values);
   const roomy = values !== undefined && ROOMY <= r;
   const hasTerm = !hides.includes('terms');
-  const name = partyName(server.id, view.first);
+  const name = named(partyName(server.id, view.first), t);
   const words = wordsOf(server, name, standing, hasTerm, t);
   // A small server has room for "term 9", but only for the number of term 10.
   const spellsTerm = !terse || (WORDY - 2 <= r && server.term < 10);

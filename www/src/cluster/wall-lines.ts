@@ -1,5 +1,6 @@
 /** Draws where the network is broken: a wall with two handles for a partition, a cross on a single cut link. */
 import { nothing, svg, type SVGTemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { partyName } from '../narration/message-text.ts';
 import { pathOf, type Curve } from './geometry.ts';
@@ -33,10 +34,10 @@ export function wallLines({ walls, servers }: Scene, first: number | undefined, 
   );
 }
 
-export function cutLines({ broken }: Scene, first: number | undefined): SVGTemplateResult[] {
+export function cutLines({ broken }: Scene, first: number | undefined, t: Translate): SVGTemplateResult[] {
   return broken.map(
     (link) => svg`<g data-cut="${link.from} ${link.to}" role="img"
-      aria-label="${partyName(link.from, first)} ${link.both ? '⇎' : '↛'} ${partyName(link.to, first)}">${cutLine(link)}</g>`,
+      aria-label=${named(`${partyName(link.from, first)} ${link.both ? '⇎' : '↛'} ${partyName(link.to, first)}`, t)}>${cutLine(link)}</g>`,
   );
 }
 

@@ -248,6 +248,7 @@ export class KvraftHistory extends TimePlot {
       to,
       points: source.points(from, to),
       marks: this.look.marks,
+      serverNames: this.serverNames,
       text: this.#texter(source, from, to),
       opened: this.folding.opened,
       timeless: this.look.file !== undefined,
@@ -554,7 +555,7 @@ export class KvraftHistory extends TimePlot {
   }
 
   /** The ticks of a file are no times. */
-  protected override slideHead(): Omit<Slide, 'signs' | 'paint'> {
+  protected override slideHead(): Omit<Slide, 'signs' | 'paint' | 'format'> {
     const { file } = this.look;
     if (file === undefined) return super.slideHead();
     const { title, subtitle, notes = [] } = this.heading ?? { title: file.name, subtitle: this.label() };

@@ -1,4 +1,5 @@
 /** Paints the clients' history: a lane for each client, a bar for each call. */
+import type { Naming } from '../i18n/server-names.ts';
 import { cutEnd, fitted } from '../run/letters.ts';
 import { paintAxis, paintGrid } from './axis.ts';
 import type { MarkView } from '../engine/engine.ts';
@@ -10,7 +11,7 @@ import type { Palette } from './canvas-colors.ts';
 import type { Pen, Stroke } from './canvas-and-svg-pen.ts';
 import type { Span } from './viewport.ts';
 
-export interface HistoryPicture {
+export interface HistoryPicture extends Naming {
   readonly store: CallStore;
   readonly plot: Plot;
   readonly palette: Palette;
@@ -58,7 +59,7 @@ export function paintHistory(pen: Pen, picture: HistoryPicture): void {
   paintGrid(pen, plot, colors);
   pen.clip(plot.left - 6, 0, plot.right - plot.left + 12, plot.bottom);
   paintFolds(pen, plot, colors, picture.opened);
-  paintFaults(pen, plot, palette, picture.marks);
+  paintFaults(pen, plot, palette, picture.marks, picture);
   for (const lane of plot.lanes) paintRow(pen, picture, -lane.party, lane.y);
   paintPoints(pen, picture);
   if (picture.timeless) paintCulpritTexts(pen, picture);

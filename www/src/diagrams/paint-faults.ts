@@ -1,4 +1,5 @@
 /** Paints faults of the cluster above the clients' history, to explain calls that took long or have no reply. */
+import { named, type Naming } from '../i18n/server-names.ts';
 import type { MarkView } from '../engine/engine.ts';
 import { xOf, type Plot } from './lanes.ts';
 import { termColor, type Palette } from './canvas-colors.ts';
@@ -10,7 +11,7 @@ const APART = 15;
 const NAME_ROOM = 34;
 
 /** A line through all lanes for each fault, with a sign at the top if there is room. */
-export function paintFaults(pen: Pen, plot: Plot, palette: Palette, marks: readonly MarkView[]): void {
+export function paintFaults(pen: Pen, plot: Plot, palette: Palette, marks: readonly MarkView[], naming: Naming): void {
   const seen = marks.filter(({ tick }) => plot.span.from <= tick && tick <= plot.span.to);
   let [drawn, signed] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const [i, mark] of seen.entries()) {
@@ -28,7 +29,7 @@ export function paintFaults(pen: Pen, plot: Plot, palette: Palette, marks: reado
     const room = (next === undefined ? plot.right : xOf(plot, next.tick)) - x;
     if (mark.server === undefined || room < NAME_ROOM) continue;
     const style = { color: palette.colors.muted, size: 10.5, weight: 600, halo: palette.colors.surface };
-    pen.text(`S${mark.server}`, x + 9, plot.top - 8, style);
+    pen.text(named(`S${mark.server}`, naming), x + 9, plot.top - 8, style);
   }
 }
 

@@ -22,12 +22,13 @@ import {
   SQUARE,
   STAR,
 } from './symbols.ts';
+import { named } from '../i18n/server-names.ts';
 import { GRANTED, KIND, KINDS, MESSAGE, traitsOf } from '../engine/event-codes.ts';
 import { partyName } from '../narration/message-text.ts';
 import type { Store, Stretch } from './event-store.ts';
 
 export const partyText = (party: number, words: Words): string =>
-  party === CROWD ? words.crowd : partyName(party, words.first);
+  party === CROWD ? words.crowd : named(partyName(party, words.first), words);
 
 /** The state of each lane: its role as a shape, its term as colour and number. */
 export function paintLanes(pen: Pen, picture: Picture, until: number): void {

@@ -1,4 +1,5 @@
 /** The data of a picture of the space-time diagram. */
+import type { Naming } from '../i18n/server-names.ts';
 import type { Found } from '../ui/view-events.ts';
 import type { Plot } from './lanes.ts';
 import type { Palette } from './canvas-colors.ts';
@@ -20,7 +21,7 @@ export interface Picture {
 }
 
 /** The diagram's texts in the reader's language. */
-export interface Words {
+export interface Words extends Naming {
   /** The number in the name of the first server, if it is not 1. */
   readonly first?: number | undefined;
   readonly crowd: string;

@@ -186,7 +186,7 @@ export class KvraftSpacetime extends TimePlot {
   #words(): Words {
     const { say } = this;
     const { first } = this.look.view;
-    return { first, crowd: say('st.crowd'), cut: say('st.cut'), healed: say('st.healed'), violation: say('st.violation') };
+    return { first, serverNames: this.serverNames, crowd: say('st.crowd'), cut: say('st.cut'), healed: say('st.healed'), violation: say('st.violation') };
   }
 
   protected paintBase(pen: Pen, on: CanvasRenderingContext2D): void {

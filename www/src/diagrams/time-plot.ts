@@ -16,7 +16,7 @@ import { foldAt, lengthText, paintFoldFocus } from './paint-folds.ts';
 import { readPalette, type Palette } from './canvas-colors.ts';
 import { CanvasPen, type Pen } from './canvas-and-svg-pen.ts';
 import { PlotGestures } from './plot-gestures.ts';
-import { slideAsPng, slideAsSvg, type Sign, type Slide } from './slide.ts';
+import { slideAsPng, slideAsSvg, type Format, type Sign, type Slide } from './slide.ts';
 import type { FileHistory } from './run-reader.ts';
 import { sayIn, type Say } from './diagram-texts.ts';
 import { SPAN_MIN, lengthOf, paged, panned, showing, within, zoomed, type Span } from './viewport.ts';
@@ -685,7 +685,7 @@ export abstract class TimePlot extends Translated {
   // Export.
 
   /** The words of an exported picture, and the height that it needs. */
-  protected slideHead(): Omit<Slide, 'signs' | 'paint'> {
+  protected slideHead(): Omit<Slide, 'signs' | 'paint' | 'format'> {
     const { say, look, span } = this;
     const times = { from: this.timeText(span.from), to: this.timeText(span.to), now: this.timeText(look.now) };
     return {
@@ -694,13 +694,19 @@ export abstract class TimePlot extends Translated {
     };
   }
 
-  #slide(): Slide {
-    return { ...this.slideHead(), signs: this.slideSigns(), paint: (pen, box) => this.paintFile(pen, box) };
+  #slide(format: Format = 'slide'): Slide {
+    return { ...this.slideHead(), format, signs: this.slideSigns(), paint: (pen, box) => this.paintFile(pen, box) };
   }
 
-  /** The picture as an SVG file. */
-  svg(): string {
-    return slideAsSvg(this.#slide(), this.palette ?? readPalette(this.renderRoot, undefined), this.label(), this.about());
+  /** The picture as an SVG file, in the colours that are in force. For paper, they differ from those of the canvas. */
+  svg(format?: Format): string {
+    const ofCanvas = this.palette;
+    this.palette = readPalette(this.renderRoot, ofCanvas);
+    try {
+      return slideAsSvg(this.#slide(format), this.palette, this.label(), this.about());
+    } finally {
+      this.palette = ofCanvas;
+    }
   }
 
   async #export(kind: 'svg' | 'png'): Promise<void> {

@@ -20,7 +20,8 @@ import { fetchLibrary } from './library-files.ts';
 import { Library } from './library-search.ts';
 import { paletteResults, topicEntry } from './palette-results.ts';
 import { fetchGallery } from '../simulation/scenario-files.ts';
-import { loadLanguage, translator, type Language } from '../i18n/translate.ts';
+import type { ServerNames } from '../i18n/server-names.ts';
+import { loadLanguage, translator, withServerNames, type Language } from '../i18n/translate.ts';
 import { palette as english } from '../i18n/en/palette.ts';
 import { settings as englishSettings } from '../i18n/en/settings.ts';
 import { palette as chinese } from '../i18n/zh-cn/palette.ts';
@@ -149,7 +150,7 @@ export class KvraftPalette extends Translated {
 
   #gather(): void {
     if (this.#circumstances === undefined) return;
-    const { language } = this;
+    const { language, serverNames } = this;
     const other: Language = language === 'en' ? 'zh-CN' : 'en';
     const named = (one: keyof typeof englishSettings): readonly string[] =>
       language === 'en'
@@ -167,7 +168,7 @@ export class KvraftPalette extends Translated {
     const chosen = this.#shown()[this.at]?.id;
     const guides = this.#library.topics.filter(({ kind }) => kind === 'lesson' || kind === 'challenge');
     this.entries = [
-      ...paletteEntries(this.#circumstances, material, translationsOf(language), translationsOf(other)),
+      ...paletteEntries(this.#circumstances, material, translationsOf(language, serverNames), translationsOf(other, serverNames)),
       ...guides.map((topic) => topicEntry(topic, language)),
     ].filter(this.#fits);
     // New entries must not change the selected one.
@@ -354,7 +355,9 @@ export class KvraftPalette extends Translated {
     const { host } = this;
     switch (action.kind) {
       case 'run':
-        signal(this, 'lab-run', { lines: action.lines });
+        // The lines have the servers' own names, like typed ones.
+        if (this.serverNames === undefined) signal(this, 'lab-run', { lines: action.lines });
+        else signal(this, 'lab-type', { text: action.lines.join('\n') });
         break;
       case 'jump':
         signal(this, 'lab-action', { id: action.way < 0 ? 'earlier' : 'later' });
@@ -411,8 +414,9 @@ export class KvraftPalette extends Translated {
 
 const sayIn = texts(english, chinese);
 
-function translationsOf(language: Language): Translations {
-  return { t: translator(language), say: sayIn({ language }) };
+function translationsOf(language: Language, serverNames?: ServerNames): Translations {
+  const t = serverNames ? withServerNames(translator(language), serverNames) : translator(language);
+  return { t, say: sayIn(t) };
 }
 
 customElements.define('kvraft-palette', KvraftPalette);

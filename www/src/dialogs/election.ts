@@ -1,5 +1,6 @@
 /** The sheet with the questions about the logs. For "Who can be elected?" it has each vote, and plays an election. */
 import { css, html, nothing, type TemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { EngineReader, LogsView } from '../engine/engine.ts';
 import { election as english } from '../i18n/en/election.ts';
 import { texts } from '../i18n/texts.ts';
@@ -163,7 +164,7 @@ export class KvraftElection extends Sheet {
     const given = typeof this.questions === 'object' ? this.questions.premises(this.screen.run) : undefined;
     const down = all.filter(({ verdict }) => verdict === 'down').map(({ id }) => id);
     const premises = { ...(given ?? { ...NO_PREMISES, servers: all.length }), down };
-    return futurePremises({ premises, names: all.map(({ id }) => `S${id}`) }, 'election', this.language);
+    return futurePremises({ premises, names: all.map(({ id }) => named(`S${id}`, this)) }, 'election', this.language);
   }
 
   #candidacy({ id, last, verdict, answers }: Candidacy, all: readonly Candidacy[]): TemplateResult {
@@ -177,7 +178,7 @@ export class KvraftElection extends Sheet {
       return html`<p>${say(grants ? 'grants' : 'refuses', facts)} ${say(part, facts)} ${isAbsent ? say('absent') : nothing}</p>`;
     });
     return html`<li data-testid="candidate">
-      <details><summary class=${verdict === 'wins' ? '' : 'muted'}><b>S${id}</b> ${say(verdict, { servers })}</summary>${reasons}</details>
+      <details><summary class=${verdict === 'wins' ? '' : 'muted'}><b>${named(`S${id}`, this)}</b> ${say(verdict, { servers })}</summary>${reasons}</details>
       <button aria-label=${say('play.label', { server: `S${id}` })} ?hidden=${verdict === 'no-voter' || verdict === 'down'} @click=${() => this.#play(id)}>${say('play')}</button>
     </li>`;
   }

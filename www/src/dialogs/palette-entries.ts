@@ -1,5 +1,6 @@
 /** The list of everything that can be done on the page, for the palette's search. Pure. */
 import type { Filling } from '../i18n/message.ts';
+import { named } from '../i18n/server-names.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { RANDOM_REQUESTS, teachingPartition } from '../player/steps.ts';
 import type { Turn } from '../run/run.ts';
@@ -105,7 +106,7 @@ export function paletteEntries(
   return [
     ...timeEntries(now, make),
     ...clusterEntries(now.view, make),
-    ...serverEntries(now.view, make),
+    ...serverEntries(now.view, make, texts.t),
     ...clientEntries(now.view, make),
     ...messageEntries(now.view, make, texts.t),
     ...viewEntries(now, make),
@@ -139,9 +140,11 @@ class EntryBuilder {
   entry(
     group: Group,
     [text = '', ...also]: readonly string[],
-    action: EntryAction,
+    given: EntryAction,
     keys?: readonly string[],
   ): PaletteEntry {
+    const { serverNames } = this.#texts.t;
+    const action = given.kind === 'run' && serverNames ? { ...given, lines: given.lines.map(serverNames.line) } : given;
     const lines = action.kind === 'run' ? action.lines : action.kind === 'fill' ? [action.line] : [];
     const id = 0 < lines.length ? lines.join('; ') : Object.values(action).join(' ');
     // If there are several commands, the search covers only the first.
@@ -240,12 +243,12 @@ function provoked(view: ClusterView, make: EntryBuilder): readonly PaletteEntry[
   ];
 }
 
-function serverEntries(view: ClusterView, make: EntryBuilder): readonly PaletteEntry[] {
+function serverEntries(view: ClusterView, make: EntryBuilder, t: Translate): readonly PaletteEntry[] {
   return view.servers.flatMap(({ id, disk, clock }) => {
     const s = `S${id}`;
     const ofMenu = menuItems(view, id, 'main').flatMap((item): readonly PaletteEntry[] => {
       if (item.kind === 'page' || item.lines.includes('heal')) return [];
-      const texts = make.page(item.label, item.params).map((text) => `${s}: ${text}`);
+      const texts = make.page(item.label, item.params).map((text) => `${named(s, t)}: ${text}`);
       return [make.entry('group.servers', texts, { kind: 'run', lines: item.lines })];
     });
     const own = (key: PaletteText, line: string): PaletteEntry =>

@@ -71,7 +71,7 @@ function bodyOf(run: SimulatedRun): string | undefined {
   const { page: _, ...file } = JSON.parse(isOwnFile ? origin.json : recordingOf(run, engine).recording) as ScenarioFile;
   // JavaScript rounds a large seed.
   const exact = Number(file['seed']) > Number.MAX_SAFE_INTEGER ? { ...file, seed: run.start.seed } : file;
-  return storyText(exact) ?? (isOwnFile ? JSON.stringify(exact, undefined, 2) : undefined);
+  return storyText(exact, run) ?? (isOwnFile ? JSON.stringify(exact, undefined, 2) : undefined);
 }
 
 /** A figure without `view` has the height of the usual views, and adds that of an open server. */

@@ -31,6 +31,8 @@ export interface ShareMoreActions {
   readonly test: () => string | undefined;
   /** The current drawing of the cluster, and its caption. */
   readonly drawing: () => Drawing | undefined;
+  /** The servers' rows, with their logs and stores, if they are shown. */
+  readonly rows: () => HTMLElement | null;
   /** The words and the picture of a scenario's step, if one is shown as a slide. */
   readonly step: () => HTMLElement | null;
   readonly told: () => string;
@@ -368,11 +370,13 @@ export class KvraftShareMore extends Translated {
       if (step !== null) return [await (await import('../slides/export/step-file.ts')).stepFile(step, form), form];
       const drawing = this.act.drawing();
       if (drawing === undefined) return undefined;
+      const shown = this.act.rows();
+      const rows = shown?.offsetWidth ? (await import('../slides/export/step-file.ts')).pictureForFile(shown) : undefined;
       if (form === 'svg') {
-        return [new Blob([standing(drawing, groundOf(drawing[0]))], { type: 'image/svg+xml' }), form];
+        return [new Blob([standing(drawing, groundOf(drawing[0]), rows)], { type: 'image/svg+xml' }), form];
       }
       const canvas = document.createElement('canvas');
-      await paint(canvas, drawing, this.act.told());
+      await paint(canvas, drawing, this.act.told(), rows);
       const blob = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve, 'image/png'));
       return blob === null ? undefined : [blob, form];
     });

@@ -15,7 +15,7 @@ import type { ShareMoreActions } from './share-embed.ts';
 import { LINK_MAX, placeToShare, sharedAddress } from '../simulation/run-address.ts';
 import { fileOf } from '../simulation/run-file.ts';
 import type { Place } from '../simulation/run-record.ts';
-import { choicesFor, TICK_MAX, writeOptions } from '../simulation/url-options.ts';
+import { choicesFor, isDropped, TICK_MAX, writeOptions } from '../simulation/url-options.ts';
 import { copyText } from '../ui/copy.ts';
 import { Sheet } from '../ui/sheet.ts';
 import { signal } from '../ui/view-events.ts';
@@ -127,6 +127,7 @@ export class KvraftShare extends Sheet {
   #link(isLesson: boolean): TemplateResult {
     return html`
       <p class="muted">${this.#say(isLesson ? 'share.note.lesson' : 'share.note')}</p>
+      ${isDropped(this.act.seen().run.guide?.id ?? '') ? html`<p data-testid="needs-file">${this.#say('share.note.dropped')}</p>` : nothing}
       <div class="row">
         <input
           readonly

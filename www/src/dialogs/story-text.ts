@@ -1,5 +1,6 @@
 /** Writes a scenario file as a story, which the core reads back as the same run. Pure. */
 import { isSame, valueText, type Value } from '../engine/settings.ts';
+import { named, type Naming } from '../i18n/server-names.ts';
 import type { FileStep, ScenarioFile } from '../making/scenario-file.ts';
 import type { Show, Words } from '../slides/step-picture.ts';
 
@@ -13,16 +14,19 @@ const TIMEOUTS = { usual: [1000, 2000], withTimeout: [7000, 9000] };
 const PLAIN = ['servers', 'members', 'clients', 'seed', 'revision', 'preset', 'bugs', 'until'];
 const PARTS = ['config', 'service', 'clerk', 'network', 'disks'];
 /** A block has its own caption in place of these texts. */
-const OTHERS = ['format', '$schema', 'id', 'title', 'caption', 'source', 'logs', 'steps'];
-const ROW = /^(S\d+:|\d+ servers|(term|leader|commit|first) |$)/;
+const OTHERS = ['format', '$schema', 'id', 'title', 'caption', 'source', 'names', 'logs', 'steps'];
+const ROW = /^(S\d+:|\(?[A-Za-z]\d*\)?:|\d+ servers|(term|leader|commit|first) |$)/;
 const ELECTION = /^timeout (\d+)$/;
 
 /** Undefined if the lines cannot say it all, as for conditions, expectations and captions in two languages. */
-export function storyText(file: ScenarioFile): string | undefined {
+export function storyText(written: ScenarioFile, naming: Naming = {}): string | undefined {
+  const file = withNames(written, naming);
   const { logs = '', steps = [] } = file;
   const rows = typeof logs === 'string' ? logs.split('\n').map((row) => row.trim()) : undefined;
   const isKnown = Object.keys(file).every((key) => [...PLAIN, ...PARTS, ...OTHERS].includes(key));
-  if (!isKnown || !rows?.every((row) => ROW.test(row)) || !steps.every((step) => isWritable(step, steps)))
+  // Without `names`, a file counts its servers from 1, whatever its rows are called.
+  const isRenamed = naming.serverNames === undefined && rows?.some((row) => /^(S0|\(?[A-RT-Za-z]\d*\)?):/.test(row));
+  if (isRenamed || !isKnown || !rows?.every((row) => ROW.test(row)) || !steps.every((step) => isWritable(step, steps)))
     return undefined;
   const [first, second] = steps;
   const isElected =
@@ -35,7 +39,11 @@ export function storyText(file: ScenarioFile): string | undefined {
     (leader ?? 'none') === (isChosen ? 'none' : '1') ? [] : [`leader: ${leader ? `S${leader}` : 'none'}`];
   const lines = stepLines(own);
   if (!own.some((step) => step.do ?? step.say)) return undefined;
-  return [[...settingLines(file, timeouts.includes(true)), ...leaderLine], rows.filter(Boolean), lines]
+  return [
+    [...settingLines(file, logs === '' || 0 < timeouts.length ? timeouts.includes(true) : 'still'), ...leaderLine],
+    rows.filter(Boolean),
+    lines,
+  ]
     .filter(({ length }) => 0 < length)
     .map((part) => part.join('\n').trim())
     .join('\n\n');
@@ -67,8 +75,27 @@ function onlyText(words: Words): string | undefined {
   return other === undefined ? text : undefined;
 }
 
-function settingLines(file: ScenarioFile, hasTimeout: boolean): readonly string[] {
-  const usual: typeof USUAL = { ...USUAL, 'config.election_timeout': TIMEOUTS[hasTimeout ? 'withTimeout' : 'usual'] };
+/** The steps as their author has typed them. */
+function withNames(file: ScenarioFile, naming: Naming): ScenarioFile {
+  const { serverNames } = naming;
+  if (serverNames === undefined) return file;
+  const shown = ({ subject, labels, ...others }: Show): Show => ({
+    ...others,
+    ...(subject && { subject: [subject].flat().map((each) => named(each, naming)) }),
+    ...(labels && { labels: labels.map((label) => ({ ...label, on: named(label.on, naming) })) }),
+  });
+  const steps = (file.steps ?? []).map(({ do: lines, show, ...others }) => ({
+    ...others,
+    ...(lines && { do: [lines].flat().map(serverNames.line) }),
+    ...(show && { show: shown(show) }),
+  }));
+  return { ...file, steps };
+}
+
+/** A story that is `still` has logs and no action. Its defaults depend on its view, so all its settings are written. */
+function settingLines(file: ScenarioFile, hasTimeout: boolean | 'still'): readonly string[] {
+  const timeouts = TIMEOUTS[hasTimeout ? 'withTimeout' : 'usual'];
+  const usual: typeof USUAL = hasTimeout === 'still' ? {} : { ...USUAL, 'config.election_timeout': timeouts };
   const inParts = PARTS.flatMap((part) =>
     Object.entries(file[part] ?? {}).map(([key, value]) => [`${part}.${key}`, value as Value] as const),
   );
@@ -77,7 +104,8 @@ function settingLines(file: ScenarioFile, hasTimeout: boolean): readonly string[
     ...inParts,
   ]);
   given.set('revision', given.get('revision') ?? 1);
-  if (!given.has('config.election_timeout')) given.set('preset', given.get('preset') ?? 'paper');
+  if (hasTimeout === 'still') given.set('clients', given.get('clients') ?? USUAL['clients']);
+  else if (!given.has('config.election_timeout')) given.set('preset', given.get('preset') ?? 'paper');
   const isUsual = (name: string, value: Value): boolean =>
     isSame(value, usual[name] ?? '') && !(name === 'servers' && file.logs) && !(name.includes('.') && file['preset']);
   return [...given].flatMap(([name, value]) =>

@@ -4,6 +4,7 @@
  * result }` or `{ id, error }`.
  */
 import type { KvraftLabElement } from './api.ts';
+import { PROPERTIES } from './attributes.ts';
 import { defineInside } from './define-inlined.ts';
 
 /** The part of anywidget's model that is used here. */
@@ -22,7 +23,8 @@ interface Request {
   readonly args?: readonly unknown[];
 }
 
-const TRAITS = ['scenario', 'story', 'logs', 'history', 'lesson', 'plain', 'ask', 'seed', 'revision', 'servers', 'view', 'watch', 'follow', 'controls', 'autoplay', 'speed', 'at', 'slide', 'until', 'lang', 'theme', 'height', 'page'] as const;
+/** The module of the lab's tests is not in the widget's file. */
+const TRAITS = PROPERTIES.filter((name) => name !== 'test' && name !== 'tests');
 const METHODS: readonly string[] = ['play', 'pause', 'step', 'seek', 'reset', 'act', 'submit', 'check', 'export'];
 /** The interval for writing `time` back, in real ms. */
 const TOLD = 500;

@@ -155,10 +155,12 @@ export interface KvraftErrorDetail {
   readonly fatal: boolean;
 }
 
-/** The lesson that a reader has finished. */
+/** The lesson that a reader has finished, or the challenge that a reader has solved. */
 export interface KvraftFinished {
-  /** The value of the attribute `lesson`. */
+  /** The value of the attribute `lesson`; empty for a challenge. */
   readonly lesson: string;
+  /** The `id` of the challenge. */
+  readonly challenge?: string;
   readonly title: string;
 }
 
@@ -173,7 +175,7 @@ export interface KvraftEventMap {
   /** The current time has changed; fired at most once per frame. */
   'kvraft-time': CustomEvent<{ readonly time: number; readonly playing: boolean }>;
   'kvraft-error': CustomEvent<KvraftErrorDetail>;
-  /** The reader has reached the last step of a lesson; fired once for each pass through it. */
+  /** The reader has reached the last step of a lesson, or solved a challenge; fired once for each pass or attempt. */
   'kvraft-finished': CustomEvent<KvraftFinished>;
 }
 
@@ -202,6 +204,12 @@ export interface KvraftApi {
    * `ready` works, the other methods reject, and `kvraft-ready` is not fired. `session` keeps the reader's progress.
    */
   lesson?: string;
+  /** A challenge: the name of one that comes with the element, such as `two-leaders`, the URL of a file, or its JSON. */
+  challenge?: string;
+  /** A bug of the museum, whose scenario is shown beside the correct run. `ready` works, and the methods reject. */
+  beside?: string;
+  /** The run of one of the lab's tests, by its name in the page's URL. */
+  test?: string;
   /**
    * The table of the lab's tests in place of a run: `kv`, `snapshots` or `raft`. `ready` works, the other methods reject,
    * and `kvraft-ready` is not fired.

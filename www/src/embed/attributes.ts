@@ -4,7 +4,7 @@ import { FIGURE_PANELS, panelNamed } from '../screen/panels.ts';
 import { parseFollow, type FollowWish } from '../simulation/follow-place.ts';
 import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import type { Language } from '../i18n/language.ts';
-import { parseName, parseRevision, parseServers, parseSlide, parseTheme, parseTick, readOptions, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
+import { parseName, parseRevision, parseServers, parseSlide, parseTest, parseTheme, parseTick, readOptions, readSharedUrl, type PageOptions } from '../simulation/url-options.ts';
 import type { Wanted } from '../simulation/wanted-run.ts';
 import type { KvraftControls, KvraftQuestion, KvraftTheme, KvraftView } from './api.ts';
 import { say, type EmbedKey } from './failure-texts.ts';
@@ -23,6 +23,8 @@ export type Source =
   | { readonly kind: 'url'; readonly url: string }
   | { readonly kind: 'link'; readonly link: string }
   | { readonly kind: 'story'; readonly text: string }
+  /** Its name, its URL or its JSON. */
+  | { readonly kind: 'challenge'; readonly text: string }
   | { readonly kind: 'inline'; readonly json: string };
 
 export interface FigureOptions {
@@ -31,6 +33,8 @@ export interface FigureOptions {
   readonly lesson: string | undefined;
   /** The table of the lab's tests, which takes the place of the source. It checks these values itself. */
   readonly tests: { readonly tests: string; readonly bugs: string } | undefined;
+  /** The bug that is shown beside the correct run, which takes the place of the source. */
+  readonly beside: string | undefined;
   /** A typed history, which takes the place of the source. */
   readonly history: string | undefined;
   /** Whether Markdown may have removed the indentation of the history's rows. */
@@ -80,6 +84,9 @@ export const PROPERTIES = [
   'logs',
   'history',
   'lesson',
+  'challenge',
+  'beside',
+  'test',
   'tests',
   'bugs',
   'plain',
@@ -111,21 +118,34 @@ export type AttributeName = (typeof PROPERTIES)[number];
 export const ATTRIBUTES: readonly string[] = [...new Set([...PROPERTIES, ...SETTING_NAMES])];
 
 /** Changing one of these attributes starts another run. */
-export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'story', 'logs', 'history', 'lesson', 'tests', 'plain', 'ask', 'seed', 'revision', 'servers', 'clients', 'session', ...SETTING_NAMES];
+export const RUN_ATTRIBUTES: readonly string[] = ['scenario', 'story', 'logs', 'history', 'lesson', 'challenge', 'beside', 'test', 'tests', 'plain', 'ask', 'seed', 'revision', 'servers', 'clients', 'session', ...SETTING_NAMES];
 /** Those that a story can also have as its own lines. */
 const OF_STORY = ['logs', 'seed', 'revision', 'servers', 'clients', ...SETTING_NAMES];
 
 const OF_ALL = ['lang', 'theme', 'height', 'loading', 'page'];
-/** The attributes that have an effect on each kind of figure without a run. */
+/** The attributes that have an effect on these kinds of figures. */
 const USED = {
   lesson: [...OF_ALL, 'lesson', 'step', 'slide', 'seed', 'session'],
   tests: [...OF_ALL, 'tests', 'bugs', 'seed'],
+  beside: [...OF_ALL, 'beside', 'at', 'step', 'slide', 'controls'],
+  challenge: [...OF_ALL, 'challenge', 'view', 'watch', 'speed', 'autoplay', 'session'],
   plain: [...OF_ALL, 'scenario', 'logs', 'history', 'plain', 'ask', 'servers', 'seed', 'revision'],
 };
 
-function hasEffect(name: string, { lesson, tests, plain, source, isTyped }: FigureOptions): boolean {
-  const kind = lesson === undefined ? (tests === undefined ? plain && 'plain' : 'tests') : 'lesson';
-  if (kind !== undefined) return USED[kind].includes(name);
+export type FigureKind = 'lesson' | 'tests' | 'beside' | 'plain' | 'run';
+
+export function kindOf(options: FigureOptions): FigureKind {
+  return (['lesson', 'tests', 'beside', 'plain'] as const).find((kind) => options[kind] !== undefined) ?? 'run';
+}
+
+export const isJson = (text: string): boolean => /^\s*\{/.test(text);
+
+function hasEffect(name: string, options: FigureOptions): boolean {
+  const [kind, { source, isTyped }] = [kindOf(options), options];
+  if (kind !== 'run') return USED[kind].includes(name);
+  // A block's JSON arrives as its scenario.
+  if (source.kind === 'challenge') return USED.challenge.includes(name) || (name === 'scenario' && isJson(source.text));
+  if (source.kind === 'test' && name === 'bugs') return true;
   if (isTyped || source.kind === 'own' || source.kind === 'story') return true;
   const hasOwnSettings = source.kind === 'link' || source.kind === 'test';
   return !['servers', 'clients', ...(hasOwnSettings ? SETTING_NAMES : [])].includes(name);
@@ -184,7 +204,16 @@ export function readAttributes(
   const json = inline ?? (block && /^\s*\{.*/s.exec(get('scenario') ?? '')?.[0]);
   const story = storyIn(text, get, block);
   const other: Source = story === undefined ? sourceOf(get('scenario') || given) : { kind: 'story', text: story };
-  const source: Source = json === undefined ? other : { kind: 'inline', json };
+  const challenge = challengeIn(get('challenge'), json);
+  const test = read('test', undefined as string | undefined, parseTest);
+  const source: Source = challenge
+    ? { kind: 'challenge', text: challenge }
+    : test
+      ? { kind: 'test', test, settings: run.options.settings, fragment: undefined }
+      : json === undefined
+        ? other
+        : { kind: 'inline', json };
+  const beside = get('beside')?.trim() || undefined;
   const lesson = get('lesson')?.trim() || undefined;
   const tests = lesson === undefined ? get('tests') : null;
   const servers = read('servers', undefined as number | undefined, parseServers);
@@ -192,7 +221,8 @@ export function readAttributes(
   const follow = read('follow', shared.follow, parseFollow);
   // A followed request needs the room of an open row.
   const asked = view.views === DEFAULT_VIEW.views ? [] : view.views;
-  const views = follow === undefined ? view.views : [...new Set([...asked, 'server' as const])];
+  const usual = challenge && asked.length === 0 ? CHALLENGE_VIEW : view.views;
+  const views = follow === undefined || challenge ? usual : [...new Set([...asked, 'server' as const])];
   const history = get('history') || (source.kind === 'own' ? historyIn(text, get) : undefined);
   const isPlain = history !== undefined || Boolean(get('ask')?.trim()) || ![null, 'false'].includes(get('plain'));
   const ground = read('plain', 'true', wordOf(['true', 'false', 'plain', 'white', 'transparent']));
@@ -200,10 +230,11 @@ export function readAttributes(
     source,
     lesson,
     tests: tests === null ? undefined : { tests, bugs: get('bugs') ?? '' },
+    beside,
     history,
     mayLackIndentation: !get('history') && isFlush(history ?? ''),
     isTyped: history !== undefined || (source.kind === 'inline' && source.json === given),
-    plain: isPlain && lesson === undefined && tests === null ? (ground === 'transparent' ? ground : 'white') : undefined,
+    plain: isPlain && !lesson && tests === null && !beside && !challenge ? (ground === 'transparent' ? ground : 'white') : undefined,
     ask: read('ask', [], listOf(history === undefined ? ABOUT_LOGS : ABOUT_HISTORY)),
     seed: read('seed', shared.seed, parseSeed),
     revision: read('revision', shared.revision, parseRevision),
@@ -214,10 +245,10 @@ export function readAttributes(
     view: views,
     hasView: views !== DEFAULT_VIEW.views,
     watch: get('watch') || undefined,
-    follow,
+    follow: challenge ? undefined : follow,
     controls: read('controls', 'full', wordOf(CONTROLS)),
     hasAllControls: get('controls')?.trim() === 'full',
-    hasSteps: follow !== undefined || source.kind === 'name' || /^\s*(at .*?)?>|"say"/m.test(story ?? json ?? ''),
+    hasSteps: !challenge && (follow !== undefined || source.kind === 'name' || /^\s*(at .*?)?>|"say"/m.test(story ?? json ?? '')),
     autoplay: get('autoplay') !== null && get('autoplay') !== 'false',
     speed: read('speed', undefined as number | undefined, parseSpeed),
     at: read('at', shared.at, parseTick),
@@ -234,6 +265,13 @@ export function readAttributes(
   return { options, problems: problems.filter(({ name = '', expected }) => expected === 'expected.effect' || !unused.includes(name)) };
 }
 
+/** JSON with goals or a level is a challenge. A name or a URL may be in a link of the page. */
+function challengeIn(attribute: string | null, json = ''): string | undefined {
+  if (/"(goals|level)"\s*:/.test(json)) return json;
+  const text = attribute?.trim() ?? '';
+  return (isJson(text) ? text : (readSharedUrl(text).options.challenge ?? text)) || undefined;
+}
+
 /** A block is the story itself. Those attributes of a tag that set up the run become its last lines. */
 function storyIn(content: string | undefined, get: (name: string) => string | null, block?: BlockLines): string | undefined {
   const isOther = ['scenario', 'history', 'plain', 'ask'].some((name) => get(name) !== null);
@@ -248,7 +286,7 @@ export function wantedBy(options: FigureOptions, read: Pick<Wanted, 'link' | 'fi
   const { source, servers, clients, seed, revision, settings, at, slide, follow, watch: key } = options;
   if (source.kind === 'story') return { story: source.text, servers, clients, key, place: { at, slide, follow } };
   const fragment = source.kind === 'name' || source.kind === 'test' ? source.fragment : undefined;
-  const ofTest = source.kind === 'test' ? { test: source.test, settings: source.settings } : {};
+  const ofTest = source.kind === 'test' ? { test: source.test, settings: { ...source.settings, ...settings } } : {};
   return { ...read, settings, ...ofTest, servers, clients, seed, revision, fragment, key, place: { at, slide, follow } };
 }
 
@@ -278,6 +316,8 @@ interface Views {
   readonly unknown: string;
 }
 
+/** Some challenges need a command that no menu has. */
+const CHALLENGE_VIEW: readonly KvraftView[] = ['ring', 'log', 'console'];
 const DEFAULT_VIEW: Views = { views: ['ring', 'log'], unknown: '' };
 
 /** Reads words separated by spaces or commas. Unknown words are reported, and the other views are shown. */
@@ -334,10 +374,4 @@ export function problemText({ name, value, expected, line, perhaps }: Problem, l
   if (name === undefined) return say(language, 'unused', { line: line ?? 0, text: shown });
   const facts = { name, value: shown, expected: say(language, expected) };
   return line === undefined ? say(language, 'attribute', facts) : say(language, 'attribute.line', { ...facts, line });
-}
-
-/** Whether a link leads to a page by HTTP or HTTPS. One such as `javascript:…` would run its text. */
-export function isWebPage(address: string): boolean {
-  const base = 'https://host/';
-  return URL.canParse(address, base) && /^https?:$/.test(new URL(address, base).protocol);
 }

@@ -3,8 +3,9 @@
  * `caption:` gives the caption. The other lines are a story, logs, a history or a scenario. Pure.
  */
 import { NOTES_REVISION } from '../engine/settings.ts';
+import { isWebPage } from '../simulation/url-options.ts';
 import { similarity } from '../ui/fuzzy-match.ts';
-import { isWebPage, ATTRIBUTES, type BlockLines, type Problem } from './attributes.ts';
+import { ATTRIBUTES, type BlockLines, type Problem } from './attributes.ts';
 import { isStory } from './story-lines.ts';
 
 export interface Block extends BlockLines {
@@ -13,13 +14,11 @@ export interface Block extends BlockLines {
 }
 
 const NAMES = [...ATTRIBUTES, 'caption'];
-/** Parameters of the page's URL that no figure has. */
-const OF_PAGE = ['beside', 'challenge', 'test'];
 
 /** These need neither a colon nor a value. */
 const SWITCHES: readonly string[] = ['plain', 'autoplay'];
 /** Each of these says what the figure shows. The first one that a block has counts. */
-const SUBJECTS = ['lesson', 'tests', 'history', 'scenario', 'story', 'logs'] as const;
+const SUBJECTS = ['lesson', 'tests', 'beside', 'challenge', 'test', 'history', 'scenario', 'story', 'logs'] as const;
 /** The start of a bar such as `|-Wx1-|`. The line below the head of a Markdown table has no letter. */
 const BAR = /[|[│├｜][-─━—–－]+ *\p{L}|^\s*[A-RT-Z]\d*[:：]\s*[WR]\(/imu;
 
@@ -35,8 +34,7 @@ export function readBlock(source: string): Block {
   const body = typed.map((each, at) => {
     const [name, value] = attributeIn(each) ?? [];
     if (name === undefined || value === undefined) return each;
-    if (OF_PAGE.includes(name)) problems.push({ name, value, expected: 'expected.in-page', line: at + 1 });
-    else if (values.has(name)) leaveOut(at + 1);
+    if (values.has(name)) leaveOut(at + 1);
     else if (name === 'page' && !isWebPage(value))
       problems.push({ name, value, expected: 'expected.page', line: at + 1 });
     else if (value !== '' || SWITCHES.includes(name)) {
@@ -72,7 +70,7 @@ export function readBlock(source: string): Block {
 
 function attributeIn(line: string): readonly [string, string] | undefined {
   const [, word, value] = /^\s*([a-z][a-z_.]*)\s*(?:[:：](.*))?$/is.exec(line) ?? [];
-  const name = [...NAMES, ...OF_PAGE].find((each) => each === word?.toLowerCase());
+  const name = NAMES.find((each) => each === word?.toLowerCase());
   if (name === undefined || (value === undefined && !SWITCHES.includes(name))) return undefined;
   // Those who know YAML put a value in quotes.
   return [name, unquoted((value ?? '').trim())];

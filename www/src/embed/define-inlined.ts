@@ -4,7 +4,7 @@ import { answers, wasm } from 'virtual:kvraft-wasm';
 
 import { compileAnswersWith } from '../engine/answers.ts';
 import { compileCourseWith } from '../engine/course.ts';
-import { bundledLessons } from './bundled-lessons.ts';
+import { bundledChallenges, bundledLessons } from './bundled-lessons.ts';
 import { define } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
 
@@ -21,6 +21,7 @@ export function defineInside(script: string | undefined): void {
     figure: () => import('./figure.ts'),
     scenarios: (name) => Promise.resolve(scenarios[name]),
     lessons: bundledLessons,
+    challenges: bundledChallenges,
     page: hostedPage(script),
     core: () => compiled(wasm),
   });

@@ -17,20 +17,19 @@ import type {
   KvraftTheme,
   KvraftVerdict,
 } from './api.ts';
-import type { Figure, FigureParts, FigurePlace } from './figure.ts';
+import type { Figure } from './figure.ts';
+import type { FigureParts, FigurePlace } from './figure-place.ts';
 import { blocks, watchBlocks } from './blocks.ts';
 import { child } from './child.ts';
 import { addFailureBox } from './failure-box.ts';
-import type { LessonFigure } from './lesson-figure.ts';
-import type { PlainFigure } from './plain-figure.ts';
-import type { TestsFigure } from './tests-figure.ts';
+import { fetchContent, fetchedContent, type OtherContent } from './other-contents.ts';
 import { LESSON_HEIGHT, plainHeightOf, runHeightOf } from './reserved-height.ts';
 import { languageOf, schemeOf } from './host-language-and-theme.ts';
 import { codeOf, say, tell, type Failure } from './failure-texts.ts';
 import { whenIdle } from './idle-queue.ts';
 import { roomInSlide } from './slide-room.ts';
 import { Watch, type Sight } from './visibility.ts';
-import { ATTRIBUTES, PROPERTIES, RUN_ATTRIBUTES, problemText, readAttributes, type AttributeName, type FigureOptions } from './attributes.ts';
+import { ATTRIBUTES, PROPERTIES, RUN_ATTRIBUTES, kindOf, problemText, readAttributes, type AttributeName, type FigureKind, type FigureOptions } from './attributes.ts';
 
 /** The parts of the element: fetched on demand, or contained in one file. */
 export interface Supplies extends FigureParts {
@@ -42,9 +41,6 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
 /** Kept, because even a repeated import takes a task, for which printing does not wait. */
 let figureModule: Awaited<ReturnType<Supplies['figure']>> | undefined;
-let plainModule: typeof import('./plain-figure.ts') | undefined;
-let lessonModule: typeof import('./lesson-figure.ts') | undefined;
-let testsModule: typeof import('./tests-figure.ts') | undefined;
 
 interface Deferred {
   readonly promise: Promise<void>;
@@ -54,6 +50,13 @@ interface Deferred {
 
 /** Content that cannot be a fallback text: a heading, another figure, or something after a paragraph. */
 const FOLLOWING = ':scope > :is(h1, h2, h3, h4, h5, h6, kvraft-lab, p:not([slot]) ~ :not([slot], script))';
+
+const NO_METHODS = {
+  plain: 'a plain figure has no run',
+  lesson: 'only its reader controls a lesson',
+  tests: 'only its reader controls the table of tests',
+  beside: 'only its reader controls these two runs',
+};
 
 /** Session names in use, by document. */
 const sessions = new WeakMap<Document, Map<string, KvraftLab>>();
@@ -70,11 +73,9 @@ export class KvraftLab extends Base implements KvraftApi {
   /** Shown if the element contains the rest of the page by mistake. */
   readonly #rest: HTMLElement;
   readonly #watch: Watch;
-  /** At most one of these four exists. */
+  /** At most one of these two exists. */
   #figure: Figure | undefined;
-  #plain: PlainFigure | undefined;
-  #lesson: LessonFigure | undefined;
-  #tests: TestsFigure | undefined;
+  #other: OtherContent | undefined;
   #loading: Promise<void> | undefined;
   #ready = deferred();
   #options: FigureOptions | undefined;
@@ -173,6 +174,24 @@ export class KvraftLab extends Base implements KvraftApi {
   }
   set lesson(value: string) {
     this.#write('lesson', value);
+  }
+  get challenge(): string {
+    return this.#text('challenge');
+  }
+  set challenge(value: string) {
+    this.#write('challenge', value);
+  }
+  get beside(): string {
+    return this.#text('beside');
+  }
+  set beside(value: string) {
+    this.#write('beside', value);
+  }
+  get test(): string {
+    return this.#text('test');
+  }
+  set test(value: string) {
+    this.#write('test', value);
   }
   get tests(): string {
     return this.#text('tests');
@@ -354,7 +373,7 @@ export class KvraftLab extends Base implements KvraftApi {
   }
   async export(kind: KvraftExport): Promise<string> {
     await this.#loaded();
-    if (this.#plain !== undefined && kind === 'svg') return this.#plain.svg();
+    if (this.#other?.svg !== undefined && kind === 'svg') return this.#other.svg();
     return this.#with((figure) => figure.export(kind));
   }
 
@@ -401,9 +420,7 @@ export class KvraftLab extends Base implements KvraftApi {
 
   async #with<T>(use: (figure: Figure) => T | Promise<T>): Promise<T> {
     await this.#loaded();
-    if (this.#plain !== undefined) throw new Error('a plain figure has no run');
-    if (this.#lesson !== undefined) throw new Error('only its reader controls a lesson');
-    if (this.#tests !== undefined) throw new Error('only its reader controls the table of tests');
+    if (this.#other !== undefined) throw new Error(NO_METHODS[this.#other.kind]);
     if (this.#figure === undefined) throw new Error('the figure was taken out of the page');
     return use(this.#figure);
   }
@@ -437,7 +454,7 @@ export class KvraftLab extends Base implements KvraftApi {
     const fetchParts = async (): Promise<void> => {
       const { fetchReader, loadAnswers } = await import('./typed-parts.ts');
       await Promise.all([isPlain || fetchReader(), isTyped && loadAnswers()]);
-      if (isPlain) plainModule ??= await import('./plain-figure.ts');
+      if (isPlain) await fetchContent('plain');
     };
     fetchParts().catch(() => undefined);
   }
@@ -470,22 +487,21 @@ export class KvraftLab extends Base implements KvraftApi {
   }
 
   #showWithoutRun(): void {
-    const content = this.#plain ?? this.#lesson ?? this.#tests;
-    if (content === undefined) return;
+    if (this.#other === undefined) return;
     const { options, problems } = this.#read();
-    content.show(options, this.#language, schemeOf(this, options.theme), problems);
+    this.#other.show(options, this.#language, schemeOf(this, options.theme), problems);
   }
 
   /** Reserves the figure's height, and shows a message as long as nothing runs. */
   #arrange(): void {
     const options = this.#currentOptions();
-    const { height, plain, history, lesson, tests, ask } = options;
+    const { height, plain, history, lesson, tests, beside, ask } = options;
     const { style } = this.#root;
     if (height === undefined) style.removeProperty('--height');
     else style.setProperty('--height', height);
     const plainHeight = plain && plainHeightOf(history === undefined ? 'log' : 'history', history ?? this.logs, ask.length);
     for (const width of ['narrow', 'wide'] as const) {
-      style.setProperty(`--${width}`, `${lesson || tests ? LESSON_HEIGHT[width] : (plainHeight ?? runHeightOf(options, width))}px`);
+      style.setProperty(`--${width}`, `${lesson || tests || beside ? LESSON_HEIGHT[width] : (plainHeight ?? runHeightOf(options, width))}px`);
     }
     this.#root.toggleAttribute('data-plain', plain !== undefined);
     const { dataset } = this.#root;
@@ -532,16 +548,12 @@ export class KvraftLab extends Base implements KvraftApi {
       this.#options = undefined;
       this.#arrange();
       const kind = this.#kind;
-      if (kind === 'plain') plainModule ??= await import('./plain-figure.ts');
-      else if (kind === 'lesson') lessonModule ??= await import('./lesson-figure.ts');
-      else if (kind === 'tests') testsModule ??= await import('./tests-figure.ts');
-      else figureModule ??= await KvraftLab.supplies.figure();
+      if (kind === 'run') figureModule ??= await KvraftLab.supplies.figure();
+      else if (fetchedContent[kind] === undefined) await fetchContent(kind);
       // If the kind has changed meanwhile, another load is under way.
       if (!this.isConnected || kind !== this.#kind) return;
-      if (kind === 'plain') this.#plain ??= plainModule && new plainModule.PlainFigure(this.#place());
-      else if (kind === 'lesson') this.#lesson ??= lessonModule && new lessonModule.LessonFigure(this.#place());
-      else if (kind === 'tests') this.#tests ??= testsModule && new testsModule.TestsFigure(this.#place());
-      else this.#figure ??= figureModule && new figureModule.Figure(this.#place());
+      if (kind === 'run') this.#figure ??= figureModule && new figureModule.Figure(this.#place());
+      else this.#other ??= fetchedContent[kind] && new fetchedContent[kind](this.#place());
     } catch (error) {
       this.#fail({ code: 'parts', message: messageOf(error), name: '' });
       return;
@@ -549,15 +561,12 @@ export class KvraftLab extends Base implements KvraftApi {
     await this.#begin();
   }
 
-  get #kind(): 'run' | 'plain' | 'lesson' | 'tests' {
-    const { lesson, tests, plain } = this.#currentOptions();
-    if (lesson !== undefined) return 'lesson';
-    if (tests !== undefined) return 'tests';
-    return plain === undefined ? 'run' : 'plain';
+  get #kind(): FigureKind {
+    return kindOf(this.#currentOptions());
   }
 
-  get #content(): Figure | PlainFigure | LessonFigure | TestsFigure | undefined {
-    return this.#figure ?? this.#plain ?? this.#lesson ?? this.#tests;
+  get #content(): Figure | OtherContent | undefined {
+    return this.#figure ?? this.#other;
   }
 
   #place(): FigurePlace {
@@ -648,8 +657,8 @@ export class KvraftLab extends Base implements KvraftApi {
     this.#ready = deferred();
     this.#root.dataset['state'] = 'waiting';
     this.#arrange();
-    const isLoaded = { run: this.#figure, plain: this.#plain, lesson: this.#lesson, tests: this.#tests }[this.#kind] !== undefined;
-    if (isLoaded) (this.#plain ?? this.#lesson ?? this.#tests)?.clear();
+    const isLoaded = this.#kind === (this.#figure === undefined ? this.#other?.kind : 'run');
+    if (isLoaded) this.#other?.clear();
     else this.#freeContent();
     this.#loading = isLoaded ? this.#begin() : undefined;
     void this.#load();
@@ -722,10 +731,8 @@ export class KvraftLab extends Base implements KvraftApi {
 
   #freeContent(): void {
     this.#content?.free();
-    this.#lesson = undefined;
-    this.#tests = undefined;
     this.#figure = undefined;
-    this.#plain = undefined;
+    this.#other = undefined;
   }
 }
 

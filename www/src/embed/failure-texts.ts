@@ -55,6 +55,9 @@ const KINDS: readonly Advice[] = [
   'no-logs',
   'lesson-missing',
   'lesson',
+  'challenge-missing',
+  'challenge',
+  'bug-missing',
 ];
 
 export function kindOf(code: string): Advice {
@@ -93,12 +96,14 @@ function detailOf(kind: Advice, message: string, path: string | undefined, langu
     case 'needs-server':
     case 'no-logs':
     case 'lesson-missing':
+    case 'challenge-missing':
+    case 'bug-missing':
       return '';
-    case 'lesson':
-      return message;
     case 'typed':
       return path?.startsWith('line ') ? `${placeText(path, language)}: ${message}` : message;
     case 'file':
+    case 'lesson':
+    case 'challenge':
     case 'link':
     case 'other-version':
       return path === undefined || message.startsWith(path) ? message : `${placeText(path, language)}: ${message}`;

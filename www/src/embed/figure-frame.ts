@@ -35,7 +35,7 @@ export function pageLink(page: string, address: () => string, language: Language
 }
 
 /** The figure shows the views that it knows. */
-const HAVE_NO_DEFAULT: readonly string[] = ['expected.view', 'expected.effect', 'expected.in-page'];
+const HAVE_NO_DEFAULT: readonly string[] = ['expected.view', 'expected.effect'];
 
 export function problemNotice(problems: readonly Problem[], language: Language): TemplateResult | undefined {
   if (problems.length === 0) return undefined;

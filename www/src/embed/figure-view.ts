@@ -38,6 +38,7 @@ import { onSignal, type Selection } from '../ui/view-events.ts';
 import type { KvraftView } from './api.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 import { say } from './failure-texts.ts';
+import type { FigureChallenge } from './figure-challenge.ts';
 import { focusWayBack, hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
 import { withOfferedSteps } from './offered-steps.ts';
 import { inRows, rowsOf, sideBySide } from './reserved-height.ts';
@@ -73,6 +74,7 @@ export class FigureView extends LitElement {
   /** The page for the link "open in KVRaft Lab". */
   declare page: () => string;
 
+  challenge: FigureChallenge | undefined;
   /** The number of jumps when the run was opened. The author's moment does not count as the past. */
   openedAt = 0;
 
@@ -212,14 +214,16 @@ export class FigureView extends LitElement {
   protected override render(): TemplateResult | typeof nothing {
     if (this.options === undefined) return nothing;
     const [{ view: asked, controls }, views, { player }] = [this.options, this.#views, this.screen];
-    const { t, language, title, faults: bugs, start, view } = this.#run;
-    const [isAtSlides, acts, { source, hasAllControls }] = [this.#isAtSlides, this.#acts, this.options];
+    const { t, language, title, faults: bugs, start, origin, view } = this.#run;
+    const [isAtSlides, acts, { hasAllControls }] = [this.#isAtSlides, this.#acts, this.options];
     const isAtSteps = isAtSlides || (this.#server?.following !== undefined && !hasAllControls);
     // The title of a built-in scenario is not the author's.
-    const hasTitle = title !== '' && (!isAtSteps || source.kind !== 'name');
-    const hasLink = hasPage(this.page()) && !isAtSteps;
+    const isOurs = this.challenge?.isOurs ?? (origin.kind === 'file' && origin.id !== undefined);
+    const hasTitle = title !== '' && !isOurs;
+    const hasLink = hasPage(this.page()) && !isAtSteps && this.challenge?.hasFile !== false;
     const looks = {
       following: this.#server?.following,
+      challenge: this.challenge,
       'all-controls': this.hasAllControls,
       'at-slides': isAtSlides,
       experiment: this.options.hasSteps && (this.left ?? this.leftSlide) !== undefined,
@@ -229,20 +233,22 @@ export class FigureView extends LitElement {
       .flatMap(([name, is]) => (is ? name : []))
       .join(' ')}" data-controls=${controls}>
       <div class="head" part="head" ?hidden=${!hasTitle && !hasLink}>
-        <strong class="title" part="title" data-testid="title">${title}</strong>
+        <strong class="title" part="title" data-testid="title" ?hidden=${!hasTitle}>${title}</strong>
         ${hasLink ? pageLink(this.page(), () => this.address ?? '', language) : nothing}
       </div>
       ${problemNotice(this.problems, language)} ${this.#wayBack()}
       ${this.note && html`<p class="notice" role="status" data-testid="note" part="message">${t(this.note)}</p>`}
       ${warnings(this.#run)}
       ${bugs.length === 0 ? nothing : html`<p class="broken" data-testid="broken">${t('broken.label', { bugs: bugs.join(t('list.comma')) })}</p>`}
+      ${this.challenge?.panel()}
       <div class="says" part="narrator"><kvraft-headline ?bare=${isAtSlides} role="group" aria-label=${t('narrator.label')} .act=${this.#act}></kvraft-headline></div>
       ${announcer}
       <div class="stage ${this.#stage?.labels.length && views.join() === 'ring' ? 'alone' : ''}"><div class="views" part="stage">
         ${inRows(views).map((each) => this.#panel(each, ['left', 'right'][sideBySide(views).indexOf(each)] ?? ''))}
         ${acts && !this.#server?.following && this.openedAt !== this.#run.jumps ? pastNotice(player) : controls === 'none' ? this.#stop() : nothing}
       </div><kvraft-labels></kvraft-labels>${historyStep(this.#stage)}</div>
-      ${acts && !isAtSteps && asked.includes('ring') && 0 < views.length ? html`<div class="scene try ${views.join() === 'ring' ? '' : 'folds'}" data-testid="try">${actionBar(player, has)}</div>` : nothing}
+      ${acts && !isAtSteps && !this.challenge && asked.includes('ring') && 0 < views.length ? html`<div class="scene try ${views.join() === 'ring' ? '' : 'folds'}" data-testid="try">${actionBar(player, has)}</div>` : nothing}
+      ${this.#server?.stepper(controls === 'full', { experiment: this.#experiment })}
       ${isAtSlides ? this.#stepper() : controls === 'none' || isAtSteps ? nothing : this.#bar()}
       <p class="moment" aria-hidden="true">${t('title')} · ${t('header.seed')} ${start.seed} · ${timeText(view.now)}</p>
     </div>`;
@@ -285,7 +291,6 @@ export class FigureView extends LitElement {
       const hasRing = this.#views.includes('ring');
       return html`<div class="panel rows ${side} ${this.#addsServer ? 'added' : ''}" part=${parts.join(' ')} role="group" aria-label=${t(factsOf(view).title)}>
         ${serverRows(player, { selection, parts, opens, hasRing })} ${this.#server?.labWords(false)}
-        ${this.#server?.stepper(this.options?.controls === 'full', { experiment: this.#experiment })}
       </div>`;
     }
     const hasValues = parts.every((part) => part === 'log');

@@ -1,5 +1,43 @@
-import { css } from 'lit';
-import { EXPERIMENT, OPEN_ROW, OPEN_ROW_AT_SLIDES } from './reserved-height.ts';
+import { css, unsafeCSS } from 'lit';
+import { HUES } from '../ui/tokens.ts';
+import { CHALLENGE, EXPERIMENT, OPEN_ROW, OPEN_ROW_AT_SLIDES } from './reserved-height.ts';
+
+/** Back and Next have the same size and place in every kind of figure, whatever their texts are. */
+export const figureStepperStyles = css`
+  kvraft-stepper {
+    padding: 0 10px 8px;
+  }
+  kvraft-stepper::part(next) {
+    flex: none;
+    width: 8.75em;
+    padding: 0 4px;
+  }
+`;
+
+/** The picture that takes the place of a stage on paper. */
+export const printedStyles = css`
+  .printed {
+    display: none;
+  }
+  @media print {
+    .printed {
+      display: block;
+    }
+    .printed > svg {
+      display: block;
+      width: 100%;
+      height: auto;
+      max-height: 200mm;
+    }
+  }
+`;
+
+/** The colours that an author has chosen for dark notes would be pale on white paper. */
+const OWN_COLORS = unsafeCSS(
+  ['fg', 'muted', 'line', ...Array.from({ length: HUES }, (_, hue) => `term-${hue}`)]
+    .map((name) => `--kvraft-${name}: initial;`)
+    .join(''),
+);
 
 /** A figure in a column of text: compact, with the colour scheme of the text, and adapted to its width. */
 export const embedStyles = css`
@@ -20,6 +58,7 @@ export const embedStyles = css`
     --target: 30px;
     --target-small: 28px;
     --target-row: 24px;
+    --way: 36px;
     --overscroll: auto;
     --surface: var(--kvraft-bg, light-dark(#fffefb, #161a20));
     --paper: var(--surface);
@@ -76,6 +115,7 @@ export const embedStyles = css`
   }
   .open {
     flex: none;
+    margin-inline-start: auto;
     display: inline-flex;
     align-items: center;
     gap: 4px;
@@ -202,7 +242,7 @@ export const embedStyles = css`
   kvraft-inspector {
     overflow: auto;
   }
-  .rows > :is(kvraft-lab-words, kvraft-stepper) {
+  .rows > kvraft-lab-words {
     flex: none;
     margin: 0 10px 4px;
   }
@@ -219,9 +259,17 @@ export const embedStyles = css`
   .root:has(.experiment .added) {
     --added: ${OPEN_ROW + EXPERIMENT}px;
   }
+  ${figureStepperStyles}
   .face > kvraft-stepper {
+    margin-top: 4px;
+  }
+  /* The goals take the place of the headline. */
+  kvraft-challenge {
     flex: none;
-    margin: 4px 10px 8px;
+    height: ${CHALLENGE.wide}px;
+  }
+  .challenge .says {
+    display: none;
   }
   .at-slides .says {
     height: 96px;
@@ -300,6 +348,9 @@ export const embedStyles = css`
     .corner.end {
       margin: 0;
     }
+    kvraft-challenge {
+      height: ${CHALLENGE.narrow}px;
+    }
     .following .says {
       height: 120px;
     }
@@ -343,6 +394,7 @@ export const embedStyles = css`
       --target: 44px;
       --target-small: 44px;
       --target-row: 44px;
+      --way: 44px;
     }
     /* Smaller than usual, with space between the buttons, so that the speed control fits beside them. */
     .bar {
@@ -360,19 +412,16 @@ export const embedStyles = css`
   .stage.pictured.alone .views {
     flex-basis: 0;
   }
-  .printed,
-  .pictured :is(.form, .spacetime, .history, .console, .corner.end, kvraft-stepper, kvraft-lab-words) {
+  ${printedStyles}
+  .on-paper[data-scheme='dark'] {
+    ${OWN_COLORS}
+  }
+  .pictured :is(.form, .spacetime, .history, .console, .corner.end, kvraft-lab-words) {
     display: none;
   }
   @media print {
-    .printed {
-      display: block;
-    }
-    .printed > svg {
-      display: block;
-      width: 100%;
-      height: auto;
-      max-height: 200mm;
+    .root[data-scheme='dark'] {
+      ${OWN_COLORS}
     }
     .printed + .stage :is(kvraft-labels, kvraft-history-step, .panel:not(.console)) {
       display: none;
@@ -391,7 +440,7 @@ export const embedStyles = css`
       print-color-adjust: exact;
       -webkit-print-color-adjust: exact;
     }
-    .face .says {
+    .face :is(.says, kvraft-challenge) {
       height: auto;
     }
     .views {

@@ -11,7 +11,7 @@ import '../i18n/english.ts';
 import type { Language } from '../i18n/language.ts';
 import { loadLanguage, translator } from '../i18n/translate.ts';
 import { reducedMotion } from '../screen/controls.ts';
-import { isTyping, onPageKey } from '../screen/keyboard.ts';
+import { onPageKey } from '../screen/keyboard.ts';
 import { lookOf } from '../screen/simulator-panels.ts';
 import { linkAddress, placeToShare } from '../simulation/run-address.ts';
 import { fileOf } from '../simulation/run-file.ts';
@@ -26,40 +26,19 @@ import { spaceAfterClick } from '../ui/space-key.ts';
 import { stateOf, outcomeOf, answerTo, verdictOf, traceOf } from './api-results.ts';
 import type { KvraftState, KvraftOutcome, KvraftResult, KvraftVerdict, KvraftExport, KvraftView } from './api.ts';
 import { wantedBy, type FigureOptions, type Problem } from './attributes.ts';
-import { placeInBlock } from './block-place.ts';
 import { blocks } from './blocks.ts';
 import { decisiveStep } from './decisive-step.ts';
 import type { Failure } from './failure-texts.ts';
 import { eventsOf } from './figure-events.ts';
 import { adoptStyles } from './figure-frame.ts';
+import type { FigurePlace } from './figure-place.ts';
 import { FigureView } from './figure-view.ts';
 import { embedStyles } from './figure.styles.ts';
 import { KeptSession } from './kept-session.ts';
-import { addPrintedPicture, removePrintedPicture } from './printed-picture.ts';
-import { failureOf, readScenario, readSource, type ScenarioParts } from './scenario-source.ts';
+import { addPrintedPicture, printing, removePrintedPicture } from './printed-picture.ts';
+import { failureOf, inBlock, readScenario, readSource } from './scenario-source.ts';
 import { typedLogs } from './typed-logs.ts';
-
-/** The parts of a figure besides its scripts. */
-export interface FigureParts extends ScenarioParts {
-  /** The page for the link "open in KVRaft Lab", if known. */
-  readonly page: string | undefined;
-  /** Provides the core, unless it is fetched from beside the script. */
-  readonly core?: () => Promise<WebAssembly.Module>;
-  /** Provides the lessons of a language by name, unless they are fetched from beside the page. */
-  readonly lessons?: (language: Language) => Promise<Readonly<Record<string, string>>>;
-}
-
-export interface FigurePlace {
-  readonly host: HTMLElement;
-  readonly root: HTMLElement;
-  readonly mount: HTMLElement;
-  /** The slot of the caption, which follows `root`. */
-  readonly caption: HTMLElement;
-  readonly parts: FigureParts;
-  readonly page: () => string;
-  /** Called when the run has stopped for good. */
-  readonly fail: (failure: Failure) => void;
-}
+import { keepUsedKeys } from './used-keys.ts';
 
 /** The most steps at once, and the latest time that can be reached. */
 const STEPS = 100_000;
@@ -73,10 +52,6 @@ const KEEP_DELAY = 500;
 
 /** Kept, because even a repeated import takes a task, for which printing does not wait. */
 const languages: Partial<Record<Language, Promise<void>>> = {};
-
-/** Passes `beforeprint` on. A figure that starts during that event would be too late to listen to the window. */
-const printing = new EventTarget();
-globalThis.addEventListener?.('beforeprint', () => printing.dispatchEvent(new Event('beforeprint')));
 
 export class Figure {
   readonly #place: FigurePlace;
@@ -106,6 +81,7 @@ export class Figure {
     readScenariosFrom((name) => readScenario(place.parts, name));
     const fireEvents = eventsOf(this.#run, host);
     screen.eachFrame.push(() => this.#running && fireEvents());
+    screen.eachFrame.push(() => this.#running && this.#view.challenge?.look());
     screen.eachFrame.push(({ action }) => {
       if (action && this.#session !== undefined) this.#keeps ??= setTimeout(() => this.#keep(), KEEP_DELAY);
     });
@@ -115,11 +91,9 @@ export class Figure {
     this.#run.pace.stopsAtParts = false;
     this.#run.open.ondiffer = () => (this.#view.note = 'note.differs');
     this.#run.playback.onchange = () => this.#changed();
-    root.addEventListener('keydown', (event) => this.#key(event), { signal });
+    keepUsedKeys(root);
+    this.#view.addEventListener('keydown', (event) => this.#key(event));
     spaceAfterClick(root, () => () => this.#run.playback.toggle(), signal);
-    for (const type of ['keyup', 'keypress'] as const) {
-      root.addEventListener(type, (event) => isTyping(event) && event.stopPropagation(), { signal });
-    }
     printing.addEventListener('beforeprint', () => this.#print(), { signal });
     window.addEventListener('afterprint', () => this.#endPrint(), { signal });
     root.addEventListener('click', () => (this.#isMomentChosen = true), { signal, capture: true });
@@ -138,6 +112,8 @@ export class Figure {
     this.#running = false;
     run.playback.pause();
     this.#view.scheme = scheme;
+    this.#view.challenge?.close();
+    this.#view.challenge = undefined;
     const { source, servers, clients, seed, revision } = options;
     let failure: Failure | undefined;
     let opened: RunRecord | 'restored' | undefined;
@@ -151,6 +127,13 @@ export class Figure {
         await Promise.all([languages[language], ...options.view.map((view) => loadView(view, this.#view))]);
         run.t = translator(language);
         this.setSpeed(options.speed);
+        if (source.kind === 'challenge') {
+          const { FigureChallenge } = await import('./figure-challenge.ts');
+          const challenge = (this.#view.challenge = await FigureChallenge.open(run, source.text, this.#place));
+          opened = await this.#begin(options, challenge.record);
+          challenge.look();
+          return true;
+        }
         const read = await readSource(source);
         await prepareFor(read.file instanceof Uint8Array ? run.open.recognize(read.file).text : (read.file ?? ''));
         const answers = options.isTyped ? loadedAnswers() : undefined;
@@ -161,11 +144,9 @@ export class Figure {
           (await wantedRun(run, wantedBy(options, { ...read, file: typed?.file ?? read.file }))).record,
         );
       } catch (error) {
-        const [{ path, code, facts }, block] = [toLabError(error), blocks.get(this.#place.host)];
-        const isOwnText = block !== undefined && source.kind !== 'url';
-        const place = isOwnText ? placeInBlock(path, code === 'unknown-key' && facts['found'], block) : path;
+        const block = source.kind === 'url' ? undefined : blocks.get(this.#place.host);
         const isTyped = options.isTyped || source.kind === 'story';
-        failure = { ...(await failureOf(error, source)), path: place, isTyped };
+        failure = { ...(await failureOf(block ? inBlock(toLabError(error), block) : error, source)), isTyped };
       }
       return true;
     };
@@ -239,6 +220,7 @@ export class Figure {
     this.#keep();
     this.clear();
     this.#listening.abort();
+    this.#view.challenge?.close();
     this.#run.close();
     this.#view.remove();
   }
@@ -413,12 +395,13 @@ export class Figure {
     const { bookmark: _, ...actions } = this.#view.screen.actions;
     const turns =
       event.key.startsWith('Page') || (event.target as Element).matches('kvraft-headline, .face > kvraft-stepper');
-    if (!turns || !this.#run.captions.ways.back) delete actions['previous-caption'];
-    if (!turns || !this.#run.captions.ways.next) delete actions['next-caption'];
+    const stations = this.#view.server?.following && this.#view.screen.find('kvraft-stepper')?.steps;
+    const { ways } = stations ?? this.#run.captions;
+    if (!turns || !ways.back) delete actions['previous-caption'];
+    if (!turns || !ways.next) delete actions['next-caption'];
     if (this.#running) onPageKey(event, this.#place.host, actions);
     this.#isMomentChosen ||=
       event.key !== 'Tab' && !hasCtrl(event) && !['Control', 'Meta', 'Shift'].includes(event.key);
-    if (isTyping(event) || event.defaultPrevented) event.stopPropagation();
   }
 
   #print(): void {

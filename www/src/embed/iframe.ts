@@ -3,10 +3,10 @@
  * or a link, `embed.html#r=…&at=1200`. The frame reports its height to the surrounding page: `{ type:
  * 'kvraft-lab:resize', height }`, in px.
  */
-import { ADDITIONS, linkIn, readSharedUrl } from '../simulation/url-options.ts';
+import { ADDITIONS, isWebPage, linkIn, readSharedUrl } from '../simulation/url-options.ts';
 import { parseLanguage } from '../i18n/language.ts';
 import { define } from './element.ts';
-import { ATTRIBUTES, isWebPage } from './attributes.ts';
+import { ATTRIBUTES } from './attributes.ts';
 
 define({
   figure: () => import('./figure.ts'),

@@ -1,5 +1,5 @@
 /** The element as a module: a single script tag; everything else is beside it and fetched on demand. */
-import { bundledLessons } from './bundled-lessons.ts';
+import { bundledChallenges, bundledLessons } from './bundled-lessons.ts';
 import { define, KvraftLab } from './element.ts';
 import { hostedPage } from './hosted-page.ts';
 import { renewIfOutdated } from './outdated-entry.ts';
@@ -16,6 +16,7 @@ define({
   // Bundlers copy the scripts and the core, but not the folder.
   bundled: async () => (await import('virtual:kvraft-scenarios')).scenarios,
   lessons: bundledLessons,
+  challenges: bundledChallenges,
   page: hostedPage(import.meta.url),
 });
 renewIfOutdated(import.meta.url);

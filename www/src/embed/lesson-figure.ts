@@ -11,21 +11,26 @@ import type { FigureOptions, Problem } from './attributes.ts';
 import type { Failure } from './failure-texts.ts';
 import { adoptStyles, speak } from './figure-frame.ts';
 import { embedStyles } from './figure.styles.ts';
-import type { FigurePlace } from './figure.ts';
+import type { FigurePlace } from './figure-place.ts';
 import { lessonFailure, lessonFrom, lessonsLike, lessonSourceOf } from './lesson-source.ts';
-import { LessonView, lessonViewStyles } from './lesson-view.ts';
+import { lessonViewStyles } from './lesson-view.styles.ts';
+import { LessonView } from './lesson-view.ts';
 import { nestedStyles } from './nested-figure.ts';
+import { keepUsedKeys } from './used-keys.ts';
 
 type Scheme = 'light' | 'dark';
 
 export class LessonFigure {
+  readonly kind = 'lesson';
   readonly #place: FigurePlace;
+  #aboutStep: readonly Problem[] = [];
   readonly #view = new LessonView();
 
   constructor(place: FigurePlace) {
     this.#place = place;
     place.mount.append(Object.assign(this.#view, { className: 'mount', page: place.page }));
     adoptStyles(place.host, [embedStyles, lessonViewStyles, nestedStyles]);
+    keepUsedKeys(place.root);
   }
 
   /** Begins the lesson; resolves to the failure, or to undefined. */
@@ -53,6 +58,9 @@ export class LessonFigure {
       const session = new LessonSession(source.id, lesson, around, key === undefined ? undefined : recalledLesson(key));
       const step = options.slide ?? source.step;
       if (step !== undefined && session.step === 0) session.go(step - 1);
+      const isMissing = step !== undefined && lesson.parts.length < step;
+      this.#aboutStep = isMissing ? [{ name: 'step', value: String(step), expected: 'expected.step' }] : [];
+      problems = [...problems, ...this.#aboutStep];
       const finish = (): void => {
         const detail: KvraftFinished = { lesson: attribute, title: session.lesson.title };
         host.dispatchEvent(new CustomEvent('kvraft-finished', { detail, bubbles: true, composed: true }));
@@ -69,7 +77,7 @@ export class LessonFigure {
   }
 
   show(_options: FigureOptions, language: Language, scheme: Scheme, problems: readonly Problem[]): void {
-    fill(this.#view, { scheme, problems });
+    fill(this.#view, { scheme, problems: [...problems, ...this.#aboutStep] });
     speak(this.#view, language);
   }
 

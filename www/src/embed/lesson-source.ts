@@ -6,11 +6,10 @@ import { LessonError } from '../lessons/block-lines.ts';
 import { readLesson, type Lesson } from '../lessons/lesson-file.ts';
 import { lessonFile } from '../lessons/lesson-list.ts';
 import { loadLesson } from '../lessons/lesson-session.ts';
-import { readFileAt } from '../simulation/scenario-files.ts';
+import { isOwn } from '../lessons/own-files.ts';
 import { readSharedUrl } from '../simulation/url-options.ts';
-import { textOf } from '../storage/file-text.ts';
 import type { Failure } from './failure-texts.ts';
-import type { FigureParts } from './figure.ts';
+import type { FigureParts } from './figure-place.ts';
 import { needsServer } from './scenario-source.ts';
 import { mostLike } from './similar-names.ts';
 
@@ -24,9 +23,8 @@ export interface LessonSource {
 
 export function lessonSourceOf(attribute: string): LessonSource {
   const { lesson, step } = readSharedUrl(attribute).options;
-  return lesson === undefined
-    ? { id: attribute, isFile: /[./:]/.test(attribute), step: undefined }
-    : { id: lesson, isFile: false, step };
+  const id = lesson ?? attribute;
+  return { id, isFile: isOwn(id), step: lesson === undefined ? undefined : step };
 }
 
 /** Throws a `LabError` or a `LessonError`. */
@@ -35,8 +33,7 @@ export async function lessonFrom(
   language: Language,
   { lessons }: FigureParts,
 ): Promise<Lesson> {
-  if (isFile) return readLesson(textOf(await readFileAt(new URL(id, document.baseURI))), id);
-  if (lessons === undefined) return loadLesson(id, language);
+  if (isFile || lessons === undefined) return loadLesson(id, language);
   const all = new Map(Object.entries(await lessons(language)));
   const text = all.get(id);
   if (text === undefined) throw mistake('lesson-missing', 'There is no lesson “{id}” here.', { id });
@@ -55,12 +52,18 @@ export async function lessonsLike(
 export function lessonFailure(error: unknown, { id: name, isFile }: LessonSource): Failure {
   if (error instanceof LessonError) return { code: 'lesson', message: error.message, name };
   const lab = toLabError(error);
-  const { code, message } = lab;
+  const { code, message, path } = lab;
   if (isFile && needsServer(code, name)) return { code: 'needs-server', message, name };
   if (code === 'lesson-missing' || code === 'scenario-unreachable' || (isFile && error instanceof TypeError)) {
     return { code: 'lesson-missing', message, name };
   }
   // The browser throws this error for a script that it cannot fetch.
   if (error instanceof TypeError) return { code: 'parts', message, name };
-  return { code: code === 'load' ? code : 'lesson', message, name, detail: (language) => errorText(lab, language) };
+  return {
+    code: code === 'load' ? code : 'lesson',
+    message,
+    name,
+    path,
+    detail: (language) => errorText(lab, language),
+  };
 }

@@ -1,37 +1,21 @@
 /** A lesson, or its experiment, in the frame of a figure. It renders into the element's shadow root. */
 import { ContextProvider } from '@lit/context';
-import { css, html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
+import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 
 import type { Translate } from '../i18n/translate.ts';
+import { sayIn } from '../lessons/learn-texts.ts';
 import '../lessons/lesson-panel.ts';
 import type { KvraftLesson, LessonActions } from '../lessons/lesson-panel.ts';
 import type { LessonSession } from '../lessons/lesson-session.ts';
-import { isTyping, onPageKey } from '../screen/keyboard.ts';
+import { onPageKey } from '../screen/keyboard.ts';
+import { showNow } from '../slides/export/still-views.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { Problem } from './attributes.ts';
-import { focusWayBack, hasPage, pageLink, problemNotice, wayBack } from './figure-frame.ts';
+import { focusWayBack, hasPage, problemNotice, wayBack } from './figure-frame.ts';
+import { lessonInFigureStyles } from './lesson-view.styles.ts';
 import { nestedFigure } from './nested-figure.ts';
-
-export const lessonViewStyles = css`
-  /* The build makes the lesson's styles ask this box for the size that they ask of the page's window. */
-  .lesson {
-    --edge: 14px;
-    display: grid;
-    flex: 1;
-    min-height: 0;
-    overflow: hidden auto;
-    container: lesson / size;
-  }
-  @media print {
-    .lesson {
-      container-type: inline-size;
-      print-color-adjust: exact;
-      -webkit-print-color-adjust: exact;
-      overflow: visible;
-    }
-  }
-`;
+import { addPrintedPicture, printing, removePrintedPicture } from './printed-picture.ts';
 
 export class LessonView extends LitElement {
   static override properties = Object.fromEntries(
@@ -45,7 +29,7 @@ export class LessonView extends LitElement {
   /** It takes the place of the lesson. */
   /** The link of the open experiment. */
   declare experiment: string | undefined;
-  /** Whether the lesson is a teacher's file, which the page does not have. */
+  /** Whether the lesson is a teacher's file. Only then is its title the author's. */
   declare isFile: boolean;
   declare page: () => string;
   /** Called when the reader reaches the last step, once for each pass through the lesson. */
@@ -63,6 +47,18 @@ export class LessonView extends LitElement {
     },
   };
 
+  override connectedCallback(): void {
+    super.connectedCallback();
+    printing.addEventListener('beforeprint', this.#print);
+    addEventListener('afterprint', this.#endPrint);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    printing.removeEventListener('beforeprint', this.#print);
+    removeEventListener('afterprint', this.#endPrint);
+  }
+
   protected override createRenderRoot(): HTMLElement {
     return this;
   }
@@ -72,16 +68,34 @@ export class LessonView extends LitElement {
   }
 
   #moved(): void {
-    const { step = 0, block } = this.session ?? {};
-    if (step !== this.#step) this.querySelector('.lesson')?.scrollTo(0, 0);
+    const { step = 0, block, isVisiting } = this.session ?? {};
+    if (step !== this.#step) this.#lesson?.scrollTo(0, 0);
     this.#step = step;
     // The language may have changed, and with it the title.
     this.requestUpdate();
     if (step === 0) this.#isFinished = false;
-    if (block !== undefined || this.#isFinished) return;
+    if (block !== undefined || this.#isFinished || isVisiting) return;
     this.#isFinished = true;
     this.finish();
   }
+
+  /** The first step has little to see until it is answered, so paper gets the last step, with the lesson's conclusion. */
+  readonly #print = (): void => {
+    this.performUpdate();
+    const [{ session }, lesson, root] = [this, this.#lesson, this.closest<HTMLElement>('.root')];
+    if (session === undefined || lesson === null || root === null || this.experiment !== undefined) return;
+    const { step, chosen, acts, picked } = session;
+    if (step === 0 && chosen === undefined && acts.length + picked.length === 0)
+      session.visit(session.lesson.parts.length - 1);
+    // That step may have other views, which must be drawn before they can be measured.
+    showNow(root, lesson.playback);
+    addPrintedPicture(root, lesson.playback, lesson.renderRoot);
+  };
+
+  readonly #endPrint = (): void => {
+    if (this.#lesson !== null) removePrintedPicture(this.#lesson.renderRoot);
+    if (this.session?.isVisiting) this.session.visit(0);
+  };
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     this.#provider.setValue(this.t);
@@ -92,24 +106,27 @@ export class LessonView extends LitElement {
     const { session, experiment, t, scheme } = this;
     if (session === undefined) return nothing;
     const [{ language }, page] = [t, this.page()];
-    const address = (): string => this.#inPage(`?lesson=${session.id}&step=${session.step + 1}`);
+    const place = { title: session.lesson.title, number: session.step + 1, all: session.lesson.parts.length };
     // The lesson stays, so that it returns as it was.
     return html`<div class="face">
       ${experiment ? wayBack(t('experiment.lesson'), t('experiment.back.lesson'), this.#back) : nothing}
-      <div class="head" part="head" ?hidden=${experiment !== undefined}>
+      <div class="head" part="head" ?hidden=${experiment !== undefined || !this.isFile}>
         <strong class="title" part="title" data-testid="title">${session.lesson.title}</strong>
-        ${hasPage(page) && !this.isFile ? pageLink(page, address, language) : nothing}
       </div>
       ${problemNotice(this.problems, language)}
-      <div class="lesson" ?hidden=${experiment !== undefined} @keydown=${this.#onKey} @keyup=${keepTyping} @keypress=${keepTyping}>
+      <div class="lesson" ?hidden=${experiment !== undefined} @keydown=${this.#onKey}>
         ${keyed(session, html`<kvraft-lesson .session=${session} .act=${this.#actions} .t=${t}></kvraft-lesson>`)}
       </div>
       ${experiment && nestedFigure({ scenario: `#r=${experiment}`, view: 'ring log', controls: 'full', language, scheme, page })}
+      <p class="moment" aria-hidden="true">${sayIn(t)('printed', place)}</p>
     </div>`;
   }
 
   protected override updated(changed: PropertyValues<this>): void {
-    if (changed.has('session')) this.#lesson?.addController({ hostUpdated: () => this.#aimLinks() });
+    if (!changed.has('session')) return;
+    this.#lesson?.addController({ hostUpdated: () => this.#aimLinks() });
+    const { styleSheet } = lessonInFigureStyles;
+    if (styleSheet !== undefined) this.#lesson?.shadowRoot?.adoptedStyleSheets.push(styleSheet);
   }
 
   readonly #back = (): void => {
@@ -140,10 +157,7 @@ export class LessonView extends LitElement {
     if (this.session?.step === 0) delete actions['previous-caption'];
     if (this.session?.block === undefined) delete actions['next-caption'];
     onPageKey(event, this, actions);
-    if (isTyping(event) || event.defaultPrevented || event.key === ' ') event.stopPropagation();
   };
 }
-
-const keepTyping = (event: Event): unknown => isTyping(event) && event.stopPropagation();
 
 customElements.define('kvraft-lesson-figure', LessonView);

@@ -10,14 +10,16 @@ import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { fill } from '../ui/fill.ts';
 import { problemText, type FigureOptions, type Problem, type Source } from './attributes.ts';
 import { say, type Failure } from './failure-texts.ts';
-import type { FigurePlace } from './figure.ts';
+import type { FigurePlace } from './figure-place.ts';
 import { nestedFigure } from './nested-figure.ts';
 import { failureOf, readScenario, readSource } from './scenario-source.ts';
 import { typedLogs } from './typed-logs.ts';
+import { keepUsedKeys } from './used-keys.ts';
 
 type Scheme = 'light' | 'dark';
 
 export class PlainFigure {
+  readonly kind = 'plain';
   readonly #place: FigurePlace;
   readonly #view = new KvraftPlain();
   readonly #listening = new AbortController();
@@ -26,7 +28,8 @@ export class PlainFigure {
 
   constructor(place: FigurePlace) {
     this.#place = place;
-    place.mount.append(this.#view);
+    place.mount.append(Object.assign(this.#view, { caption: () => captionOf(place.host) }));
+    keepUsedKeys(place.root);
     readScenariosFrom((name) => readScenario(place.parts, name));
     addEventListener('beforeprint', () => this.#view.renderNow(), { signal: this.#listening.signal });
   }
@@ -101,4 +104,10 @@ export class PlainFigure {
     this.#listening.abort();
     this.#view.remove();
   }
+}
+
+/** The text of the element's own caption, or of that of a `<figure>` around it. */
+function captionOf(host: HTMLElement): string {
+  const caption = host.querySelector(':scope > [slot=caption]') ?? host.closest('figure')?.querySelector('figcaption');
+  return caption?.textContent?.trim() ?? '';
 }

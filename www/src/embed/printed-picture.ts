@@ -12,31 +12,39 @@ import { showNow, unfold, whiten } from '../slides/export/still-views.ts';
 
 type Diagram = Element & Pick<KvraftSpacetime, 'svg'>;
 
-export function addPrintedPicture(root: HTMLElement, playback: Playback): void {
-  removePrintedPicture(root);
+/** Passes `beforeprint` on. A figure that starts during that event would be too late to listen to the window. */
+export const printing = new EventTarget();
+globalThis.addEventListener?.('beforeprint', () => printing.dispatchEvent(new Event('beforeprint')));
+
+/** `parent` contains the stage. A lesson has its stage in a shadow root below `root`. */
+export function addPrintedPicture(root: HTMLElement, playback: Playback, parent: ParentNode = root): void {
+  removePrintedPicture(parent);
   showNow(root, playback);
-  const stage = root.querySelector<HTMLElement>('.stage');
+  const stage = parent.querySelector<HTMLElement>('.stage');
   if (stage === null || stage.offsetWidth === 0) return;
-  const diagrams = [...stage.querySelectorAll<Diagram>('kvraft-spacetime, kvraft-history')].map(pictureOf);
   const undos = [whiten(root), unfold(stage)];
-  stage.classList.add('pictured');
+  root.classList.add('on-paper');
   try {
+    // The diagrams are hidden while the other panels are drawn.
+    const diagrams = [...stage.querySelectorAll<Diagram>('kvraft-spacetime, kvraft-history')].map(pictureOf);
+    stage.classList.add('pictured');
     const printed = Object.assign(document.createElement('div'), { className: 'printed' });
     render([stage.offsetHeight === 0 ? [] : plainSvg(stage), diagrams], printed);
     stage.before(printed);
   } finally {
     stage.classList.remove('pictured');
+    root.classList.remove('on-paper');
     for (const undo of undos) undo();
   }
 }
 
-export function removePrintedPicture(root: HTMLElement): void {
-  root.querySelector('.printed')?.remove();
+export function removePrintedPicture(parent: ParentNode): void {
+  parent.querySelector('.printed')?.remove();
 }
 
 function pictureOf(diagram: Diagram): unknown {
   // Both diagrams number their clip paths from 1.
-  const text = diagram.svg().replace(/<clipPath id="|<g clip-path="url\(#/g, `$&${diagram.localName}-`);
+  const text = diagram.svg('paper').replace(/<clipPath id="|<g clip-path="url\(#/g, `$&${diagram.localName}-`);
   // The diagram has escaped its texts. A page that requires Trusted Types allows Lit to parse them, but no DOMParser.
   return unsafeHTML(text);
 }

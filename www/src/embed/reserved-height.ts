@@ -20,8 +20,8 @@ const BARS: Readonly<Record<KvraftControls, { readonly narrow: number; readonly 
 const HEAD = { narrow: 140, wide: 104 };
 /** The height of the four actions. */
 const TRY = 46;
-/** What fits the window of a small phone, which is 664 px high, below a site's own header. */
-const PHONE = 616;
+/** What fits the window of a small phone, which is 664 px high, below a site's own header; and a laptop's, with a caption. */
+const PHONE = 612;
 
 export function heightOf(
   view: readonly KvraftView[],
@@ -47,9 +47,13 @@ const FOLLOWED = 90;
 const STORY = { row: 42, head: 76 };
 const RING_LINE = /^\s*(at .*?:)?\s*(partition|bridge|oneway|isolate|timeout|cut +S?\d+ +S?\d|show .*(ring|server))/im;
 
+/** The panel of a challenge. */
+export const CHALLENGE = { narrow: 392, wide: 236 };
+
 export function runHeightOf(options: FigureOptions, width: 'narrow' | 'wide'): number {
   const { view, controls, source, servers, follow } = options;
   const whole = heightOf(view, controls, width);
+  if (source.kind === 'challenge') return view.length <= 3 && width === 'wide' ? LESSON_HEIGHT.wide : whole + CHALLENGE[width] - HEAD[width];
   if (!options.hasSteps || options.hasAllControls || controls === 'none') return whole;
   if (source.kind === 'story' && !options.hasView && !RING_LINE.test(source.text))
     return Math.min(whole, STEPS[width] + STORY.head + STORY.row * servers);

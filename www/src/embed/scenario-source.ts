@@ -1,9 +1,10 @@
 /** Reads a run from its source: a scenario that comes with the element, a file, a link, or the content of the page. */
-import { mistake, toLabError } from '../engine/errors.ts';
+import { mistake, toLabError, type LabError } from '../engine/errors.ts';
 import { errorText, type Language } from '../i18n/translate.ts';
+import { atItsLine, inLine } from '../simulation/json-line.ts';
 import { fetchScenario, get, readFileAt, type ReadScenario } from '../simulation/scenario-files.ts';
 import type { Failure } from './failure-texts.ts';
-import type { Source } from './attributes.ts';
+import type { BlockLines, Source } from './attributes.ts';
 
 export interface ScenarioParts {
   /** The folder of the element's scenarios, with the query for each file, or a function that returns them by file name. */
@@ -31,6 +32,7 @@ export async function readSource(source: Source): Promise<{ link?: string; file?
     case 'own':
     case 'test':
     case 'story':
+    case 'challenge':
       return {};
     case 'inline':
       return { file: source.json };
@@ -59,15 +61,30 @@ export function needsServer(code: string, address: string): boolean {
   return location.protocol === 'file:' && new URL(address, document.baseURI).protocol === 'file:';
 }
 
+/** The error at its line of a block. Its place is a setting, such as `network.loss`, or a place in the block's JSON. */
+export function inBlock(error: LabError, { lines, text }: BlockLines): LabError {
+  const line = lines.get(error.path?.replace(/\[.*/, '') ?? '');
+  // The line replaces a place in a list, such as `bugs[0]`.
+  return line === undefined ? atItsLine(error, text) : inLine(error, line, error.message.replace(/^\S+\]: /, ''));
+}
+
 /** The reason for a failure, with similar names that exist. */
 export async function failureOf(error: unknown, source: Source): Promise<Failure> {
   const lab = toLabError(error);
   const { code, message, path } = lab;
   const detail = (language: Language): string => errorText(lab, language);
+  if (source.kind === 'challenge') return challengeFailure({ code, message, path, name: source.text, detail });
   const name =
     source.kind === 'name' ? source.name : source.kind === 'url' ? source.url : source.kind === 'link' ? '#r=…' : '';
   if (source.kind === 'url' && needsServer(code, name)) return { code: 'needs-server', message, name };
   if (code !== 'scenario-missing' || source.kind !== 'name') return { code, message, path, name, detail };
   const { namesLike } = await import('./similar-names.ts');
   return { code, message, path, name, detail, perhaps: await namesLike(name) };
+}
+
+function challengeFailure(failure: Failure): Failure {
+  const { code, name } = failure;
+  if (needsServer(code, name)) return { ...failure, code: 'needs-server' };
+  if (code === 'challenge-missing' || code === 'scenario-unreachable') return { ...failure, code: 'challenge-missing' };
+  return code === 'load' ? failure : { ...failure, code: 'challenge' };
 }

@@ -11,18 +11,21 @@ import type { FigureOptions, Problem } from './attributes.ts';
 import type { Failure } from './failure-texts.ts';
 import { adoptStyles, speak } from './figure-frame.ts';
 import { embedStyles } from './figure.styles.ts';
-import type { FigurePlace } from './figure.ts';
+import type { FigurePlace } from './figure-place.ts';
 import { readScenario } from './scenario-source.ts';
 import { TestsView, testsViewStyles } from './tests-view.ts';
+import { keepUsedKeys } from './used-keys.ts';
 
 type Scheme = 'light' | 'dark';
 
 export class TestsFigure {
+  readonly kind = 'tests';
   readonly #view = new TestsView();
 
-  constructor({ mount, host, page, parts }: FigurePlace) {
+  constructor({ mount, host, root, page, parts }: FigurePlace) {
     mount.append(Object.assign(this.#view, { className: 'mount', page }));
     adoptStyles(host, [embedStyles, ...testsViewStyles]);
+    keepUsedKeys(root);
     readScenariosFrom((name) => readScenario(parts, name));
   }
 

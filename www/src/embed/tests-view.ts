@@ -82,8 +82,7 @@ export class TestsView extends LitElement {
       new URL(`?lang=${language}${fragmentOf(read.choice)}`, new URL(page, this.baseURI)).href;
     // The table stays, so that it returns with its results.
     return html`<div class="face">
-      <div class="head" part="head" ?hidden=${shown !== undefined}>
-        <strong class="title" part="title" data-testid="title">${sayIn(t)('title')}</strong>
+      <div class="head" part="head" ?hidden=${shown !== undefined || !hasPage(page)}>
         ${hasPage(page) ? pageLink(page, address, language) : nothing}
       </div>
       ${problemNotice(this.problems, language)}

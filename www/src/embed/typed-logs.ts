@@ -1,5 +1,6 @@
 /** Adds to the typed logs of a tag what its other attributes say about them. */
 import type { Answers } from '../engine/answers.ts';
+import { typedNames } from '../engine/playable.ts';
 import { FIRST_REVISION, NOTES_REVISION } from '../engine/settings.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 
@@ -18,14 +19,13 @@ export function typedLogs(file: string, options: FigureOptions, answers: Answers
   const isOfNotes = !isFirst && (plain !== undefined || seed === undefined);
   const needsRevision = isOfNotes && (premises.is_size_stated || 0 < premises.down.length);
   const keys = { ...(JSON.parse(file) as object), ...(needsRevision && { revision: NOTES_REVISION }) };
-  const asTyped = (...problems: readonly Problem[]): TypedLogs => ({ file: JSON.stringify(keys), problems });
+  const withNames = (all: object): string => JSON.stringify({ ...all, names: typedNames(JSON.stringify(all)) });
+  const asTyped = (...problems: readonly Problem[]): TypedLogs => ({ file: withNames(keys), problems });
   if (!hasServers || (servers === premises.servers && isFirst)) return asTyped();
   const attribute = { name: 'servers', value: String(servers) } as const;
   if (isFirst) return asTyped({ ...attribute, expected: 'expected.servers.revision' });
-  const sized = JSON.stringify({ ...keys, servers });
   try {
-    answers.read(sized);
-    return { file: sized, problems: [] };
+    return { file: withNames({ ...keys, servers }), problems: [] };
   } catch {
     return asTyped({ ...attribute, expected: 'expected.servers.rows' });
   }

@@ -13,3 +13,7 @@ declare module 'virtual:kvraft-lessons-*' {
   /** The lessons of one language, by name. */
   export const lessons: Readonly<Record<string, string>>;
 }
+declare module 'virtual:kvraft-challenges' {
+  /** The files of the challenges, by name. */
+  export const challenges: Readonly<Record<string, string>>;
+}

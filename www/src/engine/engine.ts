@@ -36,7 +36,7 @@ import { branchRecord, goTo, planIn, switchTo, toTick, type BranchRecord, type O
 import { decisionOf, stationOf, type Decision, type Station } from './decisions.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
-import { playable } from './playable.ts';
+import { playable, typedNames, withPlayableStart } from './playable.ts';
 import { guard, once, toLabError, type LabError } from './errors.ts';
 import { atOnce, PORTION_EVENTS, type Portions } from './portions.ts';
 import { toolsGate } from './tools-gate.ts';
@@ -125,8 +125,14 @@ export interface Core {
   linkOf(json: string): string;
   /** Content that was pasted or dropped: a scenario, a link or a client history. Throws a `LabError` for anything else. */
   recognize(bytes: Uint8Array): DocumentView;
-  /** The scenario file of a story. Throws a `LabError` whose path is a line. */
+  /** The scenario file of a story. Throws a `LabError` whose path is a line. Typed logs need `loadAnswers`. */
   storyFile(story: string): string;
+  /** Whether a story has typed logs. Throws as `storyFile` does. */
+  hasLogs(story: string): boolean;
+  /** A line whose servers have these `names`, as `Engine.run` reads it. Throws a `LabError`. */
+  withIds(line: string, names: readonly string[]): string;
+  /** The reverse. */
+  withNames(line: string, names: readonly string[]): string;
   /** A fresh seed, decimal. */
   randomSeed(): string;
   /** Typed or pasted text, line by line and in plain words. */
@@ -170,10 +176,17 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
     revisionOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.revision())),
     linkOf: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script_link() ?? '')),
     recognize: (bytes) => guard(() => wasm.recognize(bytes)),
-    storyFile: (story) => guard(() => wasm.story_file(story)),
+    storyFile: (story) =>
+      guard(() => {
+        const setup = wasm.story_setup(story);
+        return wasm.story_with_names(story, typedNames(setup)?.join(' ') ?? '', playable(setup ?? ''));
+      }),
+    hasLogs: (story) => guard(() => wasm.story_setup(story) !== undefined),
+    withIds: (line, names) => guard(() => wasm.line_with_ids(line, names.join(' '))),
+    withNames: (line, names) => wasm.line_with_names(line, names.join(' ')),
     randomSeed: () => wasm.random_seed(),
     typedLines: (text) => guard(() => wasm.typed_lines(text)),
-    challenge: (json) => guard(() => new wasm.Challenge(json)),
+    challenge: (json) => guard(() => new wasm.Challenge(withPlayableStart(json))),
   };
 });
 

@@ -30,3 +30,14 @@ export function scenarioOf(file: string): string {
 export function playable(file: string): string {
   return mayLackTerms(file) ? (loadedAnswers()?.complete(file) ?? file) : scenarioOf(file);
 }
+
+/** The same for the file of a challenge. */
+export function withPlayableStart(file: string): string {
+  return mayLackTerms(file) ? (loadedAnswers()?.complete(file) ?? file) : file;
+}
+
+/** The names of the servers in a file's typed logs, after `prepareFor`. Undefined if they are S1, S2 and so on. */
+export function typedNames(file: string | undefined): readonly string[] | undefined {
+  const { servers = [] } = (file && loadedAnswers()?.read(file)) || {};
+  return servers.some(({ name }) => name) ? servers.map(({ name }, row) => name ?? `S${row + 1}`) : undefined;
+}

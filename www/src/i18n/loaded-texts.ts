@@ -2,9 +2,10 @@
 import type { en, TextKey } from './en.ts';
 import type { Language } from './language.ts';
 import type { Say, Texts } from './message.ts';
+import type { Naming } from './server-names.ts';
 
 export type EnglishTexts = typeof en;
-export type Translate = Say<EnglishTexts> & { readonly language: Language };
+export type Translate = Say<EnglishTexts> & { readonly language: Language } & Naming;
 
 export const loaded = { en: {} as typeof en, 'zh-CN': {} as Texts<TextKey> };
 export const translators: Partial<Record<Language, Translate>> = {};

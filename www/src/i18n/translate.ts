@@ -3,6 +3,7 @@ import type { TextKey } from './en.ts';
 import type { Language } from './language.ts';
 import { addTexts, loaded, translators, type EnglishTexts, type Translate } from './loaded-texts.ts';
 import type { Params, Say } from './message.ts';
+import type { ServerNames } from './server-names.ts';
 import type { Told } from './teller.ts';
 import { texts } from './texts.ts';
 
@@ -14,6 +15,12 @@ let chinese: typeof import('./zh-cn.ts') | undefined;
 /** Returns the same function until more of the language is loaded, so a different function tells a view to render again. */
 export function translator(language: Language): Translate {
   return (translators[language] ??= Object.assign(texts(loaded.en, loaded['zh-CN'])({ language }), { language }));
+}
+
+/** The same for a run whose servers have names of their own. */
+export function withServerNames({ language }: Translate, serverNames: ServerNames): Translate {
+  const reader = { language, serverNames };
+  return Object.assign(texts(loaded.en, loaded['zh-CN'])(reader), reader);
 }
 
 /** Loads only the texts of the first screen; `loadLanguage` adds the others. */

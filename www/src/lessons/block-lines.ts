@@ -1,4 +1,5 @@
 /** The lines of a lesson's code block, and errors that name them. Pure. */
+import { LabError } from '../engine/errors.ts';
 
 const LONGEST = 600_000;
 
@@ -6,10 +7,18 @@ const LONGEST = 600_000;
 export class LessonError extends Error {
   override readonly name = 'LessonError';
   readonly line: number;
+  readonly what: string;
 
   constructor(file: string, line: number, what: string) {
     super(`${file}:${line}: ${what}`);
     this.line = line;
+    this.what = what;
+  }
+
+  /** As the page reports the mistakes of other files. */
+  get placed(): LabError {
+    const { what: reason, line } = this;
+    return new LabError({ code: 'lesson-mistake', facts: { reason } }, reason, undefined, `line ${line}`);
   }
 }
 

@@ -10,9 +10,10 @@ import { shared } from '../ui/shared.styles.ts';
 import { textIn, type Story, type Texts } from '../simulation/scenario.ts';
 import { fetchChallenges, type ChallengeEntry } from './lesson-list.ts';
 import type { GuideActions } from './lesson-panel.ts';
+import { isOwn } from './own-files.ts';
 import { isSolved } from './saved-progress.ts';
 import { inline } from './markdown.ts';
-import { levelText, sayIn, shownText } from './learn-texts.ts';
+import { levelText, ownPlaceText, sayIn, shownText } from './learn-texts.ts';
 import { copyText } from '../ui/copy.ts';
 
 export class KvraftChallenge extends Translated {
@@ -27,7 +28,8 @@ export class KvraftChallenge extends Translated {
 
   declare session: ChallengeSession;
   declare story: Story | undefined;
-  declare act: GuideActions;
+  /** The ways to the rest of the page. A challenge in someone else's page has none. */
+  declare act: GuideActions | undefined;
   declare said: string;
   declare others: readonly ChallengeEntry[];
 
@@ -37,10 +39,10 @@ export class KvraftChallenge extends Translated {
     super();
     this.said = '';
     this.others = [];
-    void fetchChallenges().then((others) => (this.others = others));
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
+    if (!this.hasUpdated && this.act !== undefined) void fetchChallenges().then((others) => (this.others = others));
     if (!changed.has('session')) return;
     this.said = '';
     this.session.onchange = () => this.requestUpdate();
@@ -49,12 +51,15 @@ export class KvraftChallenge extends Translated {
   /** In a low panel the outcome would be out of sight. */
   protected override updated(): void {
     const outcome = this.renderRoot.querySelector('[role=status] > *');
-    if (outcome !== this.#shownOutcome) (outcome?.querySelector('.row > :first-child') ?? outcome)?.scrollIntoView({ block: 'nearest' });
+    const isNew = outcome !== this.#shownOutcome;
+    if (isNew && this.act !== undefined) (outcome?.querySelector('.row > :first-child') ?? outcome)?.scrollIntoView({ block: 'nearest' });
+    // The notes around a figure must not move.
+    else if (isNew) this.renderRoot.querySelector('.body')?.scrollTo(0, 0);
     this.#shownOutcome = outcome;
   }
 
   override render(): TemplateResult {
-    const { session, story, language } = this;
+    const { session, story, language, act } = this;
     const { view } = session;
     const say = sayIn(this);
     const text = (texts: Texts): string => textIn(texts, language);
@@ -65,19 +70,20 @@ export class KvraftChallenge extends Translated {
         : say('moves', { done: session.moves, most: view.moves });
     return html`
       <div class="head">
-        <span class="kind">${say('challenge')} · ${levelText(view.level, this)}</span>
+        <span class="kind">${say('challenge')} · ${(act && ownPlaceText(session.id, this)) ?? levelText(view.level, this)}</span>
         <span class="gap"></span>
         <button data-testid="challenge-again" @click=${() => session.again()}>${say('challenge.again')}</button>
-        <button class="plain" aria-label=${say('challenge.close')} title=${say('challenge.close')} data-testid="guide-close" @click=${() => this.act.close()}>
+        <button class="plain" ?hidden=${act === undefined} aria-label=${say('challenge.close')} title=${say('challenge.close')} data-testid="guide-close" @click=${() => act?.close()}>
           <span aria-hidden="true">✕</span>
         </button>
       </div>
-      <div class="body" tabindex="0" role="group" aria-label=${title}>
-        <h2>${title}</h2>
+      <div class="body ${act === undefined ? 'in-figure' : ''}" tabindex="0" role="group" aria-label=${title}>
+        <h2 ?hidden=${act === undefined}>${title}</h2>
         <div role="status">${this.#outcome()}</div>
         <div class="text">
           <p>${story === undefined ? '' : text(story.caption)} <span class="muted">${story?.source ?? ''}</span></p>
         </div>
+        <div class="task">
         <h3 id="goals">${say('goals')}</h3>
         <ol class="goals" aria-labelledby="goals" data-testid="goals">
           ${view.goals.map((goal, at) => {
@@ -89,13 +95,16 @@ export class KvraftChallenge extends Translated {
           })}
         </ol>
         ${view.never.length === 0 ? nothing : this.#never(text)}
+        </div>
+        <div class="rules">
         <p class="lines">
           <span>${say('allowed')}</span>
           ${view.allow.length === 0 ? say('allowed.all') : view.allow.map((verb) => html`<code>${verb}</code>`)}
         </p>
-        <p class="muted">${say('allowed.how')}</p>
+        <p class="muted">${say(act === undefined ? 'allowed.how.figure' : 'allowed.how')}</p>
         <p class="muted" data-testid="moves">${moves}${session.solvedBefore && session.attempt?.verdict !== 'solved' ? html` · ${say('solved.before')}` : nothing}</p>
         ${session.attempt?.verdict === 'solved' ? nothing : this.#hints(text)}
+        </div>
       </div>
     `;
   }
@@ -128,9 +137,9 @@ export class KvraftChallenge extends Translated {
     const facts = { moves: attempt.moves, time: timeText(Math.max(...attempt.goals)) };
     const shown = shownText(session.id, this);
     return html`<div class="won" data-testid="solved">
-      ${shown && html`<span><b>${say('shown')}</b> ${shown}</span>`}
+      ${shown ? html`<span><b>${say('shown')}</b> ${shown}</span>` : html`<b>${say('solved.own')}</b>`}
       <span class="muted">${say('solved.note', facts)}</span>
-      <div class="row">${this.#next()} <button @click=${() => this.act.list()}>${say('others')}</button></div>
+      ${this.act && html`<div class="row">${this.#next()} <button @click=${() => this.act?.list()}>${say('others')}</button></div>`}
       <details>
         <summary data-testid="hand-in">${say('solved.hand-in')}</summary>
         <div class="row">
@@ -139,7 +148,7 @@ export class KvraftChallenge extends Translated {
           <span class="muted">${this.said}</span>
         </div>
         <p class="muted">${say('solved.check')}</p>
-        <p class="command">kvraft-lab check --challenge ${session.id} ${FILE(session.id)}</p>
+        <p class="command">kvraft-lab check --challenge ${isOwn(session.id) ? `${session.view.id}.json` : session.id} ${FILE(session.view.id)}</p>
       </details>
     </div>`;
   }
@@ -149,8 +158,8 @@ export class KvraftChallenge extends Translated {
     const { others, session, language } = this;
     const at = others.findIndex(({ id }) => id === session.id);
     const next = [...others.slice(at + 1), ...others].find(({ id }) => id !== session.id && !isSolved(id));
-    if (next === undefined) return nothing;
-    return html`<button class="primary" data-testid="challenge-next" @click=${() => this.act.open('challenge', next.id)}>
+    if (next === undefined || isOwn(session.id)) return nothing;
+    return html`<button class="primary" data-testid="challenge-next" @click=${() => this.act?.open('challenge', next.id)}>
       ${sayIn(this)('challenge.next', { title: next.title[language] ?? next.id })}
     </button>`;
   }
@@ -186,7 +195,7 @@ export class KvraftChallenge extends Translated {
   }
 
   #save(): void {
-    download(new Blob([this.session.file()], { type: 'application/json' }), FILE(this.session.id));
+    download(new Blob([this.session.file()], { type: 'application/json' }), FILE(this.session.view.id));
   }
 }
 

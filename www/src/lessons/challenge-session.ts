@@ -1,11 +1,23 @@
 /** An attempt at a challenge: the allowed actions, the progress, and the verdict. No DOM. */
 import type { AttemptView, ChallengeView, Core } from '../engine/engine.ts';
-import { mistake } from '../engine/errors.ts';
+import { mistake, toLabError } from '../engine/errors.ts';
+import { prepareFor } from '../engine/playable.ts';
+import { atItsLine } from '../simulation/json-line.ts';
 import { linkAddress } from '../simulation/run-address.ts';
 import { fileOf } from '../simulation/run-file.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { fetchChallenge } from './lesson-list.ts';
 import { isSolved, keepSolved } from './saved-progress.ts';
+
+/** What an attempt needs of the page or the figure around it. */
+export interface ChallengePlace {
+  /** The URL of the page that opens the link of a solution. */
+  readonly page: () => string;
+  readonly isSolved: (id: string) => boolean;
+  readonly onsolved: (id: string) => void;
+}
+
+const IN_PAGE: ChallengePlace = { page: () => location.origin + location.pathname, isSolved, onsolved: keepSolved };
 
 export class ChallengeSession {
   readonly kind = 'challenge';
@@ -25,6 +37,7 @@ export class ChallengeSession {
   onchange: () => void = () => {};
 
   readonly #run: SimulatedRun;
+  readonly #place: ChallengePlace;
   readonly #core: ReturnType<Core['challenge']>;
   /** The number of actions that belong to the start of the challenge. */
   readonly #own: number;
@@ -32,11 +45,12 @@ export class ChallengeSession {
   /** The run as it was opened, and the verdict on all of its actions. */
   #opened: { readonly move: string; readonly branch: number; readonly attempt: AttemptView | undefined } | undefined;
 
-  constructor(run: SimulatedRun, core: ReturnType<Core['challenge']>) {
+  constructor(run: SimulatedRun, core: ReturnType<Core['challenge']>, id?: string, place = IN_PAGE) {
     this.#run = run;
+    this.#place = place;
     this.#core = core;
     this.view = core.view();
-    this.id = this.view.id;
+    this.id = id ?? this.view.id;
     const { steps = [] } = JSON.parse(this.view.scenario) as {
       readonly steps?: readonly { readonly do?: string | readonly string[] }[];
     };
@@ -52,7 +66,7 @@ export class ChallengeSession {
   /** Takes the present run as the attempt. It may come from a link, so all of it is judged here first. */
   follow(): void {
     this.#run.rules = this;
-    this.solvedBefore = isSolved(this.id);
+    this.solvedBefore = this.#place.isSolved(this.id);
     this.#opened = { move: this.#firstMove(), branch: this.#run.branch, attempt: this.#judged() };
     this.attempt = undefined;
     this.look();
@@ -91,7 +105,7 @@ export class ChallengeSession {
     else if (this.attempt === undefined || this.attempt === first) this.attempt = this.#judged();
     // A solution that was opened may be somebody else's, also if the reader has added actions to it.
     const isLookedAt = first?.verdict === 'solved' && move === this.#firstMove();
-    if (this.attempt?.verdict === 'solved' && !isLookedAt) keepSolved(this.id);
+    if (this.attempt?.verdict === 'solved' && !isLookedAt) this.#place.onsolved(this.id);
     if (before === `${this.reached} ${this.spoiled} ${this.moves}`) return;
     this.onchange();
     // The headline reports the verdict, also while time is paused.
@@ -109,7 +123,7 @@ export class ChallengeSession {
 
   /** A solution is checked with a link, which contains all actions and their times. */
   link(): string {
-    return location.origin + location.pathname + linkAddress(this.#run, { at: this.#run.end });
+    return this.#place.page() + linkAddress(this.#run, { at: this.#run.end });
   }
 
   file(): string {
@@ -135,5 +149,15 @@ export class ChallengeSession {
 }
 
 export async function loadChallenge(run: SimulatedRun, id: string): Promise<ChallengeSession> {
-  return new ChallengeSession(run, run.open.core.challenge(await fetchChallenge(id)));
+  return new ChallengeSession(run, await readChallenge(run.open.core, await fetchChallenge(id)), id);
+}
+
+/** Throws a `LabError` that names the line. */
+export async function readChallenge(core: Core, text: string): Promise<ReturnType<Core['challenge']>> {
+  await prepareFor(text);
+  try {
+    return core.challenge(text);
+  } catch (error) {
+    throw atItsLine(toLabError(error), text);
+  }
 }

@@ -2,6 +2,8 @@
 import { learn as english } from '../i18n/en/learn.ts';
 import { texts } from '../i18n/texts.ts';
 import { learn as chinese } from '../i18n/zh-cn/learn.ts';
+import { isDropped } from '../simulation/url-options.ts';
+import { isOwn } from './own-files.ts';
 
 export const sayIn = texts(english, chinese);
 
@@ -15,4 +17,12 @@ export function levelText(level: number, reader: Reader): string {
 export function shownText(id: string, reader: Reader): string | undefined {
   const key = `shown.${id}` as Extract<keyof typeof english, `shown.${string}`>;
   return Object.hasOwn(english, key) ? sayIn(reader)(key) : undefined;
+}
+
+/** Where a teacher's own lesson or challenge comes from, so that nobody takes it for ours. Undefined for ours. */
+export function ownPlaceText(id: string, reader: Reader): string | undefined {
+  if (!isOwn(id)) return undefined;
+  if (isDropped(id)) return sayIn(reader)('own.dropped');
+  const { host, pathname } = new URL(id, document.baseURI);
+  return sayIn(reader)('own.url', { url: host + pathname });
 }

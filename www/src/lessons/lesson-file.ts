@@ -16,6 +16,8 @@ export interface Lesson {
   readonly title: string;
   /** The scenario, as JSON. */
   readonly setup: string;
+  /** The line of that block. */
+  readonly line: number;
   /** Whether the lesson sets its own seed. */
   readonly seeded: boolean;
   /** Raised by the author when the steps change, so that a stored place in the old ones is not used. */
@@ -32,6 +34,7 @@ export function readLesson(source: string, file: string): Lesson {
   let line = 1;
   let title: string | undefined;
   let setup: Readonly<Record<string, unknown>> | undefined;
+  let setupLine = 1;
   let text: Token[] = [];
   const parts: Part[] = [];
   for (const token of marked.lexer(source)) {
@@ -59,7 +62,7 @@ export function readLesson(source: string, file: string): Lesson {
     }
     if (block === 'setup') {
       if (setup !== undefined || 0 < parts.length) throw wrong('`setup` stands once, before all others.');
-      setup = body.json();
+      [setup, setupLine] = [body.json(), at];
       if (!Number.isSafeInteger(setup['edition'] ?? 1)) throw wrong('`edition` is a whole number.');
       continue;
     }
@@ -78,6 +81,7 @@ export function readLesson(source: string, file: string): Lesson {
     title,
     edition: Number(edition),
     setup: JSON.stringify({ format: 1, ...scenario }),
+    line: setupLine,
     seeded: 'seed' in setup,
     parts,
   };

@@ -3,6 +3,7 @@ import { mistake } from '../engine/errors.ts';
 import { get } from '../simulation/scenario-files.ts';
 import { textIn } from '../simulation/scenario.ts';
 import type { Language } from '../i18n/language.ts';
+import { isOwn, ownText } from './own-files.ts';
 
 export interface LessonEntry {
   readonly id: string;
@@ -51,10 +52,11 @@ export const fetchChallenges = (): Promise<readonly ChallengeEntry[]> => fetchLi
 
 /** The path of a lesson's source, for messages. */
 export function lessonFile(id: string, language: Language): string {
-  return `lessons/${language.toLowerCase()}/${id}.md`;
+  return isOwn(id) ? id : `lessons/${language.toLowerCase()}/${id}.md`;
 }
 
 export async function fetchLesson(id: string, language: Language): Promise<string> {
+  if (isOwn(id)) return ownText({ place: 'lesson', id });
   // Lessons are published as plain text, because some hosts convert Markdown.
   const text = await file(lessonFile(id, language).replace(/\.md$/, '.txt'));
   if (text !== undefined) return text;
@@ -62,6 +64,7 @@ export async function fetchLesson(id: string, language: Language): Promise<strin
 }
 
 export async function fetchChallenge(id: string): Promise<string> {
+  if (isOwn(id)) return ownText({ place: 'challenge', id });
   const text = await file(`challenges/${id}.json`);
   if (text !== undefined) return text;
   throw mistake('challenge-missing', 'There is no challenge “{id}” here.', { id });

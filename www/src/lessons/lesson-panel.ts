@@ -9,6 +9,7 @@ import { NamePointer, nameStyles } from '../panels/name-pointer.ts';
 import { namesIn } from '../panels/names.ts';
 import type { ActionRuns } from '../player/actions.ts';
 import { Player } from '../player/player.ts';
+import type { Playback } from '../run/playback.ts';
 import { Controls, reducedMotion } from '../screen/controls.ts';
 import '../glossary/lab-words.ts';
 import '../slides/labels.ts';
@@ -25,7 +26,7 @@ import { inLanguage, type LessonEntry } from './lesson-list.ts';
 import { offerList, offerStyles } from './lesson-offers.ts';
 import { lessonStyles } from './lesson-panel.styles.ts';
 import type { LessonSession } from './lesson-session.ts';
-import { cards, picturedIn, stepLabels, wordsOf } from './lesson-words.ts';
+import { cards, mistakeOf, picturedIn, stepLabels, wordsOf } from './lesson-words.ts';
 import { inline, type Plain } from './markdown.ts';
 import { ballot } from './scene-ballot.ts';
 import { goroutines } from './scene-goroutines.ts';
@@ -106,6 +107,10 @@ export class KvraftLesson extends Translated {
     return { play: this.#play, ...this.#controls.find('kvraft-stepper')?.actions };
   }
 
+  get playback(): Playback {
+    return this.#run.playback;
+  }
+
   get #isEmbedded(): boolean {
     return this.act.page === undefined;
   }
@@ -160,12 +165,12 @@ export class KvraftLesson extends Translated {
     const [headline, words, premise] = wordsOf(scene, this.language, recalled && inLanguage(recalled.title, this.language), plain);
     const { labels, steps } = labelsIn(scene, session.block?.ballot === undefined ? undefined : false).beside;
     return html`<div class="words" tabindex="0" role="group" aria-label=${session.lesson.title} data-testid="lesson-words" data-phase=${scene.phase}>
-        <div id="premise" class="text">${premise}</div>
+        <div id="premise" class="text">${mistakeOf(session, this.language)}${premise}</div>
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline, plain)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
       <div class="extras" @click=${ONLY_FIRST_CLICKS}>${this.#labWords(scene)} ${this.#offers()}</div>
-      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'} ${this.#entryAtEnd?.offers ? 'below-offers' : ''}" .style=${`--rows:${scene.shot.servers.length}`}>
+      <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'} ${this.#entryAtEnd?.offers ? 'below-offers' : ''} ${3 < scene.shot.servers.length ? 'many' : ''}" .style=${`--rows:${scene.shot.servers.length}`}>
         ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [hasRing(scene) ? ring(scene) : nothing, sidePanels(scene)])}
         <kvraft-labels .labels=${labels} .steps=${steps} ?hidden=${steps.length === 0}></kvraft-labels>
       </div>

@@ -1,17 +1,22 @@
 /** A lesson in progress: its step, the reader's answers and actions, and the film to show. No DOM. */
 import { loadCore } from '../engine/engine.ts';
-import type { LabError } from '../engine/errors.ts';
+import { toLabError, type LabError } from '../engine/errors.ts';
+import { prepareFor } from '../engine/playable.ts';
 import type { Language } from '../i18n/language.ts';
+import { inLine } from '../simulation/json-line.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { differs } from '../ui/view-events.ts';
+import { LessonError } from './block-lines.ts';
 import { experimentAt } from './experiment.ts';
 import type { Film } from './film.ts';
-import { sayIn } from './learn-texts.ts';
+import { ownPlaceText, sayIn } from './learn-texts.ts';
 import type { Block, Detail, Panel } from './lesson-block.ts';
+import { firstMistake, type LessonMistake } from './lesson-check.ts';
 import { firstOfRun, readLesson, type Lesson } from './lesson-file.ts';
 import { courseOf, fetchLesson, fetchLessons, lessonFile, type LessonEntry } from './lesson-list.ts';
 import { pictureAt } from './lesson-panels.ts';
 import { record, scenarioOf, type Script, type Take } from './lesson-run.ts';
+import { isOwn } from './own-files.ts';
 import { keepLesson, recalledLesson, type Progress } from './saved-progress.ts';
 
 /** In place of an answer: the reader gave none of the lesson's. */
@@ -47,6 +52,8 @@ export class LessonSession {
   undoneIn: number | undefined;
   /** Why the reader's last command was refused. */
   refusal: LabError | undefined;
+  /** Where a teacher's own lesson disagrees with its run. */
+  readonly mistake: LessonMistake | undefined;
   /** Called when any of this changes. */
   onchange: () => void = () => {};
 
@@ -58,7 +65,7 @@ export class LessonSession {
   /** The reader's own step, while another one is visited. */
   #own: number | undefined;
 
-  /** Starts a lesson, or continues it. A completed one starts again, and so does one whose steps have changed. */
+  /** Starts a lesson, or continues it. A completed one starts again, and so does one whose steps have changed. Throws a `LabError`. */
   constructor(id: string, lesson: Lesson, around: Surroundings, kept?: Progress) {
     this.id = id;
     this.lesson = lesson;
@@ -68,7 +75,12 @@ export class LessonSession {
     if (kept !== undefined && (kept.edition ?? 1) === lesson.edition && kept.done < lesson.parts.length - 1) {
       [this.step, this.#chosen] = [kept.done, { ...kept.chosen }];
     }
-    this.take = this.#record();
+    try {
+      this.take = this.#record();
+    } catch (error) {
+      throw inLine(toLabError(error), lesson.line);
+    }
+    this.mistake = isOwn(id) ? firstMistake(this.#script({})) : undefined;
   }
 
   get block(): Block | undefined {
@@ -93,11 +105,11 @@ export class LessonSession {
     return pictureAt(this.lesson, this.step, this.chosen !== undefined).hidden;
   }
 
-  /** Such as "lesson 5 of 8"; undefined outside the course. */
+  /** Such as "lesson 5 of 8", or where a teacher's lesson comes from; otherwise undefined. */
   placeText(language: Language): string | undefined {
     const course = courseOf(this.list);
     const number = course.findIndex(({ id }) => id === this.id) + 1;
-    return number === 0 ? undefined : sayIn({ language })('place', { number, all: course.length });
+    return number === 0 ? ownPlaceText(this.id, { language }) : sayIn({ language })('place', { number, all: course.length });
   }
 
   /** Whether the run is not the one that the step's text explains. */
@@ -239,12 +251,18 @@ export class LessonSession {
 }
 
 export async function loadLesson(id: string, language: Language): Promise<Lesson> {
-  return readLesson(await fetchLesson(id, language), lessonFile(id, language));
+  const lesson = readLesson(await fetchLesson(id, language), lessonFile(id, language));
+  await prepareFor(lesson.setup);
+  return lesson;
+}
+
+function throwPlaced(error: unknown): never {
+  throw error instanceof LessonError ? error.placed : error;
 }
 
 /** Fetches a lesson, and starts it or continues it: as it was `left`, or as stored. The page's own run only gives it its address. */
 export async function openLesson(run: SimulatedRun, id: string, language: Language, left?: LessonSession): Promise<LessonSession> {
-  const [lesson, { play, randomSeed }, list] = await Promise.all([loadLesson(id, language), loadCore(), fetchLessons()]);
+  const [lesson, { play, randomSeed }, list] = await Promise.all([loadLesson(id, language).catch(throwPlaced), loadCore(), fetchLessons()]);
   const keep = (progress: Progress): void => keepLesson(id, progress);
   const session = left ?? new LessonSession(id, lesson, { play, randomSeed, keep }, recalledLesson(id));
   [session.lesson, session.list] = [lesson, list];

@@ -71,7 +71,7 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   const [first, ...rest] = text;
   const heading = isHeading(first, 2) ? first.text : undefined;
   const hint = phase === 'open' ? hintOf(session, language) : undefined;
-  const below = hint === undefined ? nothing : html`<p><strong>${hint}</strong></p>`;
+  const below = hint === undefined ? nothing : html`<p class="hint"><strong>${hint}</strong></p>`;
   if (block?.question === undefined) return [heading ?? lesson.title, [markdown(heading === undefined ? text : rest, plain), below]];
   return [block.question, below, [recalled === undefined ? nothing : html`<p>${say('recall', { title: recalled })}</p>`, markdown(text, plain)]];
 }
@@ -87,6 +87,19 @@ export function stepLabels({ session, shot, phase, t }: Scene): readonly string[
     const shown = marksOf([part]).map((mark, at) => (before + at < known ? mark : isOrdering && step < session.step ? '?' : ''));
     return shown.filter((each) => each !== '').join(t('list.comma'));
   });
+}
+
+/** It stands above the first step, where the author sees it. */
+export function mistakeOf({ mistake, step }: LessonSession, language: Language): unknown {
+  if (mistake === undefined || 0 < step) return nothing;
+  const say = sayIn({ language });
+  const reason =
+    mistake.kind === 'refused'
+      ? errorText(mistake.error, language)
+      : mistake.kind === 'missed'
+        ? say('mistake.missed')
+        : say('mistake.untrue', { statement: mistake.statement });
+  return html`<p role="alert" data-testid="lesson-mistake"><strong>${say('mistake', { line: mistake.line })}</strong> ${inline(reason)}</p>`;
 }
 
 function hintOf(session: LessonSession, language: Language): string | undefined {

@@ -17,6 +17,7 @@ export const guideStyles = css`
     border-bottom: 1px solid var(--line);
   }
   .head .kind {
+    overflow-wrap: anywhere;
     color: var(--muted);
     font-size: var(--size-1);
     font-weight: 600;
@@ -49,6 +50,9 @@ export const guideStyles = css`
   .text {
     max-width: 62ch;
     line-height: 1.55;
+  }
+  h2[hidden] ~ .text {
+    max-width: none;
   }
   code {
     padding: 0.05em 0.3em;
@@ -156,6 +160,32 @@ export const guideStyles = css`
     font-family: var(--mono);
     font-size: var(--size-1);
     overflow-wrap: anywhere;
+  }
+  /* Where there is room, the goals and the rules stand side by side. */
+  .body.in-figure {
+    display: flex;
+    flex-wrap: wrap;
+    align-content: start;
+    column-gap: var(--gap-5);
+    padding-block: var(--gap-2);
+    font-size: var(--size-2);
+  }
+  .in-figure > * {
+    flex: 1 1 100%;
+    min-width: 0;
+  }
+  .in-figure > :is(.task, .rules) {
+    flex-basis: 15rem;
+  }
+  .in-figure .text {
+    line-height: 1.4;
+  }
+  .in-figure h3 {
+    padding-top: var(--gap-1);
+  }
+  .in-figure .rules > :is(p, .row) {
+    margin-top: var(--gap-1);
+    font-size: var(--size-1);
   }
   @media (max-width: 999px) {
     .head {

@@ -1,4 +1,5 @@
 /** Explains the numbers of a message. Pure; used by the ring, the inspector and the tooltip. */
+import { named } from '../i18n/server-names.ts';
 import type { ClusterView, MessageInFlight, Party } from '../engine/frame.ts';
 import { grouped, type TextKey, type Translate } from '../i18n/translate.ts';
 
@@ -128,6 +129,6 @@ export function fieldsOf(
 
 /** One line for tooltips and lists: `AppendEntries S1 → S3 · term 2 · entries 1 · after index 4`. */
 export function describe(message: MessageInFlight, t: Translate): string {
-  const way = `${t(messageName(message))} ${partyName(message.from)} → ${partyName(message.to)}`;
+  const way = `${t(messageName(message))} ${named(`${partyName(message.from)} → ${partyName(message.to)}`, t)}`;
   return [way, ...fieldsOf(message, t).map(([label, value]) => `${label} ${value}`)].join(' · ');
 }

@@ -1,4 +1,5 @@
 /** Violations in the reader's language. The core reports each one as a code with facts, and in English. Pure. */
+import { named } from '../i18n/server-names.ts';
 import type { ViolationView } from '../engine/engine.ts';
 import { breachTold, isTextKey, type Translate } from '../i18n/translate.ts';
 import type { Told } from '../i18n/teller.ts';
@@ -14,7 +15,7 @@ export interface Found {
 
 /** The sentence in the reader's language; the English one if there is no translation. */
 export function breachText({ text, code, facts }: Found, t: Translate): string {
-  return (code === undefined ? undefined : breachTold({ code, facts }, t)) ?? text;
+  return named((code === undefined ? undefined : breachTold({ code, facts }, t)) ?? text, t);
 }
 
 export function promiseName(judge: string, t: Translate): string {

@@ -22,7 +22,7 @@ import { paintInWorker } from '../cluster/painter-thread.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { HistoryHost } from './history-host.ts';
 import type { TestsHost } from './tests-host.ts';
-import { coverIn, TESTS, type Cover } from '../ui/room-address.ts';
+import { changeEntry, coverIn, TESTS, withQuery, type Cover } from '../ui/room-address.ts';
 import { appStyles } from './app.styles.ts';
 import { pastStyles } from '../ui/past-notice.styles.ts';
 import { printStyles } from './print.styles.ts';
@@ -294,6 +294,8 @@ export class KvraftApp extends LitElement implements PageState {
   readonly #followHistory = (): void => {
     const cover = coverIn(location.hash);
     if (cover === undefined) return;
+    // The address bar is about to remove the run from the query of a URL that was typed or received.
+    if (cover === 'tests' && history.state === null) changeEntry('replaceState', null, withQuery(location));
     // Otherwise the address bar would replace the fragment meanwhile.
     this.cover = cover;
     const fetched = cover === 'tests' ? this.#fetchTests() : this.#fetchHistory().catch(() => undefined);
@@ -516,7 +518,9 @@ export class KvraftApp extends LitElement implements PageState {
 
   /** Fetches the names of the run's bugs once for each set of them. Until then, their ids are shown. */
   protected override willUpdate(): void {
-    this.#provider.setValue((this.#run.t = translator(this.language)));
+    const t = (this.#run.t = translator(this.language));
+    // These screens show other runs, whose servers have the usual names.
+    this.#provider.setValue(this.isCovered || this.#beside.shown ? t : this.#run.t);
     void this.#lessons.follow();
     if (this.#run.draft && !this.#editor) void this.makeFigure();
     if (!this.#tests && testOf(this.#run.origin)) void this.#fetchTests();

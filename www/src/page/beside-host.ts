@@ -1,7 +1,7 @@
 /** Shows a bug beside the correct run, and fetches that dialog on first use. It has an entry in the browser's history. */
 import type { ReactiveController } from 'lit';
 import { bugName, fetchExhibits } from '../simulation/bug-catalog.ts';
-import type { KvraftBeside } from '../dialogs/compare-runs.ts';
+import type { KvraftBeside } from '../beside/compare-runs.ts';
 import { toLabError, type LabError } from '../engine/errors.ts';
 import { loadLanguage } from '../i18n/translate.ts';
 import { readOptions, type RunChoices } from '../simulation/url-options.ts';
@@ -36,21 +36,16 @@ export class BesideHost implements ReactiveController {
     const { renderRoot, language } = this.#page;
     this.#isOpening = true;
     try {
-      const [{ showBeside }, exhibits] = await Promise.all([
-        import('../dialogs/compare-runs.ts'),
+      const [{ besideView }, exhibits] = await Promise.all([
+        import('../beside/compare-runs.ts'),
         fetchExhibits(),
         loadLanguage(language),
       ]);
       const name = bugName(bug, exhibits, language);
       const onrest = (tick: number | undefined): void => this.#show({ bug, at: tick });
-      this.#dialog = await showBeside(renderRoot, {
-        bug,
-        name,
-        at,
-        language,
-        onrest,
-        onclosed: this.#onClosed,
-      });
+      this.#dialog = await besideView({ bug, at, dialog: { name, onrest, onclosed: this.#onClosed } });
+      renderRoot.append(this.#dialog);
+      await this.#dialog.updateComplete;
     } catch (error) {
       return toLabError(error);
     } finally {

@@ -1,9 +1,11 @@
 /** Recognises what the reader has dropped, pasted or chosen. Fetched for the first such thing. */
-import { readAttributes, wantedBy, type FigureOptions } from '../embed/attributes.ts';
+import { isJson, readAttributes, wantedBy, type FigureOptions } from '../embed/attributes.ts';
 import { readBlock } from '../embed/block-text.ts';
 import { readSource } from '../embed/scenario-source.ts';
 import { loadAnswers } from '../engine/answers.ts';
+import { keepDropped } from '../lessons/own-files.ts';
 import { historyText } from '../plain/answer-texts.ts';
+import type { GuideName } from '../simulation/origin.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { placeIn, readSharedUrl } from '../simulation/url-options.ts';
@@ -12,6 +14,7 @@ import { textOf } from '../storage/file-text.ts';
 
 export type Brought =
   | { readonly kind: 'history' | 'evidence'; readonly bytes: Uint8Array }
+  | { readonly kind: 'guide'; readonly guide: GuideName; readonly step?: number | undefined }
   | { readonly kind: 'run'; readonly wanted: Wanted };
 
 /** A short text with the beginning of a bar, or of a row such as `P1: W(x)a`, before any JSON may be a typed history. */
@@ -25,11 +28,13 @@ export async function readBrought(run: SimulatedRun, brought: string | Uint8Arra
   const head = textOf(bytes.subarray(0, TYPED_MAX));
   // JSON may quote a tag.
   const figure =
-    /^\s*[{[]/.test(head) || !/<kvraft-lab\b|```kvraft\b/.test(head) ? undefined : await figureIn(textOf(bytes));
-  if (figure !== undefined) return { kind: 'run', wanted: figure };
+    /^\s*[{[]/.test(head) || !/<kvraft-lab\b|```kvraft\b/.test(head) ? undefined : await figureIn(run, textOf(bytes));
+  if (figure !== undefined) return figure;
   const slide = bytes.length <= TYPED_MAX && BARS.test(head) ? await historySlide(head, name) : undefined;
   const { kind, text, at } = run.open.recognize(slide ?? bytes);
   if (kind === 'history' || kind === 'evidence') return { kind, bytes };
+  if (kind === 'lesson' || kind === 'challenge') return { kind: 'guide', guide: await dropped(run, kind, text) };
+  if (kind === 'story') return { kind: 'run', wanted: { ...SIZE, story: text, opensAtEnd: true } };
   if (kind === 'scenario') return { kind: 'run', wanted: { ...SIZE, file: text, opensAtEnd: true } };
   const { options, fragment } = readSharedUrl(head);
   const { seed, revision, challenge } = options;
@@ -40,6 +45,16 @@ export async function readBrought(run: SimulatedRun, brought: string | Uint8Arra
   return { kind: 'run', wanted: { ...SIZE, ...source, place: placeIn({ ...options, at }) } };
 }
 
+/** A lesson is known by its title, and a challenge by its id. So a copy with another file name is the same one. */
+async function dropped(run: SimulatedRun, place: GuideName['place'], text: string): Promise<GuideName> {
+  if (place === 'lesson') return { place, id: keepDropped(place, /^# +(.*\S)/m.exec(text)?.[1] ?? '', text) };
+  const { readChallenge } = await import('../lessons/challenge-session.ts');
+  const challenge = await readChallenge(run.open.core, text);
+  const { id } = challenge.view();
+  challenge.free();
+  return { place, id: keepDropped(place, id, text) };
+}
+
 async function unpackedBytes(bytes: Uint8Array): Promise<Uint8Array> {
   if (bytes[0] !== 0x1f) return bytes;
   const { unpacked } = await import('../engine/unpack.ts');
@@ -47,12 +62,17 @@ async function unpackedBytes(bytes: Uint8Array): Promise<Uint8Array> {
 }
 
 /** The run of the first tag or block in a text, as Share writes them. Undefined for a figure that needs another file. */
-async function figureIn(text: string): Promise<Wanted | undefined> {
+async function figureIn(run: SimulatedRun, text: string): Promise<Brought | undefined> {
   const options = optionsIn(text);
-  if (options === undefined || options.isTyped || options.lesson !== undefined) return undefined;
-  const { source, seed } = options;
+  if (options === undefined || options.isTyped) return undefined;
+  const { source, seed, lesson, slide: step } = options;
+  if (lesson !== undefined) return { kind: 'guide', guide: { place: 'lesson', id: lesson }, step };
+  if (source.kind === 'challenge') {
+    const { text: id } = source;
+    return { kind: 'guide', guide: isJson(id) ? await dropped(run, 'challenge', id) : { place: 'challenge', id } };
+  }
   if (source.kind === 'url' || (source.kind === 'own' && seed === undefined)) return undefined;
-  return wantedBy(options, await readSource(source));
+  return { kind: 'run', wanted: wantedBy(options, await readSource(source)) };
 }
 
 function optionsIn(text: string): FigureOptions | undefined {

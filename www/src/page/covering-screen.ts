@@ -2,7 +2,7 @@
 import { css, html, type ReactiveController, type TemplateResult } from 'lit';
 
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
-import { coverIn, type Cover } from '../ui/room-address.ts';
+import { changeEntry, coverIn, type Cover } from '../ui/room-address.ts';
 import { languageButton, type HeaderActions } from './header.ts';
 import type { PageState } from './page-state.ts';
 
@@ -165,13 +165,5 @@ export class CoveringScreen implements ReactiveController {
       <button class="plain" popovertarget="learn">${t('learn.label')}</button>
       ${middle} ${languageButton(act, t)}
     </header>`;
-  }
-}
-
-function changeEntry(how: 'pushState' | 'replaceState', state: unknown, hash: string): void {
-  try {
-    history[how](state, '', location.pathname + location.search + hash);
-  } catch {
-    // Sandboxed frames forbid it; the screen works without an entry.
   }
 }

@@ -64,6 +64,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
         logs: () => (run.story?.logs && run.origin.kind === 'file' ? run.origin.json : undefined),
         test: () => (run.origin.kind === 'file' && testOf(run.origin) && !run.touched ? scenarioOf(run.origin.json) : undefined),
         drawing: () => screen.find('kvraft-ring')?.drawing,
+        rows: () => screen.find('kvraft-logs'),
         step: () => page.renderRoot.querySelector<HTMLElement>('[data-testid=slide]'),
         told: () => `${timeText(run.view.now)} · ${narrator.latest()}`,
         play: () => run.playback.play(),

@@ -34,6 +34,11 @@ export class LessonHost {
       const { step } = readOptions(new URL(url).search).options;
       if (step && page.guide?.kind === 'lesson') page.guide.visit(step - 1);
     };
+    opener.openGuide = async ({ place, id }, step = 1) => {
+      const guide = await openGuide(run, place, id, page.language);
+      this.#show(guide);
+      if (1 < step && guide.kind === 'lesson') guide.visit(step - 1);
+    };
     const ways: GuideActions = {
       close: () => void opener.leaveScenario(),
       open: (kind, id) => void this.openAt(kind, id, 0, true),

@@ -4,7 +4,7 @@ import { toLabError, type LabError } from '../engine/errors.ts';
 import type { StartOptions } from '../engine/settings.ts';
 import { reducedMotion } from '../screen/controls.ts';
 import { isEarlier, type KeptRun } from '../simulation/kept-run.ts';
-import type { Origin } from '../simulation/origin.ts';
+import type { GuideName, Origin } from '../simulation/origin.ts';
 import type { RunRecord } from '../simulation/run-record.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
 import type { OpenOptions, SimulatedRun } from '../simulation/simulated-run.ts';
@@ -18,6 +18,8 @@ export const LINK = '#r=…';
 
 export class Opener {
   readonly history: ScreenHistory;
+  /** Opens a lesson or a challenge. Throws a `LabError`. */
+  openGuide: (guide: GuideName, step?: number) => Promise<void> = async () => {};
   readonly #page: PageState;
   readonly #run: SimulatedRun;
   /** The run that the page's note is about. */
@@ -76,6 +78,7 @@ export class Opener {
       const { readBrought } = await import('./brought.ts');
       const found = await readBrought(this.#run, brought, name);
       if (found.kind === 'run') return this.openWanted(found.wanted);
+      if (found.kind === 'guide') return this.openGuide(found.guide, found.step);
       if (found.kind === 'history') return this.#page.openHistory(found.bytes, name).then(() => 'paused');
       return this.#page.openOwnRaft(new File([found.bytes as BlobPart], name));
     };

@@ -1,7 +1,7 @@
 /** The reader's preferences, and how to delete what the browser keeps. Nothing leaves the browser. */
 import type { Language } from '../i18n/language.ts';
 import type { Level } from '../narration/event-text.ts';
-import type { Theme } from '../simulation/url-options.ts';
+import { DROPPED_FILES, type Theme } from '../simulation/url-options.ts';
 import { DATABASE } from '../storage/browser.ts';
 import { forget, forgetKind, recall } from '../storage/keeper.ts';
 import { forgetRuns } from './tab-runs.ts';
@@ -30,6 +30,7 @@ export function forgetAll(): void {
   for (const key of KEYS) forget(key);
   forgetKind('hunt');
   forgetKind('stage');
+  forgetKind(DROPPED_FILES);
   forgetRuns();
   try {
     indexedDB.deleteDatabase(DATABASE);

@@ -5,8 +5,9 @@ import { nextTask } from '../engine/next-task.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
 import { INTRODUCTION_START } from '../simulation/introduction.ts';
 import type { KeptRun } from '../simulation/kept-run.ts';
-import { fetchScenario } from '../simulation/scenario-files.ts';
+import { fetchScenario, readFileAt } from '../simulation/scenario-files.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { parseName } from '../simulation/url-options.ts';
 import { fetchReader, wantedIn, type Wanted } from '../simulation/wanted-run.ts';
 import { firstInput } from './first-input.ts';
 import { firstPictureStart } from './first-picture.ts';
@@ -31,7 +32,7 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
   // The core, the scenario and the texts load side by side. `run.open.first` reports a failure of the core.
   loadCore().catch(() => undefined);
   if (source.kind === 'link' && kept.kind !== 'restore') fetchReader().catch(() => undefined);
-  const file = source.kind === 'scenario' ? fetchScenario(source.id).catch(toLabError) : undefined;
+  const file = source.kind === 'scenario' ? scenarioFile(source.id).catch(toLabError) : undefined;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
   // The page renders in several tasks, and the start of the run is another one.
   await page.updateComplete;
@@ -60,10 +61,15 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
   await load();
 }
 
+/** One of our scenarios as text, or a teacher's file as it was saved. */
+function scenarioFile(id: string): Promise<string | Uint8Array> {
+  return parseName(id) === undefined ? readFileAt(new URL(id, document.baseURI)) : fetchScenario(id);
+}
+
 /** Opens the kept run, or else that of the URL. Undefined if a plain run should begin. */
 async function openFirst(
   opening: Opening,
-  file: string | LabError | undefined,
+  file: string | Uint8Array | LabError | undefined,
   parts: PageParts,
 ): Promise<{ plays: boolean } | undefined> {
   const { source, options, kept, fragment } = opening;
@@ -71,7 +77,7 @@ async function openFirst(
   const link = source.kind === 'link' ? source.link : undefined;
   const wanted = (): Wanted => {
     if (file instanceof LabError) throw file;
-    return wantedIn(options, { link, file, id: file && options.scenario, fragment });
+    return wantedIn(options, { link, file, id: typeof file === 'string' ? options.scenario : undefined, fragment });
   };
   if (kept.kind === 'damaged') page.note = 'note.not-restored';
   if (kept.kind === 'damaged' || kept.kind === 'offer') opener.history.setAside();

@@ -41,6 +41,8 @@ export interface KeyNeeds {
   /** The keys that may get a column, the most important first, and the number of all keys. */
   readonly keys: readonly KeyColumn[];
   readonly count: number;
+  /** Unlike `count`, it includes the keys that a followed call leaves out. */
+  readonly stored: number;
 }
 
 /** No screen has columns for more keys. */
@@ -126,6 +128,7 @@ export class ColumnNeeds {
     const shown = followed && chosen !== undefined ? [chosen] : this.#order;
     const keys = shown.map((key) => ({ key, width: widthOf(key) }));
     this.#keys = new Map(keys.map(({ key, width }) => [key, width]));
-    return { keys, count: followed ? keys.length : Math.max(known.size, ...servers.map((each) => each.store_keys)) };
+    const stored = Math.max(known.size, ...servers.map((each) => each.store_keys));
+    return { keys, count: followed ? keys.length : stored, stored };
   }
 }

@@ -1,6 +1,7 @@
 /** The console: accepts commands and shows their results as selectable text. */
 import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { named } from '../i18n/server-names.ts';
 import { pageWords } from '../player/console-commands.ts';
 import { errorText, grouped, timeText } from '../i18n/translate.ts';
 import { isCommand } from '../ui/command-key.ts';
@@ -197,7 +198,8 @@ export class KvraftConsole extends Translated {
   #error(entry: Extract<Entry, { kind: 'error' }>): TemplateResult {
     const { t } = this;
     const { error, line } = entry;
-    const text = errorText(error, this.language);
+    // An error with a column quotes what was typed.
+    const text = named(errorText(error, this.language), error.column === undefined ? this : {});
     // Most messages already contain the expected input, so do not repeat it.
     const { usage } = error;
     const expected = usage === undefined || text.includes(usage) ? nothing : t('console.expected', { expected: usage });

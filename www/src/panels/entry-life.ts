@@ -1,5 +1,6 @@
 /** The inspector's page for an entry: its content, the reason for its state, and its life at each server. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { OperationView } from '../engine/engine.ts';
 import type { EntryRef, Fate } from '../run/entry-fate.ts';
 import { bitsOf, majoritiesOf, serversOf, type ServerNode } from '../engine/frame.ts';
@@ -111,14 +112,14 @@ function life(subject: EntrySubject, t: Translate): TemplateResult {
         ${stations.map((station) => {
           const { server, end } = station;
           return html`<tr>
-            <th scope="row">${link({ kind: 'server', id: server }, `S${server}`)}</th>
+            <th scope="row">${link({ kind: 'server', id: server }, named(`S${server}`, t))}</th>
             ${COLUMNS.map(([turn, label]) => {
               const at = station[turn];
               return html`<td class="number">
                 ${
                   at === undefined
                     ? html`<span class="muted">–</span>`
-                    : moment(at, since(first, at), t, `S${server}, ${t(label)}`)
+                    : moment(at, since(first, at), t, `${named(`S${server}`, t)}, ${t(label)}`)
                 }
               </td>`;
             })}

@@ -88,7 +88,7 @@ export class KvraftHeadline extends Translated {
         <p id="title" data-testid="headline">${this.#names.mark(title, names?.title, markTerms)}</p>
         <p class="second" data-testid="subline">${this.#names.mark(more, names?.more, markTerms)}</p>
       </div>
-      <div class="steps" @keydown=${(event: KeyboardEvent) => isCommand(event) && event.key === 'Escape' && (this.rule = undefined)}>
+      <div class="steps" @keydown=${this.#onKey}>
         ${
           step === undefined
             ? nothing
@@ -116,6 +116,12 @@ export class KvraftHeadline extends Translated {
   protected override updated(): void {
     this.toggleAttribute('answers', this.rule !== undefined);
   }
+
+  readonly #onKey = (event: KeyboardEvent): void => {
+    if (!isCommand(event) || event.key !== 'Escape' || this.rule === undefined) return;
+    event.preventDefault();
+    this.rule = undefined;
+  };
 
   readonly #ask = async (): Promise<void> => {
     const { said } = this;

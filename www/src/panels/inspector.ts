@@ -1,5 +1,6 @@
 /** Shows everything about one server, client, entry or message. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { named, type Naming } from '../i18n/server-names.ts';
 import type { ClientView } from '../engine/engine.ts';
 import type { MessageInFlight, Party } from '../engine/frame.ts';
 import { timeText } from '../i18n/translate.ts';
@@ -109,7 +110,7 @@ export class KvraftInspector extends Translated {
     const { t } = this;
     return html`
       <div class="title" data-hue=${hueOf(server.current_term)}>
-        S${server.id}
+        ${named(`S${server.id}`, t)}
         <span class="role"
           >${t(server.status === 'up' ? `role.${server.role}` : `status.${server.status}`)}</span
         >
@@ -146,7 +147,7 @@ export class KvraftInspector extends Translated {
   #client(client: ClientView): TemplateResult {
     const { t } = this;
     const rows: readonly Row[] = [
-      [t('inspect.target'), `S${client.target}`, partyLink(client.target)],
+      [t('inspect.target'), `S${client.target}`, partyLink(client.target, t)],
       [t('inspect.request'), client.request ?? t('inspect.none')],
       ...(client.request == null
         ? []
@@ -209,12 +210,12 @@ export class KvraftInspector extends Translated {
     return html`
       <div class="title" data-hue=${hueOf(message.term)}>
         ${t(messageName(message))}
-        <span class="role">${partyName(message.from)} → ${partyName(message.to)}</span>
+        <span class="role">${named(`${partyName(message.from)} → ${partyName(message.to)}`, t)}</span>
         ${this.#followButton()}
       </div>
       ${this.#facts(`m${message.id}`, about, [
-        [t('inspect.from'), partyLink(message.from)],
-        [t('inspect.to'), partyLink(message.to)],
+        [t('inspect.from'), partyLink(message.from, t)],
+        [t('inspect.to'), partyLink(message.to, t)],
         // After its arrival only the data from the ring are left.
         ...(fields.length === 0 ? fieldsOf(message, t) : []),
         [t('inspect.sent'), timeText(message.sent)],
@@ -256,10 +257,10 @@ export class KvraftInspector extends Translated {
 }
 
 /** A button that selects a server or client. */
-function partyLink(party: Party): TemplateResult {
+function partyLink(party: Party, t: Naming): TemplateResult {
   const selection =
     party < 0 ? ({ kind: 'client', id: -party } as const) : ({ kind: 'server', id: party } as const);
-  return link(selection, partyName(party));
+  return link(selection, named(partyName(party), t));
 }
 
 customElements.define('kvraft-inspector', KvraftInspector);

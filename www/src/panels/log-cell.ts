@@ -1,5 +1,6 @@
 /** One piece of a row of the logs: its look, and its words for screen readers. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { Translate } from '../i18n/translate.ts';
 import { changesMembers, type LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
@@ -56,6 +57,7 @@ export function cellOf(
     const brief = briefOf(entry);
     const room = roomOf(piece, plan);
     text = fitted(entry, room, measure);
+    if (entry.members !== undefined) text = named(text, t);
     // The signs of a command say the same as its verb.
     verb = entry.command && text !== '' && !verbFits(entry, room, measure) ? '' : brief.verb;
     corner = plan.label === 'command' ? String(term) : '';
@@ -72,7 +74,7 @@ export function wordsOf(piece: Piece, log: LogView, drawing: Drawing): string {
   const { kind, term, entry, look } = piece;
   const [first, last] = [piece.from + offset, piece.to + offset];
   const words = [
-    entry?.text ?? '',
+    entry?.members === undefined ? (entry?.text ?? '') : named(entry.text, t),
     first === last ? t('logs.entry', { index: first }) : t('logs.entries', { first, last }),
     term === 0 || plan.label === 'command-only' ? '' : t('ring.term', { term }),
   ];

@@ -1,5 +1,6 @@
 /** One server's row of the logs: its name and mark, its pieces, and the signs around them. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { ServerView } from '../engine/engine.ts';
 import type { ClusterView, ServerNode } from '../engine/frame.ts';
 import type { EntryView, LogView } from '../run/entry-fate.ts';
@@ -64,7 +65,7 @@ export function outlinesOf(marks: readonly LogMark[]): (Range & Pick<LogMark, 'k
 export function logRow(row: LogRow, drawing: RowDrawing, end: unknown, hasLabel: boolean): TemplateResult {
   const { log, node, marks, note, peer } = row;
   const { plan, view, partial, offset, t } = drawing;
-  const name = `S${node.id + (view.first ?? 1) - 1}`;
+  const name = named(`S${node.id + (view.first ?? 1) - 1}`, t);
   const states = marksOf(node, view);
   const isCopy = partial !== undefined && log.durable_index === 0 && 0 < node.lastIndex;
   const words = [

@@ -1,11 +1,12 @@
 /** Finds the names of servers, terms and entries in plain text of either language, and what they mean now. Pure. */
 import type { LogsView } from '../engine/engine.ts';
 import type { ServerNode } from '../engine/frame.ts';
+import type { Naming } from '../i18n/server-names.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { Named } from '../ui/view-events.ts';
 
 /** What a picture shows: its servers, the newest part of their logs, and any other part. */
-export interface Pictured {
+export interface Pictured extends Naming {
   readonly servers: readonly ServerNode[];
   readonly newest?: LogsView | undefined;
   readonly read?: (from: number, to: number) => LogsView | undefined;
@@ -42,7 +43,7 @@ export function namesIn(text: string, pictured: Pictured): readonly Name[] {
   return [...text.matchAll(NAME)].flatMap(({ 0: name, index: at, groups = {} }) => {
     const { server, from, to = from, before, after = before, term } = groups;
     const found = server
-      ? findServer(Number(server), pictured)
+      ? findServer(name, pictured)
       : term
         ? findTerm(Number(term), pictured)
         : findEntries(Number(from), Number(to), after ? Number(after) : undefined, pictured);
@@ -52,7 +53,8 @@ export function namesIn(text: string, pictured: Pictured): readonly Name[] {
 
 type Found = Pick<Name, 'hue' | 'named'> | undefined;
 
-function findServer(id: number, { servers }: Pictured): Found {
+function findServer(name: string, { servers, serverNames }: Pictured): Found {
+  const id = serverNames === undefined ? Number(name.slice(1)) : serverNames.list.indexOf(name) + 1;
   const server = servers.find((each) => each.id === id);
   return server && { hue: server.status === 'crashed' ? -1 : hueOf(server.term), named: { servers: [id] } };
 }

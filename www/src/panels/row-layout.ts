@@ -48,6 +48,10 @@ export interface RowLayout {
   readonly below: number;
   /** The number of rows that each table of the KVServer can show. */
   readonly lines: number;
+  /** Whether the store is one of these tables, because some of its keys have no column. */
+  readonly hasStoreTable: boolean;
+  /** Whether these tables are higher than their room. */
+  readonly scrollsTables: boolean;
   /** The room for the indexes, the names and the entries. */
   readonly logs: { readonly width: number; readonly height: number };
 }
@@ -124,6 +128,8 @@ export function layoutOf(needs: RowNeeds): RowLayout {
     above,
     below,
     lines: LARGE <= inner && !isLarge ? LINES.tall : LINES.usual,
+    hasStoreTable: false,
+    scrollsTables: false,
     logs,
   };
 }
@@ -132,12 +138,14 @@ export function layoutOf(needs: RowNeeds): RowLayout {
 export function withLines(layout: RowLayout, servers: number, clients: number, keys: number): RowLayout {
   if (layout.above === 0) return layout;
   const { isNarrow, lines: usual } = layout;
+  const lines = Math.max(usual, Math.min(ROWS_MAX, Math.max(clients, isNarrow ? 0 : keys)));
+  const wanted = lines - usual + (isNarrow && 0 < keys ? STORE_HEAD + Math.min(ROWS_MAX, keys) : 0);
   // More rows would push the Clerk of a followed call off a phone's screen.
   const spare = Math.floor((layout.logs.height - INDEXES - COMPACT.least * servers) / LINES.height);
-  const most = isNarrow && 0 < layout.gutter ? usual + spare : ROWS_MAX;
-  const lines = Math.max(usual, Math.min(ROWS_MAX, most, Math.max(clients, isNarrow ? 0 : keys)));
-  const added = lines - usual + (isNarrow && 0 < keys ? STORE_HEAD + Math.min(ROWS_MAX, keys) : 0);
+  // If the rows scroll anyway, the tables keep their height.
+  const added = isNarrow && 0 < layout.gutter && 0 <= spare ? Math.min(wanted, spare) : wanted;
   const height = added * LINES.height * (layout.isLarge ? LARGE_LINE : 1);
   const logs = { ...layout.logs, height: layout.logs.height - height };
-  return { ...layout, lines, above: layout.above + height, logs };
+  const tables = { lines, hasStoreTable: 0 < keys, scrollsTables: added < wanted };
+  return { ...layout, ...tables, above: layout.above + height, logs };
 }

@@ -22,15 +22,15 @@ export interface RowWishes extends Omit<Wishes, 'width' | 'height' | 'isLarge'> 
 
 /** While a call is followed: the width for each column, and the most columns. */
 const FOLLOWED = { column: 150, most: 5 };
-/** The width of an open row's tables, which are above its log. */
-const TABLES = 440;
+/** The width of an open row's tables, which are above its log. A narrow row has only the name of its service there. */
+const TABLES = { wide: 440, narrow: 150 };
 
 export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, size, ...others }: RowWishes): RowPlan {
   const wishes = { ...others, ...usual.logs, isLarge: usual.isLarge };
   if (keys === undefined) return { layout: usual, plan: planOf(logs, wishes), store: undefined };
   const scale = usual.isLarge ? LARGE : 1;
   const room = ((hasLog ? roomIn(logs, wishes) : 0) + usual.store) / scale;
-  const least = 0 < usual.above && !usual.isNarrow ? Math.min(TABLES, room - usual.store / scale) : 0;
+  const least = 0 < usual.above ? Math.min(TABLES[usual.isNarrow ? 'narrow' : 'wide'], room - usual.store / scale) : 0;
   const log = hasLog ? claimsOf(logs, wishes, room).map((claim) => Math.max(claim, least)) : [];
   const store = storeColumns({ ...keys, room, usual: usual.store / scale, log });
   const width = usual.logs.width + usual.store - store.width * scale;
@@ -38,7 +38,7 @@ export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, size
     { ...usual, store: store.width * scale, logs: { ...usual.logs, width } },
     size?.servers ?? 0,
     size?.clients ?? 0,
-    store.more === 0 ? 0 : keys.count,
+    store.columns.length < keys.stored ? keys.stored : 0,
   );
   return { layout, plan: planOf(logs, { ...wishes, ...layout.logs }), store };
 }

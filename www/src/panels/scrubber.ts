@@ -1,5 +1,6 @@
 /** The time line: everything simulated in this branch, with its terms, crashes, partitions and violations. */
 import { html, nothing, svg, type TemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import type { RunCaptions } from '../run/run.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
 import type { MarkView } from '../engine/engine.ts';
@@ -171,7 +172,7 @@ export class KvraftScrubber extends Translated {
     const { t, marks, room, wordOf, captions } = this;
     const signs = this.#spots.flat();
     const elected = (leader: number | undefined, width: number): string => {
-      const text = wordOf === undefined || 0 < captions.length ? '' : ` · S${leader} ${wordOf('leader')}`;
+      const text = wordOf === undefined || 0 < captions.length ? '' : ` · ${named(`S${leader}`, this)} ${wordOf('leader')}`;
       return widthOf(text) < room * width ? text : '';
     };
     const length = this.#length;
@@ -293,7 +294,7 @@ export class KvraftScrubber extends Translated {
 
   /** The meaning of a sign: what happened, to which servers, and when. */
   #meaning({ kind, marks }: Sign): string {
-    const servers = [...new Set(marks.flatMap(({ server }) => (server === undefined ? [] : [`S${server}`])))];
+    const servers = [...new Set(marks.flatMap(({ server }) => (server === undefined ? [] : [named(`S${server}`, this)])))];
     const who = kind === 'violation' || servers.length === 0 ? '' : ` ${servers.join(', ')}`;
     const often = marks.length === Math.max(1, servers.length) ? '' : ` × ${marks.length}`;
     const [first, last] = [marks[0]?.tick ?? 0, marks.at(-1)?.tick ?? 0];

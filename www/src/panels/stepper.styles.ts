@@ -1,6 +1,6 @@
 import { css } from 'lit';
 
-/** One line where there is room. Otherwise the steps have a line of their own, above the buttons. */
+/** One line where there is room. Otherwise the steps have a line of their own, above the buttons. `--way` is their height. */
 export const stepperStyles = css`
   :host {
     display: flex;
@@ -66,7 +66,7 @@ export const stepperStyles = css`
     padding: 0;
   }
   .labelled li button {
-    min-height: 44px;
+    min-height: var(--way, 44px);
     padding: 20px 0.6em 0;
   }
   li button.plain[aria-current] {
@@ -82,12 +82,13 @@ export const stepperStyles = css`
   .ways {
     display: flex;
     flex: 1 1 auto;
+    align-self: end;
     justify-content: end;
     gap: var(--gap-2);
     min-width: 0;
   }
   .ways > button {
-    min-height: 44px;
+    min-height: var(--way, 44px);
     border-radius: var(--round-3);
     font-size: var(--size-3);
   }
@@ -101,8 +102,8 @@ export const stepperStyles = css`
     line-height: 1.1;
   }
   .play {
-    width: 44px;
-    height: 44px;
+    width: var(--way, 44px);
+    height: var(--way, 44px);
     padding: 0;
     border-radius: 50%;
   }

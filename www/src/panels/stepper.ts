@@ -78,7 +78,7 @@ export class KvraftStepper extends Translated {
         <button class="plain" data-testid="experiment" title=${t('scenario.experiment.note')} @click=${() => act.experiment()}>${t('scenario.experiment')}</button>
         <button class="way" data-testid="previous-caption" aria-disabled=${!ways.back} title=${withKey(back, 'previous-caption')}
           @click=${() => ways.back && act.move(-1)}>${back}</button>
-        <button class="way main ${leadsOn ? 'primary' : ''}" data-testid="next-caption" aria-disabled=${!leadsOn}
+        <button part="next" class="way main ${leadsOn ? 'primary' : ''}" data-testid="next-caption" aria-disabled=${!leadsOn}
           title=${ways.next ? withKey(nextText, 'next-caption') : nothing} @click=${this.#next}>${nextText}</button>
       </div>`;
   }

@@ -75,13 +75,14 @@ function scaleOf({ clients, bars }: HistoryAnswerView): (column: number) => numb
 /** A call that never returned is dashed, and has no right end. A label that is wider than its bar begins with the bar. */
 function barShapes({ bar, from, to, y }: Placed, colour: string): string[] {
   const stroke = { fill: 'none', stroke: colour, 'stroke-width': colour === INK ? 1.5 : 3 };
+  const fill = colour === INK ? undefined : colour;
   const isOpen = bar.returned === undefined;
   const ends = (isOpen ? [from] : [from, to]).map((x) => `M${x} ${y - 6}v12`);
   const centre = from + Math.max(to - from, widthOf(bar.label, SIZE.label)) / 2;
   return [
     tag('path', { d: `M${from} ${y}H${to}`, ...stroke, 'stroke-dasharray': isOpen ? '5 4' : undefined }),
     tag('path', { d: ends.join(''), ...stroke }),
-    text(bar.label, centre, y - 10, SIZE.label, { 'text-anchor': 'middle', 'font-family': MONO, fill: colour }),
+    text(bar.label, centre, y - 10, SIZE.label, { 'text-anchor': 'middle', 'font-family': MONO, fill }),
   ];
 }
 

@@ -16,6 +16,8 @@ const GAP = 10;
 const SIDE = 32;
 const STAR = 'M0 -7L1.9 -2.5L6.7 -2.2L3 1L4.1 5.7L0 3.1L-4.1 5.7L-3 1L-6.7 -2.2L-1.9 -2.5Z';
 const CENTRED = { 'text-anchor': 'middle' };
+/** A box is pale on any ground, so its texts do not inherit their colour. */
+const IN_BOX = { ...CENTRED, fill: INK };
 
 interface Grid {
   readonly firstIndex: number;
@@ -99,8 +101,8 @@ function boxes({ entries }: Log, grid: Grid, y: number): string[] {
     const fill = FILLS[hueOf(term)] ?? '#fff';
     return [
       tag('rect', { x: left + column * width, y, width, height, fill, stroke: INK }),
-      text(`${term}`, x, y + (height === SIDE ? 22 : 19), SIZE.term, CENTRED),
-      ...(command === undefined ? [] : [text(command, x, y + 36, SIZE.small, { ...CENTRED, 'font-family': MONO })]),
+      text(`${term}`, x, y + (height === SIDE ? 22 : 19), SIZE.term, IN_BOX),
+      ...(command === undefined ? [] : [text(command, x, y + 36, SIZE.small, { ...IN_BOX, 'font-family': MONO })]),
     ];
   });
 }

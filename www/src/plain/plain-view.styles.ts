@@ -1,4 +1,6 @@
-import { css } from 'lit';
+import { css, unsafeCSS } from 'lit';
+
+import { INK, MUTED } from './svg-text.ts';
 
 /** The questions are text of the page around them, and take its font and its colour. */
 export const plainStyles = css`
@@ -24,6 +26,13 @@ export const plainStyles = css`
     min-width: calc(0.75 * var(--width));
     max-width: 100%;
     height: auto;
+  }
+  /* Without a ground, all that is outside the boxes of the entries takes the colour of the text around it. */
+  :host([transparent]) .picture :is(svg > g, [fill='${unsafeCSS(MUTED)}']) {
+    fill: currentcolor;
+  }
+  :host([transparent]) .picture path[stroke='${unsafeCSS(INK)}'] {
+    stroke: currentcolor;
   }
   details,
   .run,
@@ -85,7 +94,7 @@ export const plainStyles = css`
       break-before: page;
       break-after: page;
     }
-    .sheet h3 {
+    .sheet :is(h2, h3) {
       margin-block: var(--gap-3) var(--gap-1);
       font-size: inherit;
       break-after: avoid;

@@ -24,6 +24,8 @@ export class KvraftPlain extends LitElement {
   declare notices: readonly string[];
   /** Draws the run of a scenario file. */
   declare player: (scenario: string) => TemplateResult;
+  /** Reads the figure's caption; empty if it has none. */
+  declare caption: () => string;
   /** The scenario file that plays in place of the questions. */
   declare watched: string | undefined;
 
@@ -38,6 +40,7 @@ export class KvraftPlain extends LitElement {
 
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('subject')) this.watched = undefined;
+    this.toggleAttribute('transparent', this.subject !== undefined && this.look.ground === 'transparent');
     // The event `toggle` comes a task late, for which printing does not wait.
     const all = changed.has('subject') ? [] : this.renderRoot.querySelectorAll<HTMLElement>('details[open]');
     this.#opened = [...all].map(({ dataset }) => dataset['question'] as Question);
@@ -69,7 +72,14 @@ export class KvraftPlain extends LitElement {
         ${keyed(subject, this.questions.map(asked))}
       </div>
       ${watched === undefined ? nothing : this.#run(watched)}
-      ${opened.length === 0 ? nothing : html`<div class="sheet">${opened.map(printed)}</div>`}`;
+      ${opened.length === 0 ? nothing : html`<div class="sheet">${this.#sheetHead(subject)}${opened.map(printed)}</div>`}`;
+  }
+
+  /** A sheet of answers names its figure by the caption, or else by the picture. */
+  #sheetHead(subject: Subject): TemplateResult {
+    const [{ look }, name] = [this, this.caption()];
+    if (name !== '') return html`<h2>${sayIn(look)('sheet', { name })}</h2>`;
+    return html`<h2>${sayIn(look)('sheet.unnamed')}</h2>${pictureView(subject.picture(look), look.language)}`;
   }
 
   #run(scenario: string): TemplateResult {

@@ -13,18 +13,20 @@ export type LineResult = Accepted | LabError | undefined;
 /** The most ms that `goto` runs ahead. */
 const AHEAD_MOST = 3_600_000;
 
-export function runLine(run: ClusterRun, line: string, joins = false): Soon<LineResult> {
+/** A line that `isTyped` has the servers' own names, and any other counts them from 1. */
+export function runLine(run: ClusterRun, line: string, joins = false, isTyped = false): Soon<LineResult> {
   const refuse = (caught: unknown): LabError => {
     const error = toLabError(caught);
     run.transcript.add({ kind: 'error', line, error, offer: quotedOffer(line, error.code) });
     run.playback.changed();
     return error;
   };
-  run.transcript.add({ kind: 'input', line });
+  run.transcript.add({ kind: 'input', line: (!isTyped && run.t.serverNames?.line(line)) || line });
   run.playback.changed();
   try {
     const command = parsePageCommand(line);
-    const result = command === undefined ? act(run, line, joins) : runCommand(run, command);
+    const result =
+      command === undefined ? act(run, (isTyped && run.withIds?.(line)) || line, joins) : runCommand(run, command);
     return result instanceof Promise ? result.catch(refuse) : result;
   } catch (caught) {
     return refuse(caught);
@@ -32,15 +34,15 @@ export function runLine(run: ClusterRun, line: string, joins = false): Soon<Line
 }
 
 /** Executes lines one after the other. Adjacent faults and settings among them are undone together. */
-export function runLines(run: ClusterRun, lines: readonly string[]): Soon<LineResult> {
+export function runLines(run: ClusterRun, lines: readonly string[], isTyped = false): Soon<LineResult> {
   const isDone = (result: LineResult): boolean => !(result instanceof LabError) && result?.kind === 'done';
   return lines.reduce<Soon<LineResult>>(
-    (before, line) => after(before, (result) => runLine(run, line, isDone(result))),
+    (before, line) => after(before, (result) => runLine(run, line, isDone(result), isTyped)),
     undefined,
   );
 }
 
-export const runTyped = (run: ClusterRun, text: string): Soon<LineResult> => runLines(run, run.linesIn(text));
+export const runTyped = (run: ClusterRun, text: string): Soon<LineResult> => runLines(run, run.linesIn(text), true);
 
 export function tell(
   { transcript, playback }: Pick<ClusterRun, 'transcript' | 'playback'>,

@@ -66,6 +66,8 @@ export interface ClusterRun extends Run {
   readonly complete: (line: string, cursor: number) => readonly string[];
   /** The lines in typed or pasted text. */
   linesIn(text: string): readonly string[];
+  /** A typed line as `act` reads it, if the servers have names of their own. Throws a `LabError`. */
+  withIds?(line: string): string;
   /** Executes a line, or throws a `LabError`. If it `joins` the line before, both are undone together. */
   act(line: string, joins: boolean): Soon<Accepted>;
   /** Pauses at a time, and runs up to it if necessary. */

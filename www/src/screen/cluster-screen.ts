@@ -187,6 +187,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     const { title, more, isAlarm, isTold } = (this.said = { stuck: told.stuck, ...this.adapt(told) });
     const pictured = {
       servers: run.view.servers,
+      serverNames: run.t.serverNames,
       newest: run.values.window,
       read: (from: number, to: number) => run.logs()?.read?.(from, to),
     };

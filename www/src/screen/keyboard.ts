@@ -1,7 +1,7 @@
 /** The keys of the page: single ones, and a few with Ctrl. Not while typing, or when another element uses the key. */
 import { actionOf, type ActionRuns, type ActionId } from '../player/actions.ts';
 import type { Way } from '../run/run.ts';
-import { hasCtrl, isCommand } from '../ui/command-key.ts';
+import { hasCtrl, isCommand, isIn, isTyping } from '../ui/command-key.ts';
 
 /** Runs the action of a key. If `runs` lacks the action, the browser handles the key. */
 export function onPageKey(event: KeyboardEvent, page: Element, runs: ActionRuns, run = (id: ActionId, way: Way): unknown => runs[id]?.(way)): void {
@@ -40,13 +40,4 @@ function nameOf(event: KeyboardEvent): string {
   if (hasCtrl(event)) return `${shift}Ctrl ${key.toUpperCase()}`;
   if (!isLetter) return { ArrowLeft: '←', ArrowRight: '→' }[key] ?? key;
   return shift === '' ? key.toLowerCase() : `${shift}${key.toUpperCase()}`;
-}
-
-/** Whether the key is typed into a field. */
-export function isTyping(event: Event): boolean {
-  return isIn(event.composedPath()[0], 'input,select,textarea,[contenteditable]');
-}
-
-function isIn(target: EventTarget | undefined, selector: string): boolean {
-  return target instanceof Element && target.closest(selector) !== null;
 }

@@ -141,7 +141,9 @@ async function originIn(
   try {
     if (own !== undefined) return [{ kind: 'file', json: core.scriptOf(own) } as const].find(fits);
     if (of?.place === 'challenge' && context.fetchChallenge) {
-      const challenge = core.challenge(await context.fetchChallenge(of.id));
+      const text = await context.fetchChallenge(of.id);
+      await prepareFor(text);
+      const challenge = core.challenge(text);
       const json = challenge.view().scenario;
       challenge.free();
       return [{ kind: 'file', json, id: of.id, place: of.place } as const].find(fits);

@@ -17,7 +17,7 @@ import { FIRST_FORM } from '../run/command.ts';
 import { BOOKMARKS_MOST, NAME_MOST, wellFormed, type Bookmark } from './bookmarks.ts';
 import type { Collection } from './origin.ts';
 import type { Place, RunHash, RunRecord } from './run-record.ts';
-import { ADDITIONS, parseTick } from './url-options.ts';
+import { ADDITIONS, parseGuide, parseName, parseTick } from './url-options.ts';
 
 /** What the sender has added to a run. */
 export interface Additions
@@ -56,8 +56,8 @@ const READERS = new Map<string, (text: string) => (Additions & { damaged?: true 
       return { form: { client: Number(client), key, value }, key: shown };
     },
     of: (text: string) => {
-      const [, place, id, step] =
-        /^(scenario|challenge|lesson):((?:bugs\/)?[a-z0-9-]{1,64})(?::([1-9]\d{0,3}))?$/.exec(text) ?? [];
+      const [, place, name = '', step] = /^(scenario|challenge|lesson):([^:]+)(?::([1-9]\d{0,3}))?$/.exec(text) ?? [];
+      const id = place === 'scenario' ? parseName(name) : parseGuide(decoded(name) ?? '');
       return id === undefined ? undefined : { of: { place: place as Collection, id, step: Number(step) || undefined } };
     },
     s: (script: string) => ({ script }),
@@ -89,7 +89,7 @@ export function writeLink(run: string, additions: Additions): string {
     e: within && `${within.events}.${within.actions}`,
     b: bookmarks.map(({ tick, name }) => `${tick}:${encoded(name)}`).join() || undefined,
     f: fields === Object.values(FIRST_FORM).join() ? undefined : fields,
-    of: of && [of.place, of.id, of.step ?? []].flat().join(':'),
+    of: of && [of.place, of.place === 'scenario' ? of.id : encoded(of.id), of.step ?? []].flat().join(':'),
     s: script,
     own: own?.join('.'),
     h: hash && `${hash.tick}.${hash.events}.${hash.hash.slice(0, DIGITS)}`,

@@ -86,6 +86,10 @@ async function reach(url: URL): Promise<Response | undefined> {
   try {
     answer = await fetch(url);
   } catch (error) {
+    if (url.origin !== location.origin && url.protocol.startsWith('http')) {
+      const sentence = '{address} could not be fetched. Another site must send it with {header}.';
+      throw mistake('scenario-unreachable', sentence, { address: url.href, header: 'Access-Control-Allow-Origin' });
+    }
     const reason = error instanceof Error ? error.message : String(error);
     throw new LabError({ code: 'scenario-unreachable' }, `The scenario could not be fetched: ${reason}.`);
   }

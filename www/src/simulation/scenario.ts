@@ -20,6 +20,8 @@ export interface Story {
   readonly delay?: number;
   /** The logs that it begins with, as in the file. */
   readonly logs?: Readonly<Record<string, { readonly entries: readonly unknown[] }>> | undefined;
+  /** The servers' own names, if they have such. */
+  readonly names?: readonly string[] | undefined;
   readonly firstIndex?: number | undefined;
   /** The scenario's expectations, as in the file. */
   readonly expect: readonly Expectation[];
@@ -36,14 +38,15 @@ export function storyOf(engine: EngineReader, isDraft = false): Story | undefine
   const script = engine.script();
   if (told === undefined || script === undefined) return undefined;
   if (!isDraft && isBare(script) && !script.includes('"logs":')) return undefined;
-  const { expect = [], network, logs, first_index: firstIndex } = JSON.parse(script) as {
+  const { expect = [], network, logs, names, first_index: firstIndex } = JSON.parse(script) as {
     readonly expect?: readonly Expectation[];
     readonly logs?: Story['logs'];
+    readonly names?: readonly string[];
     readonly first_index?: number;
     readonly network?: { readonly delay?: readonly [number, number] };
   };
   const delay = network?.delay && (network.delay[0] + network.delay[1]) / 2;
-  return { ...told, until: told.until, expect, logs, firstIndex, pace: paceFor(delay), delay: delay ?? USUAL_DELAY };
+  return { ...told, until: told.until, expect, logs, names, firstIndex, pace: paceFor(delay), delay: delay ?? USUAL_DELAY };
 }
 
 /** The core's mean delay of a message, if a file names none. */

@@ -7,7 +7,7 @@ import { mistake } from '../engine/errors.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { bugsOf, faultsOf, type Settings, type StartOptions } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
-import { translator, type Translate } from '../i18n/translate.ts';
+import { translator, withServerNames, type Translate } from '../i18n/translate.ts';
 import { linesOf } from '../player/steps.ts';
 import type { Branching, Logs, Waiting, Accepted } from '../run/cluster-run.ts';
 import { callsIn, type Command, type Call, type CallId, type FormValues } from '../run/command.ts';
@@ -52,8 +52,8 @@ const FIRST_START = { servers: 5, clients: 2, seed: SEED_UNTIL_LOADED };
 const BEFORE_FIRST = { origin: { kind: 'options', ...FIRST_START }, start: FIRST_START, settings: {} } as const;
 
 export class SimulatedRun implements Simulation, Branching {
-  /** The reader's language. */
-  t: Translate = translator('en');
+  #t = translator('en');
+  #named: Translate | undefined;
   /** They end with the challenge. */
   rules: Rules | undefined;
   /** Called before another run takes the place of this one; see `OpenOptions` for `isAgain`. */
@@ -119,6 +119,22 @@ export class SimulatedRun implements Simulation, Branching {
   }
   get isReady(): boolean {
     return this.load.kind === 'ready' && this.engine !== undefined;
+  }
+  /** The reader's language, with the names of this run's servers. */
+  get t(): Translate {
+    const list = this.story?.names;
+    if (list === undefined) return this.#t;
+    if (this.#named?.serverNames?.list !== list) {
+      const line = (each: string): string => this.open.core.withNames(each, list);
+      this.#named = withServerNames(this.#t, { list, line });
+    }
+    return this.#named;
+  }
+  set t(t: Translate) {
+    if (t !== this.#t) [this.#t, this.#named] = [t, undefined];
+  }
+  get serverNames(): Translate['serverNames'] {
+    return this.t.serverNames;
   }
   get language(): Language {
     return this.t.language;
@@ -383,7 +399,15 @@ export class SimulatedRun implements Simulation, Branching {
     return this.rules === undefined || (step === 'repair' && linesOf(step, this)?.every(this.allows) === true);
   }
 
-  readonly complete = (line: string, cursor: number): readonly string[] => this.engine?.complete(line, cursor) ?? [];
+  readonly complete = (line: string, cursor: number): readonly string[] => {
+    const [words, names] = [this.engine?.complete(line, cursor) ?? [], this.story?.names];
+    return names === undefined ? words : words.map((word) => names[Number(word) - 1] ?? word);
+  };
+
+  withIds(line: string): string {
+    const names = this.story?.names;
+    return names === undefined ? line : this.open.core.withIds(line, names);
+  }
 
   linesIn(text: string): readonly string[] {
     return this.engine === undefined ? [text] : this.open.core.typedLines(text);

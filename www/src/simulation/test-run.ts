@@ -18,7 +18,7 @@ export async function testRecord({ test, seed, bugs }: TestChoice): Promise<RunR
   const name = test.replace(/^Test/, '');
   const row = course.rows.find(({ id }) => id === name) ?? course.rows.find(({ id }) => namesByYear(id).includes(name));
   if (row === undefined) throw mistake('scenario-missing', 'There is no scenario “{id}” here.', { id: test });
-  const title = { en: testTitle(row.id, 'en'), 'zh-CN': testTitle(row.id, 'zh-CN') };
+  const title = { en: testTitle(row, 'en'), 'zh-CN': testTitle(row, 'zh-CN') };
   const file: TestFile = { test: row.id, seed, bugs, title };
   const { result } = course.play(file);
   const { end: tick, events, hash } = result;

@@ -21,6 +21,11 @@ export const TICK_MAX = 86_400_000;
 /** The fragment of a tab whose run is too long for the address bar. */
 export const NO_LINK = '#only-in-this-tab';
 
+/** The start of the id of a lesson or a challenge that was dropped on the page, and the kind of their copies in the browser. */
+export const DROPPED = 'dropped:';
+export const DROPPED_FILES = 'dropped';
+export const isDropped = (id: string): boolean => id.startsWith(DROPPED);
+
 /** The start of a fragment with a link, or with the additions of one; see `run-link.ts`. */
 export const ADDITIONS = /^#[rbefh]=/;
 
@@ -34,9 +39,9 @@ export interface PageOptions {
   /** Undefined: the stored choice, or the browser's language. */
   readonly lang: Language | undefined;
   readonly theme: Theme | undefined;
-  /** The name of the scenario to play. */
+  /** The name or the URL of the scenario to play. */
   readonly scenario: string | undefined;
-  /** The name of the lesson or challenge to open. */
+  /** The name or the URL of the lesson or challenge to open. */
   readonly lesson: string | undefined;
   readonly challenge: string | undefined;
   /** The row of the lab's tests to play. Its only setting is `bugs`. */
@@ -146,9 +151,9 @@ export function readOptions(search: string): {
     speed: read('speed', SPEED_DEFAULT, parseSpeed, 'expected.speed'),
     lang: read('lang', undefined as Language | undefined, parseLanguage, 'expected.lang'),
     theme: read('theme', undefined as Theme | undefined, parseTheme, 'expected.theme'),
-    scenario: read('scenario', undefined as string | undefined, parseName, 'expected.scenario'),
-    lesson: read('lesson', undefined as string | undefined, parseId, 'expected.lesson'),
-    challenge: read('challenge', undefined as string | undefined, parseId, 'expected.challenge'),
+    scenario: read('scenario', undefined as string | undefined, (text) => parseName(text) ?? parseFile(text), 'expected.scenario'),
+    lesson: read('lesson', undefined as string | undefined, parseGuide, 'expected.lesson'),
+    challenge: read('challenge', undefined as string | undefined, parseGuide, 'expected.challenge'),
     at: read('at', undefined as number | undefined, parseTick, 'expected.at'),
     caption: read('caption', undefined as number | undefined, parseSlide, 'expected.caption'),
     view: read('view', undefined as 'page' | undefined, (text) => (text === 'page' ? text : undefined), 'expected.view'),
@@ -202,12 +207,28 @@ function parsePreset(text: string): string | undefined {
   return Object.hasOwn(PRESETS, text) ? text : undefined;
 }
 
-function parseTest(text: string): string | undefined {
+export function parseTest(text: string): string | undefined {
   return /^[A-Za-z][\w.]{0,79}$/.test(text) ? text : undefined;
 }
 
 function parseId(text: string): string | undefined {
   return /^[a-z0-9][a-z0-9-]{0,63}$/.test(text) ? text : undefined;
+}
+
+/** Whether a URL, which may be relative, has HTTP or HTTPS. One such as `javascript:…` would run its text. */
+export function isWebPage(address: string): boolean {
+  const base = 'https://host/';
+  return URL.canParse(address, base) && /^https?:$/.test(new URL(address, base).protocol);
+}
+
+/** Parses the URL of a file. A relative one needs an ending, such as `.txt`. */
+function parseFile(text: string): string | undefined {
+  return /^https?:|\.\w/.test(text) && isWebPage(text) ? text : undefined;
+}
+
+/** Parses the id of a lesson or a challenge; see `lessons/own-files.ts`. */
+export function parseGuide(text: string): string | undefined {
+  return isDropped(text) ? text : (parseId(text) ?? parseFile(text));
 }
 
 export function parseTheme(text: string): Theme | undefined {
@@ -284,8 +305,8 @@ export function writeOptions(search: string, run: RunChoices): string {
   if (options.speed !== SPEED_DEFAULT) query.set('speed', String(options.speed));
   if (options.lang !== undefined) query.set('lang', run.lang ?? options.lang);
   if (options.theme !== undefined) query.set('theme', run.theme ?? options.theme);
-  // Commas and slashes have no special meaning in a query; without escapes they are easier to read.
-  const text = query.toString().replaceAll('%2C', ',').replaceAll('%2F', '/');
+  // Commas, slashes and colons have no special meaning in a query; without escapes they are easier to read.
+  const text = query.toString().replaceAll('%2C', ',').replaceAll('%2F', '/').replaceAll('%3A', ':');
   return text === '' ? '' : `?${text}`;
 }
 

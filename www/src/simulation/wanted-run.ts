@@ -1,4 +1,5 @@
 /** Makes a record of the run that a URL or an element asks for. No DOM. */
+import { loadAnswers } from '../engine/answers.ts';
 import { prepareFor } from '../engine/playable.ts';
 import { mistake, once } from '../engine/errors.ts';
 import { bugsOf, settingsOf, trimmed, type Settings } from '../engine/settings.ts';
@@ -53,6 +54,7 @@ export async function wantedRun(run: SimulatedRun, wanted: Wanted): Promise<Rece
 async function readSource(run: SimulatedRun, wanted: Wanted): Promise<Received> {
   const { open } = run;
   const { link, story, id, servers, clients, seed, revision, settings = {}, place } = wanted;
+  if (story !== undefined && open.core.hasLogs(story)) await loadAnswers();
   const file = story === undefined ? wanted.file : open.core.storyFile(story);
   const given = link === undefined ? file : `#r=${link}`;
   const named = (origin: Origin): Received => {
@@ -71,6 +73,7 @@ async function readSource(run: SimulatedRun, wanted: Wanted): Promise<Received> 
   const { kind, text } =
     link === undefined && typeof given === 'string' ? { kind: 'scenario', text: given } : open.recognize(given);
   if (kind === 'link') return (await fetchReader()).linkedRun(open.core, text, wanted);
+  if (kind === 'story') return readSource(run, { ...wanted, file: undefined, story: text });
   if (kind !== 'scenario')
     throw mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.');
 

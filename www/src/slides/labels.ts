@@ -5,6 +5,7 @@
 
 import { css, html, svg, type TemplateResult } from 'lit';
 
+import { named } from '../i18n/server-names.ts';
 import { partyName } from '../narration/message-text.ts';
 import { firstSentence } from '../simulation/captions.ts';
 import { Translated } from '../ui/translated.ts';
@@ -96,7 +97,9 @@ export class KvraftLabels extends Translated {
       const [first, last] = [indexes[0], indexes.at(-1) ?? 0];
       const entries =
         first === last ? this.t('logs.entry', { index: last }) : this.t('logs.entries', { first: first ?? 0, last });
-      const name = [partyName(servers[0] ?? 0), ...(first === undefined ? [] : [entries])].join(this.t('list.comma'));
+      const name = [named(partyName(servers[0] ?? 0), this), ...(first === undefined ? [] : [entries])].join(
+        this.t('list.comma'),
+      );
       const [point, more] = firstSentence(text.replaceAll(' = ', '\u00a0=\u00a0'));
       return html`<span class="name">${name} · </span><b>${point}</b> <small>${more}</small>`;
     };

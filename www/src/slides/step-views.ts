@@ -40,6 +40,7 @@ function stepPicture(run: SimulatedRun, values: Values): StepPicture | undefined
   if (caption === undefined) return undefined;
   const pictured = {
     servers: view.servers,
+    serverNames: run.t.serverNames,
     newest: values.window,
     read: (from: number, to: number) => engine?.logs(from, to),
   };

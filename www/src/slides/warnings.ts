@@ -1,5 +1,6 @@
 /** Tells the author of a scenario what its slides would otherwise hide. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { named } from '../i18n/server-names.ts';
 import { loadedAnswers, type PremisesView } from '../engine/answers.ts';
 import { FIRST_REVISION } from '../engine/settings.ts';
 import { errorText, timeText } from '../i18n/translate.ts';
@@ -36,9 +37,10 @@ export function warningsOf(run: SimulatedRun): readonly string[] {
       verdict === 'failed' ? say('failed', { place: `expect[${at}]`, time: timeText(decided) }) : [],
     ),
     ...troubles.map(
-      ({ tick, place, why }) => `${t('expect.trouble', { time: timeText(tick), place })} ${errorText(why, t.language)}`,
+      ({ tick, place, why }) =>
+        `${t('expect.trouble', { time: timeText(tick), place })} ${named(errorText(why, t.language), t)}`,
     ),
-    ...missing.map(({ step, name }) => say('missing', { slide: slideOf(step), name })),
+    ...missing.map(({ step, name }) => say('missing', { slide: slideOf(step), name: named(name, t) })),
   ];
 }
 

@@ -21,6 +21,15 @@ export function hasCtrl({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolean {
   return metaKey || (ctrlKey && !altKey);
 }
 
+/** Whether the key is typed into a field. */
+export function isTyping(event: Event): boolean {
+  return isIn(event.composedPath()[0], 'input,select,textarea,[contenteditable]');
+}
+
+export function isIn(target: EventTarget | undefined, selector: string): boolean {
+  return target instanceof Element && target.closest(selector) !== null;
+}
+
 /** Whether AltGr or Option only served to type a symbol: a German keyboard has `[` on AltGr+8, or on Option+5. */
 function isTypedWithAlt(event: KeyboardEvent): boolean {
   if (event.metaKey || !SYMBOL.test(event.key)) return false;

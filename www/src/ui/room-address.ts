@@ -20,6 +20,13 @@ export const isRoom = (hash = location.hash): boolean => hash.split('&')[0] === 
 export const coverIn = (hash: string): Cover | undefined =>
   hash.startsWith(HISTORY) ? 'history' : hash.split('&')[0] === TESTS ? 'tests' : undefined;
 
+/** The fragment of the lab's tests, with the query's `bugs` and `seed` unless it has its own. */
+export function withQuery({ search, hash }: Pick<Location, 'search' | 'hash'>): string {
+  const own = new URLSearchParams(hash);
+  const added = [...new URLSearchParams(search)].filter(([name]) => /^(bugs|seed)$/.test(name) && !own.has(name));
+  return added.length === 0 ? hash : `${hash}&${new URLSearchParams(added)}`;
+}
+
 /** A teacher's link with this offers no solutions. Each later address of the room keeps it. */
 export const NO_SOLUTIONS = '&solutions=off';
 export const hasSolutions = (hash = location.hash): boolean => new URLSearchParams(hash).get('solutions') !== 'off';
@@ -30,4 +37,13 @@ export function showInAddress(link: string, isNewEntry = false): void {
   if (!isRoom() || hash === location.hash) return;
   if (isNewEntry) history.pushState(INNER_ENTRY, '', hash);
   else history.replaceState(history.state, '', hash);
+}
+
+/** Sets the fragment, and keeps the query. */
+export function changeEntry(how: 'pushState' | 'replaceState', state: unknown, hash: string): void {
+  try {
+    history[how](state, '', location.pathname + location.search + hash);
+  } catch {
+    // Sandboxed frames forbid it; the screen works without an entry.
+  }
 }

@@ -22,4 +22,8 @@ export class Translated extends LitElement {
   get language(): Language {
     return this.t.language;
   }
+
+  get serverNames(): Translate['serverNames'] {
+    return this.t.serverNames;
+  }
 }

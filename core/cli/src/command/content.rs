@@ -5,7 +5,7 @@ use kvraft_debugger::evidence::{self, Evidence, ReadError};
 use kvraft_engine::encoding::{Binary, Decoder};
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::history::{self, LineError, Parsed, Wrong};
-use kvraft_sim::scenario::Scenario;
+use kvraft_sim::scenario::{Scenario, story_file};
 use std::io::{self, Read};
 use std::path::Path;
 
@@ -111,7 +111,12 @@ fn seeming(found: &Result<Document, Unknown>, text: &str) -> String {
         Ok(Document::Scenario(json)) if Scenario::from_json(json).is_ok() => {
             format!("This is a scenario; {played}")
         }
-        Err(Unknown::Story(error)) => format!("This seems to be a story; {error}"),
+        Ok(Document::Story(story)) => match story_file(story) {
+            Ok(_) => format!("This is a story; {played}"),
+            Err(error) => format!("This seems to be a story; {error}"),
+        },
+        Ok(Document::Challenge(_)) => super::run::CHALLENGE.to_owned(),
+        Ok(Document::Lesson(_)) => super::run::LESSON.to_owned(),
         Ok(Document::Scenario(_)) => "This seems to be JSON of another kind.".to_owned(),
         Ok(_) | Err(Unknown::Link(_) | Unknown::Links(_)) => format!("This is a link; {played}"),
         Err(error @ Unknown::Trace) => error.to_string(),

@@ -9,7 +9,7 @@ use kvraft_engine::raft::BugSet;
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::logs::{Arising, STEPS};
 use kvraft_sim::nemesis::{Nemesis, Seed, SeedError};
-use kvraft_sim::scenario::{Deadline, Scenario, Texts, Trigger, Verdict, given_logs};
+use kvraft_sim::scenario::{Deadline, Scenario, Texts, Trigger, Verdict, given_logs, story_file};
 use kvraft_sim::session::{Happened, Session};
 use serde_json::{Value, json};
 use std::cell::LazyCell;
@@ -77,7 +77,11 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 
 /// Only a file says which terms are given. With a bug, Raft's rules do not limit the logs.
 fn impossible_start(scenario: &Scenario, text: &str) -> Option<String> {
-    let Ok(Document::Scenario(file)) = document::recognize(text) else { return None };
+    let file = match document::recognize(text) {
+        Ok(Document::Scenario(file)) => file,
+        Ok(Document::Story(story)) => story_file(&story).ok()?,
+        Ok(_) | Err(_) => return None,
+    };
     let has_logs = scenario.setup.starts().next().is_some() && scenario.setup.bugs == BugSet::NONE;
     let logs = has_logs.then(|| given_logs(&file).ok())??;
     let arising = logs.can_arise(STEPS);
@@ -146,10 +150,19 @@ fn is_name(what: &str) -> bool {
     matches!(document::recognize(what), Err(Unknown::Begins(_) | Unknown::Empty))
 }
 
+pub const CHALLENGE: &str = "This is a challenge. Drop it on the page to solve it; \
+    `kvraft-lab check --challenge FILE SOLUTION` checks a solution.";
+pub const LESSON: &str = "This is a lesson. Drop it on the page, which also names its mistakes.";
+
 /// The scenario that a document is or names.
 pub fn scenario(document: Document) -> Result<Scenario, String> {
     match document {
         Document::Scenario(json) => Scenario::from_json(&json).map_err(|error| error.to_string()),
+        Document::Story(story) => story_file(&story)
+            .and_then(|file| Scenario::from_json(&file))
+            .map_err(|error| error.to_string()),
+        Document::Challenge(_) => Err(CHALLENGE.to_owned()),
+        Document::Lesson(_) => Err(LESSON.to_owned()),
         Document::Link { run, .. } => Scenario::from_link(&run).map_err(|error| error.to_string()),
         Document::Address { scenario, .. } => match text_of(&scenario) {
             Some(text) => Scenario::from_json(text).map_err(|error| error.to_string()),
@@ -224,6 +237,10 @@ fn play_with(scenario: Scenario, until: u64, shown: Shown, warning: Option<Strin
         say(&value.to_string());
     } else {
         print_narration(&session, &scenario);
+        if !scenario.names.is_empty() {
+            let names = scenario.names.iter().zip(1..).map(|(name, id)| format!("{name} is S{id}"));
+            say(&format!("Below, {}.", names.collect::<Vec<_>>().join(", ")));
+        }
         print_expectations(&session, &scenario, shown.expectations);
         for one in session.troubles() {
             say(&format!("at {} ms, {}: {}", one.tick, one.place, one.reason));

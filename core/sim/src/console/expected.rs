@@ -36,6 +36,8 @@ listed!(
     pub(super) const SESSIONS: &Word =
         &Word::new("session-count", "the most sessions to keep, or 0 for all");
     pub(super) const SHARE: &Word = &Word::new("share", "a percentage such as 10 or 2.5");
+    pub(super) const TYPED_NAME: &Word =
+        &Word::new("typed-name", "a server; write its name as in the logs, or leader");
     pub(super) const VALUE: &Word = &Word::new("value", "a value");
     pub(super) const VERSION: &Word =
         &Word::new("version", "a version (a whole number, 0 for a missing key)");

@@ -29,6 +29,8 @@ mod error;
 
 mod expected;
 
+mod names;
+
 mod reader;
 
 mod typed;
@@ -49,11 +51,17 @@ pub use complete::nearest;
 #[cfg(feature = "json")]
 pub(crate) use error::unknown;
 pub use error::{ParseError, ParseErrorKind};
+#[doc(hidden)]
+pub use names::{with_ids, with_names};
 #[cfg(feature = "json")]
 #[doc(hidden)]
 pub use reader::shortened;
+#[cfg(feature = "json")]
+pub(crate) use typed::split_at_clients;
 pub use typed::{split, typed};
 pub use verbs::VERBS;
+#[cfg(feature = "json")]
+pub(crate) use words::server_called;
 
 /// Parses one line. The word `leader` in it means the server `leader`. A line that is not valid is
 /// read as it was probably meant: `put(x, 1)`, `crash ３`, `members 1, 2, 3`.

@@ -6,7 +6,7 @@ use super::complete::nearest;
 use super::error::{ParseError, ParseErrorKind};
 use super::expected;
 use super::verbs::{VERBS, verb_for};
-use super::words::{Token, client_of, split};
+use super::words::{Token, client_of, server_called, split};
 use crate::sim::options::{OFF, OPTIONS, OptionChange, Values};
 use crate::sim::{
     Action, Address, Direction, DiskFault, KeyChoice, MessageAction, MessageId, Order, RawRequest,
@@ -35,6 +35,10 @@ pub(super) struct Reader<'a> {
     /// The server that the word `leader` means.
     leader: Option<NodeId>,
     usage: String,
+    /// The servers' own names, if they have such; S1 is the first.
+    pub(super) names: &'a [String],
+    /// For each server in the line: its column, the length of its word in characters, and its id.
+    pub(super) servers: Option<Vec<(usize, usize, NodeId)>>,
 }
 
 /// The clients that a line addresses.
@@ -58,10 +62,10 @@ impl Caller {
 
 impl<'a> Reader<'a> {
     pub(super) fn new(words: &'a [Token], end: usize, leader: Option<NodeId>) -> Self {
-        Self { words, at: 0, end, leader, usage: String::new() }
+        Self { words, at: 0, end, leader, usage: String::new(), names: &[], servers: None }
     }
 
-    pub(super) fn action(mut self) -> Parsed<Action> {
+    pub(super) fn action(&mut self) -> Parsed<Action> {
         let caller = self.caller();
         let Some(verb) = self.words.get(self.at) else {
             return Err(error(ParseErrorKind::Empty, 1));
@@ -101,8 +105,10 @@ impl<'a> Reader<'a> {
         match self.words.get(self.at) {
             None => Ok(action),
             Some(word) => {
-                let kind =
-                    ParseErrorKind::Extra { found: shortened(&word.text), usage: self.usage };
+                let kind = ParseErrorKind::Extra {
+                    found: shortened(&word.text),
+                    usage: self.usage.clone(),
+                };
                 Err(error(kind, word.column))
             }
         }
@@ -446,13 +452,22 @@ impl<'a> Reader<'a> {
         self.server_named(&word.text, word.column)
     }
 
-    fn server_named(&self, name: &str, column: usize) -> Parsed<NodeId> {
+    fn server_named(&mut self, name: &str, column: usize) -> Parsed<NodeId> {
         if name.eq_ignore_ascii_case("leader") {
             return self.leader.ok_or_else(|| error(ParseErrorKind::NoLeader, column));
         }
-        let digits = name.strip_prefix(['s', 'S']).unwrap_or(name);
-        let expected = expected::SERVER_NAME;
-        Ok(NodeId(small(number(digits, name, expected, column)?, name, expected, column)?))
+        let server = if self.names.is_empty() {
+            let digits = name.strip_prefix(['s', 'S']).unwrap_or(name);
+            let expected = expected::SERVER_NAME;
+            NodeId(small(number(digits, name, expected, column)?, name, expected, column)?)
+        } else {
+            let unknown = || not_a_number(name, expected::TYPED_NAME, column);
+            server_called(name, self.names).ok_or_else(unknown)?
+        };
+        if let Some(servers) = &mut self.servers {
+            servers.push((column, name.chars().count(), server));
+        }
+        Ok(server)
     }
 
     fn ticks(&mut self) -> Parsed<u64> {

@@ -39,11 +39,42 @@ pub fn split(text: &str) -> Vec<&str> {
 pub fn typed(text: &str) -> Vec<String> {
     let fence = |line: &&str| !line.starts_with("```");
     let lines = split(text).into_iter().filter(fence);
-    lines.map(|line| meant(line).unwrap_or_else(|| plain(line))).collect()
+    let mut all = Vec::new();
+    for line in lines.map(|line| meant(line).unwrap_or_else(|| plain(line))) {
+        all.append(&mut split_at_clients(&line).unwrap_or_else(|| vec![line]));
+    }
+    all
+}
+
+/// Reads `partition 1 c1 | 2 3` as the partition of the servers, and lines that let each client reach only
+/// the servers of its own side. None for any other line.
+pub(crate) fn split_at_clients(line: &str) -> Option<Vec<String>> {
+    let (verb, sides) = line.split('#').next()?.split_once(' ')?;
+    if line.len() > LONGEST || !verb.eq_ignore_ascii_case("partition") {
+        return None;
+    }
+    let words = || {
+        let sides = sides.split('|').enumerate();
+        sides.flat_map(|(at, side)| side.split([' ', ',']).map(move |word| (at, word)))
+    };
+    let servers = || words().filter(|(_, word)| !word.is_empty() && client_of(word).is_none());
+    let (mut all, mut last) = (vec![verb.to_owned()], 0);
+    for (side, server) in servers() {
+        let bar = last < side && all[0] != verb;
+        all[0].push_str(if bar { " | " } else { " " });
+        all[0].push_str(server);
+        last = side;
+    }
+    for (own, client) in words().filter(|(_, word)| client_of(word).is_some()) {
+        for (side, server) in servers() {
+            all.push([client, if side == own { "attach" } else { "detach" }, server].join(" "));
+        }
+    }
+    (1 < all.len() && all.len() <= LINES_MAX).then_some(all)
 }
 
 /// A leader for checking lines. Which server it is does not matter, only whether the line is valid.
-const LEADER: Option<NodeId> = Some(NodeId(1));
+pub(super) const LEADER: Option<NodeId> = Some(NodeId(1));
 
 fn meant(line: &str) -> Option<String> {
     if line.len() > LONGEST {
@@ -347,6 +378,14 @@ mod tests {
             let action = strict(typed, LEADER).unwrap_or_else(|error| panic!("{line}: {error}"));
             assert_eq!(action.to_string(), meant, "{line}");
         }
+    }
+
+    #[test]
+    fn a_side_of_a_partition_may_have_clients() {
+        assert_eq!(
+            typed("partition S1 C1 | S2, S3"),
+            ["partition S1 | S2 S3", "C1 attach S1", "C1 detach S2", "C1 detach S3"]
+        );
     }
 
     /// A valid line keeps its meaning in files and programs, and is shown as it was typed.

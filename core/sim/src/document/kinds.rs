@@ -1,6 +1,6 @@
 //! The kinds of documents, and the errors for texts that are none.
 
-use crate::scenario::{FormatError, LinkError};
+use crate::scenario::LinkError;
 use kvraft_engine::encoding::{Binary, NotUnicode};
 use kvraft_engine::sentence::{self, Fact, Facts, Sentence};
 use std::fmt;
@@ -9,8 +9,14 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Document {
-    /// A scenario, a recording or a story, as JSON.
+    /// A scenario or a recording, as JSON.
     Scenario(String),
+    /// The text of a story, for [`story_file`](crate::scenario::story_file).
+    Story(String),
+    /// A challenge, as JSON.
+    Challenge(String),
+    /// The text of a lesson, which only the page can read.
+    Lesson(String),
     /// A run in a link.
     Link {
         /// The part for [`Scenario::from_link`](crate::scenario::Scenario::from_link).
@@ -50,8 +56,6 @@ pub enum Unknown {
     Links(usize),
     /// It is an archive, a picture or the like.
     Binary(Binary),
-    /// It is a story with a mistake.
-    Story(FormatError),
 }
 
 impl Unknown {
@@ -64,7 +68,6 @@ impl Unknown {
             Self::Trace => "file-trace",
             Self::Links(_) => "many-links",
             Self::Link(error) => error.code(),
-            Self::Story(error) => error.code(),
         }
     }
 
@@ -72,7 +75,6 @@ impl Unknown {
     pub fn into_sentence(self) -> Sentence {
         match self {
             Self::Link(error) => error.into_sentence(),
-            Self::Story(error) => error.problem.into_sentence(),
             Self::Empty
             | Self::Encoding(_)
             | Self::Begins(_)
@@ -94,7 +96,7 @@ impl Unknown {
                 "This trace was exported for other tools. Open the run by its link or its scenario file."
             }
             Self::Links(_) => "The text has {count} links with different runs; open one at a time.",
-            Self::Begins(_) | Self::Link(_) | Self::Story(_) => {
+            Self::Begins(_) | Self::Link(_) => {
                 "This is neither a scenario file nor a link, and no trace, log or history. A scenario file begins with a brace; this one begins with `{found}`."
             }
         }
@@ -111,7 +113,7 @@ impl Unknown {
                 let (_, fact, name) = binary.refusal();
                 vec![(fact, Fact::name(&name))]
             }
-            Self::Empty | Self::Trace | Self::Link(_) | Self::Story(_) => Facts::new(),
+            Self::Empty | Self::Trace | Self::Link(_) => Facts::new(),
         }
     }
 }
@@ -120,7 +122,6 @@ impl fmt::Display for Unknown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Link(error) => error.fmt(f),
-            Self::Story(error) => error.fmt(f),
             Self::Empty
             | Self::Encoding(_)
             | Self::Begins(_)

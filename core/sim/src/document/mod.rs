@@ -3,7 +3,10 @@
 //!
 //! | document | condition |
 //! | --- | --- |
-//! | [`Document::Scenario`] | it begins with a brace, and is none of the others: a scenario, a recording; or it is [a story](scenario::story_file) |
+//! | [`Document::Scenario`] | it begins with a brace, and is none of the others: a scenario, a recording |
+//! | [`Document::Challenge`] | the same, with `goals` |
+//! | [`Document::Story`] | most of its lines are those of [a story](scenario::story_file) |
+//! | [`Document::Lesson`] | it has a code block `setup` |
 //! | [`Document::Link`] | it contains `#r=`, in an address, a tag, Markdown or a mail; or it is the part after `#r=` |
 //! | [`Document::Address`] | it names a scenario of the page: an address with `scenario=`, a tag |
 //! | [`Document::History`] | [`history`] can read it |
@@ -55,9 +58,10 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
         Some('(') if text[1..].trim_start().starts_with("{:") => Ok(Document::History),
         Some('<') if history::is_page(text) => Ok(Document::History),
         Some(_) if sniff::is_trace(text) => Ok(Document::Evidence),
-        Some(_) if scenario::is_story(text) => {
-            scenario::story_file(whole).map(Document::Scenario).map_err(Unknown::Story)
+        Some(_) if whole.lines().any(|line| line.trim_end() == "```setup") => {
+            Ok(Document::Lesson(whole.to_owned()))
         }
+        Some(_) if scenario::is_story(text) => Ok(Document::Story(whole.to_owned())),
         Some(_) => lines(text),
     }
 }
@@ -118,6 +122,8 @@ fn object(text: &str) -> Result<Document, Unknown> {
         Ok(Document::History)
     } else if has("tag") && has("event") {
         Err(Unknown::Trace)
+    } else if has("goals") || has("level") && has("start") {
+        Ok(Document::Challenge(text.to_owned()))
     } else if has("format") || !is_log && !has("client") {
         Ok(Document::Scenario(text.to_owned()))
     } else if has("client") && !has("msg") {

@@ -26,7 +26,10 @@ pub use json::{
 };
 #[cfg(feature = "json")]
 #[doc(hidden)]
-pub use json::{VOCABULARY, given_logs, logs_with_premises, pack, unpack, with_complete_logs};
+pub use json::{
+    VOCABULARY, given_logs, logs_with_premises, pack, story_setup, story_with_names, unpack,
+    with_complete_logs,
+};
 pub(crate) use script::Script;
 pub use script::{Told, Trouble, Verdict};
 
@@ -49,6 +52,8 @@ pub struct Scenario {
     pub caption: Texts,
     /// The source of the story: `§5.4.2`, `Fig. 8`.
     pub source: String,
+    /// What the page calls the servers, if not S1, S2 and so on. Steps and conditions count from 1 all the same.
+    pub names: Vec<String>,
     /// How the run begins.
     pub setup: Setup,
     /// What is done, one step after the other.

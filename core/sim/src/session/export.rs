@@ -32,12 +32,13 @@ impl Session {
             let lines = vec![planned.line.clone()];
             steps.push(Step { lines, ..Step::at(planned.tick, planned.after) });
         }
-        let Scenario { id: _, title, caption, source, setup, .. } = &*self.origin;
+        let Scenario { id: _, title, caption, source, names, setup, .. } = &*self.origin;
         Scenario {
             id: String::new(),
             title: title.clone(),
             caption: caption.clone(),
             source: source.clone(),
+            names: names.clone(),
             setup: setup.clone(),
             steps,
             rules: Vec::new(),

@@ -7,6 +7,8 @@ export const answers = {
   list: ', ',
   comma: ', ',
   back: 'Back to the question',
+  sheet: 'Answers for: {name}',
+  'sheet.unnamed': 'Answers for this figure:',
   picture: 'Figure',
 
   'logs.title': '{servers, plural, one {The log of 1 server} other {The logs of {servers} servers}}',

@@ -23,7 +23,7 @@ export const share = {
   'copied': 'Copied: {count, plural, one {{shown} character} other {{shown} characters}}.',
   'by-hand': 'Select it and copy it by hand.',
   'picture': 'For slides',
-  'picture.note': 'The cluster as it is drawn here. Diagrams are exported in their own views.',
+  'picture.note': 'The cluster as it is drawn here, with the logs and stores if they are shown. Diagrams are exported in their own views.',
   'picture.step': 'This step with its words and labels. Choose PNG for a presentation program, and SVG for LaTeX or a web page.',
   'handout': 'Print all steps',
   'picture.svg': 'SVG',

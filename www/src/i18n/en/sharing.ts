@@ -1,5 +1,6 @@
 /** The sheet for sharing. */
 export const sharing = {
+  'share.note.dropped': 'Its receiver must first drop the same file on the page. For a link that opens by itself, put the file on a web server.',
   'share.note.lesson': 'The link opens this step of the lesson. It does not contain your answers.',
   'share.note':
     'The link holds this branch: how it started, and every action in it. Anyone who opens it sees the same run, event by event.',

@@ -9,6 +9,8 @@ export const answers: Texts<keyof typeof english> = {
   list: '、',
   comma: '，',
   back: '回到问题',
+  sheet: '答案：{name}',
+  'sheet.unnamed': '下图的答案：',
   picture: '图',
 
   'logs.title': '{servers} 台服务器的日志',

@@ -22,7 +22,7 @@ export const share: Readonly<Record<keyof typeof en, string>> = {
   'copied': '已复制：{shown} 个字符。',
   'by-hand': '请选中并手动复制。',
   'picture': '用于幻灯片',
-  'picture.note': '这里所画的集群。时空图和历史图在各自的视图中导出。',
+  'picture.note': '这里所画的集群；如果显示了日志和键值表，也包括它们。时空图和历史图在各自的视图中导出。',
   'picture.step': '这一步，连同它的文字和标注。演示软件请选 PNG，LaTeX 或网页请选 SVG。',
   'handout': '打印所有步骤',
   'picture.svg': 'SVG',

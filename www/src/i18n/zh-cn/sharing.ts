@@ -1,6 +1,7 @@
 import type { sharing as english } from '../en/sharing.ts';
 
 export const sharing: Readonly<Record<keyof typeof english, string>> = {
+  'share.note.dropped': '接收者要先把同一个文件拖到页面上。若要让链接直接打开，请把文件放到 Web 服务器上。',
   'share.note.lesson': '链接会打开教程的这一步，其中不包含你的回答。',
   'share.note': '链接包含这条分支：它如何开始，以及其中的每次操作。打开的人会看到每个事件都完全相同的模拟。',
   'share.link': '这次模拟的链接',

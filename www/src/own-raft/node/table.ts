@@ -42,7 +42,7 @@ function listed(
   return {
     id: test,
     test,
-    title: own.map(({ id }) => testTitle(id, language)).join(' · ') || test,
+    title: own.map((row) => testTitle(row, language)).join(' · ') || test,
     sentence: own.map(({ id }) => testSentence(id, language)).join(' ') || sayIn({ language })('node.hello'),
     servers: own[0]?.servers,
     state: results.get(test)?.verdict ?? (test === running ? 'running' : 'waiting'),

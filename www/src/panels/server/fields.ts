@@ -1,6 +1,7 @@
 /** Every field of a server as text: for "All fields" in an open row, and for the inspector. */
 import { html, nothing, type TemplateResult } from 'lit';
 
+import { named } from '../../i18n/server-names.ts';
 import type { SnapshotView } from '../../engine/engine.ts';
 import { grouped, timeText, type Translate } from '../../i18n/translate.ts';
 import { valueText } from '../../run/values.ts';
@@ -60,7 +61,7 @@ function list(id: string, name: string, note: unknown, rows: readonly unknown[],
   </div>`;
 }
 
-const serverName = (id: number | undefined, say: Say): string => (id ? `S${id}` : say('none'));
+const serverName = (id: number | undefined, { say, t }: Drawing): string => (id ? named(`S${id}`, t) : say('none'));
 
 function waiting({ waiting: calls, reads = [] }: ServerState, { say, link, t }: Drawing): TemplateResult {
   const rows = [...calls, ...reads].map(
@@ -104,18 +105,18 @@ function raft(server: ServerState, drawing: Drawing): unknown {
       match_index: match,
       state,
     }) => html`<span class=${fresh(`S${id}`, `${next} ${match}`)}>
-      <b>${link({ kind: 'server', id }, `S${id}`)}</b> ${next} · ${indexLink(match)} · ${say(`mode.${state as 'probe' | 'replicate' | 'snapshot'}`)}</span>`,
+      <b>${link({ kind: 'server', id }, serverName(id, drawing))}</b> ${next} · ${indexLink(match)} · ${say(`mode.${state as 'probe' | 'replicate' | 'snapshot'}`)}</span>`,
   );
   return [
     fact(drawing, 'currentTerm', server.current_term),
-    fact(drawing, 'votedFor', serverName(server.voted_for, say)),
+    fact(drawing, 'votedFor', serverName(server.voted_for, drawing)),
     server.role === 'candidate'
-      ? fact(drawing, say('votes'), votes.map((id) => `S${id}`).join(' '))
+      ? fact(drawing, say('votes'), votes.map((id) => serverName(id, drawing)).join(' '))
       : fact(
           drawing,
           t('role.leader'),
           leader ?? 0,
-          leader ? link({ kind: 'server', id: leader }, `S${leader}`) : say('none'),
+          leader ? link({ kind: 'server', id: leader }, serverName(leader, drawing)) : say('none'),
         ),
     // The timer always changes, so it is never marked.
     isHidden ? nothing : fact(drawing, say('timer'), '', timer === undefined ? say('none') : `${timer} ms`),
@@ -147,7 +148,7 @@ function persister({ disk, saved, snapshot }: ServerState, drawing: Drawing): un
   const unlisted = disk.pending_writes - writes.length;
   return [
     onDisk('currentTerm', disk.current_term),
-    onDisk('votedFor', serverName(disk.voted_for, say)),
+    onDisk('votedFor', serverName(disk.voted_for, drawing)),
     onDisk('log', rangeText(last + 1, disk.last_index, say)),
     onDisk(say('snapshot'), 0 < last ? size(last, bytes) : say(snapshot ? 'snapshot.unwritten' : 'none')),
     saved ? tables(saved, 'saved', drawing) : nothing,

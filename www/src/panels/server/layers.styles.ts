@@ -83,13 +83,28 @@ export const layerStyles = css`
     margin: 0 calc(var(--store) + var(--opener) + 6px) 0 var(--names);
   }
   .narrow .tables {
-    grid-template: var(--first-line) minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
-    gap: 0 4px;
+    grid-template: var(--first-line) minmax(0, 1fr) / minmax(0, 1fr);
     margin: 0;
   }
   .narrow .tables .layer-name {
     grid-column: 1 / -1;
     padding-left: var(--names);
+  }
+  .cards {
+    display: contents;
+  }
+  .narrow .cards {
+    display: grid;
+    grid-area: 2 / 1 / auto / -1;
+    grid-template: minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
+    align-self: stretch;
+    gap: 0 4px;
+  }
+  .narrow .cards.scrolls {
+    grid-template-rows: max-content max-content;
+    overflow-y: auto;
+    border-bottom: 1px dashed var(--muted);
+    scrollbar-width: thin;
   }
   .table {
     align-self: stretch;
@@ -112,7 +127,7 @@ export const layerStyles = css`
     grid-column: 2;
   }
   .narrow .table.stored {
-    grid-area: 3 / 1 / auto / -1;
+    grid-area: 2 / 1 / auto / -1;
     margin-top: 4px;
   }
   /* It covers the store's columns. */

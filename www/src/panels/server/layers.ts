@@ -15,11 +15,14 @@ import { sayIn } from './texts.ts';
 export function layersOf(server: ServerState, inside: Inside, drawing: ServerDrawing): TemplateResult {
   const { role, showsFields, toggleFields, isPlain, t } = drawing;
   const say = sayIn(t);
+  const { scrollsTables } = drawing.layout;
   const fields = { t, isCovered: inside.isCovered, hidesLongTimer: isPlain };
   return html`<div role="row" class="layer service" aria-label="KVServer">
       <div role=${role} class="tables">
         ${layerName(say('layer.service'), 'KVServer')}
-        ${server.status === 'crashed' ? nothing : [waitingCard, sessionCard, storeCard].map((each) => each(server, inside, drawing))}
+        <div class="cards ${scrollsTables ? 'scrolls' : ''}" tabindex=${scrollsTables ? 0 : nothing}>
+          ${server.status === 'crashed' ? nothing : [waitingCard, sessionCard, storeCard].map((each) => each(server, inside, drawing))}
+        </div>
       </div>
       <div class="arrows" aria-hidden="true">${upperArrows(inside, drawing)}</div>
     </div>
@@ -76,7 +79,8 @@ function card({ part, name, rows, count = rows.length, isLit }: Card, { layout, 
   const say = sayIn(t);
   const most = part === 'stored' ? ROWS_MAX : layout.lines;
   const wanted = [...rows.filter(({ isOwn }) => isOwn), ...rows.filter(({ isOwn }) => !isOwn)].slice(0, most);
-  const shown = rows.filter((row) => wanted.includes(row));
+  // The call's own row must be visible without scrolling.
+  const shown = layout.scrollsTables ? wanted : rows.filter((row) => wanted.includes(row));
   const more = count - shown.length;
   return html`<div class="table ${part} ${isLit ? 'lit' : ''}" data-testid="server-${part}">
     <small><span>${name}</span>${more === 0 ? nothing : html` <b>${say('more', { count: more })}</b>`}</small>
@@ -116,13 +120,12 @@ function sessionCard({ sessions }: ServerState, inside: Inside, drawing: ServerD
   return tableCard('sessions', say('sessions'), rows, inside, drawing);
 }
 
-/** The store has this form only if some of its keys have no column. */
 function storeCard(
   { store, store_keys: count }: ServerState,
   { call, path, isCovered }: Inside,
   drawing: ServerDrawing,
 ): unknown {
-  if (isCovered || count === 0 || (drawing.store?.more ?? 0) === 0) return nothing;
+  if (isCovered || count === 0 || !drawing.layout.hasStoreTable) return nothing;
   const chosen = call?.request?.key ?? drawing.store?.chosen;
   const rows = store.map(({ key, value }) => ({ isOwn: key === chosen, text: `${key} → ${valueText(value)}` }));
   const isLit = path?.lit.includes('store') === true;

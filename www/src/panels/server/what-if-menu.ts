@@ -19,7 +19,7 @@ export interface Choice {
 
 const whatIfStyles = css`
   .what-if {
-    min-height: 44px;
+    min-height: var(--way, 44px);
     border-radius: var(--round-3);
     font-weight: 650;
   }

@@ -11,7 +11,7 @@ import { TextWriter } from './text-writer.ts';
 
 /** Controls, warnings, what the pointer opens, and texts for screen readers. */
 const LEFT_OUT =
-  'select, input, .tools, .corner.end, .stop, .past, .faults, .menu, .tip, div.over, .notice, .hidden-text';
+  'select, input, .opener, .tools, .corner.end, .stop, .past, .faults, .menu, .tip, div.over, .notice, .hidden-text';
 
 interface Context extends Effects {
   readonly writer: TextWriter;
@@ -21,12 +21,12 @@ interface Context extends Effects {
   readonly over: SVGElement;
 }
 
-/** The picture has the size of `root`, and is higher if a view in it scrolls. `margin` is added above and below. */
+/** `root` is a view, or contains views. The picture has its size, and is higher if a view in it scrolls. `margin` is added above and below. */
 export function plainSvg(root: HTMLElement, margin = 0): SVGSVGElement {
   root.querySelector<KvraftRing>('kvraft-ring')?.rest();
   finishAnimations(root);
   const labels = root.querySelector<KvraftLabels>('kvraft-labels');
-  const undos = [unfold(root), replacePseudoElements(root)];
+  const undos = [unfold(root), replacePseudoElements(root.shadowRoot ?? root)];
   try {
     labels?.place();
     const clip = root.getBoundingClientRect();
@@ -35,7 +35,7 @@ export function plainSvg(root: HTMLElement, margin = 0): SVGSVGElement {
     // Presentation tools scale whole slides.
     const matrix = new DOMMatrix().scale(width / root.offsetWidth);
     const context = { matrix, opacity: 1, isGray: false, clip, writer: new TextWriter(), under, into, over };
-    for (const child of root.children) draw(child, context);
+    for (const child of (root.shadowRoot ?? root).children) draw(child, context);
     return shape(
       'svg',
       { width, height, viewBox: numbers(0, 0, width, height) },

@@ -6,7 +6,7 @@ const COPIED =
   font-size font-weight background-color border-top border-right border-bottom border-left border-radius
   clip-path rotate scale translate`.split(/\s+/);
 
-export function replacePseudoElements(root: Element): Undo {
+export function replacePseudoElements(root: ParentNode): Undo {
   const owners = elementsIn(root).filter((each) => each instanceof HTMLElement);
   const found = owners
     .map((owner) => ({ owner, before: twinOf(owner, '::before'), after: twinOf(owner, '::after') }))

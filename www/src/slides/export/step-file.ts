@@ -6,11 +6,16 @@ import { plainSvg } from './plain-svg.ts';
 const MARGIN = 16;
 const FONTS = "Inter, Arial, 'Liberation Sans', sans-serif";
 
-export async function stepFile(step: HTMLElement, form: 'svg' | 'png'): Promise<Blob> {
-  const picture = plainSvg(step, MARGIN);
+/** Views as a picture for a file. */
+export function pictureForFile(views: HTMLElement): SVGSVGElement {
+  const picture = plainSvg(views, MARGIN);
   // The page's own fonts are unknown outside it. Arial is narrower, so it also fits where `textLength` is ignored.
   for (const line of picture.querySelectorAll('[font-family*=Inter]')) line.setAttribute('font-family', FONTS);
-  const text = svgText(picture);
+  return picture;
+}
+
+export async function stepFile(step: HTMLElement, form: 'svg' | 'png'): Promise<Blob> {
+  const text = svgText(pictureForFile(step));
   if (form === 'svg') return new Blob([text], { type: 'image/svg+xml' });
   const image = await imageOf(text);
   const [width, height] = [SCALE * image.width, SCALE * image.height];

@@ -2,7 +2,7 @@
 import { LitElement } from 'lit';
 
 import type { Playback } from '../../run/playback.ts';
-import { unmeasured } from '../../ui/resize-controller.ts';
+import { watched } from '../../ui/resize-controller.ts';
 
 /** Takes back a change of the page. */
 export type Undo = () => void;
@@ -28,7 +28,7 @@ export function showNow(root: Element, playback: Playback): void {
   playback.pause();
   // The first frame tells the ring what the step hides, and the second one lays it out for that.
   for (let frame = 0; frame < 2; frame++) {
-    for (const each of elementsIn(root)) unmeasured.get(each)?.(contentBox(each));
+    for (const each of elementsIn(root)) watched.get(each)?.(contentBox(each));
     playback.onframe({ fraction: 0, realTime: performance.now(), playing: false });
     for (const each of elementsIn(root)) if (each instanceof LitElement) each['performUpdate']();
   }
@@ -42,14 +42,15 @@ function contentBox(element: Element): DOMRect {
 }
 
 export function finishAnimations(root: Element): void {
-  for (const animation of elementsIn(root).flatMap(({ shadowRoot }) => shadowRoot?.getAnimations() ?? [])) {
+  for (const animation of [root, ...elementsIn(root)].flatMap(({ shadowRoot }) => shadowRoot?.getAnimations() ?? [])) {
     if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
   }
 }
 
 /** Fixes the height of each view, with room for all that it would scroll to. */
-export function unfold(root: Element): Undo {
-  const heights = [...root.querySelectorAll<HTMLElement>(Object.keys(SCROLLERS).join())].map((view) => {
+export function unfold(root: HTMLElement): Undo {
+  const views = [root, ...root.querySelectorAll<HTMLElement>('*')].filter(({ localName }) => localName in SCROLLERS);
+  const heights = views.map((view) => {
     const part = SCROLLERS[view.localName];
     const { scrollHeight, clientHeight } = (part && view.shadowRoot?.querySelector(part)) || view;
     return { view, height: `${view.offsetHeight + scrollHeight - clientHeight}px` };

@@ -69,7 +69,7 @@ fn goal(value: &Value) -> Option<Goal> {
     Some(Goal { that, say: read::texts(value.get("say")) })
 }
 
-fn below(key: &str, error: FormatError) -> FormatError {
+pub(super) fn below(key: &str, error: FormatError) -> FormatError {
     let path = if error.path.is_empty() { key.to_owned() } else { format!("{key}.{}", error.path) };
     FormatError { path, ..error }
 }

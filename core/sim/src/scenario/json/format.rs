@@ -39,6 +39,11 @@ pub(super) static SCENARIO: Shape = Shape::Record(&[
     field("title", &Shape::Texts, "One line."),
     field("caption", &Shape::Texts, "What the reader sees, in a few sentences."),
     field("source", &TEXT, "Where the scenario comes from, such as Fig. 8."),
+    field(
+        "names",
+        &Shape::Many(&Shape::Text { max: 16 }),
+        "What the page calls the servers, such as S0, S1 and S2. Steps and conditions count from 1 all the same.",
+    ),
     field("servers", &SERVERS, "Number of servers; 5 if absent."),
     field(
         "members",

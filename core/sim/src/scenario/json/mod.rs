@@ -44,7 +44,7 @@ pub use link::LinkError;
 pub use link::{pack, unpack};
 pub use read::BYTES_MAX;
 pub(crate) use story::is_story;
-pub use story::story_file;
+pub use story::{story_file, story_setup, story_with_names};
 
 use super::Scenario;
 use crate::logs::Logs;
@@ -105,11 +105,18 @@ pub fn logs_with_premises(text: &str) -> Result<(Logs, Premises), FormatError> {
     Ok((logs, premises))
 }
 
-/// A scenario file that the page's own module reads: its logs are an object with all terms and votes.
+/// A scenario file or a challenge that the page's own module reads: its logs are an object with all terms and votes.
 #[doc(hidden)]
 pub fn with_complete_logs(text: &str) -> Result<String, FormatError> {
-    Ok(read::completed(&read::parse(text)?)?
-        .map_or_else(|| text.to_owned(), |file| file.to_string()))
+    let mut file = read::parse(text)?;
+    let is_challenge = file.get("goals").is_some() && file["start"].is_object();
+    let scenario = if is_challenge { &mut file["start"] } else { &mut file };
+    let placed = |error| if is_challenge { challenge::below("start", error) } else { error };
+    let Some(whole) = read::completed(scenario).map_err(placed)? else {
+        return Ok(text.to_owned());
+    };
+    *scenario = whole;
+    Ok(file.to_string())
 }
 
 /// The JSON Schema (draft 2020-12) of challenges.

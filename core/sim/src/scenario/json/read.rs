@@ -159,6 +159,7 @@ fn scenario(file: &Value) -> Result<Scenario, FormatError> {
         title: texts(file.get("title")),
         caption: texts(file.get("caption")),
         source: text(file, "source"),
+        names: list("names").iter().filter_map(Value::as_str).map(String::from).collect(),
         setup: setup(file)?,
         steps: steps.collect::<Result<_, _>>()?,
         rules: list("rules").iter().map(rule).collect(),

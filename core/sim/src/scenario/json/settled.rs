@@ -7,7 +7,7 @@
 use super::error::Problem;
 use crate::console;
 use crate::scenario::{Scenario, Step, Trigger};
-use crate::sim::{Action, Event, World};
+use crate::sim::{Action, Event, Node, Status, World};
 use kvraft_engine::raft;
 use kvraft_engine::types::{NodeId, Tick};
 
@@ -16,11 +16,14 @@ const QUIET: u64 = 6_000;
 /// The same while a call waits, unless a later step has a `timeout`. It is two rounds of the long timeouts
 /// that a story with `timeout` has.
 const QUIET_IN_CALL: u64 = 20_000;
+/// The least, while a leader reaches a majority and no call waits. A server that cannot hear that leader
+/// would soon start an election, which is no effect of the step.
+const QUIET_IF_LED: u64 = 500;
 /// Votes count only so soon after a step, because a minority votes for ever.
 const VOTING: u64 = 100;
 /// Effects that still occur after this many ticks do not end, as with a workload.
 const ENDLESS: u64 = 30_000;
-/// Then the next step is taken after this many.
+/// Then the next step is taken after this many, or, without a workload, when the servers first agreed.
 const GLANCE: u64 = 3_000;
 /// The most events for one scenario. A line of five servers needs about 2,000.
 const EVENTS_MAX: u64 = 5_000_000;
@@ -35,7 +38,7 @@ pub(super) type Impossible = Option<(usize, Problem)>;
 /// conditions and no rules.
 pub(super) fn fix_times(scenario: &mut Scenario, waits: &[bool]) -> Result<Impossible, TooLong> {
     let world = World::new(scenario.setup.clone());
-    let mut play = Play { world, taken: 0, events_left: EVENTS_MAX };
+    let mut play = Play { world, taken: 0, events_left: EVENTS_MAX, has_work: false };
     let (mut impossible, mut has_acted, mut slide) = (None, false, None);
     let is_timeout =
         |line: &String| matches!(console::parse(line, Some(NodeId(1))), Ok(Action::Timeout(_)));
@@ -74,11 +77,13 @@ struct Play {
     /// The number of things that the world has done at its present tick.
     taken: u64,
     events_left: u64,
+    has_work: bool,
 }
 
 impl Play {
     fn act(&mut self, line: &str) -> Result<(), Problem> {
         let action = console::parse(line, self.world.leader()).map_err(Problem::Line)?;
+        self.has_work |= matches!(action, Action::Work { .. });
         self.world.act(&action).map(drop).map_err(Problem::Action)
     }
 
@@ -106,9 +111,14 @@ impl Play {
 
     fn last_effect(&mut self, quiet_in_call: u64) -> Option<Tick> {
         let (mut ahead, start) = (self.world.clone(), self.world.now());
-        let (mut last, mut unsaved) = (start, Vec::new());
-        let quiet = |world: &World| if has_calls(world) { quiet_in_call } else { QUIET };
-        while ahead.next_due().is_some_and(|due| due <= last.plus(quiet(&ahead))) {
+        let (mut last, mut unsaved, mut agreed) = (start, Vec::new(), None);
+        let quiet = |world: &World| {
+            if has_calls(world) { quiet_in_call } else { quiet_if_led(world).unwrap_or(QUIET) }
+        };
+        let is_soon = |world: &World, last: Tick, due: Tick| {
+            due <= last.plus(QUIET_IF_LED) || due <= last.plus(quiet(world))
+        };
+        while ahead.next_due().is_some_and(|due| is_soon(&ahead, last, due)) {
             step(&mut ahead, &mut self.events_left)?;
             for event in ahead.events() {
                 if is_effect(event, &mut unsaved)
@@ -118,11 +128,15 @@ impl Play {
                 }
             }
             // What a lossy network causes later is no effect of this step.
-            if last == ahead.now() && start < last && is_at_rest(&ahead) {
-                break;
+            if last == ahead.now() && start < last && do_servers_agree(&ahead) {
+                if !has_calls(&ahead) {
+                    break;
+                }
+                agreed.get_or_insert(last);
             }
             if last.since(start) > ENDLESS {
-                return Some(start.plus(GLANCE));
+                // A server that forgets duplicates executes each retry of a call whose reply is lost.
+                return Some(agreed.filter(|_| !self.has_work).unwrap_or(start.plus(GLANCE)));
             }
         }
         Some(last)
@@ -138,8 +152,22 @@ fn has_calls(world: &World) -> bool {
     !world.clients().iter().all(|client| client.is_done(world.now()))
 }
 
-fn is_at_rest(world: &World) -> bool {
-    !has_calls(world) && world.leader().is_some() && world.replicas_agree()
+/// Also on their term, so that no election is under way.
+fn do_servers_agree(world: &World) -> bool {
+    let Some(leader) = world.leader().and_then(|id| world.node(id)) else { return false };
+    let has_its_term = |node: &Node| node.raft().current_term() == leader.raft().current_term();
+    world.replicas_agree() && world.nodes().iter().all(has_its_term)
+}
+
+/// None unless a leader reaches a majority.
+fn quiet_if_led(world: &World) -> Option<u64> {
+    let id = world.leader()?;
+    let is_cut = |from: NodeId, to: NodeId| world.network().is_cut(from.into(), to.into());
+    let running = (1..).map(NodeId).zip(world.nodes()).filter(|(_, it)| it.status() == Status::Up);
+    let reached: Vec<NodeId> =
+        running.map(|(it, _)| it).filter(|&it| !is_cut(id, it) && !is_cut(it, id)).collect();
+    let raft = world.node(id)?.raft();
+    raft.membership().is_majority(&reached).then(|| raft.config().election_timeout_min / 2)
 }
 
 /// Afterwards the world has only the events of this step.

@@ -16,6 +16,9 @@ pub(super) fn write(scenario: &Scenario) -> Value {
     put_if(&mut file, "title", !scenario.title.is_empty(), || texts(&scenario.title));
     put_if(&mut file, "caption", !scenario.caption.is_empty(), || texts(&scenario.caption));
     put_if(&mut file, "source", !scenario.source.is_empty(), || json!(scenario.source));
+    put_if(&mut file, "names", !scenario.names.is_empty(), || {
+        list(&scenario.names, |name| name.as_str().into())
+    });
     write_setup(&scenario.setup, &mut file);
     put_if(&mut file, "steps", !scenario.steps.is_empty(), || list(&scenario.steps, step));
     put_if(&mut file, "rules", !scenario.rules.is_empty(), || list(&scenario.rules, rule));

@@ -1,11 +1,9 @@
 //! The kinds of lines in a story.
 
-use super::super::check::numbered;
 use super::settings;
-use crate::console::{self, ParseError};
-use crate::sim::{Action, CLIENTS_MAX, SERVERS_MAX};
+use crate::console;
 use crate::sniff::bare;
-use kvraft_engine::types::{ClientId, NodeId};
+use kvraft_engine::types::NodeId;
 
 /// A line, with the text that follows its first word.
 pub(super) enum Line<'a> {
@@ -17,12 +15,11 @@ pub(super) enum Line<'a> {
     Show(&'a str),
     Look(&'a str),
     Label(&'a str),
-    Action(Action),
-    /// A partition with clients on its sides.
-    Actions(Vec<Action>),
+    Action,
     /// A row of typed logs, or a line such as `term 9` beside them.
     Row,
-    Unknown(ParseError),
+    /// A mistake, or an action on a server with a name of its own.
+    Other,
 }
 
 /// The lines of a text, without the blanks around them.
@@ -51,11 +48,7 @@ pub(super) fn kind(line: &str) -> Line<'_> {
         "show" => return Line::Show(rest),
         "look" => return Line::Look(rest),
         "label" => return Line::Label(rest),
-        "partition" => {
-            if let Some(actions) = with_clients(rest) {
-                return Line::Actions(actions);
-            }
-        }
+        "partition" if console::split_at_clients(line).is_some() => return Line::Action,
         "term" | "leader" | "commit" | "first" => return Line::Row,
         _ => {}
     }
@@ -63,40 +56,12 @@ pub(super) fn kind(line: &str) -> Line<'_> {
         name.len() > 2 && name.bytes().all(|it| it.is_ascii_lowercase() || b"._".contains(&it))
     };
     match (console::parse(line, Some(NodeId(1))), named) {
-        (Ok(action), _) => Line::Action(action),
+        (Ok(_), _) => Line::Action,
         (_, Some((name, value))) if is_word(&name) => Line::Setting(name, value),
         (_, Some((name, _))) if !name.contains(' ') => Line::Row,
-        _ if line.starts_with(|it: char| it.is_ascii_digit() || it == '|') => Line::Row,
-        (Err(error), _) => Line::Unknown(error),
+        _ if line.starts_with(|it: char| it.is_ascii_digit() || "|(".contains(it)) => Line::Row,
+        _ => Line::Other,
     }
-}
-
-/// Reads the sides `S1 C1 | S2 S3` as a partition, in which each client reaches the servers of its own side.
-fn with_clients(sides: &str) -> Option<Vec<Action>> {
-    let id = |word: &str, letter| numbered(&settings::value(word), letter);
-    let (mut groups, mut clients) = (Vec::new(), Vec::new());
-    for (side, words) in sides.split('|').enumerate() {
-        groups.push(Vec::new());
-        for word in words.split([' ', ',']).filter(|it| !it.is_empty()) {
-            match id(word, 'S') {
-                Some(server) => groups[side].push(NodeId(server)),
-                None => clients.push((side, ClientId(id(word, 'C')?))),
-            }
-        }
-    }
-    let count = clients.len() + groups.concat().len();
-    if clients.is_empty() || count > (SERVERS_MAX + CLIENTS_MAX) as usize {
-        return None;
-    }
-    let mut actions = vec![Action::Partition(groups.clone())];
-    for &(side, client) in &clients {
-        for (at, group) in groups.iter().enumerate() {
-            let link =
-                |&server| Action::Reach { client: Some(client), server, reachable: at == side };
-            actions.extend(group.iter().map(link));
-        }
-    }
-    Some(actions)
 }
 
 pub(super) fn first_word(text: &str) -> (&str, &str) {

@@ -16,14 +16,18 @@ mod settings;
 use super::check::{join, numbered};
 use super::error::{FormatError, Problem};
 use super::read::{self, BYTES_MAX, contradiction};
+use crate::console;
 use crate::sim::{Action, Address};
 use crate::sniff::IS_PAGE_MODULE;
 use kvraft_engine::sentence::{Word, listed};
+use kvraft_engine::types::NodeId;
 use line::{Line, first_word, kind, lines, time};
 use serde_json::{Value, json};
 use settings::words;
 
 const REVISION: u64 = 3;
+/// That of a block which has only logs.
+const REVISION_OF_LOGS: u64 = 2;
 /// Much longer than a line needs, so that a server which is cut off for a few lines starts no election.
 const ELECTION_TIMEOUT: [u64; 2] = [1000, 2000];
 /// In a story with `timeout`, the author chooses the candidates. Only a call waits for these timers.
@@ -40,8 +44,8 @@ listed!(
     const EMPTY_SLIDE: &Word = &Word::new("empty-slide", "A slide needs a caption after `>`.");
     const NO_LEADER: &Word =
         &Word::new("no-first-leader", "Expected a server such as `S2`, or `none`.");
-    const LATE_ROW: &Word =
-        &Word::new("late-row", "Logs belong above the first action and the first slide.");
+    const NO_NAME: &Word = &Word::new("no-typed-name", "No server in the logs has this name.");
+    const LATE_ROW: &Word = &Word::new("late-row", "Logs belong above the first action.");
 );
 
 /// Whether most lines are those of a story, and one of them acts or is a slide. Quoted mail is none.
@@ -51,13 +55,13 @@ pub(crate) fn is_story(text: &str) -> bool {
         match kind(line) {
             Line::Blank => {}
             Line::Slide(_) => slides += 1,
-            Line::Action(_) | Line::Actions(_) => actions += 1,
+            Line::Action => actions += 1,
             Line::Setting(name, _) if settings::is_known(&name) => known += 1,
             Line::Wait(_) | Line::At(_) | Line::Show(_) | Line::Look(_) | Line::Label(_) => {
                 known += 1;
             }
             Line::Row if line.starts_with(['S', 's']) && line.len() < 80 => known += 1,
-            Line::Row | Line::Setting(..) | Line::Unknown(_) => unknown += 1,
+            Line::Row | Line::Setting(..) | Line::Other => unknown += 1,
         }
     }
     actions + slides > 0 && actions + known > unknown
@@ -65,20 +69,50 @@ pub(crate) fn is_story(text: &str) -> bool {
 
 /// The scenario file of a story. The path of an error is its line, such as `line 3`.
 pub fn story_file(text: &str) -> Result<String, FormatError> {
-    if text.len() > BYTES_MAX {
-        return Err(FormatError::new("", Problem::TooLong { bytes: text.len(), max: BYTES_MAX }));
+    let setup = story_setup(text)?.map(|file| read::parse(&file)).transpose()?;
+    let file = setup.as_ref().map(read::expanded).transpose()?.flatten().unwrap_or_default();
+    let count = file["logs"].as_object().map_or(0, serde_json::Map::len);
+    let usual: Vec<String> = (1..=count).map(|id| format!("S{id}")).collect();
+    let name = |id: &String| file["logs"][id]["name"].as_str().unwrap_or(id).to_owned();
+    let mut names: Vec<String> = usual.iter().map(name).collect();
+    if names == usual {
+        names.clear();
     }
-    let mut story = Story::default();
-    for (number, line) in (1..).zip(lines(text)) {
-        story.number = number;
-        story.take(line).map_err(|error| in_line(error, number))?;
+    story_with_names(text, &names, "")
+}
+
+/// A file with the settings and the typed logs of a story. None if it has no logs.
+#[doc(hidden)]
+pub fn story_setup(text: &str) -> Result<Option<String>, FormatError> {
+    let story = Story::read(text, &[], |line| matches!(line, Line::Setting(..) | Line::Row))?;
+    let file = story.setup()?;
+    if !file["logs"].is_string() {
+        return Ok(None);
     }
+    read::checked(&file).map_err(|error| story.placed(error))?;
+    Ok(Some(file.to_string()))
+}
+
+/// [`story_file`] for the page, where another module reads the `names` from that setup, and has `completed` it.
+#[doc(hidden)]
+pub fn story_with_names(
+    text: &str,
+    names: &[String],
+    completed: &str,
+) -> Result<String, FormatError> {
+    let mut story = Story::read(text, names, |_| true)?;
     let file = story.file()?;
-    // The page reads typed logs in another module, when it plays the file.
-    let checked = if IS_PAGE_MODULE && file["logs"].is_string() {
+    let mut whole = file.clone();
+    let setup = read::parse(completed).unwrap_or_default();
+    for key in ["logs", "servers"] {
+        if let Some(value) = setup.get(key) {
+            whole[key] = value.clone();
+        }
+    }
+    let checked = if IS_PAGE_MODULE && whole["logs"].is_string() {
         read::checked(&file).map(drop)
     } else {
-        read::played(&file).and_then(|(_, impossible)| impossible.map_or(Ok(()), Err))
+        read::played(&whole).and_then(|(_, impossible)| impossible.map_or(Ok(()), Err))
     };
     checked.map(|()| file.to_string()).map_err(|error| story.placed(error))
 }
@@ -90,6 +124,8 @@ fn in_line(error: FormatError, number: usize) -> FormatError {
 /// The parts of a file, with the numbers of their lines.
 #[derive(Default)]
 struct Story<'a> {
+    /// The servers' own names, from the typed logs.
+    names: &'a [String],
     /// The line that is being read.
     number: usize,
     settings: Vec<(usize, String, &'a str)>,
@@ -109,13 +145,31 @@ struct Story<'a> {
 }
 
 impl<'a> Story<'a> {
+    /// Reads the lines that are `wanted`.
+    fn read(
+        text: &'a str,
+        names: &'a [String],
+        wanted: fn(&Line) -> bool,
+    ) -> Result<Self, FormatError> {
+        if text.len() > BYTES_MAX {
+            let problem = Problem::TooLong { bytes: text.len(), max: BYTES_MAX };
+            return Err(FormatError::new("", problem));
+        }
+        let mut story = Self { names, ..Self::default() };
+        for (number, line) in (1..).zip(lines(text)).filter(|(_, line)| wanted(&kind(line))) {
+            story.number = number;
+            story.take(line).map_err(|error| in_line(error, number))?;
+        }
+        Ok(story)
+    }
+
     fn take(&mut self, line: &'a str) -> Result<(), FormatError> {
         let wrong = |word| Err(contradiction("", word));
         match kind(line) {
             Line::Blank => {}
             Line::Setting(name, _) if self.setting(&name).is_some() => return wrong(SETTING_TWICE),
             Line::Setting(name, value) => self.settings.push((self.number, name, value)),
-            Line::Row if !self.steps.is_empty() => return wrong(LATE_ROW),
+            Line::Row if self.begins_with_timeout.is_some() => return wrong(LATE_ROW),
             Line::Row => {
                 self.rows.resize(self.number - 1, "");
                 self.rows.push(line);
@@ -124,13 +178,13 @@ impl<'a> Story<'a> {
             Line::Slide(caption) => {
                 self.push(json!({ "say": words(caption), "show": { "wait": 0 } }));
             }
-            Line::Action(action) => self.act(line, &action),
-            Line::Actions(all) => {
-                for (at, action) in all.iter().enumerate() {
+            Line::Action | Line::Other => {
+                let all = console::split_at_clients(line).unwrap_or_else(|| vec![line.to_owned()]);
+                for (at, line) in all.into_iter().enumerate() {
                     if at > 0 {
                         self.take_time(json!({ "wait": 0 }));
                     }
-                    self.act(&action.to_string(), action);
+                    self.act(line).map_err(|error| FormatError::new("", Problem::Line(error)))?;
                 }
             }
             Line::Wait(rest) => {
@@ -145,16 +199,19 @@ impl<'a> Story<'a> {
                 }
             }
             Line::Show(rest) => *self.shown("panel")? = rest.split_whitespace().collect(),
-            Line::Look(rest) => *self.shown("subject")? = rest.split_whitespace().collect(),
+            Line::Look(rest) => {
+                let things = rest.split_whitespace().map(|word| self.thing(word));
+                *self.shown("subject")? = Value::Array(things.collect::<Result<_, _>>()?);
+            }
             Line::Label(rest) => {
-                let ((on, say), labels) = (first_word(rest), self.shown("labels")?);
+                let (on, say) = first_word(rest);
+                let (on, labels) = (self.thing(on)?, self.shown("labels")?);
                 let mut all = labels.as_array().cloned().unwrap_or_default();
                 all.push(json!({ "on": on, "say": words(say) }));
                 let place = format!("labels[{}]", all.len() - 1);
                 *labels = all.into();
                 self.note_shown(&place);
             }
-            Line::Unknown(error) => return Err(FormatError::new("", Problem::Line(error))),
         }
         Ok(())
     }
@@ -188,8 +245,22 @@ impl<'a> Story<'a> {
         self.steps.push((self.number, step));
     }
 
-    fn act(&mut self, line: &str, action: &Action) {
+    /// A server, its entries or a client as a file names them: `S0:2` becomes `S1:2`.
+    fn thing(&self, word: &str) -> Result<Value, FormatError> {
+        let (name, entries) = word.split_at(word.find(':').unwrap_or(word.len()));
+        match console::server_called(name, self.names) {
+            Some(server) => Ok(format!("{server}{entries}").into()),
+            None if self.names.is_empty() || name.starts_with(['C', 'c']) => Ok(word.into()),
+            None => Err(contradiction("", NO_NAME)),
+        }
+    }
+
+    fn act(&mut self, mut line: String) -> Result<(), console::ParseError> {
         use Action::{Bridge, Cut, Isolate, OneWay, Partition, Timeout};
+        if !self.names.is_empty() {
+            line = console::with_ids(&line, self.names)?;
+        }
+        let action = &console::parse(&line, Some(NodeId(1)))?;
         self.begins_with_timeout.get_or_insert(matches!(action, Timeout(_)));
         self.has_timeout |= matches!(action, Timeout(_));
         self.needs_ring |= matches!(
@@ -205,6 +276,7 @@ impl<'a> Story<'a> {
             self.clients = self.clients.max(client.0);
         }
         self.push(json!({ "do": line }));
+        Ok(())
     }
 
     /// A key of the last slide's `show`.
@@ -226,11 +298,21 @@ impl<'a> Story<'a> {
             .map(|(number, _, value)| (*number, *value))
     }
 
-    fn file(&mut self) -> Result<Value, FormatError> {
-        let mut file =
-            json!({ "format": 1, "revision": REVISION, "clients": self.clients.max(CLIENTS) });
+    fn setup(&self) -> Result<Value, FormatError> {
+        // Logs with captions and no action play as they do without the captions.
+        let has_logs = !self.rows.is_empty() || self.setting("logs").is_some();
+        let is_still = has_logs && self.begins_with_timeout.is_none();
+        let view = self.setting("view").map_or("", |(_, view)| view);
+        let has_calls = ["form", "console"].iter().any(|it| view.contains(it))
+            || self.setting("follow").is_some();
+        let (revision, clients) = if is_still {
+            (REVISION_OF_LOGS, if has_calls { CLIENTS } else { 0 })
+        } else {
+            (REVISION, self.clients.max(CLIENTS))
+        };
+        let mut file = json!({ "format": 1, "revision": revision, "clients": clients });
         let preset = self.setting("preset").map(|(_, name)| name);
-        if preset.is_none() {
+        if preset.is_none() && !is_still {
             let timeout = if self.has_timeout { LONG_TIMEOUT } else { ELECTION_TIMEOUT };
             file["config"]["election_timeout"] = timeout.into();
         } else if preset == Some("lab") {
@@ -245,6 +327,14 @@ impl<'a> Story<'a> {
         }
         if !self.rows.is_empty() {
             file["logs"] = self.rows.join("\n").into();
+        }
+        Ok(file)
+    }
+
+    fn file(&mut self) -> Result<Value, FormatError> {
+        let mut file = self.setup()?;
+        if !self.names.is_empty() {
+            file["names"] = self.names.iter().map(String::as_str).collect();
         }
         if self.timing.is_some() || file.get("until").is_none() {
             self.push(json!({}));
@@ -269,7 +359,11 @@ impl<'a> Story<'a> {
         if name == "none" {
             return Ok(());
         }
-        let server = numbered(&settings::value(name), 'S');
+        let server = if self.names.is_empty() {
+            numbered(&settings::value(name), 'S')
+        } else {
+            console::server_called(name, self.names).map(|NodeId(id)| id)
+        };
         let server = server.ok_or_else(|| in_line(contradiction("", NO_LEADER), number))?;
         let timeout = json!({ "do": format!("timeout {server}") });
         let steps = if file["network"].get("loss").is_some() {

@@ -8,9 +8,13 @@ export const besideStyles = css`
     max-height: none;
     background: var(--paper);
     overscroll-behavior: contain;
-    --margin: clamp(0.5rem, 2vw, 2rem);
   }
-  dialog[open] {
+  .box {
+    container: beside / size;
+    --margin: clamp(0.5rem, 2cqw, 2rem);
+  }
+  dialog[open],
+  div.box {
     display: flex;
     flex-direction: column;
   }
@@ -34,7 +38,7 @@ export const besideStyles = css`
     height: calc(1.25 * var(--large) + 3.25rem);
     padding-inline: var(--margin);
     overflow: auto;
-    --large: clamp(1.25rem, min(2.4vw, 4.2vh), 2.125rem);
+    --large: clamp(1.25rem, min(2.4cqw, 4.2cqh), 2.125rem);
   }
   .large {
     font-size: calc(var(--fit, 1) * var(--large));
@@ -43,7 +47,7 @@ export const besideStyles = css`
     letter-spacing: -0.02em;
   }
   .large + p {
-    font-size: max(var(--size-1), var(--fit, 1) * clamp(0.875rem, 1.3vw, 1.125rem));
+    font-size: max(var(--size-1), var(--fit, 1) * clamp(0.875rem, 1.3cqw, 1.125rem));
     line-height: 1.4;
     color: var(--muted);
   }
@@ -120,13 +124,13 @@ export const besideStyles = css`
     place-items: center;
   }
   /* The window decides the height, so that all logs are in view. */
-  @media (min-width: 1000px) and (min-height: 640px) {
+  @container beside (min-width: 982px) and (min-height: 622px) {
     .pair {
       grid-template-rows: minmax(0, 1fr);
       min-height: 0;
     }
   }
-  @media (max-width: 999px) {
+  @container beside (max-width: 981px) {
     .moments {
       flex: 1 0 100%;
       order: -1;
@@ -154,7 +158,7 @@ export const besideStyles = css`
     }
   }
   /* One column, which scrolls. The two logs come first, so that they are seen together. */
-  @media (max-width: 599px) {
+  @container beside (max-width: 581px) {
     .words {
       height: 6.5rem;
     }
@@ -181,7 +185,44 @@ export const besideStyles = css`
       font-weight: 650;
     }
   }
+  /* A figure has less height than the window. Its rings get what the logs leave. */
+  div.box {
+    height: 100%;
+    overflow: hidden auto;
+    --margin: 14px;
+  }
+  div.box .words {
+    height: 96px;
+    padding-top: 8px;
+    --large: 1.25rem;
+  }
+  div.box section {
+    grid-template-rows: auto var(--table) minmax(0, 1fr);
+  }
+  div.box .state {
+    order: 1;
+    grid-template-rows: minmax(0, 1fr);
+  }
+  kvraft-stepper {
+    position: sticky;
+    bottom: 0;
+    flex: none;
+    background: var(--paper);
+  }
+  @container beside (max-width: 581px) {
+    div.box .pair {
+      align-content: start;
+      gap: 0;
+    }
+    div.box .state {
+      display: none;
+    }
+  }
   @media print {
+    div.box {
+      height: 540px;
+    }
+    kvraft-stepper,
     .bar,
     .top button {
       display: none;

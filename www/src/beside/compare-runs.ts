@@ -1,23 +1,25 @@
 /** Shows a scenario with a bug beside the same scenario without it: two clusters, one clock. Fetched on demand. */
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type PropertyValues, type TemplateResult } from 'lit';
 import '../cluster/ring.ts';
 import type { KvraftRing } from '../cluster/ring.ts';
 import { loadCore, type Engine } from '../engine/engine.ts';
 import { beside as english } from '../i18n/en/beside.ts';
 import { texts } from '../i18n/texts.ts';
 import { beside as chinese } from '../i18n/zh-cn/beside.ts';
-import { isTextKey, timeText, type Language, type Say } from '../i18n/translate.ts';
+import { isTextKey, timeText, type Say } from '../i18n/translate.ts';
 import { namedIn } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { LogMark } from '../panels/logs.ts';
 import { fill, filled } from '../ui/fill.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
+import '../panels/stepper.ts';
+import type { StepActions, Steps } from '../panels/stepper.ts';
 import { Player } from '../player/player.ts';
 import { Playback, SPEED_DEFAULT, type Moment } from '../run/playback.ts';
 import { Controls, reducedMotion } from '../screen/controls.ts';
 import { onPageKey } from '../screen/keyboard.ts';
 import { fetchScenario } from '../simulation/scenario-files.ts';
-import { storyOf, textIn } from '../simulation/scenario.ts';
+import { storyOf, textIn, type Texts } from '../simulation/scenario.ts';
 import { NO_VALUES, readValues, callsOf, type Values } from '../run/values.ts';
 import { dialogStyles } from '../ui/dialog.styles.ts';
 import { FitText } from '../ui/fit-text.ts';
@@ -44,27 +46,30 @@ const COLUMNS = 4;
 
 export interface BesideWish {
   readonly bug: string;
-  readonly name: string;
-  readonly language: Language;
-  /** The tick at which it opens, paused. Without one it plays from the start. */
+  /** The tick at which it opens, paused. Without one, the dialog plays from the start. */
   readonly at: number | undefined;
-  /** Called with the tick at which time has come to rest, and without one when it runs again. */
-  readonly onrest: (tick: number | undefined) => void;
-  readonly onclosed: () => void;
+  /** It is one of these two: a dialog of the page, or a figure in notes. */
+  readonly dialog?: {
+    readonly name: string;
+    /** Called with the tick at which time has come to rest, and without one when it runs again. */
+    readonly onrest: (tick: number | undefined) => void;
+    readonly onclosed: () => void;
+  };
+  readonly figure?: {
+    /** The number of the step at which it opens, from 1. */
+    readonly slide: number | undefined;
+    readonly controls: 'steps' | 'full' | 'playback' | 'none';
+  };
 }
 
-/** Shows a bug beside the correct cluster. Throws a `LabError` if the scenario cannot be fetched. */
-export async function showBeside(root: ParentNode & Node, wish: BesideWish): Promise<KvraftBeside> {
-  const { bug, language } = wish;
-  const [core, json] = await Promise.all([loadCore(), fetchScenario(storyId(bug))]);
+/** The two runs begin when the view is connected. Throws a `LabError` if the scenario cannot be fetched. */
+export async function besideView(wish: BesideWish): Promise<KvraftBeside> {
+  const [core, json] = await Promise.all([loadCore(), fetchScenario(storyId(wish.bug))]);
   const broken = core.play(json);
   const story = storyOf(broken);
   const view = new KvraftBeside(new Pair(broken, core.play(corrected(json)), story?.until ?? 0), wish);
-  view.about = story === undefined ? '' : textIn(story.caption, language);
+  view.about = story?.caption;
   view.speed = story?.pace ?? SPEED_DEFAULT;
-  root.append(view);
-  await view.updateComplete;
-  view.show();
   return view;
 }
 
@@ -72,15 +77,18 @@ export class KvraftBeside extends Translated {
   static override properties = {
     ready: { state: true },
     version: { state: true },
+    experiments: { state: true },
   };
   static override styles = [shared, dialogStyles, besideStyles];
 
   /** Whether both runs have been simulated to their end and compared. */
   declare ready: boolean;
   declare version: number;
+  /** Whether the reader of a figure has left its steps. */
+  declare experiments: boolean | undefined;
 
   /** What the bug does, in one sentence. */
-  about = '';
+  about: Texts | undefined;
   readonly pair: Pair;
   readonly #wish: BesideWish;
   readonly #run: PairRun;
@@ -91,6 +99,7 @@ export class KvraftBeside extends Translated {
   #rest: number | undefined;
   #refreshed = Number.NEGATIVE_INFINITY;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #listening = new AbortController();
 
   constructor(pair: Pair, wish: BesideWish) {
     super();
@@ -112,6 +121,13 @@ export class KvraftBeside extends Translated {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
+    // Notes may move a figure to another place.
+    setTimeout(() => this.isConnected || this.#free());
+  }
+
+  #free(): void {
+    if (this.#listening.signal.aborted) return;
+    this.#listening.abort();
     clearTimeout(this.#timer);
     this.#playback.stop();
     this.#playback.attach(undefined);
@@ -119,12 +135,29 @@ export class KvraftBeside extends Translated {
     this.pair.free();
   }
 
-  show(): void {
+  protected override firstUpdated(): void {
+    if (this.#wish.dialog === undefined) addEventListener('beforeprint', this.#print, this.#listening);
     // Pauses the page's own run.
-    signal(this, 'lab-wait', { waits: true });
+    else signal(this, 'lab-wait', { waits: true });
     this.renderRoot.querySelector('dialog')?.showModal();
-    this.#prepare();
+    queueMicrotask(() => this.#prepare());
   }
+
+  protected override willUpdate(changed: PropertyValues<this>): void {
+    if (changed.has('t') && this.ready) this.#run.moments = momentsOf(this.pair, this.#say, this.t);
+  }
+
+  /** At its start, a figure has two equal halves. So paper gets the last moment. */
+  readonly #print = (): void => {
+    if (!this.ready || 0 < this.pair.now) return;
+    const show = (step: number): void => {
+      this.#run.captions.go(step);
+      this.#frame({ fraction: 0, realTime: performance.now(), playing: false, hasJumped: true });
+      this.performUpdate();
+    };
+    show(this.#run.moments.length - 1);
+    addEventListener('afterprint', () => show(-1), { once: true, signal: this.#listening.signal });
+  };
 
   #prepare(): void {
     if (this.pair.prepare(SPENT)) {
@@ -134,7 +167,9 @@ export class KvraftBeside extends Translated {
     }
     this.#run.moments = momentsOf(this.pair, this.#say, this.t);
     this.ready = true;
-    this.#run.seek(this.#wish.at ?? 0);
+    const { at, figure } = this.#wish;
+    this.#run.seek(at ?? this.#run.moments[(figure?.slide ?? 1) - 2]?.tick ?? 0);
+    if (figure !== undefined) return;
     void this.updateComplete.then(async () => {
       if (!reducedMotion.matches && this.#wish.at === undefined) this.#playback.play();
       const bar = this.#controls.find('kvraft-transport');
@@ -146,7 +181,7 @@ export class KvraftBeside extends Translated {
   readonly #closed = (): void => {
     signal(this, 'lab-wait', { waits: false });
     this.remove();
-    this.#wish.onclosed();
+    this.#wish.dialog?.onclosed();
   };
 
   close(): void {
@@ -157,7 +192,12 @@ export class KvraftBeside extends Translated {
     return sayIn(this);
   }
 
-  #frame({ fraction, realTime, playing, hasJumped }: Moment): void {
+  #frame({
+    fraction,
+    realTime,
+    playing,
+    hasJumped,
+  }: Pick<Moment, 'fraction' | 'realTime' | 'playing' | 'hasJumped'>): void {
     if (!this.ready) return;
     const { pair } = this;
     const due = !playing || REFRESH <= realTime - this.#refreshed;
@@ -184,14 +224,23 @@ export class KvraftBeside extends Translated {
       );
     }
     const rest = playing ? undefined : pair.now;
-    if (rest !== this.#rest) this.#wish.onrest(rest);
+    if (rest !== this.#rest) this.#wish.dialog?.onrest(rest);
     this.#rest = rest;
   }
 
   readonly #keydown = (event: KeyboardEvent): void => {
-    // Keep the keys from the page behind, which has its own.
-    if (event.key !== 'Escape') event.stopPropagation();
-    if (this.ready) onPageKey(event, this, this.#controls.actions);
+    const { actions } = this.#controls;
+    const { back, next } = this.#steps.ways;
+    // Slides around a figure get these keys before its first step and after its last.
+    const { 'previous-caption': previous, 'next-caption': onward, ...others } = actions;
+    const own = {
+      ...others,
+      ...(back && previous && { 'previous-caption': previous }),
+      ...(next && onward && { 'next-caption': onward }),
+    };
+    if (this.ready) onPageKey(event, this, own);
+    // The page behind the dialog has keys of its own.
+    if (this.#wish.dialog !== undefined && event.key !== 'Escape') event.stopPropagation();
   };
 
   protected override updated(): void {
@@ -205,22 +254,50 @@ export class KvraftBeside extends Translated {
     const say = this.#say;
     const moment = this.#run.moments.filter(({ tick }) => tick <= pair.now).at(-1);
     const marks = ready ? marksOf(pair.broken, pair.violation, pair.lost) : [];
-    return html`<dialog aria-labelledby="title" data-testid="beside" @keydown=${this.#keydown} @close=${this.#closed}>
-      <div class="top">
-        <h2 id="title">${say('label', { name: this.#wish.name })}${moment && html` <span>· ${timeText(moment.tick)}</span>`}</h2>
-        <button data-testid="beside-close" @click=${() => this.close()}>${say('close')}</button>
-      </div>
-      <div class="words" role="status" tabindex="0">
+    const { dialog } = this.#wish;
+    const content = html`<div class="words" role="status" tabindex="0">
         <p class="large ${moment === undefined || moment.name === 'parting' ? '' : 'broken'}" data-testid="beside-says">${moment?.title ?? say('same')}</p>
-        <p data-testid="beside-more">${moment?.more ?? say('about', { text: this.about })}</p>
+        <p data-testid="beside-more">${moment?.more ?? say('about', { text: this.about ? textIn(this.about, this.language) : '' })}</p>
       </div>
       ${
         ready
           ? html`<div class="pair">${this.#side(0, pair.broken, marks)} ${this.#side(1, pair.correct, litAt(marks, pair.correct))}</div>
-              ${this.#bar(moment)}`
+              ${this.#foot(moment)}`
           : html`<p class="preparing muted" role="status">${say('preparing', { percent: Math.floor(100 * pair.progress) })}</p>`
-      }
+      }`;
+    if (dialog === undefined)
+      return html`<div class="box" data-testid="beside" @keydown=${this.#keydown}>${content}</div>`;
+    return html`<dialog class="box" aria-labelledby="title" data-testid="beside" @keydown=${this.#keydown} @close=${this.#closed}>
+      <div class="top">
+        <h2 id="title">${say('label', { name: dialog.name })}${moment && html` <span>· ${timeText(moment.tick)}</span>`}</h2>
+        <button data-testid="beside-close" @click=${() => this.close()}>${say('close')}</button>
+      </div>
+      ${content}
     </dialog>`;
+  }
+
+  /** The first step is the start, and the others are the moments. */
+  get #steps(): Steps {
+    const { list, index } = this.#run.captions;
+    return { count: list.length + 1, at: index + 1, ways: { back: 0 < this.pair.now, next: index + 1 < list.length } };
+  }
+
+  readonly #stepActions: StepActions = {
+    go: (step) => this.#run.captions.go(step - 1),
+    move: (way) => this.#run.captions.step(way, false),
+    experiment: () => {
+      this.experiments = true;
+      void this.updateComplete.then(() =>
+        this.renderRoot.querySelector<HTMLElement>('.moments button')?.focus({ preventScroll: true }),
+      );
+    },
+  };
+
+  #foot(moment: PairMoment | undefined): TemplateResult | typeof nothing {
+    const { controls = 'full' } = this.#wish.figure ?? {};
+    if (controls === 'none') return nothing;
+    if (controls !== 'steps' || this.experiments) return this.#bar(moment);
+    return html`<kvraft-stepper .steps=${this.#steps} .act=${this.#stepActions}></kvraft-stepper>`;
   }
 
   #side(i: 0 | 1, run: Engine, marks: readonly LogMark[]): TemplateResult {

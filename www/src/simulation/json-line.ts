@@ -1,14 +1,19 @@
-/** Finds the line of a block that an error of the core is about. Pure. */
-import type { BlockLines } from './attributes.ts';
+/** Finds the line of a JSON text that an error of the core is about. Pure. */
+import { LabError } from '../engine/errors.ts';
 
-/** `path` is a setting, such as `network.loss`, or a place in the block's JSON. `key` is an unknown key there. */
-export function placeInBlock(path: string | undefined, key: unknown, { lines, text }: BlockLines): string | undefined {
-  const inner = typeof key === 'string' ? [path, key].filter(Boolean).join('.') : undefined;
-  const line =
-    lines.get(path?.replace(/\[.*/, '') ?? '') ?? (inner && lineIn(text, inner)) ?? (path && lineIn(text, path));
-  return line ? `line ${line}` : path;
+/** The same error, whose place is its line if the text has that place. */
+export function atItsLine(error: LabError, text: string): LabError {
+  const { code, facts, path = '', message } = error;
+  const key = code === 'unknown-key' ? [path, facts['found']].filter(Boolean).join('.') : '';
+  const line = lineIn(text, key) ?? lineIn(text, path);
+  return line === undefined ? error : inLine(error, line, path === '' ? message : message.replace(`${path}: `, ''));
 }
 
+export function inLine(error: LabError, line: number, sentence = error.message): LabError {
+  return new LabError(error, `line ${line}: ${sentence}`, error.column, `line ${line}`);
+}
+
+/** `path` is a place such as `steps[2].do`. Other lines may precede the JSON. */
 function lineIn(text: string, path: string): number | undefined {
   const start = text.search(/^\s*\{/m);
   // For each open list its position, and for each open object its key.
