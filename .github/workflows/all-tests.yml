@@ -85,14 +85,13 @@ jobs:
         with: { job: 'source-${{ strategy.job-index }}' }
       - run: bash .ci/run --sudo --only=${{ matrix.groups }}
 
-  # The README's first two commands, on each system and with each Node that the README names.
+  # The README's first two commands, on each system.
   checkout:
     strategy:
       fail-fast: false
       matrix:
         groups: ['checkout']
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: ['20.19', '22.13', '24']
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -101,7 +100,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version-file: .nvmrc
       - run: rustup toolchain install stable --profile minimal --no-self-update
       # PowerShell would drop the `--`.
       - shell: bash

@@ -110,7 +110,7 @@ fn replies() -> Vec<Reply> {
 fn forms<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) -> String {
     let json = serde_json::to_string(value).expect("it has a form");
     assert_eq!(&serde_json::from_str::<T>(&json).expect("it reads back"), value);
-    let bytes = postcard::to_stdvec(value).expect("it has a form");
+    let bytes = postcard::to_vec(value).expect("it has a form");
     assert_eq!(&postcard::from_bytes::<T>(&bytes).expect("it reads back"), value);
     format!("{json}\n{bytes:02x?}\n")
 }
@@ -155,6 +155,6 @@ fn a_long_log_reads_back() {
     let log: Vec<Entry<Op>> =
         (0..1000).map(|term| Entry { term: Term(term), payload: Payload::Noop }).collect();
     let durable = Durable { log: log.into(), ..Durable::default() };
-    let bytes = postcard::to_stdvec(&durable).expect("it has a form");
+    let bytes = postcard::to_vec(&durable).expect("it has a form");
     assert_eq!(postcard::from_bytes::<Durable<Op>>(&bytes), Ok(durable));
 }

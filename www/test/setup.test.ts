@@ -30,11 +30,11 @@ test('a missing linker is named, with the command that installs it', async () =>
 
 test('every command names an old Node, with the command that installs another', () => {
   const old = join(folder, 'old.cjs');
-  writeFileSync(old, "Object.defineProperty(process.versions, 'node', { value: '18.19.0' })");
+  writeFileSync(old, "Object.defineProperty(process.versions, 'node', { value: '24.11.0' })");
   const { scripts } = JSON.parse(readFileSync(join(www, 'package.json'), 'utf8'));
   for (const line of Object.values<string>(scripts)) {
     const args = ['--require', old, ...line.split(' ').slice(1)];
     const { status, stderr } = spawnSync(process.execPath, args, { cwd: www, encoding: 'utf8', timeout: 20_000 });
-    expect([status, stderr]).toEqual([1, expect.stringMatching(/Node 18\.19\.0; expected.*nvm install/s)]);
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/Node 24\.11\.0; expected.*nvm install/s)]);
   }
 });

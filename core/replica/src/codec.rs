@@ -1,8 +1,10 @@
 //! Converts values to bytes for both the network and the disk. The core's types implement the
 //! traits of serde (with its feature `serde`), and postcard is a compact format for them.
 
+use postcard::{DecodeError, DeserializerError, UnexpectedEnd};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::convert::Infallible;
 use std::fmt::Debug;
 use std::io;
 
@@ -13,7 +15,8 @@ impl<T: Clone + Debug + Eq + Serialize + DeserializeOwned + Send + Sync + 'stati
 
 /// Encodes a value at the end of `bytes`.
 pub fn put(bytes: &mut Vec<u8>, value: &impl Serialize) {
-    postcard::to_io(value, bytes).expect("a vector has room, and every list knows its length");
+    *bytes = postcard::serialize_with_flavor(value, std::mem::take(bytes))
+        .expect("every list knows its length");
 }
 
 /// Encodes a value.
@@ -25,7 +28,7 @@ pub fn to_bytes(value: &impl Serialize) -> Vec<u8> {
 
 /// Decodes the value at the beginning of `rest`, and removes its bytes.
 pub fn take<T: DeserializeOwned>(rest: &mut &[u8]) -> io::Result<T> {
-    let (value, behind) = postcard::take_from_bytes(rest).map_err(invalid)?;
+    let (value, behind) = postcard::take_from_bytes(rest).map_err(unreadable)?;
     *rest = behind;
     Ok(value)
 }
@@ -36,6 +39,14 @@ pub fn from_bytes<T: DeserializeOwned>(mut bytes: &[u8]) -> io::Result<T> {
     match bytes.len() {
         0 => Ok(value),
         rest => Err(invalid(format!("{rest} bytes too many"))),
+    }
+}
+
+/// The library's own texts are the names of its variants.
+pub fn unreadable(error: DeserializerError<UnexpectedEnd, Infallible>) -> io::Error {
+    match error {
+        DeserializerError::Decode(DecodeError::Pop(_)) => invalid("a value ends too early"),
+        other => invalid(format!("a value is damaged ({other})")),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Decodes a file piece by piece, so that it is never in memory as a whole.
 
 use crate::codec::invalid;
+use postcard::{DecodeError, DeserializerError};
 use serde::de::DeserializeOwned;
 use std::io::{self, Read};
 
@@ -66,10 +67,10 @@ impl<'a> Reader<'a> {
                     let length = bytes.len() - rest.len();
                     return self.take(length).map(|_| value);
                 }
-                Err(postcard::Error::DeserializeUnexpectedEnd) if bytes.len() == count => {
+                Err(DeserializerError::Decode(DecodeError::Pop(_))) if bytes.len() == count => {
                     count *= 2;
                 }
-                Err(error) => return Err(invalid(error)),
+                Err(error) => return Err(crate::codec::unreadable(error)),
             }
         }
     }

@@ -399,7 +399,7 @@ fn the_schema_says_what_the_reader_does() {
     let sample = sample();
     let errors: Vec<String> = validator
         .iter_errors(&sample)
-        .map(|error| format!("{} {error}", error.instance_path))
+        .map(|error| format!("{} {error}", error.instance_path()))
         .collect();
     assert!(errors.is_empty(), "{errors:#?}");
     let mut rng = Rng::new(11);

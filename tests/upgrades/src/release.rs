@@ -94,7 +94,7 @@ impl Release {
 
 /// The same data in the type of another release.
 fn cross<T: DeserializeOwned>(data: &impl Serialize) -> T {
-    postcard::from_bytes(&postcard::to_stdvec(data).unwrap()).expect("every release reads it")
+    postcard::from_bytes(&postcard::to_vec(data).unwrap()).expect("every release reads it")
 }
 
 macro_rules! release {

@@ -55,6 +55,7 @@ export function checkLints(repository = OURS) {
  * @returns {Result}
  */
 export async function checkTypes(repository = OURS) {
+  // TypeScript 6: release 7 does not have this API, which TypeDoc needs too.
   const { default: ts } = await import('typescript');
   const { folder } = repository;
   const files = checkedFiles(repository)

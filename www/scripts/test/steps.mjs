@@ -188,8 +188,8 @@ function checkReference() {
 
 /** Two projects: the tests need Node's types, and the page must not see them. */
 async function checkPageTypes() {
-  const page = await runNode('typescript/bin/tsc', ['--noEmit', '-p', 'tsconfig.json']);
-  const tests = await runNode('typescript/bin/tsc', ['--noEmit', '-p', 'tsconfig.test.json']);
+  const page = await runNode('@typescript/native/bin/tsc', ['--noEmit', '-p', 'tsconfig.json']);
+  const tests = await runNode('@typescript/native/bin/tsc', ['--noEmit', '-p', 'tsconfig.test.json']);
   return { ok: page.ok && tests.ok };
 }
 

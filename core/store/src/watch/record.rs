@@ -2,7 +2,9 @@
 //! become text only outside the server.
 
 use kvraft_engine::types::NodeId;
+use postcard::{DecodeError, DeserializerError, UnexpectedEnd};
 use serde::{Deserialize, Serialize};
+use std::convert::Infallible;
 use std::time::SystemTime;
 
 /// The machine's clock, in microseconds since 1970. All processes of a machine share it.
@@ -183,7 +185,9 @@ pub struct Outcome {
 }
 
 /// Takes the whole records from the beginning of `bytes`.
-pub fn decode(bytes: &mut Vec<u8>) -> Result<Vec<Record>, postcard::Error> {
+pub fn decode(
+    bytes: &mut Vec<u8>,
+) -> Result<Vec<Record>, DeserializerError<UnexpectedEnd, Infallible>> {
     let (mut records, mut rest) = (Vec::new(), &bytes[..]);
     loop {
         match postcard::take_from_bytes(rest) {
@@ -191,7 +195,7 @@ pub fn decode(bytes: &mut Vec<u8>) -> Result<Vec<Record>, postcard::Error> {
                 records.push(record);
                 rest = after;
             }
-            Err(postcard::Error::DeserializeUnexpectedEnd) => break,
+            Err(DeserializerError::Decode(DecodeError::Pop(_))) => break,
             Err(error) => return Err(error),
         }
     }
