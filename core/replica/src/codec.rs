@@ -28,7 +28,7 @@ pub fn to_bytes(value: &impl Serialize) -> Vec<u8> {
 
 /// Decodes the value at the beginning of `rest`, and removes its bytes.
 pub fn take<T: DeserializeOwned>(rest: &mut &[u8]) -> io::Result<T> {
-    let (value, behind) = postcard::take_from_bytes(rest).map_err(unreadable)?;
+    let (value, behind) = postcard::take_from_bytes(rest).map_err(|error| unreadable(&error))?;
     *rest = behind;
     Ok(value)
 }
@@ -43,11 +43,11 @@ pub fn from_bytes<T: DeserializeOwned>(mut bytes: &[u8]) -> io::Result<T> {
 }
 
 /// The library's own texts are the names of its variants.
-pub fn unreadable(error: DeserializerError<UnexpectedEnd, Infallible>) -> io::Error {
-    match error {
-        DeserializerError::Decode(DecodeError::Pop(_)) => invalid("a value ends too early"),
-        other => invalid(format!("a value is damaged ({other})")),
+pub fn unreadable(error: &DeserializerError<UnexpectedEnd, Infallible>) -> io::Error {
+    if let DeserializerError::Decode(DecodeError::Pop(_)) = error {
+        return invalid("a value ends too early");
     }
+    invalid(format!("a value is damaged ({error})"))
 }
 
 /// An error that means that the bytes are invalid.

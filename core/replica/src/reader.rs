@@ -70,7 +70,7 @@ impl<'a> Reader<'a> {
                 Err(DeserializerError::Decode(DecodeError::Pop(_))) if bytes.len() == count => {
                     count *= 2;
                 }
-                Err(error) => return Err(crate::codec::unreadable(error)),
+                Err(error) => return Err(crate::codec::unreadable(&error)),
             }
         }
     }

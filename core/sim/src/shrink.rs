@@ -150,7 +150,7 @@ impl Shrinker {
         session.seek(self.fails_at);
         let violations = session.report().violations();
         let found = violations.iter().find(|found| found.breach.property() == self.property);
-        let sentence = found.map(|found| found.breach.to_string()).unwrap_or_default();
+        let sentence = found.map_or_default(|found| found.breach.to_string());
         narration::of_violation(self.property, sentence)
     }
 

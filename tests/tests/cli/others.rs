@@ -279,3 +279,11 @@ fn explore_prints_the_table_of_situations() {
     assert_eq!((row[0], row[3]), ("RequestVote", &*cell["count"].to_string()));
     assert_eq!(lab(&["explore", "--seeds", "v1:0..20", "--situations"]).status.code(), Some(64));
 }
+
+#[test]
+fn a_story_with_typed_names_says_which_server_has_each() {
+    let story = path("typed-names.txt");
+    fs::write(&story, "S0: 1 1\nS1: 1\nS2: 1\ncrash S0\n> One is down.").expect("it is writable");
+    let said = String::from_utf8_lossy(&lab(&["run", text(&story)]).stdout).into_owned();
+    assert!(said.contains("S0 is S1, S1 is S2, S2 is S3"), "{said}");
+}

@@ -42,8 +42,9 @@ fn processes_make_the_same_run_as_objects() {
         let options = format!("test --test Persist13C --seeds 3..5 --wait 600 {company}");
         let (code, printed) = node(&folder, &options, &[LAB, "node", "--serve"]);
         assert!(code == 0 && printed.contains("2 passed, 0 failed"), "{printed}");
-        assert!(
-            fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept") == expected.trace
+        assert_eq!(
+            fs::read_to_string(folder.join("raft.jsonl")).expect("it was kept"),
+            expected.trace
         );
     }
 }

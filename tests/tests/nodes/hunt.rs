@@ -137,7 +137,7 @@ fn a_run_is_its_seed_and_its_decisions() {
         let all: Vec<u64> =
             run.trace.lines().filter_map(|line| parse(line)["n"].as_u64()).collect();
         assert_eq!(all.iter().collect::<BTreeSet<_>>().len(), all.len());
-        assert!(hunt.run(seed, Some(&all), &mut nodes) == run);
+        assert_eq!(hunt.run(seed, Some(&all), &mut nodes), run);
         let bare = hunt.run(seed, Some(&[]), &mut nodes);
         assert!(topics(&bare).is_empty() && !bare.trace.contains(r#""e":"lost""#));
     }
@@ -220,7 +220,7 @@ fn a_command_at_which_a_node_fails_is_among_the_decisions() {
     let goal = &verdict(&run).findings[0];
     let last = goal.story(&run.trace).pop().expect("it has steps");
     assert_eq!((last.statement.code, last.micros), ("step-offer", goal.micros));
-    assert!(hunt.run(0, Some(&goal.decisions), &mut nodes) == run);
+    assert_eq!(hunt.run(0, Some(&goal.decisions), &mut nodes), run);
 }
 
 #[test]

@@ -18,7 +18,7 @@ fn changed(mut change: impl FnMut(u32, &mut Value)) -> impl Nodes {
 
 fn sentence(run: &Run) -> String {
     assert!(!complaints(run).is_empty());
-    run.failure.as_ref().map(ToString::to_string).unwrap_or_default()
+    run.failure.as_ref().map_or_default(ToString::to_string)
 }
 
 #[test]

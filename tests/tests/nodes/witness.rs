@@ -59,7 +59,7 @@ fn its_bugs_are_caught() {
 fn a_seed_decides_the_run_also_with_nodes_that_have_run_before() {
     let mut nodes = Witnesses::default();
     let [first, other, again] = [1, 2, 1].map(|seed| run("Persist13C", seed, &mut nodes));
-    assert!(first == again);
+    assert_eq!(first, again);
     assert!(first.trace.lines().skip(1).ne(other.trace.lines().skip(1)));
 }
 

@@ -297,7 +297,7 @@ impl Servers {
     /// Null if the server does not reply.
     pub fn status(&self, id: u32) -> Value {
         let response = wire::try_ask(self.port(id), "GET /status", &[], b"");
-        response.map(|response| response.json()).unwrap_or_default()
+        response.map_or_default(|response| response.json())
     }
 
     pub fn wait_for_commit(&mut self, id: u32) {

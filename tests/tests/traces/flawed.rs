@@ -152,7 +152,7 @@ impl Cluster {
         let keeps_vote = self.has("vote-kept");
         let server = &mut self.servers[id];
         if server.term < term {
-            let vote = Some(id).filter(|_| keeps_vote);
+            let vote = keeps_vote.then_some(id);
             (server.term, server.vote, server.role) = (term, vote, "follower");
         }
     }

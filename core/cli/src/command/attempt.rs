@@ -150,10 +150,10 @@ fn in_words(challenge: &Challenge, attempt: &Attempt) -> String {
         );
     }
     if let Some((at, tick)) = spoiled {
-        let what = challenge.never.get(*at).map(|never| english(&never.say)).unwrap_or_default();
+        let what = challenge.never.get(*at).map_or_default(|never| english(&never.say));
         return format!("not solved: spoiled at {tick} ms. {what}");
     }
     let reached = goals.iter().flatten().count();
-    let missing = challenge.goals.get(reached).map(|goal| english(&goal.say)).unwrap_or_default();
+    let missing = challenge.goals.get(reached).map_or_default(|goal| english(&goal.say));
     format!("not solved: {reached} of {} goals. Missing: {missing}", goals.len())
 }

@@ -160,7 +160,7 @@ impl Catalogue {
             let details = own().filter_map(|it| {
                 self.detail(&format!("violation [{}]", name(&it["code"])), &it["code"])
             });
-            let looks = own().next().map(|it| self.looks(it)).unwrap_or_default();
+            let looks = own().next().map_or_default(|it| self.looks(it));
             Entry {
                 looks,
                 ..entry("property", vec![property.id()], property.meaning(), details.collect())

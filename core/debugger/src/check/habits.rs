@@ -40,7 +40,7 @@ fn stalled(run: &Run<'_>, at: usize, stall: &Stall) -> Finding {
             headline.sentence.facts.push(("server", server));
             let clue = say(words::OTHERS_WAIT, &[("places", &stall.waiting.join(", "))]);
             new(headline, Topic::Lock)
-                .with_clue(Some(clue).filter(|_| !stall.waiting.is_empty()))
+                .with_clue((!stall.waiting.is_empty()).then_some(clue))
                 .caused_by(&[causes::APPLY_LOCKED, causes::CALL_LOCKED])
         }
         StallReason::Spin => {

@@ -184,7 +184,7 @@ fn unelected(run: &Run<'_>, claim: Claim, voters: &Voters, shown: Option<usize>)
     };
     let clue = say(words::VOTES_WERE, &[("count", &voters.len()), ("needed", &run.majority())]);
     let found = finding(run, claim, headline)
-        .with_clue(Some(clue).filter(|_| by == Sign::Role))
+        .with_clue((by == Sign::Role).then_some(clue))
         .shown_by(at, words::LEADS)
         .shown_by(shown.unwrap_or(at), words::ITS_STATE);
     voters.values().fold(found, |found, at| found.shown_by(*at, words::A_VOTE))

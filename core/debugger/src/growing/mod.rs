@@ -268,6 +268,6 @@ impl GrowingRun {
     /// The same, explained.
     pub fn examine(&mut self) -> Report {
         let (file, analysis) = self.analyse();
-        file.runs.first().map(|run| analysis.report(&file, run)).unwrap_or_default()
+        file.runs.first().map_or_default(|run| analysis.report(&file, run))
     }
 }

@@ -77,7 +77,7 @@ impl Verdict {
         }
         self.had_ended = self.has_ended(trace);
         let file = trace.read_again();
-        self.examined = file.runs.first().map(|run| Analysis::new(&file, run)).unwrap_or_default();
+        self.examined = file.runs.first().map_or_default(|run| Analysis::new(&file, run));
         (file, &self.examined)
     }
 

@@ -29,7 +29,7 @@ impl Places {
     pub fn read(line: Member<'_, '_>) -> Result<Self> {
         let named = |name: &str| -> Result<_> {
             let text = line.get(name).optional(text)?;
-            Ok(text.map(|text| format!(r#","{name}":{text}"#)).unwrap_or_default())
+            Ok(text.map_or_default(|text| format!(r#","{name}":{text}"#)))
         };
         Ok(Self {
             at: named("at")?,

@@ -216,7 +216,7 @@ impl Decoder {
 
     fn utf16(&mut self, bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, NotUnicode> {
         let mut units: Vec<u16> =
-            bytes.chunks_exact(2).map(|pair| unit([pair[0], pair[1]])).collect();
+            bytes.as_chunks::<2>().0.iter().map(|pair| unit([pair[0], pair[1]])).collect();
         // The first half of a surrogate pair waits for the second.
         if units.last().is_some_and(|last| (0xD800..0xDC00).contains(last)) {
             units.pop();

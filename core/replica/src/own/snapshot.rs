@@ -97,7 +97,7 @@ fn read_back<M: StateMachine>(
 pub fn for_entry<M: StateMachine>(machine: &M) -> Option<Vec<u8>> {
     let snapshot = run("snapshot", || machine.snapshot()).ok()?;
     // This fails early, so that a large state does not delay the heartbeats.
-    let fit = || rmp_serde::encode::write_named(&mut &mut vec![0; BYTES_MAX][..], &snapshot);
+    let fit = || rmp_serde::encode::write_named(&mut vec![0; BYTES_MAX].as_mut_slice(), &snapshot);
     run("serialize", fit).ok()?.ok()?;
     Some(check_with::<M>(snapshot, &CLOCK_PAUSES[..2]).ok()?.bytes)
 }

@@ -93,7 +93,7 @@ fn is_lost(error: &io::Error) -> bool {
 fn read<S: Service>(folder: &dyn Folder) -> io::Result<(Option<Identity>, Loaded<S>)> {
     let identity = Identity::read(folder).ok().flatten();
     identity.iter().try_for_each(|it| it.require_service::<S>(folder))?;
-    let founders = identity.as_ref().map(|it| ids(&it.founders)).unwrap_or_default();
+    let founders = identity.as_ref().map_or_default(|it| ids(&it.founders));
     let loaded = load(folder, founders, identity.as_ref().map(Identity::seal))?;
     Ok((identity.filter(|it| it.has_sealed(&loaded.content)), loaded))
 }
@@ -169,7 +169,7 @@ fn missing(best: &Survivor, survivors: &[Survivor]) -> Vec<String> {
             )
         }));
     }
-    let mut absent = best.membership.as_ref().map(Membership::members).unwrap_or_default();
+    let mut absent = best.membership.as_ref().map_or_default(Membership::members);
     absent.retain(|id| survivors.iter().all(|it| it.owner != *id));
     if !absent.is_empty() {
         lines.push(format!(

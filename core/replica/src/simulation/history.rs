@@ -151,7 +151,7 @@ mod tests {
     fn verdict(order: &[usize], ended: Vec<(Range<u64>, Ended<Texts>)>) -> String {
         let commands = vec![push("a"), push("b")];
         let history = History { commands, order: order.into(), ended, unanswered: None };
-        history.check().err().map(|failure| failure.message).unwrap_or_default()
+        history.check().err().map_or_default(|failure| failure.message)
     }
 
     #[test]

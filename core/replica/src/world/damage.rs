@@ -22,7 +22,7 @@ fn counterpart(folder: &MemoryFolder, name: &str) -> Vec<u8> {
     let is_snapshot = |name: &str| snapshots::index_of(name).is_some();
     let names = folder.names().expect("they can be read");
     let found = names.iter().find(|it| *it == name || (is_snapshot(it) && is_snapshot(name)));
-    found.map(|it| folder.bytes(it)).unwrap_or_default()
+    found.map_or_default(|it| folder.bytes(it))
 }
 
 /// Headers and the last records are struck most, because every sync writes them.

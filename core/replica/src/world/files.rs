@@ -159,7 +159,7 @@ impl MemoryFolder {
 
     pub fn bytes(&self, name: &str) -> Vec<u8> {
         let state = self.state();
-        state.inode(name).map(|inode| state.inodes[inode].cached.clone()).unwrap_or_default()
+        state.inode(name).map_or_default(|inode| state.inodes[inode].cached.clone())
     }
 
     pub fn make_unreadable(&self, name: &str, sector: usize) {

@@ -136,7 +136,7 @@ impl Canonical for LogMatching {
         out.length(self.known.len());
         for (index, at) in (1..).map(LogIndex).zip(0..self.known.len()) {
             let first = self.known.get(at).unwrap_or(&None);
-            let others = self.others.get(&index).map(Vec::as_slice).unwrap_or_default();
+            let others = self.others.get(&index).map_or_default(Vec::as_slice);
             out.set(first.iter().chain(others), |out, known| {
                 known.term.write(out);
                 known.prev.write(out);

@@ -68,7 +68,7 @@ impl MajorityElects {
     ) {
         report.checked(Property::MajorityElects);
         let voters = self.votes.get(&leader).and_then(|terms| terms.get(&term));
-        let voters = voters.map(Vec::as_slice).unwrap_or_default();
+        let voters = voters.map_or_default(Vec::as_slice);
         let Some(membership) = membership_before(world, leader, later) else { return };
         if !membership.is_majority(voters) {
             let voters = voters.to_vec();

@@ -55,7 +55,7 @@ impl TrueRounds {
     #[inline]
     pub(super) fn delivered(&self, node: &Node, progress: &Progress, report: &mut Report) {
         let (leader, raft, follower) = (node.id(), node.raft(), progress.server);
-        let answered = self.answered.get(follower).map(Vec::as_slice).unwrap_or_default();
+        let answered = self.answered.get(follower).map_or_default(Vec::as_slice);
         let term = raft.current_term();
         let is_forgotten = answered.len() == TERMS_KEPT && term < answered[0].0;
         if is_forgotten {
@@ -75,7 +75,7 @@ impl Canonical for TrueRounds {
     fn write(&self, out: &mut Writer<'_>) {
         if out.has_rounds {
             for &server in out.servers() {
-                let answered = self.answered.get(server).map(Vec::as_slice).unwrap_or_default();
+                let answered = self.answered.get(server).map_or_default(Vec::as_slice);
                 out.list(answered, |out, (term, round)| {
                     term.write(out);
                     out.number(*round);

@@ -437,7 +437,7 @@ mod tests {
             let text = piece.repeat(1_000_000 / piece.len());
             assert_eq!(typed(&text).len(), 1, "{piece}");
             assert!(parse(&text, None).is_err());
-            let lines = format!("{}\ncrash 2", &text[..text.len().min(1_900)].trim_end());
+            let lines = format!("{}\ncrash 2", text[..text.len().min(1_900)].trim_end());
             let _ = typed(&lines);
         }
     }

@@ -115,7 +115,7 @@ impl State {
     }
 
     fn membership(&self) -> Arc<Membership> {
-        self.memberships.last().map(|(_, membership)| membership.clone()).unwrap_or_default()
+        self.memberships.last().map_or_default(|(_, membership)| membership.clone())
     }
 
     /// Adopts the changes that no event reported.

@@ -169,8 +169,8 @@ impl Disk {
     pub fn start_sync(&mut self, end: Tick) {
         let count = if self.mode.disorder { self.queued.min(1) } else { self.queued };
         let first = self.pending.len() - self.queued;
-        for at in first..first + count {
-            self.pending[at].progress = Progress::Syncing(end);
+        for write in self.pending.iter_mut().skip(first).take(count) {
+            write.progress = Progress::Syncing(end);
         }
         self.queued -= count;
         self.syncing += count;

@@ -60,7 +60,7 @@ fn a_possible_state_stays_possible_with_its_defaults_and_is_not_accused() {
         let mut rows = Vec::new();
         for (id, log) in (1..).zip(&mut logs.servers) {
             log.term = log.term.filter(|_| rng.below(2) == 0);
-            let term = log.term.map(|term| format!("term {term}")).unwrap_or_default();
+            let term = log.term.map_or_default(|term| format!("term {term}"));
             rows.push(format!(
                 "S{id}: {:?} {term} {}",
                 log.terms,

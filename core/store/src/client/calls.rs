@@ -109,7 +109,7 @@ impl Client {
     /// A page whose keys fit into a response, even if all their bytes are escaped.
     pub async fn list(&mut self, prefix: &str, after: Option<&str>) -> Result<Page, Failure> {
         let encoded = |text| utf8_percent_encode(text, NON_ALPHANUMERIC);
-        let after = after.map(|key| format!("&after={}", encoded(key))).unwrap_or_default();
+        let after = after.map_or_default(|key| format!("&after={}", encoded(key)));
         let request = remote::get(&format!("/kv?limit=300&prefix={}{after}", encoded(prefix)));
         let response = self.retry(&request, Instant::now() + self.timeout, PATIENCE).await?;
         serde_json::from_slice(response.body()).map_err(|_| refused(&response))

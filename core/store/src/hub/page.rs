@@ -56,7 +56,7 @@ impl FromStr for Page {
             let (scheme, authority) = (uri.scheme_str()?, uri.authority()?);
             let usual = [("http", 80), ("https", 443)].into_iter().find(|it| it.0 == scheme)?.1;
             let port = authority.port_u16().filter(|port| *port != usual);
-            let port = port.map(|port| format!(":{port}")).unwrap_or_default();
+            let port = port.map_or_default(|port| format!(":{port}"));
             let host = Some(authority.host()).filter(|host| !host.is_empty())?.to_ascii_lowercase();
             format!("{scheme}://{host}{port}").try_into().ok()
         });

@@ -45,7 +45,7 @@ pub(super) fn entry(term: Term, payload: &Payload<Proposal>) -> Entry {
         Payload::Membership(members) => format!("members {members}"),
         Payload::Command(Proposal::Addresses(member)) => format!("addresses of {}", member.id),
         Payload::Command(Proposal::FirstVersion(version)) => format!("versions from {version}"),
-        Payload::Command(proposal) => proposal.command().map(text_of).unwrap_or_default(),
+        Payload::Command(proposal) => proposal.command().map_or_default(text_of),
     };
     text.truncate(cut(&text, TEXT_MAX).len());
     Entry { term: term.0, text }

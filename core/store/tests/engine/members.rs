@@ -136,7 +136,7 @@ async fn an_empty_server_does_not_vote_for_one_that_has_never_met_it() {
     cluster.has_no_leader(3).await;
     let heard = async || cluster.status(2).await.metrics.messages_received;
     eventually(async || (heard().await > 0).then_some(()).ok_or("S3 has not asked S2")).await;
-    assert!(cluster.status(2).await.last.index.0 == 0);
+    assert_eq!(cluster.status(2).await.last.index.0, 0);
     // S1 and S3 now know different folders of S2.
     cluster.start(1, &[1, 2, 3]);
     assert_eq!(cluster.get(3, "x").await.as_deref(), Some("ab"));

@@ -16,9 +16,9 @@ fn a_file_or_a_link_gives_the_trace_of_its_run() {
     for given in ["a.json", &format!("#own-raft&{}", desk.live.link())] {
         let (code, printed) = node(&folder, &format!("replay {given} --wait 600"), &OURS);
         assert!(code == 0 && printed.contains("2300 ms  crash"), "{printed}");
-        assert!(
-            fs::read_to_string(folder.join("kvraft-hunt/replay.jsonl")).expect("it was kept")
-                == desk.run.text()
+        assert_eq!(
+            fs::read_to_string(folder.join("kvraft-hunt/replay.jsonl")).expect("it was kept"),
+            desk.run.text()
         );
     }
     fs::write(folder.join("b.json"), desk.live.file().replace("put x 1", "resume 0"))

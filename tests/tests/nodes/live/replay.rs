@@ -36,7 +36,7 @@ fn files_and_links_of_version_1_repeat_their_run() {
         [FILE, &windows, LINK, &format!("See <https://example.org/#own-raft&{}>.", LINK.trim_end())]
     {
         assert_eq!(module_of(text), Some(1));
-        assert!(open(text).run.text() == desk.run.text());
+        assert_eq!(open(text).run.text(), desk.run.text());
     }
     assert_eq!(module_of(&desk.run.text()), None);
 }
@@ -125,7 +125,7 @@ fn a_run_that_was_taken_over_keeps_its_beginning() {
     desk.act("isolate 0");
     desk.wait(500);
     assert!(!desk.lines("decision").is_empty());
-    assert!(open(&desk.live.link()).run.text() == desk.run.text());
+    assert_eq!(open(&desk.live.link()).run.text(), desk.run.text());
     assert_eq!(Desk::new(desk.live.branch(700), Witnesses::default()).live.now(), 700);
 }
 

@@ -142,7 +142,7 @@ fn a_scenario_is_the_same_at_any_speed_and_ends_when_a_person_acts() {
     while slow.live.now() < whole.live.now() {
         slow.wait(17.min(whole.live.now() - slow.live.now()));
     }
-    assert!(slow.run.text() == whole.run.text());
+    assert_eq!(slow.run.text(), whole.run.text());
     assert_eq!(slow.live.outcome(), whole.live.outcome());
 
     let mut branch =
@@ -152,7 +152,7 @@ fn a_scenario_is_the_same_at_any_speed_and_ends_when_a_person_acts() {
     assert_eq!(outcome(&branch), (Ending::NotReached, "staged-taken-over"));
     let again =
         Desk::new(Live::open(&branch.live.file(), 1).expect("it was saved"), Witnesses::default());
-    assert!(again.run.text() == branch.run.text());
+    assert_eq!(again.run.text(), branch.run.text());
 }
 
 #[test]
@@ -166,5 +166,5 @@ fn a_refused_action_does_not_end_a_scenario() {
     assert_eq!(outcome(&desk).0, Ending::AsThePaperSays);
     let again =
         Desk::new(Live::open(&desk.live.file(), 1).expect("it was saved"), Witnesses::default());
-    assert!(again.run.text() == desk.run.text());
+    assert_eq!(again.run.text(), desk.run.text());
 }

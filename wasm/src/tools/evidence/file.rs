@@ -107,7 +107,7 @@ impl From<&TestRun> for TestView {
             name: run.name.clone(),
             passed: run.result.as_ref().map(|result| result.is_passed),
             lacks_result: run.lacks_result(),
-            complaint: run.result.as_ref().map(|result| result.text.clone()).unwrap_or_default(),
+            complaint: run.result.as_ref().map_or_default(|result| result.text.clone()),
             seed: run.seed.map(|seed| seed.to_string()),
             servers: run.servers,
             first: run.first,
@@ -141,7 +141,7 @@ impl EvidenceFile {
             with_term: reading.with_term,
             first_unread: reading.first_unread,
             runs: runs.iter().map(TestView::from).collect(),
-            ids: runs.first().map(|run| file.ids(run).to_vec()).unwrap_or_default(),
+            ids: runs.first().map_or_default(|run| file.ids(run).to_vec()),
             is_of_one_server: !runs.is_empty() && runs.iter().all(is_alone),
         })
     }

@@ -75,10 +75,7 @@ impl RecordedRun {
             Origin::Growing(growing) => {
                 let mut growing = growing.borrow_mut();
                 let (file, analysis) = growing.analyse();
-                file.runs
-                    .first()
-                    .map(|run| Explained::new(&file, run, analysis))
-                    .unwrap_or_default()
+                file.runs.first().map_or_default(|run| Explained::new(&file, run, analysis))
             }
         }
     }

@@ -133,7 +133,7 @@ impl Reported<'_> {
     fn in_one_line(&self, place: &Place, setting: &Setting) -> Line {
         let source = split_place(&place.at)
             .and_then(|(file, line)| self.evidence.sources(self.run).line(file, line));
-        let source = source.map(|text| format!(" `{}`", cut(text.trim()))).unwrap_or_default();
+        let source = source.map_or_default(|text| format!(" `{}`", cut(text.trim())));
         self.origin(&place.at, None, &setting.folders)
             .and(&format!(":{source} {}", self.with_paths(&place.why, &setting.folders)))
     }

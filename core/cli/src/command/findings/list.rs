@@ -77,7 +77,7 @@ impl<'a> Example<'a> {
 
     /// An account has none, because its line is a guess.
     fn cause_keys(self) -> CauseKeys {
-        self.explanation().map(Explanation::cause_keys).unwrap_or_default()
+        self.explanation().map_or_default(Explanation::cause_keys)
     }
 
     /// Its name in the report of another finding.

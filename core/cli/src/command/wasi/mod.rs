@@ -50,7 +50,7 @@ impl Setup {
         faults: Option<impl fmt::Display>,
         limits: Limits,
     ) -> Self {
-        let off = only.map(|only| format!("!{}", only.join(","))).unwrap_or_default();
+        let off = only.map_or_default(|only| format!("!{}", only.join(",")));
         let mut environment = vec![format!("KVRAFT_SEED={seed}"), format!("KVRAFT_OFF={off}")];
         environment.extend(faults.map(|faults| format!("KVRAFT_FAULTS={faults}")));
         let test = if test == hunt::NAME { "TestKvrafttapHunt" } else { test };

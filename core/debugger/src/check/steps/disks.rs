@@ -69,7 +69,7 @@ impl Disks {
         let write = disk.written.take().map(|at| scene.run.persisted(at));
         if change.is_restored {
             // The write for its next change may have come before the trace began.
-            disk.written = Some(now.at).filter(|_| scene.run.predates_term(now.term));
+            disk.written = scene.run.predates_term(now.term).then_some(now.at);
             return;
         }
         let (is_unwritten, write) = (write.is_none(), write.flatten());
@@ -103,7 +103,7 @@ impl Disk {
     /// A new term alone need not be on disk before the response to a heartbeat.
     fn answers(&mut self, scene: &Scene<'_>, handled: &Handled<'_>) -> Option<WrongStep> {
         let Handled { exchange, term, last, .. } = handled;
-        let server = Some(exchange.to).filter(|_| last.now.term == Some(*term))?;
+        let server = (last.now.term == Some(*term)).then_some(exchange.to)?;
         let found = if exchange.is(Rpc::Vote) {
             let at = self.vote.take_if(|_| last.now.vote == Some(exchange.from.0.into()))?;
             let facts = &[("candidate", &exchange.from as _), ("term", term as _)];

@@ -29,7 +29,7 @@ impl Diagnoser<'_> {
                 let request = self.file.other_request(self.run.test, one.sent);
                 request.is_some_and(|it| Some(it.by) == name)
             });
-            trail(record, own.next().map(|one| self.in_controller(one.sent)).unwrap_or_default())
+            trail(record, own.next().map_or_default(|one| self.in_controller(one.sent)))
         } else if !is(hunted::BAD_CONFIG) && !is(hunted::UNBALANCED) {
             return None;
         } else if found.headline.is(hunted::TAP_CONFIG_BACK) && self.run.section(record).is_some() {

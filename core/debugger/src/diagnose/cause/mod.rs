@@ -258,7 +258,7 @@ impl<'a> Diagnoser<'a> {
         if is_line_unknown && let Origin::Finding(first) = origin {
             places.iter_mut().for_each(Self::without_blame);
             let deciding = self.deciding(first);
-            handlers = deciding.map(|it| self.handlers(it)).unwrap_or_default();
+            handlers = deciding.map_or_default(|it| self.handlers(it));
             let records = deciding.iter().flat_map(|it| it.records());
             trail.extend(records.filter(|at| *at < found.record).map(|at| (at, None)));
         }
@@ -325,7 +325,7 @@ impl<'a> Diagnoser<'a> {
             }
             Origin::Finding(_) if proven.is_some() => (proven, None, Vec::new()),
             Origin::Finding(first) => {
-                let headline = Some(&first.headline).filter(|_| first != found);
+                let headline = (first != found).then_some(&first.headline);
                 let clue =
                     first.clue.as_ref().filter(|clue| headline.is_none() || is_full_clue(clue));
                 let clue = clue.filter(|clue| !BARE_CLUES.iter().any(|bare| clue.is(bare)));

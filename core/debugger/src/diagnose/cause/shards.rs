@@ -257,7 +257,7 @@ impl<'a> Diagnoser<'a> {
             self.request_of(at).and_then(|one| Some((one.received?, self.tell_move(one))));
         let steps = [(at, Some(told))].into_iter().chain(request).collect();
         // What a snapshot or a restart has brought is no index's doing.
-        let cause = Some(cause).filter(|_| self.command(at).is_some());
+        let cause = self.command(at).is_some().then_some(cause);
         Trail { cause, blamed: at, steps, places: slice.places() }
     }
 

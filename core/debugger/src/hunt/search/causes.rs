@@ -28,6 +28,6 @@ impl<T> Search<T> {
         let explained =
             findings.iter().find(|it| group.best.found.is(it)).and_then(|it| it.explain(trace));
         group.is_line_unknown = explained.as_ref().is_some_and(|it| it.is_line_unknown);
-        group.cause = explained.map(|it| it.cause_keys()).unwrap_or_default();
+        group.cause = explained.map_or_default(|it| it.cause_keys());
     }
 }

@@ -80,8 +80,7 @@ impl<T> Search<T> {
         let mut kept = std::mem::take(&mut self.kept);
         let continues = self.plan.continues;
         let code = self.plan.code.as_ref().filter(|_| continues);
-        let code =
-            code.map(|code| format!("{:016x}", fingerprint(&(code, &setting)))).unwrap_or_default();
+        let code = code.map_or_default(|code| format!("{:016x}", fingerprint(&(code, &setting))));
         if continues {
             kept.extend(&code, &self.tally, self.next_seed());
         }

@@ -173,8 +173,7 @@ impl Steering<'_, '_> {
             let (own, theirs) = (self.log(server), self.log(follower));
             let fits = one.index == 0
                 || own.entry(one.index).is_some_and(|it| Some(it) == theirs.entry(one.index));
-            let first =
-                refusals.clone().find(|(it, _)| it.index == one.index).map_or((one, at), |it| it);
+            let first = refusals.clone().find(|(it, _)| it.index == one.index).unwrap_or((one, at));
             if fits {
                 return first.1.fail(sentence!(
                     HEARTBEAT_REFUSED,

@@ -131,10 +131,10 @@ impl Test {
                 continue;
             }
             let (stamp, meaning) = if frame.is_testers(number) {
-                (None, ApplyError::of(&line).map(Meaning::from).unwrap_or_default())
+                (None, ApplyError::of(&line).map_or_default(Meaning::from))
             } else {
                 let (stamp, words) = time::split(&line);
-                let source = library.as_ref().map(|_| printed.source(number)).unwrap_or_default();
+                let source = library.as_ref().map_or_default(|_| printed.source(number));
                 let mut meaning = style.read(words, &source, library.as_mut());
                 // Text in a code page is lost, and with it perhaps a "not".
                 meaning.require(!line.contains("\u{fffd}\u{fffd}"), Doubt::Wording);

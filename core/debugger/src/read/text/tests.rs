@@ -19,7 +19,7 @@ fn open(text: &str) -> (Vec<TestRun>, Reading) {
 /// A record in short, with `?` for a guess; nothing for mere text.
 #[expect(clippy::wildcard_enum_match_arm, reason = "a log has no other records")]
 fn short(record: &Record) -> Option<String> {
-    let of = |term: &Option<i64>| term.map(|term| format!(" T{term}")).unwrap_or_default();
+    let of = |term: &Option<i64>| term.map_or_default(|term| format!(" T{term}"));
     let text = match &record.what {
         What::Role { server, role, term } => format!("{server} {role:?}{}", of(term)),
         What::Voted { server, candidate, term } => format!("{server} for {candidate}{}", of(term)),

@@ -30,7 +30,7 @@ impl Unwrapper {
         };
         let Some(output) = output else {
             let told = text("Action").filter(|_| !self.has_output);
-            return Some(told.map(|action| told_by(action, text("Test"))).unwrap_or_default());
+            return Some(told.map_or_default(|action| told_by(action, text("Test"))));
         };
         self.has_output = true;
         if self.partial.is_empty() {

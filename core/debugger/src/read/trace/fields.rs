@@ -158,7 +158,7 @@ pub(super) fn write(name: &str, fields: &Object<'_>) -> Option<Aside> {
     let words: Vec<_> = texts.chain(method).collect();
     words.iter().all(|word| !word.eq_ignore_ascii_case("get")).then(|| Aside::Request {
         key: key.printed().into(),
-        value: value.map(Member::printed).unwrap_or_default().into(),
+        value: value.map_or_default(Member::printed).into(),
         deletes: words.iter().any(|word| means_delete(word)),
     })
 }

@@ -223,7 +223,7 @@ impl Indexes {
         if let Some(told) = list.told {
             // A placeholder that carries an index may keep a stale one.
             let is_stale = list.base.is_some_and(|base| told + signed(list.items.len()) <= base);
-            return Some(told).filter(|_| !is_stale);
+            return (!is_stale).then_some(told);
         }
         self.has_compacted |= anchor > Some(self.first_entry());
         if list.base.is_none() && (self.has_snapshots || self.has_compacted) {

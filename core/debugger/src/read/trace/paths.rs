@@ -143,7 +143,7 @@ fn path(line: &Object<'_>) -> Option<Path> {
     let path = Path {
         function: text(function),
         lock: text(lock),
-        ran: lines.map(ran).unwrap_or_default(),
+        ran: lines.map_or_default(ran),
         wrote: Variable::ALL.iter().filter_map(of_variable).collect(),
     };
     let has_lists = !path.ran.is_empty() || !path.wrote.is_empty();
@@ -199,7 +199,7 @@ pub(crate) fn source(line: &Object<'_>) -> Option<SourceFile> {
     // Each function has a copy of the name.
     let functions = line.get(&["functions"]).filter(|_| name.len() <= SourceFile::NAME_MAX);
     let mut file = SourceFile::new(&name, &text, from);
-    file.functions = functions.map(|list| items(list, function)).unwrap_or_default();
+    file.functions = functions.map_or_default(|list| items(list, function));
     let part = |item: Member<'_>| {
         let [from, text] = item.list(Ok).ok()?[..] else { return None };
         Some(SourceFile::new(&name, &text.text().ok()?, Some(from.count().ok()?)))

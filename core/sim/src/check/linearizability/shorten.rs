@@ -110,7 +110,8 @@ mod tests {
                 7 => Command::Get { key, via: ReadMode::Version },
                 _ => Command::get(key),
             };
-            let answer = Some(store.execute(&command)).filter(|_| rng.below(30) > 0);
+            let answer = store.execute(&command);
+            let answer = (rng.below(30) > 0).then_some(answer);
             let effect = 20 + 4 * number;
             let (call, returned) =
                 (Tick(effect - rng.below(12)), Some(Tick(effect + rng.below(12))));

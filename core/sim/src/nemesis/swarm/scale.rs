@@ -24,7 +24,7 @@ pub trait Scale {
 impl Scale for Rng {
     fn scale(&mut self, min: u64, max: u64) -> u64 {
         let max = max.max(min);
-        let digits = |number: u64| u64::from(u64::BITS - number.leading_zeros());
+        let digits = |number: u64| u64::from(number.bit_width());
         let beyond = 1u64 << self.between(digits(min), digits(max));
         self.between(min.max(beyond / 2), max.min(beyond - 1))
     }

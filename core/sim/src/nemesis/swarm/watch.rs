@@ -293,7 +293,7 @@ impl Watch {
 
     #[inline]
     fn note_term(&mut self, world: &World, server: NodeId) {
-        let term = world.node(server).map(|node| node.raft().current_term()).unwrap_or_default();
+        let term = world.node(server).map_or_default(|node| node.raft().current_term());
         if std::mem::replace(&mut self.servers[server.0 as usize].current_term, term) != term {
             self.note(server, |changes| &mut changes.term);
         }

@@ -91,7 +91,7 @@ pub(super) fn of_world(step: &Step<'_>) -> Option<Claim> {
         }
         Reason::Restarted { index, term, commit } if step.later.is_empty() => {
             let (node, disk) = (node()?, node()?.disk().durable());
-            let base = disk.snapshot.as_ref().map(|it| it.last.index).unwrap_or_default();
+            let base = disk.snapshot.as_ref().map_or_default(|it| it.last.index);
             let is_read = (index, term, commit) == (disk.last_index(), disk.current_term, base);
             claim(node.status() == Status::Up, is_read)
         }

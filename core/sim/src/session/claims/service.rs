@@ -92,7 +92,7 @@ pub(super) fn of_entry(step: &Step<'_>) -> Option<Claim> {
     // The term in which the call has got this index.
     let waited = |index| {
         let found = old.server().waiting().find(|(at, _)| *at == index)?.1;
-        Some(found.term).filter(|_| call == Some((found.client, found.number.call())))
+        (call == Some((found.client, found.number.call()))).then_some(found.term)
     };
     let waits = |index| new.server().waiting().any(|(at, _)| at == index);
     Some(match step.decision.reason {
