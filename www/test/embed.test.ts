@@ -223,3 +223,9 @@ test.each(references)('%s names every method, event and part', (path) => {
   }
   for (const { name, kind } of declared?.members ?? []) if (kind === 'method') expect(text).toMatch(new RegExp(`\`${name}[\`(]`));
 });
+
+test('only the keys at the top make JSON a challenge', () => {
+  const kindIn = (file: object) => readAttributes(() => null, JSON.stringify(file)).options.source.kind;
+  expect(kindIn({ format: 1, expect: [{ by: 9, that: { store: { level: '3', goals: '2' } } }] })).toBe('inline');
+  expect([kindIn({ goals: [] }), kindIn({ level: 1, start: {} })]).toEqual(['challenge', 'challenge']);
+});

@@ -265,9 +265,19 @@ export function readAttributes(
   return { options, problems: problems.filter(({ name = '', expected }) => expected === 'expected.effect' || !unused.includes(name)) };
 }
 
-/** JSON with goals or a level is a challenge. A name or a URL may be in a link of the page. */
+/** The rule of the core's `recognize`, which is not there yet. Invalid JSON is left to the reader of scenarios. */
+function isChallenge(json: string): boolean {
+  try {
+    const file = JSON.parse(json) as object;
+    return 'goals' in file || ('level' in file && 'start' in file);
+  } catch {
+    return false;
+  }
+}
+
+/** A name or a URL may be in a link of the page. */
 function challengeIn(attribute: string | null, json = ''): string | undefined {
-  if (/"(goals|level)"\s*:/.test(json)) return json;
+  if (isChallenge(json)) return json;
   const text = attribute?.trim() ?? '';
   return (isJson(text) ? text : (readSharedUrl(text).options.challenge ?? text)) || undefined;
 }
