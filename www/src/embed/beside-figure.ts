@@ -7,14 +7,14 @@ import { loadCore } from '../engine/engine.ts';
 import { toLabError } from '../engine/errors.ts';
 import '../i18n/english.ts';
 import type { Language } from '../i18n/language.ts';
-import { loadLanguage, translator } from '../i18n/translate.ts';
+import { loadLanguage, translator, type Translate } from '../i18n/translate.ts';
 import { fetchExhibits } from '../simulation/bug-catalog.ts';
 import { readScenariosFrom } from '../simulation/scenario-files.ts';
 import { textsContext } from '../ui/translated.ts';
 import type { FigureOptions, Problem } from './attributes.ts';
 import { child } from './child.ts';
 import type { Failure } from './failure-texts.ts';
-import { adoptStyles, problemNotice } from './figure-frame.ts';
+import { adoptStyles, problemNotice, speak } from './figure-frame.ts';
 import { embedStyles, figureStepperStyles } from './figure.styles.ts';
 import type { FigurePlace } from './figure-place.ts';
 import { readScenario } from './scenario-source.ts';
@@ -44,11 +44,16 @@ export class BesideFigure {
     readScenariosFrom((name) => readScenario(place.parts, name));
   }
 
+  set t(t: Translate) {
+    this.#texts.setValue(t);
+  }
+
   async open(options: FigureOptions, language: Language): Promise<Failure | undefined> {
     const { beside: bug = '', at, slide, controls, hasAllControls } = options;
     try {
       await Promise.all([loadCore(this.#place.parts.core), loadLanguage(language)]);
       const figure = { slide, controls: hasAllControls || controls === 'none' ? controls : ('steps' as const) };
+      this.t = translator(language);
       this.#view = await besideView({ bug, at, figure });
       return undefined;
     } catch (error) {
@@ -59,9 +64,7 @@ export class BesideFigure {
   }
 
   show(_options: FigureOptions, language: Language, _scheme: unknown, problems: readonly Problem[]): void {
-    const speak = (): void => this.#texts.setValue(translator(language));
-    speak();
-    void loadLanguage(language).then(speak);
+    speak(this, language);
     render(html`${problemNotice(problems, language)}${this.#view}`, this.#face);
     const [{ styleSheet }, sheets] = [figureStepperStyles, this.#view?.shadowRoot?.adoptedStyleSheets];
     if (styleSheet !== undefined && sheets?.includes(styleSheet) === false) sheets.push(styleSheet);

@@ -60,7 +60,6 @@ export class LessonFigure {
       if (step !== undefined && session.step === 0) session.go(step - 1);
       const isMissing = step !== undefined && lesson.parts.length < step;
       this.#aboutStep = isMissing ? [{ name: 'step', value: String(step), expected: 'expected.step' }] : [];
-      problems = [...problems, ...this.#aboutStep];
       const finish = (): void => {
         const detail: KvraftFinished = { lesson: attribute, title: session.lesson.title };
         host.dispatchEvent(new CustomEvent('kvraft-finished', { detail, bubbles: true, composed: true }));

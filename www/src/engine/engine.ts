@@ -36,7 +36,7 @@ import { branchRecord, goTo, planIn, switchTo, toTick, type BranchRecord, type O
 import { decisionOf, stationOf, type Decision, type Station } from './decisions.ts';
 import { decodeFrame, type ClusterView } from './frame.ts';
 import { REQUEST_TIMEOUT, fileOf, type StartOptions } from './settings.ts';
-import { playable, typedNames, withPlayableStart } from './playable.ts';
+import { playable, typedNames } from './playable.ts';
 import { guard, once, toLabError, type LabError } from './errors.ts';
 import { atOnce, PORTION_EVENTS, type Portions } from './portions.ts';
 import { toolsGate } from './tools-gate.ts';
@@ -186,7 +186,7 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
     withNames: (line, names) => wasm.line_with_names(line, names.join(' ')),
     randomSeed: () => wasm.random_seed(),
     typedLines: (text) => guard(() => wasm.typed_lines(text)),
-    challenge: (json) => guard(() => new wasm.Challenge(withPlayableStart(json))),
+    challenge: (json) => guard(() => new wasm.Challenge(playable(json))),
   };
 });
 

@@ -26,14 +26,9 @@ export function scenarioOf(file: string): string {
   return `${course.play(test).scenario.slice(0, -1)},"title":${JSON.stringify(test.title)}}`;
 }
 
-/** A scenario file for the core, after `prepareFor`. */
+/** A scenario file or a challenge for the core, after `prepareFor`. */
 export function playable(file: string): string {
   return mayLackTerms(file) ? (loadedAnswers()?.complete(file) ?? file) : scenarioOf(file);
-}
-
-/** The same for the file of a challenge. */
-export function withPlayableStart(file: string): string {
-  return mayLackTerms(file) ? (loadedAnswers()?.complete(file) ?? file) : file;
 }
 
 /** The names of the servers in a file's typed logs, after `prepareFor`. Undefined if they are S1, S2 and so on. */
