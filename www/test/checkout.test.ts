@@ -39,14 +39,11 @@ test('the commands are those of the README', () => {
   expect(firstCommands()).toEqual({ start: 'npm --prefix www start', test: 'npm --prefix www test' });
 });
 
-test('the job on GitHub has each Node that the README names', () => {
-  const [named, tested] = [
-    /Node \d.*?\. /.exec(read('README.md')),
-    /node: \[.*/.exec(read('.github/workflows/all-tests.yml')),
-  ];
-  const [first, second] = [named, tested].map((found) => found?.[0].match(/\d+(\.\d+)?/g));
-  expect(first).toContain('24');
-  expect(second).toEqual(first);
+test('the README, the package and the jobs on GitHub have the same Node', () => {
+  const version = read('.nvmrc').trim();
+  expect(read('README.md')).toContain(`Node ${version} or later`);
+  expect(JSON.parse(read('www/package.json')).engines.node).toBe(`>=${version}`);
+  expect(read('.github/workflows/all-tests.yml')).not.toContain('node-version:');
 });
 
 /** A project whose `start` serves everything with this status. */

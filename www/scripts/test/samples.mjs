@@ -145,7 +145,7 @@ const SAMPLES = {
   async astro() {
     const source = await withArchive('astro', 'public/kvraft');
     examples(join(source, 'src', 'pages'), readFileSync(join(source, 'head.md'), 'utf8'));
-    const program = join(source, 'node_modules', 'astro', 'astro.js');
+    const program = join(source, 'node_modules', 'astro', 'bin', 'astro.mjs');
     await must(process.execPath, [program, 'build'], { cwd: source, env: { ASTRO_TELEMETRY_DISABLED: '1' } });
     copy(join(source, 'dist'), join(built, 'astro'));
   },
