@@ -250,7 +250,11 @@ export class KvraftLogs extends Translated {
       place: this.place,
       named: followed?.indexes ?? [this.named ?? [], ...(this.subject ?? []).map(({ indexes = [] }) => indexes)].flat(),
       spoken: followed ? this.inside?.entry : spoken,
-      size: { servers: this.view.servers.length, clients: this.view.clients.length },
+      size: {
+        servers: this.view.servers.length,
+        clients: this.view.clients.length,
+        isFollowed: followed !== undefined,
+      },
       isRushing: this.isRushing,
       marked: marks.find(({ index }) => index !== undefined)?.index,
       notes: notes || this.plain || followed || !hasLog ? longest : undefined,

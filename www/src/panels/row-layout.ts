@@ -134,16 +134,22 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   };
 }
 
+/** The numbers of servers and clients, and whether a call is followed. An open row has a line for each client. */
+export interface Occupants {
+  readonly servers: number;
+  readonly clients: number;
+  readonly isFollowed: boolean;
+}
+
 /** The layout with room for up to five rows in each table of an open row. A narrow row has the store below the other tables. */
-export function withLines(layout: RowLayout, servers: number, clients: number, keys: number): RowLayout {
+export function withLines(layout: RowLayout, { servers, clients, isFollowed }: Occupants, keys: number): RowLayout {
   if (layout.above === 0) return layout;
   const { isNarrow, lines: usual } = layout;
   const lines = Math.max(usual, Math.min(ROWS_MAX, Math.max(clients, isNarrow ? 0 : keys)));
   const wanted = lines - usual + (isNarrow && 0 < keys ? STORE_HEAD + Math.min(ROWS_MAX, keys) : 0);
   // More rows would push the Clerk of a followed call off a phone's screen.
   const spare = Math.floor((layout.logs.height - INDEXES - COMPACT.least * servers) / LINES.height);
-  // If the rows scroll anyway, the tables keep their height.
-  const added = isNarrow && 0 < layout.gutter && 0 <= spare ? Math.min(wanted, spare) : wanted;
+  const added = isNarrow && isFollowed ? Math.max(0, Math.min(wanted, spare)) : wanted;
   const height = added * LINES.height * (layout.isLarge ? LARGE_LINE : 1);
   const logs = { ...layout.logs, height: layout.logs.height - height };
   const tables = { lines, hasStoreTable: 0 < keys, scrollsTables: added < wanted };

@@ -2,7 +2,7 @@
 import type { FollowedCall, KeyNeeds } from './column-needs.ts';
 import { LARGE, claimsOf, planOf, roomIn, type Plan, type Wishes } from './log-plan.ts';
 import type { LogReader, Range } from './log-reader.ts';
-import { withLines, type RowLayout } from './row-layout.ts';
+import { withLines, type Occupants, type RowLayout } from './row-layout.ts';
 import { storeColumns, type StoreColumns } from './store-columns.ts';
 
 export interface RowPlan {
@@ -16,8 +16,7 @@ export interface RowWishes extends Omit<Wishes, 'width' | 'height' | 'isLarge'> 
   readonly hasLog: boolean;
   /** Undefined without a store. */
   readonly keys: KeyNeeds | undefined;
-  /** The numbers of servers and clients. An open row has room for a line for each client. */
-  readonly size?: { readonly servers: number; readonly clients: number };
+  readonly size?: Occupants;
 }
 
 /** While a call is followed: the width for each column, and the most columns. */
@@ -36,8 +35,7 @@ export function planRows(logs: LogReader, usual: RowLayout, { hasLog, keys, size
   const width = usual.logs.width + usual.store - store.width * scale;
   const layout = withLines(
     { ...usual, store: store.width * scale, logs: { ...usual.logs, width } },
-    size?.servers ?? 0,
-    size?.clients ?? 0,
+    size ?? { servers: 0, clients: 0, isFollowed: false },
     store.columns.length < keys.stored ? keys.stored : 0,
   );
   return { layout, plan: planOf(logs, { ...wishes, ...layout.logs }), store };
