@@ -76,6 +76,7 @@ export default defineConfig({
     { name: 'looks', grep: LOOKS, use },
     {
       // The system's Firefox, driven by WebDriver BiDi: Playwright's own would be another download.
+      // Playwright stays at 1.64: later ones send `emulation.setMediaFeaturesOverride`, which Firefox ESR 153 lacks.
       name: 'firefox',
       testMatch: ['firefox.spec.ts', 'sandbox.spec.ts'],
       fullyParallel: false, // one start is enough
