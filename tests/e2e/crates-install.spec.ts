@@ -11,7 +11,6 @@ import { wasmPack } from '../../www/scripts/test/programs.mjs';
 import { expect, test } from './lab.ts';
 
 const PACKAGES = ['engine', 'sim', 'debugger', 'core', 'replica', 'store', 'lab'].map((name) => `kvraft-${name}`);
-/** It names no feature: `kvraft-lab` switches on the core's `json`. */
 const PROGRAM = `
 fn main() -> std::process::ExitCode {
     let _: Option<kvraft_core::live::Live> = None::<kvraft_debugger::live::Live>;
@@ -55,7 +54,8 @@ test.describe('in a program of a user', () => {
     expect(manifest, 'the example `tcp` imports it').toContain('dev-dependencies.kvraft-store]');
     const unpacked = PACKAGES.map((name) => `${name}.path = "${name}-${version}"`);
     const play = ['run', '--quiet', '--target-dir=target', '--', 'run', 'figure-8'];
-    expect(await cargo([...unpacked, '[patch.crates-io]', ...unpacked], play)).toContain('passed');
+    const dependencies = [...unpacked, 'kvraft-core.features = ["json"]'];
+    expect(await cargo([...dependencies, '[patch.crates-io]', ...unpacked], play)).toContain('passed');
   });
 
   // The test above compiles the same files.
