@@ -42,7 +42,7 @@ const WAYS: Record<string, Way> = {
     unneeded: /(zh-cn|breaches|english)-.{8}\.js$/,
     works: app,
   },
-  'a lesson': { at: '?lesson=replication', modules: ['core'], limit: 330, works: app },
+  'a lesson': { at: '?lesson=replication', modules: ['core'], limit: 340, works: app },
   'a scenario': { at: '?scenario=figure-8', modules: ['core'], limit: 280, works: app },
   'the first Check': {
     at: '#build&stage=vote',

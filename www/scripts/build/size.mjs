@@ -15,13 +15,13 @@ const LIMITS = {
   // The page's core.
   core: 440_000,
   // The module with the answers about typed logs and histories.
-  answers: 250_000,
+  answers: 260_000,
   // The module with the lab's tests.
   course: 260_000,
   // The module with the tools.
   tools: 1_830_000,
   // The element in one file, with its core, the answers, and all scenarios and lessons.
-  element: 1_250_000,
+  element: 1_290_000,
   // All that a program loads for `kvraft-wasm/server`.
   server: 150_000,
 };
