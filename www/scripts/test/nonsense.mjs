@@ -40,11 +40,9 @@ const garbled = (sentence) =>
  * @param {string} target
  */
 function copyLibraries(target) {
-  const [from, to] = [join(targetFolder(), 'debug'), join(target, 'debug')];
-  for (const folder of ['.fingerprint', 'build', 'deps']) {
-    const filter = (/** @type {string} */ file) => !/kvraft.(?!engine)/.test(basename(file));
-    cpSync(join(from, folder), join(to, folder), { recursive: true, preserveTimestamps: true, filter });
-  }
+  const [from, to] = [join(targetFolder(), 'debug', 'build'), join(target, 'debug', 'build')];
+  const filter = (/** @type {string} */ file) => !/kvraft.(?!engine)/.test(basename(file));
+  cpSync(from, to, { recursive: true, preserveTimestamps: true, filter });
 }
 
 async function buildNonsense() {
