@@ -36,6 +36,9 @@ function command(module: Buffer, line: string, ...options: string[]): Ended {
 /** The name of a trace's run, as a link has it. */
 const nameOf = (trace: string) => (JSON.parse(trace.split('\n')[0]!) as { wasm: string }).wasm;
 
+/** A saved trace has only excerpts of the source that a run writes. */
+const withoutSource = (trace: string) => trace.split('\n').filter((line) => !line.includes('"e":"source"'));
+
 async function inNode(module: Buffer, name: string, seed: number): Promise<string> {
   const suite = openSuite(new Uint8Array(module));
   if ('why' in suite) throw new Error(suite.why);
@@ -56,7 +59,7 @@ test('a seed gives the same trace in every host, and another seed another @platf
     const native = command(module, 'test', '--test', name, '--seeds', `${seed}..${seed + 1}`);
     expect(native.code, native.text).toBe(0);
     expect(native.trace()).toBe(trace);
-    expect(await inNode(module, name, seed)).toBe(trace);
+    expect(withoutSource(await inNode(module, name, seed))).toEqual(withoutSource(trace));
     runs.add(trace.slice(trace.indexOf('\n')));
   }
   expect(runs.size).toBe(SEEDS);
@@ -89,7 +92,7 @@ test('the same actions give the same live run in Chromium, in Firefox and in the
   const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, args: [] });
   try {
     const context = uncaught.watch(await browser.newContext({ viewport: { width: 1440, height: 900 } }));
-    expect(await (await play(await context.newPage())).trace()).toBe(trace);
+    expect(await (await play(await context.newPage())).trace()).toBe(await live.trace());
   } finally {
     await browser.close();
   }
@@ -120,7 +123,7 @@ test('a failure is shrunk, and its link and its trace repeat it @platforms', asy
   await expect(live.page.getByTestId('own-door')).toContainText(`build ${replay.split('.')[2]}`);
   await live.drop(module, 'raft.test.wasm');
   await expect(live.subline).toContainText('From here on the faults are yours', { timeout: 120_000 });
-  const secondLine = (text: string) => text.split('\n')[1];
+  const secondLine = (text: string) => withoutSource(text)[1];
   expect(secondLine(await live.trace())).toBe(secondLine(trace));
 });
 
