@@ -113,12 +113,9 @@ fn at_minute(mut session: Session, minute: u64) -> Session {
     session
 }
 
-/// The numbers are those of `stay_small` in the bindings.
 fn as_in_the_page() -> Session {
     let mut session = started(Setup::default(), "all work 20 50");
-    session.keep_memory(16 << 20);
-    session.keep_moments(8192);
-    session.compact_after(10_000);
+    session.stay_small();
     session
 }
 

@@ -12,7 +12,7 @@ const CORE: [&str; 3] = ["core/engine/src", "core/sim/src", "core/debugger/src"]
 
 /// Each module of the engine and the simulator, with the modules that it may name. All arrows point
 /// up this list.
-const ARROWS: [(&str, &[&str]); 31] = [
+const ARROWS: [(&str, &[&str]); 32] = [
     ("types", &[]),
     ("sentence", &[]),
     ("sniff", &[]),
@@ -20,20 +20,27 @@ const ARROWS: [(&str, &[&str]); 31] = [
     ("encoding", &[]),
     ("rng", &[]),
     ("hash", &[]),
-    ("tape", &[]),
     ("sorted", &[]),
     ("table", &["sorted"]),
+    ("meter", &["table"]),
+    ("tape", &["meter"]),
     ("canon", &["types"]),
     ("reason", &["types"]),
-    ("raft", &["types", "reason", "rng", "tape", "sorted", "canon"]),
-    ("kv", &["types", "reason", "raft", "hash", "table", "sorted", "canon"]),
+    ("raft", &["types", "reason", "rng", "meter", "tape", "sorted", "canon"]),
+    ("kv", &["types", "reason", "raft", "hash", "meter", "table", "sorted", "canon"]),
     (
         "sim",
-        &["types", "reason", "sentence", "rng", "hash", "tape", "sorted", "canon", "raft", "kv"],
+        &[
+            "types", "reason", "sentence", "rng", "hash", "meter", "tape", "sorted", "canon",
+            "raft", "kv",
+        ],
     ),
     (
         "check",
-        &["types", "sentence", "hash", "tape", "table", "sorted", "canon", "raft", "kv", "sim"],
+        &[
+            "types", "sentence", "hash", "meter", "tape", "table", "sorted", "canon", "raft", "kv",
+            "sim",
+        ],
     ),
     ("observed", &["types", "kv", "sim", "check"]),
     ("premises", &["kv"]),
@@ -44,8 +51,8 @@ const ARROWS: [(&str, &[&str]); 31] = [
     (
         "scenario",
         &[
-            "types", "sentence", "sniff", "whole", "hash", "sorted", "raft", "kv", "sim", "check",
-            "console", "logs", "premises",
+            "types", "sentence", "sniff", "whole", "hash", "meter", "sorted", "raft", "kv", "sim",
+            "check", "console", "logs", "premises",
         ],
     ),
     ("document", &["encoding", "sentence", "history", "scenario", "sniff"]),
@@ -56,8 +63,8 @@ const ARROWS: [(&str, &[&str]); 31] = [
     (
         "session",
         &[
-            "types", "reason", "sentence", "tape", "raft", "kv", "sim", "check", "console", "logs",
-            "scenario",
+            "types", "reason", "sentence", "meter", "tape", "raft", "kv", "sim", "check",
+            "console", "logs", "scenario",
         ],
     ),
     ("challenge", &["types", "sentence", "sim", "scenario", "session"]),
@@ -182,7 +189,8 @@ const PURE_STD: &str = "array borrow boxed cell char cmp convert error fmt hint 
     ops option ptr rc result slice str string vec \
     collections::BTreeMap collections::BTreeSet collections::BinaryHeap collections::VecDeque \
     collections::btree_map collections::btree_set collections::vec_deque \
-    hash::Hash hash::Hasher sync::Arc sync::OnceLock time::Duration";
+    hash::Hash hash::Hasher sync::Arc sync::Mutex sync::OnceLock sync::PoisonError sync::RwLock \
+    time::Duration";
 
 /// Words that mark unfinished work. They are split, so that this file does not contain them.
 const PROMISES: [&str; 4] = [

@@ -102,6 +102,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'unclosed-quote': [line('put "x 1')],
   'stray-quote': [line('put a"b 1')],
   'bad-escape': [line('put "a\\q" 1'), line('put "a\\u{110000}" 1')],
+  'too-many-lines': [line('put x 1\n'.repeat(1001))],
   'bad-speed': [command('speed 0')],
   'bad-time': [
     command('goto x'),
@@ -150,6 +151,13 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'key-too-long': [line(`put ${'k'.repeat(1025)} 1`)],
   'value-too-long': [line(`put x ${'v'.repeat(1_048_577)}`)],
   'queue-full': [line('put x 1', 'pause 1', 'pause 2', 'pause 3', ...Array.from({ length: 1001 }, () => 'put x 1'))],
+  'memory-full': [
+    (): LabError => {
+      const session = new Session(options);
+      session.limit_memory(0);
+      return thrown(() => session.advance(1000));
+    },
+  ],
   'bad-shares': [line('c1 work 1 2 gets 10')],
   'disk-full': [line('restart 1', 'full 1 on', 'crash 1')],
   'no-such-message': [line('drop m999999')],

@@ -111,7 +111,7 @@ test('going back and forth gives the same run, and acting in the past starts a b
   expect(engine.branch()).toBe(1);
   expect(engine.undo()).toBe('put x 1');
   expect(engine.undo()).toBeUndefined();
-  const difference = engine.compare(0, 1);
+  const difference = atOnce(engine.compare(0, 1));
   expect([difference?.one?.kind, difference?.other?.kind]).toEqual(['crashed', 'called']);
   expect(engine.nameBranch(1, 'no crash')).toBe(true);
   expect(engine.branches().map((branch) => branch.name)).toEqual([undefined, 'no crash']);

@@ -15,6 +15,8 @@ pub mod reason;
 pub mod canon;
 pub mod encoding;
 pub mod hash;
+#[doc(hidden)]
+pub mod meter;
 pub mod rng;
 #[cfg(feature = "lab")]
 pub mod sentence;

@@ -91,9 +91,14 @@ impl<T> Table<T> {
         Some(removed.item)
     }
 
-    /// The sum of a number over all items.
-    pub fn sum(&self, number: impl Fn(&T) -> usize) -> usize {
-        self.items.iter().map(|one| number(&one.item)).sum()
+    /// Visits all items. The result must not depend on their order.
+    pub(crate) fn for_each(&self, mut visit: impl FnMut(&T)) {
+        self.items.iter().for_each(|one| visit(&one.item));
+    }
+
+    /// The bytes that it holds, without what the items point to.
+    pub(crate) fn own_bytes(&self) -> usize {
+        self.items.capacity() * size_of::<Named<T>>() + size_of_val(self.slots.0.as_slice())
     }
 
     /// All items, sorted. No two of them may be equal in this order.

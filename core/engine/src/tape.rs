@@ -2,6 +2,7 @@
 //! however long the sequence is. Logs, disks and the judges' records are kept in it, so that a
 //! session can keep many moments of a long run.
 
+use crate::meter::Meter;
 use std::borrow::Cow;
 use std::hash::{Hash, Hasher};
 use std::iter::FusedIterator;
@@ -146,9 +147,14 @@ impl<T> Tape<T> {
         }
     }
 
-    /// The approximate number of bytes that a copy adds, without what the items point to.
-    pub fn own_bytes(&self) -> usize {
-        size_of_val(self.sealed.as_slice()) + size_of_val(self.tail.as_slice())
+    /// Counts its memory. An item points to about `behind` bytes that nobody else counts.
+    #[doc(hidden)]
+    pub fn measure(&self, meter: &mut Meter, behind: usize) {
+        let item = size_of::<T>() + behind;
+        meter.add(size_of_val(self.sealed.as_slice()) + self.tail.len() * item);
+        for Chunk { items, .. } in &self.sealed {
+            meter.add_shared(items, items.len() * item);
+        }
     }
 }
 
@@ -452,7 +458,9 @@ mod tests {
     #[test]
     fn a_copy_shares_what_is_old() {
         let tape: Tape<u64> = (0..100_000).collect();
-        assert!(tape.own_bytes() < 24_000);
+        let mut meter = Meter::default();
+        tape.measure(&mut meter, 0);
+        assert!(meter.own() < 24_000 && meter.total() > 800_000);
         assert!(Arc::ptr_eq(&tape.sealed[5].items, &tape.clone().sealed[5].items));
     }
 

@@ -14,7 +14,7 @@ use crate::scenario::{
     Condition, Deadline, Expectation, Scenario, Step, Texts, Trigger, action_sentence, narration,
 };
 use crate::session::Session;
-use crate::sim::{Action, Link, Setup};
+use crate::sim::{Action, ActionError, Link, Setup};
 use kvraft_engine::raft::Config;
 use kvraft_engine::types::{NodeId, Tick};
 use std::sync::Arc;
@@ -60,12 +60,18 @@ const PASSES: [Pass; 6] =
     [Pass::Steps, Pass::Workloads, Pass::Servers, Pass::Clients, Pass::Surroundings, Pass::Times];
 
 /// An error: the scenario breaks no property, so there is nothing to shrink.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct NoViolation;
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NoViolation {
+    /// Why the rest of the run is unknown, if it has not reached its end.
+    stopped: Option<ActionError>,
+}
 
 impl std::fmt::Display for NoViolation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("This run violates no property, so there is nothing to shrink.")
+        match &self.stopped {
+            None => f.write_str("This run violates no property, so there is nothing to shrink."),
+            Some(why) => write!(f, "{why} Until then it violates no property."),
+        }
     }
 }
 
@@ -78,7 +84,11 @@ impl Shrinker {
         let until = scenario.until.unwrap_or(Tick(60_000));
         let mut session = Session::play_unseen(Arc::new(scenario.clone()));
         session.seek(until);
-        let violation = session.report().violations().first().ok_or(NoViolation)?;
+        let violation = session
+            .report()
+            .violations()
+            .first()
+            .ok_or(NoViolation { stopped: session.ensure_room().err() })?;
         let (property, fails_at) = (violation.breach.property(), violation.tick);
         let mut best = session.export();
         (best.id, best.until) = (String::new(), Some(fails_at));
@@ -281,7 +291,8 @@ fn size(scenario: &Scenario, end: Tick) -> impl Ord + use<> {
 fn failure(scenario: Scenario, property: Property, events_max: u64) -> Option<(Tick, Scenario)> {
     let until = scenario.until?;
     let mut session = Session::play_unseen(Arc::new(scenario));
-    while session.world().now() < until && session.event_count() < events_max {
+    while session.world().now() < until && session.event_count() < events_max && !session.is_full()
+    {
         let left = until.since(session.world().now());
         session.advance(left.min(100), events_max);
         let violations = session.report().violations();
@@ -424,6 +435,6 @@ mod tests {
 
     #[test]
     fn a_clean_run_cannot_be_shrunk() {
-        assert_eq!(Shrinker::new(&Scenario::default()).err(), Some(NoViolation));
+        assert_eq!(Shrinker::new(&Scenario::default()).err(), Some(NoViolation { stopped: None }));
     }
 }

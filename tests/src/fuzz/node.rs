@@ -7,7 +7,7 @@
 use arbitrary::{Result, Unstructured};
 use kvraft_core::kv::{
     Command, KvConfig, KvEffect, KvInput, KvServer, KvSink, Op, ReadMode, Request, Sessions, Store,
-    snapshot,
+    Text, snapshot,
 };
 use kvraft_core::raft::{
     BugSet, Campaign, Change, Config, Conflict, Durable, Entry, Envelope, Input, Limits,
@@ -450,7 +450,7 @@ impl Liar<'_, '_> {
     }
 
     fn request(&mut self) -> Result<Op> {
-        let text = |bytes: &mut Unstructured<'_>| -> Result<Arc<str>> {
+        let text = |bytes: &mut Unstructured<'_>| -> Result<Text> {
             Ok(bytes.choose(&["", "x", "y", "1", "木"])?.to_owned().into())
         };
         let bytes = &mut *self.bytes;

@@ -56,6 +56,7 @@ fn action_errors(n: u32) -> Vec<ActionError> {
         ActionError::NotOnItsWay(message),
         ActionError::AlreadyHeld(message),
         ActionError::NotHeld(message),
+        ActionError::MemoryFull { tick: Tick(5), mebibytes: 512 },
     ]
 }
 
@@ -74,6 +75,7 @@ fn parse_errors(n: u32) -> Vec<ParseErrorKind> {
         ParseErrorKind::UnclosedQuote,
         ParseErrorKind::StrayQuote,
         ParseErrorKind::BadEscape { found },
+        ParseErrorKind::TooManyLines { lines: 1001 },
     ]
 }
 

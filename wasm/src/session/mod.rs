@@ -3,6 +3,7 @@
 pub mod argument;
 pub mod challenge;
 pub mod chronicle;
+pub mod comparison;
 pub mod console;
 pub mod document;
 pub mod event;
@@ -11,6 +12,7 @@ mod figures;
 pub(crate) mod frame;
 pub mod history;
 pub mod life;
+mod memory;
 pub(crate) mod options;
 pub mod planned;
 mod reasons;
@@ -61,7 +63,7 @@ impl Session {
 
     /// Advances by at most `ticks` ticks and about `budget_events` events, whichever limit is
     /// reached first. Returns the number of ticks that have passed. Without `budget_events`, the
-    /// events have no limit.
+    /// events have no limit. Throws `memory-full` if the run stops early for lack of memory.
     pub fn advance(
         &mut self,
         ticks: &Number,
@@ -69,7 +71,10 @@ impl Session {
     ) -> Result<f64, JsValue> {
         let ticks = ticks.amount("ticks")?;
         let budget_events = limit_or_none(budget_events, "budget_events")?;
-        Ok(number(self.core.advance(ticks, budget_events)))
+        let end = self.core.world().now().plus(ticks);
+        let passed = self.core.advance(ticks, budget_events);
+        self.ensure_reached(end)?;
+        Ok(number(passed))
     }
 
     /// Advances by at most `ticks` ticks within `milliseconds` of real time, such as one frame's
@@ -156,8 +161,8 @@ impl Session {
     /// One key of a server's store, also one that `inspect` does not list; none if it has no value.
     pub fn pair(&self, server: &Number, key: &Text) -> Result<Option<Ts<view::PairView>>, JsValue> {
         let (server, key) = (server.whole("server")?, key.read("key")?);
-        let value = self.node(server)?.server().store().get(&key);
-        value.map(|value| to_js(&view::pair(&key, value))).transpose()
+        let value = self.node(server)?.server().store().text(&key);
+        value.map(|value| to_js(&value.with(|value| view::pair(&key, value)))).transpose()
     }
 
     /// The content of the snapshot on a server's disk; none if there is none. With `last`, that of
@@ -252,7 +257,10 @@ impl Session {
     }
 
     fn find_call(&self, client: u32, number: u64) -> Option<&sim::Operation> {
-        let mut latest = self.core.world().history().iter().rev();
+        let world = self.core.world();
+        // A call that is still queued must not cost a search through the whole history.
+        world.client(ClientId(client)).filter(|one| number <= one.clerk().last_number().0)?;
+        let mut latest = world.history().iter().rev();
         latest.find(|call| call.client.0 == client && call.number.0 == number)
     }
 
@@ -261,7 +269,7 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "ExactOperation[]")]
     pub fn operations(&self, since: Option<Number>) -> Result<Vec<Ts<OperationView>>, JsValue> {
         let since = saturated(position_or_zero(since, "since")?);
-        list(self.core.world().history().iter().skip(since).map(view::operation))
+        list(self.core.world().history().range(since..usize::MAX).map(view::operation))
     }
 
     /// At most `limit` of the events that are kept, from position `since` on. By default all.
@@ -337,10 +345,12 @@ impl Session {
         lines.concat()
     }
 
-    /// The actions so far, as typed data. `recording` gives their text.
+    /// The actions so far from position `since` on, as typed data. `recording` gives their text.
     #[wasm_bindgen(unchecked_return_type = "ExactAction[]")]
-    pub fn actions(&self) -> Result<Vec<Ts<ActionView>>, JsValue> {
-        list(self.core.recording().iter().map(|done| view::action(done.tick, &done.action)))
+    pub fn actions(&self, since: Option<Number>) -> Result<Vec<Ts<ActionView>>, JsValue> {
+        let since = saturated(position_or_zero(since, "since")?);
+        let done = self.core.recording().iter().skip(since);
+        list(done.map(|done| view::action(done.tick, &done.action)))
     }
 
     /// The number of actions so far.

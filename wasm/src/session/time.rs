@@ -1,16 +1,13 @@
 //! Moving in time, branches, and scenarios in and out.
 
 use crate::convert::{list, number, to_js};
-use crate::error::{LabError, LabErrorFacts, code};
+use crate::error::{LabError, LabErrorFacts};
 use crate::session::Session;
 use crate::session::argument::{Number, Text, position_or_zero, saturated};
 use crate::session::event::{self, EventView};
-use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use kvraft_sim::scenario::{Deadline, Scenario, Texts, Verdict};
-use kvraft_sim::session::{
-    Branch, BranchId, Difference, Mark, MarkKind, Place, Recorded, Session as Core,
-};
+use kvraft_sim::session::{Branch, BranchId, Mark, MarkKind, Place, Recorded, Session as Core};
 use serde::{Serialize, Serializer};
 use std::sync::Arc;
 use tsify::{Ts, Tsify};
@@ -57,19 +54,6 @@ pub struct MarkView {
     /// The broken property.
     #[tsify(optional)]
     pub property: Option<&'static str>,
-}
-
-/// The first difference between two branches.
-#[derive(Debug, Serialize, Tsify)]
-pub struct DifferenceView {
-    /// The position of the first event that differs.
-    pub event: f64,
-    /// The event in the first branch; none if that branch has not been seen further.
-    #[tsify(optional)]
-    pub one: Option<EventView>,
-    /// The event in the other branch.
-    #[tsify(optional)]
-    pub other: Option<EventView>,
 }
 
 /// The description of a scenario.
@@ -227,11 +211,11 @@ impl Session {
     }
 
     /// Moves to the end of a tick, back or forth. Beyond the latest tick that has been seen, the
-    /// run continues.
+    /// run continues. Throws `memory-full` if it stops before the tick for lack of memory.
     pub fn seek(&mut self, tick: &Number) -> Result<(), JsValue> {
         let tick = tick.position("tick")?;
         self.core.seek(Tick(tick));
-        Ok(())
+        self.ensure_reached(Tick(tick))
     }
 
     /// Moves to the moment after this number of events, but not further than the latest one seen.
@@ -319,25 +303,6 @@ impl Session {
         Ok(self.core.name_branch(BranchId(id), name.filter(|name| !name.is_empty())))
     }
 
-    /// The first difference between two branches; none if they are equal as far as both have been
-    /// seen.
-    pub fn compare(
-        &self,
-        one: &Number,
-        other: &Number,
-    ) -> Result<Option<Ts<DifferenceView>>, JsValue> {
-        let one = one.whole("one")?;
-        let other = other.whole("other")?;
-        let count = self.core.branches().len();
-        if one as usize >= count || other as usize >= count {
-            let facts = vec![("max", Fact::Number(count as u64 - 1))];
-            let sentence = Sentence::new("There are branches 0 to {max}.", facts);
-            return Err(LabError::new(code::NO_SUCH_BRANCH, sentence).into());
-        }
-        let difference = self.core.compare(BranchId(one), BranchId(other));
-        difference.map(|difference| to_js(&difference_view(difference))).transpose()
-    }
-
     /// The notable moments of the branch, from position `since` on.
     #[wasm_bindgen(unchecked_return_type = "ExactMark[]")]
     pub fn marks(&self, since: Option<Number>) -> Result<Vec<Ts<MarkView>>, JsValue> {
@@ -357,38 +322,6 @@ impl Session {
         let to = to.position("to")?;
         let events = self.core.events_between(from, to);
         list((from..).zip(&events).map(|(at, happened)| event::event(at, happened)))
-    }
-
-    /// Limits the memory for going back in time to about this many bytes. The default is 64 MiB.
-    pub fn keep_memory(&mut self, bytes: &Number) -> Result<(), JsValue> {
-        let bytes = bytes.amount("bytes")?;
-        self.core.keep_memory(bytes);
-        Ok(())
-    }
-
-    /// Prepares for a run that may last for days: keeps 16 MiB for going back in time, and does
-    /// `compact auto` after 10,000 calls, though not before the end of a scenario.
-    pub fn stay_small(&mut self) {
-        self.core.keep_memory(16 << 20);
-        self.core.keep_moments(8192);
-        self.core.compact_after(10_000);
-    }
-
-    /// Sets the number of calls after which the session does `compact auto`; `Infinity` is never.
-    pub fn compact_after(&mut self, calls: &Number) -> Result<(), JsValue> {
-        let calls = calls.amount("calls")?;
-        self.core.compact_after(calls);
-        Ok(())
-    }
-
-    /// Whether this branch contains `compact auto`.
-    pub fn compacts(&self) -> bool {
-        self.core.compacts()
-    }
-
-    /// The approximate number of bytes used for going back in time.
-    pub fn memory(&self) -> f64 {
-        number(self.core.memory())
     }
 }
 
@@ -464,10 +397,4 @@ fn mark_view(mark: &Mark) -> MarkView {
         term: term.map(|term| number(term.0)),
         property,
     }
-}
-
-fn difference_view(difference: Difference) -> DifferenceView {
-    let Difference { event, one, other } = difference;
-    let show = |it: Option<_>| it.map(|happened| event::event(event, &happened));
-    DifferenceView { event: number(event), one: show(one), other: show(other) }
 }

@@ -1,7 +1,7 @@
 /** The branches of a run as a tree: the row of each branch, and its start and end. Pure. */
 import type { BranchView } from '../engine/engine.ts';
 
-export type Branch = Pick<BranchView, 'id' | 'name' | 'origin' | 'start' | 'end'>;
+export type Branch = Pick<BranchView, 'id' | 'name' | 'origin' | 'start' | 'end'> & Partial<Pick<BranchView, 'events'>>;
 
 /** A branch and its row. Times are fractions: 0 is the start of the run, 1 the latest moment of any branch. */
 export interface Twig {

@@ -1,5 +1,5 @@
 /** The sheet of branches: a small tree that shows where they part. Branches can be opened, named and compared. */
-import { html, nothing, svg, type SVGTemplateResult, type TemplateResult } from 'lit';
+import { html, nothing, svg, type PropertyValues, type SVGTemplateResult, type TemplateResult } from 'lit';
 import { texts } from '../i18n/texts.ts';
 import { compared, longestOf, treeOf, type Branch, type Twig } from './branch-tree.ts';
 import type { DifferenceView, EventView } from '../engine/engine.ts';
@@ -8,15 +8,16 @@ import { futures } from '../i18n/en/futures.ts';
 import { futures as chinese } from '../i18n/zh-cn/futures.ts';
 import { narrate } from '../narration/event-text.ts';
 import { futuresStyles } from './branches.styles.ts';
+import { BranchComparison, type Comparer } from './branch-comparison.ts';
+import { Poll } from '../run/poll.ts';
 import { Sheet } from '../ui/sheet.ts';
 
-export interface FuturesActions {
+/** A live run of the reader's code has the events of one branch only, and so neither `compare` nor `go`. */
+export interface FuturesActions extends Comparer {
   readonly read: () => readonly Branch[];
   readonly now: () => number;
   readonly switchTo: (id: number) => void;
   readonly name: (id: number, name: string) => void;
-  /** A live run of the reader's code has the events of one branch only, and so neither of these. */
-  readonly compare?: (one: number, other: number) => DifferenceView | undefined;
   /** Goes to just before an event of a branch. */
   readonly go?: (branch: number, event: number) => void;
 }
@@ -44,7 +45,9 @@ export class KvraftFutures extends Sheet {
   /** The compared branches, up to two; undefined until the reader chooses. */
   declare pair: readonly number[] | undefined;
 
-  #looking: number | undefined;
+  readonly #poll = new Poll(() => this.requestUpdate());
+  readonly #compared = new BranchComparison(() => this.requestUpdate());
+  #isOpen = false;
 
   constructor() {
     super();
@@ -55,19 +58,29 @@ export class KvraftFutures extends Sheet {
   override connectedCallback(): void {
     super.connectedCallback();
     this.addEventListener('toggle', (event) => {
-      if ((event as ToggleEvent).newState === 'closed') clearInterval(this.#looking);
+      if ((event as ToggleEvent).newState === 'closed') this.#rest();
     });
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    clearInterval(this.#looking);
+    this.#rest();
   }
 
   protected override opened(): void {
-    clearInterval(this.#looking);
-    this.#looking = window.setInterval(() => this.requestUpdate(), LOOK);
+    this.#isOpen = true;
     this.requestUpdate();
+  }
+
+  override updated(changed: PropertyValues): void {
+    super.updated(changed);
+    if (this.#isOpen) this.#poll.afterChange(LOOK);
+  }
+
+  #rest(): void {
+    this.#isOpen = false;
+    this.#poll.stop();
+    this.#compared.stop();
   }
 
   get #say(): Say<typeof futures> {
@@ -79,9 +92,8 @@ export class KvraftFutures extends Sheet {
     const branches = this.act.read();
     const twigs = treeOf(branches);
     const pair = this.#pair(branches, current);
-    const [one, other] = pair;
-    const difference =
-      one === undefined || other === undefined ? undefined : this.act.compare?.(one, other);
+    if (this.#isOpen) this.#compared.follow(this.act, branches[pair[0] ?? -1], branches[pair[1] ?? -1]);
+    const { difference } = this.#compared;
     return html`
       <h2>${t('futures.label')}</h2>
       <p class="muted">${this.#say('futures.note')}</p>
@@ -224,7 +236,7 @@ export class KvraftFutures extends Sheet {
           one === undefined || other === undefined
             ? html`<p class="muted">${this.#say('futures.choose-two')}</p>`
             : difference === undefined
-              ? html`<p class="muted">${this.#say('futures.same')}</p>`
+              ? html`<p class="muted">${this.#say(this.#compared.isKnown ? 'futures.same' : 'futures.comparing')}</p>`
               : html`
                   <p>${this.#say('futures.differ', { event: grouped(difference.event + 1) })}</p>
                   <dl>

@@ -11,6 +11,7 @@ import { Counter } from './statistics-counter.ts';
 import { csvOf, tablesOf, textOf, type SayStatistics, type Table, type Value } from './statistics-report.ts';
 import { longSheetStyles } from '../ui/sheet.styles.ts';
 import { copyText } from '../ui/copy.ts';
+import { Poll } from '../run/poll.ts';
 import { Sheet } from '../ui/sheet.ts';
 
 export interface StatisticsActions {
@@ -153,7 +154,7 @@ export class KvraftStatistics extends Sheet {
   #complete = false;
   #until = 0;
   #to = 0;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #poll = new Poll(() => this.#count());
 
   constructor() {
     super();
@@ -184,7 +185,7 @@ export class KvraftStatistics extends Sheet {
 
   /** Releases everything while the sheet is closed. */
   #rest(): void {
-    clearTimeout(this.#timer);
+    this.#poll.stop();
     this.#source?.free();
     this.#source = undefined;
     this.#engine = undefined;
@@ -193,7 +194,7 @@ export class KvraftStatistics extends Sheet {
   }
 
   #count(): void {
-    clearTimeout(this.#timer);
+    this.#poll.stop();
     const engine = this.act.engine();
     if (engine !== this.#engine) {
       this.#rest();
@@ -208,7 +209,8 @@ export class KvraftStatistics extends Sheet {
       this.#complete = this.#counter.follow(source, this.#to, SPENT);
       if (events !== this.#counter.events || this.#complete) this.version += 1;
     }
-    this.#timer = setTimeout(() => this.#count(), this.#complete ? REST : 0);
+    if (this.#complete || source === undefined) this.#poll.afterChange(REST);
+    else this.#poll.soon();
   }
 
   get #say(): SayStatistics {

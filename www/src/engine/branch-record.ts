@@ -72,5 +72,5 @@ export function* goTo(session: Session, { tick, events, actions }: Spot): Portio
   }
   while (session.event_count() < events && session.now() <= tick) if (!session.step()) break;
   session.advance_to_action(actions ?? 0, tick);
-  if (session.now() < tick) session.seek(tick);
+  if (session.now() < tick) yield* toTick(session, tick);
 }

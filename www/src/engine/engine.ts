@@ -425,9 +425,9 @@ export class Engine {
   actionCount(): number {
     return this.#session.action_count();
   }
-  /** All actions up to this moment. */
-  actions(): readonly ActionView[] {
-    return this.#session.actions();
+  /** The actions up to this moment, from position `since` on. */
+  actions(since = 0): readonly ActionView[] {
+    return this.#session.actions(since);
   }
   /** The events from position `from` up to, but not including, `to`, whatever moment is shown. */
   events(from: number, to: number): readonly EventView[] {
@@ -478,9 +478,14 @@ export class Engine {
     this.#session.compact_after(Infinity);
   }
 
-  /** Goes to the end of a tick. */
+  /** The MiB of memory at which the run has stopped; undefined if it can go on. */
+  fullAt(): number | undefined {
+    return this.#session.is_full() ? this.#session.memory_limit() / 2 ** 20 : undefined;
+  }
+
+  /** Goes to the end of a tick, or as far as the memory allows. */
   seek(tick: number): void {
-    this.#session.seek(tick);
+    this.#session.seek_within(tick, Infinity);
   }
   /** The same, if one portion of work gets there; returns whether it has. */
   seekWithin(tick: number): boolean {
@@ -560,8 +565,14 @@ export class Engine {
     return this.#session.name_branch(id, name);
   }
   /** The first difference between two branches. */
-  compare(one: number, other: number): DifferenceView | undefined {
-    return guard(() => this.#session.compare(one, other));
+  *compare(one: number, other: number): Portions<DifferenceView> {
+    const comparison = guard(() => this.#session.comparison(one, other));
+    try {
+      while (!comparison.read(this.#session, PORTION_EVENTS)) yield;
+      return comparison.difference();
+    } finally {
+      comparison.free();
+    }
   }
   marks(since: number): readonly MarkView[] {
     return this.#session.marks(since);

@@ -80,7 +80,10 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
         run.travel.switchTo(id);
       },
       name: (id, name) => run.nameBranch(id, name),
-      compare: (one, other) => run.engine?.compare(one, other),
+      identity: () => run.identity,
+      *compare(one, other) {
+        return yield* run.engine?.compare(one, other) ?? [];
+      },
       go: (branch, event) => {
         run.travel.switchTo(branch);
         run.travel.toEvent(event);

@@ -11,6 +11,7 @@ import { search as chinese } from '../i18n/zh-cn/search.ts';
 import type { Level } from '../narration/event-text.ts';
 import { hitFrom, isMistake, isShownBy, marksIn, readQuery, type Cast, type Mistake, type Query } from './event-query.ts';
 import { eventRowStyles } from '../ui/event-rows.styles.ts';
+import { Poll } from '../run/poll.ts';
 import { searchStyles } from './event-search.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import type { Ahead } from '../ui/type-ahead.ts';
@@ -76,6 +77,7 @@ export class KvraftSearch extends Translated {
   /** Whether the end of the search has not been announced yet. */
   #untold = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #poll = new Poll(() => this.#look());
 
   constructor() {
     super();
@@ -89,7 +91,7 @@ export class KvraftSearch extends Translated {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    clearTimeout(this.#timer);
+    this.#stop();
     this.#finder = undefined;
     this.#show();
   }
@@ -123,15 +125,20 @@ export class KvraftSearch extends Translated {
     return sayIn(this);
   }
 
+  #stop(): void {
+    clearTimeout(this.#timer);
+    this.#poll.stop();
+  }
+
   #typing(event: Event): void {
     this.#typed = (event.target as HTMLInputElement).value;
-    clearTimeout(this.#timer);
+    this.#stop();
     this.#timer = setTimeout(() => this.#begin(), PAUSE);
   }
 
   /** Starts searching at the first event. */
   #begin(): void {
-    clearTimeout(this.#timer);
+    this.#stop();
     const engine = this.host.engine();
     this.#read = readQuery(this.#typed, this.host.cast());
     this.at = undefined;
@@ -148,7 +155,7 @@ export class KvraftSearch extends Translated {
   }
 
   #look(): void {
-    clearTimeout(this.#timer);
+    this.#stop();
     const finder = this.#finder;
     const engine = this.host.engine();
     if (finder === undefined) return;
@@ -166,7 +173,9 @@ export class KvraftSearch extends Translated {
       this.#untold = false;
       this.says = this.#sum();
     }
-    if (!finder.isFull) this.#timer = setTimeout(() => this.#look(), this.#looking ? 0 : REST);
+    if (finder.isFull) return;
+    if (this.#looking) this.#poll.soon();
+    else this.#poll.afterChange(REST);
   }
 
   /** Passes the hits to the page, for the diagram. */

@@ -2,6 +2,7 @@
  * The clock of the run. The only module that uses animation frames: it converts real time to virtual time, and limits
  * the core's time per frame. If the core cannot keep up, virtual time slows down, but frames stay on time.
  */
+import { noteFrame } from './poll.ts';
 
 /** The simulation that playback drives. */
 export interface Timeline {
@@ -190,6 +191,7 @@ export class Playback {
     const hasJumped = this.#hasJumped;
     this.#hasJumped = false;
     this.onframe({ fraction: this.#fraction, realTime: time, playing: this.#playing, hasJumped });
+    noteFrame();
     this.#costs.push(this.#clock.now() - start);
     if (REMEMBERED < this.#costs.length) this.#costs.shift();
     if (this.#playing) this.invalidate();

@@ -10,7 +10,7 @@ use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::logs::{Arising, STEPS};
 use kvraft_sim::nemesis::{Nemesis, Seed, SeedError};
 use kvraft_sim::scenario::{Deadline, Scenario, Texts, Trigger, Verdict, given_logs, story_file};
-use kvraft_sim::session::{Happened, Session};
+use kvraft_sim::session::{Happened, MEMORY_MAX, Session};
 use serde_json::{Value, json};
 use std::cell::LazyCell;
 use std::fs;
@@ -25,14 +25,20 @@ const NAME_MAX: usize = 80;
 /// The number of characters in a line of the narration.
 const WIDTH: usize = 100;
 
+/// The exit code of a run that has stopped before its end.
+const UNKNOWN: u8 = 2;
+
+const WAYS_TO_GO_ON: &str =
+    "The action `compact auto` keeps a long run small, and `run --memory` raises the limit.";
+
 /// Play a scenario, and print its narration, the violated properties and the result.
 ///
 /// A scenario may have expectations: conditions that its run must meet. Only the failed ones are
 /// printed, unless you give `--expectations`.
 ///
 /// Exits with 1 if an expectation fails, an action cannot be done, or a property is violated although
-/// the scenario switches on no bug; else with 0. 64 is for wrong arguments, 65 for an input that is
-/// not a scenario.
+/// the scenario switches on no bug; else with 0. 2 is for a run that stops at the limit of memory, 64
+/// for wrong arguments, 65 for an input that is not a scenario.
 #[derive(clap::Args)]
 #[command(after_help = "Examples:\n  kvraft-lab run figure-8\n  \
     kvraft-lab run my-scenario.json --until 10s --trace")]
@@ -44,6 +50,9 @@ pub struct Arguments {
     /// in ms.
     #[arg(long, value_name = "TIME", default_value = "60s", value_parser = kvraft_store::time::or_milliseconds)]
     until: u64,
+    /// The memory at which the run stops, in MiB.
+    #[arg(long, value_name = "MIB", default_value_t = MEMORY_MAX >> 20)]
+    memory: u64,
     #[command(flatten)]
     shown: Shown,
 }
@@ -69,7 +78,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Ok((scenario, text)) => {
             let until = scenario.until.map_or(arguments.until, |until| until.0);
             let warning = impossible_start(&scenario, &text);
-            play_with(scenario, until, arguments.shown, warning)
+            play_with(
+                scenario,
+                (until, arguments.memory.saturating_mul(1 << 20)),
+                arguments.shown,
+                warning,
+            )
         }
         Err(error) => unreadable(&error),
     }
@@ -190,17 +204,30 @@ fn unknown(what: &str, file: &io::Error) -> String {
 
 /// Plays a scenario up to a tick and prints the result.
 pub fn play(scenario: Scenario, until: u64, shown: Shown) -> ExitCode {
-    play_with(scenario, until, shown, None)
+    play_with(scenario, (until, MEMORY_MAX), shown, None)
 }
 
-fn play_with(scenario: Scenario, until: u64, shown: Shown, warning: Option<String>) -> ExitCode {
+fn play_with(
+    scenario: Scenario,
+    (until, memory): (u64, u64),
+    shown: Shown,
+    warning: Option<String>,
+) -> ExitCode {
     let mut session = Session::play(Arc::new(scenario));
     session.keep_memory(0);
+    session.limit_memory(memory);
     if shown.trace {
         print_trace(&mut session, until, shown.json);
     } else {
         session.advance(until, u64::MAX);
     }
+    report(&session, until, shown, warning)
+}
+
+/// Prints the result of a run that was played to `until`, or to its limit of memory.
+fn report(session: &Session, until: u64, shown: Shown, warning: Option<String>) -> ExitCode {
+    let stopped = session.ensure_room().err().filter(|_| session.world().now().0 < until);
+    let stopped = stopped.map(|why| format!("{why} {WAYS_TO_GO_ON}"));
     let scenario = session.scenario().cloned().unwrap_or_default();
     let expectations = scenario.expectations.iter().zip(session.verdicts());
     let failed = expectations.clone().any(|(_, verdict)| matches!(verdict, Verdict::Failed(_)));
@@ -208,8 +235,14 @@ fn play_with(scenario: Scenario, until: u64, shown: Shown, warning: Option<Strin
     let violations = session.report().violations();
     let surprised = scenario.setup.bugs == BugSet::NONE && !violations.is_empty();
     let is_fine = !failed && !surprised && session.troubles().is_empty();
+    let (verdict, code) = match (is_fine, &stopped) {
+        (false, _) => ("FAILED", FOUND),
+        (true, Some(_)) => ("UNKNOWN", UNKNOWN),
+        (true, None) => ("passed", 0),
+    };
     let hash = format!("{:016x}", session.world().trace_hash());
-    let warnings = [Vec::from_iter(warning), missing_things(&session)].concat();
+    let warnings =
+        [Vec::from_iter(warning), missing_things(session), Vec::from_iter(stopped)].concat();
     if shown.json {
         let expectations = expectations.map(|(expectation, verdict)| {
             let (verdict, decided) = word(*verdict);
@@ -224,38 +257,37 @@ fn play_with(scenario: Scenario, until: u64, shown: Shown, warning: Option<Strin
             json!({ "tick": one.tick.0, "property": property, "sentence": one.breach.to_string() })
         });
         let value = json!({
-            "passed": is_fine,
+            "passed": code == 0,
             "hash": hash,
             "ticks": session.world().now().0,
             "events": session.event_count(),
             "expectations": expectations.collect::<Vec<Value>>(),
             "troubles": troubles.collect::<Vec<Value>>(),
             "violations": violations.collect::<Vec<Value>>(),
-            "untaken": untaken(&session, &scenario),
+            "untaken": untaken(session, &scenario),
             "warnings": warnings,
         });
         say(&value.to_string());
     } else {
-        print_narration(&session, &scenario);
+        print_narration(session, &scenario);
         if !scenario.names.is_empty() {
             let names = scenario.names.iter().zip(1..).map(|(name, id)| format!("{name} is S{id}"));
             say(&format!("Below, {}.", names.collect::<Vec<_>>().join(", ")));
         }
-        print_expectations(&session, &scenario, shown.expectations);
+        print_expectations(session, &scenario, shown.expectations);
         for one in session.troubles() {
             say(&format!("at {} ms, {}: {}", one.tick, one.place, one.reason));
         }
         for one in violations {
             say(&one.to_string());
         }
-        for one in [untaken(&session, &scenario), warnings].concat() {
+        for one in [untaken(session, &scenario), warnings].concat() {
             say(&one);
         }
         let (now, events) = (session.world().now(), session.event_count());
-        let verdict = if is_fine { "passed" } else { "FAILED" };
         say(&format!("{verdict}: {now} ms, {events} events, trace hash {hash}"));
     }
-    if is_fine { ExitCode::SUCCESS } else { ExitCode::from(FOUND) }
+    ExitCode::from(code)
 }
 
 /// Prints the title, the caption, and what the narrator has said at which time. An empty line follows
@@ -308,7 +340,7 @@ fn print_expectations(session: &Session, scenario: &Scenario, all: bool) {
 
 /// The steps that were never done, and why: most often a mistake in the scenario.
 fn untaken(session: &Session, scenario: &Scenario) -> Vec<String> {
-    let Some(next) = session.next_step() else { return Vec::new() };
+    let Some(next) = session.next_step().filter(|_| !session.is_full()) else { return Vec::new() };
     let (now, last) = (session.world().now(), scenario.steps.len() - 1);
     let why = match &scenario.steps[next].trigger {
         Trigger::At { tick, .. } if *tick > now => {
@@ -328,7 +360,10 @@ fn untaken(session: &Session, scenario: &Scenario) -> Vec<String> {
 /// The labels and subjects that name something that does not exist.
 fn missing_things(played: &Session) -> Vec<String> {
     let has_pictures = |it: &&Arc<Scenario>| it.steps.iter().any(|step| step.show.is_some());
-    let Some(scenario) = played.scenario().filter(has_pictures) else { return Vec::new() };
+    let Some(scenario) = played.scenario().filter(has_pictures).filter(|_| !played.is_full())
+    else {
+        return Vec::new();
+    };
     // The search moves in time, so it has a session of its own.
     let mut session = Session::play(scenario.clone());
     session.advance(played.world().now().0, u64::MAX);
@@ -340,7 +375,7 @@ fn missing_things(played: &Session) -> Vec<String> {
 
 /// Prints every event up to a tick, as a line or as an object.
 pub fn print_trace(session: &mut Session, until: u64, as_json: bool) {
-    while session.world().now().0 < until {
+    while session.world().now().0 < until && !session.is_full() {
         let before = session.event_count();
         session.advance(1, u64::MAX);
         for (_, happened) in session.events_since(before) {

@@ -55,7 +55,9 @@ fn write(arguments: &Arguments) -> Result<(), String> {
     let mut session = Session::play(scenario.into());
     session.keep_memory(0);
     session.keep_events(0);
-    session.advance(until, u64::MAX);
+    if session.advance(until, u64::MAX) < until {
+        session.ensure_room().map_err(|error| error.to_string())?;
+    }
     if let Some(path) = out {
         let written = File::create(path).and_then(|file| pour(&session, *format, file));
         let error = output::error_of(written);

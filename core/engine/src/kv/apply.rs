@@ -57,7 +57,7 @@ impl Service {
                     Some(session) => session,
                     None => self.sessions.add(client, number, at),
                 };
-                self.store.execute_into(command, asked_here, session.advance(number, at));
+                self.store.execute_into(command, session.advance(number, at));
                 Execution::Executed
             }
         };

@@ -1,17 +1,14 @@
 //! What clients can ask of the store, and what they receive.
 
+use super::text::Text;
 use crate::types::{ClientId, NodeId, RequestNumber};
 use std::fmt;
-use std::sync::Arc;
 
 /// Maximum length of a key, in bytes.
 pub const KEY_MAX: usize = 1024;
 
 /// Maximum length of a value in bytes, in a request and in the store: 1 MiB.
 pub const VALUE_MAX: usize = 1 << 20;
-
-/// A key or value. It is shared by everything that holds it.
-pub type Text = Arc<str>;
 
 /// How a read is prevented from being stale. All modes are linearizable; a lease only while clocks
 /// run about equally fast.
@@ -201,7 +198,7 @@ impl Command {
         if bytes > KEY_MAX {
             return Err(CommandError::KeyTooLong { bytes });
         }
-        match self.values().map(|value| value.len()).find(|&bytes| bytes > VALUE_MAX) {
+        match self.values().map(Text::len).find(|&bytes| bytes > VALUE_MAX) {
             Some(bytes) => Err(CommandError::ValueTooLong { bytes }),
             None => Ok(()),
         }
@@ -259,8 +256,7 @@ pub struct Request {
 impl Request {
     /// Approximate size in a log, in bytes: its texts and numbers.
     pub fn size(&self) -> u64 {
-        let texts =
-            self.command.key().len() + self.command.values().map(|v| v.len()).sum::<usize>();
+        let texts = self.command.key().len() + self.command.values().map(Text::len).sum::<usize>();
         texts as u64 + 16
     }
 }
@@ -326,12 +322,16 @@ impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Ok => f.write_str("OK"),
-            Self::Value(value) => write!(f, "{}", Word(value)),
-            Self::Versioned { value, version } => write!(f, "{} at {version}", Word(value)),
+            Self::Value(value) => value.with(|value| Word(value).fmt(f)),
+            Self::Versioned { value, version } => {
+                value.with(|value| write!(f, "{} at {version}", Word(value)))
+            }
             Self::WrongVersion { actual } => write!(f, "ErrVersion({actual})"),
             Self::Maybe => f.write_str("ErrMaybe"),
             Self::NoKey => f.write_str("ErrNoKey"),
-            Self::CasFailed { actual } => write!(f, "ErrCasFailed({})", Word(actual)),
+            Self::CasFailed { actual } => {
+                actual.with(|actual| write!(f, "ErrCasFailed({})", Word(actual)))
+            }
             Self::ValueTooLong => f.write_str("ErrValueTooLong"),
         }
     }

@@ -24,6 +24,8 @@
 //! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` is only for
 //! the entries that earlier releases wrote before that rule.
 
+mod text;
+
 mod command;
 
 // Public for tests and tools. A driver does not need single rules.
@@ -84,11 +86,9 @@ mod canonical;
 
 mod value;
 
-mod kept;
-
 pub use clerk::{Clerk, ClerkConfig, ClerkEffect, ClerkInput};
 pub use command::{
-    Answer, Command, CommandError, KEY_MAX, ReadMode, Reply, Request, Text, VALUE_MAX, Word,
+    Answer, Command, CommandError, KEY_MAX, ReadMode, Reply, Request, VALUE_MAX, Word,
 };
 pub use effects::{Applied, Execution, KvEffect, KvInput, KvSink, Op, Waiting};
 pub use error::KvError;
@@ -100,4 +100,5 @@ pub use server::KvServer;
 pub use session_rule::{SessionRule, SessionRuleRefused};
 pub use sessions::{Seen, Sessions};
 pub use store::Store;
+pub use text::Text;
 pub use warning::KvWarning;

@@ -3,7 +3,6 @@
 //! the same sessions when there are too many.
 
 use super::command::{Answer, Request};
-use super::kept::Kept;
 use super::session_rule::SessionRule;
 use crate::table::Table;
 use crate::types::{ClientId, LogIndex, RequestNumber};
@@ -34,12 +33,28 @@ impl PartialEq for Sessions {
 
 impl Eq for Sessions {}
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 pub(super) struct Session {
     client: ClientId,
     number: RequestNumber,
-    kept: Kept,
+    answer: Answer,
     used: LogIndex,
+}
+
+impl PartialEq for Session {
+    fn eq(&self, other: &Self) -> bool {
+        (self.client, self.number, self.used) == (other.client, other.number, other.used)
+            && replicated(&self.answer) == replicated(&other.answer)
+    }
+}
+
+/// The maximum bytes of a value that a snapshot keeps as the answer to a Get.
+const READ_VALUE_MAX: usize = 256;
+
+/// An answer as a snapshot has it. Only this is the same on all servers.
+pub(super) fn replicated(answer: &Answer) -> &Answer {
+    let is_long = matches!(answer, Answer::Value(value) if value.len() > READ_VALUE_MAX);
+    if is_long { &Answer::Maybe } else { answer }
 }
 
 impl Session {
@@ -51,9 +66,9 @@ impl Session {
 
     /// Notes that entry `used` executes request `number`. Returns the place for its answer.
     #[inline]
-    pub(super) fn advance(&mut self, number: RequestNumber, used: LogIndex) -> &mut Kept {
+    pub(super) fn advance(&mut self, number: RequestNumber, used: LogIndex) -> &mut Answer {
         (self.number, self.used) = (number, used);
-        &mut self.kept
+        &mut self.answer
     }
 }
 
@@ -74,7 +89,7 @@ impl Sessions {
     #[inline(always)]
     pub fn look_up(&self, client: ClientId, number: RequestNumber) -> Seen {
         match self.session(client) {
-            Some(last) if last.number == number => Seen::Answered(last.kept.answer().clone()),
+            Some(last) if last.number == number => Seen::Answered(last.answer.clone()),
             Some(last) if last.number > number => Seen::Outdated,
             _ => Seen::New,
         }
@@ -111,7 +126,7 @@ impl Sessions {
         answer: Answer,
         used: LogIndex,
     ) {
-        let session = Session { client, number, kept: Kept::Whole(answer), used };
+        let session = Session { client, number, answer, used };
         let earlier = if let Some(known) = self.session_mut(client) {
             Some(std::mem::replace(known, session).number)
         } else {
@@ -194,8 +209,13 @@ impl Sessions {
     }
 
     /// The number of sessions.
-    pub(super) fn len(&self) -> usize {
+    pub fn len(&self) -> usize {
         self.last.len()
+    }
+
+    /// Whether there is no session.
+    pub fn is_empty(&self) -> bool {
+        self.last.is_empty()
     }
 
     /// Removes the sessions that have been unused for longest, until at most `most` are left. Those
@@ -220,13 +240,10 @@ impl Sessions {
 
     /// All sessions, by client. A number may name its session, see [`RequestNumber::call`].
     pub fn iter(&self) -> impl Iterator<Item = (ClientId, RequestNumber, &Answer)> {
-        self.kept().map(|(client, number, kept)| (client, number, kept.answer()))
-    }
-
-    /// The same, with each answer as it is kept.
-    pub(super) fn kept(&self) -> impl Iterator<Item = (ClientId, RequestNumber, &Kept)> {
         let sessions = self.last.sorted_by(|a, b| a.client.cmp(&b.client));
-        sessions.into_iter().map(|Session { client, number, kept, .. }| (*client, *number, kept))
+        sessions
+            .into_iter()
+            .map(|Session { client, number, answer, .. }| (*client, *number, answer))
     }
 
     #[cfg_attr(

@@ -9,10 +9,11 @@
 //! A session does not keep a long value that its client has read, or each reader would add a copy.
 //! Its answer is [`Answer::Maybe`] instead, which every release decodes, and a retry reads again.
 
-use super::command::{Answer, Text};
+use super::command::Answer;
 use super::session_rule::SessionRule;
-use super::sessions::Sessions;
+use super::sessions::{Sessions, replicated};
 use super::store::Store;
+use super::text::Text;
 use crate::types::{ClientId, LogIndex, RequestNumber};
 use std::sync::Arc;
 
@@ -30,17 +31,17 @@ pub fn encode(store: &Store, sessions: &Sessions) -> Arc<[u8]> {
         bytes.extend_from_slice(MAGIC);
     }
     put_number(&mut bytes, store.len() as u64);
-    for (key, value, version) in store.versions() {
+    for (key, value, version) in store.texts() {
         put_text(&mut bytes, key);
         put_text(&mut bytes, value);
         put_number(&mut bytes, version);
     }
     put_number(&mut bytes, sessions.len() as u64);
-    for (client, number, kept) in sessions.kept() {
+    for (client, number, answer) in sessions.iter() {
         put_number(&mut bytes, client.0.into());
         put_number(&mut bytes, sessions.last_used(client).0);
         put_number(&mut bytes, number.0);
-        put_answer(&mut bytes, kept.replicated());
+        put_answer(&mut bytes, replicated(answer));
     }
     bytes.into()
 }
@@ -72,9 +73,9 @@ fn put_number(bytes: &mut Vec<u8>, number: u64) {
     bytes.extend_from_slice(&number.to_le_bytes());
 }
 
-fn put_text(bytes: &mut Vec<u8>, text: &str) {
+fn put_text(bytes: &mut Vec<u8>, text: &Text) {
     put_number(bytes, text.len() as u64);
-    bytes.extend_from_slice(text.as_bytes());
+    text.with(|text| bytes.extend_from_slice(text.as_bytes()));
 }
 
 fn put_answer(bytes: &mut Vec<u8>, answer: &Answer) {

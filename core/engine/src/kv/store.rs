@@ -1,9 +1,10 @@
 //! The key/value map: a deterministic state machine that also maintains a digest of its content.
 
-use super::command::{Answer, Command, ReadMode, Text, VALUE_MAX};
-use super::kept::Kept;
+use super::command::{Answer, Command, ReadMode, VALUE_MAX};
+use super::text::Text;
 use super::value::{Hashes, Value};
 use crate::hash::Fingerprint;
+use crate::meter::Meter;
 use crate::table::Table;
 use std::hash::Hasher;
 
@@ -28,12 +29,12 @@ impl Store {
     /// Executes a command. The answer depends only on the content.
     pub fn execute(&mut self, command: &Command) -> Answer {
         match command {
-            Command::Get { key, via } => match self.pair_mut(key) {
+            Command::Get { key, via } => match self.pair(key) {
                 None => Answer::NoKey,
                 Some(Pair { value, version, .. }) if *via == ReadMode::Version => {
-                    Answer::Versioned { value: value.share(), version: *version }
+                    Answer::Versioned { value: value.text().clone(), version: *version }
                 }
-                Some(Pair { value, .. }) => Answer::Value(value.share()),
+                Some(Pair { value, .. }) => Answer::Value(value.text().clone()),
             },
             Command::PutAt { key, value, version } => match self.pair(key) {
                 None if *version > 0 => Answer::NoKey,
@@ -45,7 +46,7 @@ impl Store {
             Command::OpenSession => Answer::Ok,
             Command::Put { key, value } => self.set(key, value),
             Command::Append { key, value } => match self.pair_mut(key) {
-                Some(pair) if pair.value.as_str().len() + value.len() > VALUE_MAX => {
+                Some(pair) if pair.value.text().len() + value.len() > VALUE_MAX => {
                     Answer::ValueTooLong
                 }
                 Some(pair) => {
@@ -63,9 +64,9 @@ impl Store {
                 }
                 None => Answer::NoKey,
             },
-            Command::Cas { key, expected, new } => match self.pair_mut(key) {
-                Some(pair) if pair.value.as_str() != &**expected => {
-                    Answer::CasFailed { actual: pair.value.share() }
+            Command::Cas { key, expected, new } => match self.pair(key) {
+                Some(pair) if pair.value.text() != expected => {
+                    Answer::CasFailed { actual: pair.value.text().clone() }
                 }
                 Some(_) => self.set(key, new),
                 None => Answer::NoKey,
@@ -73,28 +74,30 @@ impl Store {
         }
     }
 
-    /// Like [`Store::execute`], but the answer replaces `kept`. `is_sent` says whether this server
-    /// will send it now.
+    /// Like [`Store::execute`], but the answer replaces `kept`.
     #[cfg_attr(
         not(target_family = "wasm"),
         inline(always),
         expect(clippy::inline_always, reason = "it runs for each entry on each server")
     )]
-    pub(super) fn execute_into(&mut self, command: &Command, is_sent: bool, kept: &mut Kept) {
+    pub(super) fn execute_into(&mut self, command: &Command, kept: &mut Answer) {
         if let Command::Put { key, value } = command {
             // The answer is known beforehand, so the processor need not wait for it.
-            *kept = Kept::Whole(Answer::Ok);
+            *kept = Answer::Ok;
             self.set(key, value);
-        } else if let (Command::Get { key, via: ReadMode::Log }, false) = (command, is_sent) {
-            *kept = self.pair_mut(key).map_or(Kept::Whole(Answer::NoKey), |pair| pair.value.keep());
         } else {
-            *kept = Kept::Whole(self.execute(command));
+            *kept = self.execute(command);
         }
     }
 
     /// The value of `key`.
     pub fn get(&self, key: &str) -> Option<&str> {
-        self.pair(key).map(|pair| pair.value.as_str())
+        self.text(key).map(|text| &**text)
+    }
+
+    /// The same as a [`Text`]. After an Append this copies nothing, but [`Store::get`] does.
+    pub fn text(&self, key: &str) -> Option<&Text> {
+        self.pair(key).map(|pair| pair.value.text())
     }
 
     /// The version of `key`.
@@ -120,8 +123,29 @@ impl Store {
 
     /// All keys in order, each with its value and version.
     pub fn versions(&self) -> impl ExactSizeIterator<Item = (&Text, &str, u64)> {
-        let pairs = self.pairs.sorted_by(|a, b| a.key.cmp(&b.key));
-        pairs.into_iter().map(|Pair { key, value, version, .. }| (key, value.as_str(), *version))
+        self.texts().map(|(key, value, version)| (key, &**value, version))
+    }
+
+    /// The same with each value as in [`Store::text`].
+    pub fn texts(&self) -> impl ExactSizeIterator<Item = (&Text, &Text, u64)> {
+        let pairs = self.pairs.sorted_by(|a, b| (*a.key).cmp(&b.key));
+        pairs.into_iter().map(|Pair { key, value, version, .. }| (key, value.text(), *version))
+    }
+
+    /// The bytes of all keys and values.
+    pub fn bytes(&self) -> usize {
+        let mut bytes = 0;
+        self.pairs.for_each(|pair| bytes += pair.key.len() + pair.value.text().len());
+        bytes
+    }
+
+    /// Counts its memory.
+    #[doc(hidden)]
+    pub fn measure(&self, meter: &mut Meter) {
+        meter.add_table(&self.pairs, |pair, meter| {
+            pair.key.measure(meter);
+            pair.value.text().measure(meter);
+        });
     }
 
     /// Restores a key with its value and version.

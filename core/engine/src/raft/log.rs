@@ -2,6 +2,7 @@
 //! would survive a crash is a matter of the disk, see [`Write`](super::Write).
 
 use super::membership::Membership;
+use crate::meter::Meter;
 use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex, Term};
 use std::borrow::Cow;
@@ -157,9 +158,10 @@ impl<C: Clone> Log<C> {
         self.base.index.plus(self.entries.len())
     }
 
-    /// About how many bytes a clone of the log takes: older entries are shared between clones.
-    pub fn own_bytes(&self) -> usize {
-        self.entries.own_bytes()
+    /// Counts the memory of its entries, without their commands.
+    #[doc(hidden)]
+    pub fn measure(&self, meter: &mut Meter) {
+        self.entries.measure(meter, 0);
     }
 
     /// The id of the last entry, compacted or not; [`EntryId::ZERO`] if the log never had one.

@@ -1,6 +1,7 @@
 //! What judges remember for each log index, in forms that stay small in a long run. Index 1 is at
 //! position 0.
 
+use kvraft_engine::meter::Meter;
 use kvraft_engine::sorted::sort_by_number;
 use kvraft_engine::tape::Tape;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
@@ -51,8 +52,8 @@ impl FirstEntries {
         (0..self.len).map(|at| self.get(at).map_or(EntryId::ZERO, |(_, id)| id))
     }
 
-    pub fn own_bytes(&self) -> usize {
-        self.stretches.own_bytes()
+    pub fn measure(&self, meter: &mut Meter) {
+        self.stretches.measure(meter, 0);
     }
 
     #[inline]
@@ -143,8 +144,12 @@ impl<T: Clone> Sparse<T> {
         self.first += gone;
     }
 
-    pub fn own_bytes(&self) -> usize {
-        self.latest.own_bytes() + size_of_val(self.islands.as_slice())
+    /// See [`Tape::measure`].
+    pub fn measure(&self, meter: &mut Meter, behind: usize) {
+        self.latest.measure(meter, behind);
+        for (_, items) in &self.islands {
+            meter.add_shared(items, items.len() * (size_of::<T>() + behind));
+        }
     }
 }
 

@@ -60,6 +60,8 @@ mod tests {
             let below = terms.last_below(term).map(|(term, value)| (term, value));
             assert_eq!(below, map.range(..term).next_back());
         }
-        assert!(terms.all().iter().copied().eq(map) && terms.all().own_bytes() < 5000);
+        let mut meter = kvraft_engine::meter::Meter::default();
+        terms.all().measure(&mut meter, 0);
+        assert!(terms.all().iter().copied().eq(map) && meter.own() < 5000);
     }
 }

@@ -8,6 +8,7 @@ use super::property::Property;
 use super::report::Report;
 use crate::sim::World;
 use kvraft_engine::canon::{Canonical, Writer};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::raft::Event;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
 
@@ -22,8 +23,8 @@ pub(super) struct CommittedImmutable {
 }
 
 impl CommittedImmutable {
-    pub(super) fn own_bytes(&self) -> u64 {
-        self.committed.own_bytes() as u64
+    pub(super) fn measure(&self, meter: &mut Meter) {
+        self.committed.measure(meter);
     }
 
     pub(super) fn term_at(&self, index: LogIndex) -> Option<Term> {

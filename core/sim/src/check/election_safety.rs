@@ -5,6 +5,7 @@ use super::by_term::ByTerm;
 use super::property::Property;
 use super::report::Report;
 use kvraft_engine::canon::{Canonical, Writer};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::raft;
 use kvraft_engine::types::NodeId;
 
@@ -16,8 +17,8 @@ pub(super) struct ElectionSafety {
 }
 
 impl ElectionSafety {
-    pub(super) fn own_bytes(&self) -> u64 {
-        self.leaders.all().own_bytes() as u64
+    pub(super) fn measure(&self, meter: &mut Meter) {
+        self.leaders.all().measure(meter, 0);
     }
 
     pub(super) fn observe(&mut self, server: NodeId, event: &raft::Event, report: &mut Report) {

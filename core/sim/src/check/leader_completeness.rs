@@ -9,6 +9,7 @@ use super::property::Property;
 use super::report::Report;
 use crate::sim::{Node, Status, World};
 use kvraft_engine::canon::{Canonical, Writer};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::raft::Event;
 use kvraft_engine::types::{EntryId, NodeId, Term};
 
@@ -25,8 +26,8 @@ pub(super) struct LeaderCompleteness {
 }
 
 impl LeaderCompleteness {
-    pub(super) fn own_bytes(&self) -> u64 {
-        self.committed.all().own_bytes() as u64
+    pub(super) fn measure(&self, meter: &mut Meter) {
+        self.committed.all().measure(meter, 0);
     }
 
     pub(super) fn observe(

@@ -10,7 +10,8 @@ use super::property::Property;
 use super::report::Report;
 use crate::sim::World;
 use kvraft_engine::canon::{Canonical, Writer};
-use kvraft_engine::kv::Op;
+use kvraft_engine::kv::{Op, Request};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::raft::{Event, Payload};
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
@@ -33,9 +34,10 @@ struct Known {
 }
 
 impl LogMatching {
-    pub(super) fn own_bytes(&self) -> u64 {
-        let other = size_of::<(LogIndex, Vec<Known>, Known)>();
-        (self.known.own_bytes() + self.others.len() * other) as u64
+    pub(super) fn measure(&self, meter: &mut Meter) {
+        // Every entry is here once, so its request counts here.
+        self.known.measure(meter, size_of::<Request>() + 32);
+        meter.add(self.others.len() * size_of::<(LogIndex, Vec<Known>, Known)>());
     }
 
     pub(super) fn keep_only(&mut self, needed: &[Range<usize>]) {

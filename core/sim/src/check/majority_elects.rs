@@ -8,6 +8,7 @@ use super::property::Property;
 use super::report::Report;
 use crate::sim::{self, World};
 use kvraft_engine::canon::{Canonical, Writer};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::raft::Event;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{NodeId, Term};
@@ -25,9 +26,9 @@ pub(super) struct MajorityElects {
 }
 
 impl MajorityElects {
-    pub(super) fn own_bytes(&self) -> u64 {
+    pub(super) fn measure(&self, meter: &mut Meter) {
         let terms: usize = self.votes.values().map(SortedMap::len).sum();
-        (terms * size_of::<(Term, Vec<NodeId>, [NodeId; 4])>()) as u64
+        meter.add_shared(&self.votes, terms * size_of::<(Term, Vec<NodeId>, [NodeId; 4])>());
     }
 
     pub(super) fn observe(

@@ -114,6 +114,7 @@ use fresh_reads::FreshReads;
 use honest_pre_vote::HonestPreVote;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::{Applied, Command};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::raft;
 use kvraft_engine::sentence::Vocabulary;
 use kvraft_engine::tape::Tape;
@@ -218,16 +219,16 @@ impl Checker {
         self.committed_immutable.has_rival(EntryId { index, term })
     }
 
-    /// Approximate memory that a clone needs in addition to these judges, in bytes.
-    pub fn own_bytes(&self) -> u64 {
-        self.log_matching.own_bytes()
-            + self.state_machine_safety.own_bytes()
-            + self.replicas_equal.own_bytes()
-            + self.committed_immutable.own_bytes()
-            + self.election_safety.own_bytes()
-            + self.leader_completeness.own_bytes()
-            + self.majority_elects.own_bytes()
-            + self.live.own_bytes()
+    /// Counts their memory.
+    pub(crate) fn measure(&self, meter: &mut Meter) {
+        self.log_matching.measure(meter);
+        self.state_machine_safety.measure(meter);
+        self.replicas_equal.measure(meter);
+        self.committed_immutable.measure(meter);
+        self.election_safety.measure(meter);
+        self.leader_completeness.measure(meter);
+        self.majority_elects.measure(meter);
+        self.live.measure(meter);
     }
 
     /// Ends a round of `compact auto`: forgets the commands and digests of entries that no longer

@@ -7,6 +7,7 @@ use super::property::Property;
 use super::report::Report;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::Applied;
+use kvraft_engine::meter::Meter;
 use kvraft_engine::types::{EntryId, LogIndex, NodeId};
 use std::ops::Range;
 
@@ -23,8 +24,8 @@ impl ReplicasEqual {
         Self { digests: Sparse::after(len) }
     }
 
-    pub(super) fn own_bytes(&self) -> u64 {
-        self.digests.own_bytes() as u64
+    pub(super) fn measure(&self, meter: &mut Meter) {
+        self.digests.measure(meter, 0);
     }
 
     pub(super) fn keep_only(&mut self, needed: &[Range<usize>]) {

@@ -7,6 +7,7 @@ use super::property::Property;
 use super::report::Report;
 use kvraft_engine::canon::{Canonical, Writer};
 use kvraft_engine::kv::Applied;
+use kvraft_engine::meter::Meter;
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 
 /// History variable: for each index, the entry applied there first, and by which server.
@@ -21,8 +22,8 @@ impl StateMachineSafety {
         Self { applied: FirstEntries::after(len) }
     }
 
-    pub(super) fn own_bytes(&self) -> u64 {
-        self.applied.own_bytes() as u64
+    pub(super) fn measure(&self, meter: &mut Meter) {
+        self.applied.measure(meter);
     }
 
     pub(super) fn term_at(&self, index: LogIndex) -> Option<Term> {

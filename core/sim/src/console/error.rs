@@ -27,6 +27,7 @@ pub enum ParseErrorKind {
     UnclosedQuote,
     StrayQuote,
     BadEscape { found: String },
+    TooManyLines { lines: usize },
 }
 
 codes! {
@@ -42,6 +43,7 @@ codes! {
         Self::UnclosedQuote => "unclosed-quote",
         Self::StrayQuote => "stray-quote",
         Self::BadEscape { .. } => "bad-escape",
+        Self::TooManyLines { .. } => "too-many-lines",
     }
 }
 
@@ -71,6 +73,9 @@ impl ParseErrorKind {
             }
             Self::Extra { .. } => "`{found}` is too much: `{usage}`.",
             Self::NotANumber { .. } | Self::Unexpected { .. } => "`{found}` is not {expected}.",
+            Self::TooManyLines { .. } => {
+                "The text has {lines} lines; at most {max} are taken at once."
+            }
             Self::NoLeader => "There is no leader at the moment.",
             Self::UnclosedQuote => "This double quote is never closed.",
             Self::StrayQuote => {
@@ -86,6 +91,10 @@ impl ParseErrorKind {
         let (found, expected, usage) = match self {
             Self::Empty | Self::NoLeader | Self::UnclosedQuote | Self::StrayQuote => {
                 return Facts::new();
+            }
+            Self::TooManyLines { lines } => {
+                let number = |count: usize| Fact::Number(count as u64);
+                return vec![("lines", number(*lines)), ("max", number(super::typed::LINES_MAX))];
             }
             Self::UnknownVerb { found, suggestion } => return unknown(found, *suggestion, &[]),
             Self::Missing { expected, usage } => (None, Some(*expected), Some(usage)),

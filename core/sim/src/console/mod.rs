@@ -67,6 +67,14 @@ pub(crate) use words::server_called;
 /// read as it was probably meant: `put(x, 1)`, `crash ３`, `members 1, 2, 3`.
 pub fn parse(line: &str, leader: Option<NodeId>) -> Result<Action, ParseError> {
     strict(line, leader).or_else(|error| {
+        let lines = typed::lines_of(line).count();
+        if lines > typed::LINES_MAX {
+            return Err(ParseError {
+                column: 1,
+                kind: ParseErrorKind::TooManyLines { lines },
+                ..error
+            });
+        }
         let meant = typed::spellings(line);
         meant.iter().find_map(|line| strict(line, leader).ok()).ok_or(error)
     })

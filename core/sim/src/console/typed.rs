@@ -15,14 +15,12 @@ use kvraft_engine::types::NodeId;
 /// because a pasted line may be a megabyte long.
 const LONGEST: usize = 2_000;
 /// The maximum number of lines in a text that is read as commands.
-const LINES_MAX: usize = 1_000;
+pub(super) const LINES_MAX: usize = 1_000;
 
 /// The lines of a text, without empty ones and comments. A text that is only valid as a whole, such
 /// as a quoted value with a line break in it, stays one line.
 pub fn split(text: &str) -> Vec<&str> {
-    let says_something = |line: &&str| !(line.is_empty() || line.starts_with(['#', '＃']));
-    let ends = ['\n', '\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
-    let lines: Vec<&str> = text.split(ends).map(str::trim).filter(says_something).collect();
+    let lines: Vec<&str> = lines_of(text).collect();
     let is_whole = lines.len() > LINES_MAX
         || lines.len() > 1
             && !lines.iter().all(|line| is_readable(line))
@@ -31,6 +29,14 @@ pub fn split(text: &str) -> Vec<&str> {
         return vec![text];
     }
     lines.into_iter().flat_map(split_at_semicolons).collect()
+}
+
+/// The lines of a text that are neither empty nor comments.
+pub(super) fn lines_of(text: &str) -> impl Iterator<Item = &str> {
+    let ends = ['\n', '\r', '\u{b}', '\u{c}', '\u{85}', '\u{2028}', '\u{2029}'];
+    text.split(ends)
+        .map(str::trim)
+        .filter(|line| !(line.is_empty() || line.starts_with(['#', '＃'])))
 }
 
 /// The lines that were typed or pasted at a console. Each action is returned in plain words of the
@@ -429,6 +435,15 @@ mod tests {
         assert_eq!(lines(""), "");
         assert!(strict("crash 1 # first\ncrash 2", None).is_err(), "no line is lost in silence");
         assert_eq!(parse("put x # the key\n1", None), parse("put x 1", None));
+    }
+
+    #[test]
+    fn too_many_lines_are_refused_with_the_limit() {
+        assert_eq!(typed(&"put x 1\n".repeat(1000)).len(), 1000);
+        let [whole] = &typed(&"put x 1\n".repeat(1001))[..] else { panic!("it is not split") };
+        let error = parse(whole, None).expect_err("it is refused").to_string();
+        assert_eq!(error, "The text has 1001 lines; at most 1000 are taken at once.");
+        assert!(parse(&format!("put x \"{}\"", "a\n".repeat(2000)), None).is_ok());
     }
 
     #[test]

@@ -282,8 +282,10 @@ impl Condition {
                     Some(server) => node.id() == *server,
                     None => node.status() != Status::Crashed,
                 });
-                let found = |node: &Node| node.server().store().get(key).map(ToString::to_string);
-                asked.all(|node| found(node) == *value)
+                asked.all(|node| match (node.server().store().text(key), value) {
+                    (Some(found), Some(value)) => found.with(|found| found == value),
+                    (found, value) => found.is_none() && value.is_none(),
+                })
             }
             Self::Converged => converged(nodes),
             Self::Sent { .. } | Self::Delivered { .. } | Self::Lost { .. } | Self::Truncated(_) => {
@@ -410,7 +412,11 @@ fn returned(
     number: Option<RequestNumber>,
     answer: Option<&str>,
 ) -> bool {
+    if world.client(client).is_none_or(|one| number > Some(one.clerk().last_number())) {
+        return false;
+    }
     let theirs = world.history().iter().rev().filter(|operation| operation.client == client);
+    let theirs = theirs.take_while(|operation| number <= Some(operation.number));
     theirs.filter(|operation| number.is_none_or(|number| number == operation.number)).any(
         |operation| {
             operation.returned.is_some()

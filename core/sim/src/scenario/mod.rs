@@ -12,12 +12,15 @@ pub(crate) mod action_sentence;
 
 mod script;
 
+mod expectations;
+
 #[cfg(feature = "json")]
 mod json;
 
 pub use challenge::{Challenge, Goal, verb_of};
 pub(crate) use condition::Scene;
 pub use condition::{Condition, MESSAGES, RoleName};
+pub use expectations::Verdict;
 #[cfg(feature = "json")]
 pub(crate) use json::is_story;
 #[cfg(feature = "json")]
@@ -31,7 +34,7 @@ pub use json::{
     with_complete_logs,
 };
 pub(crate) use script::Script;
-pub use script::{Told, Trouble, Verdict};
+pub use script::{Told, Trouble};
 
 use crate::sim::Setup;
 use kvraft_engine::sorted::SortedMap;

@@ -1,7 +1,9 @@
 //! The steps, rules and expectations of a scenario, as they stand at a moment of its run.
 
 use super::condition::Scene;
-use super::{Condition, Deadline, Expectation, Scenario, Source, Texts, Trigger};
+use super::expectations::{Expectations, Verdict};
+use super::{Scenario, Source, Texts, Trigger};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use std::collections::VecDeque;
@@ -33,17 +35,6 @@ pub struct Trouble {
     pub reason: Arc<Sentence>,
 }
 
-/// The result of an expectation so far.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Verdict {
-    /// It is still undecided.
-    Open,
-    /// It was fulfilled at this tick, and stays fulfilled.
-    Met(Tick),
-    /// It can no longer be fulfilled since this tick.
-    Failed(Tick),
-}
-
 /// How far a run has come in its scenario. It is cloned together with the run.
 #[derive(Clone, Debug)]
 pub(crate) struct Script {
@@ -57,7 +48,7 @@ pub(crate) struct Script {
     rules: Vec<(bool, u32)>,
     /// Rules whose condition has become true, and which must run now.
     begun: VecDeque<usize>,
-    verdicts: Vec<Verdict>,
+    expectations: Expectations,
     told: Vec<Told>,
     troubles: Vec<Trouble>,
     /// The latest tick at which rules ran, and how often.
@@ -71,7 +62,7 @@ impl Script {
             due: None,
             rules: scenario.rules.iter().map(|rule| (false, rule.times)).collect(),
             begun: VecDeque::new(),
-            verdicts: vec![Verdict::Open; scenario.expectations.len()],
+            expectations: Expectations::new(&scenario),
             told: Vec::new(),
             troubles: Vec::new(),
             firings: (Tick(0), 0),
@@ -94,7 +85,13 @@ impl Script {
     }
 
     pub fn verdicts(&self) -> &[Verdict] {
-        &self.verdicts
+        self.expectations.verdicts()
+    }
+
+    /// Counts its memory, without the scenario.
+    pub fn measure(&self, meter: &mut Meter) {
+        let lists = size_of_val(self.verdicts()) + size_of_val(self.told());
+        meter.add(lists + self.troubles.len() * 4 * size_of::<Trouble>());
     }
 
     /// The step that comes next; none after the last one.
@@ -111,14 +108,8 @@ impl Script {
     /// after how many of the things due at that tick; none means after all of them.
     pub fn due(&self) -> Option<(Tick, Option<u64>)> {
         let step = self.due.map(|due| (due, self.precise_place()));
-        let open = self.scenario.expectations.iter().zip(&self.verdicts);
-        let judged = open.filter(|(_, verdict)| **verdict == Verdict::Open);
-        let deadlines = judged.filter_map(|(expectation, _)| match expectation.deadline {
-            Deadline::At(tick) | Deadline::By(tick) => Some(tick),
-            Deadline::Always | Deadline::Never | Deadline::End => self.scenario.until,
-        });
         // At the same tick, steps come before expectations.
-        let deadlines = deadlines.map(|tick| (tick, None));
+        let deadlines = self.expectations.next_deadline().map(|tick| (tick, None));
         step.into_iter().chain(deadlines).min_by_key(|(tick, _)| *tick)
     }
 
@@ -135,14 +126,14 @@ impl Script {
     pub(crate) fn is_watching(&self) -> bool {
         let next = self.scenario.steps.get(self.next);
         !self.scenario.rules.is_empty()
-            || self.verdicts.contains(&Verdict::Open)
+            || self.expectations.has_open()
             || next.is_some_and(|step| matches!(step.trigger, Trigger::When(_)))
     }
 
     /// Checks what has just happened. Returns the step or rule that must run now, if any.
     pub fn react(&mut self, scene: Scene) -> Option<Source> {
         let now = scene.world.now();
-        self.judge(scene);
+        self.expectations.observe(&self.scenario, scene);
         self.watch(scene);
         if self.due.is_none()
             && let Some(step) = self.scenario.steps.get(self.next)
@@ -178,25 +169,7 @@ impl Script {
         if self.due.is_some_and(|due| due <= now) {
             return self.fire(now, Source::Step(self.next));
         }
-        let over = self.scenario.until.is_some_and(|until| until <= now);
-        for at in 0..self.verdicts.len() {
-            if self.verdicts[at] != Verdict::Open {
-                continue;
-            }
-            let Expectation { that, deadline } = &self.scenario.expectations[at];
-            self.verdicts[at] = match deadline {
-                Deadline::At(tick) | Deadline::By(tick) if *tick <= now => {
-                    judged(that.holds(scene), now)
-                }
-                Deadline::End | Deadline::Always if over => judged(that.holds(scene), now),
-                Deadline::Never if over => judged(!that.holds(scene), now),
-                Deadline::At(_)
-                | Deadline::By(_)
-                | Deadline::End
-                | Deadline::Always
-                | Deadline::Never => Verdict::Open,
-            };
-        }
+        self.expectations.settle(&self.scenario, scene);
         None
     }
 
@@ -244,63 +217,8 @@ impl Script {
             Trigger::When(_) => None,
         });
     }
-
-    fn judge(&mut self, scene: Scene) {
-        let now = scene.world.now();
-        for (expectation, verdict) in self.scenario.expectations.iter().zip(&mut self.verdicts) {
-            if *verdict != Verdict::Open || is_costly(&expectation.that) {
-                continue;
-            }
-            match expectation.deadline {
-                Deadline::By(_) if expectation.that.holds(scene) => *verdict = Verdict::Met(now),
-                Deadline::Never if expectation.that.holds(scene) => *verdict = Verdict::Failed(now),
-                Deadline::Always if !expectation.that.holds(scene) => {
-                    *verdict = Verdict::Failed(now);
-                }
-                Deadline::By(_)
-                | Deadline::Never
-                | Deadline::Always
-                | Deadline::At(_)
-                | Deadline::End => {}
-            }
-        }
-    }
-}
-
-fn judged(holds: bool, now: Tick) -> Verdict {
-    if holds { Verdict::Met(now) } else { Verdict::Failed(now) }
 }
 
 fn says_something(say: &Texts) -> bool {
     !say.is_empty()
-}
-
-/// Whether a condition takes long to check, so that it is only checked when necessary.
-fn is_costly(condition: &Condition) -> bool {
-    match condition {
-        Condition::Linearizable(_) => true,
-        Condition::All(conditions) | Condition::Any(conditions) => conditions.iter().any(is_costly),
-        Condition::Not(condition) => is_costly(condition),
-        Condition::Leader { .. }
-        | Condition::Role { .. }
-        | Condition::Roles { .. }
-        | Condition::Term(_)
-        | Condition::Held { .. }
-        | Condition::Compacted { .. }
-        | Condition::Members { .. }
-        | Condition::Truncated(_)
-        | Condition::Waiting { .. }
-        | Condition::Logged { .. }
-        | Condition::Committed { .. }
-        | Condition::Applied { .. }
-        | Condition::Running { .. }
-        | Condition::Log { .. }
-        | Condition::Store { .. }
-        | Condition::Converged
-        | Condition::Sent { .. }
-        | Condition::Delivered { .. }
-        | Condition::Lost { .. }
-        | Condition::Returned { .. }
-        | Condition::Violation(_) => false,
-    }
 }

@@ -19,7 +19,8 @@ impl Session {
 
     /// Whether this branch contains `compact auto`, before or after the current moment.
     pub fn compacts(&self) -> bool {
-        self.branch().recording.iter().any(|one| one.action == Action::CompactAuto)
+        let later = &self.branch().recording[self.run.place().done..];
+        self.world().compacts() || later.iter().any(|one| matches!(one.action, Action::CompactAuto))
     }
 
     #[cold]

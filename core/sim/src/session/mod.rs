@@ -13,11 +13,15 @@ mod keyframes;
 
 mod long_run;
 
+mod memory;
+
 mod past;
 
 mod planned;
 
 mod reader;
+
+mod comparison;
 
 #[cfg(feature = "json")]
 mod labels;
@@ -32,9 +36,11 @@ mod export;
 
 mod observed;
 
+pub use comparison::{Comparison, Difference};
 pub use life::{EntryStage, Life, Moment, Story};
 pub use long_run::CallWindow;
-pub use reader::{Difference, Reader};
+pub use memory::MEMORY_MAX;
+pub use reader::Reader;
 pub use record::{Happened, LineError, Planned, Recorded};
 pub use run::Place;
 #[doc(hidden)]
@@ -83,6 +89,12 @@ pub struct Session {
     stop: Option<(Condition, bool)>,
     /// See [`Self::compact_after`].
     backlog_max: u64,
+    /// See [`Self::limit_memory`].
+    memory_max: u64,
+    /// Whether the last measurement has exceeded `memory_max` even without keyframes.
+    is_over_limit: bool,
+    /// The number of events until the next measurement.
+    measure_in: u64,
 }
 
 impl Session {
@@ -119,6 +131,9 @@ impl Session {
             events_kept: EVENTS_KEPT,
             stop: None,
             backlog_max: u64::MAX,
+            memory_max: MEMORY_MAX,
+            is_over_limit: false,
+            measure_in: 0,
         }
     }
 
@@ -131,9 +146,10 @@ impl Session {
         });
     }
 
-    /// Whether the condition of [`Self::stop_when`] has become true.
+    /// Whether time stands still, because the condition of [`Self::stop_when`] has become true, or
+    /// because the session [is full](Self::is_full).
     pub fn has_stopped(&self) -> bool {
-        matches!(self.stop, Some((_, true)))
+        matches!(self.stop, Some((_, true))) || self.is_full()
     }
 
     /// Whether a condition is true now. Conditions on single events are false, because their moment
@@ -148,13 +164,6 @@ impl Session {
     pub fn keep_events(&mut self, count: usize) {
         self.events_kept = count;
         self.forget_events();
-    }
-
-    /// Limits the memory used to go back in time to about `bytes`. With less memory, going back
-    /// takes longer, because the run is repeated from an earlier keyframe, in the extreme case from
-    /// the start.
-    pub fn keep_memory(&mut self, bytes: u64) {
-        self.keyframes.set_limit(bytes);
     }
 
     /// Sets after how many events the first keyframes are kept; 32,768 by default. With fewer
@@ -202,7 +211,7 @@ impl Session {
     pub fn step(&mut self) -> bool {
         let before = self.event_count();
         let end = self.world().now().plus(STEP_PATIENCE);
-        while self.proceed(end) {
+        while !self.is_full() && self.proceed(end) {
             if self.event_count() > before {
                 self.reached();
                 return true;
@@ -280,7 +289,10 @@ impl Session {
         observe: &mut dyn FnMut(&World, &[Event]),
     ) -> Result<Outcome, ActionError> {
         self.keep_keyframe_if_due();
-        let before = self.run.place();
+        if matches!(action, Action::Submit { .. } | Action::Propose { .. }) {
+            self.ensure_room()?;
+        }
+        let (before, growth) = (self.run.place(), self.growth_by(&action));
         let recorded = self.run.do_own(action)?;
         let outcome = recorded.outcome;
         observe(&self.run.world, &self.run.fresh);
@@ -292,6 +304,7 @@ impl Session {
         branch.recording.push(recorded);
         self.take_note();
         self.reached();
+        self.count_growth(growth);
         Ok(outcome)
     }
 
@@ -399,17 +412,11 @@ impl Session {
 
     /// Records what has just happened.
     fn take_note(&mut self) {
+        if !self.run.scripted.is_empty() {
+            self.record_scripted();
+        }
         let tick = self.run.world.now();
         let branch = &mut self.branches[self.current.position()];
-        if !self.run.scripted.is_empty() {
-            let done = self.run.place().done;
-            let first = done - self.run.scripted.len();
-            for (at, scripted) in (first..done).zip(self.run.scripted.drain(..)) {
-                if at >= branch.recording.len() {
-                    branch.recording.push(scripted);
-                }
-            }
-        }
         let mut fresh = std::mem::take(&mut self.run.fresh);
         if let Some((condition, is_met @ false)) = &mut self.stop {
             let (world, report) = (&self.run.world, self.run.checker.report());
@@ -423,6 +430,19 @@ impl Session {
             self.forget_events();
         }
         self.run.world.recycle(fresh);
+    }
+
+    fn record_scripted(&mut self) {
+        let growth = self.run.scripted.iter().map(|one| self.growth_by(&one.action)).sum();
+        let branch = &mut self.branches[self.current.position()];
+        let done = self.run.place().done;
+        let first = done - self.run.scripted.len();
+        for (at, scripted) in (first..done).zip(self.run.scripted.drain(..)) {
+            if at >= branch.recording.len() {
+                branch.recording.push(scripted);
+            }
+        }
+        self.count_growth(growth);
     }
 
     fn forget_events(&mut self) {
@@ -456,6 +476,8 @@ impl Session {
     fn keep_keyframe(&mut self) {
         let shrinks_soon = self.world().compacts() && !self.run.has_just_shrunk();
         self.keyframes.offer(&self.branches, self.current, &self.run, shrinks_soon);
+        self.count_growth(self.keyframes.next_after(0));
+        self.measure_if_over();
         self.next_keyframe = self.keyframes.next_after(self.event_count());
     }
 
@@ -472,11 +494,6 @@ impl Session {
     /// The current place in the run.
     pub fn place(&self) -> Place {
         self.run.place()
-    }
-
-    /// Approximate memory used to go back in time, in bytes.
-    pub fn memory(&self) -> u64 {
-        self.keyframes.bytes()
     }
 
     /// The number of keyframes.

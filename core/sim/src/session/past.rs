@@ -5,6 +5,9 @@ use super::run::{Place, Run};
 use super::timeline::{self, Branch, BranchId, MarkKind};
 use kvraft_engine::types::Tick;
 
+/// A step back leaves a keyframe about this many events before it.
+const CLOSE_EVENTS: u64 = 500;
+
 impl Session {
     /// Goes to the end of a tick, backward or forward, so that everything due up to it has
     /// happened. Past the furthest place seen, the run continues.
@@ -58,7 +61,15 @@ impl Session {
             return false;
         }
         // The place before the last step is only known after the run has passed it, so the run is
-        // repeated twice.
+        // repeated twice. A keyframe close by makes that short, also for the next steps back.
+        if self.event_count() + 2 * CLOSE_EVENTS < now {
+            self.seek_event(now - CLOSE_EVENTS);
+            if self.event_count() < now {
+                self.keyframes.keep_close(self.current, &self.run);
+            } else {
+                self.go_back(|place| place.events < now);
+            }
+        }
         let start = self.run.clone();
         let mut before = self.event_count();
         loop {
@@ -142,5 +153,6 @@ impl Session {
         self.events.truncate(kept);
         self.first_kept = events - self.events.len() as u64;
         self.next_keyframe = self.keyframes.next_after(events);
+        self.measure_if_over();
     }
 }

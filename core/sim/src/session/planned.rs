@@ -103,7 +103,11 @@ impl Session {
             Ok(Recorded { automatic, ..self.run.do_own(action)? })
         });
         match done {
-            Ok(recorded) => self.branches[at].recording.push(recorded),
+            Ok(recorded) => {
+                let growth = self.growth_by(&recorded.action);
+                self.branches[at].recording.push(recorded);
+                self.count_growth(growth);
+            }
             Err(error) => self.branches[at].left_out.push(Trouble {
                 tick,
                 place: format!("steps[{position}].do[0]"),

@@ -55,6 +55,13 @@ impl Reader {
         reader
     }
 
+    /// A reader of a branch that has the same events up to here.
+    pub(super) fn on_branch(&self, branch: BranchId) -> Self {
+        let mut reader = self.clone();
+        reader.walk.branch = branch;
+        reader
+    }
+
     /// The branch it reads.
     pub fn branch(&self) -> BranchId {
         self.walk.branch
@@ -73,17 +80,6 @@ impl Reader {
         self.position += 1;
         self.waiting.pop_front()
     }
-}
-
-/// The first difference between two branches.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Difference {
-    /// The position of the first event that differs.
-    pub event: u64,
-    /// The event in the first branch; none if that branch has not been seen so far.
-    pub one: Option<Happened>,
-    /// The event in the second branch.
-    pub other: Option<Happened>,
 }
 
 impl Session {
@@ -107,6 +103,11 @@ impl Session {
     /// The events of this branch from position `from` up to, but not including, `to`, without those
     /// after the furthest place seen.
     pub fn events_between(&self, from: u64, to: u64) -> Vec<Happened> {
+        let to = to.min(self.branch().end.events.max(self.event_count()));
+        if self.first_kept <= from && to <= self.event_count() {
+            let kept = self.events_since(from).take_while(|(at, _)| *at < to);
+            return kept.map(|(_, happened)| happened.clone()).collect();
+        }
         let Some(mut reader) = self.reader(from) else { return Vec::new() };
         let mut found = Vec::new();
         while reader.position < to {
@@ -136,25 +137,6 @@ impl Session {
             let found = other.iter().find(|(ancestor, _)| ancestor == branch)?;
             Some(*limit.min(&found.1))
         })
-    }
-
-    /// The first difference between two branches; none if they agree as far as both have been seen.
-    pub fn compare(&self, one: BranchId, other: BranchId) -> Option<Difference> {
-        let common = self.parting(one, other)?;
-        let mut readers = [one, other].map(|branch| {
-            let run = self.keyframes.last_before(&self.branches, branch, |place| place <= common);
-            run.map(|run| Reader::new(run.clone(), &self.branches, branch, common))
-        });
-        let [Some(left), Some(right)] = &mut readers else { return None };
-        loop {
-            let event = left.position().max(right.position());
-            let (one, other) = (self.read(left), self.read(right));
-            match (&one, &other) {
-                (None, None) => return None,
-                (Some(a), Some(b)) if a == b => {}
-                _ => return Some(Difference { event, one, other }),
-            }
-        }
     }
 
     /// All calls of all clients up to the furthest place seen of this branch, as they stand there.

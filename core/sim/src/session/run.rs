@@ -6,6 +6,7 @@ use crate::check::Checker;
 use crate::console;
 use crate::scenario::{Scene, Script, Source};
 use crate::sim::{Action, ActionError, Event, Outcome, World};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_engine::types::Tick;
 use std::collections::VecDeque;
@@ -97,9 +98,14 @@ impl Run {
         Place { taken: self.taken, done: self.done, tick, events }
     }
 
-    /// Approximate memory that a clone needs in addition to this run, in bytes.
-    pub fn own_bytes(&self) -> u64 {
-        size_of::<Self>() as u64 + self.world.own_bytes() + self.checker.own_bytes()
+    /// Counts its memory, see [`World::measure`].
+    pub fn measure(&self, meter: &mut Meter) {
+        meter.add(size_of::<Self>());
+        self.world.measure(meter);
+        self.checker.measure(meter);
+        if let Some(script) = &self.script {
+            script.measure(meter);
+        }
     }
 
     /// The first tick at which something from the recording or the script may come. Before it, only

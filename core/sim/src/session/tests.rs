@@ -240,7 +240,7 @@ fn little_memory_only_costs_time() {
     session.keep_memory(300_000);
     session.run_line("c1 work 0 0").expect("it exists");
     session.advance(60_000, u64::MAX);
-    assert!(session.memory() <= 300_000, "{} bytes", session.memory());
+    assert!(session.keyframes.bytes() <= 300_000, "{} bytes", session.keyframes.bytes());
     let end = state(&session);
     session.seek(Tick(30_000));
     session.seek(Tick(60_000));

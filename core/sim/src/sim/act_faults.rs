@@ -324,6 +324,10 @@ impl World {
     ) -> Result<(), ActionError> {
         let chosen = self.clients_at(client)?;
         check_work(work)?;
+        let keys = work.keys.map(|choice| match choice {
+            KeyChoice::Words => (Keys::words(), Values::Words),
+            KeyChoice::Count(keys) => (Keys::first(keys), Values::Unique),
+        });
         for at in chosen {
             let client = self.clients[at].clerk.id();
             let rng = self.workload_rng(client);
@@ -332,12 +336,8 @@ impl World {
             workload.think = work.think;
             workload.until = None;
             let mut values = self.clients[at].values;
-            match work.keys {
-                Some(KeyChoice::Words) => (workload.keys, values) = (Keys::words(), Values::Words),
-                Some(KeyChoice::Count(keys)) => {
-                    (workload.keys, values) = (Keys::first(keys), Values::Unique);
-                }
-                None => {}
+            if let Some(chosen) = keys.clone() {
+                (workload.keys, values) = chosen;
             }
             if let Some(Shares { puts, appends, .. }) = work.shares {
                 (workload.puts, workload.appends) = (puts, appends);

@@ -5,7 +5,7 @@ use super::message::{Address, MessageId};
 use kvraft_engine::kv::{KEY_MAX, VALUE_MAX};
 use kvraft_engine::raft::ChangeRefused;
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
-use kvraft_engine::types::{ClientId, NodeId};
+use kvraft_engine::types::{ClientId, NodeId, Tick};
 use std::fmt;
 
 /// Why an action is impossible now. The action changed nothing.
@@ -39,6 +39,7 @@ pub enum ActionError {
     KeyTooLong { bytes: usize },
     ValueTooLong { bytes: usize },
     QueueFull(ClientId),
+    MemoryFull { tick: Tick, mebibytes: u64 },
     SharesNotAll { permille: u64 },
     DiskFull(NodeId),
     NoSuchMessage { message: MessageId, sent: u64 },
@@ -74,6 +75,7 @@ codes! {
         Self::KeyTooLong { .. } => "key-too-long",
         Self::ValueTooLong { .. } => "value-too-long",
         Self::QueueFull(_) => "queue-full",
+        Self::MemoryFull { .. } => "memory-full",
         Self::SharesNotAll { .. } => "bad-shares",
         Self::DiskFull(_) => "disk-full",
         Self::NoSuchMessage { .. } => "no-such-message",
@@ -116,6 +118,7 @@ impl ActionError {
             | Self::NoLeader
             | Self::ChangeRefused(_)
             | Self::QueueFull(_)
+            | Self::MemoryFull { .. }
             | Self::DiskFull(_)
             | Self::NoSuchMessage { .. }
             | Self::NotOnItsWay(_)
@@ -182,6 +185,9 @@ impl ActionError {
                 "The value has {bytes} bytes; at most {max} (1 MiB) are allowed."
             }
             Self::QueueFull(_) => "{client} has too many calls waiting; let some return first.",
+            Self::MemoryFull { .. } => {
+                "The run stops at {tick} ms, because it would need more than {max} MiB of memory."
+            }
             Self::SharesNotAll { .. } => {
                 "Gets, puts and appends make {percent} % of the calls; they must make 100 %."
             }
@@ -219,6 +225,9 @@ impl ActionError {
             Self::TwiceOnOneSide(server) => repeated(*server, TWICE_ON_ONE_SIDE),
             Self::NotCalling(client) | Self::QueueFull(client) => {
                 vec![("client", Fact::name(client))]
+            }
+            Self::MemoryFull { tick, mebibytes } => {
+                vec![("tick", Fact::Number(tick.0)), ("max", Fact::Number(*mebibytes))]
             }
             Self::ChangeRefused(refused) => vec![("reason", refusal(*refused).into())],
             Self::NoLink(from, to) => vec![("from", Fact::name(from)), ("to", Fact::name(to))],

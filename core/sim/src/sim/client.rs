@@ -5,6 +5,7 @@ use kvraft_engine::kv::{Answer, Clerk, Command, ReadMode, Text};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::{ClientId, RequestNumber, Tick};
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 /// A client.
 #[derive(Clone, Debug)]
@@ -86,7 +87,7 @@ pub enum Keys {
     /// Only this key.
     One(Text),
     /// One of these keys, each equally likely.
-    AnyOf(Vec<Text>),
+    AnyOf(Arc<[Text]>),
 }
 
 impl Keys {

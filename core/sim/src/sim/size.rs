@@ -1,46 +1,88 @@
-//! The memory that a clone of a world needs in addition to the original.
+//! The memory of a world.
 
+use super::message::Packet;
+use super::node::Node;
 use super::world::World;
-use std::mem::size_of_val;
+use kvraft_engine::kv::{Command, Op};
+use kvraft_engine::meter::Meter;
+use kvraft_engine::raft::{Envelope, Message, Pace, Role, Snapshot, Write};
+use std::sync::Arc;
+
+/// The approximate bytes of the short texts of a call: its value and its answer.
+const CALL_TEXTS: usize = 64;
+
+/// The approximate bytes of a session in a server's table, and of a request that waits.
+const SESSION: usize = 96;
 
 impl World {
-    /// Approximate number of bytes that a clone of this world adds. Texts and commands are shared
-    /// by all clones and do not count, except those of the latest calls, which `compact auto` soon
-    /// leaves to the clone alone.
-    pub fn own_bytes(&self) -> u64 {
-        let nodes = self.nodes.iter().map(|node| {
-            let raft = node.raft();
-            let log = raft.log();
-            let durable = node.disk.durable();
-            let snapshot = durable.snapshot.as_ref().map_or(0, |snapshot| snapshot.data.len());
-            let store = node.server.store();
-            let values: usize = store.iter().map(|(key, value)| key.len() + value.len() + 96).sum();
-            size_of_val(node)
-                + log.own_bytes()
-                + durable.log.own_bytes()
-                + snapshot
-                + values
-                + node.disk.volatile_writes().count() * WRITE
-                + node.server.waiting().len() * WAITING
-                + node.inbox.len() * MESSAGE
-                + node.outbox.len() * MESSAGE
-        });
-        let messages = self.messages.len() * MESSAGE;
-        let queue = self.queue.own_bytes();
-        let keys = self.nodes.iter().map(|node| node.server.store().len()).max().unwrap_or(0);
-        let latest = if self.compacts() { self.calls_kept() + CALLS_OF_A_KEY * keys } else { 0 };
-        let calls = self.history.own_bytes().max(self.history.len().min(latest) * CALL);
-        let clients = size_of_val(self.clients.as_slice());
-        let whole = nodes.sum::<usize>() + messages + queue + calls + clients;
-        whole as u64
+    /// Counts its memory, without the long texts of commands. Those come from actions, so whoever
+    /// records the actions counts them.
+    pub(crate) fn measure(&self, meter: &mut Meter) {
+        for node in &self.nodes {
+            measure_node(node, meter);
+        }
+        meter.add(size_of_val(self.messages.as_slice()) + self.queue.own_bytes());
+        for message in self.messages() {
+            measure_packet(&message.parcel, meter);
+        }
+        self.history.measure(meter, CALL_TEXTS);
+        for client in &self.clients {
+            meter.add(size_of_val(client) + client.queue.len() * size_of::<Command>());
+        }
+    }
+
+    /// The bytes that the servers need if each of them takes a snapshot, and then loads one.
+    pub(crate) fn bytes_for_snapshots(&self) -> u64 {
+        let largest = self.nodes.iter().map(|node| node.server.store().bytes()).max();
+        2 * self.nodes.len() as u64 * largest.unwrap_or(0) as u64
     }
 }
 
-/// Approximate size of a message in memory, in bytes.
-const MESSAGE: usize = 200;
-/// The same for a write without its entries, a request that waits, and a call with its texts.
-const WRITE: usize = 48;
-const WAITING: usize = 72;
-const CALL: usize = 180;
-/// About this many old calls of each key stay in a shortened history.
-const CALLS_OF_A_KEY: usize = 4;
+fn measure_node(node: &Node, meter: &mut Meter) {
+    let (server, raft, durable) = (&node.server, node.raft(), node.disk.durable());
+    let sessions = server.sessions().len() + server.waiting().len();
+    meter.add(size_of_val(node) + sessions * SESSION + size_of_val(node.skipped.as_slice()));
+    server.store().measure(meter);
+    raft.log().measure(meter);
+    durable.log.measure(meter, 0);
+    if let Some(kept) = raft.kept_log() {
+        kept.measure(meter);
+    }
+    for snapshot in [raft.snapshot(), durable.snapshot.as_ref()].into_iter().flatten() {
+        measure_snapshot(snapshot, meter);
+    }
+    if let Role::Leader(leader) = raft.role() {
+        for follower in &leader.progress {
+            if let Pace::Snapshot { snapshot, .. } = &follower.pace {
+                measure_snapshot(snapshot, meter);
+            }
+        }
+    }
+    for write in node.disk.volatile_writes() {
+        meter.add(2 * size_of::<Write<Op>>());
+        match write {
+            Write::Log { entries, .. } => meter.add_shared(entries, size_of_val(&**entries)),
+            Write::Snapshot(snapshot) => measure_snapshot(snapshot, meter),
+            Write::HardState { .. } | Write::Founders(_) => {}
+        }
+    }
+    let inbox = node.inbox.iter().map(|(_, packet)| packet);
+    for packet in inbox.chain(node.outbox.iter().map(|(.., packet)| packet)) {
+        meter.add(size_of_val(packet) * 3 / 2);
+        measure_packet(packet, meter);
+    }
+}
+
+fn measure_snapshot(snapshot: &Arc<Snapshot>, meter: &mut Meter) {
+    meter.add_shared(&snapshot.data, snapshot.data.len());
+}
+
+/// Counts what a packet points to.
+fn measure_packet(packet: &Packet, meter: &mut Meter) {
+    let Packet::Raft(Envelope { message, .. }) = packet else { return };
+    if let Message::AppendEntries { entries, .. } = message {
+        meter.add_shared(entries, size_of_val(&**entries));
+    } else if let Message::InstallSnapshot { chunk, .. } = message {
+        meter.add_shared(chunk, chunk.len());
+    }
+}

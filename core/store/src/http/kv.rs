@@ -143,7 +143,7 @@ fn response(done: Done, conditions: &Conditions, transit: &Transit) -> Result<Re
             let room = transit.share(&value).ok_or_else(bodies::no_room)?;
             reply::content(
                 "text/plain; charset=utf-8",
-                reply::within(room, Arc::<[u8]>::from(value)),
+                reply::within(room, Arc::<[u8]>::from(Arc::<str>::from(value))),
             )
         }
         Answer::NoKey => {

@@ -3,7 +3,7 @@
 
 use super::upkeep::Upkeep;
 use crate::call::{Condition, Done};
-use kvraft_engine::kv::{Answer, Command, ReadMode, Store, Text};
+use kvraft_engine::kv::{Answer, Command, Store, Text};
 use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -29,6 +29,11 @@ pub struct Listed {
 /// What a key with a value of this length counts against the quota.
 fn size(key: &str, length: Option<usize>) -> u64 {
     length.map_or(0, |length| (KEY_OVERHEAD + key.len() + length) as u64)
+}
+
+/// The text without its room to grow, so that it holds as many bytes as the quota counts.
+fn without_room(text: Text) -> Text {
+    Arc::<str>::from(text).into()
 }
 
 /// Which of `count` stores has this key.
@@ -79,9 +84,9 @@ impl Keys {
     /// Lets `write` change this key in its store, and no other.
     pub fn change<T>(&mut self, key: &Text, write: impl FnOnce(&mut Store) -> T) -> T {
         let store = self.store_mut(key);
-        let before = store.get(key).map(str::len);
+        let before = store.text(key).map(Text::len);
         let result = write(store);
-        let after = store.get(key).map(str::len);
+        let after = store.text(key).map(Text::len);
         self.bytes = self.bytes + size(key, after) - size(key, before);
         self.upkeep.replaced_bytes += size(key, before);
         if after.is_none() {
@@ -95,7 +100,7 @@ impl Keys {
     /// The bytes that a command adds at most.
     pub fn growth(&self, command: &Command) -> u64 {
         let key = command.key();
-        let before = self.store(key).get(key).map(str::len);
+        let before = self.store(key).text(key).map(Text::len);
         let after = match command {
             Command::Put { value, .. }
             | Command::PutAt { value, .. }
@@ -114,7 +119,7 @@ impl Keys {
             let store = self.store(key);
             Some(Listed {
                 version: store.version(key)?,
-                bytes: store.get(key)?.len(),
+                bytes: store.text(key)?.len(),
                 key: key.clone(),
                 value: None,
             })
@@ -122,22 +127,19 @@ impl Keys {
     }
 
     /// The value and the version of a key.
-    pub fn get(&mut self, key: &Text) -> Option<(Text, u64)> {
-        let get = Command::Get { key: key.clone(), via: ReadMode::Version };
-        let Answer::Versioned { value, version } = self.store_mut(key).execute(&get) else {
-            return None;
-        };
-        Some((value, version))
+    pub fn get(&self, key: &Text) -> Option<(Text, u64)> {
+        let store = self.store(key);
+        Some((without_room(store.text(key)?.clone()), store.version(key)?))
     }
 
     /// The size of the data, counted anew.
     pub fn recount(&self) -> u64 {
-        self.order.iter().map(|key| size(key, self.store(key).get(key).map(str::len))).sum()
+        self.order.iter().map(|key| size(key, self.store(key).text(key).map(Text::len))).sum()
     }
 
     /// Lets the value of `key` keep its room to grow, and takes that from others if too many have it.
     fn trim_others(&mut self, key: &Text) {
-        self.upkeep.note_growth(key, size(key, self.store(key).get(key).map(str::len)));
+        self.upkeep.note_growth(key, size(key, self.store(key).text(key).map(Text::len)));
         while let Some(other) = self.upkeep.next_to_trim(key, self.bytes) {
             if let Some((value, version)) = self.get(&other) {
                 self.store_mut(&other).restore(&other, value, version);
@@ -182,7 +184,10 @@ impl Keys {
                 store.restore(key, value.clone(), version);
                 return done(Answer::Ok, version);
             }
-            let answer = store.execute(command);
+            let mut answer = store.execute(command);
+            if let Answer::CasFailed { actual } = answer {
+                answer = Answer::CasFailed { actual: without_room(actual) };
+            }
             if answer == Answer::Ok {
                 store.set_version(key, version);
             }

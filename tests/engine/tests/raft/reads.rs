@@ -291,7 +291,7 @@ fn observed(seed: u64, raft: Config) -> Observed {
 }
 
 fn workload(reads: ReadMode, writes: u32, rng: Rng) -> Workload {
-    let keys = Keys::AnyOf(vec!["x".into(), "y".into()]);
+    let keys = Keys::AnyOf(["x".into(), "y".into()].into());
     Workload { reads, keys, appends: writes, puts: 0, ..Workload::any_of_five_keys(rng) }
 }
 

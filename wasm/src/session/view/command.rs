@@ -76,7 +76,7 @@ impl From<&Answer> for AnswerView {
         };
         Self {
             kind,
-            value: value.map(|value| cut(value, VALUE_SHOWN)),
+            value: value.map(|value| value.with(|value| cut(value, VALUE_SHOWN))),
             version: version.map(number),
         }
     }

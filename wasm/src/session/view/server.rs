@@ -230,7 +230,11 @@ fn extent(snapshot: &raft::Snapshot) -> [u64; 3] {
 }
 
 fn pairs(store: &Store) -> Vec<PairView> {
-    store.iter().take(KEYS_SHOWN).map(|(key, value)| pair(key, value)).collect()
+    store
+        .texts()
+        .take(KEYS_SHOWN)
+        .map(|(key, value, _)| value.with(|value| pair(key, value)))
+        .collect()
 }
 
 pub(crate) fn pair(key: &str, value: &str) -> PairView {

@@ -13,9 +13,9 @@ pub fn answer(answer: &Answer) -> String {
 
 pub(super) fn answer_within(answer: &Answer, most: usize) -> String {
     match answer {
-        Answer::Value(value) => cut(value, most),
+        Answer::Value(value) => value.with(|value| cut(value, most)),
         Answer::Versioned { value, version } => {
-            format!("{} (version {version})", cut(value, most))
+            format!("{} (version {version})", value.with(|value| cut(value, most)))
         }
         Answer::Ok
         | Answer::NoKey

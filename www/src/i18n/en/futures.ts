@@ -10,6 +10,7 @@ export const futures = {
   'futures.compare': 'Where two branches diverge',
   'futures.choose': 'Compare {name}',
   'futures.choose-two': 'Choose two with ≠ to see where they diverge.',
+  'futures.comparing': 'Comparing the branches…',
   'futures.same': 'As far as both have been seen, they are the same.',
   'futures.differ': 'Their first difference is event {event}:',
   'futures.not-so-far': 'not seen so far',

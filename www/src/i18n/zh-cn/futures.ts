@@ -11,6 +11,7 @@ export const futures: Readonly<Record<keyof typeof english, string>> = {
   'futures.compare': '两条分支从何处开始不同',
   'futures.choose': '比较{name}',
   'futures.choose-two': '用 ≠ 选出两条，看它们从何处开始不同。',
+  'futures.comparing': '正在比较两条分支…',
   'futures.same': '就目前看到的部分，两者完全相同。',
   'futures.differ': '第一个不同之处是事件 {event}：',
   'futures.not-so-far': '还没有看到这里',

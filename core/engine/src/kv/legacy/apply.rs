@@ -69,7 +69,7 @@ impl Service {
             && Some(number) <= self.sessions.last_number(client);
         if !is_duplicate {
             let session = self.sessions.add(client, number, at);
-            self.store.execute_into(command, asked_here, session.advance(number, at));
+            self.store.execute_into(command, session.advance(number, at));
         }
         if asked_here {
             *reply = Some(self.remembered_reply(request));

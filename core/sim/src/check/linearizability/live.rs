@@ -13,6 +13,7 @@ use crate::check::report::Report;
 use crate::sim::Operation;
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::kv::{Answer, Command, Execution, Request, Text, VALUE_MAX};
+use kvraft_engine::meter::Meter;
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::table::Table;
 use kvraft_engine::tape::Tape;
@@ -56,18 +57,13 @@ struct Held {
     now: Holding,
     /// Everything it has held since the oldest open call, oldest first.
     before: VecDeque<(Holding, Tick)>,
-    /// The texts of which these are the beginnings, and the number of the first one. The last one
-    /// grows.
-    texts: VecDeque<String>,
-    first_text: usize,
 }
 
-/// What a key holds at a certain time: the beginning of one of the texts.
-#[derive(Clone, Copy, Debug, Default)]
+/// What a key holds at a certain time.
+#[derive(Clone, Debug, Default)]
 struct Holding {
     /// None if the key is missing.
-    text: Option<usize>,
-    length: usize,
+    text: Option<Text>,
     version: u64,
 }
 
@@ -119,13 +115,15 @@ impl Live {
         }
     }
 
-    /// Approximate memory that a clone needs, in bytes.
-    pub(in crate::check) fn own_bytes(&self) -> u64 {
-        let bytes = |(_, held): &(Text, Held)| {
-            let texts: usize = held.texts.iter().map(String::len).sum();
-            texts + held.before.len() * size_of::<(Holding, Tick)>() + 2 * size_of::<Held>()
-        };
-        self.keys.sum(bytes) as u64
+    /// Counts its memory.
+    pub(in crate::check) fn measure(&self, meter: &mut Meter) {
+        meter.add_table(&self.keys, |(_, held), meter| {
+            meter.add(held.before.len() * size_of::<(Holding, Tick)>());
+            let holdings = held.before.iter().map(|(holding, _)| holding).chain([&held.now]);
+            holdings
+                .filter_map(|holding| holding.text.as_ref())
+                .for_each(|text| text.measure(meter));
+        });
     }
 
     /// Judges the doubted keys while their calls are all there. Returns which calls are needed
@@ -277,20 +275,20 @@ impl Live {
 impl Held {
     /// Executes a command. Returns whether it changed something.
     fn execute(&mut self, command: &Command, now: Tick, oldest: Tick) -> bool {
-        let text = self.text(self.now);
+        let text = self.now.text.as_ref();
         let new = match command {
-            Command::Put { value, .. } => Some(value),
-            Command::PutAt { value, version, .. } if self.now.version == *version => Some(value),
-            Command::Cas { expected, new, .. } if text == Some(expected) => Some(new),
-            Command::Append { value, .. } if text.is_none() => Some(value),
-            Command::Append { value, .. } if self.now.length + value.len() <= VALUE_MAX => {
-                let version = self.now.version + 1;
-                let next = Holding { length: self.now.length + value.len(), version, ..self.now };
-                if let Some(text) = self.texts.back_mut() {
-                    text.push_str(value);
-                }
-                self.hold(next, now, oldest);
-                return true;
+            Command::Put { value, .. } => Some(value.clone()),
+            Command::PutAt { value, version, .. } if self.now.version == *version => {
+                Some(value.clone())
+            }
+            Command::Cas { expected, new, .. } if text == Some(expected) => Some(new.clone()),
+            Command::Append { value, .. } if text.is_none() => Some(value.clone()),
+            Command::Append { value, .. }
+                if text.map_or(0, Text::len) + value.len() <= VALUE_MAX =>
+            {
+                let mut text = text.cloned().unwrap_or_default();
+                text.push_str(value);
+                Some(text)
             }
             Command::Delete { .. } if text.is_some() => None,
             Command::Get { .. }
@@ -300,47 +298,30 @@ impl Held {
             | Command::Delete { .. }
             | Command::Cas { .. } => return false,
         };
-        let next = match new {
-            Some(value) => {
-                self.texts.push_back(value.to_string());
-                let text = Some(self.first_text + self.texts.len() - 1);
-                Holding { text, length: value.len(), version: self.now.version + 1 }
-            }
-            None => Holding::default(),
-        };
+        let version = if new.is_some() { self.now.version + 1 } else { 0 };
+        let next = Holding { text: new, version };
         self.hold(next, now, oldest);
         true
     }
 
     fn hold(&mut self, next: Holding, now: Tick, oldest: Tick) {
-        self.before.push_back((self.now, now));
-        self.now = next;
+        self.before.push_back((std::mem::replace(&mut self.now, next), now));
         let is_old = |&(_, until): &(Holding, Tick)| until < oldest;
         while self.before.front().is_some_and(is_old) || self.before.len() > REMEMBERED_MAX {
             self.before.pop_front();
         }
-        let mut used = self.before.iter().map(|&(holding, _)| holding).chain([self.now]);
-        let first = used.find_map(|holding| holding.text).unwrap_or(self.first_text);
-        while self.first_text < first {
-            self.texts.pop_front();
-            self.first_text += 1;
-        }
-    }
-
-    fn text(&self, holding: Holding) -> Option<&str> {
-        self.texts.get(holding.text?.checked_sub(self.first_text)?)?.get(..holding.length)
     }
 
     /// Whether a command that changes nothing could have had this answer at some moment since
     /// `call`.
     fn fits_since(&self, call: Tick, command: &Command, answer: &Answer) -> bool {
         let before = self.before.iter().rev().take_while(|&&(_, until)| call <= until);
-        let holdings = before.map(|&(holding, _)| holding);
-        [self.now].into_iter().chain(holdings).any(|holding| {
-            let text = self.text(holding);
+        let holdings = before.map(|(holding, _)| holding);
+        [&self.now].into_iter().chain(holdings).any(|holding| {
+            let text = holding.text.as_ref();
             match (command, answer) {
                 (Command::Get { .. }, Answer::Value(value)) => {
-                    text.is_some_and(|text| is_same(text, value))
+                    text.is_some_and(|text| text.with(|a| value.with(|b| is_same(a, b))))
                 }
                 (Command::Get { .. }, Answer::Versioned { value, version }) => {
                     holding.version == *version && text == Some(value)
@@ -352,6 +333,9 @@ impl Held {
                     version != actual && holding.version == *actual && text.is_some()
                 }
                 (Command::PutAt { version, .. }, Answer::NoKey) => *version > 0 && text.is_none(),
+                (Command::Append { value, .. }, Answer::ValueTooLong) => {
+                    text.is_some_and(|text| text.len() + value.len() > VALUE_MAX)
+                }
                 (_, Answer::NoKey) => text.is_none(),
                 _ => false,
             }

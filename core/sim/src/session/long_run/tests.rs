@@ -2,7 +2,7 @@ use super::*;
 use crate::check::Property;
 use crate::check::linearizability::{Standing, Verdict, check_shortened};
 use crate::sim::Setup;
-use kvraft_engine::kv::Command;
+use kvraft_engine::kv::{Command, VALUE_MAX};
 use kvraft_engine::types::ClientId;
 use std::sync::Arc;
 
@@ -21,6 +21,12 @@ fn run(session: &mut Session, lines: &[&str], ticks: u64) {
     session.advance(ticks, u64::MAX);
 }
 
+fn bytes_of_run(session: &Session) -> u64 {
+    let mut meter = kvraft_engine::meter::Meter::default();
+    session.run.measure(&mut meter);
+    meter.total()
+}
+
 #[test]
 fn a_run_stays_small_whatever_one_server_does_and_the_server_catches_up() {
     for (fault, repair) in
@@ -33,7 +39,7 @@ fn a_run_stays_small_whatever_one_server_does_and_the_server_catches_up() {
         assert!(world.calls_removed() > 2000 && world.history().len() < 500, "{fault}");
         let spans = world.index_spans();
         assert!(spans.iter().all(|(first, last)| last.0 - first.0 < 300), "{fault}");
-        assert!(session.run.own_bytes() < 200_000, "{fault}: {}", session.run.own_bytes());
+        assert!(bytes_of_run(&session) < 250_000, "{fault}: {}", bytes_of_run(&session));
         run(&mut session, &[repair, "all rest"], 10_000);
         assert!(session.world().replicas_agree() && session.report().is_clean(), "{fault}");
         assert_eq!(session.linearizability(), Standing::Linearizable);
@@ -44,7 +50,7 @@ fn a_run_stays_small_whatever_one_server_does_and_the_server_catches_up() {
 fn messages_for_a_paused_server_do_not_pile_up_without_calls() {
     let mut session = after(&["pause 1"]);
     run(&mut session, &[], 300_000);
-    assert!(session.compacts() && session.run.own_bytes() < 80_000);
+    assert!(session.compacts() && bytes_of_run(&session) < 80_000);
 }
 
 #[test]
@@ -108,23 +114,59 @@ fn a_keyframe_is_near_wherever_the_session_has_just_been() {
     for tick in [1_000_000, 333_333, 777_777] {
         session.seek(Tick(tick));
         assert!(session.event_count() - session.event_before(Tick(tick)) < 200);
-        assert!(session.memory() <= 300_000 && session.event_count() > 20_000);
+        assert!(session.keyframes.bytes() <= 300_000 && session.event_count() > 20_000);
     }
 }
 
 #[test]
-fn a_large_store_gets_fewer_keyframes() {
-    let keyframes = |bytes: usize| {
-        let mut session = after(&[]);
-        let command = Command::Put { key: "x".into(), value: "v".repeat(bytes).into() };
+fn an_append_that_is_refused_as_too_long_raises_no_doubt() {
+    let mut session = after(&[]);
+    let command = Command::Put { key: "k1".into(), value: "v".repeat(VALUE_MAX).into() };
+    session.act(Action::Submit { client: ClientId(1), command, first: None }).expect("valid");
+    run(&mut session, &[], 1000);
+    run(&mut session, &["all work 0 0 keys 1 appends 100"], 30_000);
+    assert!(session.world().calls_removed() > 0);
+    assert_eq!(session.linearizability(), Standing::Linearizable);
+}
+
+/// A session whose servers have so many keys.
+fn with_keys(count: u32) -> Session {
+    let mut session = after(&[]);
+    for key in 0..count {
+        let command = Command::Put { key: key.to_string().into(), value: "v".into() };
         session.act(Action::Submit { client: ClientId(1), command, first: None }).expect("valid");
-        run(&mut session, &[], 1000);
+        run(&mut session, &[], 100);
+    }
+    session
+}
+
+#[test]
+fn a_large_store_gets_fewer_keyframes() {
+    let keyframes = |keys: u32| {
+        let mut session = with_keys(keys);
         session.keep_memory(u64::MAX);
         session.keep_moments(100);
-        run(&mut session, &[], 30_000);
-        session.keyframes()
+        let before = session.keyframes();
+        run(&mut session, &[], 100_000);
+        session.keyframes() - before
     };
-    assert!(2 * keyframes(1_000_000) < keyframes(1));
+    assert!(2 * keyframes(5000) < keyframes(1));
+}
+
+#[test]
+fn a_run_that_is_larger_than_the_limit_still_has_a_recent_keyframe() {
+    let mut session = with_keys(1000);
+    session.keep_memory(100_000);
+    session.keep_moments(3000);
+    run(&mut session, &[], 300_000);
+    assert!(bytes_of_run(&session) > 100_000);
+    session.seek(Tick(session.world().now().0 - 100_000));
+    let distance =
+        |session: &Session| session.event_count() - session.event_before(session.world().now());
+    assert!(distance(&session) <= 3000 && session.event_count() > 50_000);
+    for _ in 0..1500 {
+        assert!(session.step_back() && distance(&session) <= 1100);
+    }
 }
 
 #[test]
