@@ -122,7 +122,8 @@ export class ScreenHistory implements ReactiveController {
     this.#run = run;
     this.#open = open;
     run.onleave = (next, isAgain) => this.#onLeave(next, isAgain);
-    run.isReplacedLast = () => this.#asides.at(-1)?.brought === this.#actionCount;
+    run.isReplacedLast = () =>
+      this.#asides.at(-1)?.brought !== undefined && this.#asides.at(-1)?.brought === this.#actionCount;
     run.takeBack = () => {
       const aside = this.#asides.filter(({ replaced }) => replaced).at(-1);
       return aside !== undefined && this.takeAside(aside.screen);

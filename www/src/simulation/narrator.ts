@@ -91,6 +91,8 @@ export class Narrator {
     const changes = this.#changes();
     if (0 < pending.length) this.#introduction = undefined;
     this.#read(engine, moment, changes);
+    const max = engine.fullAt();
+    if (max !== undefined) return { title: t('full.title', { max }), more: t('full.more') };
     const situation = (this.situation = this.#choose(moment, changes, pending.length));
     const [{ title, more }, { name, why, next, aside, stuck, call }, isAlarm] = [
       wordsOf(situation, t),

@@ -431,7 +431,7 @@ export class SimulatedRun implements Simulation, Branching {
       opened.linesOfActions.set(`${now} ${outcome.line}`, this.#lines);
       return outcome;
     }
-    this.key = engine.actions().at(-1)?.command?.key;
+    this.key = engine.actions(engine.actionCount() - 1)[0]?.command?.key;
     const { patience } = engine.client(outcome.client);
     const note = leaderOf(this.view) === undefined ? 'no-leader' : this.playback.playing ? undefined : 'paused';
     return {

@@ -318,7 +318,7 @@ export class Travel {
     }
     if (!engine.hasStopped() && passed < left) return passed;
     playback.pause();
-    if (engine.hasStopped()) {
+    if (engine.hasStopped() && engine.fullAt() === undefined) {
       engine.stopWhen(undefined);
       this.#onstop?.();
     }

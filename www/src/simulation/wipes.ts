@@ -1,5 +1,5 @@
 /** Answers the introduction's dare to make Raft forget x. It reads only the run, so time travel is safe. */
-import type { EngineReader, OperationView, ServerView, ActionView } from '../engine/engine.ts';
+import type { EngineReader, OperationView, ServerView } from '../engine/engine.ts';
 import type { Changes } from '../run/changes.ts';
 import { isWrite } from '../run/command.ts';
 import type { Simulation } from './simulation.ts';
@@ -21,18 +21,30 @@ export interface Wipes {
   readonly reader?: number | undefined;
 }
 
+/** What the first `count` actions of a branch contain: wipes, and the positions of requests for x. */
+interface Read {
+  readonly engine: EngineReader | undefined;
+  readonly branch: number;
+  count: number;
+  readonly wipes: { readonly position: number; readonly server: number }[];
+  readonly asks: number[];
+}
+
+const notRead = (engine: Read['engine'], branch: number): Read => ({ engine, branch, count: 0, wipes: [], asks: [] });
+
 export class WipeReader {
-  #actions: readonly ActionView[] = [];
+  #read = notRead(undefined, 0);
   /** The calls on x, newest first. */
   #calls = { isComplete: false, list: [] as readonly OperationView[] };
 
   /** Undefined without a wipe, and in a scenario or with a bug, where a loss has other causes. */
   read({ engine, view, story, guide, bugs }: Simulation, values: Values, { jump, action }: Changes): Wipes | undefined {
     if (engine === undefined || guide !== undefined || 0 < (story?.title.size ?? 0) + bugs.length) return undefined;
-    if (jump || engine.actionCount() !== this.#actions.length) this.#actions = engine.actions();
-    const actions = this.#actions;
-    const wipes = actions.map(({ verb, server }) => (verb === 'wipe' ? server : undefined));
-    const [server, wiped] = [wipes.at(-1), [...new Set(wipes.filter((id) => id !== undefined))]];
+    const count = engine.actionCount();
+    const { wipes, asks } = this.#follow(engine);
+    const done = wipes.filter(({ position }) => position < count);
+    const server = done.at(-1)?.position === count - 1 ? done.at(-1)?.server : undefined;
+    const wiped = [...new Set(done.map((wipe) => wipe.server))];
     if (wiped.length === 0) return undefined;
     // Only the reader's actions use x, so the calls are not read again once all of those have returned.
     if (jump || action || !this.#calls.isComplete) {
@@ -40,7 +52,7 @@ export class WipeReader {
         .operations()
         .filter(({ request }) => request?.key === KEY)
         .reverse();
-      const asked = actions.filter(({ command }) => command?.key === KEY).length;
+      const asked = asks.filter((position) => position < count).length;
       const isIdle = view.clients.every(({ waiting }) => !waiting);
       const isComplete = isIdle || asked <= list.filter(({ outcome }) => outcome !== 'pending').length;
       this.#calls = { isComplete, list };
@@ -60,6 +72,19 @@ export class WipeReader {
       holders: values.servers.filter((each) => mayHaveKey(each, engine)).length,
       reader: read?.client,
     };
+  }
+
+  /** Reads each action of a branch once. */
+  #follow(engine: EngineReader): Read {
+    if (this.#read.engine !== engine || this.#read.branch !== engine.branch())
+      this.#read = notRead(engine, engine.branch());
+    const read = this.#read;
+    for (const { verb, server, command } of read.count < engine.actionCount() ? engine.actions(read.count) : []) {
+      const position = read.count++;
+      if (verb === 'wipe' && server !== undefined) read.wipes.push({ position, server });
+      if (command?.key === KEY) read.asks.push(position);
+    }
+    return read;
   }
 }
 
