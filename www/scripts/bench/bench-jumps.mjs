@@ -4,7 +4,7 @@
 // A task is measured in CPU time, from Chromium's trace, so other programs on the machine count little.
 import { parseArgs } from 'node:util';
 
-import { launch, serve } from './browser-and-site.mjs';
+import { coreMebibytes, launch, NOTE_MEMORIES, serve, threadTime } from './browser-and-site.mjs';
 import { say } from '../run.mjs';
 
 const MINUTE = 60_000;
@@ -15,16 +15,6 @@ const RUNS = {
 /** The parts of the time line that are clicked, and the number of moves in a drag across it. */
 const CLICKS = [0.9, 0.7, 0.5, 0.3, 0.1];
 const MOVES = 60;
-
-const NOTE_MEMORIES = `window.memories = [];
-  for (const name of ['instantiate', 'instantiateStreaming']) {
-    const original = WebAssembly[name];
-    WebAssembly[name] = async (...given) => {
-      const made = await original(...given);
-      memories.push((made.instance ?? made).exports.memory);
-      return made;
-    };
-  }`;
 
 const { folder, run, view } = parseArgs({
   options: {
@@ -53,8 +43,8 @@ try {
   const sayMemory = async (moment) => {
     await protocol.send('HeapProfiler.collectGarbage');
     const { usedSize } = await protocol.send('Runtime.getHeapUsage');
-    const core = Number(await ask('return memories.reduce((sum, { buffer }) => sum + buffer.byteLength, 0)'));
-    say(`Memory ${moment}: core ${(core / 2 ** 20).toFixed(0)} MiB, scripts ${(usedSize / 2 ** 20).toFixed(0)} MiB`);
+    const core = await coreMebibytes(page);
+    say(`Memory ${moment}: core ${core.toFixed(0)} MiB, scripts ${(usedSize / 2 ** 20).toFixed(0)} MiB`);
   };
   await ask(`await app.ready; app.seek(600); app.run('all work 20 50')`);
   for (let minute = 1; minute <= RUNS[run].minutes; minute++) {
@@ -95,22 +85,10 @@ try {
       await settled();
       wait = Math.max(wait, performance.now() - start);
     }
-    say(`| ${name} | ${longestTask(await browser.stopTracing()).toFixed(0)} | ${wait.toFixed(0)} |`);
+    say(`| ${name} | ${threadTime(await browser.stopTracing()).longest.toFixed(0)} | ${wait.toFixed(0)} |`);
   }
   await sayMemory('after the jumps');
 } finally {
   await browser.close();
   server.kill();
-}
-
-/**
- * In ms of CPU time.
- * @param {Buffer} trace
- */
-function longestTask(trace) {
-  /** @type {{ traceEvents: { pid: number, tid: number, tdur?: number, args?: { name?: string } }[] }} */
-  const { traceEvents } = JSON.parse(trace.toString());
-  const threads = traceEvents.filter(({ args }) => args?.name === 'CrRendererMain');
-  const tasks = traceEvents.filter((event) => threads.some(({ pid, tid }) => pid === event.pid && tid === event.tid));
-  return tasks.reduce((most, { tdur = 0 }) => Math.max(most, tdur), 0) / 1000;
 }
