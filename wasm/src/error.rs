@@ -1,5 +1,6 @@
 //! Errors as JavaScript sees them: real `Error` objects with typed facts.
 
+use crate::convert::{Form, write};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_sim::console::ParseError;
 use kvraft_sim::scenario::{FormatError, LinkError, Problem};
@@ -182,7 +183,7 @@ impl From<LabError> for JsValue {
     fn from(error: LabError) -> Self {
         let object = js_sys::Error::new(&error.0.message);
         object.set_name("LabError");
-        if let Ok(facts) = serde_wasm_bindgen::to_value(&*error.0) {
+        if let Ok(facts) = write(&*error.0, Form::Binary) {
             js_sys::Object::assign(&object, facts.unchecked_ref());
         }
         object.into()

@@ -1,10 +1,20 @@
 //! The conversions between Rust and JavaScript that all bindings share.
 
+mod builder;
+mod names;
+mod write;
+
+#[cfg(feature = "manual")]
+pub(crate) use self::names::Names;
+pub(crate) use self::write::{Form, write};
 use crate::error::{LabError, code};
 use kvraft_engine::sentence::{Fact, Sentence};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::JsValue;
+
+/// `Number.MAX_SAFE_INTEGER`.
+pub(crate) const SAFE_MAX: u64 = (1 << 53) - 1;
 
 #[expect(clippy::cast_precision_loss, reason = "ticks, terms and indexes stay below 2^53")]
 pub(crate) fn number(value: u64) -> f64 {
@@ -17,6 +27,7 @@ pub(crate) fn from_number(number: f64) -> u64 {
     number as u64
 }
 
+#[cfg(any(feature = "session", feature = "answers", feature = "course"))]
 pub(crate) fn list<T: Tsify + Serialize>(
     items: impl Iterator<Item = T>,
 ) -> Result<Vec<Ts<T>>, JsValue> {
@@ -29,7 +40,25 @@ pub(crate) fn list<T: Tsify + Serialize>(
 }
 
 pub(crate) fn to_js<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
-    value.into_ts().map_err(|error| LabError::said(code::INTERNAL, &error).into())
+    in_form(value, Form::Binary).map(Ts::new_unchecked)
+}
+
+/// A value with its bytes in this form.
+pub(crate) fn in_form<T: Serialize + ?Sized>(value: &T, form: Form) -> Result<JsValue, JsValue> {
+    write(value, form).map_err(|error| internal(&error))
+}
+
+/// An array of the items, with their bytes in this form.
+#[cfg(feature = "manual")]
+pub(crate) fn all_in_form<T: Serialize>(
+    items: impl Iterator<Item = T>,
+    form: Form,
+) -> Result<JsValue, JsValue> {
+    write::write_all(items, form).map_err(|error| internal(&error))
+}
+
+fn internal(error: &dyn std::fmt::Display) -> JsValue {
+    LabError::said(code::INTERNAL, error).into()
 }
 
 /// Reads a seed: a decimal unsigned 64-bit integer.

@@ -4,7 +4,7 @@ use super::clock::Clock;
 use super::data::{ClientRequest, Command, check_lengths, distinct};
 use super::read::{Wrong, read, read_effect};
 use super::reply::{CallResult, ServerReply};
-use crate::convert::{list, number};
+use crate::convert::{Form, all_in_form, number};
 use crate::error::{LabError, code};
 use kvraft_engine::kv::{self, ClerkConfig, ClerkInput, Reply};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
@@ -85,8 +85,8 @@ impl Clerk {
 
     /// Starts a call. Throws `call-under-way` if the last one has not returned.
     #[wasm_bindgen(skip_typescript)] // declared in typescript.rs
-    pub fn call(&mut self, command: &Ts<Command>) -> Result<(), JsValue> {
-        let command: kv::Command = read::<Command>("command", &command.js_value())?.into();
+    pub fn call(&mut self, command: JsValue) -> Result<(), JsValue> {
+        let command: kv::Command = read::<Command>("command", &command)?.into();
         check_lengths(&command)?;
         if self.is_busy() {
             let why =
@@ -100,9 +100,9 @@ impl Clerk {
     /// Advances its clock by `elapsed` ticks; fractions add up. It may retry, or give up.
     pub fn tick(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "number")] elapsed: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] elapsed: JsValue,
     ) -> Result<(), JsValue> {
-        let elapsed = self.clock.advance(elapsed)?;
+        let elapsed = self.clock.advance(&elapsed)?;
         self.step(ClerkInput::Tick { elapsed });
         Ok(())
     }
@@ -110,8 +110,11 @@ impl Clerk {
     /// Delivers a server's effect of the kind `reply`. A reply to another client or to an earlier
     /// call is ignored. Throws `client-id-reused` if the reply shows that another Clerk uses its id.
     /// The call still returns, and later calls are in a new session.
-    pub fn receive(&mut self, reply: &Ts<ServerReply>) -> Result<(), JsValue> {
-        let given: ServerReply = read_effect("reply", &reply.js_value())?;
+    pub fn receive(
+        &mut self,
+        #[wasm_bindgen(unchecked_param_type = "ServerReply")] reply: JsValue,
+    ) -> Result<(), JsValue> {
+        let given: ServerReply = read_effect("reply", &reply)?;
         let contradicts = || LabError::invalid("reply", &"its fields do not fit its `outcome`");
         let reply = given.reply().ok_or_else(contradicts)?;
         if given.client != self.id() {
@@ -138,8 +141,9 @@ impl Clerk {
     }
 
     /// The effects of all inputs since the last call, in order.
-    pub fn take_effects(&mut self) -> Result<Vec<Ts<ClerkEffect>>, JsValue> {
-        list(self.effects.drain(..))
+    #[wasm_bindgen(unchecked_return_type = "ClerkEffect[]")]
+    pub fn take_effects(&mut self) -> Result<JsValue, JsValue> {
+        all_in_form(self.effects.drain(..), Form::Numbers)
     }
 
     /// The client's id.

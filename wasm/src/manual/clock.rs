@@ -1,6 +1,6 @@
 //! Turns the times that JavaScript measures into whole ticks.
 
-use super::read::Wrong;
+use super::read::{Wrong, float};
 use crate::convert::from_number;
 use crate::error::LabError;
 use wasm_bindgen::JsValue;
@@ -17,11 +17,11 @@ pub struct Clock {
 impl Clock {
     /// The whole ticks that pass when the clock advances by `elapsed`.
     pub fn advance(&mut self, elapsed: &JsValue) -> Result<u64, LabError> {
-        let is_valid = |ticks: &f64| (0.0..=f64::from(u32::MAX)).contains(ticks);
-        let Some(ticks) = elapsed.as_f64().filter(is_valid) else {
+        let ticks = float(elapsed);
+        if !(0.0..=f64::from(u32::MAX)).contains(&ticks) {
             let wrong = Wrong::instead_of("a number from 0 to 4294967295", elapsed);
             return Err(wrong.in_argument("elapsed time"));
-        };
+        }
         let sum = self.fraction + ticks;
         let whole = (sum + ROUNDING).floor();
         self.fraction = sum - whole;

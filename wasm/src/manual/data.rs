@@ -3,6 +3,7 @@
 use super::bytes::Bytes;
 use super::read::counter;
 use super::session_rule::SessionRule;
+use super::text::Text;
 use crate::error::LabError;
 use kvraft_engine::kv::{self, Op};
 use kvraft_engine::raft::{Durable, Entry, Membership, Payload, Snapshot};
@@ -79,32 +80,43 @@ pub struct ClientRequest {
 pub enum Command {
     /// `via` is `log` by default. With `version`, the reply has the version that `putat` needs.
     Get {
-        key: String,
+        #[tsify(type = "string")]
+        key: Text,
         #[serde(default)]
         #[tsify(type = r#""log" | "index" | "lease" | "version" | (string & {})"#)]
         via: Via,
     },
     Put {
-        key: String,
-        value: String,
+        #[tsify(type = "string")]
+        key: Text,
+        #[tsify(type = "string")]
+        value: Text,
     },
     PutAt {
-        key: String,
-        value: String,
+        #[tsify(type = "string")]
+        key: Text,
+        #[tsify(type = "string")]
+        value: Text,
         version: u64,
     },
     OpenSession {},
     Append {
-        key: String,
-        value: String,
+        #[tsify(type = "string")]
+        key: Text,
+        #[tsify(type = "string")]
+        value: Text,
     },
     Delete {
-        key: String,
+        #[tsify(type = "string")]
+        key: Text,
     },
     Cas {
-        key: String,
-        expected: String,
-        new: String,
+        #[tsify(type = "string")]
+        key: Text,
+        #[tsify(type = "string")]
+        expected: Text,
+        #[tsify(type = "string")]
+        new: Text,
     },
 }
 
@@ -139,24 +151,20 @@ impl From<&kv::Command> for Command {
                     kv::ReadMode::Lease => Via::Lease,
                     kv::ReadMode::Version => Via::Version,
                 };
-                Self::Get { key: key.to_string(), via }
+                Self::Get { key: key.into(), via }
             }
-            kv::Command::Put { key, value } => {
-                Self::Put { key: key.to_string(), value: value.to_string() }
-            }
+            kv::Command::Put { key, value } => Self::Put { key: key.into(), value: value.into() },
             kv::Command::Append { key, value } => {
-                Self::Append { key: key.to_string(), value: value.to_string() }
+                Self::Append { key: key.into(), value: value.into() }
             }
             kv::Command::PutAt { key, value, version } => {
-                Self::PutAt { key: key.to_string(), value: value.to_string(), version: *version }
+                Self::PutAt { key: key.into(), value: value.into(), version: *version }
             }
             kv::Command::OpenSession => Self::OpenSession {},
-            kv::Command::Delete { key } => Self::Delete { key: key.to_string() },
-            kv::Command::Cas { key, expected, new } => Self::Cas {
-                key: key.to_string(),
-                expected: expected.to_string(),
-                new: new.to_string(),
-            },
+            kv::Command::Delete { key } => Self::Delete { key: key.into() },
+            kv::Command::Cas { key, expected, new } => {
+                Self::Cas { key: key.into(), expected: expected.into(), new: new.into() }
+            }
         }
     }
 }
@@ -171,17 +179,17 @@ impl From<Command> for kv::Command {
                     Via::Lease => kv::ReadMode::Lease,
                     Via::Version => kv::ReadMode::Version,
                 };
-                Self::Get { key: key.into(), via }
+                Self::Get { key: key.0, via }
             }
-            Command::Put { key, value } => Self::Put { key: key.into(), value: value.into() },
-            Command::Append { key, value } => Self::Append { key: key.into(), value: value.into() },
+            Command::Put { key, value } => Self::Put { key: key.0, value: value.0 },
+            Command::Append { key, value } => Self::Append { key: key.0, value: value.0 },
             Command::PutAt { key, value, version } => {
-                Self::PutAt { key: key.into(), value: value.into(), version }
+                Self::PutAt { key: key.0, value: value.0, version }
             }
             Command::OpenSession {} => Self::OpenSession,
-            Command::Delete { key } => Self::Delete { key: key.into() },
+            Command::Delete { key } => Self::Delete { key: key.0 },
             Command::Cas { key, expected, new } => {
-                Self::Cas { key: key.into(), expected: expected.into(), new: new.into() }
+                Self::Cas { key: key.0, expected: expected.0, new: new.0 }
             }
         }
     }
@@ -258,7 +266,7 @@ impl From<&Snapshot> for SnapshotState {
         Self {
             last: snapshot.last.into(),
             members: (&*snapshot.membership).into(),
-            data: Arc::clone(&snapshot.data).into(),
+            data: Bytes(Arc::clone(&snapshot.data)),
         }
     }
 }
@@ -268,7 +276,7 @@ impl From<SnapshotState> for Snapshot {
         Self {
             last: state.last.into(),
             membership: Arc::new(state.members.into()),
-            data: state.data.content,
+            data: state.data.0,
         }
     }
 }

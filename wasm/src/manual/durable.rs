@@ -1,17 +1,14 @@
 //! The persistent state of a server, and how its writes change it.
 
-use super::bytes::Form;
 use super::data::{self, DurableState};
-use super::effect::{FoundersWrite, HardStateWrite, LogWrite, ServerEffect, SnapshotWrite};
-use super::read::{Wrong, read, read_effect};
-use crate::convert::{number, to_js};
+use super::effect::{FoundersWrite, HardStateWrite, LogWrite, SnapshotWrite};
+use super::read::{Wrong, read, read_effect, read_kind};
+use crate::convert::{Form, in_form, number};
 use crate::error::LabError;
-use js_sys::Reflect;
 use kvraft_engine::kv::Op;
 use kvraft_engine::raft::{self, BadState, Entry, Write, counted_start};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use std::sync::Arc;
-use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 /// The persistent state of one server, in memory. Apply each write of the server to it, and store
@@ -39,8 +36,8 @@ impl Durable {
     /// Applies an effect whose kind begins with `persist-`, and returns its `id`. Throws
     /// `write-out-of-order` if the write cannot follow those before it.
     #[wasm_bindgen(skip_typescript)] // declared in typescript.rs
-    pub fn apply(&mut self, write: &Ts<ServerEffect>) -> Result<f64, JsValue> {
-        let (id, write, term) = read_write(&write.js_value())?;
+    pub fn apply(&mut self, write: JsValue) -> Result<f64, JsValue> {
+        let (id, write, term) = read_write(&write)?;
         if let Some(problem) = self.problem_of(id, &write, term) {
             let why = format!("{problem}. Apply every write of one server once, in order.");
             return Err(LabError::said("write-out-of-order", &why).into());
@@ -51,19 +48,16 @@ impl Durable {
     }
 
     /// The state as plain data: for your storage, and for the option `durable` of a `Server`.
-    pub fn state(&self) -> Result<Ts<DurableState>, JsValue> {
-        to_js(&(&self.state).into())
+    #[wasm_bindgen(unchecked_return_type = "DurableState")]
+    pub fn state(&self) -> Result<JsValue, JsValue> {
+        in_form(&DurableState::from(&self.state), Form::Numbers)
     }
 
     /// The same as `state`, with the bytes of the snapshot as `Uint8Array`. That is much faster for a
     /// large store. IndexedDB can hold it, but JSON cannot.
     #[wasm_bindgen(unchecked_return_type = "Binary<DurableState>")]
-    pub fn binary_state(&self) -> Result<Ts<DurableState>, JsValue> {
-        let mut state = DurableState::from(&self.state);
-        if let Some(snapshot) = &mut state.snapshot {
-            snapshot.data.form = Form::Binary;
-        }
-        to_js(&state)
+    pub fn binary_state(&self) -> Result<JsValue, JsValue> {
+        in_form(&DurableState::from(&self.state), Form::Binary)
     }
 }
 
@@ -125,9 +119,11 @@ impl Durable {
 
 /// The id and the content of a write, and the term in which it was made if it names one.
 fn read_write(effect: &JsValue) -> Result<(u64, Write<Op>, Option<u64>), LabError> {
-    let kind = Reflect::get(effect, &"kind".into()).unwrap_or_default();
-    Ok(match kind.as_string().as_deref() {
-        Some("persist-hard-state") => {
+    const KINDS: &[&str] =
+        &["persist-hard-state", "persist-log", "persist-snapshot", "persist-founders"];
+    let expected = "persist-hard-state, persist-log, persist-snapshot or persist-founders";
+    Ok(match read_kind("write", effect, KINDS, expected)? {
+        "persist-hard-state" => {
             let HardStateWrite { id, current_term, voted_for } = read_effect("write", effect)?;
             let voted_for = voted_for.map(NodeId);
             (
@@ -136,22 +132,18 @@ fn read_write(effect: &JsValue) -> Result<(u64, Write<Op>, Option<u64>), LabErro
                 Some(current_term),
             )
         }
-        Some("persist-log") => {
+        "persist-log" => {
             let LogWrite { id, first, entries, in_term } = read_effect("write", effect)?;
             let entries = entries.into_iter().map(Into::into).collect();
             (id, Write::Log { first: LogIndex(first), entries }, in_term)
         }
-        Some("persist-snapshot") => {
+        "persist-snapshot" => {
             let SnapshotWrite { id, snapshot } = read_effect("write", effect)?;
             (id, Write::Snapshot(Arc::new(snapshot.into())), None)
         }
-        Some("persist-founders") => {
+        _ => {
             let FoundersWrite { id, founders } = read_effect("write", effect)?;
             (id, Write::Founders(data::founders(founders)), None)
-        }
-        _ => {
-            let expected = "persist-hard-state, persist-log, persist-snapshot or persist-founders";
-            return Err(Wrong::instead_of(expected, &kind).in_field("kind").in_argument("write"));
         }
     })
 }

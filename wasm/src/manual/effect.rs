@@ -1,14 +1,14 @@
 //! What a server asks its driver to do, as plain data.
 
-use super::bytes::Form;
 use super::data::{Id, LogEntry, Members, SnapshotState};
-use super::message::{MessageEnvelope, RaftMessage};
+use super::message::MessageEnvelope;
 use super::read::counter;
 use super::reply::ServerReply;
 use kvraft_engine::kv::{Execution, KvEffect, KvWarning, Op};
 use kvraft_engine::raft::{Write, WriteId};
 use kvraft_engine::types::{NodeId, Term};
 use serde::{Deserialize, Serialize};
+use std::fmt::Write as _;
 use tsify::Tsify;
 
 /// An action that a server asks its driver to carry out, in order.
@@ -108,25 +108,16 @@ impl ServerEffect {
                 executed: applied.outcome == Execution::Executed,
             },
             KvEffect::RaftEvent(event) => {
-                Self::Event { text: format!("{server} {event}"), warning: None }
+                // Most of these texts fit, so that the string need not grow.
+                let mut text = String::with_capacity(32);
+                write!(text, "{server} {event}").expect("a string takes any text");
+                Self::Event { text, warning: None }
             }
         }
     }
 
     pub fn warning(server: NodeId, warning: KvWarning) -> Self {
         Self::Event { text: format!("{server}: {warning}"), warning: Some(true) }
-    }
-
-    /// The same effect with its bytes, if it has any, in this form.
-    pub fn in_form(mut self, form: Form) -> Self {
-        if let Self::PersistSnapshot(write) = &mut self {
-            write.snapshot.data.form = form;
-        } else if let Self::Send { envelope, .. } = &mut self
-            && let RaftMessage::InstallSnapshot { chunk, .. } = &mut envelope.message
-        {
-            chunk.form = form;
-        }
-        self
     }
 
     fn of_write(WriteId(id): WriteId, term: Term, write: &Write<Op>) -> Self {

@@ -121,7 +121,7 @@ impl From<&Envelope<Op>> for MessageEnvelope {
                     last: (*last).into(),
                     members: (&**membership).into(),
                     offset: *offset,
-                    chunk: Arc::clone(chunk).into(),
+                    chunk: Bytes(Arc::clone(chunk)),
                     done: *done,
                 }
             }
@@ -184,7 +184,7 @@ impl From<MessageEnvelope> for Envelope<Op> {
                     last: last.into(),
                     membership: Arc::new(members.into()),
                     offset,
-                    chunk: chunk.content,
+                    chunk: chunk.0,
                     done,
                 }
             }

@@ -3,6 +3,10 @@
 //!
 //! All that crosses is plain data, which the caller can keep, copy, reorder or drop. Every argument
 //! is `read` strictly before anything changes.
+#![expect(
+    clippy::needless_pass_by_value,
+    reason = "the frequent calls own their arguments, because borrowing one from JavaScript is slower"
+)]
 
 mod bytes;
 mod clerk;
@@ -18,6 +22,7 @@ mod server;
 mod service;
 mod session_rule;
 mod state;
+mod text;
 mod typescript;
 
 pub use self::clerk::Clerk;

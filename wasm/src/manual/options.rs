@@ -2,9 +2,9 @@
 
 use super::data::{DurableState, distinct};
 use super::durable::checked;
-use super::read::{SAFE_MAX, Wrong};
+use super::read::Wrong;
 use super::session_rule::SessionRule;
-use crate::convert;
+use crate::convert::{self, SAFE_MAX};
 use crate::error::{LabError, code};
 use kvraft_engine::kv::{Compaction, KvError, KvOptions, KvServer, OldLog, OldWriter, Op};
 use kvraft_engine::raft::{Config, Durable, Membership, StartError};

@@ -1,6 +1,5 @@
 //! One server.
 
-use super::bytes::Form;
 use super::clock::Clock;
 use super::data::{ClientRequest, LogEntry, Members, check_lengths, distinct};
 use super::effect::ServerEffect;
@@ -10,7 +9,7 @@ use super::read::{Wrong, read};
 use super::service::ServiceState;
 use super::session_rule::SessionRule;
 use super::state::{ServerState, role_name};
-use crate::convert::{list, number, to_js};
+use crate::convert::{Form, all_in_form, number, to_js};
 use crate::error::LabError;
 use kvraft_engine::kv::{KvEffect, KvError, KvInput, KvServer, Op, SessionRuleRefused};
 use kvraft_engine::raft::{self, Change, Input, Payload, Write, WriteId};
@@ -80,9 +79,9 @@ impl Server {
     /// that is over.
     pub fn tick(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "number")] elapsed: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] elapsed: JsValue,
     ) -> Result<(), JsValue> {
-        let elapsed = self.clock.advance(elapsed)?;
+        let elapsed = self.clock.advance(&elapsed)?;
         self.step(Input::Tick { elapsed });
         self.check_log()
     }
@@ -93,11 +92,9 @@ impl Server {
     /// `ambiguous-log` in the same way, and so do `tick` and `persisted`.
     pub fn receive(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "AnyBytes<MessageEnvelope>")] envelope: &Ts<
-            MessageEnvelope,
-        >,
+        #[wasm_bindgen(unchecked_param_type = "AnyBytes<MessageEnvelope>")] envelope: JsValue,
     ) -> Result<(), JsValue> {
-        let envelope: MessageEnvelope = read("message", &envelope.js_value())?;
+        let envelope: MessageEnvelope = read("message", &envelope)?;
         let input = KvInput::Raft(Input::Receive(envelope.into()));
         Ok(self.core.try_step(input, &mut self.effects).map_err(|it| stopped(&it))?)
     }
@@ -105,8 +102,8 @@ impl Server {
     /// Delivers a client's request. It is proposed to Raft if this server is leader, and refused
     /// otherwise. A key has at most 1,024 bytes, and a value at most 1 MiB.
     #[wasm_bindgen(skip_typescript)] // declared in typescript.rs
-    pub fn propose(&mut self, request: &Ts<ClientRequest>) -> Result<(), JsValue> {
-        let request: Op = read::<ClientRequest>("request", &request.js_value())?.into();
+    pub fn propose(&mut self, request: JsValue) -> Result<(), JsValue> {
+        let request: Op = read::<ClientRequest>("request", &request)?.into();
         check_lengths(&request.command)?;
         self.core.step(KvInput::Request(request), &mut self.effects);
         Ok(())
@@ -174,9 +171,9 @@ impl Server {
     /// Reports that write `id` and all writes before it are durable.
     pub fn persisted(
         &mut self,
-        #[wasm_bindgen(unchecked_param_type = "number")] id: &JsValue,
+        #[wasm_bindgen(unchecked_param_type = "number")] id: JsValue,
     ) -> Result<(), JsValue> {
-        let (id, WriteId(last)) = (read("id of the write", id)?, self.last_write());
+        let (id, WriteId(last)) = (read("id of the write", &id)?, self.last_write());
         if last < id {
             let wrong = Wrong::because(format!("is {id}, but this server's last write is {last}"));
             return Err(wrong.in_argument("id of the write").into());
@@ -186,14 +183,15 @@ impl Server {
     }
 
     /// The effects of all inputs since the last call, in order.
-    pub fn take_effects(&mut self) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
+    #[wasm_bindgen(unchecked_return_type = "ServerEffect[]")]
+    pub fn take_effects(&mut self) -> Result<JsValue, JsValue> {
         self.take(Form::Numbers)
     }
 
     /// The same as `take_effects`, with the bytes of snapshots as `Uint8Array`. That is much faster
     /// for a large store, but JSON cannot hold it.
     #[wasm_bindgen(unchecked_return_type = "Binary<ServerEffect>[]")]
-    pub fn take_binary_effects(&mut self) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
+    pub fn take_binary_effects(&mut self) -> Result<JsValue, JsValue> {
         self.take(Form::Binary)
     }
 
@@ -252,13 +250,14 @@ impl Server {
     }
 
     /// The entries of its log after its snapshot; with `from`, only those from that index on.
+    #[wasm_bindgen(unchecked_return_type = "IndexedEntry[]")]
     pub fn log(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "number")] from: &JsValue,
-    ) -> Result<Vec<Ts<IndexedEntry>>, JsValue> {
+    ) -> Result<JsValue, JsValue> {
         let (log, from) = (self.core.raft().log(), read::<Option<u64>>("index", from)?);
         let indexes = log.first_index().0.max(from.unwrap_or(0))..=log.last_index().0;
-        list(indexes.filter_map(|index| {
+        let entries = indexes.filter_map(|index| {
             let entry = log.entry(LogIndex(index))?;
             let call =
                 if let Payload::Command(it) = &entry.payload { Some(it.call().0) } else { None };
@@ -266,7 +265,8 @@ impl Server {
             let (request, call) =
                 if session_rule.is_some() { (None, None) } else { (request, call) };
             Some(IndexedEntry { index, term, request, call, members, session_rule })
-        }))
+        });
+        all_in_form(entries, Form::Numbers)
     }
 
     /// The keys in its own store, in order. Like `read_local`, this may be stale.
@@ -294,7 +294,7 @@ impl Server {
         error.map_or(Ok(()), |error| Err(stopped(&error).into()))
     }
 
-    fn take(&mut self, form: Form) -> Result<Vec<Ts<ServerEffect>>, JsValue> {
+    fn take(&mut self, form: Form) -> Result<JsValue, JsValue> {
         let (id, mut term) = (self.core.raft().id(), self.taken_term);
         let warnings =
             self.core.take_warnings().into_iter().map(|it| ServerEffect::warning(id, it));
@@ -302,9 +302,9 @@ impl Server {
             if let KvEffect::Persist { write: Write::HardState { current_term, .. }, .. } = effect {
                 term = *current_term;
             }
-            ServerEffect::of(id, term, effect).in_form(form)
+            ServerEffect::of(id, term, effect)
         });
-        let taken = list(effects.chain(warnings))?;
+        let taken = all_in_form(effects.chain(warnings), form)?;
         (self.taken_write, self.taken_term) = (self.last_write(), term);
         self.effects.clear();
         Ok(taken)

@@ -266,6 +266,37 @@ test('a wrong argument is named, and changes nothing', () => {
   equal(cluster.ask(1, { client: 1, number: 1n, command: put('\ufffd😀', '') }).outcome, 'ok');
 });
 
+test('a field may be inherited or a getter, and a getter may call the module', () => {
+  const [cluster, other] = [new Cluster([1], OWN_REQUESTS), new Cluster([1], OWN_REQUESTS)];
+  class Request {
+    client = 1;
+    command = { put: Object.create({ key: 'x', value: 'outer' }) };
+    get number() {
+      other.ask(1, { client: 2, number: 9, command: put('y', 'inner') });
+      return 1;
+    }
+  }
+  equal(cluster.ask(1, new Request()).outcome, 'ok');
+  equal([cluster.at(1).read_local('x'), other.at(1).read_local('y')], ['outer', 'inner']);
+  const throwing = (key) => Object.defineProperty({}, key, { enumerable: true, get: () => JSON.parse('') });
+  const propose = (command) => () => cluster.at(1).propose({ client: 1, number: 2, command });
+  throws(propose(throwing('put')), '`command.put` throws when it is read');
+  throws(propose({ put: throwing('key') }), '`command.put.key` throws when it is read');
+});
+
+test('strings of every length cross unchanged', () => {
+  const [cluster, clerk] = [new Cluster([1]), new Clerk({ servers: [1] })];
+  for (let length = 0; length < 40; length++) {
+    for (const end of ['', '\0', 'a', 'b', '\x7f', '\x80', '蓝', '😀', '\ufeff']) {
+      for (const text of ['k'.repeat(length) + end, end.repeat(length)]) {
+        cluster.call(clerk, put(text, text));
+        equal(cluster.call(clerk, { get: { key: text } }).text, text);
+      }
+    }
+    throws(() => clerk.call(put('x', `${'k'.repeat(length)}\ud83d`)), 'half of a surrogate pair');
+  }
+});
+
 test('the highest numbers that a server accepts never make `take_effects` throw', () => {
   const [safe, counter] = [Number.MAX_SAFE_INTEGER, 2 ** 52];
   const last = { index: counter, term: counter };

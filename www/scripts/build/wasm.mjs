@@ -7,6 +7,7 @@ import { programIn, targetFolder } from '../cargo.mjs';
 import { digestOf } from '../digest.mjs';
 import { copy, remove } from '../files.mjs';
 import { ask, grouped, root, run, runNode, say } from '../run.mjs';
+import { inlineSnippets } from './snippets.mjs';
 
 export const pkg = join(root, 'wasm', 'pkg');
 export const TARGET = 'wasm32-unknown-unknown';
@@ -16,6 +17,8 @@ export const TARGET = 'wasm32-unknown-unknown';
 
 /** The answers take a few ms, so their size matters more than the simulator's speed. */
 const SMALLEST = ['--config', 'profile.small.package.kvraft-sim.opt-level="z"'];
+/** A driver spends most of its time in the conversions. This level makes them a tenth faster, for 6 kB with gzip. */
+const FAST_BINDINGS = ['--config', 'profile.small.package.kvraft-wasm.opt-level="s"'];
 
 /**
  * Every visit waits for the page's module, which runs only whole sessions. The tools have all bindings: the page fetches
@@ -29,7 +32,12 @@ const MODULES = {
   answers: { name: 'kvraft_answers', folder: join(pkg, 'answers'), features: ['answers'], options: SMALLEST },
   course: { name: 'kvraft_course', folder: join(pkg, 'course'), features: ['course'] },
   // With the same features of the simulator as the page has, the two share its build.
-  server: { name: 'kvraft_server', folder: join(pkg, 'server'), features: ['manual', 'kvraft-sim/_bare-schema'] },
+  server: {
+    name: 'kvraft_server',
+    folder: join(pkg, 'server'),
+    features: ['manual', 'kvraft-sim/_bare-schema'],
+    options: FAST_BINDINGS,
+  },
 };
 /** Options of wasm-opt for the tools. A higher level takes three times as long, and gives no speed. */
 const OPTIMISE = ['--reorder-functions-by-name', '-O1'];
@@ -177,6 +185,7 @@ async function compile(module, profile) {
 
   const bound = await run(bind, [join(targetFolder(), TARGET, profile, 'kvraft_wasm.wasm'), folder, name]);
   if (!bound.ok) return false;
+  inlineSnippets(join(folder, `${name}.js`));
   if (module !== MODULES.page) {
     appendFileSync(join(folder, `${name}.js`), ERROR_CLASS);
     appendFileSync(join(folder, `${name}.d.ts`), ERROR_CLASS_TYPE);
@@ -229,7 +238,8 @@ function fingerprint({ features }, profile) {
     'wasm/bind',
   ];
   const sources = crates.flatMap((crate) => [`${crate}/Cargo.toml`, `${crate}/src`]);
-  const settings = ['Cargo.toml', 'Cargo.lock', 'www/package-lock.json', 'www/scripts/build/wasm.mjs'];
+  const scripts = ['www/scripts/build/wasm.mjs', 'www/scripts/build/snippets.mjs'];
+  const settings = ['Cargo.toml', 'Cargo.lock', 'www/package-lock.json', ...scripts];
   const variables = Object.entries(process.env).filter(([name]) => /RUSTFLAGS$|^CARGO_PROFILE_/.test(name));
   const files = digestOf([...sources, ...settings].map((path) => join(root, path)));
   return JSON.stringify([profile, ask('rustc', ['--version']), variables, files]);
