@@ -23,6 +23,7 @@ use super::space::Space;
 use super::story::Story;
 use super::tree::Tree;
 use super::{Log, Logs, Rank, members};
+use kvraft_engine::sorted::sort_by_number;
 
 /// What may become of an entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -97,15 +98,12 @@ impl<'a> Future<'a> {
                         && set(&mut future.led[node]);
                 }
             }
-            for node in 0..tree.len() {
+            let first = tree.ranks.partition_point(|&rank| future.voters(rank) < needed);
+            for node in first..tree.len() {
                 let is_held = future.held.iter().any(|held| held[node]);
-                has_grown |= is_held
-                    && future.voters(tree.ranks[node]) >= needed
-                    && set(&mut future.led[node]);
-                if future.led[node] {
-                    has_grown |= future.offer(node, (1 << future.held.len()) - 1, true);
-                }
+                has_grown |= is_held && set(&mut future.led[node]);
             }
+            has_grown |= future.led.contains(&true) && future.offer_all_led();
             if !has_grown {
                 return future;
             }
@@ -132,6 +130,19 @@ impl<'a> Future<'a> {
         has_grown
     }
 
+    /// Like [`Future::offer`] of each leader's log to all servers, in one pass for each server.
+    fn offer_all_led(&mut self) -> bool {
+        let (mut has_grown, kept, safe) = (false, self.kept(), self.safe());
+        for (held, continued) in self.held.iter_mut().zip(&mut self.continued) {
+            has_grown |= set(&mut continued[safe]);
+            let own = held.iter().zip(&*continued).map(|(held, continued)| held | continued);
+            for node in self.tree.common_of(own.collect()) + 1..self.tree.len() {
+                has_grown |= kept[node] && set(&mut held[node]);
+            }
+        }
+        has_grown
+    }
+
     /// For each node, whether some leader has its entries.
     fn kept(&self) -> Vec<bool> {
         let mut kept = self.led.clone();
@@ -141,13 +152,9 @@ impl<'a> Future<'a> {
         kept
     }
 
-    fn leaders(&self) -> impl Iterator<Item = usize> {
-        (0..self.tree.len()).filter(|&node| self.led[node])
-    }
-
     /// The entries that all leaders have.
     fn safe(&self) -> usize {
-        self.leaders().reduce(|one, other| self.tree.common(one, other)).unwrap_or(0)
+        self.tree.common_of(self.led.clone())
     }
 }
 
@@ -188,9 +195,9 @@ impl Moment {
     /// The terms of the entries after the base that are safe and on a majority. Only those can be called committed.
     pub fn safe_entries(&self) -> Vec<u64> {
         let Some(tree) = self.tree() else { return Vec::new() };
-        let copies = |node: usize| {
-            self.disks.iter().filter(|log| tree.is_prefix(node, tree.node(log))).count()
-        };
+        let disks: Vec<_> =
+            self.disks.iter().map(|it| tree.common_with_each(tree.node(it))).collect();
+        let copies = |node: usize| disks.iter().filter(|common| common[node] == node).count();
         let mut safe = tree.path(Future::new(&tree, self).safe());
         tree.log(safe.find(|&node| copies(node) >= self.logs.majority()).unwrap_or(0))
     }
@@ -199,18 +206,18 @@ impl Moment {
     pub fn fates(&self, mut steps: u64) -> Option<Vec<Entries>> {
         let tree = self.tree()?;
         let future = Future::new(&tree, self);
-        let (safe, mut all) = (future.safe(), Vec::<Entries>::new());
+        let (safe, mut all) = (tree.common_with_each(future.safe()), Vec::<Entries>::new());
+        let logs = self.logs.servers.iter().map(|log| tree.common_with_each(tree.node(&log.terms)));
+        let logs: Vec<_> = logs.collect();
         let mut runs = Runs::new(self, &mut steps);
         for (node, is_kept) in future.kept().into_iter().enumerate().skip(1) {
-            let holders = (1..)
-                .zip(&self.logs.servers)
-                .filter(|(_, log)| tree.is_prefix(node, tree.node(&log.terms)));
+            let holders = (1..).zip(&logs).filter(|(_, common)| common[node] == node);
             let servers: Vec<u32> = holders.map(|(id, _)| id).collect();
             if servers.is_empty() {
                 continue;
             }
             let (term, len) = tree.ranks[node];
-            let fate = if tree.is_prefix(node, safe) {
+            let fate = if safe[node] == node {
                 Fate::Safe
             } else if !is_kept {
                 Fate::Lost
@@ -228,11 +235,8 @@ impl Moment {
                 _ => all.push(Entries { first, last, term, servers, fate }),
             }
         }
-        let mut sorted = Vec::<Entries>::new();
-        for entries in all {
-            sorted.insert(sorted.partition_point(|it| it.first <= entries.first), entries);
-        }
-        Some(sorted)
+        sort_by_number(&mut all, |entries| entries.first);
+        Some(all)
     }
 }
 

@@ -34,6 +34,9 @@ impl Space {
     pub fn new(tree: Tree, eras: &[u64]) -> Option<Self> {
         let mut all: Vec<(usize, Rank)> = tree.ranks.iter().copied().enumerate().collect();
         for &era in eras {
+            if all.len() > Set::BITS as usize {
+                break;
+            }
             let anchors = (0..tree.len()).filter(|&node| tree.ranks[node].0 <= era);
             all.extend(anchors.map(|anchor| (anchor, (era, usize::MAX))));
         }

@@ -4,6 +4,7 @@
 //! a term ends. Between two such nodes all entries have one term, and no path branches off.
 
 use super::{Rank, rank};
+use kvraft_engine::sorted::sort_by_order;
 
 pub(super) struct Tree {
     /// Sorted, so a later node is more up to date. The root is the first.
@@ -32,16 +33,15 @@ impl Tree {
             for (len, &term) in (1..).zip(*log) {
                 let ends_term = log.get(len) != Some(&term);
                 if ends_term || is_extra(log, len) {
-                    let at = nodes.partition_point(|node| node.0 < (term, len));
-                    if nodes.get(at).is_none_or(|node| node.0 != (term, len)) {
-                        nodes.insert(at, ((term, len), before));
-                    }
+                    nodes.push(((term, len), before));
                 }
                 if ends_term {
                     before = (term, len);
                 }
             }
         }
+        sort_by_order(&mut nodes, |a, b| a.0.cmp(&b.0));
+        nodes.dedup_by_key(|node| node.0);
         let ranks: Vec<Rank> = nodes.iter().map(|node| node.0).collect();
         let parent = |(at, &((term, _), before)): (usize, &(Rank, Rank))| {
             if at > 0 && ranks[at - 1].0 == term {
@@ -79,7 +79,21 @@ impl Tree {
         one
     }
 
-    /// The same for one node and each node.
+    /// The longest common prefix of the marked nodes, or the root if there are none.
+    pub fn common_of(&self, mut marks: Vec<bool>) -> usize {
+        let mut first = marks.iter().position(|&is_marked| is_marked).unwrap_or(0);
+        let mut node = self.len() - 1;
+        while first < node {
+            if marks[node] {
+                marks[self.parents[node]] = true;
+                first = first.min(self.parents[node]);
+            }
+            node -= 1;
+        }
+        first
+    }
+
+    /// The longest common prefix of one node and each node.
     pub fn common_with_each(&self, one: usize) -> Vec<usize> {
         let mut common = vec![0; self.len()];
         for node in self.path(one) {

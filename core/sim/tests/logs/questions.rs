@@ -128,3 +128,14 @@ fn the_fates_of_figure_7_and_figure_8() {
     assert_eq!(fates(FIGURE_7), figure_7);
     assert_eq!(typed(FIGURE_7).electable(), [1, 2, 4, 5]);
 }
+
+/// Any work that grows with the square of the terms would take minutes, or all memory.
+#[test]
+fn very_many_terms_get_an_answer() {
+    let same = Logs::of_terms([0, 0, 0].map(|_| (1..=200_000).collect()));
+    let apart = Logs::of_terms([1, 2, 3].map(|first| (first..=200_000).step_by(3).collect()));
+    for logs in [same, apart] {
+        assert_eq!(verdict(&logs), "unknown");
+        assert_eq!(Moment::of_logs(&logs).fates(STEPS).map(|fates| fates.len()), Some(200_000));
+    }
+}

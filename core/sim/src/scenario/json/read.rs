@@ -16,6 +16,7 @@ use crate::sniff::IS_PAGE_MODULE;
 use kvraft_engine::kv::{self, Command, Op, Request};
 use kvraft_engine::raft::{BugSet, Config, Durable, Entry, Payload, Revision, Snapshot};
 use kvraft_engine::sentence::{Word, listed};
+use kvraft_engine::sorted::{SortedMap, sort_by_order};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use serde_json::Value;
 use std::sync::Arc;
@@ -315,14 +316,19 @@ fn read_logs(file: &Value, setup: &mut Setup) -> Result<(), FormatError> {
 fn durable(value: &Value, path: &str) -> Result<Durable<Op>, FormatError> {
     let entries = value.get("entries").unwrap_or(value).as_array();
     let mut log: Vec<Entry<Op>> = Vec::new();
+    // The map is fast if its keys come in order.
+    let mut keys: Vec<&str> =
+        entries.into_iter().flatten().filter_map(|it| Some(put(it)?.0)).collect();
+    sort_by_order(&mut keys, Ord::cmp);
+    let mut writes: SortedMap<&str, usize> = keys.into_iter().map(|key| (key, 0)).collect();
     for value in entries.into_iter().flatten() {
         let term = value.as_u64().or_else(|| number(value, "term")).map_or(Term(0), Term);
         let payload = if let Some((key, value)) = put(value) {
             // A Put at a version needs no session. Its version is the number of earlier writes to
             // the key.
-            let earlier = log.iter().filter(|entry| sets(entry, key)).count();
-            let command =
-                Command::PutAt { key: key.into(), value: value.into(), version: earlier as u64 };
+            let count = writes.get_or_insert(key, 0);
+            let version = std::mem::replace(count, *count + 1) as u64;
+            let command = Command::PutAt { key: key.into(), value: value.into(), version };
             let (client, number) = (ClientId(1), RequestNumber(u64::MAX));
             Payload::Command(Arc::new(Request { client, number, command }))
         } else {
@@ -347,13 +353,6 @@ fn put(entry: &Value) -> Option<(&str, &str)> {
     let field = |name: &str| entry.get(name).and_then(Value::as_str);
     let typed = || command::put(field("command")?).filter(|(key, _)| key.len() <= kv::KEY_MAX);
     field("key").zip(field("value")).or_else(typed)
-}
-
-fn sets(entry: &Entry<Op>, key: &str) -> bool {
-    match &entry.payload {
-        Payload::Command(request) => request.command.key() == key,
-        Payload::Noop | Payload::Membership(_) => false,
-    }
 }
 
 fn step(value: &Value, path: &str) -> Result<Step, FormatError> {
