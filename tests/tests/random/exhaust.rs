@@ -197,6 +197,17 @@ fn the_command_tells_by_its_exit_code_what_it_found() {
     assert_eq!(code(&["exhaust", "--servers", "9"]), Some(64));
 }
 
+#[cfg(target_os = "linux")]
+#[test]
+fn a_search_without_memory_stops_with_a_result() {
+    let line = "ulimit -v 80000; exec \"$0\" exhaust --term 3 --log 2 --jobs 1 --json";
+    let output = Process::new("sh").args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]).output();
+    let output = output.expect("there is a shell");
+    assert_eq!(output.status.code(), Some(2), "{output:?}");
+    let object: serde_json::Value = serde_json::from_slice(&output.stdout).expect("one object");
+    assert_eq!((&object["verdict"], &object["why"]), (&"ran-out".into(), &"memory".into()));
+}
+
 #[test]
 fn the_object_tells_what_was_seen() {
     let object = |arguments: &[&str]| -> serde_json::Value {

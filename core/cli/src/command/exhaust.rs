@@ -206,6 +206,8 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
 const CHUNK: usize = 128;
 /// The number of chunks for each thread after which the threads meet and their results are taken.
 const CHUNKS_PER_JOB: usize = 32;
+/// Why a search stops if the system refuses more memory.
+const MEMORY: &str = "memory";
 const LOOK: Duration = Duration::from_millis(100);
 
 /// Runs the search.
@@ -291,6 +293,9 @@ fn go(search: &mut Search, jobs: usize, limits: &Limits) -> Option<&'static str>
         // The limits are checked after each chunk, so that the search ends at the same state with
         // any number of threads.
         for batch in expand(search, &ranges, &mut paths) {
+            if !search.make_room(&batch) {
+                break 'search Some(MEMORY);
+            }
             search.take(batch);
             if search.finding().is_some() {
                 break 'search None;
@@ -298,6 +303,9 @@ fn go(search: &mut Search, jobs: usize, limits: &Limits) -> Option<&'static str>
             if let Some(why) = limits.reached(search) {
                 break 'search Some(why);
             }
+        }
+        if !has_working_memory() {
+            break Some(MEMORY);
         }
         if shown.elapsed() >= LOOK {
             shown = Instant::now();
@@ -309,6 +317,12 @@ fn go(search: &mut Search, jobs: usize, limits: &Limits) -> Option<&'static str>
     };
     bar.finish_and_clear();
     given_up
+}
+
+/// Whether there is enough memory for the threads to expand their next ranges.
+fn has_working_memory() -> bool {
+    const BYTES: usize = 48 << 20;
+    std::hint::black_box(&mut Vec::<u8>::new()).try_reserve_exact(BYTES).is_ok()
 }
 
 /// Expands the ranges, with a thread for each path. A thread that is free takes the next range.
@@ -395,5 +409,9 @@ fn in_words(search: &Search, why: Option<&str>, elapsed: Duration) -> Vec<String
         cuts.log,
         cuts.messages,
     ));
+    lines.extend((ran_out == Some(MEMORY)).then(|| {
+        "The search has reached the limit of this process's memory. Lower a bound, or allow more memory."
+            .to_owned()
+    }));
     lines
 }

@@ -27,9 +27,7 @@ impl Fingerprints {
 
     /// Adds a fingerprint. False if the set had it already.
     pub fn insert(&mut self, fingerprint: u128) -> bool {
-        if 4 * (self.len + 1) > 3 * self.slots.len() {
-            self.grow();
-        }
+        assert!(self.make_room(1), "there is no memory for a further state");
         let place = self.place(fingerprint);
         let is_new = self.slots[place] == 0;
         if is_new {
@@ -51,13 +49,23 @@ impl Fingerprints {
         at
     }
 
-    fn grow(&mut self) {
-        let count = (2 * self.slots.len()).max(64);
-        let old = std::mem::replace(&mut self.slots, vec![0; count]);
+    /// Makes room for `more` fingerprints. False if there is not enough memory.
+    pub fn make_room(&mut self, more: usize) -> bool {
+        let needed = (self.len + more).div_ceil(3) * 4;
+        if needed <= self.slots.len() {
+            return true;
+        }
+        let (mut slots, count) = (Vec::new(), needed.next_power_of_two().max(64));
+        if slots.try_reserve_exact(count).is_err() {
+            return false;
+        }
+        slots.resize(count, 0);
+        let old = std::mem::replace(&mut self.slots, slots);
         for fingerprint in old.into_iter().filter(|&slot| slot != 0) {
             let place = self.place(fingerprint);
             self.slots[place] = fingerprint;
         }
+        true
     }
 }
 

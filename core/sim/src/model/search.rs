@@ -207,6 +207,15 @@ impl Search {
         batch
     }
 
+    /// Makes room for the states of a batch, so that [`Search::take`] needs no further memory. False
+    /// if there is not enough memory.
+    pub fn make_room(&mut self, batch: &Batch) -> bool {
+        let more = batch.found.len();
+        self.fingerprints.make_room(more)
+            && self.parents.try_reserve(more).is_ok()
+            && self.choices.try_reserve(more).is_ok()
+    }
+
     /// Takes the result of a range. Ranges must be taken in the order in which they were handed
     /// out.
     pub fn take(&mut self, batch: Batch) {
