@@ -4,7 +4,7 @@ use super::premises::PremisesView;
 use crate::convert::to_js;
 use crate::error::LabError;
 use kvraft_engine::kv::Answer;
-use kvraft_sim::check::linearizability::{ANSWERS_MAX, Judgement, MissingKey, Point};
+use kvraft_sim::check::linearizability::{ANSWERS_MAX, Budget, Judgement, MissingKey, Point};
 use kvraft_sim::history::{Decision, Doubt, Limits, LineError, Parsed, Reader, Wrong};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -12,8 +12,8 @@ use wasm_bindgen::prelude::*;
 
 const LIMITS: Limits = Limits { operations: 10_000, bytes: 1 << 20 };
 
-/// The maximum number of operations that the search looks at for a key.
-const STEPS: u64 = 500_000;
+/// The steps for the verdict and its reasons together.
+const STEPS: u64 = 2_000_000;
 
 /// A typed history, and its verdict.
 #[derive(Debug, Serialize, Tsify)]
@@ -83,7 +83,7 @@ pub fn is_typed_history(text: &str) -> bool {
 pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
     let parsed = read(text).map_err(|error| LabError::from(&error))?;
     let calls = &parsed.history.calls;
-    let Decision { judged, doubt } = parsed.decide(STEPS, MissingKey::AsShown);
+    let Decision { judged, doubt } = parsed.decide(&mut Budget::new(STEPS), MissingKey::AsShown);
     // The calls after the bars are the values with which keys begin.
     let is_bar = |operation: &usize| *operation < parsed.bars().len();
     let needed = if let Some(Doubt::FirstValue(needed)) = &doubt { Some(needed) } else { None };

@@ -7,8 +7,8 @@ use crate::session::history::what;
 use crate::session::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
 use kvraft_sim::check::linearizability::{
-    ANSWERS_MAX, Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome, Semantics,
-    judge_keys_as,
+    ANSWERS_MAX, Budget, Call, Counterexample, JudgedKey, Judgement, MissingKey, Outcome,
+    Semantics, judge_keys_as,
 };
 use kvraft_sim::history::{Doubt, History, Limits, Needed, Parsed, Reader};
 use tsify::Ts;
@@ -19,6 +19,9 @@ const LIMITS: Limits = Limits { operations: 200_000, bytes: 256 << 20 };
 
 /// The maximum number of operations that the search looks at for a key.
 const STEPS: u64 = 2_000_000;
+
+/// The steps for all keys of a file together.
+const ALL_STEPS: u64 = 50_000_000;
 
 /// The number of ticks between two successive times of the file. The distances in the file are not
 /// used, because every tool has its own units.
@@ -55,7 +58,8 @@ impl HistoryFile {
         let mut reader = Reader::new(LIMITS);
         let read = reader.bytes(bytes).and_then(|()| reader.parsed());
         let parsed = read.map_err(|error| LabError::from(&error))?;
-        let (keys, doubt) = parsed.decide_keys(STEPS, MissingKey::AsShown);
+        let (keys, doubt) =
+            parsed.decide_keys(STEPS, &mut Budget::new(ALL_STEPS), MissingKey::AsShown);
         let file = Self::of(&parsed.history, keys, parsed.semantics(MissingKey::AsShown));
         Ok(Self { doubt, ..file }.named_as(&parsed))
     }

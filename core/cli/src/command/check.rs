@@ -9,8 +9,9 @@ use super::skip::Skip;
 use super::{
     Line, USAGE, complain, history, parts, review, say, say_aside, say_lines, show, source,
 };
+use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_debugger::evidence::{self, Evidence, Speakers};
-use kvraft_sim::check::linearizability::{Judgement, MissingKey};
+use kvraft_sim::check::linearizability::{Budget, Judgement, MissingKey};
 use kvraft_sim::history::{Decision, Parsed, partial_histories};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
@@ -52,7 +53,7 @@ pub struct Arguments {
     /// Print an object for each file instead of text.
     #[arg(long)]
     json: bool,
-    /// The maximum number of operations that the search looks at for each file.
+    /// The maximum number of steps for each history: for its verdict and for the calls that show it.
     #[arg(long, value_name = "STEPS", default_value_t = 50_000_000)]
     budget: u64,
     /// The reply to a Get of a missing key: "" as in the lab until 2024, or a reply of its own.
@@ -282,7 +283,7 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
     if let Some(value) = &arguments.initial {
         parsed.begin_with(value);
     }
-    let Decision { judged, doubt } = parsed.decide(arguments.budget, arguments.missing_key.into());
+    let Decision { judged, doubt } = decide(&parsed, arguments);
     let (code, doubted) = match &judged.judgement {
         Judgement::Linearizable(_) => (YES, None),
         Judgement::Illegal(found) => (NO, arguments.initial.is_none().then_some(&**found)),
@@ -309,6 +310,22 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
         say_lines(verdict);
     }
     if doubt.is_some() { RAN_OUT } else { code }
+}
+
+/// Checks a history. After a million steps, a terminal shows how much of the budget is used.
+fn decide(parsed: &Parsed, arguments: &Arguments) -> Decision {
+    let bar = ProgressBar::new(arguments.budget);
+    let style = ProgressStyle::with_template("{spinner} {elapsed} {percent} % of the budget used");
+    bar.set_style(style.unwrap_or_else(|_| ProgressStyle::default_bar()));
+    let progress = |steps: u64| {
+        if steps >= 1_000_000 {
+            bar.set_position(steps);
+        }
+    };
+    let mut budget = Budget::with_progress(arguments.budget, &progress);
+    let decision = parsed.decide(&mut budget, arguments.missing_key.into());
+    bar.finish_and_clear();
+    decision
 }
 
 /// Says why a file has no verdict, and returns the exit code for that.

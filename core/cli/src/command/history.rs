@@ -10,6 +10,9 @@ use serde_json::{Map, Value, json};
 
 const NO_REPLY: &str = "no call has a reply";
 
+/// The maximum number of contradicting calls that are printed.
+const SHOWN_MAX: usize = 18;
+
 const COURSE: &str = "  checked with the course's model: a Put that is answered ErrMaybe has taken effect \
     by its return if its version fitted";
 
@@ -147,7 +150,11 @@ fn verdict(parsed: &Parsed, judged: &Judged) -> Vec<String> {
                 ),
                 format!("  {set}:"),
             ];
-            lines.extend(culprits.iter().map(|one| culprit(parsed, one)));
+            let hidden = culprits.len().saturating_sub(SHOWN_MAX);
+            lines.extend(
+                (hidden > 0).then(|| format!("    … {hidden} earlier calls, which `--json` lists")),
+            );
+            lines.extend(culprits[hidden..].iter().map(|one| culprit(parsed, one)));
             lines
         }
     }

@@ -5,8 +5,8 @@
 
 use super::events::{History, Parsed};
 use crate::check::linearizability::{
-    Call, Judged, JudgedKey, Judgement, MissingKey, Outcome, Point, Semantics, judge_calls_as,
-    judge_keys_as,
+    Budget, Call, Judged, JudgedKey, Judgement, MissingKey, Outcome, Point, Semantics,
+    is_linearizable, judge_calls_within, judge_keys_within,
 };
 use kvraft_engine::kv::{Answer, Text};
 
@@ -40,16 +40,18 @@ pub struct Needed {
 }
 
 impl Parsed {
-    /// Judges the history. Each search looks at no more than `steps` operations.
+    /// Judges the history. All searches together use no more than `budget`.
     #[doc(hidden)]
-    pub fn decide(&self, steps: u64, missing: MissingKey) -> Decision {
+    pub fn decide(&self, budget: &mut Budget<'_>, missing: MissingKey) -> Decision {
         let semantics = self.semantics(missing);
-        let judged = self.history.judge(steps, semantics);
-        let is_explained = |key: &Text| {
+        let judged = self.history.judge(semantics, budget);
+        let mut needed = None;
+        let mut is_explained = |key: &Text| {
             let calls = self.history.calls.iter().enumerate();
             let own: Vec<usize> =
                 calls.filter(|(_, it)| it.command.key() == &**key).map(|(at, _)| at).collect();
-            self.needed_beginning(&own, steps, semantics).is_some()
+            needed = self.needed_beginning(&own, semantics, budget);
+            needed.is_some()
         };
         match &judged.judgement {
             Judgement::Illegal(found) if is_explained(&found.key) => {}
@@ -60,25 +62,50 @@ impl Parsed {
                 return Decision { judged, doubt: None };
             }
         }
-        let (keys, doubt) = self.decide_keys(steps, missing);
+        if let Some(Needed { key, .. }) = needed.take_if(|_| budget.left() == 0) {
+            let judgement = Judgement::Unknown { key, steps: budget.spent() };
+            return Decision { judged: Judged { judgement, ..judged }, doubt: None };
+        }
+        let (keys, doubt) = self.decide_other_keys(u64::MAX, budget, missing, needed);
         let is_illegal = |it: &JudgedKey| matches!(it.judged.judgement, Judgement::Illegal(_));
         let judged = keys.into_iter().find(is_illegal).map_or(judged, |it| it.judged);
         Decision { judged, doubt }
     }
 
-    /// The same for each key. One that has no verdict is `Unknown`. If another key is illegal, there is no doubt.
+    /// The same for each key, with at most `steps` for its verdict. One that has no verdict is `Unknown`.
+    /// If another key is illegal, there is no doubt.
     #[doc(hidden)]
-    pub fn decide_keys(&self, steps: u64, missing: MissingKey) -> (Vec<JudgedKey>, Option<Doubt>) {
+    pub fn decide_keys(
+        &self,
+        steps: u64,
+        budget: &mut Budget<'_>,
+        missing: MissingKey,
+    ) -> (Vec<JudgedKey>, Option<Doubt>) {
+        self.decide_other_keys(steps, budget, missing, None)
+    }
+
+    /// `known` is a key that is already known to need a first value.
+    fn decide_other_keys(
+        &self,
+        steps: u64,
+        budget: &mut Budget<'_>,
+        missing: MissingKey,
+        mut known: Option<Needed>,
+    ) -> (Vec<JudgedKey>, Option<Doubt>) {
         let semantics = self.semantics(missing);
         let later = self.history.after_first_values();
-        let mut keys =
-            judge_keys_as(later.as_ref().unwrap_or(&self.history.calls), steps, semantics);
+        let calls = later.as_ref().unwrap_or(&self.history.calls);
+        let judge = |budget: &mut Budget<'_>| judge_keys_within(calls, steps, semantics, budget);
+        let mut keys = budget.part(budget.left() / 2, judge);
         let (has_reply, mut first) = (self.has_reply(), None);
         for JudgedKey { key, operations, judged } in &mut keys {
             let is_illegal = matches!(judged.judgement, Judgement::Illegal(_));
-            let needed = is_illegal.then(|| self.needed_beginning(operations, steps, semantics));
-            if let Some(needed) = needed.flatten() {
+            if let Some(needed) = known.take_if(|it| it.key == *key) {
                 first.get_or_insert(needed);
+            } else if is_illegal
+                && let Some(needed) = self.needed_beginning(operations, semantics, budget)
+            {
+                first = first.or((budget.left() > 0).then_some(needed));
             } else if has_reply {
                 if later.is_some() {
                     shift_back(judged);
@@ -94,10 +121,7 @@ impl Parsed {
             let fits_all_keys = needed.value.as_ref().is_some_and(|value| {
                 let mut other = self.clone();
                 other.begin_keys_with(Some(value));
-                matches!(
-                    other.history.judge(steps, semantics).judgement,
-                    Judgement::Linearizable(_)
-                )
+                other.history.is_linearizable(semantics, budget) == Some(true)
             });
             Doubt::FirstValue(Needed { fits_all_keys, ..needed })
         });
@@ -121,13 +145,26 @@ impl History {
         self.calls.iter().zip(&self.lines).filter(|(_, line)| **line > 0).map(|(call, _)| call)
     }
 
-    pub(super) fn judge(&self, steps: u64, semantics: Semantics) -> Judged {
+    fn judge(&self, semantics: Semantics, budget: &mut Budget<'_>) -> Judged {
         let Some(later) = self.after_first_values() else {
-            return judge_calls_as(&self.calls, steps, semantics);
+            return judge_calls_within(&self.calls, u64::MAX, semantics, budget);
         };
-        let mut judged = judge_calls_as(&later, steps, semantics);
+        let mut judged = judge_calls_within(&later, u64::MAX, semantics, budget);
         shift_back(&mut judged);
         judged
+    }
+
+    /// None if the steps ran out.
+    pub(super) fn is_linearizable(
+        &self,
+        semantics: Semantics,
+        budget: &mut Budget<'_>,
+    ) -> Option<bool> {
+        is_linearizable(
+            self.after_first_values().as_ref().unwrap_or(&self.calls),
+            semantics,
+            budget,
+        )
     }
 
     /// First values are written at time 0. If a call begins then too: the calls, with those of the file one unit later.

@@ -3,9 +3,9 @@
 use super::decision::Needed;
 use super::edn::{self, Datum};
 use super::events::{History, NIL, Parsed};
-use crate::check::linearizability::{Call, Judgement, Outcome, Semantics};
+use crate::check::linearizability::{Budget, Call, Outcome, Semantics};
 use kvraft_engine::kv::{Answer, Command, Text};
-use kvraft_engine::sorted::SortedMap;
+use kvraft_engine::sorted::{SortedMap, sort_by_number, sort_by_order};
 
 /// The maximum number of first values that are tried, and of first versions. With more, a key has no verdict.
 const TRIED_MAX: usize = 64;
@@ -41,8 +41,11 @@ impl Parsed {
     }
 
     pub(super) fn begin_keys_with(&mut self, value: Option<&Text>) {
+        // The map is fast if its keys come in order.
+        let mut calls: Vec<&Call> = self.history.calls.iter().collect();
+        sort_by_order(&mut calls, |a, b| a.command.key().cmp(b.command.key()));
         let mut firsts = SortedMap::new();
-        for call in &self.history.calls {
+        for call in calls {
             firsts.get_or_insert(Text::from(call.command.key()), (call.process, value.cloned()));
         }
         for stated in self.premises.first_values.iter().filter(|it| it.is_stated) {
@@ -60,37 +63,64 @@ impl Parsed {
     }
 
     /// For the operations of a key that is not linearizable: a first value with which it may be.
+    /// A value says nothing if it has used up the budget.
     pub(super) fn needed_beginning(
         &self,
         operations: &[usize],
-        steps: u64,
         semantics: Semantics,
+        budget: &mut Budget<'_>,
     ) -> Option<Needed> {
         let History { calls, lines } = &self.history;
         let in_file = operations.iter().filter(|&&at| lines[at] > 0);
         let own: Vec<Call> = in_file.map(|&at| calls[at].clone()).collect();
         let key = Text::from(own.first()?.command.key());
         let is_stated = self.premises.first_values.iter().any(|it| it.key == key && it.is_stated);
-        let mut values = if self.is_first_value_given || is_stated {
+        let begin = |calls: Vec<Call>, value: &Text| {
+            let mut history = History { lines: vec![1; calls.len()], calls };
+            history.write_first(own[0].process, &key, value);
+            history
+        };
+        let is_given = self.is_first_value_given || is_stated;
+        let mut values = if is_given {
             // Its version is still unknown.
             Vec::from_iter(self.history.first_value(&key))
         } else if self.is_page {
             // The course's tester begins with an empty store.
             Vec::new()
         } else {
-            first_values(&own, self.has_registers)
+            if let Some(later) = without_early_reads(&own, self.has_registers) {
+                let history = begin(later, &UNSEEN.into());
+                let may_fit = |it: &mut Budget<'_>| history.is_linearizable(semantics, it);
+                if budget.part(budget.left() / 2, may_fit) == Some(false) {
+                    return None;
+                }
+            }
+            let Some(values) = first_values(&own, self.has_registers, budget) else {
+                return Some(Needed { key, value: None, fits_all_keys: false });
+            };
+            values
         };
         // In a lecture, a read of 1 before the write of 1 is the mistake to be found.
         values.retain(|value| self.bars.is_empty() || !may_write(&own, value));
-        let versions = first_versions(&own);
-        let fits = |value: &Text, version: u64| {
-            let mut history = History { calls: own.clone(), lines: vec![1; own.len()] };
-            if self.has_registers && value.is_empty() {
-                read_missing_as_empty(&mut history.calls);
-            }
-            history.calls.iter_mut().for_each(|call| count_versions_from(call, version));
-            history.write_first(own[0].process, &key, value);
-            !matches!(history.judge(steps, semantics).judgement, Judgement::Illegal(_))
+        // A value that a call writes as well needs the slow search, so it is tried last.
+        let is_written =
+            |value: &Text| own.iter().any(|it| it.command.values().last() == Some(value));
+        sort_by_number(&mut values, |value| is_written(value).into());
+        let mut versions = first_versions(&own);
+        // A given value has already failed with version 1.
+        versions.retain(|&version| !is_given || version > 1);
+        // A wrong value nearly always fails among the first calls.
+        let first_calls = beginning(&own);
+        let mut fits = |value: &Text, version: u64| {
+            first_calls.iter().chain([&own]).all(|calls| {
+                let mut calls = calls.clone();
+                if self.has_registers && value.is_empty() {
+                    read_missing_as_empty(&mut calls);
+                }
+                calls.iter_mut().for_each(|call| count_versions_from(call, version));
+                budget.spend(calls.len()).is_none()
+                    || begin(calls, value).is_linearizable(semantics, budget) != Some(false)
+            })
         };
         let is_cut = values.len() > TRIED_MAX || !values.is_empty() && versions.len() > TRIED_MAX;
         let mut tried = values.into_iter().take(TRIED_MAX);
@@ -115,6 +145,56 @@ impl History {
         self.lines.retain(|&line| line > 0);
         self.calls.truncate(self.lines.len());
     }
+}
+
+/// The calls, changed so that they are linearizable after any first value if they were after some
+/// first value. Only a call that begins before the first Put or Delete returns can see that value.
+/// None if no such write returns, or if versions tell more.
+fn without_early_reads(calls: &[Call], has_nil: bool) -> Option<Vec<Call>> {
+    let replaces = |call: &&Call| {
+        matches!(call.command, Command::Put { .. } | Command::Delete { .. })
+            && call.outcome == Outcome::Answered(Answer::Ok)
+    };
+    let replaced = calls.iter().filter(replaces).filter_map(|call| call.returned).min()?;
+    let tells_more = |call: &Call| {
+        matches!(call.command, Command::PutAt { .. })
+            || version_seen(call).is_some()
+            // If a register begins as "", later replies `nil` mean that value too.
+            || has_nil && call.command.values().any(|value| value.is_empty())
+    };
+    let change = |call: &Call| {
+        let mut call = call.clone();
+        let (may_write, is_sure) = match call.outcome {
+            Outcome::Answered(Answer::Ok | Answer::Value(_)) => (true, true),
+            Outcome::Answered(Answer::Maybe) | Outcome::Unknown => (true, false),
+            Outcome::Answered(_) | Outcome::Refused => (false, false),
+        };
+        match &call.command {
+            _ if replaced < call.call => return Some(call),
+            Command::Get { .. } => return None,
+            Command::Cas { key, new, .. } => {
+                call.command = Command::Put { key: key.clone(), value: new.clone() };
+            }
+            _ => {}
+        }
+        if is_sure {
+            call.outcome = Outcome::Answered(Answer::Ok);
+        }
+        may_write.then_some(call)
+    };
+    (!calls.iter().any(tells_more)).then(|| calls.iter().filter_map(change).collect())
+}
+
+/// A long history up to the time of its 256th return. Later replies are unknown.
+fn beginning(calls: &[Call]) -> Option<Vec<Call>> {
+    let mut returns: Vec<u64> = calls.iter().filter_map(|call| call.returned).collect();
+    sort_by_number(&mut returns, |&time| time);
+    let end = *returns.get(255).filter(|_| calls.len() > 1024)?;
+    let cut = |call: &Call| match call.returned {
+        Some(time) if time <= end => call.clone(),
+        Some(_) | None => Call { outcome: Outcome::Unknown, ..call.clone() },
+    };
+    Some(calls.iter().filter(|call| call.call <= end).map(cut).collect())
 }
 
 /// The reader of Jepsen's events takes "" for a missing key.
@@ -167,8 +247,8 @@ fn precedes(call: &Call, other: &Call) -> (bool, bool) {
 
 /// The values that a key may have begun with: those that calls have seen before the first write
 /// returned, without what was appended. After `cas [0 1]`, `read 1` it is only 0. The search ends when it
-/// has more than can be tried.
-fn first_values(calls: &[Call], has_nil: bool) -> Vec<Text> {
+/// has more than can be tried. None if the steps ran out.
+fn first_values(calls: &[Call], has_nil: bool, budget: &mut Budget<'_>) -> Option<Vec<Text>> {
     let is_append = |call: &&Call| matches!(call.command, Command::Append { .. });
     let writes = || calls.iter().filter(|it| !is_append(it));
     let written = writes().filter(|it| it.outcome == Outcome::Answered(Answer::Ok));
@@ -185,7 +265,11 @@ fn first_values(calls: &[Call], has_nil: bool) -> Vec<Text> {
             ends.extend(end.map(|it| &**it).filter(|it| may && !it.is_empty()));
             least += end.filter(|_| must).map_or(0, |it| it.len());
         }
-        for value in without_ends(seen, &ends, least) {
+        budget.spend(calls.len() / 16)?;
+        for value in without_ends(seen, ends, least) {
+            if values.len() > TRIED_MAX {
+                break;
+            }
             let is_known = (has_nil && value == NIL) || values.iter().any(|it| **it == *value);
             if !is_known {
                 values.push(value.into());
@@ -201,13 +285,15 @@ fn first_values(calls: &[Call], has_nil: bool) -> Vec<Text> {
     }
     // If this one fits, the history does not say which value it was.
     values.insert(0, UNSEEN.into());
-    values
+    Some(values)
 }
 
 /// What can be left of a value if at least `least` bytes are taken from its end in these pieces. The
 /// shortest comes first.
-fn without_ends<'a>(value: &'a str, ends: &[&str], least: usize) -> Vec<&'a str> {
+fn without_ends<'a>(value: &'a str, mut ends: Vec<&str>, least: usize) -> Vec<&'a str> {
     let most: usize = ends.iter().map(|end| end.len()).sum();
+    sort_by_order(&mut ends, |a, b| (a.len(), a).cmp(&(b.len(), b)));
+    let by_length: Vec<&[&str]> = ends.chunk_by(|a, b| a.len() == b.len()).collect();
     let mut is_reached = vec![false; value.len() + 1];
     is_reached[value.len()] = true;
     let mut values = Vec::new();
@@ -217,8 +303,12 @@ fn without_ends<'a>(value: &'a str, ends: &[&str], least: usize) -> Vec<&'a str>
         }
         let rest = &value[..length];
         values.extend((length + least <= value.len()).then_some(rest));
-        for end in ends.iter().filter(|end| rest.ends_with(**end)) {
-            is_reached[length - end.len()] = true;
+        for ends in &by_length {
+            if let Some(start) = length.checked_sub(ends[0].len())
+                && rest.get(start..).is_some_and(|end| ends.binary_search(&end).is_ok())
+            {
+                is_reached[start] = true;
+            }
         }
     }
     values.reverse();

@@ -1,6 +1,6 @@
 use super::*;
 use crate::check::linearizability::{
-    Judgement, MissingKey, Outcome, Verdict, check_calls, judge_calls_with,
+    Budget, Judgement, MissingKey, Outcome, Verdict, check_calls, judge_calls_with,
 };
 use kvraft_engine::kv::{Answer, Command};
 
@@ -331,7 +331,7 @@ fn the_first_value_that_explains_a_history_is_found() {
         reader.bytes(text.as_bytes()).expect("it is a history");
         let parsed = reader.parsed().expect("it is whole");
         assert_ne!(check_calls(&parsed.history.calls, 10_000), Verdict::Linearizable, "{text}");
-        let doubt = parsed.decide(10_000, MissingKey::AsShown).doubt;
+        let doubt = parsed.decide(&mut Budget::new(10_000), MissingKey::AsShown).doubt;
         let needed = if let Some(Doubt::FirstValue(it)) = doubt { Some(it) } else { None };
         assert!(needed.iter().all(|it| &*it.key == key), "{text}");
         let found = needed.filter(|it| it.fits_all_keys).and_then(|it| it.value);

@@ -1,12 +1,12 @@
 //! From the text of a file to its verdict.
 
 use super::{Decision, Doubt, LineError, Reader};
-use crate::check::linearizability::{Judgement, MissingKey};
+use crate::check::linearizability::{Budget, Judgement, MissingKey};
 
 fn decide(text: &str) -> Result<Decision, LineError> {
     let mut reader = Reader::default();
     reader.bytes(text.as_bytes())?;
-    Ok(reader.parsed()?.decide(100_000, MissingKey::AsShown))
+    Ok(reader.parsed()?.decide(&mut Budget::new(100_000), MissingKey::AsShown))
 }
 
 fn verdict(text: &str) -> String {

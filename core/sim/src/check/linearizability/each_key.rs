@@ -1,9 +1,9 @@
 //! Judges each key of a history separately, to show all of them.
 
 use super::history::{Call, View};
-use super::{Judged, Judgement, MissingKey, Point, Semantics, judge_calls_as};
+use super::table::{Table, hash_of};
+use super::{Budget, Judged, Judgement, MissingKey, Point, Semantics, judge_calls_within};
 use kvraft_engine::kv::Text;
-use kvraft_engine::sorted::SortedMap;
 
 /// A key with its judgement. Operations are identified by their positions in the whole history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +44,17 @@ pub fn judge_keys(history: &[Call], steps: u64, missing: MissingKey) -> Vec<Judg
 }
 
 /// Like [`judge_keys`], for answers that mean what `semantics` says.
-pub fn judge_keys_as(history: &[Call], steps: u64, mut semantics: Semantics) -> Vec<JudgedKey> {
+pub fn judge_keys_as(history: &[Call], steps: u64, semantics: Semantics) -> Vec<JudgedKey> {
+    judge_keys_within(history, steps, semantics, &mut Budget::new(u64::MAX))
+}
+
+/// Like [`judge_keys_as`], and all keys also share `budget`. A key uses at most half of what is left.
+pub(crate) fn judge_keys_within(
+    history: &[Call],
+    steps: u64,
+    mut semantics: Semantics,
+    budget: &mut Budget<'_>,
+) -> Vec<JudgedKey> {
     // What one key shows about missing keys is true for the whole store.
     if let Semantics::AnyStore(missing) | Semantics::InTurn(missing) = &mut semantics
         && !missing.may_be_empty(history.iter().map(View::from))
@@ -52,10 +62,13 @@ pub fn judge_keys_as(history: &[Call], steps: u64, mut semantics: Semantics) -> 
         *missing = MissingKey::Told;
     }
     let mut keys: Vec<(&str, Vec<usize>)> = Vec::new();
-    let mut places: SortedMap<&str, usize> = SortedMap::new();
+    let mut places = Table::new(history.len());
     for (at, call) in history.iter().enumerate() {
         let key = call.command.key();
-        let place = *places.get_or_insert(key, keys.len());
+        let next = u32::try_from(keys.len()).expect("fewer than 2^32 operations");
+        let same = |place: u32| keys[place as usize].0 == key;
+        let place =
+            places.find_or_put(hash_of(key.as_bytes()), next, same).unwrap_or(next) as usize;
         if place == keys.len() {
             keys.push((key, Vec::new()));
         }
@@ -63,7 +76,8 @@ pub fn judge_keys_as(history: &[Call], steps: u64, mut semantics: Semantics) -> 
     }
     let judge = |(key, operations): (&str, Vec<usize>)| {
         let calls: Vec<Call> = operations.iter().map(|&at| history[at].clone()).collect();
-        let judged = judge_calls_as(&calls, steps, semantics);
+        let judged = budget
+            .part(budget.left() / 2, |budget| judge_calls_within(&calls, steps, semantics, budget));
         let mut one = JudgedKey { key: key.into(), operations: (0..calls.len()).collect(), judged };
         one.renumber(|at| operations[at]);
         one

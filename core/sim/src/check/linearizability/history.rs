@@ -112,6 +112,30 @@ impl<'a> View<'a> {
         Self { end: NEVER, saw: Saw::Nothing, ..self }
     }
 
+    pub(super) fn is_append(&self) -> bool {
+        matches!(self.command, Command::Append { .. })
+    }
+
+    /// The value that it writes if it takes effect. None if its answer says that it wrote nothing.
+    pub(super) fn written(&self) -> Option<&'a str> {
+        let is_refused = match self.saw {
+            Saw::Answer(answer) => *answer != Answer::Ok,
+            Saw::Refused => true,
+            Saw::Held(_) | Saw::Empty | Saw::Nothing | Saw::NoneOf(_) => false,
+        };
+        match self.command {
+            Command::Put { value, .. }
+            | Command::PutAt { value, .. }
+            | Command::Append { value, .. }
+            | Command::Cas { new: value, .. } => (!is_refused).then_some(value),
+            Command::Get { .. } | Command::Delete { .. } | Command::OpenSession => None,
+        }
+    }
+
+    pub(super) fn written_length(&self) -> usize {
+        self.written().map_or(0, str::len)
+    }
+
     /// Whether the answer was an empty text, which in some stores means that the key is missing.
     pub(super) fn found_empty(&self) -> bool {
         match self.saw {

@@ -1,6 +1,7 @@
 //! Judges the history of a running session key by key, in the background. Only keys that have
 //! changed are judged, and a long one again only after it has grown considerably.
 
+use super::budget::Budget;
 use super::counterexample::{self, Counterexample};
 use super::history::{Key, View};
 use super::search::{Found, order};
@@ -130,8 +131,7 @@ impl Ledger {
             Key { name: &name, views, places }
         };
         let judged = key_of(places);
-        let mut left = steps;
-        let (ruling, points) = match order(&judged.views, &mut left) {
+        let (ruling, points) = match order(&judged.views, &mut Budget::new(steps)) {
             Found::Order(order) => {
                 let order = order.iter().map(|&at| at as usize);
                 let in_history =
@@ -140,8 +140,8 @@ impl Ledger {
                 (Ruling::Linearizable, points.collect())
             }
             Found::RanOut => (Ruling::Unknown, Vec::new()),
-            Found::Nothing => {
-                let found = counterexample::find(&judged, steps);
+            Found::Nothing(suspects) => {
+                let found = counterexample::find(&judged, &suspects, &mut Budget::new(steps));
                 let prefix = found.prefix.clone();
                 (Ruling::Illegal(Box::new(found)), prefix)
             }

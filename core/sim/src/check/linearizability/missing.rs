@@ -1,7 +1,7 @@
 //! Stores in which a Get of a missing key returns "", like the lab until 2024, and what such an
 //! answer says.
 
-use super::history::{Key, Saw, View};
+use super::history::{Key, NEVER, Saw, View};
 use kvraft_engine::kv::{Answer, Command};
 
 /// How a store answers a Get of a missing key.
@@ -40,11 +40,12 @@ pub(super) fn soften(key: &mut Key<'_>) -> bool {
         Command::Get { .. } | Command::Delete { .. } | Command::OpenSession => false,
     };
     let is_written = key.views.iter().any(writes_empty);
-    let mut has_changed = false;
+    let (mut has_changed, created) = (false, created(&key.views));
     for view in &mut key.views {
         let is_get = matches!(view.command, Command::Get { .. });
         let found_no_key = is_get && view.saw == Saw::Answer(&Answer::NoKey);
-        let is_soft = view.found_empty() || found_no_key && is_written;
+        let is_value = is_written && created < view.call;
+        let is_soft = view.found_empty() && !is_value || found_no_key && is_written;
         if !is_soft {
             continue;
         }
@@ -53,6 +54,19 @@ pub(super) fn soften(key: &mut Key<'_>) -> bool {
         has_changed = true;
     }
     has_changed
+}
+
+/// The time after which the key exists for ever: the first return of a Put, if nothing deletes it.
+pub(super) fn created(views: &[View<'_>]) -> u64 {
+    let mut time = NEVER;
+    for view in views {
+        match (view.command, view.saw) {
+            (Command::Delete { .. }, _) => return NEVER,
+            (Command::Put { .. }, Saw::Answer(Answer::Ok)) => time = time.min(view.end),
+            _ => {}
+        }
+    }
+    time
 }
 
 /// The answer in the form of a store that returns "" for a missing key.

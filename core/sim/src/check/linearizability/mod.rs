@@ -3,7 +3,7 @@
 //! Raft.
 //!
 //! Keys do not influence each other, so each key is judged alone (`history`). If all values written
-//! to a key are different, its operations form `blocks`, which can be ordered without a search.
+//! to a key are different, its operations form `blocks`, which are ordered by their times.
 //! Otherwise an order is searched for (`search`) over states that only distinguish what some
 //! operation observed (`state`). The search has a limit and says if it reached it. Keys take turns
 //! with growing limits, so that a difficult key cannot hide a bad one.
@@ -13,7 +13,11 @@
 //! order in which commands were applied does not explain an answer. A `ledger` judges a growing
 //! history for display.
 
+mod alternatives;
+
 mod blocks;
+
+mod budget;
 
 // Public for the tests of the lab, which compare the same texts.
 #[doc(hidden)]
@@ -21,7 +25,11 @@ pub mod prefix;
 
 mod counterexample;
 
+mod culprits;
+
 mod each_key;
+
+mod existence;
 
 mod history;
 
@@ -35,6 +43,8 @@ mod ring;
 
 mod search;
 
+mod segments;
+
 mod semantics;
 
 mod shorten;
@@ -47,9 +57,14 @@ mod table;
 
 mod turns;
 
+mod values;
+
 mod witness;
 
+#[doc(hidden)]
+pub use budget::Budget;
 pub use counterexample::{ANSWERS_MAX, Counterexample, Culprit};
+pub(crate) use each_key::judge_keys_within;
 pub use each_key::{JudgedKey, judge_keys, judge_keys_as};
 pub use history::{Call, Outcome};
 pub use ledger::{Ledger, Ruling};
@@ -143,12 +158,14 @@ pub fn check_calls(history: &[Call], steps: u64) -> Verdict {
 /// reasons.
 pub fn judge<'a>(history: impl History<'a>, steps: u64) -> Judgement {
     let operations = history.into_iter();
-    judge_views(operations.len(), &operations.map(View::from), steps, MissingKey::Told).judgement
+    let (length, views) = (operations.len(), operations.map(View::from));
+    judge_views(length, &views, steps, MissingKey::Told, &mut Budget::new(u64::MAX)).judgement
 }
 
 /// Like [`judge`], for calls from any source whose answers follow the rules of this store.
 pub fn judge_calls(history: &[Call], steps: u64) -> Judgement {
-    judge_views(history.len(), &history.iter().map(View::from), steps, MissingKey::Told).judgement
+    let (length, views) = (history.len(), history.iter().map(View::from));
+    judge_views(length, &views, steps, MissingKey::Told, &mut Budget::new(u64::MAX)).judgement
 }
 
 /// Like [`judge_calls`], for any store. `missing` says how it answers a Get of a missing key; its
@@ -159,10 +176,20 @@ pub fn judge_calls_with(history: &[Call], steps: u64, missing: MissingKey) -> Ju
 
 /// Like [`judge_calls`], for answers that mean what `semantics` says.
 pub fn judge_calls_as(history: &[Call], steps: u64, semantics: Semantics) -> Judged {
-    let turns = if let Semantics::InTurn(_) = semantics { turns::of(history) } else { Vec::new() };
-    let turns = turns.iter().copied().chain(std::iter::repeat(None));
-    let views = history.iter().zip(turns).map(|(call, turn)| View { turn, ..semantics.view(call) });
-    let mut judged = judge_views(history.len(), &views, steps, semantics.missing());
+    judge_calls_within(history, steps, semantics, &mut Budget::new(u64::MAX))
+}
+
+/// Like [`judge_calls_as`], and the judgement and the search for reasons also share `budget`. That
+/// search uses at most half of what is left.
+pub(crate) fn judge_calls_within(
+    history: &[Call],
+    steps: u64,
+    semantics: Semantics,
+    budget: &mut Budget<'_>,
+) -> Judged {
+    let views = semantics.views(history);
+    let mut judged =
+        judge_views(history.len(), &views.iter().copied(), steps, semantics.missing(), budget);
     if let Judgement::Illegal(found) = &mut judged.judgement {
         for Culprit { operation, could_have_seen } in &mut found.culprits {
             for answer in could_have_seen {
@@ -171,6 +198,21 @@ pub fn judge_calls_as(history: &[Call], steps: u64, semantics: Semantics) -> Jud
         }
     }
     judged
+}
+
+/// Whether the calls are linearizable, without reasons. None if the steps ran out.
+pub(crate) fn is_linearizable(
+    history: &[Call],
+    semantics: Semantics,
+    budget: &mut Budget<'_>,
+) -> Option<bool> {
+    let views = semantics.views(history);
+    let mut keys = by_key(history.len(), views.iter().copied());
+    match settle(&mut keys, budget, || semantics.missing().may_be_empty(views.iter().copied())).0 {
+        Settled::Orders(_) => Some(true),
+        Settled::Illegal { .. } => Some(false),
+        Settled::Unknown { .. } => None,
+    }
 }
 
 /// Checks whether `order`, which lists the operations by their positions in the history, is a
@@ -192,9 +234,9 @@ fn check_views<'a>(
     steps: u64,
 ) -> Verdict {
     let mut keys = by_key(length, views.clone());
-    match settle(&mut keys, steps, || false).0 {
+    match settle(&mut keys, &mut Budget::new(steps), || false).0 {
         Settled::Orders(_) => Verdict::Linearizable,
-        Settled::Illegal { key } => Verdict::Illegal { key: keys[key].name.into() },
+        Settled::Illegal { key, .. } => Verdict::Illegal { key: keys[key].name.into() },
         Settled::Unknown { key, steps } => Verdict::Unknown { key: keys[key].name.into(), steps },
     }
 }
@@ -204,14 +246,18 @@ fn judge_views<'a>(
     views: &(impl Iterator<Item = View<'a>> + Clone),
     steps: u64,
     missing: MissingKey,
+    budget: &mut Budget<'_>,
 ) -> Judged {
     let mut keys = by_key(length, views.clone());
-    let (settled, soft) = settle(&mut keys, steps, || missing.may_be_empty(views.clone()));
+    let (settled, soft) = budget
+        .part(steps, |budget| settle(&mut keys, budget, || missing.may_be_empty(views.clone())));
     let judgement = match settled {
         Settled::Orders(orders) => Judgement::Linearizable(all_points(&keys, &orders)),
-        Settled::Illegal { key } => {
-            let mut found = counterexample::find(&keys[key], steps);
-            if soft.contains(&key) {
+        Settled::Illegal { key, suspects } => {
+            let find =
+                |budget: &mut Budget<'_>| counterexample::find(&keys[key], &suspects, budget);
+            let mut found = budget.part(steps.min(budget.left() / 2), find);
+            if soft[key] {
                 for culprit in &mut found.culprits {
                     let answers = std::mem::take(&mut culprit.could_have_seen);
                     culprit.could_have_seen =
@@ -223,7 +269,7 @@ fn judge_views<'a>(
         }
         Settled::Unknown { key, steps } => Judgement::Unknown { key: keys[key].name.into(), steps },
     };
-    Judged { judgement, missing_reads_empty: !soft.is_empty() }
+    Judged { judgement, missing_reads_empty: soft.contains(&true) }
 }
 
 /// The moments of all keys together, in time order.
@@ -243,49 +289,45 @@ fn all_points(keys: &[Key<'_>], orders: &[Option<Vec<u32>>]) -> Vec<Point> {
 enum Settled {
     /// Each key has a linearization.
     Orders(Vec<Option<Vec<u32>>>),
-    /// This key has none.
-    Illegal { key: usize },
+    /// This key has none; see [`Found::Nothing`].
+    Illegal { key: usize, suspects: Vec<u32> },
     /// This key could not be judged.
     Unknown { key: usize, steps: u64 },
 }
 
 /// Judges all keys, in rounds with a higher limit each time for the keys that are still open. If a
-/// key has no order, "" may mean that it was missing. Also returns the keys for which this was
-/// assumed.
+/// key has no order, "" may mean that it was missing. Also returns for each key whether this
+/// was assumed.
 fn settle(
     keys: &mut [Key<'_>],
-    steps: u64,
+    budget: &mut Budget<'_>,
     may_be_empty: impl Fn() -> bool,
-) -> (Settled, Vec<usize>) {
-    let mut soft = Vec::new();
+) -> (Settled, Vec<bool>) {
+    let mut soft = vec![false; keys.len()];
     let mut asked = None;
     let mut orders: Vec<Option<Vec<u32>>> = keys.iter().map(|_| None).collect();
     let mut open: Vec<usize> = (0..keys.len()).collect();
-    let (mut left, mut round) = (steps, 0u32);
+    let (steps, mut round) = (budget.left(), 0u32);
     while !open.is_empty() {
         let mut still_open = Vec::new();
         for &key in &open {
             let bound =
                 (4 * keys[key].views.len() as u64 + 1024).saturating_mul(1 << (3 * round).min(48));
-            let given = bound.min(left);
-            let mut rest = given;
-            let found = order(&keys[key].views, &mut rest);
-            left -= given - rest;
-            let is_settled = matches!(found, Found::Order(_)) || soft.contains(&key);
+            let is_last = budget.left() < bound;
+            let found = budget.part(bound, |budget| order(&keys[key].views, budget));
+            let is_settled = matches!(found, Found::Order(_)) || soft[key];
             if !is_settled
                 && *asked.get_or_insert_with(&may_be_empty)
                 && missing::soften(&mut keys[key])
             {
-                soft.push(key);
+                soft[key] = true;
                 still_open.push(key);
                 continue;
             }
             match found {
                 Found::Order(order) => orders[key] = Some(order),
-                Found::Nothing => return (Settled::Illegal { key }, soft),
-                Found::RanOut if given < bound => {
-                    return (Settled::Unknown { key, steps: steps - left }, soft);
-                }
+                Found::Nothing(suspects) => return (Settled::Illegal { key, suspects }, soft),
+                Found::RanOut if is_last => return (Settled::Unknown { key, steps }, soft),
                 Found::RanOut => still_open.push(key),
             }
         }
@@ -300,3 +342,6 @@ mod random_tests;
 
 #[cfg(test)]
 mod tests;
+
+#[cfg(all(test, feature = "json"))]
+mod long_tests;

@@ -1,8 +1,11 @@
 //! Small random histories: the search, the blocks and the witness against trying every order.
 
-use super::blocks::{self, Blocks};
+use super::blocks;
+use super::budget::Budget;
+use super::culprits::{Illegal, Others};
 use super::history::{Call, NEVER, Outcome, Saw, View};
 use super::search::{Found, search};
+use super::segments::Obstacle;
 use super::turns;
 use super::witness::{points, verify};
 use kvraft_engine::kv::{Answer, Command, ReadMode, Store, Text};
@@ -26,6 +29,7 @@ impl Made {
         let saw = match &self.answer {
             _ if self.end == NEVER => Saw::Nothing,
             // Some stores tell what an Append found.
+            Some(Answer::Value(text)) if is_append && self.is_soft && text.is_empty() => Saw::Empty,
             Some(Answer::Value(text)) if is_append => Saw::Held(text),
             Some(_) if self.is_refused => Saw::Refused,
             Some(Answer::NoKey) if self.is_soft && is_get => Saw::Empty,
@@ -79,6 +83,27 @@ fn distinct_command(rng: &mut Rng, number: usize) -> Command {
     }
 }
 
+/// Each value written once, between Deletes.
+fn deleting_command(rng: &mut Rng, number: usize) -> Command {
+    if rng.chance(300) {
+        Command::Delete { key: "x".into() }
+    } else {
+        distinct_command(rng, number)
+    }
+}
+
+/// Values that differ, but begin with each other and can be composed of each other.
+fn nested_command(rng: &mut Rng, number: usize) -> Command {
+    let key: Text = "x".into();
+    let value: Text = ["a", "ab", "b", "abc", "ca", "", "c"][number].into();
+    match rng.below(10) {
+        0..4 => Command::get(key),
+        4 => Command::Delete { key },
+        5 | 6 => Command::Put { key, value },
+        _ => Command::Append { key, value },
+    }
+}
+
 /// A store answers at a random moment of each call; then answers may be exchanged, and some are lost.
 fn made(rng: &mut Rng, command: impl Fn(&mut Rng, usize) -> Command, most: u64) -> Vec<Made> {
     let length = rng.between(1, most);
@@ -102,7 +127,8 @@ fn made(rng: &mut Rng, command: impl Fn(&mut Rng, usize) -> Command, most: u64) 
             *expected = held.into();
         }
         let is_append = matches!(command, Command::Append { .. });
-        let held: Option<Text> = store.get("x").filter(|_| is_append).map(Into::into);
+        let held = store.get("x").or(is_soft.then_some(""));
+        let held: Option<Text> = held.filter(|_| is_append).map(Into::into);
         let answer = store.execute(&command);
         let end = if rng.chance(losses) { NEVER } else { end };
         let is_refused = matches!(answer, Answer::CasFailed { .. } | Answer::WrongVersion { .. })
@@ -166,7 +192,7 @@ fn compare(seed: u64, count: u32, command: impl Fn(&mut Rng, usize) -> Command) 
         let all: Vec<usize> = (0..views.len()).collect();
         let expected = is_legal(&views, &[], &all, &Store::default());
         counts[usize::from(!expected)] += 1;
-        let found = search(&views, &[], &mut 1_000_000);
+        let found = search(&views, &[], &mut Budget::new(1_000_000));
         assert_eq!(
             matches!(found, Found::Order(_)),
             expected,
@@ -177,14 +203,14 @@ fn compare(seed: u64, count: u32, command: impl Fn(&mut Rng, usize) -> Command) 
         if let Found::Order(order) = found {
             orders.push(order);
         }
-        match blocks::order(&views) {
-            Blocks::Unfit => {}
-            Blocks::Order(order) => {
+        match blocks::order(&views, &mut Budget::new(1_000_000)) {
+            Err(Obstacle::Unfit | Obstacle::RanOut) => {}
+            Ok(order) => {
                 assert!(expected, "{round} {}", show(&views));
                 counts[2] += 1;
                 orders.push(order);
             }
-            Blocks::Conflict(operations) => {
+            Err(Obstacle::Conflict(operations)) => {
                 assert!(!expected, "{round} {}", show(&views));
                 counts[2] += 1;
                 assert!(!operations.is_empty());
@@ -230,10 +256,78 @@ fn distinct_values_are_judged_as_by_brute_force() {
 }
 
 #[test]
+fn deletes_are_judged_as_by_brute_force() {
+    let counts = compare(5, 100_000, deleting_command);
+    assert!(counts[1] > 2000 && counts[2] > 60_000, "{counts:?}");
+}
+
+#[test]
+fn values_that_begin_with_others_are_judged_as_by_brute_force() {
+    let counts = compare(6, 50_000, nested_command);
+    assert!(counts[1] > 2000 && counts[2] > 20_000, "{counts:?}");
+}
+
+/// Whether the key exists matters most where few texts are read. Such histories need to be longer
+/// than brute force allows.
+#[test]
+fn longer_histories_with_deletes_are_judged_as_by_the_search() {
+    let (mut rng, mut counts) = (Rng::new(7), [0; 2]);
+    for _ in 0..30_000 {
+        let mut made = made(&mut rng, deleting_command, 16);
+        for one in made.iter_mut().filter(|one| matches!(one.command, Command::Delete { .. })) {
+            one.answer = if rng.chance(300) { Some(Answer::Ok) } else { one.answer.take() };
+        }
+        let views: Vec<View<'_>> =
+            made.iter().map(Made::view).filter(|view| !view.says_nothing()).collect();
+        let found = blocks::order(&views, &mut Budget::new(1_000_000));
+        if matches!(found, Err(Obstacle::Unfit)) {
+            continue;
+        }
+        let expected = matches!(search(&views, &[], &mut Budget::new(u64::MAX)), Found::Order(_));
+        assert_eq!(found.is_ok(), expected, "{}", show(&views));
+        counts[usize::from(expected)] += 1;
+        let order = found.unwrap_or_default();
+        assert!(!expected || verify(&views, order.iter().map(|&at| at as usize)).is_ok());
+    }
+    assert!(counts.iter().all(|&count| count > 3000), "{counts:?}");
+}
+
+/// Whether the operations of `set` can be ordered, with any of the others in their own times.
+fn is_legal_in_time(views: &[View<'_>], set: &[u32]) -> bool {
+    (0..1u32 << views.len()).any(|chosen| {
+        let take = |(at, view): (u32, &View<'_>)| {
+            set.contains(&at)
+                || chosen >> at & 1 == 1 && !matches!(view.command, Command::Get { .. })
+        };
+        let relax =
+            |(at, &view)| if set.contains(&at) { view } else { View { saw: Saw::Nothing, ..view } };
+        let some: Vec<View<'_>> = (0..).zip(views).filter(|&it| take(it)).map(relax).collect();
+        is_legal(&some, &[], &Vec::from_iter(0..some.len()), &Store::default())
+    })
+}
+
+#[test]
+fn contradictions_within_the_times_are_found_as_by_brute_force() {
+    let (mut rng, mut counts) = (Rng::new(8), [0; 2]);
+    for _ in 0..30_000 {
+        let made = made(&mut rng, deleting_command, 6);
+        let views: Vec<View<'_>> =
+            made.iter().map(Made::view).filter(|view| !view.says_nothing()).collect();
+        let set: Vec<u32> = (0..).take(views.len()).filter(|_| rng.chance(600)).collect();
+        let found = Illegal::new(&views).contradict(&set, Others::InTime, &mut Budget::new(9999));
+        let Some(found) = found else { continue };
+        assert_eq!(found, !is_legal_in_time(&views, &set), "{set:?} {}", show(&views));
+        counts[usize::from(found)] += 1;
+    }
+    assert!(counts.iter().all(|&count| count > 1000), "{counts:?}");
+}
+
+#[test]
 fn calls_in_turn_are_judged_as_by_brute_force() {
     let (mut rng, mut by_turns) = (Rng::new(4), 0);
-    for round in 0..60_000 {
-        let command = [any_command, register_command, distinct_command][round % 3];
+    for round in 0..120_000 {
+        let command =
+            [any_command, register_command, distinct_command, deleting_command][round % 4];
         let mut made = made(&mut rng, command, 7);
         // A coarse clock makes calls touch. Each goes to a client that is free.
         let (step, mut free) = (rng.between(2, 20), Vec::new());
@@ -260,11 +354,18 @@ fn calls_in_turn_are_judged_as_by_brute_force() {
         let all: Vec<usize> = (0..views.len()).collect();
         let expected = is_legal(&views, &clients, &all, &Store::default());
         by_turns += u32::from(expected != is_legal(&views, &[], &all, &Store::default()));
-        let found = search(&views, &[], &mut 1_000_000);
+        let found = search(&views, &[], &mut Budget::new(1_000_000));
         assert_eq!(matches!(found, Found::Order(_)), expected, "{clients:?} {}", show(&views));
-        let found = blocks::order(&views);
-        let is_right = found == Blocks::Unfit || matches!(found, Blocks::Order(_)) == expected;
+        let found = blocks::order(&views, &mut Budget::new(1_000_000));
+        let is_right = matches!(found, Err(Obstacle::Unfit)) || found.is_ok() == expected;
         assert!(is_right, "{clients:?} {}", show(&views));
+        if let Ok(order) = found {
+            let order: Vec<usize> = order.iter().map(|&at| at as usize).collect();
+            let place = |at: u32| order.iter().position(|&one| one == at as usize);
+            let keeps_turns = turns::pairs(&views).iter().all(|&(a, b)| place(a) < place(b));
+            let is_valid = verify(&views, order.iter().copied()).is_ok();
+            assert!(keeps_turns && is_valid, "{order:?} {clients:?} {}", show(&views));
+        }
     }
     assert!(by_turns > 1000, "{by_turns}");
 }

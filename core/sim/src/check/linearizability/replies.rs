@@ -1,6 +1,7 @@
 //! All replies that a read without a known reply may have had.
 
-use super::counterexample::alternatives;
+use super::alternatives::alternatives;
+use super::budget::Budget;
 use super::history::{Call, Saw, View, by_key};
 use super::turns;
 use kvraft_engine::kv::Answer;
@@ -19,7 +20,7 @@ pub struct Replies {
 }
 
 /// Each client makes one call after the other. The call at `read` must have returned.
-pub(crate) fn possible_replies(history: &[Call], read: usize, mut steps: u64) -> Replies {
+pub(crate) fn possible_replies(history: &[Call], read: usize, steps: u64) -> Replies {
     let view = |(at, call): (usize, _)| {
         let call: &Call = call;
         let any_reply = View::new(&call.command, call.call, call.returned, Saw::NoneOf(&[]));
@@ -29,7 +30,7 @@ pub(crate) fn possible_replies(history: &[Call], read: usize, mut steps: u64) ->
     let keys = by_key(history.len(), views.map(|(view, turn)| View { turn, ..view }));
     let found = keys.iter().find_map(|key| {
         let at = key.places.binary_search(&read).ok()?;
-        Some(alternatives(&key.views, at, REPLIES_MAX, &mut steps))
+        Some(alternatives(&key.views, at, REPLIES_MAX, &mut Budget::new(steps)))
     });
     let (answers, are_all) = found.unwrap_or_default();
     Replies { answers, is_cut: !are_all }

@@ -13,11 +13,14 @@
 //! - The search looks ahead: the text must be able to become what the next read found. Otherwise a
 //!   series of Appends without a read in between would be tried in every order.
 
-use super::blocks::{self, Blocks};
+use super::blocks;
+use super::budget::Budget;
 use super::history::View;
 use super::ring::{Moments, Unplaced};
+use super::segments::Obstacle;
 use super::state::{Model, State, Step};
 use super::table::Marks;
+use super::values::Values;
 use kvraft_engine::hash::Fingerprint;
 use kvraft_engine::sorted::{sort_by_number, sort_by_order, sort_few};
 use std::hash::Hasher;
@@ -27,23 +30,26 @@ use std::hash::Hasher;
 pub(super) enum Found {
     /// This order explains all answers. Operations without an answer may be missing from it.
     Order(Vec<u32>),
-    /// No order exists.
-    Nothing,
+    /// No order exists. Holds the operations that probably show it, if `blocks` has found that.
+    Nothing(Vec<u32>),
     /// The steps ran out.
     RanOut,
 }
 
 /// Searches for an order of `views`, all of one key. Each operation of `supply` may take effect at
 /// any time and any number of times, or never. One step examines one operation.
-pub(super) fn search(views: &[View<'_>], supply: &[View<'_>], left: &mut u64) -> Found {
+pub(super) fn search(views: &[View<'_>], supply: &[View<'_>], budget: &mut Budget<'_>) -> Found {
     let mut search = Search::new(views, supply);
-    let Some(found) = search.run(left) else { return Found::RanOut };
+    let Some(found) = search.run(budget) else { return Found::RanOut };
     if found {
         let placed = search.frames.iter().filter_map(|frame| frame.placed);
         return Found::Order(placed.filter(|&one| (one as usize) < views.len()).collect());
     }
-    Found::Nothing
+    Found::Nothing(Vec::new())
 }
+
+/// The number of comparisons of two choices that count as one step.
+const COMPARISONS_PER_STEP: usize = 64;
 
 struct Search<'a> {
     views: &'a [View<'a>],
@@ -56,6 +62,10 @@ struct Search<'a> {
     reads: Unplaced,
     /// Operations that may replace the text and are not placed yet, in the order of their calls.
     replacements: Unplaced,
+    /// The Appends of the supply.
+    pieces: Values<'a>,
+    /// The other operations of the supply, and its first Append.
+    always_tried: Vec<u32>,
     /// Whether the supply can replace the text.
     is_replaceable: bool,
     /// The set of operations placed so far, as the combination of their marks.
@@ -105,8 +115,14 @@ impl<'a> Search<'a> {
         }
         sort_by_number(&mut reads, |&at| views[at as usize].end);
         sort_by_number(&mut replacements, |&at| views[at as usize].call);
+        let piece = |view: &View<'a>| view.written().filter(|_| view.is_append());
+        let first_append = supply.iter().position(View::is_append);
+        let is_tried = |&at: &usize| !supply[at].is_append() || Some(at) == first_append;
+        let always_tried = (0..supply.len()).filter(is_tried).map(|at| number(views.len() + at));
         Self {
             views,
+            pieces: Values::new(&mut supply.iter().map(piece)),
+            always_tried: always_tried.collect(),
             moments: Moments::new(views),
             reads: Unplaced::new(reads, views.len()),
             replacements: Unplaced::new(replacements, views.len()),
@@ -124,13 +140,13 @@ impl<'a> Search<'a> {
     }
 
     /// Searches depth first. None if the steps ran out.
-    fn run(&mut self, left: &mut u64) -> Option<bool> {
-        self.enter(left)?;
+    fn run(&mut self, budget: &mut Budget<'_>) -> Option<bool> {
+        self.enter(budget)?;
         while !self.moments.is_done() {
             if let Some(choice) = self.next_choice() {
                 self.place(choice);
                 if self.is_new() {
-                    self.enter(left)?;
+                    self.enter(budget)?;
                 } else {
                     self.take_back();
                 }
@@ -206,14 +222,12 @@ impl<'a> Search<'a> {
     }
 
     /// Enters a configuration and collects the operations that may be placed next.
-    fn enter(&mut self, left: &mut u64) -> Option<()> {
+    fn enter(&mut self, budget: &mut Budget<'_>) -> Option<()> {
         let must_be_noticed = self.must_be_noticed();
         let start = self.choices.len();
         self.frames.push(Frame { start, next: start, state: self.state, placed: None });
-        let (mut looked_at, mut has_looked) = (0, false);
-        let supply = self.views.len()..self.steps.len();
-        let supply = supply.map(|at| u32::try_from(at).expect("fewer than 2^32 operations"));
-        for operation in self.moments.open().chain(supply) {
+        let (mut looked_at, mut compared, mut has_looked) = (0, 0, false);
+        for operation in self.moments.open().chain(self.supplied(&mut looked_at)) {
             looked_at += 1;
             let step = &self.steps[operation as usize];
             if must_be_noticed && self.model.is_blind(step) {
@@ -232,16 +246,35 @@ impl<'a> Search<'a> {
             }
             let is_exact = self.model.is_exact();
             if is_known || state != self.state && !(is_exact && state.is_other()) {
+                compared += self.choices.len() - start;
+                if compared / COMPARISONS_PER_STEP > usize::try_from(budget.left()).unwrap_or(!0) {
+                    break;
+                }
                 add(&mut self.choices, start, choice, &self.steps, &self.moments);
             }
         }
         if !has_looked && self.model.has_appends() {
-            self.keep_those_with_prospects(start);
+            self.keep_those_with_prospects(start, &mut compared);
         }
         self.sort_choices(start);
         self.has_branched |= self.choices.len() > start + 1;
-        *left = left.checked_sub(looked_at)?;
-        Some(())
+        let tried = looked_at.saturating_mul(self.model.steps_in(self.state));
+        budget.spend(tried.saturating_add(compared / COMPARISONS_PER_STEP))
+    }
+
+    /// The operations of the supply that may matter in the current state. Counts its lookups.
+    fn supplied(&self, lookups: &mut usize) -> Vec<u32> {
+        let supply = number(self.views.len())..number(self.steps.len());
+        let has_pieces = self.always_tried.len() < supply.len();
+        let Some(rests) = self.model.rests(self.state).filter(|_| has_pieces) else {
+            return supply.collect();
+        };
+        let mut found = self.always_tried.clone();
+        for rest in rests {
+            *lookups += 1;
+            found.extend(self.pieces.prefixes_of(rest).map(|(at, _)| supply.start + at));
+        }
+        found
     }
 
     /// Operations that return first are tried first. There are rarely more choices than clients.
@@ -260,13 +293,14 @@ impl<'a> Search<'a> {
     /// Removes choices after which the next read to return could no longer find its text. The
     /// current text must be the beginning of that text, so that it can grow to it, or another
     /// operation must still replace it.
-    fn keep_those_with_prospects(&mut self, start: usize) {
+    fn keep_those_with_prospects(&mut self, start: usize, compared: &mut usize) {
         let Some(read) = self.reads.iter().next().filter(|_| !self.is_replaceable) else { return };
         let Some(goal) = Model::text_read(&self.steps[read as usize]) else { return };
         let end = self.views[read as usize].end;
         let in_time = |&other: &u32| self.views[other as usize].call <= end;
         let may_begin = |&other: &u32| self.model.may_begin(&self.steps[other as usize], goal);
-        let mut replacing = self.replacements.iter().take_while(in_time).filter(may_begin);
+        let replacing = self.replacements.iter().take_while(in_time).inspect(|_| *compared += 4);
+        let mut replacing = replacing.filter(may_begin);
         // Whether there is another one besides the choice itself.
         let (first, second) = (replacing.next(), replacing.next());
         let is_replaced = |by: u32| first.is_some_and(|first| first != by) || second.is_some();
@@ -302,6 +336,10 @@ fn add(
     }
 }
 
+fn number(operation: usize) -> u32 {
+    u32::try_from(operation).expect("fewer than 2^32 operations")
+}
+
 fn mark_of<const N: usize>(words: [u64; N]) -> u64 {
     let mut hasher = Fingerprint::default();
     for word in words {
@@ -311,10 +349,11 @@ fn mark_of<const N: usize>(words: [u64; N]) -> u64 {
 }
 
 /// An order of one key's operations, found in the fastest way possible.
-pub(super) fn order(views: &[View<'_>], left: &mut u64) -> Found {
-    match blocks::order(views) {
-        Blocks::Order(order) => Found::Order(order),
-        Blocks::Conflict(_) => Found::Nothing,
-        Blocks::Unfit => search(views, &[], left),
+pub(super) fn order(views: &[View<'_>], budget: &mut Budget<'_>) -> Found {
+    match blocks::order(views, budget) {
+        Ok(order) => Found::Order(order),
+        Err(Obstacle::Conflict(suspects)) => Found::Nothing(suspects),
+        Err(Obstacle::RanOut) => Found::RanOut,
+        Err(Obstacle::Unfit) => search(views, &[], budget),
     }
 }

@@ -3,6 +3,7 @@
 use super::history::{Call, Outcome, Saw, View};
 use super::missing::MissingKey;
 use super::state::text_in;
+use super::turns;
 use kvraft_engine::kv::{Answer, Command};
 
 /// What the answers in a history promise.
@@ -24,8 +25,14 @@ pub enum Semantics {
 }
 
 impl Semantics {
-    /// The operation as the judge sees it.
-    pub(super) fn view(self, call: &Call) -> View<'_> {
+    /// The operations as the judge sees them.
+    pub(super) fn views(self, history: &[Call]) -> Vec<View<'_>> {
+        let turns = if let Self::InTurn(_) = self { turns::of(history) } else { Vec::new() };
+        let turns = turns.into_iter().chain(std::iter::repeat(None));
+        history.iter().zip(turns).map(|(call, turn)| View { turn, ..self.view(call) }).collect()
+    }
+
+    fn view(self, call: &Call) -> View<'_> {
         let (Self::Course, Outcome::Answered(answer)) = (self, &call.outcome) else {
             return View::of_any_store(call);
         };

@@ -92,8 +92,10 @@ pub(super) struct Model<'a> {
     version_max: u64,
     /// Whether all Appends together may exceed the maximum length, so that lengths matter.
     lengths: bool,
-    /// Whether some answer fits several texts, or only says that there is one.
+    /// Whether some answer fits several texts.
     vague: bool,
+    /// Whether some answer only says that the key has a text.
+    existence: bool,
     /// Whether texts can grow.
     appends: bool,
     /// Whether the key can be deleted, so that its version can fall.
@@ -104,7 +106,7 @@ impl<'a> Model<'a> {
     pub(super) fn new(views: impl Iterator<Item = View<'a>> + Clone) -> Self {
         let mut texts: Vec<&str> = Vec::new();
         let (mut versions, mut vague, mut appends) = (false, false, false);
-        let (mut bytes, mut highest, mut deletes) = (0, 0, false);
+        let (mut bytes, mut highest, mut deletes, mut existence) = (0, 0, false, false);
         for view in views {
             match view.command {
                 Command::Append { value, .. } => {
@@ -123,7 +125,7 @@ impl<'a> Model<'a> {
                 }
                 Command::Delete { .. } => {
                     deletes = true;
-                    vague |= view.is_known();
+                    existence |= view.is_known();
                 }
                 Command::Get { via, .. } => versions |= *via == ReadMode::Version,
                 Command::OpenSession => {}
@@ -147,13 +149,25 @@ impl<'a> Model<'a> {
         let lengths = appends && bytes > VALUE_MAX;
         let version_max = highest.saturating_add(1);
         let vague = vague || versions || lengths;
-        Self { texts, versions, version_max, lengths, vague, appends, deletes }
+        Self { texts, versions, version_max, lengths, vague, existence, appends, deletes }
     }
 
     /// Whether all observations are exact texts, so that a text that no operation finds need not be
     /// written.
     pub(super) fn is_exact(&self) -> bool {
-        !self.vague
+        !self.vague && !self.existence
+    }
+
+    /// What the observed texts have after the length of this state's text. An Append whose value
+    /// begins none of them only matters because it creates the key. None if it may matter otherwise.
+    pub(super) fn rests(&self, state: State) -> Option<impl Iterator<Item = &'a [u8]>> {
+        let rest = move |text: &&'a str| text.as_bytes().get(state.length as usize..);
+        (!self.vague).then(|| self.texts.iter().filter_map(rest))
+    }
+
+    /// The steps that trying an operation in this state takes. Long texts are slow to compare.
+    pub(super) fn steps_in(&self, state: State) -> usize {
+        1 + if self.appends && !state.is_other() { state.length as usize >> 14 } else { 0 }
     }
 
     /// Whether texts can grow.

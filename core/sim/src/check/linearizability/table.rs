@@ -40,11 +40,6 @@ impl Table {
         }
     }
 
-    /// The number with this hash for which `same` is true.
-    pub(super) fn find(&self, hash: u64, same: impl Fn(u32) -> bool) -> Option<u32> {
-        self.seek(hash, same).ok()
-    }
-
     fn seek(&self, hash: u64, same: impl Fn(u32) -> bool) -> Result<u32, usize> {
         let last = self.slots.len() - 1;
         let mut at = first_slot(hash, last);

@@ -1,5 +1,5 @@
 use super::label;
-use crate::check::linearizability::{Judgement, MissingKey, Outcome};
+use crate::check::linearizability::{Budget, Judgement, MissingKey, Outcome};
 use crate::history::{LineError, Parsed, Reader};
 use crate::premises::FirstValue;
 use kvraft_engine::rng::Rng;
@@ -12,7 +12,7 @@ fn parsed(text: &str) -> Result<Parsed, LineError> {
 
 fn is_linearizable(text: &str) -> bool {
     let parsed = parsed(text).unwrap_or_else(|error| panic!("{text}\n{error}"));
-    let decision = parsed.decide(100_000, MissingKey::AsShown);
+    let decision = parsed.decide(&mut Budget::new(100_000), MissingKey::AsShown);
     match decision.judged.judgement {
         Judgement::Linearizable(_) => true,
         Judgement::Illegal(_) => decision.doubt.is_some(),
