@@ -21,6 +21,9 @@ import type { PageState } from './page-state.ts';
 
 const keptIn = texts(keptEn, keptZh);
 
+/** The size of a file whose check needs no note. */
+const QUICK_BYTES_MAX = 100_000;
+
 interface Shown {
   readonly id: string;
   /** `absent` if this browser does not have the file; undefined while it is being read. */
@@ -62,7 +65,21 @@ export class HistoryHost {
 
   async #judge(bytes: Uint8Array, name: string): Promise<JudgedHistory> {
     const [tools] = await Promise.all([loadTools(), loadLanguage(this.#page.language)]);
-    return new JudgedHistory(tools.historyFile(bytes), name);
+    try {
+      if (bytes.length > QUICK_BYTES_MAX) await this.#sayChecking();
+      return new JudgedHistory(tools.historyFile(bytes), name);
+    } finally {
+      if (this.#page.note === 'note.checking') this.#page.note = undefined;
+    }
+  }
+
+  /** Resolves when the note is painted, because the page cannot paint during the check. A hidden tab has no frames. */
+  #sayChecking(): Promise<void> {
+    this.#page.note = 'note.checking';
+    return new Promise((resolve) => {
+      requestAnimationFrame(() => setTimeout(resolve));
+      setTimeout(resolve, 200);
+    });
   }
 
   leave(): void {
