@@ -2,7 +2,7 @@
 
 use crate::error::LabError;
 use kvraft_engine::sentence::{Fact, Facts, Sentence, Word, listed};
-use kvraft_sim::history::{LineError, Wrong};
+use kvraft_sim::history::{Limit, LineError, Wrong};
 
 impl From<&LineError> for LabError {
     fn from(error: &LineError) -> Self {
@@ -40,7 +40,12 @@ listed!(
         "client {process}'s operation {missing} is missing before this one",
     );
     const RETURN: &Word = &Word::new("history-return", "process {process} has not called this");
-    const TOO_LONG: &Word = &Word::new("history-too-long", "the history is too long to be held");
+    const TOO_LONG: &Word =
+        &Word::new("history-too-long", "the history is too long; the limit is {max} operations");
+    const TOO_LARGE: &Word =
+        &Word::new("history-too-large", "the history is too long; the limit is {max} bytes");
+    const TOO_MANY_BARS: &Word =
+        &Word::new("history-too-many-bars", "the history is too long; the limit is {max} bars");
 );
 
 /// The reason for an error in a line, with separate facts.
@@ -70,6 +75,13 @@ fn reason(wrong: &Wrong) -> (&'static Word, Facts) {
             (GAP, vec![process(one), ("missing", Fact::Number(*expected))])
         }
         Wrong::Return { process: one } => (RETURN, vec![process(one)]),
-        Wrong::TooLong => (TOO_LONG, vec![]),
+        Wrong::TooLong(limit) => {
+            let (word, max) = match *limit {
+                Limit::Operations(max) => (TOO_LONG, max as u64),
+                Limit::Bytes(max) => (TOO_LARGE, max),
+                Limit::Bars(max) => (TOO_MANY_BARS, max as u64),
+            };
+            (word, vec![("max", Fact::Number(max))])
+        }
     }
 }

@@ -37,7 +37,7 @@ impl From<io::Error> for Failure {
 
 impl From<LineError> for Failure {
     fn from(LineError { line, kind }: LineError) -> Self {
-        Self::Line { line, words: kind.to_string(), is_too_long: kind == Wrong::TooLong }
+        Self::Line { line, words: kind.to_string(), is_too_long: matches!(kind, Wrong::TooLong(_)) }
     }
 }
 

@@ -44,8 +44,29 @@ pub enum Wrong {
         /// The process.
         process: u64,
     },
-    /// The history is too long to be kept in memory. It was not read to the end.
-    TooLong,
+    /// The history is beyond this limit. It was not read to the end.
+    TooLong(Limit),
+}
+
+/// A limit on the size of a history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Limit {
+    /// The maximum number of operations.
+    Operations(usize),
+    /// The maximum number of bytes.
+    Bytes(u64),
+    /// The maximum number of typed bars.
+    Bars(usize),
+}
+
+impl fmt::Display for Limit {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Operations(most) => write!(f, "{most} operations"),
+            Self::Bytes(most) => write!(f, "{most} bytes"),
+            Self::Bars(most) => write!(f, "{most} bars"),
+        }
+    }
 }
 
 impl Wrong {
@@ -85,7 +106,7 @@ impl fmt::Display for Wrong {
                 write!(f, "client {process}'s operation {expected} is missing before this one")
             }
             Self::Return { process } => write!(f, "process {process} has not called this"),
-            Self::TooLong => f.write_str("the history is too long to be held"),
+            Self::TooLong(limit) => write!(f, "the history is too long; the limit is {limit}"),
         }
     }
 }

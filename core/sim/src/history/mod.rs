@@ -99,7 +99,7 @@ pub(crate) use page::has_data as is_page;
 
 #[doc(hidden)]
 pub use decision::{Decision, Doubt, Needed};
-pub use error::{LineError, Wrong};
+pub use error::{Limit, LineError, Wrong};
 #[doc(hidden)]
 pub use events::Bar;
 pub use events::{History, Parsed};
@@ -232,10 +232,11 @@ impl Reader {
         if text.is_empty() {
             return Ok(());
         }
-        if self.events.len() + self.bars.len() >= self.limits.operations
-            || self.bytes > self.limits.bytes
-        {
-            return Err(self.wrong(Wrong::TooLong));
+        if self.events.len() + self.bars.len() >= self.limits.operations {
+            return Err(self.wrong(Wrong::TooLong(Limit::Operations(self.limits.operations))));
+        }
+        if self.bytes > self.limits.bytes {
+            return Err(self.wrong(Wrong::TooLong(Limit::Bytes(self.limits.bytes))));
         }
         let is_in_text = self.pieces.is_in_text();
         let taken = if is_in_text || self.layout == Some(Layout::Page) {
@@ -342,7 +343,7 @@ impl Reader {
         self.partial.push_str(rest);
         let length = self.partial.len();
         let wrong = if self.bytes + length as u64 > self.limits.bytes {
-            Wrong::TooLong
+            Wrong::TooLong(Limit::Bytes(self.limits.bytes))
         } else if length >= LINE_MAX && !self.may_be_long() {
             Wrong::expected("a line of less than 16 MiB")
         } else {
@@ -400,7 +401,7 @@ impl Reader {
                 let most = self.limits.operations;
                 let each = |piece: &str, line| {
                     if events.len() >= most {
-                        Err(Wrong::TooLong)
+                        Err(Wrong::TooLong(Limit::Operations(most)))
                     } else {
                         read_piece(piece, line, events)
                     }

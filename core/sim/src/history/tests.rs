@@ -68,7 +68,7 @@ fn a_reader_gives_up_at_its_limits() {
     let line = |process: u64| format!("INFO  jepsen.util - {process} :invoke :read nil");
     assert_eq!((reader.line(&line(1)), reader.line(&line(2))), (Ok(()), Ok(())));
     let gave_up = reader.line(&line(3));
-    assert_eq!(gave_up, Err(LineError { line: 3, kind: Wrong::TooLong }));
+    assert_eq!(gave_up, Err(LineError { line: 3, kind: Wrong::TooLong(Limit::Operations(2)) }));
     let mut reader = Reader::new(Limits { operations: 9, bytes: 40 });
     assert_eq!(reader.line(&line(1)), Ok(()));
     assert_eq!(reader.line(&line(2)).map_err(|error| error.line), Err(2));

@@ -20,7 +20,7 @@ mod label;
 
 mod row;
 
-use super::error::{LineError, Wrong};
+use super::error::{Limit, LineError, Wrong};
 use super::events::{Bar, History, Parsed};
 use crate::check::linearizability::{Call, Outcome, Verdict, check_calls};
 use crate::premises::{DividedLabel, FirstValue, Premises, UNUSED_MAX};
@@ -136,7 +136,7 @@ impl Bars {
         self.aside(&row.remark, line);
         self.count += row.bars.len();
         if self.count > BARS_MAX {
-            return Err(LineError { line, kind: Wrong::TooLong });
+            return Err(LineError { line, kind: Wrong::TooLong(Limit::Bars(BARS_MAX)) });
         }
         self.rows.push(row);
         Ok(())

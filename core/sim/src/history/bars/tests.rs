@@ -231,3 +231,10 @@ fn no_damaged_text_causes_a_panic() {
         let _ = parsed(&signs.into_iter().collect::<String>());
     }
 }
+
+#[test]
+fn too_many_bars_are_refused_with_the_limit() {
+    let error = crate::history::parse(&format!("C1: {}", "|-Wx1-| ".repeat(1001))).map(|_| ());
+    let words = error.expect_err("it is one bar too many").to_string();
+    assert_eq!(words, "line 1: the history is too long; the limit is 1000 bars");
+}
