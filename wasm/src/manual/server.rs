@@ -271,7 +271,7 @@ impl Server {
 
     /// The keys in its own store, in order. Like `read_local`, this may be stale.
     pub fn keys(&self) -> Vec<String> {
-        self.core.store().iter().map(|(key, _)| key.to_string()).collect()
+        self.core.store().texts().map(|(key, ..)| key.to_string()).collect()
     }
 
     /// The value of `key` in its own store, without asking other servers: this may be a stale read.
@@ -279,7 +279,7 @@ impl Server {
         &self,
         #[wasm_bindgen(unchecked_param_type = "string")] key: &JsValue,
     ) -> Result<Option<String>, JsValue> {
-        Ok(self.core.store().get(&read::<String>("key", key)?).map(ToString::to_string))
+        Ok(self.core.store().text(&read::<String>("key", key)?).map(ToString::to_string))
     }
 }
 

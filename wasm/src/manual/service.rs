@@ -49,8 +49,8 @@ impl From<&KvServer> for ServiceState {
     fn from(server: &KvServer) -> Self {
         let store = server
             .store()
-            .iter()
-            .map(|(key, value)| StoredPair { key: key.to_string(), value: value.to_string() });
+            .texts()
+            .map(|(key, value, _)| StoredPair { key: key.to_string(), value: value.to_string() });
         let sessions = server.sessions().iter().map(|(client, number, answer)| ClientSession {
             client: client.0,
             call: number.call().0,
