@@ -1,12 +1,11 @@
 //! Gives serde the parts of an argument, and checks their types and ranges.
 
-use super::slots::{
-    self, ALLOWS_KIND, IS_EXTENSIBLE, Known, NO_ROOM, Slot, THROWS, WRONG_KEY, WRONG_TYPE,
-};
+use super::slots::{self, ALLOWS_KIND, IS_EXTENSIBLE, Known, Slot, THROWS, WRONG_KEY, WRONG_TYPE};
 use super::wrong::{Wrong, expected};
 use crate::convert::{SAFE_MAX, from_number, number};
 use serde::de::value::StrDeserializer;
 use serde::de::{self, DeserializeSeed, Deserializer, Visitor};
+use std::borrow::Cow;
 use wasm_bindgen::JsValue;
 
 /// Up to this length, a call for every four ASCII characters is faster than `TextEncoder`.
@@ -83,42 +82,35 @@ impl Reader {
     }
 
     fn text<T>(self, visit: impl FnOnce(&str) -> Result<T, Wrong>) -> Result<T, Wrong> {
-        visit(self.encoded(&mut [0; SHORT], &mut Vec::new())?)
+        visit(&self.copied(&mut [0; SHORT])?)
     }
 
-    /// The string, in `short` if it is ASCII and fits there, and otherwise in `long`.
-    fn encoded<'a>(self, short: &'a mut [u8], long: &'a mut Vec<u8>) -> Result<&'a str, Wrong> {
-        let units = usize::try_from(slots::text_length(self.slot));
-        let units = units.map_err(|_| self.wrong("a string"))?;
-        let (buffer, length) = if units <= short.len() && self.copy_ascii(units, short) {
-            (short, Some(units))
+    /// The string, in `short` if it is ASCII and fits there.
+    fn copied(self, short: &mut [u8; SHORT]) -> Result<Cow<'_, str>, Wrong> {
+        let length = usize::try_from(slots::text_length(self.slot));
+        let length = length.map_err(|_| self.wrong("a string"))?;
+        let ascii = if length <= SHORT {
+            self.short_ascii(length, short).map(Cow::Borrowed)
         } else {
-            let length = self.copy_any(units, long);
-            (&mut long[..], length)
+            self.long_ascii(length).map(Cow::Owned)
         };
         // Replacing half a pair by U+FFFD could make two keys one.
-        length
-            .and_then(|length| str::from_utf8(&buffer[..length]).ok())
+        ascii
+            .or_else(|| slots::well_formed(self.slot).map(Cow::Owned))
             .ok_or_else(|| de::Error::custom("has half of a surrogate pair, which is no character"))
     }
 
-    /// Returns false if the string is not ASCII.
-    fn copy_ascii(self, units: usize, buffer: &mut [u8]) -> bool {
-        buffer.as_chunks_mut().0[..units.div_ceil(4)].iter_mut().enumerate().all(|(at, bytes)| {
-            let word = slots::ascii(self.slot, at * 4);
-            *bytes = word.to_le_bytes();
-            word >= 0
-        })
+    fn short_ascii(self, length: usize, buffer: &mut [u8; SHORT]) -> Option<&str> {
+        for (at, bytes) in buffer.as_chunks_mut().0[..length.div_ceil(4)].iter_mut().enumerate() {
+            *bytes = u32::try_from(slots::ascii(self.slot, at * 4)).ok()?.to_le_bytes();
+        }
+        str::from_utf8(&buffer[..length]).ok()
     }
 
-    /// Returns the number of bytes, unless the string has half of a surrogate pair.
-    fn copy_any(self, units: usize, buffer: &mut Vec<u8>) -> Option<usize> {
-        // A code unit of UTF-16 has one byte in UTF-8 if it is ASCII, and otherwise at most three.
-        let mut attempts = [units, units * 3].into_iter().map(|room| {
-            buffer.resize(room, 0);
-            slots::encode(self.slot, buffer)
-        });
-        usize::try_from(attempts.find(|&written| written != NO_ROOM)?).ok()
+    /// wasm-bindgen would copy an ASCII string character by character, which is much slower.
+    fn long_ascii(self, length: usize) -> Option<String> {
+        let mut buffer = vec![0; length];
+        slots::encode(self.slot, &mut buffer).then(|| String::from_utf8(buffer).ok())?
     }
 
     /// The fields that are not `undefined`. Fails for a key that is neither `known` nor ignored.
@@ -146,7 +138,7 @@ impl Reader {
         let found = slots::variant(self.slot, slots::list(known), self.free);
         let name = name_at(known, found).ok_or_else(|| match found {
             WRONG_TYPE => self.wrong(&format!("one of {}", known.join(", "))),
-            WRONG_KEY => match self.encoded(&mut [], &mut Vec::new()) {
+            WRONG_KEY => match self.copied(&mut [0; SHORT]) {
                 Err(half_of_pair) if self.value().is_string() => half_of_pair,
                 _ => de::Error::unknown_variant(&self.failed_key(), known),
             },

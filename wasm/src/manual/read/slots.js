@@ -3,7 +3,7 @@
 
 /* oxlint-disable unicorn/no-new-array -- `Array.from({ length })` is much slower */
 
-const [WRONG_TYPE, WRONG_KEY, THROWS, NOT_ONE_KEY, NO_ROOM] = [-1, -2, -3, -4, -5];
+const [WRONG_TYPE, WRONG_KEY, THROWS, NOT_ONE_KEY] = [-1, -2, -3, -4];
 const [ALLOWS_KIND, IS_EXTENSIBLE] = [1, 2];
 /** Enough for a message with entries. */
 const USUAL_SLOTS = 24;
@@ -84,13 +84,11 @@ export const slots = {
     return word;
   },
 
-  /** @type {(slot: number, buffer: Uint8Array) => number} */
-  encode(slot, buffer) {
-    const text = values[slot];
-    const { read, written } = encoder.encodeInto(text, buffer);
-    if (read < text.length) return NO_ROOM;
-    return text.isWellFormed() ? written : WRONG_TYPE;
-  },
+  /** @type {(slot: number, buffer: Uint8Array) => boolean} */
+  encode: (slot, buffer) => encoder.encodeInto(values[slot], buffer).read === values[slot].length,
+
+  /** @type {(slot: number) => string | undefined} */
+  wellFormed: (slot) => (values[slot].isWellFormed() ? values[slot] : undefined),
 
   /** @type {(slot: number) => Uint8Array | undefined} */
   bytes(slot) {

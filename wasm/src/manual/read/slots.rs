@@ -13,8 +13,6 @@ pub const WRONG_TYPE: i32 = -1;
 pub const WRONG_KEY: i32 = -2;
 /// A getter has thrown. Its key is then in the slot `to`.
 pub const THROWS: i32 = -3;
-/// The buffer is too short.
-pub const NO_ROOM: i32 = -5;
 
 /// A bit of `rules`: the object may have a key `kind`.
 pub const ALLOWS_KIND: u32 = 1;
@@ -47,8 +45,11 @@ extern "C" {
     /// Four code units of a string from `start` on, the first in the lowest byte. Fails unless they
     /// are ASCII. A unit after the end is 0.
     pub fn ascii(slot: Slot, start: usize) -> i32;
-    /// Writes a string as UTF-8, and returns the number of bytes. Fails for half of a surrogate pair.
-    pub fn encode(slot: Slot, buffer: &mut [u8]) -> i32;
+    /// Writes a string as UTF-8, and returns whether all of it has fit.
+    pub fn encode(slot: Slot, buffer: &mut [u8]) -> bool;
+    /// A string, unless it has half of a surrogate pair.
+    #[wasm_bindgen(js_name = wellFormed)]
+    pub fn well_formed(slot: Slot) -> Option<String>;
     /// The content of a `Uint8Array`, or of an array of whole numbers from 0 to 255.
     pub fn bytes(slot: Slot) -> Option<Vec<u8>>;
     /// Checks the keys of an object, and reads the fields of `list` into the slots from `to` on.
