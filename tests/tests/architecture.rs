@@ -47,7 +47,7 @@ const ARROWS: [(&str, &[&str]); 32] = [
     ("history", &["sniff", "whole", "encoding", "sorted", "kv", "check", "premises"]),
     ("trace", &["types", "raft", "kv", "sim"]),
     ("console", &["types", "sentence", "kv", "sim"]),
-    ("logs", &["types", "sentence", "raft", "sim"]),
+    ("logs", &["types", "sorted", "sentence", "raft", "sim"]),
     (
         "scenario",
         &[

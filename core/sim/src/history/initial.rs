@@ -117,7 +117,9 @@ impl Parsed {
                 if self.has_registers && value.is_empty() {
                     read_missing_as_empty(&mut calls);
                 }
-                calls.iter_mut().for_each(|call| count_versions_from(call, version));
+                for call in &mut calls {
+                    count_versions_from(call, version);
+                }
                 budget.spend(calls.len()).is_none()
                     || begin(calls, value).is_linearizable(semantics, budget) != Some(false)
             })
@@ -151,11 +153,11 @@ impl History {
 /// first value. Only a call that begins before the first Put or Delete returns can see that value.
 /// None if no such write returns, or if versions tell more.
 fn without_early_reads(calls: &[Call], has_nil: bool) -> Option<Vec<Call>> {
-    let replaces = |call: &&Call| {
+    let is_blind = |call: &&Call| {
         matches!(call.command, Command::Put { .. } | Command::Delete { .. })
             && call.outcome == Outcome::Answered(Answer::Ok)
     };
-    let replaced = calls.iter().filter(replaces).filter_map(|call| call.returned).min()?;
+    let replaced = calls.iter().filter(is_blind).filter_map(|call| call.returned).min()?;
     let tells_more = |call: &Call| {
         matches!(call.command, Command::PutAt { .. })
             || version_seen(call).is_some()
@@ -169,18 +171,16 @@ fn without_early_reads(calls: &[Call], has_nil: bool) -> Option<Vec<Call>> {
             Outcome::Answered(Answer::Maybe) | Outcome::Unknown => (true, false),
             Outcome::Answered(_) | Outcome::Refused => (false, false),
         };
-        match &call.command {
-            _ if replaced < call.call => return Some(call),
-            Command::Get { .. } => return None,
-            Command::Cas { key, new, .. } => {
-                call.command = Command::Put { key: key.clone(), value: new.clone() };
-            }
-            _ => {}
+        if replaced < call.call {
+            return Some(call);
+        }
+        if let Command::Cas { key, new, .. } = &call.command {
+            call.command = Command::Put { key: key.clone(), value: new.clone() };
         }
         if is_sure {
             call.outcome = Outcome::Answered(Answer::Ok);
         }
-        may_write.then_some(call)
+        (may_write && !matches!(call.command, Command::Get { .. })).then_some(call)
     };
     (!calls.iter().any(tells_more)).then(|| calls.iter().filter_map(change).collect())
 }

@@ -11,10 +11,10 @@
 //! - Of the blocks of one kind, the one with the earliest deadline is used first.
 //! - A block that changes nothing fits at any moment at which the key is as the block leaves it.
 
-use super::blocks::{Block, Kind};
 use super::budget::Budget;
 use super::history::NEVER;
 use super::segments::Obstacle;
+use super::zone::{Block, Kind};
 use kvraft_engine::sorted::{sort_by_order, sort_numbers};
 
 /// The order of all operations. `blocks` are in an order that their zones allow, and `waits` are
@@ -277,8 +277,9 @@ impl<'a> Sweep<'a> {
             while let Some((_, at)) = self.openings.pop_if(|opening| opening.0 <= now.into()) {
                 let block = self.blocks[at as usize];
                 if fits[at as usize] {
-                    let list = if leaves(block.kind) == exists { &mut order } else { &mut waiting };
-                    list.extend(&block.order);
+                    let place =
+                        if leaves(block.kind) == exists { &mut order } else { &mut waiting };
+                    place.extend(&block.order);
                 }
             }
             while let Some(change) = changes.pop_if(|change| change.deadline == now) {

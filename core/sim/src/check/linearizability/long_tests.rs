@@ -42,7 +42,7 @@ fn history_of(mut store: Store, workload: Workload, length: usize, seed: u64) ->
         let (end, client) = free.iter_mut().min().expect("there is a client");
         let call = *end + rng.between(1, 200);
         *end = call + rng.between(20, 100);
-        let returned = Some(*end).filter(|_| !rng.chance(workload.timeouts));
+        let returned = (!rng.chance(workload.timeouts)).then_some(*end);
         times.push((rng.between(call, *end), call, returned, *client));
         *client = if returned.is_some() { *client } else { number };
     }

@@ -61,6 +61,8 @@ mod values;
 
 mod witness;
 
+mod zone;
+
 #[doc(hidden)]
 pub use budget::Budget;
 pub use counterexample::{ANSWERS_MAX, Counterexample, Culprit};
