@@ -92,7 +92,7 @@ impl<T> Table<T> {
     }
 
     /// Visits all items. The result must not depend on their order.
-    pub(crate) fn for_each(&self, mut visit: impl FnMut(&T)) {
+    pub(crate) fn for_each<'a>(&'a self, mut visit: impl FnMut(&'a T)) {
         self.items.iter().for_each(|one| visit(&one.item));
     }
 

@@ -132,6 +132,21 @@ impl Store {
         pairs.into_iter().map(|Pair { key, value, version, .. }| (key, value.text(), *version))
     }
 
+    /// The first `count` keys in order, with their values. This does not sort the other keys.
+    pub fn first(&self, count: usize) -> Vec<(&Text, &Text)> {
+        let mut first: Vec<(&Text, &Text)> = Vec::new();
+        self.pairs.for_each(|Pair { key, value, .. }| {
+            if first.len() < count || first.last().is_some_and(|(last, _)| **key < ***last) {
+                first.insert(
+                    first.partition_point(|(other, _)| ***other < **key),
+                    (key, value.text()),
+                );
+                first.truncate(count);
+            }
+        });
+        first
+    }
+
     /// The bytes of all keys and values.
     pub fn bytes(&self) -> usize {
         let mut bytes = 0;
@@ -288,6 +303,18 @@ mod tests {
             store.set_version("x", version * 3);
             restored.restore(&"x".into(), store.get("x").expect("it exists").into(), version * 3);
             assert_eq!((store.version("x"), &store), (Some(version * 3), &restored));
+        }
+    }
+
+    #[test]
+    fn the_first_keys_are_those_of_the_whole_order() {
+        let (mut rng, mut store) = (Rng::new(2), Store::default());
+        for _ in 0..100 {
+            store.execute(&put(&rng.below(1000).to_string(), "v"));
+            for count in [0, 1, 20] {
+                let all = store.texts().map(|(key, value, _)| (key, value));
+                assert!(all.take(count).eq(store.first(count)));
+            }
         }
     }
 

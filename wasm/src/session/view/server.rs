@@ -230,11 +230,8 @@ fn extent(snapshot: &raft::Snapshot) -> [u64; 3] {
 }
 
 fn pairs(store: &Store) -> Vec<PairView> {
-    store
-        .texts()
-        .take(KEYS_SHOWN)
-        .map(|(key, value, _)| value.with(|value| pair(key, value)))
-        .collect()
+    let first = store.first(KEYS_SHOWN).into_iter();
+    first.map(|(key, value)| value.with(|value| pair(key, value))).collect()
 }
 
 pub(crate) fn pair(key: &str, value: &str) -> PairView {
