@@ -1,6 +1,6 @@
 //! Errors as JavaScript sees them: real `Error` objects with typed facts.
 
-use crate::convert::{Form, write};
+use crate::write::{Form, write};
 use kvraft_engine::sentence::{Fact, Sentence};
 use kvraft_sim::console::ParseError;
 use kvraft_sim::scenario::{FormatError, LinkError, Problem};

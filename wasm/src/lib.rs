@@ -27,6 +27,7 @@ pub mod session;
 pub mod tools;
 #[cfg(any(feature = "session", feature = "course"))]
 mod violation;
+mod write;
 
 #[cfg(feature = "session")]
 pub use crate::session::{

@@ -3,8 +3,9 @@
 use super::data::{self, DurableState};
 use super::effect::{FoundersWrite, HardStateWrite, LogWrite, SnapshotWrite};
 use super::read::{Wrong, read, read_effect, read_kind};
-use crate::convert::{Form, in_form, number};
+use crate::convert::{in_form, number};
 use crate::error::LabError;
+use crate::write::Form;
 use kvraft_engine::kv::Op;
 use kvraft_engine::raft::{self, BadState, Entry, Write, counted_start};
 use kvraft_engine::types::{LogIndex, NodeId, Term};

@@ -1,6 +1,6 @@
 //! A server's reply and the result of a call, as plain data.
 
-use crate::convert::SAFE_MAX;
+use crate::write::SAFE_MAX;
 use kvraft_engine::kv::{Answer, Reply};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 use serde::{Deserialize, Serialize};

@@ -2,7 +2,8 @@
 
 use super::slots::{self, ALLOWS_KIND, IS_EXTENSIBLE, Known, Slot, THROWS, WRONG_KEY, WRONG_TYPE};
 use super::wrong::{Wrong, expected};
-use crate::convert::{SAFE_MAX, from_number, number};
+use crate::convert::{from_number, number};
+use crate::write::SAFE_MAX;
 use serde::de::value::StrDeserializer;
 use serde::de::{self, DeserializeSeed, Deserializer, Visitor};
 use std::borrow::Cow;

@@ -1,6 +1,6 @@
 //! The functions of `slots.js`. A function that cannot do its work returns a negative number.
 
-use crate::convert::Names;
+use crate::write::names::Names;
 use wasm_bindgen::prelude::*;
 
 /// The number of a place in which JavaScript keeps a part of an argument.

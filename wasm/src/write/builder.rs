@@ -18,7 +18,7 @@ thread_local! {
     static RECENT: [Cell<Short>; 256] = const { [const { Cell::new([0; 3]) }; 256] };
 }
 
-#[wasm_bindgen(module = "/src/convert/builder.js", js_namespace = builder)]
+#[wasm_bindgen(module = "/src/write/builder.js", js_namespace = builder)]
 extern "C" {
     #[wasm_bindgen(js_name = addName)]
     fn add_name(name: &str) -> u32;

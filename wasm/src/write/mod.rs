@@ -2,11 +2,21 @@
 //!
 //! `serde-wasm-bindgen` gives the same data, but makes and drops a `JsValue` for each key and value.
 
-use super::builder::{self, ITEM, Place, name};
-use super::{SAFE_MAX, number};
+mod builder;
+pub(crate) mod names;
+
+use builder::{ITEM, Place, name};
 use serde::de::value::Error;
 use serde::ser::{self, Serialize, Serializer};
 use wasm_bindgen::JsValue;
+
+/// `Number.MAX_SAFE_INTEGER`.
+pub(crate) const SAFE_MAX: u64 = (1 << 53) - 1;
+
+#[expect(clippy::cast_precision_loss, reason = "ticks, terms and indexes stay below 2^53")]
+pub(crate) fn number(value: u64) -> f64 {
+    value as f64
+}
 
 type Written = Result<(), Error>;
 

@@ -1,25 +1,14 @@
 //! The conversions between Rust and JavaScript that all bindings share.
 
-mod builder;
-mod names;
-mod write;
-
-#[cfg(feature = "manual")]
-pub(crate) use self::names::Names;
-pub(crate) use self::write::{Form, write};
 use crate::error::{LabError, code};
+pub(crate) use crate::write::number;
+#[cfg(feature = "manual")]
+use crate::write::write_all;
+use crate::write::{Form, write};
 use kvraft_engine::sentence::{Fact, Sentence};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::JsValue;
-
-/// `Number.MAX_SAFE_INTEGER`.
-pub(crate) const SAFE_MAX: u64 = (1 << 53) - 1;
-
-#[expect(clippy::cast_precision_loss, reason = "ticks, terms and indexes stay below 2^53")]
-pub(crate) fn number(value: u64) -> f64 {
-    value as f64
-}
 
 /// A number without its fraction. `NaN` and a negative number count as 0, so check an argument first.
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "`as` saturates")]
@@ -54,7 +43,7 @@ pub(crate) fn all_in_form<T: Serialize>(
     items: impl Iterator<Item = T>,
     form: Form,
 ) -> Result<JsValue, JsValue> {
-    write::write_all(items, form).map_err(|error| internal(&error))
+    write_all(items, form).map_err(|error| internal(&error))
 }
 
 fn internal(error: &dyn std::fmt::Display) -> JsValue {

@@ -1,4 +1,4 @@
-// Builds the values that write.rs describes. The objects stay here until they are complete, so that Rust passes only
+// Builds the values that mod.rs describes. The objects stay here until they are complete, so that Rust passes only
 // numbers for most fields.
 //
 // A `place` says where a value goes: 0 is the end of the open array, and any other number names a field of the open object.
