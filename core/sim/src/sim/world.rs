@@ -398,6 +398,12 @@ impl World {
     /// Whether all servers are running and have the same log, committed and applied to its end, and
     /// the same store.
     pub fn replicas_agree(&self) -> bool {
+        let is_same = |pair: &[Node]| pair[0].server.store() == pair[1].server.store();
+        self.digests_agree() && self.nodes.windows(2).all(is_same)
+    }
+
+    /// The same by the digests of the stores, so that the time does not grow with a store.
+    pub(crate) fn digests_agree(&self) -> bool {
         let Some(first) = self.nodes.first() else { return true };
         let last = first.raft().log().last();
         self.nodes.iter().all(|node| {
@@ -407,7 +413,7 @@ impl World {
                 && raft.log().last() == last
                 && raft.commit_index() == last.index
                 && raft.last_applied() == last.index
-                && node.server.store() == first.server.store()
+                && node.server.store().digest() == first.server.store().digest()
                 && node.server.sessions() == first.server.sessions()
         })
     }

@@ -156,7 +156,7 @@ fn has_calls(world: &World) -> bool {
 fn do_servers_agree(world: &World) -> bool {
     let Some(leader) = world.leader().and_then(|id| world.node(id)) else { return false };
     let has_its_term = |node: &Node| node.raft().current_term() == leader.raft().current_term();
-    world.replicas_agree() && world.nodes().iter().all(has_its_term)
+    world.digests_agree() && world.nodes().iter().all(has_its_term)
 }
 
 /// None unless a leader reaches a majority.
