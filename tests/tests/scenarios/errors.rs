@@ -75,7 +75,7 @@ fn parse_errors(n: u32) -> Vec<ParseErrorKind> {
         ParseErrorKind::UnclosedQuote,
         ParseErrorKind::StrayQuote,
         ParseErrorKind::BadEscape { found },
-        ParseErrorKind::TooManyLines { lines: 1001 },
+        ParseErrorKind::TooManyLines { lines: 1001, max: 1000 },
     ]
 }
 

@@ -27,7 +27,7 @@ pub enum ParseErrorKind {
     UnclosedQuote,
     StrayQuote,
     BadEscape { found: String },
-    TooManyLines { lines: usize },
+    TooManyLines { lines: usize, max: usize },
 }
 
 codes! {
@@ -92,9 +92,9 @@ impl ParseErrorKind {
             Self::Empty | Self::NoLeader | Self::UnclosedQuote | Self::StrayQuote => {
                 return Facts::new();
             }
-            Self::TooManyLines { lines } => {
+            Self::TooManyLines { lines, max } => {
                 let number = |count: usize| Fact::Number(count as u64);
-                return vec![("lines", number(*lines)), ("max", number(super::typed::LINES_MAX))];
+                return vec![("lines", number(*lines)), ("max", number(*max))];
             }
             Self::UnknownVerb { found, suggestion } => return unknown(found, *suggestion, &[]),
             Self::Missing { expected, usage } => (None, Some(*expected), Some(usage)),

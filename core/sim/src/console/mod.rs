@@ -71,7 +71,7 @@ pub fn parse(line: &str, leader: Option<NodeId>) -> Result<Action, ParseError> {
         if lines > typed::LINES_MAX {
             return Err(ParseError {
                 column: 1,
-                kind: ParseErrorKind::TooManyLines { lines },
+                kind: ParseErrorKind::TooManyLines { lines, max: typed::LINES_MAX },
                 ..error
             });
         }

@@ -68,7 +68,9 @@ fn an_append_seldom_copies_the_value() {
     one.write(Call::new(append("x"))).expect("it has no caller");
     for version in 1..1000 {
         assert_eq!(one.answer(append("x"), Condition::Version(version)), Answer::Ok);
-        addresses.push(one.0.data.store("x").get("x").map(str::as_ptr));
+        // A short value is copied each time.
+        let long = one.0.data.store("x").text("x").filter(|value| value.len() >= 256);
+        addresses.push(long.map(|value| value.with(str::as_ptr)));
     }
     addresses.dedup();
     assert!(addresses.len() < 20, "it was moved {} times", addresses.len());
