@@ -3,7 +3,7 @@
 #![expect(missing_docs, reason = "fields are named as in Figure 2; others have their line")]
 
 use crate::session::event_kind as kind;
-use crate::session::view::{TuningView, VALUE_SHOWN, cut, id, tuning};
+use crate::session::view::{TuningView, VALUE_SHOWN, beginning, cut, id, tuning};
 use kvraft_engine::kv::Execution;
 use kvraft_engine::raft::{self, Conflict, Ignored, VoteRefusal};
 use kvraft_engine::types::NodeId;
@@ -63,7 +63,7 @@ pub struct EventView {
 
 /// The event at this position in the run.
 pub fn event(sequence: u64, happened: &Happened) -> EventView {
-    let text = cut(&happened.event.to_string(), VALUE_SHOWN);
+    let text = beginning(&happened.event, VALUE_SHOWN);
     let mut view = EventView { sequence, tick: happened.tick.0, text, ..EventView::default() };
     let (kind, reason) = describe(&mut view, &happened.event);
     kind.clone_into(&mut view.kind);
@@ -97,8 +97,8 @@ fn name_more(view: &mut EventView, event: &Event) {
             view.tuning = Some(tuning(by));
             by.to_string()
         }
-        Event::Called { command, .. } => command.to_string(),
-        Event::Returned { answer: Some(answer), .. } => answer.to_string(),
+        Event::Called { command, .. } => beginning(command, VALUE_SHOWN),
+        Event::Returned { answer: Some(answer), .. } => beginning(answer, VALUE_SHOWN),
         Event::Raft { event: raft::Event::MembershipEntered { membership, .. }, .. } => {
             membership.to_string()
         }

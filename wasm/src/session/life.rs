@@ -4,7 +4,7 @@ use crate::convert::{list, number};
 use crate::session::Session;
 use crate::session::argument::{Number, position_or_zero, saturated};
 use crate::session::event::{self, EventView};
-use crate::session::view::{VALUE_SHOWN, command, cut};
+use crate::session::view::{VALUE_SHOWN, beginning, command};
 use kvraft_engine::kv::Op;
 use kvraft_engine::raft::{Entry, Envelope, Message, Payload, without_start_id};
 use kvraft_engine::types::{EntryId, LogIndex, Term, Tick};
@@ -118,7 +118,7 @@ impl Session {
 
 fn push(out: &mut Vec<String>, name: &str, value: &dyn Display) {
     out.push(name.to_owned());
-    out.push(cut(&value.to_string(), VALUE_SHOWN));
+    out.push(beginning(&value, VALUE_SHOWN));
 }
 
 fn tell(out: &mut Vec<String>, parcel: &Packet) {

@@ -207,16 +207,17 @@ impl Session {
         Ok(self.core.is_committed_rival(LogIndex(index), Term(term)))
     }
 
-    /// One client and its last calls.
+    /// One client and its last `calls`; at most 50, which is also the default.
     #[wasm_bindgen(unchecked_return_type = "ExactClient")]
-    pub fn client(&self, id: &Number) -> Result<Ts<ClientView>, JsValue> {
+    pub fn client(&self, id: &Number, calls: Option<Number>) -> Result<Ts<ClientView>, JsValue> {
         let id = id.whole("id")?;
+        let calls = saturated(limit_or_none(calls, "calls")?);
         let world = self.core.world();
         let client = world.client(ClientId(id)).ok_or_else(|| {
             let clients = world.setup().clients;
             LabError::from(sim::ActionError::NoSuchClient { client: id.into(), clients })
         })?;
-        to_js(&view::client(world, client))
+        to_js(&view::client(world, client, calls))
     }
 
     /// The current request of a client; none if it has none or does not exist.

@@ -82,7 +82,7 @@ export async function answerTo(run: SimulatedRun, command: string): Promise<Kvra
   for (;;) {
     const { engine } = run;
     if (engine === undefined || engine !== asked || engine.now() < call) throw abandoned();
-    const facts = engine.client(client);
+    const facts = engine.client(client, 0);
     if (facts.number === number && facts.request !== undefined) attempts = Math.max(attempts, facts.attempts);
     const found = engine.operation(client, number);
     if (found !== undefined && found.outcome !== 'pending') {

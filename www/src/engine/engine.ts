@@ -389,8 +389,9 @@ export class Engine {
       free: () => life.free(),
     };
   }
-  client(id: number): ClientView {
-    return guard(() => this.#session.client(id));
+  /** `calls` limits its history, which costs most of the time. */
+  client(id: number, calls?: number): ClientView {
+    return guard(() => this.#session.client(id, calls));
   }
   /** The calls of all clients in the order in which they were made, except those that a long run has forgotten. */
   operations(): readonly OperationView[] {

@@ -97,7 +97,7 @@ export class Transcript {
       const numbers = `${node?.number} ${node?.waiting} ${node?.attempts} ${clientVersion} ${timeJumpCount}`;
       if (this.#numbersRead.get(id) === numbers) continue;
       this.#numbersRead.set(id, numbers);
-      changed = this.settle(engine.client(id), engine) || changed;
+      changed = this.settle(engine.client(id, 0), engine) || changed;
     }
     return changed;
   }

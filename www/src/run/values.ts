@@ -157,7 +157,7 @@ export function callsOf(engine: EngineReader, { clients }: ClusterView): readonl
   return clients.map(({ id, waiting, number, since }) => {
     const command = waiting ? engine.command(id) : undefined;
     if (command !== undefined) return { client: id, command, call: since };
-    return number === 0 || isCrowded(clients.length) ? undefined : callsIn(engine.client(id).history).at(-1);
+    return number === 0 || isCrowded(clients.length) ? undefined : callsIn(engine.client(id, 1).history).at(-1);
   });
 }
 

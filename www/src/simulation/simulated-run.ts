@@ -368,7 +368,7 @@ export class SimulatedRun implements Simulation, Branching {
   }
 
   isQueued(client: number): boolean {
-    return client <= this.view.clients.length && 0 < (this.engine?.client(client).queued ?? 0);
+    return client <= this.view.clients.length && 0 < (this.engine?.client(client, 0).queued ?? 0);
   }
 
   logs(): Logs & {
@@ -432,7 +432,7 @@ export class SimulatedRun implements Simulation, Branching {
       return outcome;
     }
     this.key = engine.actions(engine.actionCount() - 1)[0]?.command?.key;
-    const { patience } = engine.client(outcome.client);
+    const { patience } = engine.client(outcome.client, 0);
     const note = leaderOf(this.view) === undefined ? 'no-leader' : this.playback.playing ? undefined : 'paused';
     return {
       ...outcome,

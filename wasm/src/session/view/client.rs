@@ -66,12 +66,12 @@ const OPERATIONS_SHOWN: usize = 50;
 const OPERATIONS_SEARCHED: usize = 4096;
 
 /// One client and its last calls.
-pub fn client(world: &World, client: &Client) -> ClientView {
+pub fn client(world: &World, client: &Client, calls: usize) -> ClientView {
     let clerk = client.clerk();
     // Searches backwards and stops after a limit, because this is called many times a second.
     let latest = world.history().iter().rev().take(OPERATIONS_SEARCHED);
     let own = latest.filter(|operation| operation.client == clerk.id());
-    let mut latest: Vec<&Operation> = own.take(OPERATIONS_SHOWN).collect();
+    let mut latest: Vec<&Operation> = own.take(calls.min(OPERATIONS_SHOWN)).collect();
     latest.reverse();
     ClientView {
         id: clerk.id().0,

@@ -27,7 +27,7 @@ pub use self::server::{
 };
 pub(crate) use self::server::{SnapshotView, pair, snapshot};
 pub use self::text::answer;
-pub(crate) use self::text::{VALUE_SHOWN, command, cut};
+pub(crate) use self::text::{VALUE_SHOWN, beginning, command, cut};
 pub use crate::violation::{ViolationView, violation};
 
 use serde::Serialize;

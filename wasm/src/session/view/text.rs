@@ -1,6 +1,7 @@
 //! Commands and answers as texts for display, which are cut if they are long.
 
 use kvraft_engine::kv::{Answer, Word};
+use std::fmt::{self, Display, Write};
 
 pub(crate) const VALUE_SHOWN: usize = 200;
 
@@ -22,7 +23,7 @@ pub(super) fn answer_within(answer: &Answer, most: usize) -> String {
         | Answer::CasFailed { .. }
         | Answer::WrongVersion { .. }
         | Answer::Maybe
-        | Answer::ValueTooLong => cut(&answer.to_string(), most),
+        | Answer::ValueTooLong => beginning(answer, most),
     }
 }
 
@@ -38,6 +39,22 @@ pub(crate) fn command(command: &kvraft_engine::kv::Command) -> String {
         text.push_str(&Word(&cut(value, COMMAND_SHOWN)).to_string());
     }
     cut(&text, COMMAND_SHOWN)
+}
+
+/// Like [`cut`], but stops printing there, because an event may have a value of a megabyte.
+pub(crate) fn beginning(shown: &dyn Display, most: usize) -> String {
+    struct Limited(String, usize);
+    impl Write for Limited {
+        fn write_str(&mut self, more: &str) -> fmt::Result {
+            let end = more.floor_char_boundary(self.1.saturating_sub(self.0.len()));
+            self.0.push_str(&more[..end]);
+            if end < more.len() { Err(fmt::Error) } else { Ok(()) }
+        }
+    }
+    // A character has at most four bytes, and one more character shows that the text is cut.
+    let mut text = Limited(String::new(), most.saturating_add(1).saturating_mul(4));
+    let _ = write!(text, "{shown}");
+    cut(&text.0, most)
 }
 
 /// At most `most` characters, with an ellipsis if some were cut.
