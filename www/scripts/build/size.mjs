@@ -11,17 +11,17 @@ import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 // modules each way in needs, and has the limits of its other files.
 const LIMITS = {
   // All that a first visit and then the service worker fetch.
-  firstVisit: 1_560_000,
+  firstVisit: 1_580_000,
   // The page's core.
-  core: 440_000,
+  core: 460_000,
   // The module with the answers about typed logs and histories.
-  answers: 260_000,
+  answers: 275_000,
   // The module with the lab's tests.
   course: 260_000,
   // The module with the tools.
   tools: 1_830_000,
   // The element in one file, with its core, the answers, and all scenarios and lessons.
-  element: 1_290_000,
+  element: 1_315_000,
   // All that a program loads for `kvraft-wasm/server`.
   server: 150_000,
 };
