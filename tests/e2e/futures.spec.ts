@@ -87,3 +87,36 @@ test('bookmarks are part of a link, and survive a damaged end of it @details', a
   await expect(other.locator('kvraft-scrubber [data-bookmark]')).toHaveCount(1);
   await other.close();
 });
+
+test('a paused page does no work while the branches or the statistics are open', async ({ lab, page }) => {
+  await three(lab);
+  await page.evaluate(() => {
+    const counter = Object.assign(window, { callbacks: 0 });
+    for (const name of ['setTimeout', 'setInterval', 'requestAnimationFrame'] as const) {
+      const original = window[name].bind(window) as (callback: (time: number) => void, ms?: number) => number;
+      const counted: typeof original = (callback, ms) =>
+        original((time) => {
+          counter.callbacks += 1;
+          callback(time);
+        }, ms);
+      Object.assign(window, { [name]: counted });
+    }
+  });
+  const callbacks = () => page.evaluate<number>('callbacks');
+  const comesToRest = () =>
+    expect(async () => {
+      const before = await callbacks();
+      await page.waitForTimeout(1200);
+      expect(await callbacks()).toBe(before);
+    }).toPass({ timeout: 15_000 });
+
+  await page.getByTestId('futures-button').click();
+  await expect(page.getByTestId('difference')).toContainText('S1 crashes');
+  await comesToRest();
+  await lab.ask((app) => app.seek(9000));
+  await expect(page.locator('.graph .edge').first()).toHaveText(/^9\b/);
+  await page.keyboard.press('Escape');
+  await lab.dialog('statistics');
+  await expect(page.locator('kvraft-statistics section').first()).toBeVisible();
+  await comesToRest();
+});

@@ -1,4 +1,4 @@
-//! A limit on the size of an input applies while the input is read.
+//! The limits on the size of an input, which apply while it is read, and on the memory of a run.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -29,4 +29,17 @@ fn an_input_without_end_is_refused_at_its_limit() {
         assert!(words.contains(&format!("than {limit} MiB")), "{arguments:?}: {words}");
         assert_eq!(output.status.code(), Some(65), "{arguments:?}");
     }
+}
+
+#[test]
+fn a_run_stops_at_its_limit_of_memory_without_a_verdict() {
+    let scenario = r#"{"format":1,"until":8640000000,"steps":[{"at":600,"do":"all work 0 0"}]}"#;
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kvraft-lab"));
+    command.args(["run", "-", "--memory", "8"]).stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut child = command.spawn().expect("it was built");
+    child.stdin.take().expect("it is piped").write_all(scenario.as_bytes()).expect("it reads");
+    let output = child.wait_with_output().expect("it ends");
+    let words = String::from_utf8_lossy(&output.stdout);
+    assert!(words.contains("more than 8 MiB of memory") && words.contains("UNKNOWN: "), "{words}");
+    assert_eq!(output.status.code(), Some(2));
 }
