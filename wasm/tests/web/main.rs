@@ -91,7 +91,7 @@ fn errors_are_typed_error_objects() {
     assert_eq!(fact(&thrown(session.run(&js("crash leader"))), "code"), "no-leader");
     assert_eq!(fact(&thrown(session.run(&js("crash 6"))), "code"), "no-such-server");
     assert_eq!(fact(&thrown(session.inspect(&js(0))), "code"), "no-such-server");
-    assert_eq!(fact(&thrown(session.client(&js(3))), "code"), "no-such-client");
+    assert_eq!(fact(&thrown(session.client(&js(3), None)), "code"), "no-such-client");
     let value = "a".repeat((1 << 20) + 1);
     assert_eq!(fact(&thrown(session.run(&js(format!("put x {value}")))), "code"), "value-too-long");
 }
