@@ -36,7 +36,7 @@ pub(super) fn in_one_order(
         Err(Obstacle::Unfit) => return None,
     };
     let precedes = |one: &View<'_>, other: &View<'_>| {
-        let turns = one.turn.zip(other.turn).filter(|_| one.is_known() && other.is_known());
+        let turns = one.turn.zip(other.turn).filter(|_| one.is_known());
         one.end < other.call || turns.is_some_and(|(a, b)| a.series == b.series && a < b)
     };
     let order: Vec<&View<'_>> = order.iter().map(|&one| &others[one as usize]).collect();

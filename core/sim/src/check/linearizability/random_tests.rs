@@ -4,10 +4,11 @@ use super::blocks;
 use super::budget::Budget;
 use super::culprits::{Illegal, Others};
 use super::history::{Call, NEVER, Outcome, Saw, View};
-use super::search::{Found, search};
+use super::search::{Found, order, search};
 use super::segments::Obstacle;
 use super::turns;
 use super::witness::{points, verify};
+use super::{Judgement, MissingKey, Semantics, judge_calls_as};
 use kvraft_engine::kv::{Answer, Command, ReadMode, Store, Text};
 use kvraft_engine::rng::Rng;
 
@@ -169,7 +170,7 @@ fn is_legal(history: &[View<'_>], clients: &[u64], left: &[usize], store: &Store
         let is_own = |&other: &usize| {
             history[other].is_known() && clients.get(other).is_some_and(|own| *own == clients[at])
         };
-        let in_time = in_time && !(one.is_known() && left[..position].iter().any(is_own));
+        let in_time = in_time && !left[..position].iter().any(is_own);
         let mut after = store.clone();
         let is_held = one.is_held_before(store);
         let found = after.execute(one.command);
@@ -356,18 +357,32 @@ fn calls_in_turn_are_judged_as_by_brute_force() {
         by_turns += u32::from(expected != is_legal(&views, &[], &all, &Store::default()));
         let found = search(&views, &[], &mut Budget::new(1_000_000));
         assert_eq!(matches!(found, Found::Order(_)), expected, "{clients:?} {}", show(&views));
-        let found = blocks::order(&views, &mut Budget::new(1_000_000));
-        let is_right = matches!(found, Err(Obstacle::Unfit)) || found.is_ok() == expected;
+        let found = order(&views, &mut Budget::new(1_000_000));
+        let is_right = found != Found::RanOut && matches!(found, Found::Order(_)) == expected;
         assert!(is_right, "{clients:?} {}", show(&views));
-        if let Ok(order) = found {
+        if let Found::Order(order) = found {
             let order: Vec<usize> = order.iter().map(|&at| at as usize).collect();
-            let place = |at: u32| order.iter().position(|&one| one == at as usize);
-            let keeps_turns = turns::pairs(&views).iter().all(|&(a, b)| place(a) < place(b));
             let is_valid = verify(&views, order.iter().copied()).is_ok();
-            assert!(keeps_turns && is_valid, "{order:?} {clients:?} {}", show(&views));
+            assert!(is_valid, "{order:?} {clients:?} {}", show(&views));
         }
     }
     assert!(by_turns > 1000, "{by_turns}");
+}
+
+#[test]
+fn a_client_does_not_read_its_own_later_write_that_has_no_answer() {
+    let call =
+        |command, call, returned, outcome| Call { process: 1, command, call, returned, outcome };
+    let put = |value: &str| Command::Put { key: "x".into(), value: value.into() };
+    let read = call(Command::get("x"), 0, Some(10), Outcome::Answered(Answer::Value("a".into())));
+    let judged = |calls: &[Call]| {
+        judge_calls_as(calls, 100_000, Semantics::InTurn(MissingKey::Told)).judgement
+    };
+    let lost = call(put("a"), 10, None, Outcome::Unknown);
+    assert!(matches!(judged(&[read.clone(), lost]), Judgement::Illegal(_)));
+    let at_once = call(put("a"), 10, Some(10), Outcome::Unknown);
+    let next = call(put("b"), 10, Some(20), Outcome::Answered(Answer::Ok));
+    assert!(!matches!(judged(&[read, at_once, next]), Judgement::Linearizable(_)));
 }
 
 fn show(views: &[View<'_>]) -> String {

@@ -20,6 +20,7 @@ use super::ring::{Moments, Unplaced};
 use super::segments::Obstacle;
 use super::state::{Model, State, Step};
 use super::table::Marks;
+use super::turns;
 use super::values::Values;
 use kvraft_engine::hash::Fingerprint;
 use kvraft_engine::sorted::{sort_by_number, sort_by_order, sort_few};
@@ -350,10 +351,13 @@ fn mark_of<const N: usize>(words: [u64; N]) -> u64 {
 
 /// An order of one key's operations, found in the fastest way possible.
 pub(super) fn order(views: &[View<'_>], budget: &mut Budget<'_>) -> Found {
-    match blocks::order(views, budget) {
-        Ok(order) => Found::Order(order),
+    let found = match blocks::order(views, budget) {
+        Ok(order) if turns::are_kept(views, &order) => return Found::Order(order),
         Err(Obstacle::Conflict(suspects)) => Found::Nothing(suspects),
         Err(Obstacle::RanOut) => Found::RanOut,
-        Err(Obstacle::Unfit) => search(views, &[], budget),
-    }
+        Ok(_) | Err(Obstacle::Unfit) => search(views, &[], budget),
+    };
+    // Such an order proves nothing, and another one may exist.
+    let is_wrong = matches!(&found, Found::Order(order) if !turns::are_kept(views, order));
+    if is_wrong { Found::RanOut } else { found }
 }

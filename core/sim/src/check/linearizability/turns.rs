@@ -32,16 +32,46 @@ pub(super) fn of(history: &[Call]) -> Vec<Option<Turn>> {
     turns
 }
 
-/// The pairs of operations with an answer in which only the turns put the first before the second.
-/// No operation is the first of two pairs, or the second of two.
+/// The pairs of operations in which only the turns put the first before the second. The first has an
+/// answer. No operation is the first of two pairs, or the second of two, so see also [`are_kept`].
 pub(super) fn pairs(views: &[View<'_>]) -> Vec<(u32, u32)> {
-    let known = views.iter().zip(0u32..).filter(|(view, _)| view.is_known());
-    let mut turns: Vec<(Turn, u32)> =
-        known.filter_map(|(view, at)| Some((view.turn?, at))).collect();
+    let mut pairs: Vec<(u32, u32)> = Vec::new();
+    for (first, second) in all_pairs(views) {
+        match pairs.last_mut().filter(|last| last.0 == first) {
+            None => pairs.push((first, second)),
+            Some(last) if views[second as usize].is_known() => last.1 = second,
+            Some(_) => {}
+        }
+    }
+    pairs
+}
+
+/// Whether an order keeps all turns. [`pairs`] lacks some if a call ends without an answer at the
+/// very time at which it began.
+pub(super) fn are_kept(views: &[View<'_>], order: &[u32]) -> bool {
+    let mut places = vec![usize::MAX; views.len()];
+    for (place, &operation) in order.iter().enumerate() {
+        places[operation as usize] = place;
+    }
+    all_pairs(views).iter().all(|&(first, second)| places[first as usize] < places[second as usize])
+}
+
+/// Each operation with the last one before it that has an answer, if only the turns order the two.
+fn all_pairs(views: &[View<'_>]) -> Vec<(u32, u32)> {
+    let turns = views.iter().zip(0u32..).filter_map(|(view, at)| Some((view.turn?, at)));
+    let mut turns: Vec<(Turn, u32)> = turns.collect();
     sort_by_order(&mut turns, Ord::cmp);
-    let touch = |pair: &&[(Turn, u32)]| {
-        pair[0].0.series == pair[1].0.series
-            && views[pair[0].1 as usize].end == views[pair[1].1 as usize].call
-    };
-    turns.windows(2).filter(touch).map(|pair| (pair[0].1, pair[1].1)).collect()
+    let (mut pairs, mut answered) = (Vec::new(), None);
+    for (turn, at) in turns {
+        let view = &views[at as usize];
+        if let Some((series, end, first)) = answered
+            && (series, end) == (turn.series, view.call)
+        {
+            pairs.push((first, at));
+        }
+        if view.is_known() {
+            answered = Some((turn.series, view.end, at));
+        }
+    }
+    pairs
 }
