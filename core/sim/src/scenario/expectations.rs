@@ -3,7 +3,7 @@
 
 use super::condition::Scene;
 use super::{Condition, Deadline, Expectation, Scenario};
-use crate::sim::{Event, Node};
+use crate::sim::{Event, Node, World};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::raft;
 use kvraft_engine::sorted::sort_by_number;
@@ -27,8 +27,9 @@ type Sorted = Vec<(u64, usize)>;
 /// When each expectation needs a look.
 #[derive(Debug, Default)]
 struct Occasions {
-    by_deadline: Sorted,
-    /// By the fingerprint of a key or a call. Only an event about that changes the condition.
+    deadlines: Sorted,
+    /// By the fingerprint of a key or a call. Only an event about that changes the condition, or
+    /// its [`precondition`].
     by_subject: Sorted,
     /// All others, by the index that some log must reach before they can be decided; 0 for most.
     by_index: Sorted,
@@ -39,11 +40,12 @@ pub(super) struct Expectations {
     occasions: Arc<Occasions>,
     verdicts: Vec<Verdict>,
     open: usize,
-    /// The position in `by_deadline` of the first open expectation.
+    /// The position in `deadlines` of the first open expectation.
     next_deadline: usize,
     /// The position in `by_index` of the first index that no log has reached.
     next_index: usize,
-    /// The open expectations before `next_index`. Each step evaluates them.
+    /// The open expectations before `next_index`, and those whose precondition has held. Each step
+    /// evaluates them.
     watched: Vec<usize>,
     /// The calls that the history had lost at the last step; none before the first step.
     calls_removed: Option<u64>,
@@ -55,25 +57,30 @@ pub(super) struct Expectations {
 impl Expectations {
     pub fn new(scenario: &Scenario) -> Self {
         let mut occasions = Occasions::default();
-        let Occasions { by_deadline, by_subject, by_index } = &mut occasions;
+        let Occasions { deadlines, by_subject, by_index } = &mut occasions;
         for (at, Expectation { that, deadline }) in scenario.expectations.iter().enumerate() {
             let tick = match deadline {
                 Deadline::At(tick) | Deadline::By(tick) => Some(*tick),
                 Deadline::Always | Deadline::Never | Deadline::End => scenario.until,
             };
-            by_deadline.extend(tick.map(|tick| (tick.0, at)));
+            deadlines.extend(tick.map(|tick| (tick.0, at)));
             if matches!(deadline, Deadline::At(_) | Deadline::End) || is_costly(that) {
                 continue;
             }
+            // `by` and `never` wait for their condition to become true, and `always` for it to become false.
+            let is_always = matches!(deadline, Deadline::Always);
             let mut subjects = Vec::new();
-            if add_subjects(that, &mut subjects) && !subjects.is_empty() {
-                by_subject.extend(subjects.into_iter().map(|subject| (subject, at)));
-            } else {
-                let is_always = matches!(deadline, Deadline::Always);
-                by_index.push((if is_always { 0 } else { least_index(that) }, at));
+            match if is_always { Some(that) } else { precondition(that) } {
+                Some(Condition::Store { key, value: Some(value), .. }) if !is_always => {
+                    by_subject.push((pair_subject(key, value), at));
+                }
+                Some(first) if add_subjects(first, &mut subjects) => {
+                    by_subject.extend(subjects.into_iter().map(|subject| (subject, at)));
+                }
+                _ => by_index.push((if is_always { 0 } else { least_index(that) }, at)),
             }
         }
-        for list in [by_deadline, by_subject, by_index] {
+        for list in [deadlines, by_subject, by_index] {
             sort_by_number(list, |(number, _)| *number);
         }
         Self {
@@ -99,13 +106,13 @@ impl Expectations {
 
     /// The earliest deadline of an open expectation.
     pub fn next_deadline(&self) -> Option<Tick> {
-        self.occasions.by_deadline.get(self.next_deadline).map(|(tick, _)| Tick(*tick))
+        self.occasions.deadlines.get(self.next_deadline).map(|(tick, _)| Tick(*tick))
     }
 
     /// Decides the expectations whose deadline has come.
     pub fn settle(&mut self, scenario: &Scenario, scene: Scene) {
         let now = scene.world.now();
-        while let Some(&(tick, at)) = self.occasions.by_deadline.get(self.next_deadline)
+        while let Some(&(tick, at)) = self.occasions.deadlines.get(self.next_deadline)
             && tick <= now.0
         {
             let Expectation { that, deadline } = &scenario.expectations[at];
@@ -139,19 +146,31 @@ impl Expectations {
         let mut touches_all = std::mem::replace(&mut self.calls_removed, removed) != removed;
         let all = &occasions.by_subject;
         for event in scene.events.iter().filter(|_| !all.is_empty()) {
-            let Some(subjects) = subjects_of(event) else {
+            let Some(subjects) = subjects_of(event, scene.world) else {
                 touches_all = true;
                 break;
             };
             for subject in subjects.into_iter().flatten() {
                 let first = all.partition_point(|(other, _)| *other < subject);
                 for (_, at) in all[first..].iter().take_while(|(other, _)| *other == subject) {
-                    self.stays_open(scenario, *at, scene);
+                    self.wake(scenario, *at, scene);
                 }
             }
         }
         for (_, at) in if touches_all { &all[..] } else { &[] } {
-            self.stays_open(scenario, *at, scene);
+            self.wake(scenario, *at, scene);
+        }
+    }
+
+    /// Evaluates an expectation of `by_subject`, and begins to watch it if only other parts are missing.
+    fn wake(&mut self, scenario: &Scenario, at: usize, scene: Scene) {
+        let that = &scenario.expectations[at].that;
+        let holds = |part: &Condition| !std::ptr::eq(part, that) && part.holds(scene);
+        if self.stays_open(scenario, at, scene)
+            && precondition(that).is_some_and(holds)
+            && !self.watched.contains(&at)
+        {
+            self.watched.push(at);
         }
     }
 
@@ -175,12 +194,26 @@ impl Expectations {
     fn decide(&mut self, at: usize, verdict: Verdict) {
         self.verdicts[at] = verdict;
         self.open -= 1;
-        while let Some(&(_, at)) = self.occasions.by_deadline.get(self.next_deadline)
+        while let Some(&(_, at)) = self.occasions.deadlines.get(self.next_deadline)
             && self.verdicts[at] != Verdict::Open
         {
             self.next_deadline += 1;
         }
     }
+}
+
+/// The condition, or else a part of its `all`, if that depends only on keys and calls.
+fn precondition(condition: &Condition) -> Option<&Condition> {
+    if add_subjects(condition, &mut Vec::new()) {
+        return Some(condition);
+    }
+    let Condition::All(parts) = condition else { return None };
+    parts.iter().find_map(precondition)
+}
+
+/// The subject of a key with a certain value. The end of a long value is enough to tell most apart.
+fn pair_subject(key: &str, value: &str) -> u64 {
+    fingerprint(&(key, value.len(), &value.as_bytes()[value.len().saturating_sub(32)..]))
 }
 
 /// Adds the keys and calls on which a condition depends. Returns false if it depends on more.
@@ -197,10 +230,14 @@ fn add_subjects(condition: &Condition, subjects: &mut Vec<u64>) -> bool {
 }
 
 /// The keys and calls that an event may change; none if it may change all, as a crash does.
-fn subjects_of(event: &Event) -> Option<[Option<u64>; 2]> {
-    if let Event::Applied { applied, .. } = event {
+fn subjects_of(event: &Event, world: &World) -> Option<[Option<u64>; 2]> {
+    if let Event::Applied { server, applied } = event {
         let key = applied.request.as_ref().map(|request| request.command.key());
-        Some([key.map(|key| fingerprint(&key)), None])
+        let pair = key.and_then(|key| {
+            let value = world.node(*server)?.server().store().text(key)?;
+            Some(value.with(|value| pair_subject(key, value)))
+        });
+        Some([key.map(|key| fingerprint(&key)), pair])
     } else if let Event::Returned { client, number, .. } = event {
         Some([Some(*number), None].map(|number| Some(fingerprint(&(client, &number)))))
     } else {
@@ -230,6 +267,8 @@ fn least_index(condition: &Condition) -> u64 {
     | Condition::Applied { index, on: 1.. } = condition
     {
         index.0
+    } else if let Condition::All(parts) = condition {
+        parts.iter().map(least_index).max().unwrap_or(0)
     } else {
         0
     }

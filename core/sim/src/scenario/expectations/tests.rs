@@ -90,13 +90,18 @@ fn ten_times_the_requests_and_expectations_take_about_ten_times_the_work() {
     let evaluated = |count: u64| {
         let conditions = (1..count).flat_map(|at| {
             let committed = Condition::Committed { index: LogIndex(at), on: 3 };
-            [stored(at, Some(1), None), returned(Some(at), None), committed]
+            let led = Condition::Leader { server: None, term: None };
+            let all = |first: &Condition| Condition::All(vec![led.clone(), first.clone()]);
+            let (own, shared) = (stored(at, Some(1), None), stored(0, Some(at), None));
+            [all(&own), all(&committed), own, shared, returned(Some(at), None), committed]
         });
         let by = |that| Expectation { that, deadline: Deadline::By(Tick(u64::MAX)) };
         let scenario =
             Scenario { expectations: conditions.map(by).collect(), ..Scenario::default() };
         let mut tested = Expectations::new(&scenario);
-        let lines: Vec<_> = (1..count + 10).map(|at| format!("put k{at} 1")).collect();
+        let lines: Vec<_> = (1..count + 20)
+            .flat_map(|at| [format!("put k{at} 1"), format!("put k0 {at}")])
+            .collect();
         play(&lines, |scene| tested.observe(&scenario, scene));
         assert!(!tested.has_open());
         tested.evaluated
