@@ -57,6 +57,11 @@ fn puts(count: usize, bytes: usize, more: &str) -> Vec<String> {
 fn the_count_is_within_a_factor_of_two_of_the_heap() {
     let _turn = turn();
     let appends = "all work 20 50 keys 1 gets 50 appends 50";
+    let mut restarts = puts(1, 500_000, "all work 20 50 keys 1 gets 50 appends 50");
+    restarts[0] = restarts[0].replace("key0", "k1");
+    for server in [1, 2, 3].repeat(40) {
+        restarts.extend(["compact", "crash", "restart"].map(|verb| format!("{verb} {server}")));
+    }
     let workloads = [
         ("idle", 5, 2, lines("get x"), 600),
         ("busy", 5, 5, lines("all work 0 0"), 100),
@@ -66,6 +71,7 @@ fn the_count_is_within_a_factor_of_two_of_the_heap() {
         ("lying disk", 3, 5, lines("lie 1 on; all work 0 0"), 100),
         ("no majority", 3, 9, lines("partition 1 | 2 | 3; all patience 100; all work 0 0"), 300),
         ("long values", 5, 1, puts(60, 100_000, "compact auto; crash 1; restart 1"), 10),
+        ("restored values", 3, 5, restarts, 1),
         ("many actions", 3, 1, puts(5000, 5, "get x"), 1),
     ];
     for (name, servers, clients, lines, seconds) in workloads {
@@ -128,7 +134,23 @@ fn long_values_are_refused_before_their_snapshots_could_exceed_the_limit() {
     }
     assert!(session.is_full());
     session.limit_memory(u64::MAX);
-    session.run_line("compact auto").expect("always possible");
+    session.run_line("compact auto").expect("it has room now");
     session.advance(1000, u64::MAX);
     assert!((10 << 20..64 << 20).contains(&(heap() - before)), "{} bytes", heap() - before);
+}
+
+#[test]
+fn branches_share_the_earlier_actions_and_count_against_the_limit() {
+    let _turn = turn();
+    let mut session = after(plain(3, 1), &puts(5000, 5, "get x"));
+    session.keep_memory(4 << 20);
+    session.limit_memory(48 << 20);
+    let (before, mut branches) = (heap(), 0);
+    while session.run_line("get x").is_ok() {
+        session.advance(100, u64::MAX);
+        session.seek(Tick(session.world().now().0 - 50));
+        branches += 1;
+        assert!(heap().saturating_sub(before) < 64 << 20, "after {branches} branches");
+    }
+    assert!(branches > 300, "{branches}");
 }

@@ -162,8 +162,7 @@ impl Runner {
         let is_lie = |recorded: &Recorded| {
             matches!(recorded.action, Action::Disk { fault: DiskFault::Lie, on: true, .. })
         };
-        self.session.world().setup().bugs == BugSet::NONE
-            && !self.session.recording().iter().any(is_lie)
+        self.session.world().setup().bugs == BugSet::NONE && !self.session.recording().any(is_lie)
     }
 }
 

@@ -56,12 +56,12 @@ test('two branches are compared once, in portions if they part late', async () =
     yield;
     return yield* run.engine!.compare(0, 1);
   });
-  const { promise, resolve } = Promise.withResolvers<void>();
-  const comparison = new BranchComparison(resolve);
+  const onfound = vi.fn();
+  const comparison = new BranchComparison(onfound);
   const follow = () => comparison.follow({ compare }, run.branches[0], run.branches[1]);
   follow();
   expect(comparison.isKnown).toBe(false);
-  await promise;
+  await vi.waitFor(() => expect(onfound).toHaveBeenCalled());
   at(51_000);
   follow();
   expect([comparison.difference?.other?.kind, compare.mock.calls.length]).toEqual(['crashed', 1]);

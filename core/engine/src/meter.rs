@@ -21,9 +21,10 @@ impl Meter {
     }
 
     /// Counts the `bytes` behind a pointer, unless they have been counted through another pointer.
+    /// Returns whether they were new.
     #[inline]
-    pub fn add_shared<T: ?Sized>(&mut self, pointer: &Arc<T>, bytes: usize) {
-        self.add_at(Arc::as_ptr(pointer).addr(), bytes);
+    pub fn add_shared<T: ?Sized>(&mut self, pointer: &Arc<T>, bytes: usize) -> bool {
+        self.add_at(Arc::as_ptr(pointer).addr(), bytes)
     }
 
     /// Counts a table. `each` counts what an item points to.
@@ -32,12 +33,14 @@ impl Meter {
         table.for_each(|item| each(item, self));
     }
 
-    fn add_at(&mut self, address: usize, bytes: usize) {
+    fn add_at(&mut self, address: usize, bytes: usize) -> bool {
         self.visits += 1;
-        if self.seen.get(address as u64, |_| true).is_none() {
+        let is_new = self.seen.get(address as u64, |_| true).is_none();
+        if is_new {
             self.seen.insert(address as u64, address);
             self.shared += bytes as u64;
         }
+        is_new
     }
 
     /// All bytes so far.

@@ -150,10 +150,19 @@ impl<T> Tape<T> {
     /// Counts its memory. An item points to about `behind` bytes that nobody else counts.
     #[doc(hidden)]
     pub fn measure(&self, meter: &mut Meter, behind: usize) {
+        self.measure_with(meter, behind, |_, _| {});
+    }
+
+    /// The same, and `each` counts more for an item.
+    #[doc(hidden)]
+    pub fn measure_with(&self, meter: &mut Meter, behind: usize, each: impl Fn(&T, &mut Meter)) {
         let item = size_of::<T>() + behind;
         meter.add(size_of_val(self.sealed.as_slice()) + self.tail.len() * item);
+        self.tail.iter().for_each(|item| each(item, meter));
         for Chunk { items, .. } in &self.sealed {
-            meter.add_shared(items, items.len() * item);
+            if meter.add_shared(items, items.len() * item) {
+                items.iter().for_each(|item| each(item, meter));
+            }
         }
     }
 }

@@ -136,7 +136,7 @@ pub fn judge(challenge: &Challenge, recording: &Scenario) -> Result<Attempt, Ref
     for recorded in done.recording() {
         session.go_to(recorded);
         // The recording also contains the actions of the challenge's own script.
-        let scripted = session.recording().iter().filter(|one| one.is_scripted());
+        let scripted = session.recording().filter(|one| one.is_scripted());
         if scripted.skip(own).any(|one| one.action == recorded.action) {
             own += 1;
             continue;

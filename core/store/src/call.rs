@@ -1,6 +1,6 @@
 //! What a client asks of the store, and what it receives.
 
-use kvraft_engine::kv::{Answer, Command};
+use kvraft_engine::kv::{Answer, Command, Text};
 use kvraft_engine::types::LogIndex;
 pub use kvraft_replica::call::{Caller, Trouble};
 use kvraft_replica::call::{Outcome, Request};
@@ -78,7 +78,7 @@ impl Done {
 
 /// Approximate size of a command in a log, in bytes.
 pub(crate) fn size_of_command(command: &Command) -> usize {
-    OVERHEAD + command.key().len() + command.values().map(|value| value.len()).sum::<usize>()
+    OVERHEAD + command.key().len() + command.values().map(Text::len).sum::<usize>()
 }
 
 pub(crate) fn checksum(command: &Command) -> u32 {

@@ -94,7 +94,7 @@ pub fn console(data: &[u8]) {
         }
         !recorded.action.to_string().starts_with("lie ")
     };
-    if session.recording().iter().all(is_honest) {
+    if session.recording().all(is_honest) {
         assert!(session.report().is_clean(), "{text}: {:?}", session.report().violations());
     }
 }

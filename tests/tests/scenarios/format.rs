@@ -90,7 +90,7 @@ fn a_file_is_played_as_it_says() {
     assert!(verdicts.iter().all(|verdict| matches!(verdict, Verdict::Met(_))), "{verdicts:?}");
     let told: Vec<usize> = session.told().iter().map(|told| told.step).collect();
     assert_eq!(told, [0, 2, 3]);
-    let scripted = session.recording().iter().filter(|recorded| recorded.is_scripted()).count();
+    let scripted = session.recording().filter(|recorded| recorded.is_scripted()).count();
     assert_eq!(scripted, session.recording().len());
     assert!(scripted >= 4, "{:?}", session.recording());
     // A line that turns out to be impossible is reported, and the scenario continues.
@@ -172,7 +172,7 @@ fn conditions_count_roles_entries_snapshots_and_members() {
         (json!({ "truncated": "any" }), false),
     ];
     let session = played(read(&file));
-    let stands = session.recording().last().expect("S3 was told to stand").tick;
+    let stands = session.recording().next_back().expect("S3 was told to stand").tick;
     let (values, told): (Vec<Value>, Vec<bool>) = conditions.iter().cloned().unzip();
     let found = holds(&file, stands.0, &values);
     for ((value, told), found) in values.iter().zip(told).zip(found) {
@@ -574,7 +574,7 @@ fn a_step_does_not_wait_for_more_than_is_due() {
         let scenario = read(&json!({ "format": 1, "steps": steps, "until": 1000 }));
         let session = played(scenario);
         assert_eq!(session.world().now(), Tick(1000));
-        let done = session.recording().iter().map(|one| one.tick.0).collect::<Vec<_>>();
+        let done = session.recording().map(|one| one.tick.0).collect::<Vec<_>>();
         (session.world().trace_hash(), done)
     };
     let put = |at: u64, after: Option<u64>| match after {
@@ -612,7 +612,7 @@ fn the_lines_of_a_text_are_done_one_after_the_other() {
     let lines = |text: &str| {
         let file = json!({ "format": 1, "until": 500, "steps": [{ "at": 100, "do": text }] });
         let session = played(read(&file));
-        let done = session.recording().iter().map(|one| one.action.to_string());
+        let done = session.recording().map(|one| one.action.to_string());
         (done.collect::<Vec<_>>().join("; "), session.troubles().len())
     };
     assert_eq!(lines("crash 1 # first\ncrash 2"), ("crash 1; crash 2".to_owned(), 0));

@@ -42,7 +42,7 @@ fn planned_actions_give_the_same_run_and_are_the_persons_own() {
     assert_eq!(session.own_actions(BranchId(0)), original.own_actions(BranchId(0)));
     session.seek(Tick(2000));
     assert_eq!(session.world().trace_hash(), original.world().trace_hash());
-    assert_eq!(session.recording(), original.recording());
+    assert!(session.recording().eq(original.recording()));
 }
 
 #[test]

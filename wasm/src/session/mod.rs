@@ -340,7 +340,7 @@ impl Session {
 
     /// The actions so far, with a line for each: `TICK ACTION`.
     pub fn recording(&self) -> String {
-        let lines = self.core.recording().iter();
+        let lines = self.core.recording();
         let lines: Vec<String> =
             lines.map(|recorded| format!("{} {}\n", recorded.tick, recorded.action)).collect();
         lines.concat()
@@ -350,7 +350,7 @@ impl Session {
     #[wasm_bindgen(unchecked_return_type = "ExactAction[]")]
     pub fn actions(&self, since: Option<Number>) -> Result<Vec<Ts<ActionView>>, JsValue> {
         let since = saturated(position_or_zero(since, "since")?);
-        let done = self.core.recording().iter().skip(since);
+        let done = self.core.recording().skip(since);
         list(done.map(|done| view::action(done.tick, &done.action)))
     }
 

@@ -74,16 +74,22 @@ impl Session {
         self.current().planned_end().map(|tick| number(tick.0))
     }
 
-    /// What `plan` and `plan_end` need to give a branch again.
-    pub fn plan_of(&self, branch: &Number) -> Result<Ts<PlanView>, JsValue> {
+    /// What `plan` and `plan_end` need to give a branch again. `is_own_part` leaves out the steps that
+    /// it shares with its origin.
+    pub fn plan_of(
+        &self,
+        branch: &Number,
+        is_own_part: Option<bool>,
+    ) -> Result<Ts<PlanView>, JsValue> {
         let id = BranchId(branch.whole("branch")?);
         let branch = self.core.branches().get(id.0 as usize);
+        let shared = branch.and_then(Branch::origin).map_or(0, |(_, place)| place.actions());
+        let first = if is_own_part == Some(true) { shared } else { 0 };
         let mut steps = Vec::new();
-        for Planned { tick, after, position, line } in self.core.own_actions(id) {
+        for Planned { tick, after, position, line } in self.core.own_actions_from(id, first) {
             let (at, position) = (number(tick.0), number(position as u64));
             steps.push(PlannedView { at, after: after.map(number), position, line });
         }
-        let shared = branch.and_then(Branch::origin).map_or(0, |(_, place)| place.actions());
         let until = branch.and_then(Branch::planned_end).map(|tick| number(tick.0));
         to_js(&PlanView { shared: number(shared as u64), until, steps })
     }
@@ -95,13 +101,13 @@ impl Session {
 
     /// The tick of a person's latest action up to the current moment.
     pub fn acted_at(&self) -> Option<f64> {
-        self.core.recording().iter().rfind(|one| one.is_own()).map(|one| number(one.tick.0))
+        self.core.recording().rfind(|one| one.is_own()).map(|one| number(one.tick.0))
     }
 
     /// The client and the number of a person's latest call, as far as this branch has been seen.
     /// Empty if there is none.
     pub fn own_call(&self) -> Vec<f64> {
-        for one in self.current().recording().iter().rev() {
+        for one in self.current().recording().rev() {
             if let (true, Outcome::Submitted(client, call)) = (one.is_own(), one.outcome()) {
                 return vec![client.0.into(), number(call.0)];
             }

@@ -252,9 +252,9 @@ impl Session {
     /// Moves to just before the last action of a person. Returns it as a line of the action
     /// language; none if there is no action before this moment.
     pub fn undo(&mut self) -> Option<String> {
-        let mut recording = self.core.recording().iter();
+        let mut recording = self.core.recording();
         let last = recording.rposition(Recorded::is_own)?;
-        let recorded = self.core.recording()[last].clone();
+        let recorded = self.core.recording().nth(last)?.clone();
         self.core.seek(recorded.tick);
         while self.core.recording().len() > last {
             if !self.core.step_back() {

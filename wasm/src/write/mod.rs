@@ -5,7 +5,7 @@
 mod builder;
 pub(crate) mod names;
 
-use builder::{ITEM, Place, name};
+use self::builder::{ITEM, Place, name};
 use serde::de::value::Error;
 use serde::ser::{self, Serialize, Serializer};
 use wasm_bindgen::JsValue;

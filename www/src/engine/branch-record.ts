@@ -24,9 +24,8 @@ export interface BranchRecord {
 }
 
 export function branchRecord(session: Session, { id, origin, name, end, events, actions }: BranchView): BranchRecord {
-  const { shared, until, steps } = session.plan_of(id);
-  const own = steps.filter(({ position }) => shared <= position);
-  return { origin, name, steps: own, seen: { tick: end, events, actions }, until };
+  const { until, steps } = session.plan_of(id, true);
+  return { origin, name, steps, seen: { tick: end, events, actions }, until };
 }
 
 /** Gives a new session these branches. A single one is not simulated yet. */

@@ -146,7 +146,7 @@ impl Life {
         // People keep the names of runs with this node.
         limits.revision = Revision::R1;
         let server = Server::new(me, (*members).clone(), config, bugs, durable, rng)
-            .with_limits(limits, |command| command.len());
+            .with_limits(limits, Text::len);
         Ok(Self { server, members, servers, clock: now })
     }
 

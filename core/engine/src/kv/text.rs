@@ -101,7 +101,7 @@ impl Text {
     pub fn measure(&self, meter: &mut Meter) {
         match &self.0 {
             Form::Plain(text) if text.len() < MEASURED_FROM => meter.add(0),
-            Form::Plain(text) => meter.add_shared(text, text.len()),
+            Form::Plain(text) => _ = meter.add_shared(text, text.len()),
             Form::Grown(version) => {
                 let Buffer { text, copy } = &*version.buffer;
                 let room = text.read().map_or(0, |text| text.capacity());

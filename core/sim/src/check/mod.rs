@@ -233,11 +233,15 @@ impl Checker {
 
     /// Ends a round of `compact auto`: forgets the commands and digests of entries that no longer
     /// exist anywhere. A new entry at such an index is still reported, because the ids of committed
-    /// and applied entries and the leaders of all terms stay. Returns which calls are still needed.
-    pub(crate) fn forget(&mut self, world: &World) -> Vec<bool> {
+    /// and applied entries and the leaders of all terms stay.
+    pub(crate) fn forget(&mut self, world: &World) {
         let needed = by_index::positions(world.index_spans());
         self.log_matching.keep_only(&needed);
         self.replicas_equal.keep_only(&needed);
+    }
+
+    /// For each call, whether it is still needed after a round of `compact auto`.
+    pub(crate) fn calls_to_keep(&mut self, world: &World) -> Vec<bool> {
         self.live.shorten(world.history(), world.calls_kept(), &mut self.report)
     }
 

@@ -72,7 +72,6 @@ pub fn parse(line: &str, leader: Option<NodeId>) -> Result<Action, ParseError> {
             return Err(ParseError {
                 column: 1,
                 kind: ParseErrorKind::TooManyLines { lines, max: typed::LINES_MAX },
-                ..error
             });
         }
         let meant = typed::spellings(line);

@@ -310,7 +310,7 @@ impl Events {
         let mut written = SortedMap::new();
         for call in self.calls.iter().filter(|_| !self.read_empty.is_empty()) {
             let is_cas = matches!(call.command, Command::Cas { .. });
-            if !is_cas && call.command.values().any(|value| value.is_empty()) {
+            if !is_cas && call.command.values().any(Text::is_empty) {
                 written.insert(call.command.key().to_owned(), ());
             }
         }

@@ -57,7 +57,7 @@ impl Parsed {
                 self.history.write_first(*process, key, value);
             }
         }
-        if self.has_registers && value.is_some_and(|it| it.is_empty()) {
+        if self.has_registers && value.is_some_and(Text::is_empty) {
             read_missing_as_empty(&mut self.history.calls);
         }
     }
@@ -162,7 +162,7 @@ fn without_early_reads(calls: &[Call], has_nil: bool) -> Option<Vec<Call>> {
         matches!(call.command, Command::PutAt { .. })
             || version_seen(call).is_some()
             // If a register begins as "", later replies `nil` mean that value too.
-            || has_nil && call.command.values().any(|value| value.is_empty())
+            || has_nil && call.command.values().any(Text::is_empty)
     };
     let change = |call: &Call| {
         let mut call = call.clone();
@@ -263,7 +263,7 @@ fn first_values(calls: &[Call], has_nil: bool, budget: &mut Budget<'_>) -> Optio
         for append in calls.iter().filter(is_append) {
             let (end, (may, must)) = (append.command.values().next(), precedes(append, call));
             ends.extend(end.map(|it| &**it).filter(|it| may && !it.is_empty()));
-            least += end.filter(|_| must).map_or(0, |it| it.len());
+            least += end.filter(|_| must).map_or(0, Text::len);
         }
         budget.spend(calls.len() / 16)?;
         for value in without_ends(seen, ends, least) {

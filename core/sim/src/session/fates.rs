@@ -16,7 +16,7 @@ impl Session {
         let is_plain = setup.members.is_none_or(|members| members == setup.servers)
             && setup.bugs.ids().all(|id| id == "no-noop")
             && self.report().violations().is_empty()
-            && !self.recording().iter().any(is_fault);
+            && !self.recording().any(is_fault);
         is_plain.then(|| logs::Moment::of_world(world, &|index| self.committed_term(index)))?
     }
 }

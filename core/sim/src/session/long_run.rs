@@ -19,8 +19,8 @@ impl Session {
 
     /// Whether this branch contains `compact auto`, before or after the current moment.
     pub fn compacts(&self) -> bool {
-        let later = &self.branch().recording[self.run.place().done..];
-        self.world().compacts() || later.iter().any(|one| matches!(one.action, Action::CompactAuto))
+        let mut later = self.branch().recording.range(self.run.place().done..usize::MAX);
+        self.world().compacts() || later.any(|one| matches!(one.action, Action::CompactAuto))
     }
 
     #[cold]
@@ -33,7 +33,8 @@ impl Session {
             && self.branch().planned_end < self.world().now()
             && self.branch().end < self.run.place()
             && self.act(Action::CompactAuto).is_ok()
-            && let Some(recorded) = self.branches[self.current.position()].recording.last_mut()
+            && let Some(recorded) =
+                self.branches[self.current.position()].recording.get_mut(self.run.place().done - 1)
         {
             recorded.automatic = true;
         }

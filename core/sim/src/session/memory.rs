@@ -2,14 +2,11 @@
 //! limit it removes keyframes, and at its limit time stops.
 
 use super::Session;
-use super::record::{Happened, Planned, Recorded};
+use super::record::{Happened, Planned};
 use super::timeline::Mark;
 use crate::sim::{Action, ActionError};
-use kvraft_engine::kv::Text;
+use kvraft_engine::kv::{Command, Text};
 use kvraft_engine::meter::Meter;
-
-/// The default of [`Session::limit_memory`]: 512 MiB.
-pub const MEMORY_MAX: u64 = 512 << 20;
 
 /// There is always room for so many clones of the run, so that a step back stays fast.
 const CLONES_MIN: u64 = 4;
@@ -18,7 +15,7 @@ const CLONES_MIN: u64 = 4;
 const MEASURE_WITHIN: u64 = 1 << 19;
 
 /// The bytes by which an ordinary event makes a run grow. A long text counts as so many events.
-const EVENT_BYTES: u64 = 64;
+pub(super) const EVENT_BYTES: u64 = 64;
 
 /// The approximate bytes of the short texts of an action.
 const ACTION_TEXTS: usize = 64;
@@ -54,21 +51,24 @@ impl Session {
         self.keep_within_memory();
     }
 
-    /// That limit; [`MEMORY_MAX`] by default.
+    /// That limit; [`MEMORY_MAX`](super::MEMORY_MAX) by default.
     pub fn memory_limit(&self) -> u64 {
         self.memory_max
     }
 
-    /// Whether the run cannot go on for lack of memory. Time then stands still, and requests are
+    /// Whether the run cannot go on for lack of memory. Time then stands still, and actions are
     /// refused. Every earlier moment can still be visited, and the run can be exported.
     pub fn is_full(&self) -> bool {
         self.is_over_limit && self.branch().end <= self.run.place()
     }
 
-    /// The error of a request in a full session.
+    /// Fails if the session is full.
     pub fn ensure_room(&self) -> Result<(), ActionError> {
-        let (tick, mebibytes) = (self.world().now(), self.memory_max >> 20);
-        if self.is_full() { Err(ActionError::MemoryFull { tick, mebibytes }) } else { Ok(()) }
+        if self.is_full() { Err(self.memory_error()) } else { Ok(()) }
+    }
+
+    pub(super) fn memory_error(&self) -> ActionError {
+        ActionError::MemoryFull { tick: self.world().now(), mebibytes: self.memory_max >> 20 }
     }
 
     /// Notes that about so many events have happened, and measures if that is due.
@@ -122,12 +122,9 @@ impl Session {
         }
         for branch in &self.branches {
             meter.add(branch.marks.capacity() * size_of::<Mark>());
-            meter.add(branch.recording.capacity() * size_of::<Recorded>());
-            let shared = branch.origin.map_or(0, |(_, place)| place.done);
-            for recorded in branch.recording.iter().skip(shared) {
-                meter.add(ACTION_TEXTS);
-                texts_of(&recorded.action).for_each(|text| text.measure(&mut meter));
-            }
+            branch.recording.measure_with(&mut meter, ACTION_TEXTS, |recorded, meter| {
+                texts_of(&recorded.action).for_each(|text| text.measure(meter));
+            });
             for planned in &branch.planned {
                 meter.add(size_of::<Planned>() + planned.line.len());
             }
@@ -140,5 +137,5 @@ impl Session {
 fn texts_of(action: &Action) -> impl Iterator<Item = &Text> {
     let submitted = if let Action::Submit { command, .. } = action { Some(command) } else { None };
     let proposed = if let Action::Propose { command, .. } = action { Some(command) } else { None };
-    submitted.into_iter().flat_map(|command| command.values()).chain(proposed)
+    submitted.into_iter().flat_map(Command::values).chain(proposed)
 }

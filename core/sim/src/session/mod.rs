@@ -39,7 +39,6 @@ mod observed;
 pub use comparison::{Comparison, Difference};
 pub use life::{EntryStage, Life, Moment, Story};
 pub use long_run::CallWindow;
-pub use memory::MEMORY_MAX;
 pub use reader::Reader;
 pub use record::{Happened, LineError, Planned, Recorded};
 pub use run::Place;
@@ -56,6 +55,7 @@ use crate::console;
 use crate::scenario::{Condition, Scenario, Scene, Script, Told, Trouble, Verdict};
 use crate::sim::{Action, ActionError, Event, Outcome, Setup, Workload, World};
 use keyframes::Keyframes;
+use kvraft_engine::tape::Iter;
 use kvraft_engine::types::{ClientId, LogIndex, Term, Tick};
 use run::{Limits, Run};
 use std::collections::VecDeque;
@@ -66,6 +66,9 @@ pub const EVENTS_KEPT: usize = 20_000;
 
 /// How much memory a session may use by default to go back in time: 64 MiB.
 pub const MEMORY: u64 = 64 << 20;
+
+/// The default of [`Session::limit_memory`]: 512 MiB.
+pub const MEMORY_MAX: u64 = 512 << 20;
 
 /// Maximum ticks that [`Session::step`] waits for an event.
 pub const STEP_PATIENCE: u64 = 60_000;
@@ -289,8 +292,8 @@ impl Session {
         observe: &mut dyn FnMut(&World, &[Event]),
     ) -> Result<Outcome, ActionError> {
         self.keep_keyframe_if_due();
-        if matches!(action, Action::Submit { .. } | Action::Propose { .. }) {
-            self.ensure_room()?;
+        if self.is_over_limit {
+            return Err(self.memory_error());
         }
         let (before, growth) = (self.run.place(), self.growth_by(&action));
         let recorded = self.run.do_own(action)?;
@@ -348,8 +351,8 @@ impl Session {
     }
 
     /// All actions up to this moment. Together with the setup they determine the run.
-    pub fn recording(&self) -> &[Recorded] {
-        &self.branch().recording[..self.run.place().done]
+    pub fn recording(&self) -> Iter<'_, Recorded> {
+        self.branch().recording.range(0..self.run.place().done)
     }
 
     /// The remembered events from position `since` in the run on, with their positions.

@@ -46,9 +46,14 @@ impl Session {
 
     /// The actions of a branch that are not the scenario's, also those that are only planned.
     pub fn own_actions(&self, branch: BranchId) -> Vec<Planned> {
+        self.own_actions_from(branch, 0)
+    }
+
+    /// The same from a position on.
+    pub fn own_actions_from(&self, branch: BranchId, first: usize) -> Vec<Planned> {
         let Some(branch) = self.branches.get(branch.position()) else { return Vec::new() };
         let mut actions = Vec::new();
-        for (position, one) in branch.recording.iter().enumerate() {
+        for (position, one) in (first..).zip(branch.recording.range(first..usize::MAX)) {
             if !one.scripted {
                 let Recorded { tick, after, .. } = *one;
                 actions.push(Planned { tick, after, position, line: one.action.to_string() });

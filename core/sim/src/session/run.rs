@@ -8,6 +8,7 @@ use crate::scenario::{Scene, Script, Source};
 use crate::sim::{Action, ActionError, Event, Outcome, World};
 use kvraft_engine::meter::Meter;
 use kvraft_engine::sentence::{Fact, Sentence};
+use kvraft_engine::tape::Tape;
 use kvraft_engine::types::Tick;
 use std::collections::VecDeque;
 
@@ -110,7 +111,7 @@ impl Run {
 
     /// The first tick at which something from the recording or the script may come. Before it, only
     /// the world itself acts.
-    pub fn undisturbed_until(&self, recording: &[Recorded]) -> Tick {
+    pub fn undisturbed_until(&self, recording: &Tape<Recorded>) -> Tick {
         let recorded = recording.get(self.done).map_or(Tick(u64::MAX), |next| next.tick);
         let scripted = self.script.as_ref().and_then(Script::due);
         recorded.min(scripted.map_or(Tick(u64::MAX), |(tick, _)| tick))
@@ -118,7 +119,7 @@ impl Run {
 
     /// Executes the next thing that is due up to `end`, in the world, the recording or the script.
     /// Returns false if there is none.
-    pub fn take_next(&mut self, recording: &[Recorded], end: Tick) -> bool {
+    pub fn take_next(&mut self, recording: &Tape<Recorded>, end: Tick) -> bool {
         match self.next(recording, end) {
             Next::World => self.step_world(),
             Next::Action => {
@@ -145,7 +146,7 @@ impl Run {
         }
     }
 
-    fn next(&self, recording: &[Recorded], end: Tick) -> Next {
+    fn next(&self, recording: &Tape<Recorded>, end: Tick) -> Next {
         let due = self.world.next_due();
         let is_next = |tick: Tick, after: Option<u64>| self.is_at(tick, after);
         let recorded = recording.get(self.done).filter(|next| !next.is_scripted());
@@ -226,8 +227,11 @@ impl Run {
 
     #[cold]
     fn shrink(&mut self) {
-        let stays = self.checker.forget(&self.world);
-        self.world.shorten_history(&stays);
+        self.checker.forget(&self.world);
+        if self.world.end_round() {
+            let stays = self.checker.calls_to_keep(&self.world);
+            self.world.shorten_history(&stays);
+        }
         self.shrunk_at = self.taken;
     }
 

@@ -5,6 +5,7 @@ use super::run::Place;
 use crate::check::{Property, Violation};
 use crate::scenario::Trouble;
 use crate::sim::Event;
+use kvraft_engine::tape::{Iter, Tape};
 use kvraft_engine::types::{NodeId, Term, Tick};
 use std::collections::VecDeque;
 use std::fmt;
@@ -31,7 +32,8 @@ pub struct Branch {
     pub(super) name: Option<String>,
     /// The branch it was started from, and the place; none for the first branch.
     pub(super) origin: Option<(BranchId, Place)>,
-    pub(super) recording: Vec<Recorded>,
+    /// A branch shares the older part with its origin.
+    pub(super) recording: Tape<Recorded>,
     /// The actions after `end`, in their order.
     pub(super) planned: VecDeque<Planned>,
     /// The tick at which its recording ends, if it was planned.
@@ -51,7 +53,7 @@ impl Branch {
         Self {
             name: None,
             origin,
-            recording: Vec::new(),
+            recording: Tape::default(),
             planned: VecDeque::new(),
             planned_end: Tick(0),
             left_out: Vec::new(),
@@ -74,8 +76,8 @@ impl Branch {
     }
 
     /// All actions from the start of the run on.
-    pub fn recording(&self) -> &[Recorded] {
-        &self.recording
+    pub fn recording(&self) -> Iter<'_, Recorded> {
+        self.recording.iter()
     }
 
     /// Whether it has an action of a person, also one that is only planned.

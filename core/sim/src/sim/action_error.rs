@@ -186,7 +186,7 @@ impl ActionError {
             }
             Self::QueueFull(_) => "{client} has too many calls waiting; let some return first.",
             Self::MemoryFull { .. } => {
-                "The run stops at {tick} ms, because it would need more than {max} MiB of memory."
+                "The run stops at {tick} ms, because it would need more than {max} MiB of memory, with room for snapshots."
             }
             Self::SharesNotAll { .. } => {
                 "Gets, puts and appends make {percent} % of the calls; they must make 100 %."

@@ -22,6 +22,9 @@ const ROUND_TICKS: u64 = 50;
 /// The number of latest calls that stay in the history, for each client.
 const CALLS_KEPT: usize = 50;
 
+/// A history with fewer calls is shortened in each round.
+const LONG_HISTORY: usize = 10_000;
+
 /// Maximum number of messages that wait for a paused server under `compact auto`.
 const INBOX_MAX: usize = 256;
 
@@ -91,16 +94,24 @@ impl World {
         }
     }
 
+    /// Ends a round. Returns whether its history is worth shortening. That takes as long as the
+    /// history is, so one that stays long, as with writes of unknown outcome, must first grow by a quarter.
+    pub(crate) fn end_round(&mut self) -> bool {
+        self.compaction.has_round_ended = false;
+        let left = self.compaction.calls_that_stayed;
+        left < LONG_HISTORY.max(4 * self.calls_kept()) || self.history.len() >= left + left / 4
+    }
+
     /// Keeps the calls for which `stays` is true. Calls under way must be among them. The run does
     /// not depend on this.
     pub(crate) fn shorten_history(&mut self, stays: &[bool]) {
-        self.compaction.has_round_ended = false;
         let removed = |stays: &[bool]| stays.iter().filter(|stays| !**stays).count();
         for place in self.clients.iter_mut().filter_map(|client| client.operation.as_mut()) {
             *place -= removed(&stays[..*place]);
         }
         self.compaction.calls_removed += removed(stays) as u64;
         self.history.retain_marked(stays);
+        self.compaction.calls_that_stayed = self.history.len();
     }
 
     /// The first and last index of every log, write, snapshot and message that exists. An entry

@@ -3,7 +3,7 @@
 use super::message::Packet;
 use super::node::Node;
 use super::world::World;
-use kvraft_engine::kv::{Command, Op};
+use kvraft_engine::kv::{Answer, Command, Op};
 use kvraft_engine::meter::Meter;
 use kvraft_engine::raft::{Envelope, Message, Pace, Role, Snapshot, Write};
 use std::sync::Arc;
@@ -25,7 +25,17 @@ impl World {
         for message in self.messages() {
             measure_packet(&message.parcel, meter);
         }
-        self.history.measure(meter, CALL_TEXTS);
+        // An answer may hold a value that no store has any more, as after a restart from a snapshot.
+        self.history.measure_with(meter, CALL_TEXTS, |call, meter| {
+            if let Some(
+                Answer::Value(text)
+                | Answer::Versioned { value: text, .. }
+                | Answer::CasFailed { actual: text },
+            ) = &call.answer
+            {
+                text.measure(meter);
+            }
+        });
         for client in &self.clients {
             meter.add(size_of_val(client) + client.queue.len() * size_of::<Command>());
         }
@@ -61,7 +71,7 @@ fn measure_node(node: &Node, meter: &mut Meter) {
     for write in node.disk.volatile_writes() {
         meter.add(2 * size_of::<Write<Op>>());
         match write {
-            Write::Log { entries, .. } => meter.add_shared(entries, size_of_val(&**entries)),
+            Write::Log { entries, .. } => _ = meter.add_shared(entries, size_of_val(&**entries)),
             Write::Snapshot(snapshot) => measure_snapshot(snapshot, meter),
             Write::HardState { .. } | Write::Founders(_) => {}
         }

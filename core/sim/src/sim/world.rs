@@ -53,6 +53,8 @@ pub(super) struct Compaction {
     /// Whether a round has ended and the history has not been shortened since.
     pub has_round_ended: bool,
     pub calls_removed: u64,
+    /// The length of the history after it was last shortened.
+    pub calls_that_stayed: usize,
 }
 
 /// Statistics of a run.

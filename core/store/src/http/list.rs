@@ -43,7 +43,7 @@ pub async fn answer(handle: &Handle, query: &str) -> Result<Reply, Refusal> {
         let prefix = prefix.as_deref().unwrap_or_default();
         let page = page(&mut machine.data, prefix, after.as_deref(), limit, has_values);
         let size = |it: &Listed| {
-            size_of::<Listed>() + it.key.len() + it.value.as_ref().map_or(0, |it| it.len())
+            size_of::<Listed>() + it.key.len() + it.value.as_ref().map_or(0, Text::len)
         };
         Some((transit.take(page.keys.iter().map(size).sum())?, page, index))
     });

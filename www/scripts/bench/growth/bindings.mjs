@@ -10,7 +10,7 @@ import { PATIENCE } from './job.mjs';
 
 /** @import { Random } from './inputs.mjs' */
 /** @import { Cost, Job, Trial } from './job.mjs' */
-/** @typedef {typeof import('kvraft-wasm')} Bindings */
+/** @typedef {typeof import('../../../../wasm/pkg/tools/kvraft_tools.js')} Bindings */
 /** @typedef {(bindings: Bindings, random: Random, size: number) => () => unknown} Work returns the part that is timed */
 
 /**

@@ -48,7 +48,7 @@ export const errors: ErrorTexts = {
     'key-too-long': '这个键有 {bytes}字节；至多 {max}字节。',
     'value-too-long': '这个值有 {bytes}字节；至多 {max}字节（1 MiB）。',
     'queue-full': '{client}已有太多请求在等待；请先让一些返回。',
-    'memory-full': '模拟在 {tick} ms 停下，因为再继续就需要超过 {max} MiB 的内存。',
+    'memory-full': '模拟在 {tick} ms 停下，因为算上快照所需的空间，再继续就需要超过 {max} MiB 的内存。',
     'bad-shares': 'gets、puts 和 appends 合计占请求的 {percent}%；合计必须是 100%。',
     'disk-full': '{server}的磁盘已满；有空间后才能启动：{line}。',
     'no-such-message': [OTHER_RUN, '没有消息 {message}；到目前为止有 {sent}条。'],

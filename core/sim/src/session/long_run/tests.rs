@@ -58,8 +58,8 @@ fn it_begins_at_one_place_and_is_repeated_by_exports_and_after_going_back() {
     let (mut session, mut sliced) = (after(&["all work 0 0"]), after(&["all work 0 0"]));
     session.seek(Tick(20_000));
     (2000..=20_000).step_by(9).for_each(|tick| sliced.seek(Tick(tick)));
-    assert_eq!(session.recording(), sliced.recording());
-    let [work, auto] = session.recording() else { panic!("two actions") };
+    assert!(session.recording().eq(sliced.recording()));
+    let [work, auto] = Vec::from_iter(session.recording())[..] else { panic!("two actions") };
     assert!(!work.is_automatic() && auto.is_automatic());
     let mut played = Session::play(Arc::new(session.export()));
     sliced.seek(Tick(3000));
