@@ -152,8 +152,9 @@ export const test = base.extend<{ webkit: WebKit }, { driver: WebKit }>({
       const [number] = (await once(createInterface(display.stdout), 'line')) as [string];
       const [port] = await freePorts(1);
       const driver = spawn(findWebKitDriver() ?? '', [`--port=${port}`], {
-        stdio: 'ignore',
-        env: { ...process.env, DISPLAY: `:${number}`, GDK_BACKEND: 'x11' },
+        stdio: ['ignore', 'ignore', 'inherit'], // WebKit prints the cause of a crash there
+        // On an emulated graphics card, WebKit now and then fails to compile a shader.
+        env: { ...process.env, DISPLAY: `:${number}`, GDK_BACKEND: 'x11', WEBKIT_SKIA_ENABLE_CPU_RENDERING: '1' },
       });
       try {
         await once(driver, 'spawn');
