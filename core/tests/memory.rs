@@ -3,6 +3,7 @@
 
 #![cfg(feature = "lab")]
 
+use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
 use kvraft_core::types::Tick;
@@ -153,4 +154,19 @@ fn branches_share_the_earlier_actions_and_count_against_the_limit() {
         assert!(heap().saturating_sub(before) < 64 << 20, "after {branches} branches");
     }
     assert!(branches > 300, "{branches}");
+}
+
+#[test]
+fn the_work_for_a_story_grows_like_its_lines() {
+    let _turn = turn();
+    let allocated = |count: usize| {
+        let step = |key| format!(r#"{{"settled": true, "do": "put k{key} v"}}"#);
+        let steps: Vec<String> = (0..count).map(step).collect();
+        let file = format!(r#"{{"format": 1, "servers": 3, "steps": [{}]}}"#, steps.join(","));
+        let before = HEAP.stats().bytes_allocated;
+        assert_eq!(Scenario::from_json(&file).expect("a scenario").steps.len(), count);
+        HEAP.stats().bytes_allocated - before
+    };
+    let (short, long) = (allocated(100), allocated(1000));
+    assert!(long < 15 * short, "{short} and {long} bytes");
 }

@@ -39,11 +39,15 @@ pub(super) type Impossible = Option<(usize, Problem)>;
 pub(super) fn fix_times(scenario: &mut Scenario, waits: &[bool]) -> Result<Impossible, TooLong> {
     let world = World::new(scenario.setup.clone());
     let mut play = Play { world, taken: 0, events_left: EVENTS_MAX, has_work: false };
+    // `play` looks ahead without a clone, whose cost would grow with the store. If it has gone too far,
+    // it starts again from `behind`, which first repeats the steps that it has missed.
+    let (mut behind, mut repeated) = (play.clone(), 0);
     let (mut impossible, mut has_acted, mut slide) = (None, false, None);
     let is_timeout =
         |line: &String| matches!(console::parse(line, Some(NodeId(1))), Ok(Action::Timeout(_)));
     let last_timeout = scenario.steps.iter().rposition(|step| step.lines.iter().any(is_timeout));
-    for (at, (step, &waits)) in scenario.steps.iter_mut().zip(waits).enumerate() {
+    for (at, &waits) in waits.iter().enumerate() {
+        let (earlier, [step, ..]) = scenario.steps.split_at_mut(at) else { break };
         let (mut tick, mut after) = (play.world.now(), None);
         if let Trigger::At { tick: wanted, after: place } = step.trigger {
             (tick, after) = (tick.max(wanted), place);
@@ -57,11 +61,16 @@ pub(super) fn fix_times(scenario: &mut Scenario, waits: &[bool]) -> Result<Impos
             tick = tick.plus(1);
         }
         step.trigger = Trigger::At { tick, after };
-        play.go_to(tick, after).ok_or(TooLong(at))?;
-        for line in &step.lines {
-            has_acted = true;
-            impossible = impossible.or(play.act(line).err().map(|error| (at, error)));
+        if tick < play.world.now() {
+            for missed in &earlier[std::mem::replace(&mut repeated, at)..] {
+                // Its result is known already.
+                _ = behind.take(missed).ok_or(TooLong(at))?;
+            }
+            play = Play { events_left: play.events_left, ..behind.clone() };
         }
+        let problem = play.take(step).ok_or(TooLong(at))?.err();
+        impossible = impossible.or(problem.map(|problem| (at, problem)));
+        has_acted |= !step.lines.is_empty();
         if !step.say.is_empty() {
             slide = Some(tick);
         }
@@ -72,6 +81,7 @@ pub(super) fn fix_times(scenario: &mut Scenario, waits: &[bool]) -> Result<Impos
 }
 
 /// Its methods return none when the events are used up.
+#[derive(Clone)]
 struct Play {
     world: World,
     /// The number of things that the world has done at its present tick.
@@ -81,6 +91,18 @@ struct Play {
 }
 
 impl Play {
+    /// Goes to the time of a step, and does all its lines. The error is that of the first impossible one.
+    fn take(&mut self, step: &Step) -> Option<Result<(), Problem>> {
+        if let Trigger::At { tick, after } = step.trigger {
+            self.go_to(tick, after)?;
+        }
+        let mut result = Ok(());
+        for line in &step.lines {
+            result = result.and(self.act(line));
+        }
+        Some(result)
+    }
+
     fn act(&mut self, line: &str) -> Result<(), Problem> {
         let action = console::parse(line, self.world.leader()).map_err(Problem::Line)?;
         self.has_work |= matches!(action, Action::Work { .. });
@@ -95,10 +117,18 @@ impl Play {
             if has_arrived(self) {
                 break;
             }
-            step(&mut self.world, &mut self.events_left)?;
-            self.taken += 1;
+            self.step()?;
         }
         self.pass_time_until(tick);
+        Some(())
+    }
+
+    /// Afterwards the world has only the events of this step.
+    fn step(&mut self) -> Option<()> {
+        self.world.clear_events();
+        self.world.step();
+        self.taken += 1;
+        self.events_left = self.events_left.checked_sub(self.world.events().len().max(1) as u64)?;
         Some(())
     }
 
@@ -109,8 +139,9 @@ impl Play {
         }
     }
 
+    /// Plays on until the tick of the last effect is known. The world may then be past that tick.
     fn last_effect(&mut self, quiet_in_call: u64) -> Option<Tick> {
-        let (mut ahead, start) = (self.world.clone(), self.world.now());
+        let start = self.world.now();
         let (mut last, mut unsaved, mut agreed) = (start, Vec::new(), None);
         let quiet = |world: &World| {
             if has_calls(world) { quiet_in_call } else { quiet_if_led(world).unwrap_or(QUIET) }
@@ -118,8 +149,10 @@ impl Play {
         let is_soon = |world: &World, last: Tick, due: Tick| {
             due <= last.plus(QUIET_IF_LED) || due <= last.plus(quiet(world))
         };
-        while ahead.next_due().is_some_and(|due| is_soon(&ahead, last, due)) {
-            step(&mut ahead, &mut self.events_left)?;
+        while let Some(due) = self.world.next_due().filter(|&due| is_soon(&self.world, last, due)) {
+            self.pass_time_until(due);
+            self.step()?;
+            let ahead = &self.world;
             for event in ahead.events() {
                 if is_effect(event, &mut unsaved)
                     || is_vote(event) && ahead.now() <= start.plus(VOTING)
@@ -128,8 +161,8 @@ impl Play {
                 }
             }
             // What a lossy network causes later is no effect of this step.
-            if last == ahead.now() && start < last && do_servers_agree(&ahead) {
-                if !has_calls(&ahead) {
+            if last == ahead.now() && start < last && do_servers_agree(ahead) {
+                if !has_calls(ahead) {
                     break;
                 }
                 agreed.get_or_insert(last);
@@ -168,14 +201,6 @@ fn quiet_if_led(world: &World) -> Option<u64> {
         running.map(|(it, _)| it).filter(|&it| !is_cut(id, it) && !is_cut(it, id)).collect();
     let raft = world.node(id)?.raft();
     raft.membership().is_majority(&reached).then(|| raft.config().election_timeout_min / 2)
-}
-
-/// Afterwards the world has only the events of this step.
-fn step(world: &mut World, events_left: &mut u64) -> Option<()> {
-    world.clear_events();
-    world.step();
-    *events_left = events_left.checked_sub(world.events().len().max(1) as u64)?;
-    Some(())
 }
 
 /// `unsaved` has the servers whose new entries are not yet on their disks. Terms do not count, because a
