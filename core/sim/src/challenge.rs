@@ -65,6 +65,8 @@ pub enum Refusal {
         /// Why it is impossible.
         reason: ActionError,
     },
+    /// Its run stops before the end, at the limit of memory. The result is not known.
+    Stopped(ActionError),
 }
 
 codes! {
@@ -75,19 +77,32 @@ codes! {
         Self::TooManyMoves { .. } => "too-many-moves",
         Self::Impossible { .. } => "impossible",
     }
+    nested {
+        Self::Stopped(reason) => reason.code(),
+    }
 }
 
 impl Refusal {
     /// The reason as a sentence with separate facts. If an action was refused, `{why}` has the code
     /// of the action's error.
     pub fn sentence(&self) -> Sentence {
-        let mut facts = match self {
-            Self::OtherStart { key } => vec![("key", Fact::name(key))],
-            Self::Forbidden { action, allowed, .. } => {
-                vec![("verb", Fact::Name(verb_of(action))), ("allowed", Fact::names(allowed))]
+        let (template, mut facts) = match self {
+            Self::OtherStart { key } => (
+                "It does not begin as the challenge does: `{key}` differs.",
+                vec![("key", Fact::name(key))],
+            ),
+            Self::Forbidden { action, allowed, .. } => (
+                "`{action}` at {tick} ms: `{verb}` is not allowed, only {allowed}.",
+                vec![("verb", Fact::Name(verb_of(action))), ("allowed", Fact::names(allowed))],
+            ),
+            Self::TooManyMoves { most, .. } => (
+                "It does more than {max} things: one too many at {tick} ms.",
+                vec![("max", Fact::Number((*most).into()))],
+            ),
+            Self::Impossible { reason, .. } => {
+                ("`{action}` at {tick} ms cannot be done: {why}", reason.as_reason())
             }
-            Self::TooManyMoves { most, .. } => vec![("max", Fact::Number((*most).into()))],
-            Self::Impossible { reason, .. } => reason.as_reason(),
+            Self::Stopped(reason) => return reason.sentence(),
         };
         if let Self::Forbidden { action, .. } | Self::Impossible { action, .. } = self {
             facts.push(("action", Fact::name(action)));
@@ -98,16 +113,6 @@ impl Refusal {
         {
             facts.push(("tick", Fact::Number(tick.0)));
         }
-        let template = match self {
-            Self::OtherStart { .. } => "It does not begin as the challenge does: `{key}` differs.",
-            Self::Forbidden { .. } => {
-                "`{action}` at {tick} ms: `{verb}` is not allowed, only {allowed}."
-            }
-            Self::TooManyMoves { .. } => {
-                "It does more than {max} things: one too many at {tick} ms."
-            }
-            Self::Impossible { .. } => "`{action}` at {tick} ms cannot be done: {why}",
-        };
         Sentence::new(template, facts)
     }
 }
@@ -129,7 +134,7 @@ pub fn judge(challenge: &Challenge, recording: &Scenario) -> Result<Attempt, Ref
     let end = recording.until.unwrap_or(until).min(until);
     // Actions after the end do not count.
     let mut done = Session::play_unseen(Arc::new(recording.clone()));
-    done.seek(end);
+    play_to(&mut done, end)?;
     let mut session = Session::play_unseen(challenge.scenario());
     session.seek(Tick(0));
     let (mut moves, mut own) = (0, 0);
@@ -153,8 +158,16 @@ pub fn judge(challenge: &Challenge, recording: &Scenario) -> Result<Attempt, Ref
             return Err(Refusal::Impossible { tick, action, reason });
         }
     }
-    session.seek(end.max(session.world().now()));
+    play_to(&mut session, end)?;
     Ok(standing(challenge, &session, moves))
+}
+
+fn play_to(session: &mut Session, end: Tick) -> Result<(), Refusal> {
+    session.seek(end.max(session.world().now()));
+    if session.world().now() < end {
+        session.ensure_room().map_err(Refusal::Stopped)?;
+    }
+    Ok(())
 }
 
 /// How far a session that plays a challenge's scenario has come.

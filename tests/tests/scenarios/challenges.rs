@@ -146,6 +146,23 @@ fn moves_are_counted_without_the_beginning() {
 }
 
 #[test]
+fn a_run_that_stops_for_lack_of_memory_gets_no_verdict() {
+    let mut challenge = named("first-write");
+    (challenge.start.setup.servers, challenge.start.until) = (9, Some(Tick(60_000)));
+    let put = |key: u64| {
+        let lines = vec![format!("put k{key} {}", "v".repeat(1_000_000))];
+        Step {
+            lines,
+            trigger: Trigger::At { tick: Tick(1000 * key), after: None },
+            ..Step::default()
+        }
+    };
+    let recording = Scenario { steps: (1..40).map(put).collect(), ..challenge.start.clone() };
+    let refusal = judge(&challenge, &recording).expect_err("nine snapshots do not fit");
+    assert!(matches!(refusal, Refusal::Stopped(_)) && refusal.code() == "memory-full", "{refusal}");
+}
+
+#[test]
 fn what_the_challenge_does_by_itself_comes_before_later_moves() {
     // There are no other events between the two steps: no message is on its way, and no timer
     // expires that early.

@@ -125,6 +125,7 @@ fn refusals(n: u32) -> Vec<Refusal> {
         Refusal::Forbidden { tick, action: action.clone(), allowed: vec!["put", "get"] },
         Refusal::TooManyMoves { tick, most: n },
         Refusal::Impossible { tick, action, reason: ActionError::AlreadyCrashed(NodeId(n)) },
+        Refusal::Stopped(ActionError::MemoryFull { tick, mebibytes: n.into() }),
     ]
 }
 
