@@ -73,4 +73,7 @@ pub use watcher::{View, Watcher};
 // For the other commands of `kvraft-lab`.
 #[cfg(feature = "command")]
 #[doc(hidden)]
-pub use {client::line::VERBS as CLIENT_VERBS, command::output, command::time};
+pub use {
+    client::line::VERBS as CLIENT_VERBS, command::output, command::time,
+    config::memory::limit as memory_limit,
+};

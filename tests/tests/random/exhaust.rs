@@ -200,11 +200,17 @@ fn the_command_tells_by_its_exit_code_what_it_found() {
 #[cfg(target_os = "linux")]
 #[test]
 fn a_search_without_memory_stops_with_a_result() {
-    let line = "ulimit -v 80000; exec \"$0\" exhaust --term 3 --log 2 --jobs 1 --json";
-    let output = Process::new("sh").args(["-c", line, env!("CARGO_BIN_EXE_kvraft-lab")]).output();
-    let output = output.expect("there is a shell");
-    assert_eq!(output.status.code(), Some(2), "{output:?}");
-    let object: serde_json::Value = serde_json::from_slice(&output.stdout).expect("one object");
+    let printed = |option: &str| {
+        let line =
+            format!("ulimit -v 81920; exec \"$0\" exhaust --term 3 --log 2 --jobs 1 {option}");
+        let output =
+            Process::new("sh").args(["-c", &line, env!("CARGO_BIN_EXE_kvraft-lab")]).output();
+        let output = output.expect("there is a shell");
+        assert_eq!(output.status.code(), Some(2), "{output:?}");
+        String::from_utf8(output.stdout).expect("a text")
+    };
+    assert!(printed("").contains("more than the 80 MiB"));
+    let object: serde_json::Value = serde_json::from_str(&printed("--json")).expect("one object");
     assert_eq!((&object["verdict"], &object["why"]), (&"ran-out".into(), &"memory".into()));
 }
 

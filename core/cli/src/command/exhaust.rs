@@ -206,7 +206,7 @@ fn scope(arguments: &Arguments) -> Result<Scope, (u8, String)> {
 const CHUNK: usize = 128;
 /// The number of chunks for each thread after which the threads meet and their results are taken.
 const CHUNKS_PER_JOB: usize = 32;
-/// Why a search stops if the system refuses more memory.
+/// Why a search stops at the limit of the process's memory.
 const MEMORY: &str = "memory";
 const LOOK: Duration = Duration::from_millis(100);
 
@@ -228,7 +228,9 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     let start = Instant::now();
     let mut search = Search::new(scope, arguments.judge);
     search.skip(&arguments.skip.judges());
-    let limits = Limits { states: arguments.states, seconds: arguments.seconds, start, stop };
+    let bytes = kvraft_store::memory_limit().unwrap_or(u64::MAX);
+    let limits =
+        Limits { states: arguments.states, seconds: arguments.seconds, bytes, start, stop };
     let why = go(&mut search, jobs, &limits);
     let elapsed = start.elapsed();
     if arguments.json {
@@ -255,6 +257,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
 struct Limits {
     states: usize,
     seconds: Option<Duration>,
+    bytes: u64,
     start: Instant,
     stop: Arc<AtomicBool>,
 }
@@ -293,7 +296,7 @@ fn go(search: &mut Search, jobs: usize, limits: &Limits) -> Option<&'static str>
         // The limits are checked after each chunk, so that the search ends at the same state with
         // any number of threads.
         for batch in expand(search, &ranges, &mut paths) {
-            if !search.make_room(&batch) {
+            if !search.make_room(&batch, limits.bytes) {
                 break 'search Some(MEMORY);
             }
             search.take(batch);
@@ -410,8 +413,9 @@ fn in_words(search: &Search, why: Option<&str>, elapsed: Duration) -> Vec<String
         cuts.messages,
     ));
     lines.extend((ran_out == Some(MEMORY)).then(|| {
-        "The search has reached the limit of this process's memory. Lower a bound, or allow more memory."
-            .to_owned()
+        let limit = kvraft_store::memory_limit();
+        let limit = limit.map_or("the memory".to_owned(), |bytes| format!("the {} MiB", bytes >> 20));
+        format!("The search needs more than {limit} that this process may use. Lower a bound, or allow more memory.")
     }));
     lines
 }

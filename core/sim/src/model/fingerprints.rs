@@ -27,7 +27,7 @@ impl Fingerprints {
 
     /// Adds a fingerprint. False if the set had it already.
     pub fn insert(&mut self, fingerprint: u128) -> bool {
-        assert!(self.make_room(1), "there is no memory for a further state");
+        assert!(self.make_room(1, u64::MAX), "there is no memory for a further state");
         let place = self.place(fingerprint);
         let is_new = self.slots[place] == 0;
         if is_new {
@@ -49,14 +49,15 @@ impl Fingerprints {
         at
     }
 
-    /// Makes room for `more` fingerprints. False if there is not enough memory.
-    pub fn make_room(&mut self, more: usize) -> bool {
+    /// Makes room for `more` fingerprints. False if that needs over `bytes_max`, or if the system refuses it.
+    pub fn make_room(&mut self, more: usize, bytes_max: u64) -> bool {
         let needed = (self.len + more).div_ceil(3) * 4;
         if needed <= self.slots.len() {
             return true;
         }
         let (mut slots, count) = (Vec::new(), needed.next_power_of_two().max(64));
-        if slots.try_reserve_exact(count).is_err() {
+        if (count * size_of::<u128>()) as u64 > bytes_max || slots.try_reserve_exact(count).is_err()
+        {
             return false;
         }
         slots.resize(count, 0);
@@ -77,6 +78,13 @@ fn some(fingerprint: u128) -> u128 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn it_does_not_grow_beyond_a_limit() {
+        let mut set = Fingerprints::default();
+        assert!(set.make_room(96, 2048) && !set.make_room(97, 2048));
+        assert_eq!(set.bytes(), 2048);
+    }
     use kvraft_engine::rng::Rng;
     use std::collections::BTreeSet;
 

@@ -208,10 +208,11 @@ impl Search {
     }
 
     /// Makes room for the states of a batch, so that [`Search::take`] needs no further memory. False
-    /// if there is not enough memory.
-    pub fn make_room(&mut self, batch: &Batch) -> bool {
+    /// if the search would need about `bytes_max`, or if the system refuses the memory.
+    pub fn make_room(&mut self, batch: &Batch, bytes_max: u64) -> bool {
         let more = batch.found.len();
-        self.fingerprints.make_room(more)
+        // The other half is for the old table while it grows, and for the paths.
+        self.fingerprints.make_room(more, bytes_max / 2)
             && self.parents.try_reserve(more).is_ok()
             && self.choices.try_reserve(more).is_ok()
     }

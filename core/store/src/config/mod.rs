@@ -1,6 +1,6 @@
 //! The configuration file: the servers of a cluster, and what they have in common.
 
-mod memory;
+pub mod memory;
 mod table;
 
 use crate::budget::{self, Budget, MEMORY_USUAL};
