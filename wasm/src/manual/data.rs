@@ -3,7 +3,6 @@
 use super::bytes::Bytes;
 use super::read::counter;
 use super::session_rule::SessionRule;
-use super::text::Text;
 use crate::error::LabError;
 use kvraft_engine::kv::{self, Op};
 use kvraft_engine::raft::{Durable, Entry, Membership, Payload, Snapshot};
@@ -81,42 +80,42 @@ pub enum Command {
     /// `via` is `log` by default. With `version`, the reply has the version that `putat` needs.
     Get {
         #[tsify(type = "string")]
-        key: Text,
+        key: kv::Text,
         #[serde(default)]
         #[tsify(type = r#""log" | "index" | "lease" | "version" | (string & {})"#)]
         via: Via,
     },
     Put {
         #[tsify(type = "string")]
-        key: Text,
+        key: kv::Text,
         #[tsify(type = "string")]
-        value: Text,
+        value: kv::Text,
     },
     PutAt {
         #[tsify(type = "string")]
-        key: Text,
+        key: kv::Text,
         #[tsify(type = "string")]
-        value: Text,
+        value: kv::Text,
         version: u64,
     },
     OpenSession {},
     Append {
         #[tsify(type = "string")]
-        key: Text,
+        key: kv::Text,
         #[tsify(type = "string")]
-        value: Text,
+        value: kv::Text,
     },
     Delete {
         #[tsify(type = "string")]
-        key: Text,
+        key: kv::Text,
     },
     Cas {
         #[tsify(type = "string")]
-        key: Text,
+        key: kv::Text,
         #[tsify(type = "string")]
-        expected: Text,
+        expected: kv::Text,
         #[tsify(type = "string")]
-        new: Text,
+        new: kv::Text,
     },
 }
 
@@ -151,19 +150,19 @@ impl From<&kv::Command> for Command {
                     kv::ReadMode::Lease => Via::Lease,
                     kv::ReadMode::Version => Via::Version,
                 };
-                Self::Get { key: key.into(), via }
+                Self::Get { key: key.clone(), via }
             }
-            kv::Command::Put { key, value } => Self::Put { key: key.into(), value: value.into() },
+            kv::Command::Put { key, value } => Self::Put { key: key.clone(), value: value.clone() },
             kv::Command::Append { key, value } => {
-                Self::Append { key: key.into(), value: value.into() }
+                Self::Append { key: key.clone(), value: value.clone() }
             }
             kv::Command::PutAt { key, value, version } => {
-                Self::PutAt { key: key.into(), value: value.into(), version: *version }
+                Self::PutAt { key: key.clone(), value: value.clone(), version: *version }
             }
             kv::Command::OpenSession => Self::OpenSession {},
-            kv::Command::Delete { key } => Self::Delete { key: key.into() },
+            kv::Command::Delete { key } => Self::Delete { key: key.clone() },
             kv::Command::Cas { key, expected, new } => {
-                Self::Cas { key: key.into(), expected: expected.into(), new: new.into() }
+                Self::Cas { key: key.clone(), expected: expected.clone(), new: new.clone() }
             }
         }
     }
@@ -179,18 +178,14 @@ impl From<Command> for kv::Command {
                     Via::Lease => kv::ReadMode::Lease,
                     Via::Version => kv::ReadMode::Version,
                 };
-                Self::Get { key: key.0, via }
+                Self::Get { key, via }
             }
-            Command::Put { key, value } => Self::Put { key: key.0, value: value.0 },
-            Command::Append { key, value } => Self::Append { key: key.0, value: value.0 },
-            Command::PutAt { key, value, version } => {
-                Self::PutAt { key: key.0, value: value.0, version }
-            }
+            Command::Put { key, value } => Self::Put { key, value },
+            Command::Append { key, value } => Self::Append { key, value },
+            Command::PutAt { key, value, version } => Self::PutAt { key, value, version },
             Command::OpenSession {} => Self::OpenSession,
-            Command::Delete { key } => Self::Delete { key: key.0 },
-            Command::Cas { key, expected, new } => {
-                Self::Cas { key: key.0, expected: expected.0, new: new.0 }
-            }
+            Command::Delete { key } => Self::Delete { key },
+            Command::Cas { key, expected, new } => Self::Cas { key, expected, new },
         }
     }
 }

@@ -22,7 +22,6 @@ mod server;
 mod service;
 mod session_rule;
 mod state;
-mod text;
 mod typescript;
 
 pub use self::clerk::Clerk;
