@@ -16,8 +16,8 @@ const USUAL_BYTES: u64 = 1 << 20;
 /// The recent keyframes may use one part in this many of the memory.
 const RECENT_PART: u64 = 8;
 
-/// So many recent keyframes stay, however large they are. A step back from the later one needs the
-/// earlier one.
+/// The number of recent keyframes that stay, however large they are. A step back from the later one
+/// needs the earlier one.
 const RECENT_MIN: usize = 2;
 
 /// Within its range, the limit is large enough for this many clones of the run.
@@ -81,9 +81,14 @@ impl Keyframes {
         self.all().count()
     }
 
+    /// The number of events between two recent keyframes.
+    pub fn spacing(&self) -> u64 {
+        self.first_gap.saturating_mul(1 + self.clone_bytes / USUAL_BYTES)
+    }
+
     /// The number of events at which the next keyframe is due, after one at `last`.
     pub fn next_after(&self, last: u64) -> u64 {
-        last.saturating_add(self.first_gap.saturating_mul(1 + self.clone_bytes / USUAL_BYTES))
+        last.saturating_add(self.spacing())
     }
 
     /// Keeps a clone of a run, unless there is one shortly before it. A run that `shrinks_soon` is
@@ -105,9 +110,8 @@ impl Keyframes {
         if is_due || self.spread.is_empty() {
             self.spread.push(self.frame(branch, run));
         } else {
-            let spacing = self.next_after(0);
             let mut lasting = self.spread.iter().chain(&self.recent);
-            if !lasting.any(|one| is_within(spacing.div_ceil(2), one)) {
+            if !lasting.any(|one| is_within(self.spacing().div_ceil(2), one)) {
                 self.recent.push_back(self.frame(branch, run));
                 self.thin_recent();
             }

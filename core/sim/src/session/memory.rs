@@ -8,14 +8,14 @@ use crate::sim::{Action, ActionError};
 use kvraft_engine::kv::{Command, Text};
 use kvraft_engine::meter::Meter;
 
-/// There is always room for so many clones of the run, so that a step back stays fast.
+/// The number of clones of the run for which there is always room, so that a step back stays fast.
 const CLONES_MIN: u64 = 4;
 
 /// The most events between two measurements.
 const MEASURE_WITHIN: u64 = 1 << 19;
 
-/// The bytes by which an ordinary event makes a run grow. A long text counts as so many events.
-pub(super) const EVENT_BYTES: u64 = 64;
+/// The bytes by which an ordinary event makes a run grow. Other growth is counted in this unit.
+const EVENT_BYTES: u64 = 64;
 
 /// The approximate bytes of the short texts of an action.
 const ACTION_TEXTS: usize = 64;
@@ -71,7 +71,7 @@ impl Session {
         ActionError::MemoryFull { tick: self.world().now(), mebibytes: self.memory_max >> 20 }
     }
 
-    /// Notes that about so many events have happened, and measures if that is due.
+    /// Notes a growth by about `events` events, and measures if that is due.
     pub(super) fn count_growth(&mut self, events: u64) {
         self.measure_in = self.measure_in.saturating_sub(events);
         if self.measure_in == 0 {
@@ -83,6 +83,13 @@ impl Session {
     pub(super) fn growth_by(&self, action: &Action) -> u64 {
         let bytes: usize = texts_of(action).map(Text::len).sum();
         16 + (bytes * (1 + self.world().nodes().len())) as u64 / EVENT_BYTES
+    }
+
+    /// The growth by the current branch when it is new, in events. It has copied marks and actions.
+    pub(super) fn growth_by_branch(&self) -> u64 {
+        let (branch, mut meter) = (self.branch(), Meter::default());
+        branch.recording.measure(&mut meter, 0);
+        (meter.own() + size_of_val(branch.marks.as_slice()) as u64) / EVENT_BYTES
     }
 
     /// Measures if a limit may be exceeded, or may no longer be, after a jump or with a new limit.

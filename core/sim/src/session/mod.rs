@@ -292,6 +292,7 @@ impl Session {
         observe: &mut dyn FnMut(&World, &[Event]),
     ) -> Result<Outcome, ActionError> {
         self.keep_keyframe_if_due();
+        // Also shortly before the end of a full session, because a new branch needs memory.
         if self.is_over_limit {
             return Err(self.memory_error());
         }
@@ -479,8 +480,11 @@ impl Session {
     fn keep_keyframe(&mut self) {
         let shrinks_soon = self.world().compacts() && !self.run.has_just_shrunk();
         self.keyframes.offer(&self.branches, self.current, &self.run, shrinks_soon);
-        self.count_growth(self.keyframes.next_after(0));
-        self.measure_if_over();
+        if self.keyframes.is_over_limit() {
+            self.keep_within_memory();
+        } else {
+            self.count_growth(self.keyframes.spacing());
+        }
         self.next_keyframe = self.keyframes.next_after(self.event_count());
     }
 

@@ -1,8 +1,6 @@
 //! Going back in time, and changing between branches.
 
 use super::Session;
-use super::memory::EVENT_BYTES;
-use super::record::Recorded;
 use super::run::{Place, Run};
 use super::timeline::{self, Branch, BranchId, MarkKind};
 use kvraft_engine::types::Tick;
@@ -122,11 +120,9 @@ impl Session {
         let violations = violations.filter(|mark| matches!(mark.kind, MarkKind::Violation(_)));
         branch.violations = violations.count();
         let id = u32::try_from(self.branches.len()).expect("each takes an action");
-        // It has copied the marks, and up to 256 actions.
-        let bytes = size_of_val(branch.marks.as_slice()) + 256 * size_of::<Recorded>();
-        self.measure_in = self.measure_in.saturating_sub(bytes as u64 / EVENT_BYTES);
         self.branches.push(branch);
         self.current = BranchId(id);
+        self.count_growth(self.growth_by_branch());
         self.next_keyframe = self.keyframes.next_after(place.events);
     }
 

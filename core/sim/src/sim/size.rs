@@ -15,8 +15,8 @@ const CALL_TEXTS: usize = 64;
 const SESSION: usize = 96;
 
 impl World {
-    /// Counts its memory, without the long texts of commands. Those come from actions, so whoever
-    /// records the actions counts them.
+    /// Counts its memory, without the long texts of commands. Those come from actions, and the
+    /// session counts them with its recording.
     pub(crate) fn measure(&self, meter: &mut Meter) {
         for node in &self.nodes {
             measure_node(node, meter);
@@ -25,7 +25,7 @@ impl World {
         for message in self.messages() {
             measure_packet(&message.parcel, meter);
         }
-        // An answer may hold a value that no store has any more, as after a restart from a snapshot.
+        // An answer may hold a value that is no longer in a store, as after a restart from a snapshot.
         self.history.measure_with(meter, CALL_TEXTS, |call, meter| {
             if let Some(
                 Answer::Value(text)

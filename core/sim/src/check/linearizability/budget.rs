@@ -12,7 +12,7 @@ pub struct Budget<'a> {
 const REPORT_EVERY: u64 = 1 << 16;
 
 impl<'a> Budget<'a> {
-    /// A budget of so many steps.
+    /// A budget of `steps` steps.
     pub fn new(steps: u64) -> Self {
         Self::with_progress(steps, &|_| {})
     }

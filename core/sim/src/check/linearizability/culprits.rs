@@ -117,7 +117,7 @@ impl<'a> Illegal<'a> {
             is_in[at as usize] = true;
         }
         let mut helps = self.writers_of_texts(&culprits, budget)?;
-        // One more write stands for all that only make the key exist.
+        // Of the writes that only make the key exist, one is enough.
         let start = culprits.iter().map(|view| view.call).min().unwrap_or(0);
         let creates = |&at: &usize| {
             let is_blind =
