@@ -53,6 +53,17 @@ export function workload(random, seconds, work, more = {}) {
   return JSON.stringify({ format: 1, revision: 2, seed: random(1e6), steps, until: 1000 * seconds, ...more });
 }
 
+/** @type {(random: Random, count: number) => string} A scenario file of Puts, after which all disks are lost. */
+export function violation(random, count) {
+  const { steps, until, ...start } = JSON.parse(scenario(random, count));
+  const wipes = [1, 2, 3].flatMap((server) => [`wipe ${server}`, `restart ${server}`]);
+  const end = [
+    { at: until, do: wipes },
+    { at: until + 1000, do: 'put x 1' },
+  ];
+  return JSON.stringify({ ...start, servers: 3, steps: [...steps, ...end], until: until + 2000 });
+}
+
 export const GETS_AND_APPENDS = '20 50 keys 1 gets 50 appends 50';
 
 /**

@@ -57,6 +57,10 @@ async function inCrowd(page, random, keys) {
   for (const line of [`all work 20 50 keys ${keys}`, 'goto 120000', 'goto 70000']) await type(page, line);
 }
 
+/** @type {(page: Page) => Promise<void>} Waits until each row of the lab's tests has a result. */
+const untilTested = (page) =>
+  page.locator(".tests:not(:has([data-state='running'], [data-state='waiting']))").waitFor({ timeout: PATIENCE });
+
 /** @type {(prepare: (...given: Parameters<Work>) => Promise<unknown>, timed: (...given: Parameters<Work>) => Promise<unknown>) => Work} */
 const after =
   (prepare, timed) =>
@@ -130,6 +134,20 @@ export const PAGE_JOBS = [
       (page) => ask(page, 'app.play(); await new Promise((end) => setTimeout(end, 2000)); app.pause()'),
     ),
   ],
+  [
+    "the table of the lab's tests: seeds",
+    1,
+    10,
+    after(
+      (page) => page.goto('./?lang=en#lab-tests&tests=kv').then(() => untilTested(page)),
+      async (page, _, size) => {
+        for (let seed = 0; seed < size; seed++) {
+          await page.getByRole('button', { name: 'Another seed' }).click();
+          await untilTested(page);
+        }
+      },
+    ),
+  ],
   ['open a story: lines', 30, 10, inNewRun((page, random, size) => open(page, inputs.story(random, size)))],
   [
     'a dropped history: calls with a stale read',
@@ -168,6 +186,7 @@ export const ELEMENT_JOBS = [
     10,
     inNotes((random, size) => Array.from({ length: size }, () => inputs.story(random, 10))),
   ],
+  ['notes: lessons', 1, 10, inNotes((_, size) => Array.from({ length: size }, () => 'lesson: clients'))],
   ['a story: lines', 30, 10, inNotes((random, size) => [inputs.story(random, size)])],
   [
     'a question: entries of logs',
