@@ -1,7 +1,7 @@
 // node www/scripts/bench/bench-load.mjs [--peer=FOLDER] [--drawn=SELECTOR] [--loads=9]
 // Measures first visits of the built page, in turns with another page if its folder is given. A page counts as drawn
 // in the first frame after five servers are in its document; `--drawn` finds those of the other page. Our first
-// paint shows the cluster with running timers, but it takes no input yet, so it does not count as drawn.
+// paint shows the store at work and keeps input, but the run does not go on yet, so it does not count as drawn.
 // In visits of their own, a reader presses the button that writes a value as soon as it is there: the last two columns
 // tell when the client sends that request, and when it has the reply. The other page has them if it is a build of ours.
 import { existsSync, readFileSync } from 'node:fs';
@@ -21,6 +21,7 @@ const { peer, drawn, loads } = options({
   loads: { type: 'string', default: '9' },
 });
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm', '.svg': 'image/svg+xml' };
+/** A phone has this line, a small window, and a CPU that is four times slower. */
 const SLOW = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 /** The first load is all that is requested until this many ms after the first picture. */
 const FIRST_SECOND = 1000;
@@ -36,8 +37,8 @@ const pages = [
 const hosts = await Promise.all(pages.map(({ folder }) => host(folder)));
 const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
 try {
-  say('| line | page | first paint, ms | cluster drawn, ms | thread until then, ms | first load, gzip | put sent, ms | put answered, ms |');
-  for (const [line, conditions] of [['local', undefined], ['1.6 Mbit/s, 150 ms', SLOW]]) {
+  say('| line | page | first paint, ms | core arrived, ms | cluster drawn, ms | layout shift, ‰ | thread until then, ms | first load, gzip | put sent, ms | put answered, ms |');
+  for (const [line, conditions] of [['local', undefined], ['phone', SLOW]]) {
     const visits = pages.map(() => []);
     for (let load = 0; load < Number(loads); load++) {
       for (const [i, page] of pages.entries()) {
@@ -72,12 +73,13 @@ async function host(folder) {
 
 /** Opens a page with an empty cache. Returns when `script` has told its times in the console. */
 async function visit({ servers, locale = 'en' }, served, conditions, script) {
-  const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, locale });
+  const context = await browser.newContext({ viewport: conditions ? { width: 390, height: 664 } : { width: 1440, height: 900 }, locale });
   const page = await context.newPage();
   await page.addInitScript(script, servers);
   const cdp = await context.newCDPSession(page);
   await cdp.send('Performance.enable', { timeDomain: 'threadTicks' });
   if (conditions !== undefined) await cdp.send('Network.emulateNetworkConditions', conditions);
+  await cdp.send('Emulation.setCPUThrottlingRate', { rate: conditions ? 4 : 1 });
   await page.waitForTimeout(500); // the browser is still busy with its new window
   served.bytes = 0;
   const told = page.waitForEvent('console', (message) => message.text().startsWith('times '));
@@ -91,9 +93,9 @@ async function untouched(site, served, conditions) {
   const { metrics } = await cdp.send('Performance.getMetrics');
   await page.waitForTimeout(FIRST_SECOND);
   const { bytes } = served;
-  const paint = await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime);
+  const [paint, core, shift] = await page.evaluate(timings);
   await context.close();
-  return [paint, time, 1000 * metrics.find(({ name }) => name === 'TaskDuration').value, bytes];
+  return [paint, core, time, shift, 1000 * metrics.find(({ name }) => name === 'TaskDuration').value, bytes];
 }
 
 /** A visit that writes a value. */
@@ -113,6 +115,17 @@ function watch(servers) {
   requestAnimationFrame(look);
 }
 
+/** Runs in the page. Returns the times of the first paint and of the core's last byte, and the sum of all layout shifts. */
+function timings() {
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: 'layout-shift', buffered: true });
+  return [
+    performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
+    performance.getEntriesByType('resource').find(({ name }) => name.endsWith('.wasm'))?.responseEnd ?? 0,
+    1000 * observer.takeRecords().reduce((sum, { value }) => sum + value, 0),
+  ];
+}
+
 /** Runs in the page, too. */
 async function put() {
   const until = async (holds) => {
@@ -121,7 +134,7 @@ async function put() {
   };
   const app = () => document.querySelector('kvraft-app');
   const button = () => app()?.loadState === 'ready' && (app().shadowRoot.querySelector('kvraft-store-form')?.shadowRoot?.querySelector('[data-testid=store-put]') ?? undefined);
-  const isWaiting = () => app().view.clients.some(({ waiting }) => waiting);
+  const isWaiting = () => app().view.clients[0].waiting;
   await until(() => button() && document.getElementById('first-picture') === null);
   button().click();
   console.debug('times', await until(isWaiting), await until(() => !isWaiting()));
