@@ -10,6 +10,7 @@ import { chunkFileNames } from './scripts/build/jekyll.mjs';
 import { toolsFile } from './scripts/build/wasm.mjs';
 import { catalogs } from './scripts/plugins/catalogs.mjs';
 import { exhibits } from './scripts/plugins/exhibits.mjs';
+import { firstPicture } from './scripts/plugins/first-picture.mjs';
 import { guides } from './scripts/plugins/guides.mjs';
 import { hints } from './scripts/plugins/hints.mjs';
 import { lessons } from './scripts/plugins/lessons.mjs';
@@ -29,7 +30,7 @@ import { OWN } from './src/simulation/url-options.ts';
 
 export default defineConfig({
   base: './', // the page works from any folder of any server
-  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), compileEarly(), hints([...OWN, ...SETTING_NAMES]), typeface(), offline()],
+  plugins: [catalogs(), slim(), exhibits(), guides(), tap(), sandbox(), starter(), standalone(), galleryStrips(), searchIndex(), siteUrl(), lessons(), compileEarly(), firstPicture(), hints([...OWN, ...SETTING_NAMES]), typeface(), offline()],
   define: {
     KVRAFT_SITE: JSON.stringify(SITE),
     KVRAFT_RELEASE: JSON.stringify(ADDRESSES.release),

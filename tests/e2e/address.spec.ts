@@ -57,7 +57,7 @@ test('after an action, the address is the link of Share, in the same entry @jour
   expect(await page.evaluate(() => history.length)).toBe(entries);
   const other = await copied(page, browser, uncaught);
   expect(await shownIn(other)).toEqual(await shownIn(page));
-  await expect(other.locator('[data-store] .value')).toHaveText(Array<string>(5).fill('hello'));
+  await expect(other.locator('[data-store] .chosen .value')).toHaveText(Array<string>(5).fill('Rome'));
   await other.context().close();
 });
 

@@ -72,7 +72,7 @@ test('Back and Forward pass the page, Build and a lesson in their order @details
 
 test('a language or a theme in the URL does not skip the introduction @details', async ({ lab, page }) => {
   await lab.open('?lang=zh-CN&theme=dark');
-  await expect(page.getByTestId('headline')).toContainText('这是怎么做到的');
+  await expect(page.getByTestId('headline')).toContainText('五台服务器');
 });
 
 test('the way home returns to the latest state of the reader’s run, whatever was done in the scenario @details', async ({

@@ -5,17 +5,17 @@ import { expect, overlap, still, test } from './lab.ts';
 
 test('a bare address plays the introduction, and it can be skipped @journey', async ({ lab, page }) => {
   await lab.open('');
-  await expect(page.getByTestId('headline')).toHaveText('They elect a leader.', { timeout: 45_000 });
+  await expect(page.getByTestId('headline')).toHaveText('city=Rio is committed.', { timeout: 45_000 });
   await page.getByRole('button', { name: 'Skip intro' }).click();
   await expect(page.getByTestId('headline')).toContainText('How does that work?');
-  await expect(page.locator('[data-store]')).toHaveText(Array<string>(5).fill('1'));
+  await expect(page.locator('[data-store]')).toHaveText(Array<RegExp>(5).fill(/Rio\s*cat\s*hot/));
   await expect(page.getByTestId('cut-hint')).toHaveCSS('stroke-dasharray', '0px, 9px');
 });
 
-test('with reduced motion it opens at the end, paused; the keyboard reaches the actions and the next step @details', async ({ lab, page }) => {
+test('with reduced motion it is paused; the keyboard reaches the actions and the next step @details', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
-  await expect(page.getByTestId('headline')).toContainText('How does that work?');
+  await expect(page.getByTestId('headline')).toContainText('Five servers keep');
   expect(await lab.ask((app) => app.playing)).toBe(false);
   const write = page.getByTestId('store-put');
   for (let i = 0; i < 26 && !(await write.evaluate((button) => button.matches(':focus'))); i++) await page.keyboard.press('Tab');
@@ -26,7 +26,7 @@ test('with reduced motion it opens at the end, paused; the keyboard reaches the 
   await page.getByRole('button', { name: 'Read it back' }).press('Enter');
   await expect(page.locator('kvraft-headline .words')).toBeFocused();
   await lab.ask((app) => app.seek(app.time + 600));
-  await expect(page.getByTestId('headline')).toHaveText('C1 reads “hello”.');
+  await expect(page.getByTestId('headline')).toHaveText('C1 reads “Rome”.');
 });
 
 test('the first click waits for a leader, a double click is one action, and the buttons stay @details', async ({ lab, page }) => {

@@ -1,12 +1,30 @@
 // The first load of a bare address: a picture without scripts until scripts and core are there, and only what the first screen needs.
 import type { Locator, Page } from '@playwright/test';
 
-import type { KvraftApp } from '../../www/src/page/app.ts';
+import { FIRST_TICK } from '../../www/src/simulation/introduction-script.ts';
+import { problems } from './axe.ts';
 import { hold } from './hold.ts';
-import { expect, LEADER, test } from './lab.ts';
+import { expect, LEADER, SIZES, test } from './lab.ts';
 
-const centres = (circles: Locator): Promise<number[]> =>
-  circles.evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).flatMap((box) => [box.x + box.width / 2, box.y + box.height / 2]));
+/** Each part of the first picture, and the same part of the page. */
+const PARTS = [
+  ['.server', 'kvraft-ring [data-server] .body'],
+  ['.row', '[data-row] .box'],
+  ['.row > i', '[data-row] .cell'],
+  ['.row > p', '[data-store]'],
+  ['label', 'kvraft-store-form .field'],
+  ['.form button', 'kvraft-store-form [data-testid^=store-]'],
+  ['[data-press*=act-crash]', '[data-testid=act-crash]'],
+  ['.primary', '[data-testid=next-step]'],
+  ['footer button', '[data-testid=play]'],
+] as const;
+
+const centres = (parts: Locator): Promise<number[]> =>
+  parts
+    .filter({ visible: true })
+    .evaluateAll((all) => all.map((each) => each.getBoundingClientRect()).flatMap((box) => [box.x + box.width / 2, box.y + box.height / 2]));
+
+const words = async (parts: Locator): Promise<string[]> => (await parts.allInnerTexts()).map((text) => text.replaceAll(/\s+/g, ''));
 
 const CORE = '**/*.wasm';
 
@@ -17,26 +35,50 @@ async function openWithout(page: Page, files = '**/assets/*', query = ''): Promi
   return release;
 }
 
-for (const [locale, width, height, title, action] of [
-  ['en', 1440, 900, 'Five servers keep one key/value store.', 'Crash the leader'],
-  ['zh-CN', 390, 844, '五台服务器，一个键值存储。', '领导者'],
+for (const [locale, width, height, tag] of [
+  ['en', 1366, 650, ''],
+  ['zh-CN', 390, 664, ''],
+  ['zh-CN', 1920, 950, ' @details'],
+  ['en', 1440, 900, ' @details'],
+  ['en', 1024, 768, ' @details'],
+  ['en', 820, 1100, ' @details'],
+  ['en', 412, 823, ' @details'],
+  ['zh-CN', 375, 640, ' @details'],
+] as const) {
+  test.describe(`${locale}, ${width} px`, () => {
+    test.use({ locale, viewport: { width, height }, reducedMotion: 'reduce' });
+
+    test(`the page appears as the first picture has shown it${tag}`, async ({ lab, page }) => {
+      await page.route('**/*.woff2', (route) => route.abort());
+      const release = await openWithout(page);
+      const picture = page.locator('#first-picture');
+      await expect(picture.locator('footer button')).toBeVisible();
+      expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
+      const before = await Promise.all(PARTS.map(([part]) => centres(picture.locator(part))));
+      const stores = await words(picture.locator('.row > p'));
+      const title = await picture.locator('.headline b').innerText();
+      release();
+      await expect(picture).toHaveCount(0);
+      await expect(page.getByTestId('headline')).toHaveText(title);
+      expect(stores).toEqual(Array<string>(5).fill('Oslocathot'));
+      expect(await words(page.locator('[data-store]'))).toEqual(stores);
+      for (const [at, [, part]] of PARTS.entries()) {
+        const shifts = (await centres(page.locator(part))).map((place, i) => Math.abs(place - (before[at]?.[i] ?? NaN)));
+        expect.soft([shifts.length, Math.max(...shifts) < 8], `${part}: ${shifts.map(Math.round).join(' ')}`).toEqual([before[at]?.length, true]);
+      }
+      expect(await lab.ask((app) => [app.time, app.playing])).toEqual([FIRST_TICK, false]);
+    });
+  });
+}
+
+for (const [locale, width, height, action] of [
+  ['en', 1440, 900, 'Crash the leader'],
+  ['zh-CN', 390, 844, '领导者'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale, viewport: { width, height } });
 
-    test('the cluster appears where the first picture has shown it @details', async ({ page }) => {
-      const release = await openWithout(page);
-      await expect(page.locator('#first-picture p:visible b')).toHaveText(title);
-      await expect(page.locator('#first-picture div b:visible')).toHaveCount(5);
-      const before = await centres(page.locator('#first-picture div b'));
-      release();
-      await expect(page.locator('#first-picture')).toHaveCount(0);
-      const servers = page.locator('kvraft-ring [data-server] .body');
-      await expect(servers).toHaveCount(5);
-      await expect.poll(async () => Math.max(...(await centres(servers)).map((at, i) => Math.abs(at - (before[i] ?? 0))))).toBeLessThan(4);
-    });
-
-    test('a leader is elected and crashed without the closed panels and the other language @details', async ({ page }) => {
+    test('the leader is crashed without the closed panels and the other language @details', async ({ page }) => {
       const withheld = [/\/panels-/, /\/zh-cn-(?!first)/, locale === 'en' ? /\/zh-cn-/ : /\/english-/];
       for (const file of withheld) await page.route(file, () => {});
       await page.goto('./');
@@ -53,12 +95,56 @@ test('the first picture stays until the core has come, which is fetched once @de
   page.on('request', (request) => void (request.url().endsWith('.wasm') && asked.push(request.url())));
   const release = await openWithout(page, CORE);
   await expect(page.getByTestId('act-crash')).toBeDisabled();
-  await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
+  await expect(page.locator('#first-picture [role=status]')).toHaveText('Loading the core…', { useInnerText: true });
+  expect(await problems(page)).toEqual([]);
   release();
   await expect(page.locator('#first-picture')).toHaveCount(0);
-  await lab.leader();
+  await expect.poll(() => lab.ask((app) => app.time)).toBeGreaterThan(FIRST_TICK);
   expect(asked).toHaveLength(1);
 });
+
+test('requests, faults and a text that is being typed before the scripts have come are kept', async ({ lab, page }) => {
+  const release = await openWithout(page);
+  await page.getByRole('textbox', { name: 'Key' }).fill('');
+  await page.keyboard.type('sky\nrain\nbow');
+  await page.getByRole('button', { name: 'Append' }).dblclick();
+  await page.getByRole('button', { name: 'Cut the network' }).click();
+  await page.getByRole('textbox', { name: 'Value' }).fill('sun');
+  release();
+  await expect(page.locator('#first-picture')).toHaveCount(0);
+  await page.keyboard.type('set');
+  await expect(page.getByRole('textbox', { name: 'Value' })).toHaveValue('sunset');
+  await expect(page.locator('[data-wall]')).toHaveCount(1);
+  await lab.ask((app) => app.seek(app.time + 5000));
+  await expect(page.locator('[data-store] .chosen').getByText('rainbow', { exact: true })).toHaveCount(3);
+});
+
+test('a press on lesson 1 before the scripts have come opens it, also after another press @details', async ({ page }) => {
+  const release = await openWithout(page);
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await page.getByRole('button', { name: 'Start lesson' }).click();
+  release();
+  await expect(page).toHaveURL(/lesson=one-server/);
+});
+
+for (const [name, viewport] of SIZES) {
+  test(`on a ${name}, the other controls appear at the first key, and nothing moves`, async ({ page }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.goto('./');
+    await expect(page.getByTestId('store-put')).toBeEnabled();
+    await expect(page.locator('#first-picture')).toHaveCount(0);
+    await page.evaluate(() => document.fonts.ready.then(() => {}));
+    const later = ['palette-button', 'view'].map((id) => page.getByTestId(id));
+    later.push(page.locator('kvraft-scrubber'), page.locator('kvraft-store-form .clients'));
+    const places = () => Promise.all(PARTS.map(([, part]) => centres(page.locator(part))));
+    for (const part of later) await expect(part).toBeHidden();
+    const before = await places();
+    await page.keyboard.press('Tab');
+    for (const part of later) await expect(part).toBeVisible();
+    expect(await places()).toEqual(before);
+  });
+}
 
 test.describe('before the core has come', () => {
   test('a command that is typed into the palette waits for it @details', async ({ page }) => {
@@ -107,47 +193,7 @@ test('the first picture does not hide a core that cannot be loaded @details', as
   await expect(page.locator('#first-picture')).toHaveCount(0);
 });
 
-test('the timers of the first picture run as those of the run do @details', async ({ lab, page }) => {
-  const release = await openWithout(page);
-  const [arcs, line] = [page.locator('#first-picture [pathLength]'), page.locator('#first-picture i:visible')];
-  await expect(arcs).toHaveCount(5);
-  const goTo = (ms: number): Promise<void> =>
-    page.evaluate((time) => {
-      for (const each of document.getAnimations()) {
-        each.pause();
-        each.currentTime = time;
-      }
-    }, ms);
-  await goTo(1750);
-  const used = await arcs.evaluateAll((all) => all.map((each) => Number.parseFloat(getComputedStyle(each).strokeDashoffset)));
-  await expect(line).toHaveText('This is Raft, running in your browser.');
-  await goTo(3501);
-  await expect(line).toHaveText('Loading the core…');
-  release();
-  await lab.ask((app) => customElements.whenDefined('kvraft-app').then(() => app.ready));
-  const timeouts = await lab.ask(async (app) => {
-    app.pause();
-    app.seek(0);
-    return app.view.servers.map(({ timerDue }) => timerDue);
-  });
-  // Half of the beat has passed, which ends with the first timeout.
-  expect(used).toEqual(timeouts.map((each) => expect.closeTo(Math.min(...timeouts) / 2 / each, 3)));
-});
-
-test('the run continues where the first picture is, instead of starting again @details', async ({ page }) => {
-  const release = await openWithout(page);
-  await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
-  const first = page.evaluate(async () => {
-    const app = document.querySelector<KvraftApp>('kvraft-app');
-    while (!(0 < (app?.time ?? 0))) await new Promise(requestAnimationFrame);
-    return app?.time;
-  });
-  release();
-  // From the start, one frame would advance by at most nine ticks.
-  expect(await first).toBeGreaterThan(30);
-});
-
-test('the first picture plays unless the URL names something else to open @details', async ({ page }) => {
+test('the first picture shows unless the URL names something else to open @details', async ({ page }) => {
   await page.route('**/assets/*', () => {});
   const plays = ['?utm_source=course', '?lang=zh-CN&theme=dark&fbclid=1', '#top', '#building'];
   for (const query of [...plays, '?utm_source=course&seed=1', '?network.loss=10', '#r=A', '#h=A', '#build', '#own-raft&editor']) {
@@ -156,11 +202,4 @@ test('the first picture plays unless the URL names something else to open @detai
     await expect(page.locator('#first-picture')).toBeAttached();
     await expect(page.locator('#first-picture'), query).toBeVisible({ visible: plays.includes(query) });
   }
-});
-
-test('with reduced motion the first picture does not move @details', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await openWithout(page);
-  await expect(page.locator('#first-picture i:visible')).toHaveText('Loading the core…');
-  expect(await page.evaluate(() => document.getAnimations().length)).toBe(0);
 });

@@ -81,6 +81,9 @@ export const test = base.extend<{ lab: LabPage; troubles: string[]; allPanels: b
       async open(query = '?seed=42&lang=en&speed=1/4') {
         await page.goto(`./${query}`);
         await page.locator('kvraft-app').evaluate((app) => (app as KvraftApp).ready);
+        await expect(page.locator('#first-picture')).toHaveCount(0);
+        // The introduction shows all controls after the first click.
+        await page.locator('kvraft-app').evaluate((app: HTMLElement) => app.hasAttribute('first-look') && app.click());
         await page.evaluate(() => document.fonts.ready.then(() => {}));
       },
       async show(panel) {

@@ -76,8 +76,9 @@ async function huntedTrace(folder: string): Promise<string> {
   return join(cwd, 'kvraft-hunt', '1-conflict.jsonl');
 }
 
-test('the animation of the README: the page, and then a Put at each station @notes', async ({ lab, page }) => {
-  await withData(lab, ['put sky rain', 'put city Lisbon', 'append sky bow']);
+test('the animation of the README: the first picture, and then a Put at each station @notes', async ({ page }) => {
+  await page.goto('./?lang=en');
+  await expect(page.locator('#first-picture')).toHaveCount(0);
   await frames(page, 50);
   const stations = [await page.screenshot()];
   await page.getByTestId('store-follow').click();

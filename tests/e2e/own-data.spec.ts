@@ -36,6 +36,7 @@ test('on a laptop, three Puts after the introduction can be read whole on all se
   await page.setViewportSize(WINDOWS.laptop);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
+  await page.getByRole('button', { name: 'Skip intro' }).click();
   await expect(page.getByTestId('headline')).toContainText('How does that work?');
   for (const { key, value } of THREE_PUTS) {
     await page.getByRole('textbox', { name: 'Key', exact: true }).fill(key);

@@ -9,10 +9,11 @@ const settle = (lab: LabPage): Promise<void> =>
     app.seek(app.time + 400);
   });
 
-/** The end of the introduction: S3 leads, x is 1, and time is paused. */
+/** The end of the introduction: S3 leads, city is Rio, and time is paused. */
 async function introduced(lab: LabPage): Promise<void> {
   await lab.page.emulateMedia({ reducedMotion: 'reduce' });
   await lab.open('');
+  await lab.page.getByRole('button', { name: 'Skip intro' }).click();
   await expect(lab.page.getByTestId('headline')).toContainText('How does that work?');
 }
 
@@ -47,7 +48,7 @@ for (const [name, size] of SIZES) {
       await settle(lab);
     }
     await expect(page.getByTestId('headline')).toHaveText('C1 reads “rainbow”. S5 still has “rain”.');
-    await expect(page.locator('[data-row="5"] .lags')).toHaveText(/^\s*rain\s.*\(2 behind\)\s*$/s);
+    await expect(page.locator('[data-row="5"] .lags')).toHaveText(/\srain\s.*\(2 behind\)\s*$/s);
     await expect(page.locator('.lags')).toHaveCount(1);
     await expect(row(lab, 3).locator('.chosen')).toHaveText('rainbow');
     await page.evaluate('scrollTo(0, 0)');
@@ -73,17 +74,17 @@ test('the dare is won by mouse and leads to the lesson on disks; the introductio
   await page.evaluate('localStorage.clear(); sessionStorage.clear()');
   await introduced(lab);
   for (const id of [1, 2, 3, 4]) await choose(lab, id, 'Wipe its disk');
-  await expect(page.getByTestId('headline')).toHaveText('S4 has lost its disk. x is still on 1 of 5.');
+  await expect(page.getByTestId('headline')).toHaveText('S4 has lost its disk. city is still on 1 of 5.');
   await choose(lab, 5, 'Crash');
   await expect(row(lab, 5)).toContainText('store lost');
   await choose(lab, 5, 'Wipe its disk');
   await expect(row(lab, 5).getByTitle('its disk is empty')).toBeVisible();
-  await expect(page.getByTestId('headline')).toHaveText('You did it: x is gone.');
+  await expect(page.getByTestId('headline')).toHaveText('You did it: city is gone.');
   await page.getByTestId('act-repair').click();
   await page.getByTestId('store-get').click();
   await settle(lab);
   await settle(lab);
-  await expect(page.getByTestId('headline')).toHaveText('You did it: C1 finds x gone.');
+  await expect(page.getByTestId('headline')).toHaveText('You did it: C1 finds city gone.');
   await expect(page.getByTestId('subline')).toContainText('it needs its disks');
   await page.getByRole('button', { name: 'Take the lesson on disks' }).click();
   await expect(page).toHaveURL(/lesson=disks/);

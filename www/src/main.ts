@@ -1,7 +1,7 @@
 /** Connects the page's element with the document: its language, its theme, and offline use. */
 import type { KvraftApp } from './page/app.ts';
 import './page/app.ts';
-import { removeFirstPicture } from './page/first-picture.ts';
+import { replaceFirstPicture } from './page/first-picture.ts';
 import { keepOffline } from './page/offline.ts';
 import { showToolsDownload } from './page/tools-download.ts';
 import { loadTypeface } from './page/typeface.ts';
@@ -20,5 +20,5 @@ if (app !== null) {
   showToolsDownload();
   void loadTypeface(app.ready);
   void app.updateComplete.then(() => document.getElementById('loading')?.remove());
-  removeFirstPicture(document, () => app.loadState === 'loading');
+  void replaceFirstPicture(app);
 }

@@ -9,37 +9,66 @@ import { commandIn } from '../src/own-raft/trace/commands.ts';
 import { commandText } from '../src/run/command.ts';
 import { tallyOf } from '../src/run/majority.ts';
 import { carriedBy, isCommitted, storedOn } from '../src/run/values.ts';
+import type { SimulatedRun } from '../src/simulation/simulated-run.ts';
 import { directed, openWanted } from './directed.ts';
 
-test.each([16, 100])('the introduction tells its story in 25 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
-  const played = await directed();
-  played.narrator.introduce(false);
-  played.watch(25, gap);
-  expect(played.titles).toEqual([
-    'Five servers keep one key/value store.',
-    'They elect a leader.',
-    'A client writes x=1.',
-    'The leader crashes.',
-    'x is still 1.',
-    'How does that work?',
-  ]);
-  const skipped = await directed();
-  skipped.narrator.introduce(true);
-  skipped.at(played.run.view.now);
-  expect(skipped.run.engine?.hash()).toBe(played.run.engine?.hash());
-  expect([1, 2, 3, 4, 5].map((id) => storedOn(skipped.run.values, id)?.text)).toEqual(Array(5).fill('x = 1'));
+const storesOf = (run: SimulatedRun) =>
+  run.values.servers.map(({ store }) => store.map(({ key, value }) => `${key}=${value}`).join(' '));
+
+test('the introduction begins with a leader, three keys on each server, and a write under way', async () => {
+  const { run, narrator, draw } = await directed();
+  narrator.introduce();
+  draw();
+  expect(run.view.servers.map(({ role }) => role)).toEqual(['leader', ...Array(4).fill('follower')]);
+  expect(storesOf(run)).toEqual(Array(5).fill('city=Oslo pet=cat tea=hot'));
+  expect(run.view.messages.filter((each) => carriedBy(each, run.view, run.values) === 'city=Rio')).toHaveLength(3);
+  expect([run.view.clients[0]?.waiting, run.form]).toEqual([false, { client: 1, key: 'city', value: 'Rome' }]);
 });
 
-test('the sentence that says what this is stays for six seconds', async () => {
+test.each([16, 100])('the introduction tells its story in 20 s, with frames of %i ms, and skipping gives the same run', async (gap) => {
+  const played = await directed();
+  played.narrator.introduce();
+  /** What the picture has when each sentence appears. */
+  const facts = new Map<string, unknown>();
+  for (let i = 0; i < 20_500 / (2 * gap); i++) {
+    played.watch((2 * gap) / 1000, gap);
+    const { servers } = played.run.view;
+    const leaders = servers.filter(({ role, status }) => role === 'leader' && status === 'up');
+    facts.getOrInsert(played.titles.at(-1)!, leaders.map(({ id, commitIndex }) => [id, commitIndex]).flat());
+  }
+  expect([...facts]).toEqual([
+    ['Five servers keep one key/value store.', [1, 4]],
+    ['city=Rio is committed.', [1, 5]],
+    ['The leader crashes.', []],
+    ['city is still Rio.', [3, 5]],
+    ['How does that work?', [3, 6]],
+  ]);
+  const skipped = await directed();
+  skipped.narrator.introduce();
+  skipped.narrator.introduction?.finish();
+  skipped.at(played.run.view.now);
+  expect(skipped.run.engine?.hash()).toBe(played.run.engine?.hash());
+  expect(storesOf(skipped.run)).toEqual(Array(5).fill('city=Rio pet=cat tea=hot'));
+});
+
+test('the sentence that says what this is stays for five seconds', async () => {
   const { narrator, titles, watch } = await directed();
-  narrator.introduce(false);
-  watch(6);
+  narrator.introduce();
+  watch(4.8);
   expect(titles).toEqual(['Five servers keep one key/value store.']);
 });
 
-test('an action ends the introduction, and waits for a leader if it needs one', async () => {
-  const { run, player, narrator, watch } = await directed();
-  narrator.introduce(false);
+test('an action ends the introduction', async () => {
+  const { run, player, narrator, watch, draw } = await directed();
+  narrator.introduce();
+  draw();
+  player.act('cut');
+  watch(30);
+  expect(run.engine?.recording().trim()).toMatch(/city Rio\n541 partition .*$/);
+});
+
+test('an action waits for a leader if it needs one', async () => {
+  const { run, player, watch } = await directed();
   player.act('crash');
   expect(player.pending).toEqual(['crash']);
   watch(30);

@@ -7,7 +7,7 @@ import { initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { compileAnswersWith, loadAnswers } from '../src/engine/answers.ts';
 import type { Engine } from '../src/engine/engine.ts';
 import { ClusterPlayer } from '../src/player/cluster-player.ts';
-import { INTRODUCTION_START } from '../src/simulation/introduction.ts';
+import { INTRODUCTION_START } from '../src/simulation/introduction-script.ts';
 import { parseKeptRun } from '../src/simulation/kept-run.ts';
 import type { RunRecord } from '../src/simulation/run-record.ts';
 import { SimulatedRun } from '../src/simulation/simulated-run.ts';
@@ -42,7 +42,7 @@ export async function directed() {
   const run = new SimulatedRun();
   const { narrator } = run;
   const player = new ClusterPlayer(run);
-  await run.open.first({ servers: 5, clients: 2, ...INTRODUCTION_START }, INTRODUCTION_START.seed);
+  await run.open.first(INTRODUCTION_START, INTRODUCTION_START.seed);
   const titles: string[] = [];
   player.onframe = (moment) => {
     run.headline(moment, player);

@@ -19,7 +19,8 @@ const WIDTHS = [366, 876];
 /** The rows of a run after the introduction. */
 async function rowsIn(width: number) {
   const { run, player, narrator, at } = await directed();
-  narrator.introduce(true);
+  narrator.introduce();
+  narrator.introduction?.finish();
   const memory = new ColumnNeeds();
   const layout = layoutOf({
     width,
@@ -89,7 +90,7 @@ test('the chosen key comes first, then those that differ in another run, then th
   expect(draw().keys).not.toContain('motto');
   player.choose('motto');
   expect(draw().keys).toEqual(expect.arrayContaining(['motto', 'owner']));
-  expect(draw().keys.length + draw().store.more).toBe(9);
+  expect(draw().keys.length + draw().store.more).toBe(10);
   for (const line of ORDINARY_LINES.slice(0, 3)) act(line, 200);
   expect(draw().keys).not.toContain('fruit');
   expect(draw({ stores: { servers: run.values.servers, other } }).keys).toContain('fruit');

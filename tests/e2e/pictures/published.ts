@@ -36,41 +36,27 @@ test('the icons', async ({ page }) => {
 });
 
 test('the preview', async ({ lab, page }) => {
-  await page.setViewportSize({ width: 1440, height: 1000 });
-  await lab.open('?seed=42&theme=light&lang=en');
-  await lab.ask(async (app) => {
-    const step = async (): Promise<void> => {
-      app.step();
-      await new Promise(requestAnimationFrame);
-    };
-    app.pause();
-    while (app.time < 330) await step();
-    for (const line of ['put x 1', 'c2 put name raft']) app.run(line);
-    while (app.time < 560) await step();
-    app.run('put x 2');
-    const carried = (): number =>
-      app.view.messages.filter((each) => each.kind === 'append-entries' && 0 < each.a).length;
-    for (let i = 0; i < 200 && carried() < 4; i++) await step();
-    app.seek(app.time + 4); // half way
-    await new Promise(requestAnimationFrame);
-  });
-  await frames(page);
-  const ring = (
-    await page.locator('kvraft-ring').screenshot({ style: '.corner { display: none !important }' })
-  ).toString('base64');
+  await page.setViewportSize({ width: 1060, height: 650 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await lab.open('?theme=light&lang=en');
+  await frames(page, 50);
+  const style = '.corner, .actions, .opener, #so-far, kvraft-store-form { visibility: hidden !important }';
+  const clip = { x: 16, y: 130, width: 1028, height: 412 };
+  const picture = (await page.screenshot({ style, clip })).toString('base64');
   await draw(
     page,
     'og.png',
     1200,
     630,
     `
-    <div style="display:flex;align-items:center;width:1200px;height:630px;background:#f4f2ec;color:#1b1f25">
-      <div style="flex:none;width:500px;padding-left:64px;box-sizing:border-box">
-        <div style="font-size:68px;font-weight:700;letter-spacing:-.02em;line-height:1.1">KVRaft Lab</div>
-        <div style="margin-top:26px;font-size:33px;line-height:1.35">Five servers, one log.<br>Crash the leader,<br>cut the network:<br>it&nbsp;holds.</div>
-        <div style="margin-top:26px;font-size:26px;color:#585f69">亲手击溃领导者，看数据安然无恙</div>
+    <div style="position:relative;width:1200px;height:630px;background:#f4f2ec;color:#1b1f25">
+      <div style="padding:30px 0 0 44px;font-size:64px;font-weight:700;letter-spacing:-.02em">KVRaft Lab</div>
+      <div style="position:absolute;left:480px;top:60px;font-size:33px">Five servers keep one key/value store.</div>
+      <img style="position:absolute;left:24px;bottom:24px;width:1152px" src="data:image/png;base64,${picture}">
+      <div style="position:absolute;left:420px;bottom:34px;font-size:33px;line-height:1.35">
+        Crash the leader: no value is lost.
+        <div style="font-size:26px;color:#585f69">五台服务器，一个键值存储。领导者崩溃，数据不丢。</div>
       </div>
-      <img style="width:690px;height:600px;object-fit:contain" src="data:image/png;base64,${ring}">
     </div>`,
   );
 });

@@ -19,7 +19,8 @@ const NO_SCRIPTS = {
 
 /**
  * Runs in the document's head, after the tag of the page's module. A wrong guess only costs time, because the page
- * fetches whatever it needs. Also decides on the picture of src/page/first-picture.css.
+ * fetches whatever it needs. Also decides whether the first picture shows, and keeps the presses of its buttons
+ * for src/page/first-picture.ts.
  *
  * Its text is the same in every build and in both pages, because the Content-Security-Policy in embed.md has its hash.
  * The pages must work without it, because a host may have the hash of an earlier release.
@@ -53,6 +54,22 @@ function preload() {
   const namesRun = parameters.split(' ').some((name) => query.has(name)) || new RegExp(fragments).test(location.hash);
   const isVisit = performance.getEntriesByType('navigation')[0]?.type === 'navigate';
   root.toggleAttribute('data-introduces', isVisit && !namesRun && !stored('view'));
+  addEventListener('click', ({ target, detail }) => {
+    const button = target.closest?.('#first-picture button');
+    if (!button || detail > 1) return;
+    const picture = button.closest('#first-picture');
+    const fields = Object.fromEntries([...picture.querySelectorAll('input')].map(({ name, value }) => [name, value]));
+    (picture.presses ??= []).push({ selector: button.dataset.press, fields });
+    button.classList.add('pending');
+  });
+  // As in the page's form, Enter goes on to Value, and there it puts.
+  addEventListener('keydown', ({ target, key, isComposing, repeat }) => {
+    if (key !== 'Enter' || isComposing || repeat || !target.matches?.('#first-picture input')) return;
+    const [value, put] = ['[name=value]', 'button'].map((part) => target.closest('div').querySelector(part));
+    if (target === value) put.click();
+    value.focus();
+    value.select();
+  });
 }
 
 /** The inline script with its data, and the hidden sentences that it may show. */

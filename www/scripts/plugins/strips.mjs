@@ -1,10 +1,10 @@
 // Prepares the list of scenarios: the opening of each, and a small picture of its run with a lane per server. The build
 // plays each scenario with the same wasm that it serves, so the pictures are never outdated.
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+
+import { pageCore } from './page-core.mjs';
 
 const folder = new URL('../../../core/cli/gallery/scenarios/', import.meta.url);
-const core = new URL('../../../wasm/pkg/page/', import.meta.url);
 const NAME = 'scenarios/strips.json';
 
 /** Samples taken of each run. */
@@ -46,8 +46,7 @@ export function stripOf({ Session }, json) {
  * @returns {Promise<Record<string, import('../../src/simulation/scenario-files.ts').Strip>>}
  */
 export async function strips() {
-  const wasm = await import(new URL('kvraft_wasm.js', core).href);
-  wasm.initSync({ module: readFileSync(fileURLToPath(new URL('kvraft_wasm_bg.wasm', core))) });
+  const wasm = await pageCore();
   const index = JSON.parse(readFileSync(new URL('index.json', folder), 'utf8'));
   const entry = ({ id }) => {
     const json = readFileSync(new URL(`${id}.json`, folder), 'utf8');

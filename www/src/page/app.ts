@@ -42,6 +42,7 @@ import { BesideHost } from './beside-host.ts';
 import { DialogHost } from './dialog-host.ts';
 import { LessonHost } from './lesson-host.ts';
 import { FileDrop } from './file-drop.ts';
+import { beginFirstLook, firstLookStyles } from './first-look.ts';
 import { OwnRaftHost } from './own-raft-host.ts';
 import { PageActions } from './page-actions.ts';
 import { dialogActions, dialogs } from './dialogs.ts';
@@ -102,7 +103,7 @@ export class KvraftApp extends LitElement implements PageState {
     names: { state: true },
     panelsLoaded: { state: true },
   };
-  static override styles = [shared, tokens, pastStyles, appStyles, menuStyles, topBarStyles, sceneStyles, paneStyles, layoutStyles, printStyles];
+  static override styles = [shared, tokens, pastStyles, appStyles, menuStyles, topBarStyles, sceneStyles, paneStyles, layoutStyles, firstLookStyles, printStyles];
 
   declare language: Language;
   declare theme: Theme;
@@ -201,6 +202,10 @@ export class KvraftApp extends LitElement implements PageState {
     onSignal(this, 'lab-tests', (hash) => void this.openTests(hash));
     onSignal(this, 'lab-found', (found) => (this.found = found));
     this.ready = startPage(opening, { page: this, run: this.#run, opener: this.#opener, lessons: this.#lessons, layout: this.#layout });
+    if (opening.source.kind === 'introduction' && opening.isBare) {
+      const end = beginFirstLook(this);
+      void this.ready.then(() => this.#screen.eachFrame.push(() => this.#run.isIntroduction || end()));
+    }
     if (historyEntry().isDraft) void this.makeFigure();
     const { beside, at } = options;
     if (beside !== undefined) void this.ready.then(() => this.#beside.openOrTell(beside, at));

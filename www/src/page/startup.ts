@@ -3,16 +3,16 @@ import { loadCore } from '../engine/engine.ts';
 import { LabError, toLabError } from '../engine/errors.ts';
 import { nextTask } from '../engine/next-task.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
-import { INTRODUCTION_START } from '../simulation/introduction.ts';
+import { INTRODUCTION_START } from '../simulation/introduction-script.ts';
 import type { KeptRun } from '../simulation/kept-run.ts';
 import { fetchScenario, readFileAt } from '../simulation/scenario-files.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { parseName } from '../simulation/url-options.ts';
 import { fetchReader, wantedIn, type Wanted } from '../simulation/wanted-run.ts';
 import { firstInput } from './first-input.ts';
-import { firstPictureStart } from './first-picture.ts';
 import type { PageLayout } from './layout/page-layout.ts';
 import type { LessonHost } from './lesson-host.ts';
+import { nextFrameDrawn } from './next-frame.ts';
 import { LINK, type Opener } from './opener.ts';
 import type { Opening } from './opening.ts';
 import type { PageState } from './page-state.ts';
@@ -54,10 +54,12 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
   // The run waits for the rest of the start. Otherwise it could reach its end meanwhile, and then be started again.
   run.playback.pause();
   await Promise.all([layout.isSlide && layout.fetchSlide(), lessons.follow()]);
-  if (run.isReady) {
-    if (plays && !page.own) run.playback.play();
-    if (source.kind === 'introduction') run.narrator.introduce(!plays, firstPictureStart(page.ownerDocument));
+  if (run.isReady && source.kind === 'introduction') {
+    run.narrator.introduce();
+    // The first picture covers the page until it has its rows.
+    await load();
   }
+  if (run.isReady && plays && !page.own) run.playback.play();
   await load();
 }
 
@@ -135,18 +137,4 @@ async function loadPanels(page: PageState, run: SimulatedRun, later: Promise<voi
   page.panelsLoaded = true;
   await page.updateComplete;
   run.playback.invalidate();
-}
-
-/** The longest wait for a frame, in real ms. */
-const UNSEEN = 200;
-
-/** Resolves after the next frame, or soon if none is drawn, as in a hidden tab. */
-function nextFrameDrawn(): Promise<void> {
-  return new Promise((resolve) => {
-    const unseen = setTimeout(resolve, UNSEEN);
-    requestAnimationFrame(() => {
-      clearTimeout(unseen);
-      setTimeout(resolve);
-    });
-  });
 }

@@ -24,6 +24,9 @@ export const storeFormStyles = css`
   [aria-disabled='true'] {
     opacity: 0.5;
   }
+  .clients {
+    visibility: var(--later);
+  }
   div.clients {
     display: flex;
     border-radius: var(--round-2);

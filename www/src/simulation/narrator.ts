@@ -59,10 +59,8 @@ export class Narrator {
     return this.#introduction?.isInterrupted === false ? this.#introduction : undefined;
   }
 
-  /** Starts the introduction, or continues one that has played `since` a real time. */
-  introduce(isStill: boolean, since?: number): void {
-    this.#introduction = new Introduction(this.#run, since);
-    if (isStill) this.#introduction.finish();
+  introduce(): void {
+    this.#introduction = new Introduction(this.#run);
   }
 
   toViolation(): void {

@@ -267,6 +267,10 @@ export class SimulatedRun implements Simulation, Branching {
   get form(): FormValues | undefined {
     return this.#opened?.form;
   }
+  /** The form shows these values at the page's next update. */
+  fillForm(values: Partial<FormValues>): void {
+    if (this.#opened !== undefined) this.#opened.form = { ...this.#opened.form, ...values };
+  }
 
   /** The latest call in this branch that a person has made. Without one, a call that is under way, or else the newest. */
   callToFollow(): CallId | undefined {

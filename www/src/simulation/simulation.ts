@@ -3,6 +3,7 @@ import type { EngineReader } from '../engine/engine.ts';
 import type { Settings, StartOptions } from '../engine/settings.ts';
 import type { Language } from '../i18n/language.ts';
 import type { ClusterRun } from '../run/cluster-run.ts';
+import type { FormValues } from '../run/command.ts';
 import type { Bookmarks } from './bookmarks.ts';
 import type { Captions } from './captions.ts';
 import type { GuideName, LessonStep, Origin } from './origin.ts';
@@ -39,6 +40,7 @@ export interface Simulation extends ClusterRun {
   readonly draft: string | undefined;
   /** Whether the current branch contains actions that its origin does not. */
   readonly touched: boolean;
+  fillForm(values: Partial<FormValues>): void;
   /** The hash at the latest place that is known of the current branch. */
   furthestHash(): RunHash | undefined;
 }

@@ -75,19 +75,19 @@ const VIOLATIONS: Readonly<Record<string, SituationName>> = {
   'fresh-reads': 'broken.stale',
 };
 
-/** The dare is won: x was committed, and a Get has found it gone, or no server has it. */
+/** The dare is won: the key was committed, and a Get has found it gone, or no server has it. */
 function forgotten({ wipes }: Facts, t: Translate): Situation | undefined {
   const list = wipes?.wiped.map((id) => `S${id}`).join(t('list.comma')) ?? '';
   const told = { why: 'writes-lost', next: 'disks' } as const;
-  if (wipes?.reader !== undefined) return { ...told, name: 'forgot.get', params: { c: `C${wipes.reader}`, list } };
-  return wipes?.holders === 0 ? { ...told, name: 'forgot', params: { list } } : undefined;
+  if (wipes?.reader !== undefined) return { ...told, name: 'forgot.get', params: { c: `C${wipes.reader}`, list, key: wipes.key } };
+  return wipes?.holders === 0 ? { ...told, name: 'forgot', params: { list, key: wipes.key } } : undefined;
 }
 
 /** The state of the dare after a wipe, until the next action. */
 function wiped({ wipes, view }: Facts): Situation | undefined {
-  const { server, holders } = wipes ?? {};
+  const { server, holders, key = '' } = wipes ?? {};
   if (server === undefined || holders === undefined) return undefined;
-  return { name: 'wiped', params: { s: `S${server}`, have: holders, all: view.servers.length }, why: 'writes-lost' };
+  return { name: 'wiped', params: { s: `S${server}`, key, have: holders, all: view.servers.length }, why: 'writes-lost' };
 }
 
 function broken({ violation, values, wipes }: Facts, t: Translate): Situation | undefined {

@@ -1,11 +1,10 @@
-/** Answers the introduction's dare to make Raft forget x. It reads only the run, so time travel is safe. */
+/** Answers the introduction's dare to make Raft forget a key: that of the run's first request. It reads only the run, so time travel is safe. */
 import type { EngineReader, OperationView, ServerView } from '../engine/engine.ts';
 import type { Changes } from '../run/changes.ts';
 import { isWrite } from '../run/command.ts';
 import type { Simulation } from './simulation.ts';
 import { valueIn, type Values } from '../run/values.ts';
 
-const KEY = 'x';
 /** The most entries of a log that are searched. A longer rest may contain the key. */
 const SEARCHED = 1000;
 
@@ -13,19 +12,21 @@ const SEARCHED = 1000;
 export interface Wipes {
   /** The server whose disk the last action has wiped, if it was such an action. */
   readonly server: number | undefined;
-  /** The number of servers that still have x; undefined unless a write of x was acknowledged, and x was not deleted. */
+  readonly key: string;
+  /** The number of servers that still have the key; undefined unless a write of it was acknowledged, and it was not deleted. */
   readonly holders?: number;
   /** The servers whose disks were wiped, in that order. */
   readonly wiped: readonly number[];
-  /** The client that has found x missing since that write. */
+  /** The client that has found the key missing since that write. */
   readonly reader?: number | undefined;
 }
 
-/** What the first `count` actions of a branch contain: wipes, and the positions of requests for x. */
+/** What the first `count` actions of a branch contain: wipes, and the positions of requests for the key. */
 interface Read {
   readonly engine: EngineReader | undefined;
   readonly branch: number;
   count: number;
+  key?: string | undefined;
   readonly wipes: { readonly position: number; readonly server: number }[];
   readonly asks: number[];
 }
@@ -34,23 +35,23 @@ const notRead = (engine: Read['engine'], branch: number): Read => ({ engine, bra
 
 export class WipeReader {
   #read = notRead(undefined, 0);
-  /** The calls on x, newest first. */
+  /** The calls on the key, newest first. */
   #calls = { isComplete: false, list: [] as readonly OperationView[] };
 
   /** Undefined without a wipe, and in a scenario or with a bug, where a loss has other causes. */
   read({ engine, view, story, guide, bugs }: Simulation, values: Values, { jump, action }: Changes): Wipes | undefined {
     if (engine === undefined || guide !== undefined || 0 < (story?.title.size ?? 0) + bugs.length) return undefined;
     const count = engine.actionCount();
-    const { wipes, asks } = this.#follow(engine);
+    const { wipes, asks, key = '' } = this.#follow(engine);
     const done = wipes.filter(({ position }) => position < count);
     const server = done.at(-1)?.position === count - 1 ? done.at(-1)?.server : undefined;
     const wiped = [...new Set(done.map((wipe) => wipe.server))];
     if (wiped.length === 0) return undefined;
-    // Only the reader's actions use x, so the calls are not read again once all of those have returned.
+    // The calls are not read again once all of the reader's have returned.
     if (jump || action || !this.#calls.isComplete) {
       const list = engine
         .operations()
-        .filter(({ request }) => request?.key === KEY)
+        .filter(({ request }) => request?.key === key)
         .reverse();
       const asked = asks.filter((position) => position < count).length;
       const isIdle = view.clients.every(({ waiting }) => !waiting);
@@ -64,12 +65,13 @@ export class WipeReader {
     const isDeleted = calls('delete').some(
       ({ outcome, returned }) => outcome !== 'done' || (write?.call ?? 0) <= (returned ?? 0),
     );
-    if (write === undefined || isDeleted) return { server, wiped };
+    if (write === undefined || isDeleted) return { server, wiped, key };
     const read = calls('get').find(({ call, answer }) => (write.returned ?? 0) <= call && answer?.kind === 'no-key');
     return {
       server,
       wiped,
-      holders: values.servers.filter((each) => mayHaveKey(each, engine)).length,
+      key,
+      holders: values.servers.filter((each) => mayHaveKey(each, key, engine)).length,
       reader: read?.client,
     };
   }
@@ -82,16 +84,17 @@ export class WipeReader {
     for (const { verb, server, command } of read.count < engine.actionCount() ? engine.actions(read.count) : []) {
       const position = read.count++;
       if (verb === 'wipe' && server !== undefined) read.wipes.push({ position, server });
-      if (command?.key === KEY) read.asks.push(position);
+      read.key ??= command?.key;
+      if (command !== undefined && command.key === read.key) read.asks.push(position);
     }
     return read;
   }
 }
 
 /** A server that is down has the store of its snapshot, and the log of its disk. */
-function mayHaveKey(server: ServerView, engine: EngineReader): boolean {
+function mayHaveKey(server: ServerView, key: string, engine: EngineReader): boolean {
   const { id, last_applied: applied, last_index: last } = server;
-  if (valueIn(server, KEY) !== undefined || applied + SEARCHED < last) return true;
+  if (valueIn(server, key) !== undefined || applied + SEARCHED < last) return true;
   const entries = applied < last ? engine.logs(applied + 1, last).servers[id - 1]?.entries : [];
-  return entries?.some(({ command }) => command?.key === KEY && isWrite(command)) ?? true;
+  return entries?.some(({ command }) => command?.key === key && isWrite(command)) ?? true;
 }
