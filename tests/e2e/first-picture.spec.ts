@@ -95,7 +95,7 @@ test('the first picture stays until the core has come, which is fetched once @de
   page.on('request', (request) => void (request.url().endsWith('.wasm') && asked.push(request.url())));
   const release = await openWithout(page, CORE);
   await expect(page.getByTestId('act-crash')).toBeDisabled();
-  await expect(page.locator('#first-picture [role=status]')).toHaveText('Loading the core…', { useInnerText: true });
+  await expect(page.locator('#first-picture [role=status]')).toHaveText(/^Loading\./, { useInnerText: true });
   expect(await problems(page)).toEqual([]);
   release();
   await expect(page.locator('#first-picture')).toHaveCount(0);

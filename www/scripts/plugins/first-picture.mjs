@@ -15,9 +15,13 @@ import { pageCore } from './page-core.mjs';
 const PLACE = '<!-- first picture -->';
 const COLOURS = ['paper', 'surface', 'raised', 'ink', 'muted', 'faint', 'line', 'hatch', 'tint', 'on-ink', 'on-term'];
 
-/** @type {(key: Key, term?: number) => string} A text in both languages. The styles show one of them. */
-const say = (key, term) =>
-  `<span lang="en">${en[key]}</span><span lang="zh-CN">${zh[key]}</span>`.replaceAll('{term}', String(term));
+/** @type {(english: string, chinese: string) => string} The styles show one of the two. */
+const both = (english, chinese) => `<span lang="en">${english}</span><span lang="zh-CN">${chinese}</span>`;
+
+/** @type {(key: Key, term?: number) => string} */
+const say = (key, term) => both(en[key], zh[key]).replaceAll('{term}', String(term));
+
+const LOADING = both('Loading. You can already type and press buttons.', '正在加载。你已经可以输入和按按钮了。');
 
 /** @type {(selector: string, key: Key, look?: string) => string} A button whose press is kept for the page's button with this selector. */
 const button = (selector, key, look = '') => `<button class="${look}" data-press="${selector}">${say(key)}</button>`;
@@ -107,7 +111,7 @@ function controls() {
   const faults = [fault('crash'), fault('cut'), repair, fault('lose'), fault('work', 'tabbed')];
   const play = `<button data-press="${id('play')}"><span class="plays">${say('transport.pause')}</span><span class="stands">${say('transport.play')}</span></button>`;
   return `<div class="faults">${faults.join('')}</div><div class="form"><div>${fields.join('')}${verbs.join('')}</div></div>
-<footer>${play}<p role="status">${say('load.waiting')}</p></footer>`;
+<footer>${play}<p role="status">${LOADING}</p></footer>`;
 }
 
 function top() {
