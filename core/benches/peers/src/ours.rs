@@ -101,7 +101,7 @@ impl Replica for Ours {
 
     fn command(put: Put) -> Op {
         let Put { client, number, key, value } = put;
-        let command = Command::Put { key, value };
+        let command = Command::Put { key: key.into(), value: value.into() };
         Arc::new(Request { client: ClientId(client), number: RequestNumber(number), command })
     }
 
