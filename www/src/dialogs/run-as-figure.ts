@@ -55,7 +55,7 @@ export function embeddingOf({ run, page, shows }: SeenRun, place: Place): Embedd
       ...(at === undefined ? [] : [['at', String(at)] as const]),
       ...(slide === 1 ? [] : [['slide', String(slide)] as const]),
     ],
-    body: hasLink && place.within === undefined ? bodyOf(run) : undefined,
+    body: hasLink && place.within === undefined ? bodyOf(run, slide) : undefined,
     hasTitle: title !== '',
     title: title === '' ? run.t('title') : title,
     address: address.length <= LINK_MAX ? address : undefined,
@@ -64,10 +64,12 @@ export function embeddingOf({ run, page, shows }: SeenRun, place: Place): Embedd
 }
 
 /** A scenario that a story cannot tell stays JSON. Undefined for a run that needs its link. */
-function bodyOf(run: SimulatedRun): string | undefined {
+function bodyOf(run: SimulatedRun, slide: number): string | undefined {
   const { origin, touched, engine } = run;
   if (engine === undefined || run.guide !== undefined) return undefined;
   const isOwnFile = origin.kind === 'file' && origin.id === undefined && !touched && hasScript(origin.json);
+  // A recording has no captions, so it could not open at a later slide.
+  if (!isOwnFile && 1 < slide) return undefined;
   const { page: _, ...file } = JSON.parse(isOwnFile ? origin.json : recordingOf(run, engine).recording) as ScenarioFile;
   // JavaScript rounds a large seed.
   const exact = Number(file['seed']) > Number.MAX_SAFE_INTEGER ? { ...file, seed: run.start.seed } : file;
