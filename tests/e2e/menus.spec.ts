@@ -38,7 +38,8 @@ test('every item in the menu of a server does what it says @details', async ({ l
     await page.keyboard.press('Enter');
     await expect(menu.getByRole('menuitem').first()).toBeFocused();
   };
-  const done = new Set<string>();
+  // The next test has these two.
+  const done = new Set(['add', 'remove']);
   for (const [id, line, is] of [
     [2, 'crash 2', (v) => at(2)(v).status === 'crashed'],
     [2, 'restart 2', (v) => at(2)(v).status === 'up'],
@@ -75,6 +76,30 @@ test('every item in the menu of a server does what it says @details', async ({ l
   await menu.locator('[data-line="mend 2 1"]').click();
   await expect.poll(async () => (await view(lab)).cuts).toEqual([]);
   await expect(lab.errors).toHaveCount(0);
+});
+
+test.describe('with all panels', () => {
+  test.use({ allPanels: true });
+
+  test('a menu adds a sixth server and removes another, and time can go back before that @details', async ({ lab, page }) => {
+    await ready(lab, false);
+    const chooseAndWait = async (id: number, line: string): Promise<void> => {
+      await choose(lab, () => lab.server(id).press('Enter'), page.getByTestId('server-menu'), line);
+      await lab.ask((app) => app.seek(app.time + 600));
+    };
+    const [servers, voters] = [page.locator('kvraft-ring [data-server]'), async () => at(4)(await view(lab)).voters];
+    await chooseAndWait(1, 'add 6');
+    await expect(servers).toHaveCount(6);
+    await chooseAndWait(2, 'remove 2');
+    await expect.poll(voters).toBe(0b111101);
+    await page.reload();
+    await expect(servers).toHaveCount(6);
+    await expect.poll(voters).toBe(0b111101);
+    await lab.server(6).press('Enter');
+    await page.keyboard.press('Escape');
+    await lab.ask((app) => app.seek(300));
+    await expect(servers).toHaveCount(5);
+  });
 });
 
 test('the arrows, Home and End move within a menu; Escape and Tab close it @details', async ({ lab, page }) => {

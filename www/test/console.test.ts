@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 
 import { teachingPartition } from '../src/player/steps.ts';
 import { pageWords, parsePageCommand } from '../src/player/console-commands.ts';
-import type { ClientView } from '../src/engine/engine.ts';
 import { LabError, toLabError } from '../src/engine/errors.ts';
 import { menuItems } from '../src/cluster/menu-items.ts';
 import { excerpt, quotedOffer, Transcript } from '../src/run/transcript.ts';
@@ -57,19 +56,6 @@ test('errors of the core keep their code, place and hint', () => {
   expect(toLabError('oops')).toMatchObject({ code: 'internal', message: 'oops' });
 });
 
-const client = (facts: Partial<ClientView>): ClientView =>
-  ({
-    id: 1,
-    target: 1,
-    request: undefined,
-    number: 1,
-    since: 0,
-    attempts: 1,
-    queued: 0,
-    history: [],
-    ...facts,
-  }) as ClientView;
-
 test('a request waits in the transcript until its client has the reply', () => {
   const transcript = new Transcript();
   transcript.add({
@@ -81,7 +67,7 @@ test('a request waits in the transcript until its client has the reply', () => {
     until: undefined,
     reply: undefined,
   });
-  expect(transcript.settle(client({ request: 'put x 1', attempts: 3 }), { operation: () => undefined })).toBe(false);
+  expect(transcript.settle(1, { operation: () => undefined, attempts: () => 1 })).toBe(false);
   expect(transcript.waiting).toBe(true);
   const done = {
     client: 1,
@@ -92,7 +78,7 @@ test('a request waits in the transcript until its client has the reply', () => {
     result: 'OK',
     outcome: 'done' as const,
   };
-  expect(transcript.settle(client({}), { operation: () => done })).toBe(true);
+  expect(transcript.settle(1, { operation: () => done, attempts: () => 3 })).toBe(true);
   expect(transcript.entries[0]).toMatchObject({
     reply: { result: 'OK', took: 43, attempts: 3, known: true },
   });

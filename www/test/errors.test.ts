@@ -111,7 +111,18 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'bad-seed': [command('seed -1'), start({ seed: '-1' })],
 
   // Actions that are not possible now.
-  'no-such-server': [line('crash 9'), line('put x 1 @9')],
+  'no-such-server': [line('crash 9'), line('put x 1 @9'), line('add 9')],
+  'already-voter': [line('add 1')],
+  'not-member': [
+    (): LabError => {
+      const session = Session.play(JSON.stringify({ format: 1, servers: 3, members: 2 }));
+      session.advance(1000, 100_000);
+      return thrown(() => session.run('remove 3'));
+    },
+  ],
+  'not-voter': [
+    (): LabError => mistake('not-voter', '{server} has no vote, so it cannot lead. `{line}` gives it one.', { server: 'S1', line: 'add 1' }),
+  ],
   'no-such-client': [line('c9 put x 1'), (): LabError => thrown(() => new Session({ ...options, clients: 0 }).run('put x 1'))],
   'already-crashed': [line('crash 1', 'crash 1')],
   'not-crashed': [line('restart 1')],

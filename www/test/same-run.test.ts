@@ -113,7 +113,7 @@ const WAYS_IN: Record<string, (run: SimulatedRun, dice: Dice) => unknown> = {
 };
 
 async function actAtRandom(run: SimulatedRun, dice: Dice) {
-  const server = () => 1 + dice.below(run.start.servers);
+  const server = () => 1 + dice.below(run.view.servers.length);
   const word = () => quoted(dice.pick(WORDS));
   const type = (...lines: string[]) => lines.map((line) => runLine(run, line));
   const actions = [
@@ -129,6 +129,7 @@ async function actAtRandom(run: SimulatedRun, dice: Dice) {
           `loss 50 on 1 ${server()}`,
         ]),
       ),
+    () => type(dice.pick([`add ${run.view.servers.length + 1}`, `add ${server()}`, `remove ${server()}`])),
     () => type(...(linesOf('repair', run) ?? [])),
     () => type(`drop m${run.view.messages[0]?.id}`),
     () => run.showMoment(run.end + dice.below(700)),

@@ -349,9 +349,7 @@ fn drop_impossible(scenario: &mut Scenario) {
     scenario.steps.retain(|step| {
         step.lines.iter().all(|line| {
             let action = console::parse(line, Some(NodeId(1)));
-            action.is_ok_and(|action| {
-                stage.act(&action).err().is_none_or(|error| !error.is_lasting())
-            })
+            action.is_ok_and(|action| stage.rehearse(&action).is_ok())
         })
     });
 }

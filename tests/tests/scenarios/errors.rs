@@ -56,6 +56,9 @@ fn action_errors(n: u32) -> Vec<ActionError> {
         ActionError::NotOnItsWay(message),
         ActionError::AlreadyHeld(message),
         ActionError::NotHeld(message),
+        ActionError::NotStarted { server: number, servers: n },
+        ActionError::AlreadyVoter(server),
+        ActionError::NotMember(server),
         ActionError::MemoryFull { tick: Tick(5), mebibytes: 512 },
     ]
 }

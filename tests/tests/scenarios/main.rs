@@ -8,6 +8,7 @@ mod gallery;
 mod given_logs;
 mod later_actions;
 mod links;
+mod members;
 mod pictures;
 mod planned;
 mod repairs;

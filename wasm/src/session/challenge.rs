@@ -155,6 +155,7 @@ impl Session {
 
 impl Session {
     fn condition(&self, json: &str) -> Result<Condition, LabError> {
-        Condition::from_json(json, self.servers(), self.clients()).map_err(LabError::from)
+        let servers = self.core.world().server_count();
+        Condition::from_json(json, servers, self.clients()).map_err(LabError::from)
     }
 }

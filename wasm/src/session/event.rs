@@ -391,6 +391,7 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
         Action::SetOption(_)
         | Action::RawRequest(_)
         | Action::ProposeRule { .. }
+        | Action::Add(_)
         | Action::Timers(_) => {
             view.server = id(action.server());
             action.verb()
@@ -436,6 +437,7 @@ fn setting(view: &mut EventView, action: &Action) -> &'static str {
         | Action::Wipe(_)
         | Action::AskAgain { .. }
         | Action::Members { .. }
+        | Action::Remove(_)
         | Action::Compact(_)
         | Action::CompactAuto
         | Action::Transfer(_)

@@ -152,6 +152,11 @@ impl Session {
         frame::majorities(self.core.world())
     }
 
+    /// Whether there is a leader that would accept `add` or `remove` now.
+    pub fn may_change_members(&self) -> bool {
+        self.core.world().may_change_members()
+    }
+
     /// Everything about one server.
     pub fn inspect(&self, server: &Number) -> Result<Ts<ServerView>, JsValue> {
         let server = server.whole("server")?;
@@ -255,6 +260,13 @@ impl Session {
         let client = client.whole("client")?;
         let number = number.amount("number")?;
         self.find_call(client, number).map(|call| to_js(&view::operation(call))).transpose()
+    }
+
+    /// How many requests a client has sent for a call of `run` that has returned.
+    pub fn attempts(&self, client: &Number, number: &Number) -> Result<u32, JsValue> {
+        let client = self.core.world().client(ClientId(client.whole("client")?));
+        let number = kvraft_engine::types::RequestNumber(number.amount("number")?);
+        Ok(client.map_or(0, |client| client.attempts_of(number)))
     }
 
     fn find_call(&self, client: u32, number: u64) -> Option<&sim::Operation> {
@@ -376,7 +388,7 @@ impl Session {
         !clients.is_empty() && clients.iter().all(|client| client.is_working(now))
     }
 
-    /// The number of servers.
+    /// The number of servers at the start. A frame also has those that `add` has started.
     pub fn servers(&self) -> u32 {
         self.core.world().setup().servers
     }
@@ -402,7 +414,7 @@ impl Session {
         let line = &line.read("line")?;
         let cursor = cursor.count("cursor")?;
         let before: String = line.chars().take(cursor).collect();
-        Ok(kvraft_sim::console::complete(&before, self.servers(), self.clients()))
+        Ok(kvraft_sim::console::complete(&before, self.core.world().server_count(), self.clients()))
     }
 }
 
@@ -410,7 +422,7 @@ impl Session {
     fn node(&self, server: u32) -> Result<&Node, LabError> {
         let world = self.core.world();
         world.node(NodeId(server)).ok_or_else(|| {
-            let servers = world.setup().servers;
+            let servers = world.server_count();
             sim::ActionError::NoSuchServer { server: server.into(), servers }.into()
         })
     }

@@ -112,6 +112,7 @@ export interface ExactLogs extends LogsView {
 export type ActionVerb =
     | "put" | "append" | "get" | "delete" | "cas" | "crash" | "restart" | "pause" | "resume"
     | "timeout" | "heartbeat" | "transfer" | "compact" | "wipe" | "option" | "members"
+    | "add" | "remove"
     | "isolate" | "partition" | "bridge" | "oneway" | "cut" | "mend" | "heal" | "calm" | "delay"
     | "loss" | "duplicate" | "late" | "reorder" | "order" | "bandwidth" | "disk" | "lie"
     | "disorder" | "full" | "clock" | "deliver" | "drop" | "copy" | "hold" | "release"

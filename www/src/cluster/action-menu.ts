@@ -21,7 +21,7 @@ export function actionMenu(
   actions: MenuActions,
 ): TemplateResult {
   return html`<div
-    class="menu scroll"
+    class="menu scroll ${testIdOf(name) === 'server-menu' ? 'of-server' : ''}"
     popover="manual"
     role="menu"
     aria-label=${t('menu.label', { s: name })}

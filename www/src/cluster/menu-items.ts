@@ -1,8 +1,10 @@
 /** The actions on a server, a link, a client or a message, as lines of the action language. Pure. */
-import { leaderOf, numberOf, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
+import { leaderOf, numberOf, serversOf, type ClientNode, type ClusterView, type MessageInFlight } from '../engine/frame.ts';
 import type { Params, TextKey } from '../i18n/translate.ts';
 import { RANDOM_REQUESTS } from '../player/steps.ts';
 import { quoted } from '../run/command.ts';
+import { reachOf } from '../run/majority.ts';
+import { SERVERS_MAX } from '../simulation/url-options.ts';
 
 export type MenuItem =
   | {
@@ -83,8 +85,12 @@ function mainItems(view: ClusterView, at: number): readonly MenuItem[] {
   if (server === undefined) return [];
   const action = (label: TextKey, line: string): MenuItem => ({ kind: 'action', label, lines: [line] });
   const items: MenuItem[] = [];
-  if (server.status === 'crashed') items.push(action('menu.restart', `restart ${id}`));
-  else {
+  const [leader, bit] = [leaderOf(view), 1 << (at - 1)];
+  if (server.status === 'crashed') {
+    // A server cannot start with a full disk.
+    const room = server.disk.full ? [`full ${id} off`] : [];
+    items.push({ kind: 'action', label: 'menu.restart', lines: [...room, `restart ${id}`] });
+  } else {
     items.push(action('menu.crash', `crash ${id}`));
     items.push(
       server.status === 'paused'
@@ -92,8 +98,8 @@ function mainItems(view: ClusterView, at: number): readonly MenuItem[] {
         : action('menu.pause', `pause ${id}`),
     );
     if (server.status === 'up' && server.role !== 'leader') {
-      items.push(action('menu.timeout', `timeout ${id}`));
-      if (leaderOf(view) !== undefined) items.push(action('menu.transfer', `transfer ${id}`));
+      if (server.voters & bit) items.push(action('menu.timeout', `timeout ${id}`));
+      if (leader !== undefined && leader.voters & reachOf(leader, view) & bit) items.push(action('menu.transfer', `transfer ${id}`));
     }
     // Without an applied entry there is nothing to put into a snapshot.
     if (server.status === 'up' && 0 < server.lastApplied) {
@@ -106,7 +112,23 @@ function mainItems(view: ClusterView, at: number): readonly MenuItem[] {
     items.push({ kind: 'page', label: 'menu.cuts', page: 'cuts' });
   }
   if (0 < view.cuts.length) items.push(action('menu.heal', 'heal'));
-  return items;
+  return [...items, ...memberItems(view, at)];
+}
+
+/** The changes of members that can be committed: the leader reaches a majority of the old voters, and of the new ones. */
+function memberItems(view: ClusterView, id: number): readonly MenuItem[] {
+  const leader = leaderOf(view);
+  if (leader === undefined || !view.mayChangeMembers) return [];
+  const { voters, learners } = leader;
+  const [bit, next, reach] = [1 << (id - 1), view.servers.length + 1, reachOf(leader, view)];
+  const canCommit = (set: number): boolean => serversOf(set).length < 2 * serversOf(set & reach).length;
+  const item = (isOffered: boolean | number, label: TextKey, line: string): readonly MenuItem[] =>
+    isOffered && canCommit(voters) ? [{ kind: 'action', label, lines: [line] }] : [];
+  return [
+    ...item(~voters & reach & bit, 'menu.add', `add ${id}`),
+    ...item((voters | learners) & bit && canCommit(voters & ~bit), 'menu.remove', `remove ${id}`),
+    ...item(next <= SERVERS_MAX, 'menu.new-server', `add ${next}`),
+  ];
 }
 
 /** The actions on a message in flight. */

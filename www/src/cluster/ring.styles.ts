@@ -679,12 +679,6 @@ export const ringStyles = css`
     background: var(--raised);
     box-shadow: 0 8px 28px var(--shadow);
   }
-  /* A server's menu just fits below the cluster on a phone. */
-  @media (max-width: 639px) {
-    .menu {
-      padding-block: 0;
-    }
-  }
   .menu button {
     justify-content: flex-start;
     border: 0;
@@ -700,6 +694,26 @@ export const ringStyles = css`
     font-family: var(--mono);
     font-size: var(--size-1);
     color: var(--muted);
+  }
+  /* On a phone, a server's menu fits below the cluster only in two columns. */
+  @media (max-width: 639px) {
+    .menu.of-server {
+      grid-template-columns: auto auto;
+      max-width: calc(100vw - 16px);
+    }
+    .of-server button {
+      flex-direction: column;
+      justify-content: center;
+      align-items: start;
+      gap: 0;
+      line-height: 1.2;
+      text-align: start;
+      white-space: normal;
+    }
+    .of-server .line {
+      margin: 0;
+      padding: 0;
+    }
   }
   @media (forced-colors: active) {
     .body,

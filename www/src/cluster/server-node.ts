@@ -143,8 +143,9 @@ export function serverNode(
 /** The label below a server. */
 export function roleOf(server: ServerNode, standing: Standing, t: Translate): string {
   if (server.status === 'crashed') return t('status.crashed');
+  // A removed server that has missed the commit of its removal keeps asking for pre-votes.
   const part: TextKey =
-    standing === 'voter' || server.role !== 'follower'
+    standing === 'voter' || (server.role !== 'follower' && !server.asksFirst)
       ? server.asksFirst
         ? 'role.asks-first'
         : `role.${server.role}`

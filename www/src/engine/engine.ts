@@ -320,7 +320,8 @@ export class Engine {
     return new Engine(this.#session.copy(), this);
   }
   view(): ClusterView {
-    return decodeFrame(this.#session.frame(), this.#session.majorities());
+    const session = this.#session;
+    return { ...decodeFrame(session.frame(), session.majorities()), mayChangeMembers: session.may_change_members() };
   }
   inspect(server: number, key?: string): ServerView {
     const view = guard(() => this.#session.inspect(server));
@@ -454,6 +455,11 @@ export class Engine {
   complete(line: string, cursor: number): readonly string[] {
     return this.#session.complete(line, cursor);
   }
+  /** The number of requests that a client has sent for a call that has returned. */
+  attempts(client: number, number: number): number {
+    return this.#session.attempts(client, number);
+  }
+  /** The number of servers at the start. */
   servers(): number {
     return this.#session.servers();
   }

@@ -146,6 +146,8 @@ export interface ClusterView {
   readonly logsVersion: number;
   readonly clientVersion: number;
   readonly violations: number;
+  /** In the simulator: whether a leader would accept `add` or `remove`. */
+  readonly mayChangeMembers?: boolean;
 }
 
 export const EMPTY_VIEW: ClusterView = {

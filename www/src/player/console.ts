@@ -1,5 +1,6 @@
 /** The one interpreter of lines that were typed, clicked or chosen in a menu. It writes them into the transcript. */
 import { LabError, toLabError, mistake } from '../engine/errors.ts';
+import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { timeText } from '../i18n/translate.ts';
 import type { Accepted, ClusterRun } from '../run/cluster-run.ts';
 import { speedText } from '../run/playback.ts';
@@ -54,12 +55,24 @@ export function tell(
 
 function act(run: ClusterRun, line: string, joins: boolean): Soon<LineResult> {
   if (!run.isReady) return tell(run, run.t('console.not-ready'));
+  checkTransfer(run.view, line);
   const before = run.branching?.branch;
   return after(run.act(line, joins), (accepted) => {
     if (run.branching?.branch !== before) tell(run, run.t('console.branch', { time: timeText(run.now) }));
     run.transcript.add(accepted);
     run.playback.changed();
     return accepted;
+  });
+}
+
+/** The core accepts a transfer to a server without a vote and ignores it, because stored runs contain such lines. */
+function checkTransfer(view: ClusterView, line: string): void {
+  const [id, leader] = [Number(/^\s*transfer\s+s?(\d+)/i.exec(line)?.[1]), leaderOf(view)];
+  if (view.mayChangeMembers === undefined || !leader || !view.servers[id - 1] || (leader.voters >> (id - 1)) & 1)
+    return;
+  throw mistake('not-voter', '{server} has no vote, so it cannot lead. `{line}` gives it one.', {
+    server: `S${id}`,
+    line: `add ${id}`,
   });
 }
 

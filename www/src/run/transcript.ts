@@ -1,5 +1,5 @@
 /** The content of the console: commands, replies and errors, as plain data. */
-import type { ClientView, EngineReader } from '../engine/engine.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import type { LabError } from '../engine/errors.ts';
 import type { ClusterView } from '../engine/frame.ts';
 import { quoted } from './command.ts';
@@ -47,7 +47,6 @@ const KEPT = 500;
 export class Transcript {
   #entries: readonly Entry[] = [];
   #next = 1;
-  readonly #attempts = new Map<string, number>();
   /** For each client, its numbers in the frame at the last reading. */
   readonly #numbersRead = new Map<number, string>();
 
@@ -75,17 +74,16 @@ export class Transcript {
     this.#entries = this.#entries.filter(
       (e) => e.kind !== 'request' || e.reply !== undefined || e.call < now,
     );
-    this.#attempts.clear();
   }
 
   /**
-   * Looks for replies, but only at clients with pending requests. Reading a client creates objects, so it happens only
+   * Looks for replies, but only at clients with pending requests. Reading a call creates objects, so it happens only
    * if the client's numbers in the frame have changed, or after a jump in time.
    */
   readReplies(
     { clients, clientVersion }: Pick<ClusterView, 'clients' | 'clientVersion'>,
     timeJumpCount: number,
-    engine: Pick<EngineReader, 'client' | 'operation'>,
+    engine: Pick<EngineReader, 'attempts' | 'operation'>,
   ): boolean {
     const owing = new Set<number>();
     for (const entry of this.#entries) {
@@ -94,30 +92,27 @@ export class Transcript {
     let changed = false;
     for (const id of owing) {
       const node = clients[id - 1];
-      const numbers = `${node?.number} ${node?.waiting} ${node?.attempts} ${clientVersion} ${timeJumpCount}`;
+      const numbers = `${node?.number} ${node?.waiting} ${clientVersion} ${timeJumpCount}`;
       if (this.#numbersRead.get(id) === numbers) continue;
       this.#numbersRead.set(id, numbers);
-      changed = this.settle(engine.client(id, 0), engine) || changed;
+      changed = this.settle(id, engine) || changed;
     }
     return changed;
   }
 
   /** Fills in a client's replies. Returns whether there were any. */
-  settle(client: ClientView, engine: Pick<EngineReader, 'operation'>): boolean {
-    // The core reports the number of attempts only while a request is pending, so remember it.
-    if (client.request != null)
-      this.#attempts.set(`${client.id} ${client.number}`, client.attempts);
+  settle(client: number, engine: Pick<EngineReader, 'attempts' | 'operation'>): boolean {
     let changed = false;
     this.#entries = this.#entries.map((entry) => {
-      if (entry.kind !== 'request' || entry.reply !== undefined || entry.client !== client.id)
+      if (entry.kind !== 'request' || entry.reply !== undefined || entry.client !== client)
         return entry;
-      const operation = engine.operation(client.id, entry.number);
+      const operation = engine.operation(client, entry.number);
       if (operation === undefined || operation.outcome === 'pending') return entry;
       changed = true;
       const reply: Reply = {
         result: operation.result,
         took: (operation.returned ?? operation.call) - operation.call,
-        attempts: this.#attempts.get(`${client.id} ${entry.number}`) ?? 1,
+        attempts: engine.attempts(client, entry.number),
         known: operation.outcome === 'done',
       };
       return { ...entry, reply };

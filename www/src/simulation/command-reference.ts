@@ -24,6 +24,7 @@ export const COMMANDS: readonly (readonly [syntax: string, meaning: ReferenceKey
   ['heartbeat leader', 'help.heartbeat'],
   ['transfer 3', 'help.transfer'],
   ['compact 3', 'help.compact'],
+  ['add 6 · remove 5', 'help.add'],
   ['members 1 2 3 learners 4', 'help.members'],
   ['isolate leader', 'help.isolate'],
   ['partition 1 2 | 3 4 5', 'help.partition'],

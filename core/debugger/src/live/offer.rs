@@ -50,7 +50,9 @@ fn check(action: &Action) -> Result {
     let is_client = |end: &Address| matches!(end, Address::Client(_));
     let reason = match action {
         Action::Timeout(_) | Action::Heartbeat(_) => words::NO_TIMERS,
-        Action::Members { .. } | Action::Transfer(_) => words::NO_MEMBERS,
+        Action::Members { .. } | Action::Add(_) | Action::Remove(_) | Action::Transfer(_) => {
+            words::NO_MEMBERS
+        }
         Action::DiskLatency { .. } | Action::Disk { .. } | Action::Wipe(_) => words::NO_DISKS,
         Action::Clock { .. } => words::NO_CLOCKS,
         Action::CrashAfter { .. } => words::NO_STEPS,

@@ -23,7 +23,7 @@ pub(super) struct RequestsFinish {
 impl RequestsFinish {
     pub(super) fn look(&mut self, world: &World, look: Look, report: &mut Report) {
         let usual = &world.setup().clerk;
-        let servers = u64::from(world.setup().servers);
+        let servers = u64::from(world.server_count());
         for client in world.clients() {
             let Some(operation) = client.operation().and_then(|at| world.history().get(at)) else {
                 continue;

@@ -68,7 +68,10 @@ fn expected(verb: &str, arguments: &[&str]) -> Expected {
             | "detach" | "lie" | "disorder" | "full",
             _,
         )
-        | ("clock" | "members" | "option" | "request" | "sessions" | "propose", [])
+        | (
+            "clock" | "members" | "add" | "remove" | "option" | "request" | "sessions" | "propose",
+            [],
+        )
         | ("disk", [.., "on"]) => Expected::Servers,
         ("option", [_]) => Expected::Options,
         ("request", [_, _, _]) => Expected::Words(&["open"]),

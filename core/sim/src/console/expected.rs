@@ -14,6 +14,8 @@ listed!(
     pub(super) const KEY_OR_VALUE: &Word = &Word::new("key-or-value", "key or value");
     pub(super) const KEY_COUNT: &Word = &Word::new("key-count", "a whole number of keys");
     pub(super) const LINK_END: &Word = &Word::new("link-end", "a server or client");
+    pub(super) const MEMBER: &Word =
+        &Word::new("member-name", "a server, such as 3; for a key, use append or delete");
     pub(super) const MESSAGE: &Word = &Word::new("message", "a message");
     pub(super) const MESSAGE_ID: &Word = &Word::new("message-id", "a message; write m12");
     pub(super) const MS: &Word = &Word::new("ms", "a whole number of milliseconds");

@@ -6,7 +6,7 @@
 //!      delete KEY     cas KEY OLD NEW
 //! crash S [after EFFECTS]   restart S   pause S   resume S   timeout S   heartbeat S
 //! transfer S   compact S   wipe S
-//! members S S ... [learners S ...]         clock S PERCENT
+//! members S S ... [learners S ...]   add S   remove S   clock S PERCENT
 //! partition S S | S S ...   bridge S S S | S S S ...   oneway S S > S S   isolate S
 //! cut END END     mend END END     heal     calm
 //! delay MIN MAX [tail] [on END END]     loss PERCENT [on END END]     bandwidth BYTES|unlimited [on END END]
@@ -128,6 +128,8 @@ mod tests {
         "wipe 2",
         "members 1 2 3",
         "members 2 4 learners 5",
+        "add 6",
+        "remove 5",
         "isolate 5",
         "partition 1 2 | 3 4 5",
         "cut 1 2",
@@ -219,6 +221,7 @@ mod tests {
             ("oneway 1 2", "11: Here > is missing: `oneway SERVERS > SERVERS`."),
             ("all put x 1", "1: `all` is not one client, such as c1."),
             ("lie 2 maybe", "7: `maybe` is not on or off."),
+            ("remove sky", "8: `sky` is not a server, such as 3; for a key, use append or delete."),
             ("order lifo", "7: `lifo` is not any or fifo."),
             ("drop x", "6: `x` is not a message; write m12."),
             ("cut c1", "7: Here a server or client is missing: `cut FROM TO`."),

@@ -97,6 +97,8 @@ impl<'a> Reader<'a> {
                 self.network(name)?
             }
             "deliver" | "drop" | "copy" | "hold" | "release" => self.message(name)?,
+            "add" => Action::Add(self.member()?),
+            "remove" => Action::Remove(self.member()?),
             "disk" => self.disk()?,
             "timers" => Action::Timers(self.ticks()?),
             "clock" => Action::Clock { server: self.server()?, percent: self.percent_of_time()? },
@@ -199,6 +201,18 @@ impl<'a> Reader<'a> {
             }
         }
         Ok(Action::Members { voters, learners })
+    }
+
+    /// The server of `add` or `remove`. Other stores use these verbs for keys.
+    fn member(&mut self) -> Parsed<NodeId> {
+        self.server().map_err(|mut error| {
+            if let ParseErrorKind::NotANumber { expected, .. } = &mut error.kind
+                && self.names.is_empty()
+            {
+                *expected = expected::MEMBER;
+            }
+            error
+        })
     }
 
     fn submit(&mut self, verb: &str, caller: Caller) -> Parsed<Action> {

@@ -177,13 +177,8 @@ impl State {
 impl Etcd {
     /// Starts a trace with the initial state of each server.
     pub(super) fn new(world: &World, lines: &mut VecDeque<String>) -> Self {
-        let states = world.nodes().iter().map(|node| State::of(node.raft()));
-        let states: Vec<State> = states.collect();
-        for (node, state) in world.nodes().iter().zip(&states) {
-            lines.push_back(line(node.id(), state, "InitState", ""));
-        }
-        let mut new = Self { states, messages: OnTheWay::new(), written: (0, 0) };
-        new.date(world, lines, 0);
+        let mut new = Self { states: Vec::new(), messages: OnTheWay::new(), written: (0, 0) };
+        new.write(world, &[], lines);
         new
     }
 
@@ -204,6 +199,11 @@ impl Etcd {
     /// Writes the events of one step of the world.
     pub(super) fn write(&mut self, world: &World, events: &[&Event], lines: &mut VecDeque<String>) {
         let first = lines.len();
+        for node in world.nodes().iter().skip(self.states.len()) {
+            let state = State::of(node.raft());
+            lines.push_back(line(node.id(), &state, "InitState", ""));
+            self.states.push(state);
+        }
         for (at, event) in events.iter().enumerate() {
             match *event {
                 Event::Sent { message, from, summary, .. } => {

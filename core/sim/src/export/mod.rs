@@ -66,7 +66,7 @@ impl Export {
         let mut records = VecDeque::new();
         let writer = match format {
             Format::Etcd => Writer::Etcd(Etcd::new(again.world(), &mut records)),
-            Format::ShiViz => Writer::ShiViz(ShiViz::new(again.world(), &mut records)),
+            Format::ShiViz => Writer::ShiViz(ShiViz::new(session.world(), &mut records)),
         };
         Self { again, end, writer, records }
     }

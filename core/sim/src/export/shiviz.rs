@@ -24,7 +24,7 @@
 //! [`Event::CutOneWay`], [`Event::Healed`], [`Event::Calmed`], [`Event::Tuned`].
 
 use super::on_the_way::OnTheWay;
-use crate::sim::{Address, Event, Setup, World};
+use crate::sim::{Address, Event, World};
 use kvraft_engine::types::{ClientId, NodeId, Tick};
 use std::collections::VecDeque;
 use std::fmt::Write;
@@ -48,10 +48,10 @@ pub(super) struct ShiViz {
 }
 
 impl ShiViz {
-    /// Writes the lines before the first event.
+    /// Writes the lines before the first event. `world` is that at the end, which has all servers.
     pub(super) fn new(world: &World, lines: &mut VecDeque<String>) -> Self {
         lines.extend([PARSER.to_owned(), String::new()]);
-        let Setup { servers, clients, .. } = *world.setup();
+        let (servers, clients) = (world.server_count(), world.setup().clients);
         let hosts = (1..=servers).map(|id| Address::Server(NodeId(id)));
         let hosts = hosts.chain((1..=clients).map(|id| Address::Client(ClientId(id))));
         let hosts: Vec<Address> = hosts.collect();

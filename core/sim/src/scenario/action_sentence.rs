@@ -107,6 +107,12 @@ fn sentences(action: &Action) -> Both {
             "请领导者把领导权转移给 {server}。"
         ),
         Action::Members { voters, learners } => members(voters, learners),
+        Action::Add(server) => {
+            both!("The leader is asked to add {server}.", "请领导者把 {server} 加入集群。")
+        }
+        Action::Remove(server) => {
+            both!("The leader is asked to remove {server}.", "请领导者把 {server} 移出集群。")
+        }
         Action::Clock { server, percent } => both!(
             "{server}'s clock runs at {percent}% of the true speed.",
             "{server} 的时钟以正常速度的 {percent}% 运行。"

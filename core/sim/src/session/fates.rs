@@ -11,7 +11,10 @@ impl Session {
     pub fn moment(&self) -> Option<logs::Moment> {
         let (world, setup) = (self.world(), self.world().setup());
         let is_fault = |recorded: &Recorded| {
-            matches!(recorded.action.verb(), "members" | "wipe" | "lie" | "disorder")
+            matches!(
+                recorded.action.verb(),
+                "members" | "add" | "remove" | "wipe" | "lie" | "disorder"
+            )
         };
         let is_plain = setup.members.is_none_or(|members| members == setup.servers)
             && setup.bugs.ids().all(|id| id == "no-noop")

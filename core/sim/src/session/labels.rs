@@ -10,7 +10,7 @@ impl Session {
     #[doc(hidden)]
     pub fn missing_things(&mut self) -> Vec<(usize, String)> {
         let (told, end, scenario) = (self.told().to_vec(), self.world().now(), self.origin.clone());
-        let (mut missing, mut longest) = (Vec::new(), vec![0; self.world().nodes().len()]);
+        let (mut missing, mut longest) = (Vec::new(), Vec::new());
         for Told { tick, step } in told {
             let show: Value = scenario.steps[step]
                 .show
@@ -18,6 +18,7 @@ impl Session {
                 .and_then(|json| serde_json::from_str(json).ok())
                 .unwrap_or_default();
             self.seek(tick.plus(show["wait"].as_u64().unwrap_or(0)).min(end));
+            longest.resize(self.world().nodes().len(), 0);
             for (last, node) in longest.iter_mut().zip(self.world().nodes()) {
                 *last = node.raft().log().last_index().0.max(*last);
             }

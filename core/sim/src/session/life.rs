@@ -221,6 +221,8 @@ impl Session {
                     .map(|story| Story { effects: effects.take(EFFECTS_MOST).collect(), ..story });
             }
             let now = pending_writes(&walk.run);
+            // The step may have started a server.
+            given.resize(now.len(), Vec::new());
             let writes = given.iter_mut().zip(pending.iter().zip(&now));
             for (node, (written, (before, now))) in walk.run.world.nodes().iter().zip(writes) {
                 if matches!(root.event, Event::Persisted { server, .. } if server == node.id()) {

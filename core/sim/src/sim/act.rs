@@ -1,5 +1,5 @@
 //! How actions on servers and calls change the world, and when they are impossible. `act_faults`
-//! has those that concern links, disks, clocks and workloads.
+//! has those that concern links, disks, clocks and workloads, and `act_members` the members.
 
 use super::action::{Action, Outcome};
 use super::action_error::{ActionError, quantity};
@@ -8,7 +8,7 @@ use super::network::{client_position, position};
 use super::node::Status;
 use super::world::{QUEUE_MAX, World};
 use kvraft_engine::kv::{ClerkInput, Command, CommandError, KvInput};
-use kvraft_engine::raft::{Change, Input, Membership};
+use kvraft_engine::raft::Input;
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 impl World {
@@ -23,6 +23,15 @@ impl World {
             self.disturbances.1 = self.now;
         }
         Ok(outcome)
+    }
+
+    /// Tries an action of a script ahead of its moment. Fails only if the action can never be possible.
+    pub(crate) fn rehearse(&mut self, action: &Action) -> Result<(), ActionError> {
+        // Later actions may name the new server, although no leader can add it yet.
+        if matches!(action, Action::Add(server) if self.is_next(*server)) {
+            self.start_server(NodeId(1));
+        }
+        self.act(action).err().filter(ActionError::is_lasting).map_or(Ok(()), Err)
     }
 
     fn take_effect(&mut self, action: &Action) -> Result<Outcome, ActionError> {
@@ -40,6 +49,8 @@ impl World {
             Action::Heartbeat(server) => self.fire_heartbeat(*server)?,
             Action::AskAgain { client, server } => self.ask_again(*client, *server)?,
             Action::Members { voters, learners } => self.change_members(voters, learners)?,
+            Action::Add(server) => self.add_member(*server)?,
+            Action::Remove(server) => self.remove_member(*server)?,
             Action::Compact(server) => self.compact(*server)?,
             Action::Transfer(server) => self.transfer(*server)?,
             Action::Isolate(server) => self.isolate(*server)?,
@@ -224,39 +235,6 @@ impl World {
         Ok(())
     }
 
-    fn change_members(
-        &mut self,
-        voters: &[NodeId],
-        learners: &[NodeId],
-    ) -> Result<(), ActionError> {
-        for &server in voters.iter().chain(learners) {
-            self.server_at(server)?;
-        }
-        let leader = self.leader().ok_or(ActionError::NoLeader)?;
-        let change = Change { voters: voters.to_vec(), learners: learners.to_vec() };
-        let input = KvInput::Raft(Input::ChangeMembership(change));
-        let node = &self.nodes[position(leader)];
-        if node.is_quiet_until(self.now) {
-            let target = Membership::new(voters.to_vec()).with_learners(learners.to_vec());
-            node.raft().check_change(&target).map_err(ActionError::ChangeRefused)?;
-            self.step_server(position(leader), input);
-            return Ok(());
-        }
-        self.change_outcome = None;
-        // The leader is told the time before it is asked, which may make it send heartbeats or step
-        // down. If it refuses the change, nothing of this may remain, because a refused action is
-        // not recorded.
-        let before = self.clone();
-        self.step_server(position(leader), input);
-        match self.change_outcome.take() {
-            Some(Err(refused)) => {
-                *self = before;
-                Err(ActionError::ChangeRefused(refused))
-            }
-            Some(Ok(())) | None => Ok(()),
-        }
-    }
-
     fn compact(&mut self, server: NodeId) -> Result<(), ActionError> {
         let at = self.server_at(server)?;
         if self.nodes[at].status != Status::Up {
@@ -283,7 +261,7 @@ impl World {
         if self.servers.contains(&server) {
             Ok(position(server))
         } else {
-            let servers = self.setup.servers;
+            let servers = self.server_count();
             Err(ActionError::NoSuchServer { server: server.0.into(), servers })
         }
     }

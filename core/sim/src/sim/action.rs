@@ -224,6 +224,10 @@ pub enum Action {
         /// The command.
         command: Text,
     },
+    /// Makes a server a voter. The server after the last one is first started, with an empty disk.
+    Add(NodeId),
+    /// Removes a server from the members. It keeps running.
+    Remove(NodeId),
     // A new variant goes here, because its position is part of trace hashes.
 }
 

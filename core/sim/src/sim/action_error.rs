@@ -46,12 +46,15 @@ pub enum ActionError {
     NotOnItsWay(MessageId),
     AlreadyHeld(MessageId),
     NotHeld(MessageId),
+    NotStarted { server: u64, servers: u32 },
+    AlreadyVoter(NodeId),
+    NotMember(NodeId),
 }
 
 codes! {
     ActionError;
     own {
-        Self::NoSuchServer { .. } => "no-such-server",
+        Self::NoSuchServer { .. } | Self::NotStarted { .. } => "no-such-server",
         Self::NoSuchClient { .. } => "no-such-client",
         Self::AlreadyCrashed(_) => "already-crashed",
         Self::NotCrashed(_) => "not-crashed",
@@ -82,6 +85,8 @@ codes! {
         Self::NotOnItsWay(_) => "not-on-its-way",
         Self::AlreadyHeld(_) => "already-held",
         Self::NotHeld(_) => "not-held",
+        Self::AlreadyVoter(_) => "already-voter",
+        Self::NotMember(_) => "not-member",
     }
 }
 
@@ -91,6 +96,7 @@ impl ActionError {
     pub fn is_lasting(&self) -> bool {
         match self {
             Self::NoSuchServer { .. }
+            | Self::NotStarted { .. }
             | Self::NoSuchClient { .. }
             | Self::SameServer(_)
             | Self::NoLink(..)
@@ -117,6 +123,8 @@ impl ActionError {
             | Self::NotCalling(_)
             | Self::NoLeader
             | Self::ChangeRefused(_)
+            | Self::AlreadyVoter(_)
+            | Self::NotMember(_)
             | Self::QueueFull(_)
             | Self::MemoryFull { .. }
             | Self::DiskFull(_)
@@ -147,6 +155,11 @@ impl ActionError {
             Self::NoSuchServer { .. } => {
                 "There is no server {server}; the servers are 1 to {servers}."
             }
+            Self::NotStarted { .. } => {
+                "There is no server {server}; the servers are 1 to {servers}. `{line}` starts a new one."
+            }
+            Self::AlreadyVoter(_) => "{server} is already a voter.",
+            Self::NotMember(_) => "{server} is not a member.",
             Self::NoSuchClient { clients: 0, .. } => {
                 "There is no client {client}; this cluster has no clients."
             }
@@ -208,6 +221,11 @@ impl ActionError {
             Self::NoSuchServer { server, servers } => {
                 numbers(("server", *server), ("servers", u64::from(*servers)))
             }
+            Self::NotStarted { server, servers } => {
+                let mut facts = numbers(("server", *server), ("servers", u64::from(*servers)));
+                facts.push(("line", Fact::name(&format_args!("add {}", servers + 1))));
+                facts
+            }
             Self::NoSuchClient { client, clients: 0 } => vec![("client", Fact::Number(*client))],
             Self::NoSuchClient { client, clients } => {
                 numbers(("client", *client), ("clients", u64::from(*clients)))
@@ -220,6 +238,8 @@ impl ActionError {
             | Self::IsLeader(server)
             | Self::LeadsAlready(server)
             | Self::NotLeading(server)
+            | Self::AlreadyVoter(server)
+            | Self::NotMember(server)
             | Self::SameServer(server) => vec![("server", Fact::name(server))],
             Self::RepeatedServer(server) => repeated(*server, ON_TWO_SIDES),
             Self::TwiceOnOneSide(server) => repeated(*server, TWICE_ON_ONE_SIDE),

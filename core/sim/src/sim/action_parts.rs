@@ -21,6 +21,8 @@ impl Action {
             Self::Wipe(_) => "wipe",
             Self::AskAgain { .. } => "again",
             Self::Members { .. } => "members",
+            Self::Add(_) => "add",
+            Self::Remove(_) => "remove",
             Self::Compact(_) | Self::CompactAuto => "compact",
             Self::SetOption(_) => "option",
             Self::RawRequest(_) => "request",
@@ -70,6 +72,8 @@ impl Action {
             | Self::Wipe(server)
             | Self::Compact(server)
             | Self::Transfer(server)
+            | Self::Add(server)
+            | Self::Remove(server)
             | Self::Isolate(server)
             | Self::Reach { server, .. }
             | Self::Disk { server, .. }

@@ -39,6 +39,8 @@ impl fmt::Display for Action {
             Self::Members { voters, learners } => {
                 write!(f, "members{} learners{}", List(voters), List(learners))
             }
+            Self::Add(server) => write!(f, "add {}", server.0),
+            Self::Remove(server) => write!(f, "remove {}", server.0),
             Self::Compact(server) => write!(f, "compact {}", server.0),
             Self::Transfer(server) => write!(f, "transfer {}", server.0),
             Self::Isolate(server) => write!(f, "isolate {}", server.0),

@@ -61,10 +61,14 @@ impl World {
         let client = self.clients[at].clerk.id();
         match effect {
             ClerkEffect::Send { to, request } => {
+                if let Some(attempts) = &mut self.clients[at].attempts {
+                    *attempts = attempts.saturating_add(1);
+                }
                 let from = Address::Client(client);
                 self.transmit(from, Address::Server(to), Packet::Request(request));
             }
             ClerkEffect::Return { number, answer } => {
+                self.clients[at].keep_attempts(number);
                 let mut called = None;
                 let place = self.clients[at].operation.take();
                 if let Some(operation) = place.and_then(|place| self.history.get_mut(place)) {
@@ -95,6 +99,7 @@ impl World {
             return;
         }
         let id = client.clerk.id();
+        client.attempts = client.queue.front().map(|_| 0);
         let command = client.queue.pop_front().or_else(|| {
             if now < client.free_from {
                 return None;

@@ -26,9 +26,31 @@ pub struct Client {
     pub(super) free_from: Tick,
     /// The position of the current call in the world's history; none between calls.
     pub(super) operation: Option<usize>,
+    /// The requests sent for the current call; none for a call of the workload.
+    pub(super) attempts: Option<u32>,
+    /// The latest submitted calls that took several attempts, each with their count.
+    pub(super) retried: Vec<(RequestNumber, u32)>,
 }
 
+/// The most calls whose attempts a client remembers.
+const RETRIED_MAX: usize = 256;
+
 impl Client {
+    /// How many requests it sent for a submitted call that has returned. Of the calls with a
+    /// retry, only the latest 256 are known; the others count as 1.
+    pub fn attempts_of(&self, call: RequestNumber) -> u32 {
+        self.retried.iter().find(|(number, _)| *number == call).map_or(1, |&(_, count)| count)
+    }
+
+    /// Remembers the attempts of the call that returns now.
+    pub(super) fn keep_attempts(&mut self, call: RequestNumber) {
+        let Some(count @ 2..) = self.attempts.take() else { return };
+        if self.retried.len() == RETRIED_MAX {
+            self.retried.remove(0);
+        }
+        self.retried.push((call, count));
+    }
+
     /// Its Clerk.
     pub fn clerk(&self) -> &Clerk {
         &self.clerk

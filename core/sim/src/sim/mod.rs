@@ -64,6 +64,8 @@ mod act;
 
 mod act_faults;
 
+mod act_members;
+
 mod compaction;
 
 mod size;

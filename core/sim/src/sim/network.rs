@@ -38,6 +38,35 @@ impl Network {
         }
     }
 
+    /// Adds a server after the last one. Its links have the common settings, and are cut where
+    /// those of `beside` are.
+    pub(super) fn add_server(&mut self, beside: NodeId) {
+        let mut new =
+            Self::new(self.servers + 1, self.clients, self.common_link(), self.rng.clone());
+        new.has_cuts = self.has_cuts;
+        let added = Address::Server(node(self.servers));
+        let end = |at: usize| match at.checked_sub(self.servers + 1) {
+            Some(client) => Address::Client(ClientId(node(client).0)),
+            None => Address::Server(node(at)),
+        };
+        let known = |end| if end == added { Address::Server(beside) } else { end };
+        let ends = new.servers + new.clients;
+        for pair in 0..ends * ends {
+            let (from, to) = (end(pair / ends), end(pair % ends));
+            let (Some(at), Some(old)) = (new.at(from, to), self.at(known(from), known(to))) else {
+                continue;
+            };
+            new.cut[at] = self.cut[old];
+            if from != added && to != added {
+                Arc::make_mut(&mut new.links)[at] = self.links[old];
+                if let Some(traffic) = self.traffic.get(&old) {
+                    new.traffic.get_or_default(at).clone_from(traffic);
+                }
+            }
+        }
+        *self = new;
+    }
+
     /// Decides what happens to a message that is sent now. Only responses can be late.
     #[inline(always)]
     pub fn fate(

@@ -136,6 +136,8 @@ impl World {
             alarm: None,
             free_from: Tick(0),
             operation: None,
+            attempts: None,
+            retried: Vec::new(),
         });
         let mut world = Self {
             servers: servers.clone(),
@@ -162,17 +164,16 @@ impl World {
             setup,
         };
         for id in servers {
-            world.add_node(id);
+            world.add_node(id, Arc::new(Options::of(id, &world.setup)));
         }
         world
     }
 
-    fn add_node(&mut self, id: NodeId) {
+    pub(super) fn add_node(&mut self, id: NodeId, options: Arc<Options>) {
         let start = self.setup.start_of(id);
         let has_memory = start.memory != GivenMemory::default();
         let durable = start.disk.cloned().unwrap_or_default();
         let disk = Disk::new(durable, self.setup.disk);
-        let options = Arc::new(Options::of(id, &self.setup));
         let server = self.boot(id, 0, &disk, &options);
         self.nodes.push(Node {
             id,
@@ -182,9 +183,9 @@ impl World {
             status: Status::Up,
             incarnation: 0,
             clock_percent: 100,
-            clock: Tick(0),
+            clock: self.now,
             clock_rest: 0,
-            timer_started: Tick(0),
+            timer_started: self.now,
             alarm: None,
             outbox: VecDeque::new(),
             effects_until_crash: None,
@@ -333,6 +334,11 @@ impl World {
     /// All servers, S1 first.
     pub fn nodes(&self) -> &[Node] {
         &self.nodes
+    }
+
+    /// The number of servers: those of the setup, and those that `add` has started.
+    pub fn server_count(&self) -> u32 {
+        self.servers.last().map_or(0, |server| server.0)
     }
 
     /// One server, if it exists.

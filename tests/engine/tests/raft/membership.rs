@@ -174,7 +174,10 @@ fn impossible_changes_are_refused_with_a_reason() {
     let sentence = "A change of members is under way; let it finish.";
     assert_eq!(refused(&mut single, "members 1 2 3 5"), sentence);
     settle(&mut single, &[1, 2, 3, 4], &[]);
-    assert_eq!(refused(&mut single, "members 9"), "There is no server 9; the servers are 1 to 5.");
+    assert_eq!(
+        refused(&mut single, "members 9"),
+        "There is no server 9; the servers are 1 to 5. `add 6` starts a new one."
+    );
     clean(&single);
 }
 

@@ -123,7 +123,7 @@ fn each_verb_is_offered_or_refused_with_its_reason() {
     let mut desk = Desk::settled(6);
     let refused = [
         ("timeout 1; heartbeat leader", "live-timers"),
-        ("transfer 1; members 1 2", "live-members"),
+        ("transfer 1; members 1 2; add 1; remove 1", "live-members"),
         ("wipe 1; disk 1 2; lie 1 on; disorder 1 on; full 1 on", "live-disks"),
         ("clock 1 50", "live-clocks"),
         ("option 1 pre_vote on; sessions 1 5; timers 500", "live-options"),

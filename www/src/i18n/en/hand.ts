@@ -1,6 +1,9 @@
 /** Texts of the palette button, of menus, and of the keys that came with the palette. */
 export const hand = {
   'palette.label': 'Everything you can do',
+  'menu.add': 'Add it to the cluster',
+  'menu.remove': 'Remove it from the cluster',
+  'menu.new-server': 'Add a new server',
   'transport.rewind': 'Play backwards',
   'turn.none': 'No more in the part of the run simulated so far.',
   'turn.none.before': 'None before this moment.',

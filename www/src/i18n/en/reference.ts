@@ -31,6 +31,7 @@ export const reference = {
   'help.option': 'change an option of a server; it takes effect at the next restart',
   'help.wipe': 'replace its disk by an empty one; the server crashes',
   'help.compact': 'take a snapshot, shorten the log',
+  'help.add': 'add a server to the cluster, or remove it; the next free number starts a new server',
   'help.members': 'change the voters and the learners',
   'help.isolate': 'cut a server off',
   'help.partition': 'sides that cannot reach each other',
@@ -124,5 +125,6 @@ export const reference = {
   'guides.embed': 'Embed and host',
   'guides.teachers': 'Teach',
   'guides.engineers': 'The library',
+  'guides.glossary': 'Glossary',
   'guides.tabs': 'Example: a real server in each tab',
 } as const;

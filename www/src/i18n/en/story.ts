@@ -92,6 +92,7 @@ export const story = {
   'tuning.rest': '{who} stops sending requests.',
   'tuning.patience': '{who} now gives up after {value} ms.',
   'tuning.patience.forever': '{who} no longer gives up.',
+  'tuning.add': 'S{server} starts with an empty disk. It is a learner until it has caught up.',
   'tuning.retry': '{who} now retries after {value} ms.',
   'tuning.delay': 'Messages now take {range} ms.',
   'tuning.loss': '{value} % of the messages are now lost.',

@@ -87,6 +87,7 @@ export const why = {
     'A server that cannot store its votes and entries must not respond: it stops, as after a crash, until there is room. Raft paper Figure 2.',
   'why.writes-lost':
     'Raft relies on disks that keep what they report. A forgotten vote or entry can violate any property. Raft paper §5, Figure 2.',
+  'why.tuned.add': 'A new server first copies the log without a vote, so that it does not delay commits. Raft paper §6.',
   'why.tuned.lie':
     'Raft relies on disks that keep what they report; what a lying disk has reported is lost in the next crash. Raft paper §5, Figure 2.',
   'why.tuned.disorder':

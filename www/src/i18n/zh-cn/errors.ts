@@ -25,7 +25,7 @@ export const errors: ErrorTexts = {
     'bad-time': ['“{found}”不是时间；应为整数，以 ms 计。', '这比已经历的 {end} ms 还要晚一小时以上。'],
 
     // Actions that are not possible now.
-    'no-such-server': '没有服务器 {server}；服务器为 1 到 {servers}。',
+    'no-such-server': ['没有服务器 {server}；服务器为 1 到 {servers}。{line} 可以启动一台新的。', '没有服务器 {server}；服务器为 1 到 {servers}。'],
     'no-such-client': ['没有客户端 {client}；客户端为 1 到 {clients}。', '没有客户端 {client}；这个集群没有客户端。'],
     'already-crashed': '{server}已经崩溃。',
     'not-crashed': '{server}正在运行；只有崩溃的服务器才能重启。',
@@ -36,6 +36,9 @@ export const errors: ErrorTexts = {
     'leads-already': '{server}已经是领导者。',
     'not-leading': '{server}不是领导者；只有领导者能做这个操作。',
     'not-calling': '{client}没有进行中的请求。',
+    'already-voter': '{server}已经是投票成员。',
+    'not-member': '{server}不是成员。',
+    'not-voter': '{server}没有投票权，不能成为领导者。{line} 可以给它投票权。',
     'change-refused': '{reason}',
     'same-server': '链路需要两台不同的服务器，而不是两次 {server}。',
     'no-link': '{from}与 {to}之间没有链路：客户端只与服务器相连。',
@@ -139,6 +142,7 @@ export const errors: ErrorTexts = {
     'server': '服务器',
     'typed-name': '服务器；请写它在日志中的名字，或 leader',
     'no-typed-name': '日志中没有这个名字的服务器。',
+    'member-name': '服务器（例如 3）；要操作键，请用 append 或 delete',
     'server-name': '服务器；请写 3、S3 或 leader',
     'share': '百分比，例如 10 或 2.5',
     'value': '值',

@@ -2,6 +2,9 @@ import type { hand as english } from '../en/hand.ts';
 
 export const hand: Readonly<Record<keyof typeof english, string>> = {
   'palette.label': '所有操作',
+  'menu.add': '把它加入集群',
+  'menu.remove': '把它移出集群',
+  'menu.new-server': '添加一台新服务器',
   'transport.rewind': '倒放',
   'turn.none': '目前模拟到的时间内，后面没有了。',
   'turn.none.before': '此刻之前没有。',

@@ -32,6 +32,7 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'help.option': '修改服务器的一个选项；下次重启时生效',
   'help.wipe': '换上一块空磁盘；服务器会崩溃',
   'help.compact': '做快照，缩短日志',
+  'help.add': '把服务器加入或移出集群；用下一个未用的编号会启动一台新服务器',
   'help.members': '变更有投票权的成员和学习者',
   'help.isolate': '隔离一台服务器',
   'help.partition': '各侧之间互不相通',
@@ -124,5 +125,6 @@ export const reference: Readonly<Record<keyof typeof english, string>> = {
   'guides.embed': '嵌入和部署',
   'guides.teachers': '教学',
   'guides.engineers': '库',
+  'guides.glossary': '术语表',
   'guides.tabs': '示例：每个标签页一台真实的服务器',
 };

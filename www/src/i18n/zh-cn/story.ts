@@ -87,6 +87,7 @@ export const story: Readonly<Record<keyof typeof english, string>> = {
   'tuning.rest': '{who} 不再发送请求。',
   'tuning.patience': '{who} 现在会在 {value} ms 后放弃。',
   'tuning.patience.forever': '{who} 不再放弃请求。',
+  'tuning.add': 'S{server} 带着空磁盘启动。追上进度之前，它是学习者。',
   'tuning.retry': '{who} 现在会在 {value} ms 后重试。',
   'tuning.delay': '消息现在需要 {range} ms。',
   'tuning.loss': '现在有 {value}% 的消息会丢失。',

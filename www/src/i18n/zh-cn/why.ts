@@ -67,6 +67,7 @@ export const why: Readonly<Record<keyof typeof english, string>> = {
   'why.disk-full': '存不下选票和条目的服务器不能响应：它像崩溃一样停止运行，直到磁盘有空间。Raft 论文图 2。',
   'why.writes-lost':
     'Raft 的前提是磁盘不会丢失报告已写完的数据。忘掉一张选票或一个条目，任何性质都可能被违反。Raft 论文 §5、图 2。',
+  'why.tuned.add': '新服务器先在没有投票权的情况下复制日志，以免拖慢提交。Raft 论文 §6。',
   'why.tuned.lie': 'Raft 的前提是磁盘不会丢失报告已写完的数据；磁盘谎报的内容会随下一次崩溃丢失。Raft 论文 §5、图 2。',
   'why.tuned.disorder': '只有前面的写入也都在磁盘上，一次写入才算数；Raft 会等到那时。Raft 论文图 2。',
   'why.tuned.full': '不能写入的服务器不可以投票，也不可以接受条目，它会停止运行。Raft 论文图 2。',

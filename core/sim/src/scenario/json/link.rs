@@ -95,6 +95,8 @@ const WORDS: &[&str] = &[
     "sessions",
     "timers",
     "propose",
+    "add",
+    "remove",
 ];
 
 const FIRST_WORD: u8 = 128;

@@ -492,9 +492,7 @@ fn rehearse(scenario: &Scenario) -> Result<(), FormatError> {
         for (at, lines) in lists {
             for (line_at, line) in lines.iter().enumerate() {
                 let Ok(action) = console::parse(line, Some(NodeId(1))) else { continue };
-                if let Err(error) = stage.act(&action)
-                    && error.is_lasting()
-                {
+                if let Err(error) = stage.rehearse(&action) {
                     let place = match lines.len() {
                         1 => format!("{part}[{at}].do"),
                         _ => format!("{part}[{at}].do[{line_at}]"),
