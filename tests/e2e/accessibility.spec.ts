@@ -69,7 +69,7 @@ for (const [name, query, width] of [
     await page.setViewportSize({ width, height: 664 });
     await lab.open(query);
     await lab.dialog('learn');
-    await page.getByTestId('learn-search').fill('vote');
+    await lab.topic('elections');
     await expect(page.locator('[data-bug]').first()).toContainText('§');
     await page.getByRole('switch').first().click();
     await expect(page.getByTestId('broken')).toBeVisible();

@@ -11,11 +11,9 @@ test('the name of a failing test gets an answer, and Enter opens its lesson @det
   await expect(page).toHaveURL(/lesson=lab-backup/);
 });
 
-test('Learn answers a question, and the bug shows 11 beside 1 @details', async ({ lab, page }) => {
+test('a bug in Learn shows 11 beside 1 @details', async ({ lab, page }) => {
   await still(lab);
-  await lab.dialog('learn');
-  await page.getByTestId('learn-search').fill('applied twice');
-  await expect(page.locator('#learn').getByTestId('answer')).toContainText('the client retried');
+  await lab.topic('clients');
   await expect(page.locator('[data-entry="scenario/lost-reply-broken"]')).toBeVisible();
   await page.getByTestId('beside-forget-duplicates').click();
   await page.locator('kvraft-beside kvraft-scrubber').evaluate(seek, 2000);

@@ -230,10 +230,11 @@ test('an invalid seed is explained where it was typed, and the run goes on @deta
   page,
 }) => {
   await lab.open();
-  await lab.menu('more');
-  await page.getByTestId('seed').fill('-5');
-  await page.getByTestId('seed').press('Enter');
-  await expect(page.getByTestId('notice')).toContainText('a seed is a whole number');
-  await expect(page.getByTestId('seed')).toHaveValue('42');
+  await lab.dialog('settings');
+  const seed = page.locator('[data-setting=seed] input');
+  await seed.fill('-5');
+  await seed.press('Enter');
+  await expect(page.getByTestId('setting-wrong')).toContainText('a whole number from 0 to 18446744073709551615');
+  await expect(seed).toBeFocused();
   expect(await lab.ask((app) => app.seed)).toBe('42');
 });

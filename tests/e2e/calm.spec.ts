@@ -115,19 +115,15 @@ test('the marks of the time line have words @details', async ({ lab, page }) => 
   await expect(page.getByTestId('scrubber')).toContainText('S4 elected');
 });
 
-test('View has the lanes and the folding, which stays for the next visit @details', async ({ lab, page }) => {
+test('the folding of Space-time stays for the next visit @details', async ({ lab, page }) => {
   await still(lab);
-  await page.getByTestId('view').click();
-  await page.getByRole('button', { name: 'Lanes of Space-time' }).click();
-  await expect(page.getByTestId('lanes').getByRole('checkbox').first()).toBeFocused();
-  await page.getByTestId('view').click();
-  const fold = page.locator('#view-menu').getByLabel('Fold quiet stretches');
-  await fold.check();
+  await lab.show('space-time');
+  await page.getByTestId('fold').click();
   await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'true');
   await still(lab);
   await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'true');
   await page.getByTestId('fold').click();
-  await expect(fold).not.toBeChecked();
+  await expect(page.getByTestId('fold')).toHaveAttribute('aria-pressed', 'false');
 });
 
 test('no menu covers its server, and the search shows no keys on a phone @details', async ({ lab, page }) => {

@@ -136,7 +136,6 @@ export class Crossings {
     if (seen === undefined || page.url().endsWith('/')) return this.#skip();
     await this.#expectBack('browser', 'the run after a lesson', async () => {
       await openSheet(page, 'learn');
-      await page.getByTestId('learn-search').fill('');
       await page.getByTestId('begin').click();
       await expect(page.getByTestId('lesson-words')).toBeVisible();
       // The product's name leads to the reader's own run.

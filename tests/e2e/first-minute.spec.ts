@@ -1,5 +1,6 @@
 import { frames, framesRequested } from './frames.ts';
 import { LEADER, expect, test } from './lab.ts';
+import { applySettings } from './settings-sheet.ts';
 
 test('a stored value survives the crash of the leader @journey', async ({ lab, page }) => {
   await lab.open();
@@ -102,13 +103,11 @@ test('reset goes back to the start, a new seed starts another run @details', asy
   await lab.option('All time controls');
   await page.getByTestId('reset').click();
   await expect(page.locator(LEADER)).toHaveCount(0);
-  await lab.menu('more');
-  await page.getByTestId('new-seed').click();
+  await applySettings(page, { seed: 'new' });
   await expect(page).not.toHaveURL(/seed=42(&|$)/);
-  await page.getByTestId('seed').fill('7');
-  await page.getByTestId('seed').press('Enter');
+  await applySettings(page, { seed: '7' });
   await expect(page).toHaveURL(/seed=7(&|$)/);
-  await page.getByTestId('servers').selectOption('9');
+  await applySettings(page, { servers: '9' });
   await expect(page.locator('[data-server]')).toHaveCount(9);
   await expect(page).toHaveURL(/servers=9/);
 });

@@ -5,6 +5,7 @@ import { FIRST_TICK } from '../../www/src/simulation/introduction-script.ts';
 import { problems } from './axe.ts';
 import { hold } from './hold.ts';
 import { expect, LEADER, SIZES, test } from './lab.ts';
+import { applySettings } from './settings-sheet.ts';
 
 /** Each part of the first picture, and the same part of the page. */
 const PARTS = [
@@ -178,9 +179,7 @@ test.describe('before the core has come', () => {
 
   test('a typed seed waits for it @details', async ({ lab, page }) => {
     const release = await openWithout(page, CORE, '?seed=42');
-    await page.getByTestId('more').click();
-    await page.getByTestId('seed').fill('7');
-    await page.getByTestId('seed').press('Enter');
+    await applySettings(page, { seed: '7' });
     release();
     await expect.poll(() => lab.ask((app) => app.seed)).toBe('7');
   });

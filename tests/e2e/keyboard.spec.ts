@@ -43,7 +43,7 @@ test('Tab reaches everything and leaves everything', async ({ lab, page }) => {
     seen.add(name);
     if (name === 'view' || name === 'more') await page.keyboard.press('Enter');
   }
-  for (const name of ['seed', 'new-seed', 'servers', 'language', 'theme', 'Help', 'server', 'Checkers']) {
+  for (const name of ['language', 'theme', 'Help', 'server', 'Checkers']) {
     expect(seen).toContain(name);
   }
   for (const name of ['play', 'step', 'reset', 'speed', 'console-input', 'console-run']) {

@@ -17,10 +17,11 @@ test('a complaint leads to the entry that is executed again, and Back returns to
   page.on('request', (request) => fetched.push(request.url()));
   await page.goto('./?lang=en');
   await page.getByRole('button', { name: 'Learn', exact: true }).click();
-  await page.getByTestId('learn-search').fill('duplicate element x 3 1 y in Append result');
-  await expect(page.locator('[data-entry="test/Unreliable4B"]')).toBeVisible();
+  await page.getByTestId('learn-search').click();
+  await page.getByTestId('palette-input').fill('duplicate element x 3 1 y in Append result');
+  await expect(page.locator('[data-deed="test Unreliable4B"]')).toBeVisible();
   expect(fetched.filter((url) => url.includes('kvraft_course'))).toEqual([]);
-  await page.locator('[data-entry="test/Unreliable4B"]').click();
+  await page.locator('[data-deed="test Unreliable4B"]').click();
   await expect(headline(page)).toHaveText('All 16 tests pass.');
 
   await page.locator('select[name=bugs]').selectOption('forget-duplicates');

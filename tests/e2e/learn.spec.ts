@@ -89,20 +89,15 @@ test('Learn shows where to begin, and a topic offers its lesson first @details',
   await expect(page.locator('#learn [data-topic][open]')).toHaveAttribute('data-topic', 'clients');
 });
 
-test('scenarios are found by their narration, and have addresses @details', async ({ lab, page, context }) => {
+test('scenarios have addresses @details', async ({ lab, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await lab.open('?lang=en');
   await lab.dialog('learn');
   await expect(page.locator('kvraft-learn svg.strip')).toHaveCount(38);
-  await page.getByTestId('learn-search').fill('lease');
-  const found = page.locator('[data-entry^=scenario]');
-  await expect(found.first()).toBeVisible();
-  expect(await found.count()).toBeLessThan(6);
+  await lab.topic('reads');
   await page.locator('[data-entry="scenario/lease-clock-drift"] + .copy').click();
   const address = await page.evaluate(() => navigator.clipboard.readText());
   expect(address).toContain('?scenario=lease-clock-drift');
-  await page.getByTestId('learn-search').fill('zebra');
-  await expect(page.getByTestId('learn-found')).toHaveText('Nothing matches.');
   await page.goto(address);
   await expect(page.locator('header h1')).toContainText('A lease and a slow clock');
 });

@@ -8,8 +8,7 @@ test('switching on a bug starts a new run with it, and the page says so until th
 }) => {
   await lab.open('?seed=42&lang=en&speed=1/4');
   await lab.dialog('learn');
-  await page.getByTestId('learn-search').fill('second vote');
-  await expect(page.getByTestId('learn-found')).toHaveText(/^\d+ found$/);
+  await lab.topic('elections');
   const toggle = page.getByRole('switch', { name: 'Broken: A second vote' });
   await expect(toggle).not.toBeChecked();
   await toggle.click();
@@ -89,14 +88,14 @@ test('an address with an unknown bug is explained, with the nearest name @detail
   await lab.leader();
 });
 
-test('the museum is in Chinese, and can be searched in either language @details', async ({ lab, page }) => {
+test('the museum is in Chinese, and the search opens it by its name @details', async ({ lab, page }) => {
   await lab.open('?seed=42&lang=zh-CN');
-  await lab.dialog('learn');
-  await page.getByTestId('learn-search').fill('第二张 vote');
-  await expect(page.locator('[data-bug]').first()).toHaveAttribute('data-bug', 'vote-twice');
+  await page.keyboard.press('Control+k');
+  await page.getByTestId('palette-input').fill('缺陷馆');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('[data-part=break]').first()).toBeFocused();
+  await expect(page.locator('[data-bug="vote-twice"]')).toBeInViewport();
   await expect(page.locator('[data-bug="vote-twice"]')).toContainText('一台服务器在同一任期投票给两个候选人。');
-  await page.getByTestId('learn-search').fill('zebra');
-  await expect(page.getByTestId('learn-found')).toContainText('没有');
 });
 
 test('if the names of the bugs cannot be fetched, the run goes on without repeated requests @details', async ({

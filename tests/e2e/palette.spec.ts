@@ -114,7 +114,7 @@ test('each kind of entry does what it says @details', async ({ lab, page }) => {
   }
   for (const words of ['scenarios', 'learn', 'settings', 'bugs', 'explore', 'share']) {
     const sheet = { scenarios: 'learn', explore: 'explorer', bugs: 'learn' }[words] ?? words;
-    await choose(words, `sheet ${sheet}`);
+    await choose(words, words === 'bugs' ? 'sheet learn break' : `sheet ${sheet}`);
     await expect(page.locator(`#${sheet}:popover-open`)).toHaveCount(1);
     await page.keyboard.press('Escape');
   }

@@ -16,9 +16,11 @@ for (const [question, sentence, url] of [
   test(`“${question}” opens the same step from Learn @details`, async ({ lab, page }) => {
     await lab.open('?seed=42&at=400&lang=en');
     await lab.dialog('learn');
-    await page.getByTestId('learn-search').fill(question);
-    await expect(page.getByTestId('answer')).toContainText(sentence);
-    await page.locator('[data-entry]').first().click();
+    await expect(page.getByTestId('learn-glossary')).toHaveAttribute('href', './docs/en/glossary.html');
+    await page.getByTestId('learn-search').click();
+    await page.getByTestId('palette-input').fill(question);
+    await expect(page.getByTestId('palette').getByRole('option', { selected: true })).toContainText(sentence);
+    await page.keyboard.press('Enter');
     await expect(page).toHaveURL(url);
   });
 }
@@ -29,25 +31,6 @@ test.describe('without the texts of the search', () => {
   test.beforeEach(async ({ lab, page }) => {
     await page.route('**/search.json', (route) => route.fulfill({ body: '<p>Sign in to this network</p>' }));
     await lab.open('?seed=42&at=400&lang=en');
-  });
-
-  test('Learn says that it searches only titles, until the texts arrive @details', async ({ lab, page }) => {
-    const [field, notice] = [page.getByTestId('learn-search'), page.getByText('Only titles are searched')];
-    await lab.dialog('learn');
-    await field.fill(QUESTION);
-    await expect(notice).toBeVisible();
-    await page.unroute('**/search.json');
-    await field.blur();
-    await field.focus();
-    await expect(page.getByTestId('answer')).toContainText('An even number works');
-    await expect(notice).toBeHidden();
-  });
-
-  test('Learn does not say that nothing matches while the texts load @details', async ({ lab, page }) => {
-    await page.route('**/search.json', () => undefined);
-    await lab.dialog('learn');
-    await page.getByTestId('learn-search').fill('Paxos');
-    await expect(page.getByTestId('learn-found')).toHaveText('Searching…');
   });
 
   test('the palette drops its notice while it tries again @details', async ({ page }) => {

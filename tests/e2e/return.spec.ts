@@ -1,4 +1,5 @@
 import { elected, expect, test, type LabPage } from './lab.ts';
+import { applySettings } from './settings-sheet.ts';
 
 const moment = (app: { time: number; hash: string; playing: boolean }) =>
   `${app.time} ${app.hash} ${app.playing}`;
@@ -96,8 +97,8 @@ test('the expert level uses notation, and is remembered @details', async ({ lab,
 });
 
 for (const [how, replace] of [
-  ['another seed', async (lab) => (await lab.menu('more')).getByTestId('new-seed').click()],
-  ['another number of servers', async (lab) => (await lab.menu('more')).getByTestId('servers').selectOption('3')],
+  ['another seed', (lab) => applySettings(lab.page, { seed: 'new' })],
+  ['another number of servers', (lab) => applySettings(lab.page, { servers: '3' })],
   ['the beginning', (lab) => lab.option('All time controls').then(() => lab.page.getByTestId('reset').click())],
 ] as readonly (readonly [string, (lab: LabPage) => Promise<unknown>])[]) {
   test(`the previous run can be restored: ${how} @details`, async ({ lab, page }) => {
@@ -134,7 +135,7 @@ for (const [how, replace] of [
 test('a run without actions is not kept @details', async ({ lab, page }) => {
   await elected(lab, '?seed=42&lang=en');
   await lab.show('console');
-  await (await lab.menu('more')).getByTestId('new-seed').click();
+  await applySettings(page, { seed: 'new' });
   await expect(page.getByTestId('console-output')).not.toContainText('kept');
   await page.locator('h1').click();
   await page.keyboard.press('Control+z');

@@ -26,6 +26,7 @@ import {
   wholeRunOf,
   workOf,
 } from './run-ways.ts';
+import { applySettings } from './settings-sheet.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -303,22 +304,18 @@ test.describe('what replaces a run says so, and the way back outlasts a reload:'
   const OTHER = JSON.stringify({ format: 1, servers: 3, seed: 5, steps: [{ at: 500, do: 'put k v' }], until: 900 });
   const LINK: string = JSON.parse(readFileSync(new URL('./stored-0.1.7.json', import.meta.url), 'utf8')).link.link;
   const REPLACING: Record<string, (page: Page) => Promise<unknown>> = {
-    async Servers(page) {
-      await page.getByTestId('more').click();
-      await page.getByTestId('servers').selectOption('3');
-    },
+    Servers: (page) => applySettings(page, { servers: '3' }),
+    'Servers and a seed': (page) => applySettings(page, { servers: '3', seed: '9' }),
     async Settings(page) {
       await openSheet(page, 'settings');
       await page.locator('[data-preset=production]').click();
       await page.getByTestId('apply').click();
     },
-    async 'a new seed'(page) {
-      await page.getByTestId('more').click();
-      await page.getByTestId('new-seed').click();
-    },
+    'a new seed': (page) => applySettings(page, { seed: 'new' }),
     async 'a bug'(page) {
       await openSheet(page, 'learn');
-      await page.getByTestId('learn-search').fill('second vote');
+      await page.getByTestId('learn-all').click();
+      await page.locator('[data-topic=elections] > summary').click();
       await page.getByRole('switch', { name: 'Broken: A second vote' }).click();
     },
     'a pasted link': (page) => paste(page, new URL(LINK, page.url()).href),

@@ -101,8 +101,8 @@ test('Share pauses the run and names one moment; the run goes on when it closes'
   await expect(page.locator('#share').getByText(/\d ms/)).toHaveText([`Open at ${time} ms`]);
   await expect(page.getByTestId('link')).toHaveValue(new RegExp(`&at=${time}&h=`));
   await expect(page.getByTestId('code')).toHaveValue(new RegExp(` at="${time}"`));
-  const [figure, trace] = [await page.getByTestId('download-html').boundingBox(), await page.getByTestId('download-etcd').boundingBox()];
-  expect(figure!.y).toBeLessThan(trace!.y);
+  await expect(page.getByTestId('download-html')).toBeVisible();
+  await expect(page.getByTestId('download-etcd')).toBeHidden();
   await page.keyboard.press('Escape');
   await expect.poll(() => lab.ask((app) => app.playing)).toBe(true);
 });

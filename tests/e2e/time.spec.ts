@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 
 import { elected, eventful, expect, test, type LabPage } from './lab.ts';
+import { applySettings } from './settings-sheet.ts';
 
 const state = (lab: LabPage) => lab.ask((app) => `${app.time} ${app.hash} ${app.branch}`);
 
@@ -206,8 +207,7 @@ test('a scenario named in the address is narrated, judged, and left again @detai
   await lab.menu('more');
   await page.getByTestId('language').click();
   await expect(page.getByTestId('story')).toContainText('领导者倒下');
-  await page.getByTestId('seed').fill('7');
-  await page.getByTestId('seed').press('Enter');
+  await applySettings(page, { seed: '7' });
   await expect(page).toHaveURL(/scenario=sample&seed=7&/);
   await lab.dialog('learn');
   await page.getByTestId('story-leave').click();
@@ -274,6 +274,7 @@ test('a link restores the session, and a broken one is explained @journey', asyn
   await page.getByTestId('download').click();
   expect((await download).suggestedFilename()).toBe('kvraft-session.json');
   const traced = page.waitForEvent('download');
+  await page.getByTestId('share-tools').click();
   await page.getByTestId('download-shiviz').click();
   const log = await readFile(await (await traced).path(), 'utf8');
   expect(log).toMatch(/^\(\?<tick>.*\n\n\d+ /);

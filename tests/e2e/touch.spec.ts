@@ -218,7 +218,7 @@ test('a tap opens and closes a menu, and a tap elsewhere clears the selection @j
 test('a tap beside the menu closes it, a tap inside does not', async ({ page }) => {
   const menu = page.locator('#more-menu');
   await page.getByTestId('more').tap();
-  await menu.getByText('Seed', { exact: true }).tap();
+  await menu.getByTestId('theme').tap();
   await expect(menu).toBeVisible();
   await page.locator('h1').tap();
   await expect(menu).toBeHidden();

@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { Library, type Answer, type Topic } from '../src/dialogs/library-search.ts';
-import { SheetSearch } from '../src/dialogs/sheet-search.ts';
 import { readLesson } from '../src/lessons/lesson-file.ts';
 import { library, texts } from './library.ts';
 
@@ -151,15 +150,6 @@ test('every topic is found by its title in both languages, and a lesson by its p
 
 test.each(['', '([*\\', '😀', '\ud800', 'z'.repeat(100_000)])('odd query %# finds nothing', (typed) => {
   expect(library.find(typed)).toEqual([]);
-});
-
-test('a sheet searches titles while the library is missing', () => {
-  const host = { addController() {}, removeController() {}, requestUpdate() {}, updateComplete: Promise.resolve(true) };
-  const items = [
-    { id: 'one', title: { en: 'A split vote' } },
-    { id: 'two', title: { en: 'A lease' } },
-  ].map((item) => ({ ...item, kind: 'scenario' as const }));
-  expect(new SheetSearch(host).find('votes', items)?.items).toEqual([items[0]]);
 });
 
 test('words that no scenario contains find nothing', () => {

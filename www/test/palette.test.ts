@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 
 import { beforeAll, expect, test } from 'vitest';
 
-import { Session, initSync } from '../../wasm/pkg/page/kvraft_wasm.js';
+import { Session, initSync, line_with_ids } from '../../wasm/pkg/page/kvraft_wasm.js';
 import { texts } from '../src/i18n/texts.ts';
 import { parsePageCommand } from '../src/player/console-commands.ts';
 import {
@@ -16,6 +16,8 @@ import {
   type Translations,
 } from '../src/dialogs/palette-entries.ts';
 import { paletteResults } from '../src/dialogs/palette-results.ts';
+import { isValidCommand } from '../src/dialogs/valid-command.ts';
+import { glossaryRows } from '../src/glossary/rows.ts';
 import { library } from './library.ts';
 import { Engine } from '../src/engine/engine.ts';
 import { LabError } from '../src/engine/errors.ts';
@@ -52,6 +54,8 @@ const MATERIAL: Material = {
 const voice = (language: 'en' | 'zh-CN'): Translations => {
   return { t: translator(language), say: texts(english, chinese)({ language }) };
 };
+
+const isCommand = (text: string): boolean => isValidCommand(text, (line) => line_with_ids(line, ''));
 
 /** A cluster with a leader, a waiting client, and messages in flight. */
 function anEngine(): Engine {
@@ -146,7 +150,7 @@ test('recent entries come first among equals, and stand alone before anything is
 
 test('times, speeds, seeds and commands are understood as typed', () => {
   const lines = (typed: string): readonly string[] =>
-    typedEntries(typed, ['put', 'crash'], voice('en')).map(({ id }) => id);
+    typedEntries(typed, isCommand, voice('en')).map(({ id }) => id);
   expect(lines('1500')).toEqual(['goto 1500', 'seed 1500']);
   expect(lines('1500 ms')).toEqual(['goto 1500']);
   expect(lines('1/20')).toEqual(['speed 0.05']);
@@ -182,10 +186,113 @@ test('examples to be completed begin with a command', () => {
   }
 });
 
-function results(typed: string): readonly string[] {
-  const verbs = anEngine().complete('', 0);
-  return paletteResults(typed, { entries: all(), library, recent: [], verbs, language: 'en', say: voice('en').say }).map(({ id }) => id);
+const lists: Partial<Record<'en' | 'zh-CN', readonly PaletteEntry[]>> = {};
+
+function results(typed: string, language: 'en' | 'zh-CN' = 'en'): readonly string[] {
+  const entries = (lists[language] ??= all(language));
+  return paletteResults(typed, { entries, library, recent: [], isCommand, language, say: voice(language).say }).map(({ id }) => id);
 }
+
+const termsIn = (language: string): readonly string[] =>
+  glossaryRows(readFileSync(new URL(`../docs/${language}/glossary.md`, import.meta.url), 'utf8')).map(({ term }) => term.replaceAll('`', ''));
+
+test.each([
+  ['en', ['#', 'what is #', 'What is a #?']],
+  ['zh-CN', ['#', '什么是#', '#是什么？']],
+] as const)('each term of the glossary gives its definition first, alone and in a question: %s', (language, forms) => {
+  const ids = termsIn('en').map((term) => `answer glossary ${term}`);
+  expect(ids.length).toBeGreaterThan(70);
+  for (const form of forms) {
+    expect(termsIn(language).map((term) => results(form.replace('#', term), language)[0]), form).toEqual(ids);
+  }
+}, 60_000);
+
+test.each([
+  ['what is quorum', 'majority'],
+  ['what is a state machine', 'state machine'],
+  ['What’s a term in Raft?', 'term'],
+  ['what does committed mean', 'committed'],
+  ['what are log entries', 'log entry'],
+  ['heartbeats', 'heartbeat'],
+  ['define linearizability', 'linearizable'],
+  ['pre-vote', 'PreVote'],
+  ['commit index', 'commitIndex'],
+  ['what is Start', 'Start()'],
+  ['Raft 中的任期是什么意思', 'term'],
+  ['什么叫 lease？', 'lease'],
+  ['什么是 Raft 的日志', 'log'],
+])('“%s” gives the definition of %s', (typed, term) => {
+  expect(results(typed)[0]).toBe(`answer glossary ${term}`);
+});
+
+test.each([
+  'start',
+  'isolate',
+  'logging',
+  'leader election',
+  'crash the leader',
+  'what is Raft',
+  'raft',
+  'why a majority',
+  'what is the leader doing',
+  'what does the leader do',
+  'get term',
+  'seed 7',
+  '为什么是多数派',
+  '领导者做什么',
+  'what is',
+])('“%s” asks for no definition', (typed) => {
+  expect(library.definition(typed)).toBeUndefined();
+});
+
+test.each([
+  ['glossary', ['glossary', 'the glossary', '术语表'], undefined],
+  ['sheet learn break', ['museum', 'Bug museum', 'bugs', '缺陷馆', '博物馆'], 'story bugs/vote-twice'],
+  ['sheet learn challenge', ['challenge', 'challenges', 'what are the challenges?', '挑战'], 'challenge two-leaders'],
+])('%s is found by its names, with its content', (id, names, content) => {
+  for (const name of names) {
+    expect(results(name)[0], name).toBe(id);
+    expect(results(name), name).toContain(content ?? id);
+  }
+});
+
+test.each([
+  ['duplicate element in Append result', 'answer applied-twice'],
+  ['get wrong value', 'answer linearizability'],
+  ['Why do we need a majority?', 'answer smaller-quorum'],
+  ['who picks the leader', 'answer election'],
+  ['panic: send on closed channel', 'answer closed-channel'],
+  ['should the handler close its reply channel', 'answer closed-channel'],
+  ['the entry is applied before I register the channel', 'answer register-after-start'],
+  ['Start 之后才注册通道会怎样', 'answer register-after-start'],
+])('“%s” is answered first by %s', (typed, id) => {
+  expect(results(typed)[0]).toBe(id);
+});
+
+test.each([
+  'append entries rejected by follower',
+  'crash before persist',
+  'partition heals but no leader',
+  'restart loses the log',
+  'all servers are candidates',
+  'delay between heartbeats',
+  'remove a server',
+  'step down after vote',
+  'back up nextIndex',
+  'until the entry is safe',
+  'help me with elections',
+  'c1 waits forever',
+])('“%s” begins like a command, but is none', (typed) => {
+  expect(results(typed)).not.toContain(typed);
+  expect(results(typed).length).toBeGreaterThan(0);
+});
+
+test.each(['Put(x, 1)', 'partition 1 2 | 3 4 5', 'until term 3', 'help put', 'bookmark first crash', 'add 6', 'all rest', 'delay 5ms 15ms'])(
+  '“%s” is a command',
+  (typed) => {
+    expect(results(typed)[0]).toBe(typed);
+  },
+);
 
 test.each([
   ['votedFor', { kind: 'lesson', id: 'who-may-lead', step: 3 }],
@@ -195,7 +302,7 @@ test.each([
     entries: [],
     library,
     recent: [],
-    verbs: [],
+    isCommand,
     language: 'en',
     say: voice('en').say,
   });
@@ -205,8 +312,8 @@ test.each([
 test.each([
   ['append twice', 'answer applied-twice'],
   ['6.5840', 'answer raft-lab'],
-  ['snapshot', 'answer snapshots'],
-  ['what is a term?', 'answer election'],
+  ['snapshot', 'answer glossary snapshot'],
+  ['what is a term?', 'answer glossary term'],
   ['heartbeat leader', 'heartbeat leader'],
   ['leader election', 'answer election'],
   ['TestFigure8Unreliable3C', 'answer unreliable'],
@@ -247,8 +354,9 @@ test.each([
   ['page help', ['simulator', 'laboratory', '模拟器', '实验室']],
   ['sheet learn', ['lessons', '教程', '课程']],
   ['sheet explorer', ['explore', '随机探索', '探索随机故障']],
-])('%s is the first result for its terms, also for those of earlier releases', (id, terms) => {
-  expect(terms.map((typed) => [typed, results(typed)[0]])).toEqual(terms.map((typed) => [typed, id]));
+])('%s is the first result after a definition for its terms, also for those of earlier releases', (id, terms) => {
+  const first = (typed: string) => results(typed)[library.definition(typed) ? 1 : 0];
+  expect(terms.map((typed) => [typed, first(typed)])).toEqual(terms.map((typed) => [typed, id]));
 });
 
 test.each(['性质', '保证'])('“%s” finds the checkers and the next violation', (typed) => {

@@ -105,7 +105,7 @@ function galleryTopic(kind, { id, title, caption, source, steps = [], expect = [
 
 /** @returns {Answer[]} */
 function glossary() {
-  const moments = json('search/glossary-moments.json');
+  const [moments, names] = [json('search/glossary-moments.json'), json('search/glossary-names.json')];
   const [english = [], chinese = []] = ['en', 'zh-CN'].map((language) =>
     glossaryRows(text(`docs/${language}/glossary.md`)).map(({ term, meaning }) => [term, meaning].map(plain)),
   );
@@ -113,6 +113,7 @@ function glossary() {
     id: `glossary ${term}`,
     title: { en: term, 'zh-CN': chinese[i]?.[0] ?? term },
     about: { en: meaning, 'zh-CN': chinese[i]?.[1] ?? meaning },
+    defines: [term, chinese[i]?.[0] ?? term, ...(names[term] ?? [])],
     see: [moments[term] ?? []].flat(),
   }));
 }

@@ -35,7 +35,8 @@ import { dialogStyles } from '../ui/dialog.styles.ts';
 import { paletteStyles } from './command-palette.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn } from '../simulation/command-reference.ts';
-import type { Complete } from '../panels/console.ts';
+import { guideOf } from './guide-address.ts';
+import { isValidCommand } from './valid-command.ts';
 import { signal } from '../ui/view-events.ts';
 import type { PagePanel } from '../screen/panels.ts';
 import type { ActionId } from '../player/actions.ts';
@@ -43,7 +44,8 @@ import type { ActionId } from '../player/actions.ts';
 /** What the page provides for the palette's entries. */
 export interface PaletteHost {
   readonly read: () => Circumstances;
-  readonly complete: Complete;
+  /** Throws for a line that is not in the action language. */
+  readonly parse: (line: string) => unknown;
   readonly sheet: (name: SheetName, field: string | undefined) => void;
   readonly run: (id: ActionId, way: 1 | -1) => void;
   readonly forget: (tick: number) => void;
@@ -89,7 +91,6 @@ export class KvraftPalette extends Translated {
   #library = new Library();
   #isLoading = true;
   #recent = (recall('deeds') ?? '').split('\n').filter((id) => id !== '');
-  #words: readonly string[] = [];
 
   constructor() {
     super();
@@ -117,7 +118,6 @@ export class KvraftPalette extends Translated {
   async show(ahead?: Ahead): Promise<void> {
     if (this.open) return;
     this.#circumstances = this.host.read();
-    this.#words = this.host.complete('', 0);
     this.typed = '';
     this.at = 0;
     this.#isLoading = this.#fetched.stories.length === 0 || this.#library.topics.length === 0;
@@ -158,7 +158,7 @@ export class KvraftPalette extends Translated {
         : [chineseSettings[one], englishSettings[one]];
     const material: Material = {
       ...this.#fetched,
-      settings: SETTINGS.map(({ key }) => [key, named(key as keyof typeof englishSettings)]),
+      settings: ['seed', ...SETTINGS.map(({ key }) => key)].map((key) => [key, named(key as keyof typeof englishSettings)]),
       presets: (Object.keys(PRESETS) as Preset[]).map((each) => [each, named(`preset.${each}`)]),
       commands: COMMANDS.map(([syntax, meaning]) => [
         syntax,
@@ -192,7 +192,8 @@ export class KvraftPalette extends Translated {
       return [...recentEntries(entries, this.#recent).slice(0, LATELY), ...first];
     }
     const { language } = this;
-    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, verbs: this.#words, language, say: this.#say }).filter(this.#fits);
+    const isValid = (text: string): boolean => isValidCommand(text, this.host.parse);
+    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, isCommand: isValid, language, say: this.#say }).filter(this.#fits);
   }
 
   readonly #fits = (entry: PaletteEntry): boolean => this.#circumstances?.isCovered !== true || isGeneral(entry);
@@ -389,6 +390,9 @@ export class KvraftPalette extends Translated {
         host.bugs(action.on ? [...others, action.id] : others);
         break;
       }
+      case 'glossary':
+        location.assign(guideOf('glossary', this.language));
+        break;
       case 'preset':
         host.preset(action.preset);
         break;

@@ -2,7 +2,7 @@ import { css } from 'lit';
 
 export const contentsStyles = css`
   :host { width: calc(100vw - 1rem); padding: 0 max(var(--gap-4), 2vw, 50vw - 44rem); background: var(--paper);
-    /* A focused row must not scroll under the search field. */
+    /* A focused row must not scroll under the buttons at the top. */
     scroll-padding-top: 7.5rem; }
   .head { display: grid; grid-template: 'heading close' auto 'more more' auto 'begin begin' auto / minmax(0, 1fr) auto; gap: var(--gap-1) var(--gap-3); padding-top: var(--gap-3); }
   .head h2 { grid-area: heading; padding: 0; font-size: clamp(1.25rem, min(2.2vw, 4.2vh), 2rem); letter-spacing: -0.02em; line-height: 1.2; }
@@ -11,9 +11,10 @@ export const contentsStyles = css`
   .begin { grid-area: begin; align-self: center; min-height: 2.75rem; padding-inline: var(--gap-4); border-radius: var(--round-3); font-size: var(--size-3); white-space: normal; }
   .top { padding-block: 0 var(--gap-1); border: 0; background: var(--paper); }
   .top .row { flex-wrap: wrap; }
-  .top .row > input { flex-basis: 12rem; max-width: 34rem; }
+  .search { flex: 1 1 9rem; justify-content: start; max-width: 34rem; color: var(--muted); font-weight: 400; text-align: start; }
+  .top a { display: inline-flex; align-items: center; min-height: var(--target); padding-inline: var(--gap-1); color: inherit; }
   .current { padding-block: var(--gap-3); border-bottom: 1px solid var(--line); }
-  .all, .found, .answer { max-width: 48rem; }
+  .all { max-width: 48rem; }
   .all { margin-top: var(--gap-2); }
   .all > details { margin-inline-start: 0; }
   @media (min-width: 1000px) {
@@ -21,7 +22,7 @@ export const contentsStyles = css`
   }
   details { margin-inline: -0.75rem; padding-inline: 0.75rem; }
   details + details { border-top: 1px solid var(--line); }
-  details[open], .found { padding-bottom: var(--gap-3); }
+  details[open] { padding-bottom: var(--gap-3); }
   summary, li > button.plain { display: flex; align-items: center; gap: 0.75rem; min-height: var(--target); padding: 0.4375rem 0.75rem; cursor: pointer; }
   summary { margin-inline: -0.75rem; }
   summary::-webkit-details-marker { display: none; }

@@ -1,4 +1,4 @@
-/** The sheet Learn: the course, a fold with everything by topic, and a search in both. Fetched when it first opens. */
+/** The sheet Learn: the course, and a fold with everything by topic. Fetched when it first opens. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LabError } from '../engine/errors.ts';
 import { levelText } from '../lessons/learn-texts.ts';
@@ -18,10 +18,9 @@ import { contentsStyles } from './contents.styles.ts';
 import { sayIn } from './contents-texts.ts';
 import { courseStyles } from './course-map.styles.ts';
 import { courseMap, deeperLessons, nextLesson, type CourseActions } from './course-map.ts';
-import type { Topic } from './library-search.ts';
+import { guideOf } from './guide-address.ts';
 import { ownScenario } from './own-scenario.ts';
 import { runStrip, stripStyles } from './run-strip.ts';
-import { SheetSearch, answerCard, answerStyles } from './sheet-search.ts';
 import { PARTS, TOPICS, fetchItems, itemsOf, nameOf, partOf, progressOf } from './topics.ts';
 import type { BugItem, Item, LessonItem, TopicId } from './topics.ts';
 import { signal } from '../ui/view-events.ts';
@@ -30,7 +29,7 @@ import { signal } from '../ui/view-events.ts';
 type Outcome = Promise<LabError | undefined>;
 
 export interface ContentsActions {
-  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string, step?: number) => Outcome;
+  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string) => Outcome;
   readonly openText: (brought: string | Uint8Array, name: string) => Outcome;
   /** Starts a new run with these bugs. */
   readonly breakOn: (bugs: readonly string[]) => Outcome;
@@ -49,7 +48,6 @@ export class KvraftLearn extends Sheet {
     courseStyles,
     bugStyles,
     stripStyles,
-    answerStyles,
   ];
   static override properties = {
     act: { attribute: false },
@@ -57,7 +55,6 @@ export class KvraftLearn extends Sheet {
     story: { attribute: false },
     bugs: { attribute: false },
     fetched: { state: true },
-    typed: { state: true },
     chosen: { state: true },
     said: { state: true },
     trouble: { state: true },
@@ -70,21 +67,28 @@ export class KvraftLearn extends Sheet {
   /** The bugs that are switched on. */
   declare bugs: readonly string[];
   declare fetched: Awaited<ReturnType<typeof fetchItems>> | undefined;
-  declare typed: string | undefined;
   /** The lesson whose offers the reader has asked for. */
   declare chosen: string | undefined;
   declare said: string | undefined;
   declare trouble: Trouble | undefined;
 
-  readonly #search = new SheetSearch(this);
   #hasJustOpened = false;
+  /** The part of the topics at which it opens. */
+  #part: string | undefined;
 
   protected override opened(): void {
-    this.said = this.trouble = this.typed = this.chosen = undefined;
+    this.said = this.trouble = this.chosen = this.#part = undefined;
     this.#hasJustOpened = true;
     // The saved progress may have changed.
     this.requestUpdate();
     if (!this.fetched?.isComplete) void fetchItems().then((fetched) => (this.fetched = fetched));
+  }
+
+  /** Unfolds all topics, and focuses one of the `PARTS` of the first. */
+  reveal(part: string): void {
+    this.#part = part;
+    this.#hasJustOpened = true;
+    this.requestUpdate();
   }
 
   /** At first only the topic of the open item is unfolded, or else the topics of the bugs that are switched on. A lesson has its place above the fold. */
@@ -92,19 +96,19 @@ export class KvraftLearn extends Sheet {
     if (!this.#hasJustOpened || this.fetched === undefined) return;
     this.#hasJustOpened = false;
     const current = '[aria-current]:not([data-entry^="lesson/"])';
-    const wanted = this.renderRoot.querySelector(`details ${current}`) ? current : '.bug.on';
+    const part = this.#part && `[data-part=${this.#part}]`;
+    const wanted = part ?? (this.renderRoot.querySelector(`details ${current}`) ? current : '.bug.on');
     for (const fold of this.renderRoot.querySelectorAll('details')) fold.open = fold.querySelector(wanted) !== null;
     this.scrollTop = 0;
+    const heading = part && this.renderRoot.querySelector<HTMLElement>(part);
+    if (!heading) return;
+    heading.focus();
+    heading.scrollIntoView();
   }
 
   override render(): TemplateResult {
-    const { t, fetched, typed = '' } = this;
+    const { t, fetched } = this;
     const say = sayIn(this);
-    const found = fetched && this.#search.find(typed, fetched.items);
-    const none = this.#search.state === 'loading' ? 'searching' : 'found.none';
-    const tests = this.#search.tests(typed);
-    const results = (found?.items.length ?? 0) + tests.length;
-    const count = found && say(results === 0 ? none : 'found', { count: results });
     return html`
       ${this.story && !this.guide ? this.#current(this.story) : nothing}
       <div class="head">
@@ -115,27 +119,23 @@ export class KvraftLearn extends Sheet {
       </div>
       <div class="top">
         <div class="row">
-          <input type="search" aria-label=${say('search')} placeholder=${say('search.hint')} autocomplete="off" spellcheck="false"
-            data-testid="learn-search" .value=${typed} @focus=${() => void this.#search.load()}
-            @input=${(event: Event) => (this.typed = (event.target as HTMLInputElement).value)} />
-          <span class="muted" role="status" data-testid="learn-found">${fetched ? count : say('loading')}</span>
+          <button class="search" data-testid="learn-search" aria-haspopup="dialog" @click=${() => this.#leaveTo('palette')}>${say('search')}</button>
           <button data-testid="learn-follow" @click=${() => this.#leaveTo('follow')}>${t('step.follow')}</button>
           <button data-testid="learn-tests" @click=${() => this.#leaveToTests('')}>${say('tests')}</button>
+          <a href=${guideOf('glossary', this.language)} data-testid="learn-glossary">${say('glossary')}</a>
           <button ?hidden=${this.bugs.length === 0} @click=${() => void this.#break([], '')}>${say('bugs.off')}</button>
         </div>
-        <div class="said" role="status" data-testid="learn-said">${this.said}</div>
+        <div class="said" role="status" data-testid="learn-said">${fetched ? this.said : say('loading')}</div>
         <div role="alert">
           ${this.trouble && troubleText(this.trouble, this.language, t)}
           ${fetched?.isComplete === false ? html`<p>${say('unreachable')}</p>` : nothing}
-          ${found && this.#search.state === 'unreachable' ? html`<p>${say('search.titles')}</p>` : nothing}
         </div>
       </div>
-      ${answerCard(found?.answer, this.language)}
-      ${found ? html`<div class="found">${this.#tests(tests)}${this.#list(found.items, true)}</div>` : fetched && this.#contents(fetched.items)}
+      ${fetched && this.#contents(fetched.items)}
     `;
   }
 
-  #leaveTo(id: 'follow' | 'build'): void {
+  #leaveTo(id: 'follow' | 'build' | 'palette'): void {
     this.close();
     signal(this, 'lab-action', { id });
   }
@@ -213,27 +213,16 @@ export class KvraftLearn extends Sheet {
       </summary>
       ${PARTS.map((part) => {
         const listed = items.filter((item) => partOf(item) === part && !folded.includes(item));
-        return html`<h3>${say(`part.${part}`)}</h3>${this.#list(listed)} ${after[part]}`;
+        return html`<h3 data-part=${part} tabindex="-1">${say(`part.${part}`)}</h3>${this.#list(listed)} ${after[part]}`;
       })}
     </details>`;
   }
 
-  /** Results of a search have no headings, so each row `namesKind`. */
-  #list(items: readonly Item[], namesKind = false): TemplateResult {
-    return html`<ul>${items.map((item) => (item.kind === 'bug' ? this.#bug(item) : this.#row(item, namesKind)))}</ul>`;
+  #list(items: readonly Item[]): TemplateResult {
+    return html`<ul>${items.map((item) => (item.kind === 'bug' ? this.#bug(item) : this.#row(item)))}</ul>`;
   }
 
-  #tests(tests: readonly Topic[]): TemplateResult | typeof nothing {
-    const { language } = this;
-    const row = ({ id, title, about }: Topic): TemplateResult => html`<li>
-      <button class="plain" data-entry="test/${id}" @click=${() => this.#leaveToTests(`&row=${id}`)}>
-        ${words(inLanguage(title, language), `${sayIn(this)('test')} · ${inLanguage(about, language)}`)}
-      </button>
-    </li>`;
-    return tests.length === 0 ? nothing : html`<ul>${tests.map(row)}</ul>`;
-  }
-
-  #row(item: Exclude<Item, BugItem>, namesKind: boolean): TemplateResult {
+  #row(item: Exclude<Item, BugItem>): TemplateResult {
     const { kind, id } = item;
     const { language, guide: current = { kind: 'scenario', id: this.story?.id } } = this;
     const [say, name, progress] = [sayIn(this), nameOf(item, language), progressOf(item)];
@@ -244,7 +233,7 @@ export class KvraftLearn extends Sheet {
     };
     return html`<li>
       <button class="plain" data-entry="${kind}/${id}" aria-current=${current.kind === kind && current.id === id ? 'true' : nothing} @click=${() => this.#open(item)}>
-        ${words(name, namesKind ? `${say(kind)} · ${this.#about(item)}` : this.#about(item))}
+        ${words(name, this.#about(item))}
         ${progress && html`<span class="about">${say(progress)}</span>`}
         ${kind === 'scenario' && item.strip ? runStrip(item.strip, say('violation')) : nothing}
       </button>
@@ -261,8 +250,6 @@ export class KvraftLearn extends Sheet {
   }
 
   #about(item: Exclude<Item, BugItem>): string {
-    const found = this.#search.stepOf(item)?.text[this.language];
-    if (found !== undefined) return found;
     if (item.kind === 'scenario') return firstSentence(item.strip?.opening[this.language] ?? '')[0];
     return item.kind === 'lesson' ? inLanguage(item.about, this.language) : levelText(item.level, this);
   }
@@ -280,9 +267,7 @@ export class KvraftLearn extends Sheet {
 
   #open(item: Item): void {
     const opening =
-      item.kind === 'bug'
-        ? this.act.open('scenario', storyId(item.id))
-        : this.act.open(item.kind, item.id, this.#search.stepOf(item)?.step);
+      item.kind === 'bug' ? this.act.open('scenario', storyId(item.id)) : this.act.open(item.kind, item.id);
     void this.#leaveFor(opening, nameOf(item, this.language));
   }
 

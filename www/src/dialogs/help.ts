@@ -6,6 +6,7 @@ import { Translated } from '../ui/translated.ts';
 import { helpStyles } from './help.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn, type ReferenceKey } from '../simulation/command-reference.ts';
+import { guideOf } from './guide-address.ts';
 import { SIGNS } from './help-legend.ts';
 import { ACTIONS, type Action, type ActionRuns } from '../player/actions.ts';
 
@@ -57,13 +58,7 @@ const FIRST = [
   ['find', ACTIONS.palette.keys],
 ] as const;
 
-const GUIDES = ['page', 'embed', 'teachers', 'hunt', 'own-raft', 'engineers'] as const;
-
-/** The address of a guide in the page's language. */
-function guideOf(name: string): string {
-  const folder = document.documentElement.lang === 'zh-CN' ? 'zh-CN' : 'en';
-  return `./docs/${folder}/${name}.html`;
-}
+const GUIDES = ['page', 'embed', 'teachers', 'hunt', 'own-raft', 'engineers', 'glossary'] as const;
 
 export class KvraftHelp extends Translated {
   static override styles = [shared, dialogStyles, helpStyles, SIGNS.styles];
@@ -106,7 +101,7 @@ export class KvraftHelp extends Translated {
       </ol>
       <nav class="guides" aria-label=${t('guides.label')}>
         <strong>${t('guides.label')}</strong>
-        ${GUIDES.map((name) => html`<a href=${guideOf(name)} data-testid=${`guide-${name}`}>${t(`guides.${name}`)}</a>`)}
+        ${GUIDES.map((name) => html`<a href=${guideOf(name, this.language)} data-testid=${`guide-${name}`}>${t(`guides.${name}`)}</a>`)}
         <a href=${`./examples/tabs/?lang=${document.documentElement.lang}`} data-testid="example-tabs">${t('guides.tabs')}</a>
       </nav>
       <details data-testid="help-signs">

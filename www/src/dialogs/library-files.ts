@@ -1,4 +1,4 @@
-/** Fetches what the search covers, once for all dialogs. */
+/** Fetches what the search covers, once. */
 import { museum as english } from '../i18n/en/museum.ts';
 import { museum as chinese } from '../i18n/zh-cn/museum.ts';
 import { get } from '../simulation/scenario-files.ts';

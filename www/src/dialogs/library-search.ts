@@ -1,5 +1,6 @@
 /** The one search over answers, lessons, challenges, scenarios, bugs and their steps. Pure. */
 import MiniSearch from 'minisearch';
+import { askedKeys, nameKey } from './asked-name.ts';
 import { termsOf, testNamedIn, withSynonyms } from './search-terms.ts';
 
 type InLanguages = Readonly<Record<string, string>>;
@@ -26,6 +27,8 @@ export interface Answer {
   readonly asked?: InLanguages;
   /** Common words, such as `leader`, that count only if they are the whole query. */
   readonly terms?: readonly string[];
+  /** For a term of the glossary: all its names, in both languages. */
+  readonly defines?: readonly string[];
   /** The lab's tests, without `Test` and the lab's number. */
   readonly tests?: readonly string[];
   /** What shows it, the best first: `lesson/figure-8`, or its third step, `lesson/figure-8#3`. */
@@ -63,7 +66,7 @@ const ANSWER_BOOST = 1.4;
 
 const all = (texts: InLanguages = {}): string => Object.values(texts).join('\n');
 /** Empty if a text asks nothing. The word "Raft" counts only where nothing else does, as in "What is Raft?". */
-export const keyOf = (text: string): string => termsOf(text).join(' ') || (/\braft\b/i.test(text) ? 'raft' : '');
+const keyOf = (text: string): string => termsOf(text).join(' ') || (/\braft\b/i.test(text) ? 'raft' : '');
 
 function fieldsOf(result: Result): { readonly text: string; readonly words?: string; readonly phrases?: string } {
   if ('see' in result) {
@@ -90,6 +93,7 @@ export class Library {
   readonly #index: MiniSearch;
   /** Each answer with the queries that name it. */
   readonly #named: readonly (readonly [Answer, readonly string[]])[];
+  readonly #definitions: ReadonlyMap<string, Answer>;
 
   constructor({ topics = [], answers = [], synonyms = [], tests = [] }: Partial<SearchTexts> = {}) {
     this.topics = topics;
@@ -100,6 +104,7 @@ export class Library {
       each,
       [each.phrases ?? [], each.terms ?? [], Object.values(each.title)].flat().map(keyOf),
     ]);
+    this.#definitions = new Map(answers.flatMap((each) => each.defines?.map((name) => [nameKey(name), each]) ?? []));
     const tokenize = withSynonyms(synonyms);
     const grouped = new Set(synonyms.flat().flatMap(termsOf));
     this.#index = new MiniSearch({
@@ -118,6 +123,11 @@ export class Library {
       },
     });
     this.#index.addAll(this.#results.map((result, id) => ({ id, ...fieldsOf(result) })));
+  }
+
+  /** The glossary's entry for a query that is a term, or that asks what a term is. */
+  definition(typed: string): Answer | undefined {
+    return askedKeys(typed.slice(0, QUERY_MOST)).flatMap((key) => this.#definitions.get(key) ?? [])[0];
   }
 
   /** The answers that a query names exactly, by a title, a phrase or a test, or by a tester's complaint in it. */

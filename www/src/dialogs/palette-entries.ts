@@ -5,7 +5,6 @@ import { parseSeed, parseSpeed } from '../player/numbers.ts';
 import { RANDOM_REQUESTS, teachingPartition } from '../player/steps.ts';
 import type { Turn } from '../run/run.ts';
 import type { Bookmark } from '../simulation/bookmarks.ts';
-import { PAGE_WORDS } from '../player/console-commands.ts';
 import { leaderOf, type ClusterView } from '../engine/frame.ts';
 import { bestFit } from '../ui/fuzzy-match.ts';
 import type { GalleryEntry } from '../simulation/scenario-files.ts';
@@ -19,6 +18,7 @@ import { speedText } from '../run/playback.ts';
 import type { Preset } from '../engine/settings.ts';
 import { pagePanelsAt, titleOfPagePanel, type PagePanel } from '../screen/panels.ts';
 import { type ActionId, ACTIONS } from '../player/actions.ts';
+import type { Topic } from './library-search.ts';
 
 export type PaletteText = keyof typeof english;
 export type Group = Extract<PaletteText, `group.${string}`>;
@@ -33,6 +33,8 @@ export type EntryAction =
   | { readonly kind: 'sheet'; readonly sheet: SheetName; readonly field?: string }
   | { readonly kind: 'story' | 'lesson' | 'challenge' | 'test'; readonly id: string; readonly step?: number | undefined }
   | { readonly kind: 'bug'; readonly id: string; readonly on: boolean }
+  /** Opens the glossary of the manual. */
+  | { readonly kind: 'glossary' }
   | { readonly kind: 'preset'; readonly preset: Preset }
   | { readonly kind: 'theme'; readonly theme: Theme }
   | { readonly kind: 'language'; readonly language: Language }
@@ -56,6 +58,9 @@ export interface PaletteEntry {
   /** Further texts that the search covers. */
   readonly also: readonly string[];
   readonly keys?: readonly string[];
+  /** Whether it comes first for a query that is one of its names. The topics that it `lists` then follow. */
+  readonly isCollection?: boolean;
+  readonly lists?: Topic['kind'] | undefined;
   readonly action: EntryAction;
 }
 
@@ -75,7 +80,7 @@ export interface Circumstances {
 export function isGeneral({ action, group }: PaletteEntry): boolean {
   if (action.kind === 'sheet') return action.sheet === 'learn';
   if (action.kind === 'page') return action.what === 'help' || action.what === 'lab-tests';
-  return group === 'group.answers' || ['story', 'lesson', 'challenge', 'test', 'theme', 'language'].includes(action.kind);
+  return group === 'group.answers' || ['story', 'lesson', 'challenge', 'test', 'glossary', 'theme', 'language'].includes(action.kind);
 }
 
 /** Data that are fetched for the list. */
@@ -106,10 +111,12 @@ export function paletteEntries(
   return [
     ...timeEntries(now, make),
     ...clusterEntries(now.view, make),
+    ...newServerEntries(now.view, make),
     ...serverEntries(now.view, make, texts.t),
     ...clientEntries(now.view, make),
     ...messageEntries(now.view, make, texts.t),
     ...viewEntries(now, make),
+    ...collectionEntries(make),
     ...pageEntries(now, make),
     ...materialEntries(now, material, make),
     ...linkEntries(now.view, make),
@@ -229,6 +236,15 @@ function clusterEntries(view: ClusterView, make: EntryBuilder): readonly Palette
   ];
 }
 
+/** The menu of each server has this item, and the list has it once. */
+function newServerEntries(view: ClusterView, make: EntryBuilder): readonly PaletteEntry[] {
+  return menuItems(view, 1, 'main').flatMap((item) =>
+    item.kind === 'action' && item.label === 'menu.new-server'
+      ? make.entry('group.cluster', make.page(item.label), { kind: 'run', lines: item.lines })
+      : [],
+  );
+}
+
 /** Entries that provoke elections: split votes, and one with a clear winner. */
 function provoked(view: ClusterView, make: EntryBuilder): readonly PaletteEntry[] {
   const able = view.servers.filter(({ status, role }) => status === 'up' && role !== 'leader');
@@ -247,7 +263,7 @@ function serverEntries(view: ClusterView, make: EntryBuilder, t: Translate): rea
   return view.servers.flatMap(({ id, disk, clock }) => {
     const s = `S${id}`;
     const ofMenu = menuItems(view, id, 'main').flatMap((item): readonly PaletteEntry[] => {
-      if (item.kind === 'page' || item.lines.includes('heal')) return [];
+      if (item.kind === 'page' || item.lines.includes('heal') || item.label === 'menu.new-server') return [];
       const texts = make.page(item.label, item.params).map((text) => `${named(s, t)}: ${text}`);
       return [make.entry('group.servers', texts, { kind: 'run', lines: item.lines })];
     });
@@ -304,7 +320,7 @@ function messageEntries(view: ClusterView, make: EntryBuilder, t: Translate): re
 
 function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly PaletteEntry[] {
   const sheets: readonly (readonly [SheetName, TextKey, ...PaletteText[]])[] = [
-    ['learn', 'learn.label', 'learn.words', 'group.stories', 'group.bugs'],
+    ['learn', 'learn.label', 'learn.words', 'group.stories'],
     ['settings', 'settings.label', 'preset.words'],
     ['explorer', 'explore.label', 'explore.words'],
     ['statistics', 'events.statistics', 'statistics.words'],
@@ -325,6 +341,19 @@ function viewEntries({ branches }: Circumstances, make: EntryBuilder): readonly 
         sheet,
       }),
     ),
+  ];
+}
+
+/** The glossary, the museum and the challenges. In Learn, a `field` is a part of each topic. */
+function collectionEntries(make: EntryBuilder): readonly PaletteEntry[] {
+  const entry = (name: 'glossary' | 'museum' | 'challenges', action: EntryAction, lists?: Topic['kind']): PaletteEntry => {
+    const words = make.own(`${name}.words`).flatMap((each) => each.split(/, |、/));
+    return { ...make.entry('group.views', [...make.own(name), ...words], action), isCollection: true, lists };
+  };
+  return [
+    entry('glossary', { kind: 'glossary' }),
+    entry('museum', { kind: 'sheet', sheet: 'learn', field: 'break' }, 'bug'),
+    entry('challenges', { kind: 'sheet', sheet: 'learn', field: 'challenge' }, 'challenge'),
   ];
 }
 
@@ -424,7 +453,7 @@ function isOther(example: string, word: string | undefined): boolean {
 /** Entries for the typed text itself: a time, a speed, a seed, or a command. */
 export function typedEntries(
   typed: string,
-  words: readonly string[],
+  isCommand: (text: string) => boolean,
   { say }: Pick<Translations, 'say'>,
 ): readonly PaletteEntry[] {
   const text = typed.trim();
@@ -444,10 +473,7 @@ export function typedEntries(
   }
   const seed = /^\d+$/.test(text) ? parseSeed(text) : undefined;
   if (seed !== undefined) entries.push(run(say('seed', { seed }), `seed ${seed}`));
-  const first = text.split(/\s+/)[0]?.toLowerCase() ?? '';
-  const isCommand = [...words, ...PAGE_WORDS].includes(first) || /^(c\d+|all)$/.test(first);
-  // Offer the text as a command if its first word is one.
-  if (isCommand) entries.push(run(say('typed'), text));
+  if (isCommand(text)) entries.push(run(say('typed'), text));
   return entries;
 }
 

@@ -1,7 +1,8 @@
-/** The palette's list for a typed text: answers first and commands after, unless the text is a command. Pure. */
+/** The palette's list for a typed text: a definition first, then answers, and commands after, unless the text is a command. Pure. */
 import type { Language } from '../i18n/language.ts';
 import { bestFit } from '../ui/fuzzy-match.ts';
 import { storyId } from '../simulation/bug-catalog.ts';
+import { askedKeys, nameKey } from './asked-name.ts';
 import { QUERY_MOST, type Library, type Result, type Topic } from './library-search.ts';
 import {
   findEntries,
@@ -16,8 +17,8 @@ export interface Searched {
   readonly library: Library;
   /** The ids of recently chosen entries. */
   readonly recent: readonly string[];
-  /** The first words of all commands. */
-  readonly verbs: readonly string[];
+  /** Whether a text is a valid command. */
+  readonly isCommand: (text: string) => boolean;
   readonly language: Language;
   readonly say: Translations['say'];
 }
@@ -41,11 +42,12 @@ export function topicEntry({ kind, id, title, about }: Topic, language: Language
   return { id: `${action.kind} ${action.id}`, group: GROUPS[kind], ...texts, action };
 }
 
-/** Shows the sentence that was found, and says which moment it opens. A term without a moment opens the help. */
+/** Shows the sentence that was found, and says which moment it opens. A term without a moment opens the glossary. */
 function resultEntry(result: Result, { library, language, say }: Searched): PaletteEntry {
   const { topic, step } = library.momentsOf(result)[0] ?? {};
   const entry = topic && topicEntry(topic, language, step);
-  const name = entry ? say(`open.${topic.kind}`, { name: entry.text }) : say('open.help');
+  const isTerm = 'defines' in result;
+  const name = entry ? say(`open.${topic.kind}`, { name: entry.text }) : say(isTerm ? 'open.glossary' : 'open.help');
   const opens = step === undefined ? name : say('open.at', { name, step });
   if ('topic' in result) {
     const own = topicEntry(result.topic, language, step);
@@ -58,12 +60,29 @@ function resultEntry(result: Result, { library, language, say }: Searched): Pale
     id: `answer ${result.id}`,
     group: 'group.answers',
     ...texts,
-    action: entry?.action ?? { kind: 'page', what: 'help' },
+    action: entry?.action ?? (isTerm ? { kind: 'glossary' } : { kind: 'page', what: 'help' }),
   };
 }
 
+/** What a query names, or asks the meaning of: a term's definition, and a collection with its content. */
+function namedEntries(text: string, searched: Searched): readonly PaletteEntry[] {
+  const { entries, library, language } = searched;
+  const [definition, keys] = [library.definition(text), askedKeys(text)];
+  const defined = definition ? [resultEntry(definition, searched)] : [];
+  const collection = entries.find(
+    (entry) => entry.isCollection && [entry.text, ...entry.also].some((name) => keys.includes(nameKey(name))),
+  );
+  if (collection === undefined) return defined;
+  // “Bugs” is a name of the museum, and only the plural of a term.
+  const isPlural = !definition?.defines?.some((name) => nameKey(name) === keys[0]);
+  const content = library.topics
+    .filter(({ kind }) => kind === collection.lists)
+    .map((topic) => topicEntry(topic, language));
+  return [...(isPlural ? [collection, ...defined] : [...defined, collection]), ...content];
+}
+
 export function paletteResults(typed: string, searched: Searched): readonly PaletteEntry[] {
-  const { entries, library, recent, verbs, say } = searched;
+  const { entries, library, recent, isCommand, say } = searched;
   const text = typed.trim().slice(0, QUERY_MOST);
   const found = library.find(text).map((result) => resultEntry(result, searched));
   // The name of an entry may have a word such as "what", too.
@@ -74,7 +93,7 @@ export function paletteResults(typed: string, searched: Searched): readonly Pale
   const close = named.filter((entry) => CLOSE_FIT <= bestFit(text, [entry.text, ...entry.also]));
   const asTyped = asks
     ? []
-    : typedEntries(typed, verbs, { say }).map((entry) => named.find(({ id }) => id === entry.id) ?? entry);
+    : typedEntries(typed, isCommand, { say }).map((entry) => named.find(({ id }) => id === entry.id) ?? entry);
   // A single word is probably the beginning of a name; several words, or a number, may be a command.
   const isLine = /\s|^\d/.test(text) && ['run', 'fill'].includes(named[0]?.action.kind ?? 'run');
   // `append twice` names an answer; `append x twice` and `break no-noop` give orders.
@@ -87,7 +106,16 @@ export function paletteResults(typed: string, searched: Searched): readonly Pale
   const actions = entries.filter(
     (entry) => entry.action.kind === 'run' && (isTyped(entry.text) || (!answer && isLine && entry.also.some(isTyped))),
   );
-  const list = [...actions, ...first, ...close, ...(asks ? [] : named.slice(0, 1)), ...found, ...named, ...asTyped];
+  const list = [
+    ...namedEntries(text, searched),
+    ...actions,
+    ...first,
+    ...close,
+    ...(asks ? [] : named.slice(0, 1)),
+    ...found,
+    ...named,
+    ...asTyped,
+  ];
   return list.filter(({ id }, i) => list.findIndex((each) => each.id === id) === i);
 }
 

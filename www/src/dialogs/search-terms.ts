@@ -4,12 +4,12 @@ import { stemmer } from 'stemmer';
 /** Words of a question that say nothing about its topic. */
 const FILLERS = new Set(
   `a an the is are was were be been do does did my i we you it its of to in on at as by for from with and or if so that
-  this they their there has have why how what when which can will would should could just mean happen happens raft`.split(
+  this they their there has have why how what when which can will would should could just mean need needs needed happen happens raft`.split(
     /\s+/,
   ),
 );
 const CHINESE_FILLERS =
-  /为什么|是什么|什么是|什么|怎么办|怎么|怎样|如何|是不是|会不会|是否|如果|可以|我的|[的了吗呢被]/g;
+  /为什么需要|为什么|是什么|什么是|什么|怎么办|怎么|怎样|如何|是不是|会不会|是否|如果|可以|我的|[的了吗呢被]/g;
 /** A run of Chinese, a number such as `5.4.2` or `3a`, a server, or a word. */
 const TOKENS = /\p{Script=Han}+|\d+(?:\.\d+)*(?:[a-d]\b)?|\b[sc]\d+\b|[a-z]+(?:_[a-z]+)*/giu;
 

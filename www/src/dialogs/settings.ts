@@ -5,6 +5,7 @@ import { texts } from '../i18n/texts.ts';
 import { errorText, grouped } from '../i18n/translate.ts';
 import { settings as english } from '../i18n/en/settings.ts';
 import { settings as chinese } from '../i18n/zh-cn/settings.ts';
+import { parseSeed, SEED_MAX } from '../player/numbers.ts';
 import { CLIENTS_MAX, SERVERS_MAX } from '../simulation/url-options.ts';
 import {
   PRESETS,
@@ -32,6 +33,9 @@ export interface Size {
 export interface SettingsActions {
   /** Starts a new run. Resolves to the error, or to undefined. */
   readonly apply: (settings: Settings, size: Size) => Promise<LabError | undefined>;
+  /** Starts the run again with this seed. */
+  readonly reseed: (seed: string) => void;
+  readonly randomSeed: () => string;
   /** Deletes everything that the page has stored in this browser. */
   readonly forget: () => void;
 }
@@ -43,6 +47,7 @@ const SIZES: readonly Setting[] = [
   { key: 'servers', group: 'cluster', kind: 'count', limits: [1, SERVERS_MAX], usual: 5 },
   { key: 'clients', group: 'cluster', kind: 'count', limits: [0, CLIENTS_MAX], usual: 2 },
 ];
+const SEED: Setting = { key: 'seed', group: 'cluster', kind: 'count', usual: null };
 /** The fields for errors that do not name one. */
 const PLACES: Readonly<Record<string, string>> = { 'bad-servers': 'servers', 'bad-clients': 'clients' };
 
@@ -121,6 +126,11 @@ export class KvraftSettings extends Sheet {
         flex: 1;
         width: 100%;
         min-width: 0;
+      }
+      /* A seed has up to twenty digits, so its button goes below it. */
+      [data-setting='seed'] .control > span {
+        display: grid;
+        justify-items: start;
       }
       .control input[type='checkbox'] {
         width: 1.25rem;
@@ -214,13 +224,21 @@ export class KvraftSettings extends Sheet {
     this.said = '';
   }
 
+  /** Focuses the field of a setting. */
+  reveal(key: string): void {
+    const field = this.renderRoot.querySelector<HTMLElement>(`#${CSS.escape(key)}`);
+    field?.focus();
+    field?.closest('.field')?.scrollIntoView({ block: 'center' });
+  }
+
   get #fields(): readonly Setting[] {
-    return this.story ? SETTINGS : [...SIZES, ...SETTINGS];
+    return [...(this.story ? [] : SIZES), SEED, ...SETTINGS];
   }
 
   /** The current value of a setting. */
   #current({ key, usual }: Setting): Value {
     if (key === 'servers' || key === 'clients') return this.size[key];
+    if (key === 'seed') return this.seed;
     const value = this.settings[key];
     return value === undefined ? usual : value;
   }
@@ -229,6 +247,7 @@ export class KvraftSettings extends Sheet {
   #drafted(setting: Setting): Value {
     const typed = this.draft[setting.key];
     if (typed === undefined) return this.#current(setting);
+    if (setting === SEED) return parseSeed(typed) ?? Number.NaN;
     return setting.key === 'servers' || setting.key === 'clients'
       ? Number(/^\d+$/.test(typed.trim()) ? typed : Number.NaN)
       : readValue(setting.key, typed);
@@ -321,7 +340,7 @@ export class KvraftSettings extends Sheet {
       <label for=${key}>${sayIn(this)(key as Key)}</label>
       <p id=${`${key}-note`}>${sayIn(this)(`${key}.note` as Key)}</p>
       <div class="control">
-        <span>${this.#control(setting, wrong !== undefined)}${this.#unit(setting)}</span>
+        <span>${this.#control(setting, wrong !== undefined)}${setting === SEED ? this.#newSeed() : this.#unit(setting)}</span>
         <small id=${`${key}-hint`}>${this.#hint(setting)}</small>
       </div>
       ${
@@ -334,6 +353,14 @@ export class KvraftSettings extends Sheet {
     </div>`;
   }
 
+  #newSeed(): TemplateResult {
+    const draw = (): void => {
+      this.draft = { ...this.draft, seed: this.act.randomSeed() };
+      this.error = undefined;
+    };
+    return html`<button data-testid="new-seed" @click=${draw}>${this.t('header.new-seed')}</button>`;
+  }
+
   #unit({ kind, unit }: Setting): TemplateResult | typeof nothing {
     if (unit === undefined || kind === 'switch') return nothing;
     return html`<span class="muted">${sayIn(this)(`unit.${unit}`)}</span>`;
@@ -341,6 +368,7 @@ export class KvraftSettings extends Sheet {
 
   /** The allowed values of a setting, and its default. */
   #hint(setting: Setting): string {
+    if (setting === SEED) return sayIn(this)('seed.hint');
     const { limits, kind } = setting;
     const bounds =
       limits === undefined
@@ -407,27 +435,29 @@ export class KvraftSettings extends Sheet {
   };
 
   readonly #apply = async (): Promise<void> => {
-    if (!this.#fields.some((setting) => this.#isChanged(setting))) return;
+    const changed = this.#fields.filter((setting) => this.#isChanged(setting));
+    if (changed.length === 0) return;
     const [servers = 0, clients = 0] = SIZES.map((each) => this.#drafted(each) as number);
-    const odd = SIZES.find((each) => Number.isNaN(this.#drafted(each)));
-    this.error =
-      odd === undefined
-        ? await this.act.apply(this.#wanted, { servers, clients })
-        : noNumber(odd);
+    const seed = String(this.#drafted(SEED));
+    const odd = [...SIZES, SEED].find((each) => Number.isNaN(this.#drafted(each)));
+    this.error = odd && noNumber(odd);
+    if (odd === undefined && changed.some((each) => each !== SEED)) {
+      this.error = await this.act.apply(this.#wanted, { servers, clients });
+    }
     if (this.error === undefined) {
+      if (changed.includes(SEED)) this.act.reseed(seed);
       this.draft = {};
-      this.said = sayIn(this)('applied', { seed: this.seed });
+      this.said = sayIn(this)('applied', { seed });
       return;
     }
     await this.updateComplete;
-    const field = this.renderRoot.querySelector<HTMLElement>(`#${CSS.escape(placeOf(this.error))}`);
-    field?.focus();
-    field?.closest('.field')?.scrollIntoView({ block: 'center' });
+    this.reveal(placeOf(this.error));
   };
 }
 
 /** The core expects a size as a number, so this reports other text with the core's own error. */
-function noNumber({ key, limits: [least, greatest] = [0, 0] }: Setting): LabError {
+function noNumber({ key, limits }: Setting): LabError {
+  const [least, greatest] = limits ?? [0, SEED_MAX];
   const facts = { least: String(least), greatest: String(greatest), expected: ['between'] };
   return new LabError({ code: 'wrong-type', facts }, `Expected a whole number from ${least} to ${greatest}.`, undefined, key);
 }

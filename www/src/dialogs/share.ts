@@ -46,6 +46,20 @@ export class KvraftShare extends Sheet {
         gap: var(--gap-2);
         min-height: var(--target);
       }
+      details {
+        margin-top: var(--gap-3);
+        border-top: 1px solid var(--line);
+      }
+      details > p {
+        margin-bottom: var(--gap-2);
+      }
+      summary {
+        align-content: center;
+        min-height: var(--target);
+        margin-top: var(--gap-1);
+        font-weight: 600;
+        cursor: pointer;
+      }
       label input {
         accent-color: var(--ink);
       }
@@ -165,8 +179,8 @@ export class KvraftShare extends Sheet {
     return html`
       ${this.#fileSection()}
       <kvraft-share-more .act=${this.act.more} .embedding=${this.shared?.embedding} .file=${this.#fileText}></kvraft-share-more>
-      <section aria-label=${this.#say('share.tools')}>
-        <h3>${this.#say('share.tools')}</h3>
+      <details>
+        <summary data-testid="share-tools">${this.#say('share.tools')}</summary>
         <p class="muted">${this.#say('share.trace-note')}</p>
         <div class="row">
           ${TRACES.map(
@@ -181,7 +195,7 @@ export class KvraftShare extends Sheet {
           )}
           <span class="said" role="status" data-testid="share-said">${this.said}</span>
         </div>
-      </section>
+      </details>
     `;
   }
 

@@ -26,12 +26,12 @@ export class DialogHost {
 
   /** Opens a dialog by its id, and focuses one of its fields if given. */
   async open(id: string, field?: string): Promise<void> {
-    const sheet = this.#page.renderRoot.querySelector<LitElement>(`#${id}`);
+    const sheet = this.#page.renderRoot.querySelector<LitElement & { reveal?(field: string): void }>(`#${id}`);
     sheet?.showPopover();
     if (sheet === null || field === undefined) return;
     await SHEETS[id]?.();
     await sheet.updateComplete;
-    sheet.renderRoot.querySelector<HTMLElement>(`#${CSS.escape(field)}`)?.focus();
+    sheet.reveal?.(field);
   }
 
   /** Called when a dialog opens or closes. */

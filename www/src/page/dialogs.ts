@@ -46,7 +46,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
     learn: {
-      open: (kind, id, step) => lessons.openAt(kind, id, step),
+      open: (kind, id) => lessons.openAt(kind, id),
       breakOn: (bugs) => opener.try('', () => run.open.setBugs(bugs), false),
       beside: (bug) => beside.open(bug),
       openText,
@@ -92,6 +92,8 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
     settings: {
       apply: (settings, { servers, clients }) =>
         opener.try('', () => run.open.configure(settings, { servers, clients }), false),
+      reseed: (seed) => opener.restart({ seed }),
+      randomSeed: () => run.open.newSeed().seed,
       forget: forgetAll,
     },
     election: screen,

@@ -1,21 +1,17 @@
-/** The top of the page: the current run, language, theme, and notices. */
+/** The top of the page: language, theme, and notices. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { TextKey, Translate } from '../i18n/translate.ts';
-import { OWN, SERVERS_MAX, type OptionProblem, type Theme } from '../simulation/url-options.ts';
+import { OWN, type OptionProblem, type Theme } from '../simulation/url-options.ts';
 import type { Language } from '../i18n/language.ts';
 import { troubleText, type Trouble } from '../ui/scenario-error.ts';
 import type { ActionId } from '../player/actions.ts';
 
 export interface HeaderState {
-  readonly seed: string;
-  readonly servers: number;
   readonly language: Language;
   readonly theme: Theme;
 }
 
 export interface HeaderActions {
-  readonly seedTyped: (event: Event) => void;
-  readonly servers: (count: number) => void;
   readonly language: () => void;
   readonly theme: () => void;
   /** Undefined where the page cannot be saved. */
@@ -30,7 +26,7 @@ export function languageButton(act: HeaderActions, t: Translate): TemplateResult
 }
 
 /** The buttons for language and theme. */
-export function preferences(state: Pick<HeaderState, 'language' | 'theme'>, act: HeaderActions, t: Translate): TemplateResult {
+export function preferences(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
   const theme = t(`header.theme.${state.theme}`);
   return html`
     ${languageButton(act, t)}
@@ -42,44 +38,6 @@ export function preferences(state: Pick<HeaderState, 'language' | 'theme'>, act:
       @click=${act.theme}
     >
       <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${ICONS[state.theme]}></path></svg>
-    </button>
-  `;
-}
-
-/** The fields for the number of servers and the seed. */
-export function sizeAndSeed(state: HeaderState, act: HeaderActions, t: Translate): TemplateResult {
-  const most = Math.max(SERVERS_MAX, state.servers);
-  const counts = Array.from({ length: most }, (_, i) => i + 1).filter(
-    (n) => n <= SERVERS_MAX || n === state.servers,
-  );
-  const chosen = (event: Event): void =>
-    act.servers(Number((event.target as HTMLSelectElement).value));
-  return html`
-    <label
-      ><span class="name">${t('header.servers')}</span>
-      <select data-testid="servers" aria-label=${t('header.servers')} @change=${chosen}>
-        ${counts.map((n) => html`<option value=${n} ?selected=${n === state.servers}>${n}</option>`)}
-      </select></label
-    >
-    <label
-      ><span class="name">${t('header.seed')}</span>
-      <input
-        data-testid="seed"
-        inputmode="numeric"
-        spellcheck="false"
-        autocomplete="off"
-        aria-label=${t('header.seed')}
-        .value=${state.seed}
-        @change=${act.seedTyped}
-    /></label>
-    <button
-      class="dice"
-      data-testid="new-seed"
-      aria-label=${t('header.new-seed')}
-      title=${t('header.new-seed.label')}
-      @click=${() => act.run('new-seed')}
-    >
-      <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${DICE}></path></svg>
     </button>
   `;
 }
@@ -141,9 +99,6 @@ export function brokenBar(
   </section>`;
 }
 
-/** A die that shows five: its outline and five dots. */
-const DICE =
-  'M3.5 1.5h9a2 2 0 0 1 2 2v9a2 2 0 0 1-2 2h-9a2 2 0 0 1-2-2v-9a2 2 0 0 1 2-2zM3.7 3v10h8.6V3zM4.4 4.9a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM9.2 4.9a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM6.8 8a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM4.4 11.1a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0zM9.2 11.1a1.2 1.2 0 1 0 2.4 0a1.2 1.2 0 1 0-2.4 0z';
 export const FIND =
   'M6.8 1.8a5 5 0 1 0 2.9 9.1l3.4 3.4 1.2-1.2-3.4-3.4A5 5 0 0 0 6.8 1.8zm0 1.7a3.3 3.3 0 1 1 0 6.6a3.3 3.3 0 0 1 0-6.6z';
 const ICONS: Readonly<Record<Theme, string>> = {

@@ -8,7 +8,6 @@ import { loadLanguage } from '../i18n/translate.ts';
 import { fetchNotation, type Level } from '../narration/event-text.ts';
 import type { KvraftSearch, SearchHost } from '../panels/event-search.ts';
 import type { JudgeActions } from '../panels/judges.ts';
-import { parseSeed } from '../player/numbers.ts';
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import { remember } from '../storage/keeper.ts';
 import type { KvraftConsole } from '../panels/console.ts';
@@ -139,7 +138,7 @@ export class PageActions {
 
   readonly searchHost: SearchHost = {
     engine: () => this.#run.engine,
-    cast: () => this.#run.start,
+    cast: () => ({ ...this.#run.start, servers: this.#run.view.servers.length }),
     here: () => this.#run.view.eventCount,
     showAll: () => this.showAllEvents(true),
     close: () => void this.search(false),
@@ -152,8 +151,6 @@ export class PageActions {
   };
 
   readonly header: HeaderActions = {
-    seedTyped: (event) => this.#seedTyped(event),
-    servers: (servers) => this.#opener.restart({ servers }),
     language: () => void this.switchLanguage(),
     theme: () => this.switchTheme(),
     saveOffline: canWorkOffline() ? () => void this.#saveOffline() : undefined,
@@ -163,18 +160,6 @@ export class PageActions {
   async #saveOffline(): Promise<void> {
     this.#page.note = 'note.saving';
     this.#page.note = (await saveForOffline()) ? 'note.saved' : 'note.not-saved';
-  }
-
-  #seedTyped(event: Event): void {
-    const input = event.target as HTMLInputElement;
-    const seed = parseSeed(input.value);
-    if (seed === undefined) {
-      this.#page.problems = [{ name: 'seed', value: input.value, expected: 'expected.seed' }];
-      input.value = this.#run.start.seed;
-    } else {
-      this.#page.problems = [];
-      this.#opener.restart({ seed });
-    }
   }
 
   readonly palette: PaletteHost = {
@@ -187,7 +172,7 @@ export class PageActions {
       language: this.#page.language,
       isCovered: this.#page.isCovered || this.#page.guide?.kind === 'lesson',
     }),
-    complete: (line, cursor) => this.#screen.run.complete(line, cursor),
+    parse: (line) => this.#run.open.core.withIds(line, this.#run.story?.names ?? []),
     run: this.run,
     forget: (tick) => {
       this.#run.bookmarks.remove(tick);

@@ -1,7 +1,7 @@
 /** The sheet of settings: the name of each setting, and what it changes. */
 export const settings = {
   label: 'Settings',
-  note: 'How this run is set up. Applying starts it again with the same seed, and puts the settings into the URL.',
+  note: 'How this run is set up. Applying starts it again, and puts the settings into the URL.',
   'note.story': 'This is a scenario: it is played again with your settings, and may turn out differently.',
   preset: 'Start from',
   'preset.paper': 'Plain Raft',
@@ -42,9 +42,12 @@ export const settings = {
   'servers.note': 'More servers survive more crashes, and every commit needs more of them.',
   clients: 'Clients',
   'clients.note': 'Each makes one call at a time, and has its own session.',
+  seed: 'Seed',
+  'seed.note': 'Decides all randomness: the same seed and the same actions give the same run.',
+  'seed.hint': 'a whole number',
   members: 'Members at the start',
   'members.note':
-    'Only the first ones vote; the others wait until the command members adds them. None: all are members.',
+    'Only the first ones vote; the others wait until you add them from their menus. None: all are members.',
   'config.election_timeout': 'Election timeout',
   'config.election_timeout.note':
     'Each timer is drawn from this range: a shorter one finds a crash sooner, a wider range splits fewer votes.',

@@ -1,12 +1,8 @@
 import type { contents as english } from '../en/contents.ts';
 
 export const contents: Readonly<Record<keyof typeof english, string>> = {
-  search: '搜索教程、场景、缺陷和挑战',
-  'search.hint': '搜索：图 8、脑裂、重复执行……',
-  'search.titles': '无法加载答案，因此只搜索标题。是否离线？',
-  searching: '正在搜索……',
-  found: '找到 {count} 项',
-  'found.none': '没有匹配的内容。',
+  search: '搜索或提问……',
+  glossary: '术语表',
   loading: '正在加载列表……',
   unreachable: '部分列表无法加载。是否离线？',
   heading: '几台服务器怎样共同维护一个键值存储？',
@@ -16,7 +12,6 @@ export const contents: Readonly<Record<keyof typeof english, string>> = {
   more: '“{name}”的延伸内容',
   deeper: '深入学习',
   tests: '课程实验的测试',
-  test: '测试',
   'deeper.lab': '配合 MIT 课程实验',
   all: '全部场景、缺陷和挑战',
   slides: '幻灯片',
@@ -39,9 +34,6 @@ export const contents: Readonly<Record<keyof typeof english, string>> = {
   'part.watch': '观看场景',
   'part.break': '破坏规则',
   'part.challenge': '尝试挑战',
-  lesson: '教程',
-  scenario: '场景',
-  challenge: '挑战',
   progress: '已完成 {done} / {all}',
   begun: '进行中',
   done: '✓ 已完成',

@@ -2,7 +2,7 @@ import type { settings as english } from '../en/settings.ts';
 
 export const settings: Readonly<Record<keyof typeof english, string>> = {
   label: '设置',
-  note: '这次模拟的设置。应用后以同一种子重新开始，并把设置写入 URL。',
+  note: '这次模拟的设置。应用后重新开始，并把设置写入 URL。',
   'note.story': '这是一个场景：它会在你的设置下重新播放，结果可能不同。',
   preset: '从预设开始',
   'preset.paper': '论文原样',
@@ -42,8 +42,11 @@ export const settings: Readonly<Record<keyof typeof english, string>> = {
   'servers.note': '服务器越多，能承受的崩溃越多，而每次提交也需要更多服务器。',
   clients: '客户端数',
   'clients.note': '每个客户端一次只发起一个调用，各有自己的会话。',
+  seed: '种子',
+  'seed.note': '决定全部随机性：种子和操作都相同，模拟就相同。',
+  'seed.hint': '一个整数',
   members: '初始成员数',
-  'members.note': '只有前几台有投票权，其余等待用 members 命令加入。无：全部都是成员。',
+  'members.note': '只有前几台有投票权，其余可以从各自的菜单加入。无：全部都是成员。',
   'config.election_timeout': '选举超时',
   'config.election_timeout.note': '每个选举定时器从此范围随机取值：短则更快发现崩溃，范围宽则选票更少被瓜分。',
   'config.heartbeat_interval': '心跳间隔',

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Translate } from '../../i18n/translate.ts';
 import { switchBar } from '../../ui/panes.ts';
-import { FIND, languageButton, preferences, sizeAndSeed, type HeaderActions, type HeaderState } from '../header.ts';
+import { FIND, languageButton, preferences, type HeaderActions, type HeaderState } from '../header.ts';
 import type { PageLayout, StepsTitle } from './page-layout.ts';
 import { titleOfPagePanel, type PagePanel } from '../../screen/panels.ts';
 
@@ -40,7 +40,7 @@ export function stepsBar({ title, place }: StepsTitle, home: () => void, act: He
 }
 
 export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, t: Translate): TemplateResult {
-  const { choices, diagrams, shown } = layout;
+  const { choices, shown } = layout;
   const { playback } = layout.screen.run;
   const { leave } = state;
   const runs = (id: 'own-raft' | 'build' | 'figure' | 'help') => (event: Event) => {
@@ -69,9 +69,6 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
       ${(['signs', 'controls'] as const).map((each) => option(t(`view.${each}`), choices.has(each), () => choices.set(each)))}
       ${option(t('view.pace'), playback.isPaced, playback.togglePace)}
       ${option(t('view.expert'), state.isExpert, () => act.run('level'))}
-      <hr />
-      ${option(t('view.fold'), choices.has('fold'), diagrams.toggleFold)}
-      <button class="plain" popovertarget="view-menu" popovertargetaction="hide" @click=${diagrams.showLanes}>${t('view.lanes')}</button>
     </div>
     <button class="plain" data-testid="more" popovertarget="more-menu">${t('calm.more')}</button>
     <div class="choices" id="more-menu" popover role="group" aria-label=${t('calm.more')}>
@@ -84,7 +81,6 @@ export function topBar(state: BarState, layout: PageLayout, act: HeaderActions, 
       }
       ${act.saveOffline && html`<button class="plain" popovertarget="more-menu" @click=${act.saveOffline}>${t('calm.offline')}</button>`}
       <button class="plain narrow" @click=${runs('help')}>${t('header.help')}</button>
-      ${leave ? nothing : html`<hr /><div class="row">${sizeAndSeed(state, act, t)}</div>`}
       <hr />
       <div class="row">${preferences(state, act, t)}</div>
     </div>
