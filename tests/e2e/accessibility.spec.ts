@@ -73,6 +73,8 @@ for (const [name, query, width] of [
     await expect(page.locator('[data-bug]').first()).toContainText('§');
     await page.getByRole('switch').first().click();
     await expect(page.getByTestId('broken')).toBeVisible();
+    // A row that is half under the sheet's top would count as too small.
+    await page.locator('#learn').evaluate((sheet) => sheet.scrollTo(0, 0));
     expect(await problems(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(page.locator('#more-menu')).toBeHidden();

@@ -58,6 +58,11 @@ test.each([
   expect(offered(await running(...lines), id)).toEqual(expected);
 });
 
+test('servers with names of their own get no new one', async () => {
+  const labels = menuItems((await running()).view, 2, 'main', true).map(({ label }) => label);
+  expect(labels.at(-1)).toBe('menu.remove');
+});
+
 test('no change is offered while another is under way', async () => {
   const run = await running();
   await runLine(run, 'remove 5');

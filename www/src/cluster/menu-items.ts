@@ -76,8 +76,10 @@ export function clientItems({ id, waiting }: ClientNode, key = 'x'): readonly Me
   ];
 }
 
-export function menuItems(view: ClusterView, id: number, page: MenuPage): readonly MenuItem[] {
-  return page === 'main' ? mainItems(view, id) : cutItems(view, id);
+/** If the servers have names of their own, no new server is offered, because no line could name it. */
+export function menuItems(view: ClusterView, id: number, page: MenuPage, hasNames = false): readonly MenuItem[] {
+  if (page === 'cuts') return cutItems(view, id);
+  return mainItems(view, id).filter(({ label }) => !hasNames || label !== 'menu.new-server');
 }
 
 function mainItems(view: ClusterView, at: number): readonly MenuItem[] {

@@ -42,9 +42,10 @@ export function menuView(menu: Menu, facts: MenuFacts, act: Parameters<typeof ac
   return actionMenu(name, facts.acts ? allowedItems(items, facts.allows) : undefined, facts.t, act);
 }
 
-function nameAndItems(menu: Menu, { view, key }: MenuFacts): readonly [string, readonly MenuItem[]] {
+function nameAndItems(menu: Menu, { view, key, t }: MenuFacts): readonly [string, readonly MenuItem[]] {
   const nameOf = (id: number): string => partyName(id, view.first);
-  if ('server' in menu) return [nameOf(menu.server), menuItems(view, menu.server, menu.page)];
+  if ('server' in menu)
+    return [nameOf(menu.server), menuItems(view, menu.server, menu.page, t.serverNames !== undefined)];
   if ('link' in menu) return [menu.link.map(nameOf).join('–'), linkItems(view, ...menu.link)];
   if ('message' in menu) return [`m${menu.message.id}`, messageItems(menu.message)];
   const client = view.clients[menu.client - 1];

@@ -111,7 +111,7 @@ export function paletteEntries(
   return [
     ...timeEntries(now, make),
     ...clusterEntries(now.view, make),
-    ...newServerEntries(now.view, make),
+    ...newServerEntries(now.view, make, texts.t),
     ...serverEntries(now.view, make, texts.t),
     ...clientEntries(now.view, make),
     ...messageEntries(now.view, make, texts.t),
@@ -237,8 +237,8 @@ function clusterEntries(view: ClusterView, make: EntryBuilder): readonly Palette
 }
 
 /** The menu of each server has this item, and the list has it once. */
-function newServerEntries(view: ClusterView, make: EntryBuilder): readonly PaletteEntry[] {
-  return menuItems(view, 1, 'main').flatMap((item) =>
+function newServerEntries(view: ClusterView, make: EntryBuilder, t: Translate): readonly PaletteEntry[] {
+  return menuItems(view, 1, 'main', t.serverNames !== undefined).flatMap((item) =>
     item.kind === 'action' && item.label === 'menu.new-server'
       ? make.entry('group.cluster', make.page(item.label), { kind: 'run', lines: item.lines })
       : [],

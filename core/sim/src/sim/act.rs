@@ -34,6 +34,7 @@ impl World {
         self.act(action).err().filter(ActionError::is_lasting).map_or(Ok(()), Err)
     }
 
+    #[expect(clippy::too_many_lines, reason = "a line or two for each action")]
     fn take_effect(&mut self, action: &Action) -> Result<Outcome, ActionError> {
         match action {
             Action::Submit { client, command, first } => {
