@@ -13,35 +13,31 @@ use kvraft_engine::types::NodeId;
 impl World {
     /// Whether there is a leader that would accept a change of one member now.
     pub fn may_change_members(&self) -> bool {
-        self.leader_for_change().is_ok()
+        self.members_to_change().is_ok()
     }
 
-    pub(super) fn add_member(&mut self, server: NodeId) -> Result<(), ActionError> {
-        let is_new = self.is_next(server);
+    /// Makes one server a voter, or removes it from the members.
+    #[inline(never)]
+    pub(super) fn change_member(&mut self, server: NodeId, joins: bool) -> Result<(), ActionError> {
+        let is_new = joins && self.is_next(server);
         if !is_new {
             self.check_started(server)?;
         }
-        let (leader, now) = self.leader_for_change()?;
-        if now.is_voter(server) {
+        let now = self.members_to_change()?;
+        if joins && now.is_voter(server) {
             return Err(ActionError::AlreadyVoter(server));
         }
-        let (mut voters, learners) = (now.voters().to_vec(), without(now.learners(), server));
-        voters.push(server);
-        // A refused change must not leave a new server behind.
-        let before = self.clone();
-        if is_new {
-            self.start_server(leader);
-        }
-        self.change_members(&voters, &learners).inspect_err(|_| *self = before)
-    }
-
-    pub(super) fn remove_member(&mut self, server: NodeId) -> Result<(), ActionError> {
-        self.server_at(server)?;
-        let (_, now) = self.leader_for_change()?;
-        if !now.contains(server) {
+        if !joins && !now.contains(server) {
             return Err(ActionError::NotMember(server));
         }
-        self.change_members(&without(now.voters(), server), &without(now.learners(), server))
+        let mut change = Change {
+            voters: without(now.voters(), server),
+            learners: without(now.learners(), server),
+        };
+        if joins {
+            change.voters.push(server);
+        }
+        self.ask_leader(change, is_new)
     }
 
     pub(super) fn change_members(
@@ -52,37 +48,44 @@ impl World {
         for &server in voters.iter().chain(learners) {
             self.check_started(server)?;
         }
+        self.ask_leader(Change { voters: voters.to_vec(), learners: learners.to_vec() }, false)
+    }
+
+    /// Gives a change to the leader, after starting one more server if the change `needs_server`.
+    #[inline(never)]
+    fn ask_leader(&mut self, change: Change, needs_server: bool) -> Result<(), ActionError> {
         let leader = self.leader().ok_or(ActionError::NoLeader)?;
-        let change = Change { voters: voters.to_vec(), learners: learners.to_vec() };
-        let input = KvInput::Raft(Input::ChangeMembership(change));
         let node = &self.nodes[position(leader)];
-        if node.is_quiet_until(self.now) {
-            let target = Membership::new(voters.to_vec()).with_learners(learners.to_vec());
-            node.raft().check_change(&target).map_err(ActionError::ChangeRefused)?;
-            self.step_server(position(leader), input);
-            return Ok(());
-        }
-        self.change_outcome = None;
         // The leader is told the time before it is asked, which may make it send heartbeats or step
         // down. If it refuses the change, nothing of this may remain, because a refused action is
         // not recorded.
-        let before = self.clone();
-        self.step_server(position(leader), input);
-        match self.change_outcome.take() {
-            Some(Err(refused)) => {
-                *self = before;
-                Err(ActionError::ChangeRefused(refused))
-            }
-            Some(Ok(())) | None => Ok(()),
+        let before = if node.is_quiet_until(self.now) {
+            let target = Membership::new(change.voters.clone());
+            let target = target.with_learners(change.learners.clone());
+            node.raft().check_change(&target).map_err(ActionError::ChangeRefused)?;
+            None
+        } else {
+            Some(self.clone())
+        };
+        if needs_server {
+            self.start_server(leader);
         }
+        self.change_outcome = None;
+        self.step_server(position(leader), KvInput::Raft(Input::ChangeMembership(change)));
+        if let (Some(Err(refused)), Some(before)) = (self.change_outcome.take(), before) {
+            *self = before;
+            return Err(ActionError::ChangeRefused(refused));
+        }
+        Ok(())
     }
 
-    /// The leader and its members, if it would accept a change of them.
-    fn leader_for_change(&self) -> Result<(NodeId, &Membership), ActionError> {
+    /// The leader's members, if it would accept a change of them.
+    #[inline(never)]
+    fn members_to_change(&self) -> Result<&Membership, ActionError> {
         let leader = self.leader().ok_or(ActionError::NoLeader)?;
         let raft = self.nodes[position(leader)].raft();
         raft.check_change(raft.membership()).map_err(ActionError::ChangeRefused)?;
-        Ok((leader, raft.membership()))
+        Ok(raft.membership())
     }
 
     /// Like `server_at`, but the error says how to get another server.
@@ -113,6 +116,9 @@ impl World {
     }
 }
 
+#[inline(never)]
 fn without(servers: &[NodeId], server: NodeId) -> Vec<NodeId> {
-    servers.iter().copied().filter(|&other| other != server).collect()
+    let mut others = servers.to_vec();
+    others.retain(|&other| other != server);
+    others
 }
