@@ -111,5 +111,5 @@ fn a_client_knows_the_attempts_of_a_call_that_has_returned() {
     let mut session = running();
     run(&mut session, "put x 2 @3; put x 3");
     let client = &session.world().clients()[0];
-    assert_eq!([2, 3].map(|call| client.attempts_of(RequestNumber(call))), [2, 1]);
+    assert_eq!([2, 3].map(|call| client.attempts_of(RequestNumber(call))), [Some(2), Some(1)]);
 }

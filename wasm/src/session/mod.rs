@@ -262,11 +262,11 @@ impl Session {
         self.find_call(client, number).map(|call| to_js(&view::operation(call))).transpose()
     }
 
-    /// How many requests a client has sent for a call of `run` that has returned.
+    /// How many requests a client has sent for a call of `run` that has returned; 0 if that is not known.
     pub fn attempts(&self, client: &Number, number: &Number) -> Result<u32, JsValue> {
         let client = self.core.world().client(ClientId(client.whole("client")?));
         let number = kvraft_engine::types::RequestNumber(number.amount("number")?);
-        Ok(client.map_or(0, |client| client.attempts_of(number)))
+        Ok(client.and_then(|client| client.attempts_of(number)).unwrap_or(0))
     }
 
     fn find_call(&self, client: u32, number: u64) -> Option<&sim::Operation> {

@@ -32,14 +32,16 @@ pub struct Client {
     pub(super) retried: Vec<(RequestNumber, u32)>,
 }
 
-/// The most calls whose attempts a client remembers.
-const RETRIED_MAX: usize = 256;
+/// The most retried calls whose attempts a client remembers. The page's console has fewer lines.
+const RETRIED_MAX: usize = 512;
 
 impl Client {
-    /// How many requests it sent for a submitted call that has returned. Of the calls with a
-    /// retry, only the latest 256 are known; the others count as 1.
-    pub fn attempts_of(&self, call: RequestNumber) -> u32 {
-        self.retried.iter().find(|(number, _)| *number == call).map_or(1, |&(_, count)| count)
+    /// How many requests it sent for a submitted call that has returned. None if 512 later calls
+    /// have had a retry.
+    pub fn attempts_of(&self, call: RequestNumber) -> Option<u32> {
+        let is_forgotten = self.retried.len() == RETRIED_MAX && call < self.retried[0].0;
+        let found = self.retried.iter().find(|(number, _)| *number == call);
+        (!is_forgotten).then(|| found.map_or(1, |&(_, count)| count))
     }
 
     /// Remembers the attempts of the call that returns now.
