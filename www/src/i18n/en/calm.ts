@@ -145,8 +145,6 @@ export const calm = {
   'view.signs': 'Key to the signs',
   'view.controls': 'All time controls',
   'view.pace': 'Automatic speed',
-  'view.fold': 'Fold quiet stretches',
-  'view.lanes': 'Lanes of Space-time…',
   'view.expert': 'Expert notation',
   'view.panels': 'All panels',
 

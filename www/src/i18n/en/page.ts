@@ -4,8 +4,6 @@ export const page = {
   tagline: 'A replicated key/value store you can break',
   'header.seed': 'Seed',
   'header.new-seed': 'New seed',
-  'header.new-seed.label': 'New seed: another run',
-  'header.servers': 'Servers',
   'header.theme.auto': 'Theme: same as the system',
   'header.theme.light': 'Theme: light',
   'header.theme.dark': 'Theme: dark',

@@ -146,8 +146,6 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'view.signs': '图例',
   'view.controls': '全部时间控件',
   'view.pace': '自动调速',
-  'view.fold': '折叠安静的时段',
-  'view.lanes': '时空图的泳道…',
   'view.expert': '专家记法',
   'view.panels': '全部面板',
 

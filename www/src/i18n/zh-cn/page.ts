@@ -5,8 +5,6 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   tagline: '一个可以随意破坏的复制键值存储',
   'header.seed': '种子',
   'header.new-seed': '换一个种子',
-  'header.new-seed.label': '换一个种子：另一次模拟',
-  'header.servers': '服务器',
   'header.theme.auto': '主题：跟随系统',
   'header.theme.light': '主题：浅色',
   'header.theme.dark': '主题：深色',

@@ -34,10 +34,6 @@ export const topBarStyles = css`
     gap: 0.375rem;
     color: var(--muted);
   }
-  .dice {
-    padding: 0;
-    fill-rule: evenodd;
-  }
   .bar > button {
     padding-inline: 0.625rem;
     font-size: var(--size-3);
@@ -84,16 +80,6 @@ export const topBarStyles = css`
     flex-wrap: wrap;
     gap: var(--gap-2);
     padding-inline: var(--gap-2);
-  }
-  .choices .row label {
-    flex: 1 0 60%;
-  }
-  .choices .row :is(input, select) {
-    flex: 1;
-    width: 0;
-  }
-  .choices .name {
-    width: 4em;
   }
   @media (max-width: 1099px) {
     .seek span {

@@ -38,7 +38,7 @@ export function wholePage(
       places: PLACES,
       name: (panel) => t(titleOfPagePanel(panel)),
       parts: (panel) => contents.panels[panel],
-      servers: run.start.servers,
+      servers: run.view.servers.length || run.start.servers,
       isWide: page.wide && shown.stage !== 'logs',
       headline: html`<kvraft-headline yields role="region" aria-label=${t('narrator.label')} ?scripted=${isScripted} .act=${act}></kvraft-headline>`,
       hasSwitchMenu: true,
