@@ -15,6 +15,7 @@ import { isSolved } from './saved-progress.ts';
 import { inline } from './markdown.ts';
 import { levelText, ownPlaceText, sayIn, shownText } from './learn-texts.ts';
 import { copyText } from '../ui/copy.ts';
+import { withCode } from '../ui/with-code.ts';
 
 export class KvraftChallenge extends Translated {
   static override styles = [shared, guideStyles];
@@ -127,12 +128,18 @@ export class KvraftChallenge extends Translated {
   #outcome(): TemplateResult | typeof nothing {
     const { session } = this;
     const say = sayIn(this);
-    if (session.spoiled !== undefined) return html`<p class="verdict">${say('undo.note')}</p>`;
-    const { attempt } = session;
+    const { attempt, deadEnd } = session;
+    const failed = (id: string, text: string): TemplateResult => html`<div class="failed">
+      <p data-testid=${id}>${withCode(text)}</p>
+      <div class="row"><button data-testid="failed-again" @click=${() => this.#again()}>${say('challenge.again')}</button></div>
+    </div>`;
+    if (session.spoiled !== undefined) return failed('spoiled', say('undo.note'));
+    if (deadEnd?.kind === 'time') return failed('dead-end', say('lost.time', { time: timeText(deadEnd.until) }));
+    if (deadEnd !== undefined) return failed('dead-end', say(`lost.${deadEnd.kind}`, { goal: deadEnd.goal }));
     if (attempt === undefined) return nothing;
     if (attempt.verdict !== 'solved') {
       const reason = attempt.refusal === undefined ? '' : errorText(toLabError(attempt.refusal), this.language);
-      return html`<p class="verdict" data-testid="refused">${say('refused', { reason })}</p>`;
+      return failed('refused', say('refused', { reason }));
     }
     const facts = { moves: attempt.moves, time: timeText(Math.max(...attempt.goals)) };
     const shown = shownText(session.id, this);
@@ -151,6 +158,12 @@ export class KvraftChallenge extends Translated {
         <p class="command">kvraft-lab check --challenge ${isOwn(session.id) ? `${session.view.id}.json` : session.id} ${FILE(session.view.id)}</p>
       </details>
     </div>`;
+  }
+
+  /** The pressed button disappears, and the focus must not. */
+  #again(): void {
+    this.renderRoot.querySelector<HTMLElement>('.body')?.focus({ preventScroll: true });
+    this.session.again();
   }
 
   /** Offers the next challenge that is not solved yet. */

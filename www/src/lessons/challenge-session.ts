@@ -6,6 +6,7 @@ import { atItsLine } from '../simulation/json-line.ts';
 import { linkAddress } from '../simulation/run-address.ts';
 import { fileOf } from '../simulation/run-file.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { DeadEnds, type DeadEnd } from './challenge-end.ts';
 import { fetchChallenge } from './lesson-list.ts';
 import { isSolved, keepSolved } from './saved-progress.ts';
 
@@ -31,6 +32,8 @@ export class ChallengeSession {
   moves = 0;
   /** The core's verdict on the whole attempt, once all goals seem to be reached. */
   attempt: AttemptView | undefined;
+  /** Why the attempt can no longer succeed, although nothing forbidden has happened. */
+  deadEnd: DeadEnd | undefined;
   /** The number of hints shown. */
   hints = 0;
   solvedBefore = false;
@@ -41,6 +44,7 @@ export class ChallengeSession {
   readonly #core: ReturnType<Core['challenge']>;
   /** The number of actions that belong to the start of the challenge. */
   readonly #own: number;
+  readonly #deadEnds: DeadEnds;
   #closed = false;
   /** The run as it was opened, and the verdict on all of its actions. */
   #opened: { readonly move: string; readonly branch: number; readonly attempt: AttemptView | undefined } | undefined;
@@ -50,6 +54,7 @@ export class ChallengeSession {
     this.#place = place;
     this.#core = core;
     this.view = core.view();
+    this.#deadEnds = new DeadEnds(core, this.view);
     this.id = id ?? this.view.id;
     const { steps = [] } = JSON.parse(this.view.scenario) as {
       readonly steps?: readonly { readonly do?: string | readonly string[] }[];
@@ -94,7 +99,8 @@ export class ChallengeSession {
   look(): void {
     const { engine } = this.#run;
     if (engine === undefined) return;
-    const before = `${this.reached} ${this.spoiled} ${this.moves}`;
+    const standing = (): string => `${this.reached} ${this.spoiled} ${this.moves} ${JSON.stringify(this.deadEnd)}`;
+    const before = standing();
     this.reached = Math.min(engine.told().length, this.view.goals.length);
     const failed = engine.expectations().findIndex(({ verdict }) => verdict === 'failed');
     this.spoiled = failed < 0 ? undefined : failed;
@@ -106,7 +112,9 @@ export class ChallengeSession {
     // A solution that was opened may be somebody else's, also if the reader has added actions to it.
     const isLookedAt = first?.verdict === 'solved' && move === this.#firstMove();
     if (this.attempt?.verdict === 'solved' && !isLookedAt) this.#place.onsolved(this.id);
-    if (before === `${this.reached} ${this.spoiled} ${this.moves}`) return;
+    const isOpen = this.spoiled === undefined && (this.attempt?.verdict ?? 'open') === 'open';
+    this.deadEnd = isOpen ? this.#deadEnds.of(engine, this.reached, this.moves) : undefined;
+    if (before === standing()) return;
     this.onchange();
     // The headline reports the verdict, also while time is paused.
     this.#run.playback.invalidate();

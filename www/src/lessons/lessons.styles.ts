@@ -77,9 +77,11 @@ export const guideStyles = css`
     font-size: var(--size-1);
     color: var(--muted);
   }
-  .verdict {
-    margin-top: 2px;
+  .failed p {
     font-weight: 600;
+  }
+  .failed .row {
+    margin-top: 0;
   }
   .row {
     display: flex;
@@ -134,7 +136,8 @@ export const guideStyles = css`
     border-inline-start: 3px solid var(--line);
     line-height: 1.5;
   }
-  .won {
+  .won,
+  .failed {
     display: grid;
     gap: 0.375rem;
     margin-block: var(--gap-3);
