@@ -9,6 +9,7 @@ import { futures as chinese } from '../i18n/zh-cn/futures.ts';
 import { narrate } from '../narration/event-text.ts';
 import { futuresStyles } from './branches.styles.ts';
 import { BranchComparison, type Comparer } from './branch-comparison.ts';
+import { keepOff } from './branch-place.ts';
 import { Poll } from '../run/poll.ts';
 import { Sheet } from '../ui/sheet.ts';
 
@@ -69,6 +70,7 @@ export class KvraftFutures extends Sheet {
 
   protected override opened(): void {
     this.#isOpen = true;
+    keepOff(this, (this.getRootNode() as ParentNode).querySelector('kvraft-logs')?.getBoundingClientRect());
     this.requestUpdate();
   }
 
@@ -150,7 +152,7 @@ export class KvraftFutures extends Sheet {
               ? svg`<text class="edge" x="0" y="11">0</text>`
               : svg`<line class="stem" x1=${at(from)} x2=${at(from)} y1=${y(origin)} y2=${y(row)}></line>
                   <circle class="fork" cx=${at(from)} cy=${y(origin)} r="3"></circle>
-                  <text class=${from < 0.6 ? 'start' : 'start end'} x=${at(from)} y=${y(row) - 7}
+                  <text class=${from < 0.6 ? 'start' : 'start end'} x=${at(from)} y=${y(row) - 10}
                     dx=${from < 0.6 ? 5 : -5}>${timeText(branch.start)}</text>`
           }
           <line class="span" x1=${at(from)} x2=${at(to)} y1=${y(row)} y2=${y(row)}></line>

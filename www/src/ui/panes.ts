@@ -1,6 +1,7 @@
 /** What holds the panels of a screen: the heading of each, and the switches or tabs that show them. */
 import { html, nothing, type TemplateResult } from 'lit';
 
+import { closeButton } from './close-button.ts';
 import type { ShownPanels } from './shown-panels.ts';
 import { chooseByArrow } from './tabs.ts';
 
@@ -29,13 +30,13 @@ export function pane<Panel extends string>(
   return html`<section class="pane ${isTab ? 'tab' : ''}" id=${panel} aria-label=${name}>
     <div class="head">
       <h2 class=${isTab ? 'hidden-text' : ''}>${name}</h2>
-      ${beside} ${shown.switches.includes(panel) && !isTab ? closeButton(panel, shown, texts.close(name)) : nothing}
+      ${beside} ${shown.switches.includes(panel) && !isTab ? closer(panel, shown, texts.close(name)) : nothing}
     </div>
     ${view}
   </section>`;
 }
 
-function closeButton<Panel extends string>(panel: Panel, shown: ShownPanels<Panel>, label: string): TemplateResult {
+function closer<Panel extends string>(panel: Panel, shown: ShownPanels<Panel>, label: string): TemplateResult {
   const close = (event: Event): void => {
     // The button disappears, and the focus must not.
     const opener = shown.isTabbed ? shown.tab : panel;
@@ -45,9 +46,7 @@ function closeButton<Panel extends string>(panel: Panel, shown: ShownPanels<Pane
     (menu ? screen.querySelector<HTMLElement>(`[popovertarget=${menu.id}]`) : button)?.focus({ preventScroll: true });
     shown.close(panel);
   };
-  return html`<button class="plain close" aria-label=${label} title=${label} @click=${close}>
-    <svg class="lines" viewBox="0 0 16 16" aria-hidden="true"><path d="M4 4l8 8M12 4l-8 8"></path></svg>
-  </button>`;
+  return closeButton(label, close);
 }
 
 export function switchBar<Panel extends string>(

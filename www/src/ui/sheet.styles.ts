@@ -4,7 +4,8 @@ export const sheetStyles = css`
   :host {
     box-sizing: border-box;
     width: min(26.25rem, calc(100vw - 1rem));
-    padding: var(--gap-4);
+    padding: 0 var(--gap-4) var(--gap-4);
+    scroll-padding-top: 3rem;
     border: 1px solid var(--line);
     border-radius: var(--round-3);
     background: var(--raised);
@@ -14,8 +15,34 @@ export const sheetStyles = css`
     overscroll-behavior: contain;
   }
   h2 {
-    padding-bottom: var(--gap-2);
     font-size: var(--size-3);
+  }
+  /* The title and the close button stay in view. */
+  .sheet-corner,
+  .sheet-corner ~ h2 {
+    position: sticky;
+    z-index: 2;
+    top: 0;
+  }
+  .sheet-corner ~ h2 {
+    display: flex;
+    align-items: center;
+    min-height: 2.75rem;
+    margin-inline: calc(-1 * var(--gap-4));
+    padding: 0 3rem 0 var(--gap-4);
+    background: var(--raised);
+  }
+  .sheet-corner {
+    z-index: 3;
+  }
+  .sheet-corner button {
+    position: absolute;
+    right: calc(-1 * var(--gap-4));
+    width: 2.75rem;
+    height: 2.75rem;
+    padding: 0;
+    border-radius: var(--round-3);
+    outline-offset: -4px;
   }
   h3 {
     padding-bottom: var(--gap-1);
@@ -103,12 +130,8 @@ export const sheetStyles = css`
 
 /** A long sheet, whose search field in `.top` stays visible. */
 export const longSheetStyles = css`
-  :host {
-    /* Without padding, so that nothing shows above the sticky search field. */
-    padding-top: 0;
-  }
-  h2 {
-    padding-top: var(--gap-4);
+  .sheet-corner ~ .top {
+    top: 2.75rem;
   }
   .top {
     position: sticky;
