@@ -68,6 +68,14 @@ test.each(WIDTHS)('in %i px, no column moves between a request and its last effe
   }
 });
 
+test('one long command does not keep the entries of later random requests wide', async () => {
+  const { draw, act, wait } = await rowsIn(900);
+  act(ORDINARY_LINES[0]!, 1000);
+  act(`all ${RANDOM_REQUESTS}`, 5000);
+  wait(100);
+  expect(draw().plan.column).toBeLessThan(160);
+});
+
 test.each(WIDTHS)('in %i px, the columns come to rest under random requests', async (width) => {
   const { draw, act, wait } = await rowsIn(width);
   act(`all ${RANDOM_REQUESTS}`, 1000);

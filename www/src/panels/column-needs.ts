@@ -50,11 +50,14 @@ const KEYS = 32;
 /** With traffic, a width grows in steps of this size, so that it seldom grows. */
 const STEP = 32;
 
+/** The width shrinks if this many entries in a row need only half of it. */
+const RECENT = 12;
+
 const stepped = (width: number): number => STEP * Math.ceil(width / STEP);
 
 export class ColumnNeeds {
   #order: readonly string[] = [];
-  /** A key's column only grows, and so does that of all entries under traffic. */
+  /** A key's column only grows. That of all entries under traffic seldom shrinks. */
   #keys = new Map<string, number>();
   #even = 0;
   /** The followed call. No width changes while it stays the same. */
@@ -92,8 +95,13 @@ export class ColumnNeeds {
       return width;
     };
     if (hasTraffic !== true || followed) return { end: logs.last + Number(coming !== undefined), of };
-    const newest = indexesOf({ from: Math.max(1, logs.last - 2), to: logs.last });
-    const even = (this.#even = stepped(Math.max(this.#even, COMMAND.usual, ...newest.map(of))));
+    const needed = (count: number): number =>
+      stepped(
+        Math.max(COMMAND.usual, ...indexesOf({ from: Math.max(1, logs.last + 1 - count), to: logs.last }).map(of)),
+      );
+    // One long command must not keep all later entries wide.
+    if (2 * COMMAND.usual < this.#even && 2 * needed(RECENT) <= this.#even) this.#even = 0;
+    const even = (this.#even = Math.max(this.#even, needed(3)));
     return { end: logs.last, of: () => even };
   }
 

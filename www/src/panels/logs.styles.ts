@@ -149,6 +149,12 @@ export const logsStyles = css`
     text-overflow: ellipsis;
     font-weight: 650;
   }
+  /* The letters may reach into the border of a low cell. */
+  .low .cell,
+  .low .cell b {
+    min-width: 0;
+    overflow: clip visible;
+  }
   /* The verb and the term share the first line, and the rest has the second. */
   .command {
     grid-template: 'verb term' auto 'text text' auto / minmax(0, 1fr) auto;

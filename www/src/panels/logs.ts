@@ -254,6 +254,7 @@ export class KvraftLogs extends Translated {
         servers: this.view.servers.length,
         clients: this.view.clients.length,
         isFollowed: followed !== undefined,
+        isPlain: this.plain,
       },
       isRushing: this.isRushing,
       marked: marks.find(({ index }) => index !== undefined)?.index,

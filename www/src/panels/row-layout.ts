@@ -65,8 +65,10 @@ const LARGE_TEXT = { row: 62, given: 380, log: 640 };
 const TITLES = 12;
 const INDEXES = 22;
 const CLERKS = 30;
+/** With large text, these lines are so much higher. */
+const LARGE_HEAD = 6;
 /** A line of a label below its server's entries. */
-const LABEL = 20;
+const LABEL = 21;
 /** The rows in a table of an open row, and the height of each. Large text needs more. */
 const LINES = { usual: 2, tall: 3, height: 16 };
 export const ROWS_MAX = 5;
@@ -130,7 +132,7 @@ export function layoutOf(needs: RowNeeds): RowLayout {
     lines: LARGE <= inner && !isLarge ? LINES.tall : LINES.usual,
     hasStoreTable: false,
     scrollsTables: false,
-    logs,
+    logs: isLarge && (hasGutter || needs.hasRange) ? { ...logs, height: logs.height - LARGE_HEAD } : logs,
   };
 }
 
@@ -139,16 +141,19 @@ export interface Occupants {
   readonly servers: number;
   readonly clients: number;
   readonly isFollowed: boolean;
+  /** Whether the host has chosen what the rows show, so that other keys matter less than legible entries. */
+  readonly isPlain?: boolean;
 }
 
 /** The layout with room for up to five rows in each table of an open row. A narrow row has the store below the other tables. */
-export function withLines(layout: RowLayout, { servers, clients, isFollowed }: Occupants, keys: number): RowLayout {
+export function withLines(layout: RowLayout, size: Occupants, keys: number): RowLayout {
   if (layout.above === 0) return layout;
-  const { isNarrow, lines: usual } = layout;
+  const [{ isNarrow, lines: usual }, { servers, clients, isFollowed, isPlain }] = [layout, size];
   const lines = Math.max(usual, Math.min(ROWS_MAX, Math.max(clients, isNarrow ? 0 : keys)));
   const wanted = lines - usual + (isNarrow && 0 < keys ? STORE_HEAD + Math.min(ROWS_MAX, keys) : 0);
   // More rows would push the Clerk of a followed call off a phone's screen.
   const spare = Math.floor((layout.logs.height - INDEXES - COMPACT.least * servers) / LINES.height);
+  if (isNarrow && isPlain && !isFollowed && 0 < keys && spare < wanted) return withLines(layout, size, 0);
   const added = isNarrow && isFollowed ? Math.max(0, Math.min(wanted, spare)) : wanted;
   const height = added * LINES.height * (layout.isLarge ? LARGE_LINE : 1);
   const logs = { ...layout.logs, height: layout.logs.height - height };

@@ -171,13 +171,16 @@ export class KvraftScrubber extends Translated {
   override render(): TemplateResult {
     const { t, marks, room, wordOf, captions } = this;
     const signs = this.#spots.flat();
-    const elected = (leader: number | undefined, width: number): string => {
-      const text = wordOf === undefined || 0 < captions.length ? '' : ` · ${named(`S${leader}`, this)} ${wordOf('leader')}`;
-      return widthOf(text) < room * width ? text : '';
-    };
     const length = this.#length;
     const reigns = reignsOf(marks, this.#seen, length);
     const places = placesOf(captions.map(({ tick }) => tick), length, NUMBER_WIDTH / room);
+    const beforeLength = 1 - (widthOf(this.timeText(length)) + 1) / room;
+    const hasLength = length === this.until && [...reigns.map(({ from }) => from), ...places].every((at) => at < beforeLength);
+    /** A term's number, and its leader if there is room before the next text. */
+    const termText = (term: number, leader: number | undefined, from: number, next = hasLength ? beforeLength : 1): string => {
+      const text = wordOf === undefined || 0 < captions.length ? '' : `${term} · ${named(`S${leader}`, this)} ${wordOf('leader')}`;
+      return text !== '' && widthOf(text) < room * (next - from) ? text : String(term);
+    };
     const parts = places.filter((_, i) => this.#hasRoomForNumbers && captions[i]?.part !== undefined);
     // A term's number moves to the right of each name of a part that it would touch.
     const shift = (from: number): number =>
@@ -213,7 +216,7 @@ export class KvraftScrubber extends Translated {
             to - from < ROOM_FOR_TERM * String(term).length && i < reigns.length - 1
               ? nothing
               : svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(from)} data-hue=${hue}
-                  ><text class="term" x=${shift(from)} y="9">${term}${elected(leader, (reigns[i + 1]?.from ?? 1) - from)}</text></svg>`,
+                  ><text class="term" x=${shift(from)} y="9">${termText(term, leader, from, reigns[i + 1]?.from)}</text></svg>`,
           )}
           ${signs.map(
             ({ at, kind, marks: those }) => svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x=${percent(at)}
@@ -230,7 +233,7 @@ export class KvraftScrubber extends Translated {
               ><title>${name}</title><path class="bookmark" d="M0 18V1h9l-2.5 3.5L9 8H0"></path></svg>`,
           )}
           ${
-            length === this.until && [...reigns.map(({ from }) => from), ...places].every((at) => widthOf(this.timeText(length)) + 1 < room * (1 - at))
+            hasLength
               ? svg`<svg class="at" viewBox=${UNITS} preserveAspectRatio="xMinYMid" x="100%"
                   ><text class="note" y="9" text-anchor="end" data-testid="story-length">${this.timeText(length)}</text></svg>`
               : nothing

@@ -80,6 +80,10 @@ export const serverRowStyles = css`
     margin-bottom: 2px;
     border-radius: var(--round-2);
   }
+  /* A label may be a little higher than planned, and this margin alone must not bring a scroll bar. */
+  :host([plain]) .grid.framed:not(.followed) .unit:last-child .box {
+    margin-bottom: 0;
+  }
   .framed .box.is-leader,
   .box.is-opened.is-leader {
     border-color: var(--hue);

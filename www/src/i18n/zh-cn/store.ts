@@ -30,7 +30,7 @@ export const store: Readonly<Record<keyof typeof english, string>> = {
   'stores.more': '还有 {count} 个键',
   'stores.shown': '服务器显示',
   'stores.latest': '最近的写入',
-  'stores.gone': '键值表已丢失',
+  'stores.gone': '已丢失',
   'tab.servers': '服务器',
   'rows.log': '日志',
   'rows.store': '键值表',

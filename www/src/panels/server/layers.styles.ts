@@ -141,8 +141,7 @@ export const layerStyles = css`
     width: calc(var(--store) - 4px);
   }
   .table > *,
-  .table small span,
-  .disk p {
+  .table small span {
     display: block;
     overflow: hidden;
     text-overflow: ellipsis;
@@ -189,9 +188,9 @@ export const layerStyles = css`
     gap: 0.55em;
     white-space: nowrap;
   }
-  /* In a narrow row with a retry, the last entry is next to the facts of Raft. */
+  /* In a narrow row, the last entry is next to the facts of Raft. */
   .arrow.start,
-  .narrow.followed.tags-below .arrow.persist {
+  .narrow:is(.followed.tags-below, :not(.followed)) .arrow.persist {
     inset: 0 calc(100% - var(--middle) + 0.9em) 0 auto;
     flex-direction: row-reverse;
   }
@@ -235,20 +234,29 @@ export const layerStyles = css`
     display: flex;
     align-items: center;
     gap: 1em;
-    height: calc(var(--below) - var(--arrows) + 4px);
+    min-height: calc(var(--below) - var(--arrows) + 4px);
     padding-left: calc(4px + var(--indent));
     border-radius: 0 0 var(--round-3) var(--round-3);
     background: var(--hair);
   }
   .disk p {
     flex: 1;
-    max-height: 2lh;
     line-height: 1.15;
     white-space: normal;
   }
+  .narrow .disk {
+    gap: 0.5em;
+    line-height: 1.15;
+  }
+  .narrow .disk code {
+    display: block;
+  }
+  .narrow .disk button {
+    padding-inline: var(--gap-1);
+  }
   .disk button.plain {
+    align-self: stretch;
     min-height: 24px;
-    height: 100%;
     border-color: transparent;
     background: none;
     color: var(--ink);
