@@ -63,6 +63,23 @@ test('the number of actions is limited, and a forbidden condition is reported @d
   await expect(page.getByTestId('solved')).toBeHidden();
 });
 
+test('a challenge that can no longer be solved says so, and begins again @details', async ({ lab, page }) => {
+  await lab.open('?challenge=first-write&lang=en');
+  await page.getByRole('button', { name: 'Put', exact: true }).click();
+  await expect(page.getByTestId('dead-end')).toContainText('no actions are left, and goal 2 will not be reached');
+  await page.getByTestId('failed-again').press('Enter');
+  await expect(page.getByTestId('dead-end')).toBeHidden();
+  await expect(page.getByTestId('moves')).toHaveText('Actions: 0 of 1');
+  await expect(page.locator('kvraft-challenge .body')).toBeFocused();
+});
+
+test('a lesson’s slides wait at their first step @details', async ({ lab, page }) => {
+  await lab.open('?lesson=figure-8&step=8&lang=en');
+  await page.getByRole('link', { name: 'Show it as slides' }).click();
+  await expect(page).toHaveURL(/caption=1/);
+  expect(await lab.ask((app) => app.playing)).toBe(false);
+});
+
 test('an address with an unknown lesson is explained @details', async ({ lab, page }) => {
   // Servers of single-page apps reply like this.
   await page.route('**/no-such-thing.txt', (route) =>

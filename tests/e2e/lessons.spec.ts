@@ -44,6 +44,7 @@ test('a lesson with the keyboard: answer, read why, break the rule, come back la
   await page.keyboard.press('2');
   await page.getByTestId('lesson-rule').press('Enter');
   await expect(page.locator('[data-client="1"]')).toContainText('ErrNoKey');
+  await expect(page.getByTestId('lesson-violation')).toContainText('“Exactly Once” is violated');
   await page.reload();
   await expect(words).toContainText('The log has rebuilt the store');
   await page.getByTestId('language').click();
@@ -66,6 +67,7 @@ test('a click says what it does, and a stray one is undone when the goal is reac
   await page.getByTestId('lesson-line').fill('crsh 2');
   await page.keyboard.press('Enter');
   await expect(words).toContainText('crsh');
+  await expect(words).not.toContainText('`');
   await expect(lab.server(1)).toHaveAccessibleName(/^Crash S1/);
   await lab.server(1).click();
   await expect(words).toContainText('not reached yet');
@@ -152,6 +154,20 @@ test('progress that an earlier version stored is kept @journey', async ({ lab, p
   await lab.dialog('learn');
   await expect(page.locator('[data-entry="lesson/disks"]')).toContainText('done');
   await expect(page.locator('[data-lesson=reads]')).toContainText('started');
+});
+
+test('a jump to the last step does not finish a lesson, and a reload there keeps the answers @details', async ({ lab, page }) => {
+  await lab.open('?lesson=reads&lang=en');
+  await page.locator('[data-answer="0"]').click();
+  await page.locator('[data-step="5"]').click();
+  await expect(page).toHaveURL(/step=5/);
+  await page.reload();
+  await lab.dialog('learn');
+  await expect(page.locator('[data-lesson=reads]')).toContainText('started');
+  await page.keyboard.press('Escape');
+  await page.getByRole('button', { name: 'Go to step 2, which you have skipped' }).click();
+  await page.getByTestId('previous-caption').click();
+  await expect(page.getByTestId('lesson-words')).toHaveAttribute('data-phase', 'told');
 });
 
 /** A step for each kind of picture. */

@@ -6,10 +6,12 @@ import { describe, expect, test } from 'vitest';
 import { choiceIn } from '../src/lab-tests/choice.ts';
 import { meaningOf } from '../src/glossary/meanings.ts';
 import { TERMS, termsIn, type Term } from '../src/glossary/terms.ts';
+import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { readLesson, type Part } from '../src/lessons/lesson-file.ts';
 import { courseOf, inLanguage } from '../src/lessons/lesson-list.ts';
 import { pictureAt } from '../src/lessons/lesson-panels.ts';
 import { LessonSession } from '../src/lessons/lesson-session.ts';
+import { violationWords } from '../src/lessons/lesson-violation.ts';
 import { folder, index, lessonOf, play, read } from './lessons.ts';
 
 const COURSE = [...courseOf(index), ...index.filter(({ track }) => track === 'final')].map(({ id }) => id);
@@ -127,6 +129,58 @@ const open = (id: string, step: number): LessonSession => {
   session.go(step);
   return session;
 };
+
+/** Each violation that a lesson shows, with or without its rule. */
+function violationsIn(id: string) {
+  return lessonOf(id).parts.flatMap(({ block }, step) => {
+    if ((block?.without ?? block?.bug) === undefined && !block?.checks.join().includes('violation')) return [];
+    const session = open(id, step);
+    session.choose();
+    if (block?.without !== undefined) session.switchRule();
+    const { violation } = session.film.last;
+    return violation !== undefined && !session.hidden.has('violation')
+      ? [{ place: `${id} ${step + 1}`, violation }]
+      : [];
+  });
+}
+
+test('each violation names the property that its picture shows, in words that the course has explained', async () => {
+  const all = index.flatMap(({ id }) => violationsIn(id));
+  expect(all.map(({ place, violation }) => `${place}: ${violation.judge}`)).toEqual([
+    'one-server 3: exactly-once',
+    'elections 5: election-safety',
+    'leader-dies 4: exactly-once',
+    'clients 2: exactly-once',
+    'reads 2: fresh-reads',
+    'reads 3: fresh-reads',
+    'find-the-bugs 1: exactly-once',
+    'find-the-bugs 2: exactly-once',
+    'find-the-bugs 3: exactly-once',
+    'find-the-bugs 4: fresh-reads',
+    'who-may-lead 3: one-vote',
+    'log-repair 2: log-matching',
+    'disks 3: durable-promises',
+    'disks 4: leader-completeness',
+    'membership 2: majority-elects',
+    'lab-restriction 1: leader-completeness',
+    'lab-snapshot 2: state-order',
+    'lab-duplicates 3: exactly-once',
+  ]);
+  await loadLanguage('zh-CN');
+  for (const language of ['en', 'zh-CN'] as const) {
+    const [t, steps] = [translator(language), stepsOf(COURSE, language.toLowerCase())];
+    for (const { place, violation } of all) {
+      const [name, demand] = violationWords(violation, t);
+      expect(name, place).toContain(t(`judge.${violation.judge}` as 'judge.one-vote'));
+      expect(demand, place).toMatch(/^[^@{]+[.。]$/);
+      const { explained } = earlyUses(steps.slice(0, steps.findIndex(([each]) => each === place) + 1 || undefined));
+      expect(
+        termsIn(`${name} ${demand}`).filter(({ term }) => !explained.has(term)),
+        place,
+      ).toEqual([]);
+    }
+  }
+}, 30_000);
 
 test('a step with a bug is a run of its own, and the fix removes the harm', () => {
   const session = open('find-the-bugs', 1);

@@ -114,3 +114,41 @@ test('a deadlock is found even if only some schedules have it', () => {
   const { end, states } = worstSchedule([locks('a', 'b'), locks('b', 'a')]);
   expect([end, states.at(-1)?.holders]).toEqual(['deadlock', { a: 0, b: 1 }]);
 });
+
+test('a lesson is done when all its steps were seen, in any order and in several visits', () => {
+  const lesson = lessonOf('reads');
+  const first = open(lesson, 1);
+  first.go(4);
+  expect([stored?.finished, first.skipped]).toEqual([false, 2]);
+  const second = open(lesson, 0, stored);
+  expect(second.step).toBe(2);
+  second.choose(0);
+  expect(stored?.finished).toBe(false);
+  second.next();
+  expect([stored?.finished, second.skipped]).toEqual([true, undefined]);
+});
+
+test('progress that does not list the seen steps counts those before its step', () => {
+  open(lessonOf('reads'), 4, { seed: '1', done: 3, chosen: {}, finished: false, edition: lessonOf('reads').edition });
+  expect(stored?.finished).toBe(true);
+});
+
+test('a reload at the last step keeps the answers, and a new pass has none', () => {
+  const { lesson } = open(lessonOf('reads'), 4);
+  const kept = stored;
+  expect(open(lesson, 0, kept).chosen).toBeUndefined();
+  const reloaded = open(lesson, 0, kept);
+  reloaded.reopen(4);
+  reloaded.back();
+  expect([reloaded.step, reloaded.chosen]).toEqual([3, NO_ANSWER]);
+});
+
+test('Break the rule does not change what was committed at the start', () => {
+  const session = open(lessonOf('log-repair'), 1);
+  session.choose();
+  const committed = () => session.film.at(0).shot.values.window.committedTerms;
+  const before = committed();
+  session.switchRule();
+  expect(before).toContain(1);
+  expect(committed()).toEqual(before);
+});

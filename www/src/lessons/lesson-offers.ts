@@ -10,7 +10,7 @@ import { inLanguage, type LessonEntry, type Offer } from './lesson-list.ts';
 
 export interface OfferActions {
   /** Opens something in this page, which keeps the reader's run. */
-  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string) => void;
+  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string, step?: number) => void;
   /** Called before the browser follows a link to Build, to the hunt or to the lab's tests. */
   readonly leave?: () => void;
 }
@@ -55,7 +55,11 @@ export function offersOf({ offers = [], slides }: LessonEntry, language: Languag
 }
 
 /** A link, so that it can also be copied or opened in a new tab. */
-export function linkTo({ kind, id }: Pick<Offer, 'kind' | 'id'>, text: string, act: OfferActions): TemplateResult {
+export function linkTo(
+  { kind, id, use }: Pick<Offer, 'kind' | 'id'> & Partial<Offer>,
+  text: string,
+  act: OfferActions,
+): TemplateResult {
   if (kind === 'stage' || kind === 'hunt') {
     return html`<a href=${kind === 'hunt' ? ADDRESS : `${BUILD}&stage=${id}`} data-offer="${kind}/${id}" @click=${act.leave}>${text}</a>`;
   }
@@ -63,7 +67,8 @@ export function linkTo({ kind, id }: Pick<Offer, 'kind' | 'id'>, text: string, a
   const open = (event: MouseEvent): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    if (kind !== 'tests') return act.open(kind, id);
+    // Slides wait at their first step, while a scenario to watch plays.
+    if (kind !== 'tests') return act.open(kind, id, use === 'slides' ? 1 : undefined);
     signal(event.currentTarget as Element, 'lab-tests', address);
     act.leave?.();
   };

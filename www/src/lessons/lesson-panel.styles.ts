@@ -58,8 +58,16 @@ export const lessonStyles = css`
     align-items: start;
     align-content: start;
   }
-  .offer-list {
+  .offer-list, .violation {
     flex: 100%;
+  }
+  .violation {
+    padding-inline-start: var(--gap-2);
+    border-inline-start: 3px solid var(--broken);
+    font-size: var(--size-2);
+  }
+  .violation strong {
+    color: var(--broken);
   }
   .offer-list + button {
     padding-inline: 0;
@@ -165,6 +173,11 @@ export const lessonStyles = css`
       min-height: 2rem;
       font-size: var(--size-2);
     }
+    .violation {
+      flex: 1 1 11rem;
+      font-size: var(--size-1);
+      line-height: 1.25;
+    }
     pre {
       margin-block: var(--gap-1);
       padding: var(--gap-1) var(--gap-2);
@@ -205,6 +218,15 @@ export const lessonStyles = css`
   @media (max-width: 599px) {
     .stage.below-offers > * {
       display: none;
+    }
+  }
+  /* On a small phone, the picture needs the room that words and extras would keep. */
+  @media (max-width: 599px) and (max-height: 760px) {
+    :is(.words, .extras):has(~ .stage :is(.logs, .ballot, .goroutines)) {
+      min-height: 0;
+    }
+    .words {
+      padding-block: 0 var(--gap-1);
     }
   }
   /* A phone in landscape: words and answers on the left, the picture on the right. */

@@ -26,7 +26,7 @@ import { inLanguage, type LessonEntry } from './lesson-list.ts';
 import { offerList, offerStyles } from './lesson-offers.ts';
 import { lessonStyles } from './lesson-panel.styles.ts';
 import type { LessonSession } from './lesson-session.ts';
-import { cards, mistakeOf, picturedIn, stepLabels, wordsOf } from './lesson-words.ts';
+import { cards, mistakeOf, picturedIn, stepLabels, violationIn, wordsOf } from './lesson-words.ts';
 import { inline, type Plain } from './markdown.ts';
 import { ballot } from './scene-ballot.ts';
 import { goroutines } from './scene-goroutines.ts';
@@ -37,7 +37,7 @@ import type { Scene } from './scene.ts';
 
 export interface GuideActions {
   readonly close: () => void;
-  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string) => void;
+  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string, step?: number) => void;
   readonly list: () => void;
 }
 
@@ -55,6 +55,8 @@ const ONLY_FIRST_CLICKS = {
   capture: true,
   handleEvent: (event: MouseEvent) => 1 < event.detail && event.stopPropagation(),
 };
+
+const SMALL = matchMedia('(max-width: 599px) and (max-height: 760px)');
 
 export class KvraftLesson extends Translated {
   static override styles = [shared, nameStyles, lessonStyles, sceneStyles, offerStyles];
@@ -90,6 +92,7 @@ export class KvraftLesson extends Translated {
     super.connectedCallback();
     const { signal } = (this.#connected = new AbortController());
     (this.#isEmbedded ? this : this.ownerDocument).addEventListener('keydown', this.#onKey as EventListener, { signal });
+    SMALL.addEventListener('change', () => this.requestUpdate(), { signal });
     for (const type of ['pointerdown', 'focusin']) {
       const note = (event: Event): unknown => (this.#isInUse = event.composedPath().includes(this));
       this.ownerDocument.addEventListener(type, note, { signal, capture: true });
@@ -121,7 +124,7 @@ export class KvraftLesson extends Translated {
 
   get #scene(): Scene {
     const { session, t, lit } = this;
-    return { session, t, lit, phase: this.#phase, ...session.film.at(this.#run.now) };
+    return { session, t, lit, isSmall: SMALL.matches, phase: this.#phase, ...session.film.at(this.#run.now) };
   }
 
   protected override willUpdate(changed: PropertyValues<this>): void {
@@ -169,9 +172,9 @@ export class KvraftLesson extends Translated {
         <h2 tabindex="-1" aria-describedby="premise text">${inline(headline, plain)}</h2>
         <div id="text" class="text" aria-live="polite">${words}</div>
       </div>
-      <div class="extras" @click=${ONLY_FIRST_CLICKS}>${this.#labWords(scene)} ${this.#offers()}</div>
+      <div class="extras" @click=${ONLY_FIRST_CLICKS}>${this.#labWords(scene)} ${this.#offers()} ${violationIn(scene)}</div>
       <div class="stage ${recalled === undefined ? '' : 'aside'} ${session.block?.pick === undefined ? '' : 'picks'} ${this.#entryAtEnd?.offers ? 'below-offers' : ''} ${3 < scene.shot.servers.length ? 'many' : ''}" .style=${`--rows:${scene.shot.servers.length}`}>
-        ${guard([scene.shot, scene.phase, scene.t, scene.lit, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [hasRing(scene) ? ring(scene) : nothing, sidePanels(scene)])}
+        ${guard([scene.shot, scene.phase, scene.t, scene.lit, scene.isSmall, session.lesson, session.step, session.picked], () => cards(scene) ?? ballot(scene) ?? goroutines(scene) ?? [hasRing(scene) ? ring(scene) : nothing, sidePanels(scene)])}
         <kvraft-labels .labels=${labels} .steps=${steps} ?hidden=${steps.length === 0}></kvraft-labels>
       </div>
       <div class="foot">
@@ -202,7 +205,9 @@ export class KvraftLesson extends Translated {
     const again = button('again', 'plain', say('again'), () => session.again());
     if (block === undefined) {
       const [entry, { page }] = [this.#entryAtEnd, this.act];
-      return page && [entry && offerList(entry, this.language, page), again];
+      const { skipped } = session;
+      const toSkipped = skipped === undefined ? nothing : button('skipped', '', say('skipped', { number: skipped + 1 }), () => session.go(skipped));
+      return page && [toSkipped, entry && offerList(entry, this.language, page), again];
     }
     if (this.#phase === 'playing') return nothing;
     if (this.#phase === 'open') return session.acts.length === 0 ? nothing : button('undo', 'plain', say('undo'), () => session.undoActs());

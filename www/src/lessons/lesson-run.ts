@@ -19,6 +19,7 @@ import type { Block, Course } from './lesson-block.ts';
 import { factHolds, isFact, type Observed } from './lesson-facts.ts';
 import { firstOfRun, type Lesson } from './lesson-file.ts';
 import { pictureAt } from './lesson-panels.ts';
+import { shownViolation } from './lesson-violation.ts';
 
 /** Among the reader's actions: let a second pass. */
 export const WAIT = 'wait';
@@ -78,9 +79,24 @@ export function record(script: Script, step: number): Take {
   }
 }
 
+/**
+ * The terms of the committed entries in the logs that a lesson starts with, from index 1 on. With a bug, the core calls
+ * none of them committed. But switching a rule off does not change the past.
+ */
+function committedAtStart(script: Script): readonly (number | undefined)[] {
+  if (script.without === undefined || !('logs' in (JSON.parse(script.lesson.setup) as object))) return [];
+  const engine = script.play(scenarioOf({ ...script, without: undefined }));
+  try {
+    return engine.logs(1, Math.max(1, ...engine.view().servers.map(({ lastIndex }) => lastIndex))).committedTerms ?? [];
+  } finally {
+    engine.free();
+  }
+}
+
 class Recorder {
   readonly #engine: Engine;
   readonly #script: Script;
+  readonly #committed: readonly (number | undefined)[];
   #marks: readonly number[] = [];
   /** The shots of the current recording; undefined while earlier steps are played. */
   #shots: [Shot, ...Shot[]] | undefined;
@@ -92,6 +108,7 @@ class Recorder {
   constructor(engine: Engine, script: Script) {
     this.#engine = engine;
     this.#script = script;
+    this.#committed = committedAtStart(script);
   }
 
   take(step: number): Take {
@@ -206,14 +223,16 @@ class Recorder {
   #shot(): Shot {
     const engine = this.#engine;
     const view = engine.view();
-    const values = readValues(engine, view);
+    const { window, ...read } = readValues(engine, view);
+    const committedTerms = window.committedTerms?.map((term, at) => term ?? this.#committed[window.from - 1 + at]) ?? [];
+    const values = { ...read, window: { ...window, committedTerms } };
     return {
       view,
       values,
       servers: values.servers,
       clients: view.clients.map(({ id }) => engine.client(id)),
       inside: this.#parties && this.#inside(this.#parties, view, values),
-      violation: view.violations === 0 ? undefined : engine.violations()[0],
+      violation: view.violations === 0 ? undefined : shownViolation(engine.violations()),
       marks: this.#marks,
     };
   }

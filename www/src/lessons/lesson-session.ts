@@ -60,7 +60,10 @@ export class LessonSession {
   readonly #around: Surroundings;
   #seed: string;
   #chosen: Record<number, number> = {};
+  readonly #seen = new Set([0]);
   #finished: boolean;
+  /** The answers of a pass that ended at the last step, until the reader does anything in the new pass. */
+  #ended: Progress['chosen'] | undefined;
   #language: Language | undefined;
   /** The reader's own step, while another one is visited. */
   #own: number | undefined;
@@ -72,15 +75,28 @@ export class LessonSession {
     this.#around = around;
     this.#seed = kept?.seed ?? around.randomSeed();
     this.#finished = kept?.finished === true;
-    if (kept !== undefined && (kept.edition ?? 1) === lesson.edition && kept.done < lesson.parts.length - 1) {
-      [this.step, this.#chosen] = [kept.done, { ...kept.chosen }];
-    }
+    if (kept !== undefined && (kept.edition ?? 1) === lesson.edition) this.#continue(kept);
     try {
       this.take = this.#record();
     } catch (error) {
       throw inLine(toLabError(error), lesson.line);
     }
     this.mistake = isOwn(id) ? firstMistake(this.#script({})) : undefined;
+  }
+
+  /** A reader who has jumped to the end continues at the first skipped step. */
+  #continue({ done, chosen, seen }: Progress): void {
+    const { parts } = this.lesson;
+    for (const step of parts.keys()) if (seen?.includes(step) ?? step <= done) this.#seen.add(step);
+    const isAtEnd = parts.length - 1 <= done;
+    const step = isAtEnd ? this.skipped : done;
+    if (isAtEnd) this.#ended = chosen;
+    if (step !== undefined) [this.step, this.#chosen] = [step, { ...chosen }];
+  }
+
+  /** The first step that keeps the lesson from being done. */
+  get skipped(): number | undefined {
+    return this.#finished || this.isVisiting ? undefined : [...this.lesson.parts.keys()].find((step) => !this.#seen.has(step));
   }
 
   get block(): Block | undefined {
@@ -177,6 +193,7 @@ export class LessonSession {
   next(): void {
     if (this.chosen === undefined) return;
     this.#own = undefined;
+    this.#seen.add(this.step);
     this.#enter(this.step + 1);
   }
 
@@ -199,6 +216,13 @@ export class LessonSession {
   visit(step: number): boolean {
     if (step !== this.step && this.lesson.parts[step] !== undefined) this.#own ??= this.step;
     return this.go(step);
+  }
+
+  /** Opens the step in the page's URL. After a reload at the last step, the answers are still there. */
+  reopen(step: number): void {
+    if (this.#ended === undefined || step !== this.lesson.parts.length - 1) return void this.visit(step);
+    this.#chosen = { ...this.#ended };
+    this.go(step);
   }
 
   undoActs(): void {
@@ -226,7 +250,6 @@ export class LessonSession {
     this.broken = this.misplaced = this.refusal = undefined;
     [this.acts, this.picked, this.placed] = [[], [], 0];
     if (step === this.#own) this.#own = undefined;
-    this.#finished ||= this.block === undefined && !this.isVisiting;
     this.#changed();
   }
 
@@ -244,8 +267,12 @@ export class LessonSession {
   }
 
   #changed(): void {
-    const { edition } = this.lesson;
-    if (!this.isVisiting) this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, finished: this.#finished, edition });
+    if (!this.isVisiting) {
+      const [{ edition }, seen] = [this.lesson, [...this.#seen.add(this.step)]];
+      this.#finished = this.skipped === undefined;
+      this.#ended = undefined;
+      this.#around.keep({ seed: this.#seed, done: this.step, chosen: this.#chosen, seen, finished: this.#finished, edition });
+    }
     this.onchange();
   }
 }

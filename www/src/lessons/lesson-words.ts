@@ -3,9 +3,11 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Token, Tokens } from 'marked';
 import { errorText, type Language } from '../i18n/translate.ts';
 import type { Pictured } from '../panels/names.ts';
+import { withCode } from '../ui/with-code.ts';
 import { sayIn } from './learn-texts.ts';
 import { marksOf } from './lesson-file.ts';
 import type { LessonSession } from './lesson-session.ts';
+import { violationWords } from './lesson-violation.ts';
 import { inline, markdown, type Plain } from './markdown.ts';
 import { asksForParty, requestIn, type Scene } from './scene.ts';
 
@@ -71,9 +73,17 @@ export function wordsOf({ session, phase }: Scene, language: Language, recalled:
   const [first, ...rest] = text;
   const heading = isHeading(first, 2) ? first.text : undefined;
   const hint = phase === 'open' ? hintOf(session, language) : undefined;
-  const below = hint === undefined ? nothing : html`<p class="hint"><strong>${hint}</strong></p>`;
+  const below = hint === undefined ? nothing : html`<p class="hint"><strong>${withCode(hint)}</strong></p>`;
   if (block?.question === undefined) return [heading ?? lesson.title, [markdown(heading === undefined ? text : rest, plain), below]];
   return [block.question, below, [recalled === undefined ? nothing : html`<p>${say('recall', { title: recalled })}</p>`, markdown(text, plain)]];
+}
+
+/** A question about an earlier lesson and the last step are not about the picture. */
+export function violationIn({ session, shot: { violation }, t }: Scene): TemplateResult | typeof nothing {
+  const { block, hidden } = session;
+  if (violation === undefined || block === undefined || block.from !== undefined || hidden.has('violation')) return nothing;
+  const [name, demand] = violationWords(violation, t);
+  return html`<p class="violation" data-testid="lesson-violation"><strong>${name}</strong> ${demand}</p>`;
 }
 
 /** The marks that the run has passed, each below its step. Undefined in a lesson without marks. */

@@ -4,11 +4,13 @@ import { isRefused, recall, remember } from '../storage/keeper.ts';
 /** The stored progress, from which a lesson can continue. */
 export interface Progress {
   readonly seed: string;
-  /** The number of completed steps. */
+  /** The position of the reader's step. */
   readonly done: number;
   /** The chosen answers, by step. */
   readonly chosen: Readonly<Record<number, number>>;
-  /** Whether the lesson has ever been completed. */
+  /** The steps that the reader has seen; all up to `done` if absent. */
+  readonly seen?: readonly number[];
+  /** Whether the reader has ever seen all steps. */
   readonly finished: boolean;
   /** The edition of the lesson whose steps are meant; 1 if absent. */
   readonly edition?: number;
@@ -30,7 +32,7 @@ function kept(key: string): Kept {
 
 function isProgress(value: unknown): value is Progress {
   if (typeof value !== 'object' || value === null) return false;
-  const { seed, done, chosen, finished } = value as Kept;
+  const { seed, done, chosen, seen = [], finished } = value as Kept;
   return (
     typeof seed === 'string' &&
     /^\d{1,20}$/.test(seed) &&
@@ -39,6 +41,7 @@ function isProgress(value: unknown): value is Progress {
     typeof chosen === 'object' &&
     chosen !== null &&
     Object.values(chosen).every((each) => Number.isSafeInteger(each)) &&
+    Array.isArray(seen) &&
     typeof finished === 'boolean'
   );
 }

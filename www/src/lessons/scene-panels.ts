@@ -1,8 +1,7 @@
-/** The panels beside the cluster in a lesson: the servers' rows, members, calls, and what a judge reports. */
+/** The panels beside the cluster in a lesson: the servers' rows, members and calls. */
 import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerView } from '../engine/engine.ts';
 import { leaderOf, serversOf } from '../engine/frame.ts';
-import { breachText } from '../narration/violation-text.ts';
 import '../panels/logs.ts';
 import type { KvraftLogs, LogMark } from '../panels/logs.ts';
 import type { RowPart } from '../panels/row-layout.ts';
@@ -12,7 +11,7 @@ import { ROW_PANELS } from '../screen/panels.ts';
 import { placedLabels, type PlacedLabels } from '../slides/placed-labels.ts';
 import { filled } from '../ui/fill.ts';
 import { sayIn } from './learn-texts.ts';
-import { coveredIn, explained, labelsOf, type Scene } from './scene.ts';
+import { asksForParty, coveredIn, explained, labelsOf, type Scene } from './scene.ts';
 
 /** The least and the greatest number of indexes in the logs. */
 const COLUMNS = { least: 4, commands: 2, most: 12 };
@@ -27,9 +26,12 @@ export function rowPartsIn({ session: { panels }, shot }: Scene): readonly RowPa
   return parts.join() === 'stores' && shot.servers.length === 1 ? [] : parts;
 }
 
-/** Without rows, a picture that hides its ring would be empty. */
+/** On a small phone, an open row and entries to pick take the room of the ring. Without rows, a picture that hides its ring would be empty. */
 export function hasRing(scene: Scene): boolean {
-  return !scene.session.hidden.has('ring') || rowPartsIn(scene).length === 0;
+  const { session, isSmall } = scene;
+  const isClicked = session.block?.kind === 'try' || asksForParty(session);
+  const lacksRoom = isSmall && (session.panels.has('server') || session.block?.pick !== undefined) && !isClicked;
+  return !(lacksRoom || session.hidden.has('ring')) || rowPartsIn(scene).length === 0;
 }
 
 export function labelsIn(scene: Scene, hasRows = 0 < rowPartsIn(scene).length): PlacedLabels {
@@ -42,19 +44,13 @@ export function labelsIn(scene: Scene, hasRows = 0 < rowPartsIn(scene).length): 
 }
 
 export function sidePanels(scene: Scene): TemplateResult {
-  const { session, shot, t } = scene;
+  const { session, shot } = scene;
   const { panels } = session;
-  const { violation } = shot;
   const leader = shot.servers[(leaderOf(shot.view)?.id ?? 0) - 1];
   return html`${rowPartsIn(scene).length === 0 ? nothing : rows(scene, leader)}
   <div class="side">
     ${panels.has('members') ? members(scene) : nothing}
     ${panels.has('calls') ? calls(scene) : nothing}
-    ${
-      violation === undefined || session.hidden.has('violation')
-        ? nothing
-        : html`<p class="violation" data-testid="lesson-violation"><strong>${sayIn(t)('violation')}</strong> ${breachText(violation, t)}</p>`
-    }
   </div>`;
 }
 

@@ -85,6 +85,7 @@ export const sceneStyles = css`
   }
   /* The logs have the whole width, and the height that a legible ring leaves. */
   .logs {
+    --beside-rows: calc(var(--head, 2.75rem) + var(--legend, 2rem) + var(--open, 0rem) + var(--label-lines, 0rem));
     grid-area: 2 / 1 / 3 / 3;
     padding-block: var(--gap-1);
   }
@@ -95,7 +96,7 @@ export const sceneStyles = css`
   }
   kvraft-logs {
     --usual: clamp(1.75rem, (100dvh - var(--around, 30rem) - var(--legend, 2rem) - var(--open, 0rem)) / var(--rows), 4.5rem);
-    height: calc(var(--rows) * var(--row, var(--usual)) + var(--head, 2.75rem) + var(--legend, 2rem) + var(--open, 0rem) + var(--label-lines, 0rem));
+    height: calc(var(--rows) * var(--row, var(--usual)) + var(--beside-rows));
   }
   .members p {
     max-width: 16rem;
@@ -105,14 +106,6 @@ export const sceneStyles = css`
     border-radius: var(--round-pill);
     font-weight: 700;
     text-align: center;
-  }
-  .violation {
-    padding-inline-start: var(--gap-2);
-    border-inline-start: 3px solid var(--broken);
-    font-size: var(--size-2);
-  }
-  .violation strong {
-    color: var(--broken);
   }
   .said {
     display: inline-block;
@@ -278,9 +271,23 @@ export const sceneStyles = css`
     /* A label has a line of its own, and must not flatten the entries. */
     .logs {
       --label-lines: calc(var(--labels) * 1.25rem);
+      /* The rows get lower before the page scrolls. With room, they reach their full height before the ring grows. */
+      display: flex;
+      flex: 1000 0 calc(var(--rows) * var(--least-row, 1.375rem) + var(--beside-rows));
+      flex-direction: column;
+      max-height: calc(var(--rows) * var(--row) + var(--beside-rows) + 2 * var(--gap-1));
+      padding: 0;
     }
-    kvraft-ring:has(~ .no-legend) {
-      min-height: 9.5rem;
+    kvraft-logs {
+      flex: 1 1 0px;
+      height: auto;
+      min-height: 0;
+    }
+    kvraft-ring {
+      min-height: 12rem;
+    }
+    kvraft-ring:has(~ .logs) {
+      min-height: 8.5rem;
     }
     .logs.alone {
       --row: 2.25rem;
@@ -290,11 +297,9 @@ export const sceneStyles = css`
       --open: 10.25rem;
     }
     /* Entries to pick need room for a finger. */
-    .picks {
+    .stage.picks .logs {
       --row: 2.75rem;
-    }
-    .picks kvraft-ring {
-      min-height: 12rem;
+      --least-row: 2.75rem;
     }
     .ballot :is(th, td) {
       padding: var(--gap-3) var(--gap-1);
@@ -315,6 +320,14 @@ export const sceneStyles = css`
     }
     .goroutines li {
       padding-block: 0.15em;
+    }
+  }
+  @media (max-width: 599px) and (max-height: 760px) {
+    .logs {
+      --legend: 0rem;
+    }
+    .logs ::part(legend) {
+      display: none;
     }
   }
 `;

@@ -15,6 +15,8 @@ export interface Scene {
   readonly phase: 'open' | 'playing' | 'told';
   /** The thing whose name the reader points at. */
   readonly lit: Named | undefined;
+  /** Whether the window is that of a small phone. */
+  readonly isSmall: boolean;
   readonly t: Translate;
 }
 
