@@ -1,5 +1,6 @@
 /** The controls around a cluster. Each host arranges them, and its `ClusterScreen` keeps them up to date. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { ref } from 'lit/directives/ref.js';
 import '../panels/headline.ts';
 import { VERBS, type KvraftStoreForm, type Verb } from '../panels/store-form.ts';
 import '../panels/store-key.ts';
@@ -9,6 +10,7 @@ import type { ClusterRun } from '../run/cluster-run.ts';
 import type { Step } from '../run/step.ts';
 import type { KvraftLogs } from '../panels/logs.ts';
 import { filled } from '../ui/fill.ts';
+import { makeRoomForPast } from '../ui/past-room.ts';
 
 const ICONS: Partial<Record<Step, string>> = {
   crash: 'M8 1.5a6.5 6.5 0 1 0 .01 0zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6',
@@ -70,7 +72,7 @@ const press =
 export function pastNotice({ run, isDragged }: ClusterPlayer, note?: string): TemplateResult | typeof nothing {
   const { t, playback } = run;
   if (!run.inPast || isDragged || run.captions?.isChosen) return nothing;
-  return html`<p class="past" role="status" data-testid="past">
+  return html`<p class="past" role="status" data-testid="past" ${ref(makeRoomForPast)}>
     <span>${note ?? t(playback.playing ? 'past.playing' : 'past.note')}</span>
     <button data-testid="to-now" @click=${() => run.toEnd()}>${t('past.back')}</button>
   </p>`;

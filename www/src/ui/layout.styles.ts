@@ -158,8 +158,9 @@ export const layoutStyles = css`
     .switched.with-scene .dock {
       margin-top: 0;
     }
+    /* If the panels need a second line, its headings are in view. */
     .switched.with-scene .dock > .pane {
-      min-height: max(12rem, 100%);
+      min-height: max(12rem, 100% - 2.5rem);
     }
     .switched.docked .scene {
       grid-row-end: 4;
@@ -304,14 +305,14 @@ export const layoutStyles = css`
   }
   .tabbed .time {
     flex-wrap: wrap;
-    row-gap: 2px;
+    row-gap: 0;
   }
   .tabbed .past {
     position: static;
     flex: 0 0 100%;
     justify-content: space-between;
     max-width: none;
-    margin-top: 2px;
+    padding-block: 0;
   }
 
   /* With tabs in a window that is wider than high: the cluster and the form stay at the left, and the rest scrolls. */

@@ -156,6 +156,26 @@ export const resultStyles = css`
     flex: 3 1 42rem;
     min-height: clamp(14rem, 7rem + 1.75rem * var(--servers), 28rem);
   }
+  /* A row of panels leaves no room for the logs below the cluster, so they move beside it. */
+  @media screen and (max-height: 62rem) {
+    .switched.docked .upper > #cluster.pane:has(.logs) {
+      flex-grow: 15;
+    }
+    .switched.docked #cluster .picture:not(.stalled) {
+      flex-direction: row;
+      gap: var(--gap-2);
+    }
+    .switched.docked #cluster .picture:not(.stalled) > .logs {
+      flex: 1 1 0;
+      max-height: none;
+    }
+  }
+  /* Where the subject and one row of panels fill the window, the remarks follow below it. */
+  @media screen and (min-height: 48rem) {
+    .frame.switched.docked {
+      min-height: 49rem;
+    }
+  }
 
   /* With tabs: one panel at a time. Drawings have a height, and lists have their own. */
   @media (min-width: 1000px) {
