@@ -253,6 +253,7 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
 
   // Lessons and challenges.
   'not-allowed': [(): LabError => mistake('not-allowed', 'The challenge does not allow this.')],
+  'gzip-damaged': [(): LabError => mistake('gzip-damaged', 'The gzip file is incomplete or damaged. Copy or pack it again.')],
   'no-moves-left': [(): LabError => mistake('no-moves-left', 'The challenge allows no more actions.')],
   'lesson-halts': [(): LabError => mistake('lesson-halts', 'In a lesson time stops where the lesson says.')],
   'lesson-missing': [(): LabError => mistake('lesson-missing', 'There is no lesson “{id}” here.', { id: 'x' })],

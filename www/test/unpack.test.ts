@@ -13,3 +13,7 @@ test('a text, and a gzip file above the limit, come back as they are', async () 
     expect(await unpacked(file, TEXT.length - 1)).toBe(file);
   }
 });
+
+test('a gzip file without its end is called incomplete', async () => {
+  await expect(unpacked(new Blob([gzipSync(TEXT).subarray(0, 40)]))).rejects.toMatchObject({ code: 'gzip-damaged' });
+});

@@ -17,13 +17,12 @@ export async function joinParts(files: readonly File[]): Promise<Blob | BadPart 
   let [size, bad]: [number, BadPart | undefined] = [0, undefined];
   try {
     for (const file of files) {
-      const content = await unpacked(file);
-      size += content.size;
-      // While they are joined, they are in memory several times.
-      if ((MIB_MAX << 20) / 4 < size) return undefined;
-      const bytes = new Uint8Array(await content.arrayBuffer());
       try {
-        parts.add(file.name, bytes);
+        const content = await unpacked(file);
+        size += content.size;
+        // While they are joined, they are in memory several times.
+        if ((MIB_MAX << 20) / 4 < size) return undefined;
+        parts.add(file.name, new Uint8Array(await content.arrayBuffer()));
       } catch (error) {
         bad ??= { name: file.name, error: toLabError(error) };
       }

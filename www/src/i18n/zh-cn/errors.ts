@@ -96,6 +96,7 @@ export const errors: ErrorTexts = {
 
     // Lessons, challenges, tools.
     'not-allowed': '这个挑战不允许这样做。',
+    'gzip-damaged': '这个压缩文件不完整或已损坏。请重新复制或压缩。',
     'no-moves-left': '这个挑战不允许更多操作了。',
     'lesson-halts': '在教程中，时间停在教程所说的地方。',
     'lesson-missing': '这里没有名为“{id}”的教程。',
