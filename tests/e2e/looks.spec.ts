@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test';
 import type { KvraftApp } from '../../www/src/page/app.ts';
 import { ORDINARY_LINES, WINDOWS } from '../../www/test/ordinary-data.ts';
 import { problems } from './axe.ts';
+import { cutOff } from './cut-off.ts';
 import { LEADER, expect, test, type LabPage } from './lab.ts';
 import { pixelsOf } from './png.ts';
 
@@ -205,6 +206,7 @@ for (const view of VIEWS) {
     expect(differences(look, readGolden(nameOf(view)))).toEqual([]);
     // With fewer parts the test would notice little.
     expect(Object.keys(look).length).toBeGreaterThan(view.size === 'phone' ? 10 : 35);
+    expect(await cutOff(page)).toEqual([]);
     expect(await problems(page)).toEqual([]);
   });
 }
