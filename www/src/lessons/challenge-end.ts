@@ -1,5 +1,5 @@
 /** Finds out that an attempt at a challenge can no longer succeed. It never says so of an attempt that can. No DOM. */
-import type { ChallengeView, Core, Engine } from '../engine/engine.ts';
+import type { ChallengeView, Core, EngineReader } from '../engine/engine.ts';
 
 /** `goal` counts from 1. */
 export type DeadEnd =
@@ -16,7 +16,7 @@ interface Condition {
 }
 
 /** A call returns only once, so its reply decides a condition about that call for ever. */
-function isRuledOut(condition: Condition, engine: Engine): boolean {
+function isRuledOut(condition: Condition, engine: EngineReader): boolean {
   const { all, any, not } = condition;
   if (all !== undefined) return all.some((part) => isRuledOut(part, engine));
   if (any !== undefined) return any.every((part) => isRuledOut(part, engine));
@@ -43,7 +43,7 @@ export class DeadEnds {
   }
 
   /** For an attempt that is not solved, with so many goals reached and actions taken. */
-  of(engine: Engine, reached: number, moves: number): DeadEnd | undefined {
+  of(engine: EngineReader, reached: number, moves: number): DeadEnd | undefined {
     const missed = moves < this.#moves ? 0 : this.#missedGoal(engine);
     if (0 < missed) return { kind: 'moves', goal: missed };
     const excluded = this.#goals.findIndex((goal, at) => reached <= at && isRuledOut(goal, engine));
@@ -52,7 +52,7 @@ export class DeadEnds {
   }
 
   /** Without further actions, the rest of the run is certain. Returns 0 if it reaches all goals. */
-  #missedGoal(engine: Engine): number {
+  #missedGoal(engine: EngineReader): number {
     const actions = JSON.stringify(engine.ownSteps());
     if (this.#missed?.actions !== actions) {
       const { verdict, goals } = this.#core.judge(
