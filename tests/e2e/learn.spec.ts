@@ -74,7 +74,7 @@ test('a challenge that can no longer be solved says so, and begins again @detail
 });
 
 test('a lesson’s slides wait at their first step @details', async ({ lab, page }) => {
-  await lab.open('?lesson=figure-8&step=8&lang=en');
+  await lab.open('?lesson=clients&step=6&lang=en');
   await page.getByRole('link', { name: 'Show it as slides' }).click();
   await expect(page).toHaveURL(/caption=1/);
   expect(await lab.ask((app) => app.playing)).toBe(false);

@@ -138,7 +138,7 @@ test('a reload at the last step keeps the answers, and a new pass has none', () 
   const kept = stored;
   expect(open(lesson, 0, kept).chosen).toBeUndefined();
   const reloaded = open(lesson, 0, kept);
-  reloaded.reopen(4);
+  reloaded.visit(4);
   reloaded.back();
   expect([reloaded.step, reloaded.chosen]).toEqual([3, NO_ANSWER]);
 });

@@ -86,7 +86,7 @@ export class LessonView extends LitElement {
     if (session === undefined || lesson === null || root === null || this.experiment !== undefined) return;
     const { step, chosen, acts, picked } = session;
     if (step === 0 && chosen === undefined && acts.length + picked.length === 0)
-      session.visit(session.lesson.parts.length - 1);
+      session.preview(session.lesson.parts.length - 1);
     // That step may have other views, which must be drawn before they can be measured.
     showNow(root, lesson.playback);
     addPrintedPicture(root, lesson.playback, lesson.renderRoot);
@@ -94,7 +94,7 @@ export class LessonView extends LitElement {
 
   readonly #endPrint = (): void => {
     if (this.#lesson !== null) removePrintedPicture(this.#lesson.renderRoot);
-    if (this.session?.isVisiting) this.session.visit(0);
+    if (this.session?.isVisiting) this.session.preview(0);
   };
 
   protected override willUpdate(changed: PropertyValues<this>): void {

@@ -212,17 +212,17 @@ export class LessonSession {
     return this.#own !== undefined;
   }
 
-  /** The same for a search result or a link. The stored progress stays until the reader goes on with Next. */
+  /** The same for a search result or a URL. A reader who has stopped at the last step returns to it with all answers. */
   visit(step: number): boolean {
-    if (step !== this.step && this.lesson.parts[step] !== undefined) this.#own ??= this.step;
+    if (this.#ended === undefined || step !== this.lesson.parts.length - 1) return this.preview(step);
+    [this.#chosen, this.#own] = [{ ...this.#ended }, undefined];
     return this.go(step);
   }
 
-  /** Opens the step in the page's URL. After a reload at the last step, the answers are still there. */
-  reopen(step: number): void {
-    if (this.#ended === undefined || step !== this.lesson.parts.length - 1) return void this.visit(step);
-    this.#chosen = { ...this.#ended };
-    this.go(step);
+  /** Shows any step. The stored progress stays until the reader goes on with Next. */
+  preview(step: number): boolean {
+    if (step !== this.step && this.lesson.parts[step] !== undefined) this.#own ??= this.step;
+    return this.go(step);
   }
 
   undoActs(): void {

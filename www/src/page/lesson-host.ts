@@ -32,12 +32,12 @@ export class LessonHost {
       await this.open('lesson', id, true, this.#left?.id === id ? this.#left : undefined);
       // A finished lesson would start again.
       const { step } = readOptions(new URL(url).search).options;
-      if (step && page.guide?.kind === 'lesson') page.guide.reopen(step - 1);
+      if (step && page.guide?.kind === 'lesson') page.guide.visit(step - 1);
     };
     opener.openGuide = async ({ place, id }, step = 1) => {
       const guide = await openGuide(run, place, id, page.language);
       this.#show(guide);
-      if (1 < step && guide.kind === 'lesson') guide.reopen(step - 1);
+      if (1 < step && guide.kind === 'lesson') guide.visit(step - 1);
     };
     const ways: GuideActions = {
       close: () => void opener.leaveScenario(),
