@@ -20,9 +20,6 @@ export const firstLookStyles = css`
   :host([first-look]:not([behind-picture])) kvraft-transport::part(play) {
     visibility: visible;
   }
-  :host([first-look]) kvraft-scrubber {
-    opacity: 0;
-  }
   /* The first picture has the same controls. */
   :host([behind-picture]) > :is(header, main) {
     visibility: hidden;

@@ -125,7 +125,7 @@ export class KvraftScrubber extends Translated {
     this.#drawn = { now, end };
     this.#at('.thumb', now);
     // At a caption its number is the thumb.
-    put(this.renderRoot.querySelector('.thumb'), 'visibility', this.captions[this.caption]?.tick === now ? 'hidden' : 'visible');
+    put(this.renderRoot.querySelector('.thumb'), 'visibility', this.captions[this.caption]?.tick === now ? 'hidden' : 'inherit');
     this.#line('.lived', 0, end);
     this.#line('.gone', 0, now);
     this.#line('.reign:last-child', undefined, end);

@@ -116,6 +116,7 @@ export const serverRowStyles = css`
     flex: none;
     align-items: center;
     width: var(--opener);
+    visibility: var(--later);
   }
   .opener:not(.store + *) {
     margin-left: auto;
