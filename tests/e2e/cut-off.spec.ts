@@ -141,14 +141,15 @@ test.describe('on a laptop', () => {
   test('the length of a run does not overprint the last election @details', async ({ lab, page }) => {
     await lab.open();
     const steps = [{ at: 3000, do: 'crash leader' }];
-    for (const until of [3500, 3600, 3700, 3900]) {
-      const file = JSON.stringify({ format: 1, seed: 42, servers: 5, clients: 1, until, steps });
+    for (const until of [3650, 3750, 3850]) {
+      const file = JSON.stringify({ format: 1, title: 'A crash', seed: 42, servers: 5, clients: 1, until, steps });
       await page.evaluate(`document.querySelector('kvraft-app').openScenario(${JSON.stringify(file)})`);
       await page.evaluate(`document.querySelector('kvraft-app').seek(${until})`);
       const [terms, length] = [page.locator('kvraft-scrubber .term'), page.getByTestId('story-length')];
       await expect(terms).toHaveCount(2);
-      if (await length.isVisible())
-        expect(overlap(await boxOf(terms.last()), await boxOf(length)), `${until}`).toBe(false);
+      await expect(length).toContainText(String(until).slice(1));
+
+      expect(overlap(await boxOf(terms.last()), await boxOf(length)), `${until}`).toBe(false);
     }
   });
 });
