@@ -29,7 +29,7 @@ import { signal } from '../ui/view-events.ts';
 type Outcome = Promise<LabError | undefined>;
 
 export interface ContentsActions {
-  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string) => Outcome;
+  readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string, step?: number) => Outcome;
   readonly openText: (brought: string | Uint8Array, name: string) => Outcome;
   /** Starts a new run with these bugs. */
   readonly breakOn: (bugs: readonly string[]) => Outcome;
@@ -181,7 +181,7 @@ export class KvraftLearn extends Sheet {
     const { language, chosen, guide } = this;
     const state = { lessons: this.#lessons, language, chosen, open: guide?.kind === 'lesson' ? guide.id : undefined };
     const act: CourseActions = {
-      open: (kind, id) => void this.#leaveFor(this.act.open(kind, id), id),
+      open: (kind, id, step) => void this.#leaveFor(this.act.open(kind, id, step), id),
       leave: () => this.close(),
       choose: (id) => (this.chosen = id),
     };
@@ -246,7 +246,7 @@ export class KvraftLearn extends Sheet {
     const say = sayIn(this);
     const isOpen = this.guide === undefined && this.story?.id === id;
     return html`<button class="slides" data-slides=${id} aria-label=${say('slides.of', { name })} aria-current=${isOpen ? 'true' : nothing}
-      @click=${() => void this.#leaveFor(this.act.open('scenario', id), name)}>${say('slides')}</button>`;
+      @click=${() => void this.#leaveFor(this.act.open('scenario', id, 1), name)}>${say('slides')}</button>`;
   }
 
   #about(item: Exclude<Item, BugItem>): string {

@@ -46,7 +46,7 @@ export function dialogActions({ page, screen, opener, lessons, beside, layout }:
   const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
   return {
     learn: {
-      open: (kind, id) => lessons.openAt(kind, id),
+      open: (kind, id, step) => lessons.openAt(kind, id, step),
       breakOn: (bugs) => opener.try('', () => run.open.setBugs(bugs), false),
       beside: (bug) => beside.open(bug),
       openText,
