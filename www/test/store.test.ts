@@ -143,6 +143,12 @@ test('the key in use is read even if the core does not list it', async () => {
   expect(valueIn(run.values.servers[0]!, 'z')).toBeUndefined();
 });
 
+test('the headline has a value of a usual length whole', async () => {
+  const { after, words } = await introduced();
+  after('put home "221B Baker Street, London"', 'get home');
+  expect(words().title).toBe('C1 reads “221B Baker Street, London”.');
+});
+
 test('a value of over 200 letters ends in what was appended', async () => {
   const { run, after } = await introduced();
   after(`put city ${'长'.repeat(197)}`, 'append city ,bob');

@@ -201,7 +201,7 @@ function answered(news: Happening | undefined, { view, values }: Facts, t: Trans
   const { request: command, answer } = news?.context.call ?? {};
   if (news?.event.kind !== 'returned' || command === undefined || answer === undefined) return undefined;
   const [{ verb, key }, result] = [command, answerText(answer)];
-  const params = { c: `C${news.event.client}`, key: shortened(key), value: commandText(command), result: shortened(result) };
+  const params = { c: `C${news.event.client}`, key: shortened(key), value: commandText(command), result: shortened(result, 40) };
   const mend = repair(view);
   const read = { params, call: news.context.call, why: 'returned', next: mend ?? 'diagram' };
   if (verb === 'get' && answer.kind === 'no-key') return { ...read, name: 'read.none' };
