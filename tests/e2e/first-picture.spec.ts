@@ -67,6 +67,8 @@ for (const [locale, width, height, tag] of [
         const shifts = (await centres(page.locator(part))).map((place, i) => Math.abs(place - (before[at]?.[i] ?? NaN)));
         expect.soft([shifts.length, Math.max(...shifts) < 8], `${part}: ${shifts.map(Math.round).join(' ')}`).toEqual([before[at]?.length, true]);
       }
+      const [fault, time] = await Promise.all(['[data-testid=act-crash]', '.time'].map((part) => page.locator(part).boundingBox()));
+      expect(fault!.y + fault!.height).toBeLessThanOrEqual(time!.y);
       expect(await lab.ask((app) => [app.time, app.playing])).toEqual([FIRST_TICK, false]);
     });
   });

@@ -206,8 +206,7 @@ for (const view of VIEWS) {
     expect(differences(look, readGolden(nameOf(view)))).toEqual([]);
     // With fewer parts the test would notice little.
     expect(Object.keys(look).length).toBeGreaterThan(view.size === 'phone' ? 10 : 35);
-    // So far shortens its lines to one row each.
-    expect((await cutOff(page)).filter((fault) => !fault.includes('kvraft-so-far'))).toEqual([]);
+    expect(await cutOff(page)).toEqual([]);
     expect(await problems(page)).toEqual([]);
   });
 }

@@ -11,7 +11,7 @@ import { serverFile, serverScript, wasmFile } from './wasm.mjs';
 // modules each way in needs, and has the limits of its other files.
 const LIMITS = {
   // All that a first visit and then the service worker fetch.
-  firstVisit: 1_580_000,
+  firstVisit: 1_590_000,
   // The page's core.
   core: 460_000,
   // The module with the answers about typed logs and histories.

@@ -21,7 +21,7 @@ const both = (english, chinese) => `<span lang="en">${english}</span><span lang=
 /** @type {(key: Key, term?: number) => string} */
 const say = (key, term) => both(en[key], zh[key]).replaceAll('{term}', String(term));
 
-const LOADING = both('Loading. You can already type and press buttons.', '正在加载。你已经可以输入和按按钮了。');
+const LOADING = both('Loading. You can start already.', '正在加载，现在就可以操作。');
 
 /** @type {(selector: string, key: Key, look?: string) => string} A button whose press is kept for the page's button with this selector. */
 const button = (selector, key, look = '') => `<button class="${look}" data-press="${selector}">${say(key)}</button>`;

@@ -56,6 +56,13 @@ export const soFarStyles = css`
     text-align: start;
     text-overflow: ellipsis;
   }
+  /* A row for a finger has room for two lines. */
+  @media (max-width: 599px) {
+    li span {
+      line-height: 1.2;
+      white-space: normal;
+    }
+  }
   small {
     color: var(--muted);
     font-size: var(--size-1);

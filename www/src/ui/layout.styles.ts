@@ -250,6 +250,12 @@ export const layoutStyles = css`
       --gap-1: 2px;
     }
   }
+  /* Lower buttons keep the actions clear of the time line. */
+  @media (max-height: 655px) and (orientation: portrait) {
+    .tabbed :is(kvraft-store-form, .faults) {
+      --target: 2.375rem;
+    }
+  }
   /* Whatever is scrolled into view stays clear of the time line. */
   .tabbed .work * {
     scroll-margin-bottom: var(--time);
