@@ -11,7 +11,7 @@ export const contentsStyles = css`
   .begin { grid-area: begin; align-self: center; min-height: 2.75rem; padding-inline: var(--gap-4); border-radius: var(--round-3); font-size: var(--size-3); white-space: normal; }
   .top { padding-block: 0 var(--gap-1); border: 0; background: var(--paper); }
   .top .row { flex-wrap: wrap; }
-  .search { flex: 1 1 9rem; justify-content: start; max-width: 34rem; color: var(--muted); font-weight: 400; text-align: start; }
+  .search { flex: 1 1 9rem; justify-content: start; max-width: 34rem; color: var(--muted); font-weight: 400; text-align: start; white-space: normal; }
   .top a { display: inline-flex; align-items: center; min-height: var(--target); padding-inline: var(--gap-1); color: inherit; }
   .current { padding-block: var(--gap-3); border-bottom: 1px solid var(--line); }
   .all { max-width: 48rem; }

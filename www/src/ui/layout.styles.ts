@@ -250,10 +250,11 @@ export const layoutStyles = css`
       --gap-1: 2px;
     }
   }
-  /* Lower buttons keep the actions clear of the time line. */
+  /* Without the titles Log and Store, the actions stay clear of the time line. */
   @media (max-height: 655px) and (orientation: portrait) {
-    .tabbed :is(kvraft-store-form, .faults) {
-      --target: 2.375rem;
+    .frame.tabbed.with-scene {
+      --logs: calc(2.625rem + var(--servers) * var(--row-height));
+      --time: 3.125rem;
     }
   }
   /* Whatever is scrolled into view stays clear of the time line. */
