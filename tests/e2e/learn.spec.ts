@@ -73,6 +73,13 @@ test('a challenge that can no longer be solved says so, and begins again @detail
   await expect(page.locator('kvraft-challenge .body')).toBeFocused();
 });
 
+test('on a phone, the message of a failed attempt comes into view @details', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await lab.open('?challenge=first-write&lang=zh-CN');
+  await page.getByTestId('store-put').click();
+  await expect(page.getByTestId('dead-end')).toBeInViewport({ ratio: 0.9 });
+});
+
 test('a lesson’s slides wait at their first step @details', async ({ lab, page }) => {
   await lab.open('?lesson=clients&step=6&lang=en');
   await page.getByRole('link', { name: 'Show it as slides' }).click();

@@ -53,7 +53,8 @@ export class KvraftChallenge extends Translated {
   protected override updated(): void {
     const outcome = this.renderRoot.querySelector('[role=status] > *');
     const isNew = outcome !== this.#shownOutcome;
-    if (isNew && this.act !== undefined) (outcome?.querySelector('.row > :first-child') ?? outcome)?.scrollIntoView({ block: 'nearest' });
+    const wanted = outcome?.matches('.won') ? outcome.querySelector('.row > :first-child') : outcome;
+    if (isNew && this.act !== undefined) wanted?.scrollIntoView({ block: 'nearest' });
     // The notes around a figure must not move.
     else if (isNew) this.renderRoot.querySelector('.body')?.scrollTo(0, 0);
     this.#shownOutcome = outcome;
