@@ -122,6 +122,19 @@ test('requests, faults and a text that is being typed before the scripts have co
   await expect(page.locator('[data-store] .chosen').getByText('rainbow', { exact: true })).toHaveCount(3);
 });
 
+test('early presses keep their meaning, and the focus its place @details', async ({ lab, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const release = await openWithout(page);
+  for (const name of ['Crash the leader', 'Skip intro', 'Put', 'Play', 'Play', 'Crash the leader'])
+    await page.getByRole('button', { name, exact: true }).press('Enter');
+  release();
+  await expect(page.locator('#first-picture')).toHaveCount(0);
+  await expect(page.getByTestId('act-crash')).toBeFocused();
+  expect(await lab.ask((app) => app.playing)).toBe(true);
+  await lab.ask((app) => app.seek(3000));
+  await expect(page.locator('[data-status=crashed]')).toHaveAttribute('data-server', '1');
+});
+
 test('a press on lesson 1 before the scripts have come opens it, also after another press @details', async ({ page }) => {
   const release = await openWithout(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();

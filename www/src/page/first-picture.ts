@@ -4,13 +4,20 @@ import { nextFrameDrawn } from './next-frame.ts';
 /** The texts of the form's fields, by their names. */
 type Fields = Readonly<Record<string, string>>;
 
+interface Press {
+  /** Finds the same button in the page. */
+  readonly selector: string;
+  readonly fields: Fields;
+}
+
 /** The script of `scripts/plugins/hints.mjs` collects the presses. */
 interface Picture extends HTMLElement {
-  readonly presses?: { readonly selector: string; readonly fields: Fields }[];
+  readonly presses?: readonly Press[];
 }
 
 interface Page extends HTMLElement {
   readonly ready: Promise<void>;
+  readonly playing: boolean;
 }
 
 export async function replaceFirstPicture(page: Page): Promise<void> {
@@ -20,12 +27,11 @@ export async function replaceFirstPicture(page: Page): Promise<void> {
   await page.ready;
   page.toggleAttribute('behind-picture', false);
   await nextFrameDrawn();
-  const presses = picture.presses ?? [];
-  // Any action changes the headline's buttons, so those come first.
-  const steps = presses.filter(({ selector }) => selector.includes('-step'));
-  for (const { selector, fields } of new Set([...steps, ...presses])) {
-    fill(page, fields);
-    find(page, selector)?.click();
+  const played = page.playing;
+  for (const press of inOrder(picture.presses ?? [])) {
+    fill(page, press.fields);
+    // The reader has asked for the opposite of what the picture showed. A request may have started time since.
+    if (!isOn(press, '=play') || page.playing === played) find(page, press.selector)?.click();
   }
   const inputs = [...picture.querySelectorAll('input')];
   fill(page, Object.fromEntries(inputs.map(({ name, value }) => [name, value])));
@@ -34,8 +40,19 @@ export async function replaceFirstPicture(page: Page): Promise<void> {
     const field = fieldIn(page, focused.name);
     field?.focus();
     field?.setSelectionRange(focused.selectionStart, focused.selectionEnd);
-  } else if (focused !== null && presses.length === 0) find(page, focused.dataset['press'] ?? '')?.focus();
+  } else if (focused !== null) find(page, focused.dataset['press'] ?? '')?.focus();
   picture.remove();
+}
+
+const isOn = ({ selector }: Press, name: string): boolean => selector.includes(name);
+
+/** Each request counts, and any other button once. */
+function inOrder(all: readonly Press[]): readonly Press[] {
+  const isFirst = (press: Press): boolean => all.find(({ selector }) => selector === press.selector) === press;
+  // An action ends the introduction, and gives the headline's buttons other meanings.
+  const presses = all.filter((press, at) => (isOn(press, 'other-step') ? at === 0 : isOn(press, 'store-') || isFirst(press)));
+  const rank = (press: Press): number => (isOn(press, 'next-step') ? -1 : Number(isOn(press, '=play')));
+  return presses.toSorted((one, other) => rank(one) - rank(other));
 }
 
 function fill(page: Page, fields: Fields): void {
