@@ -34,7 +34,8 @@ test.each([16, 100])('the introduction tells its story in 20 s, with frames of %
     played.watch((2 * gap) / 1000, gap);
     const { servers } = played.run.view;
     const leaders = servers.filter(({ role, status }) => role === 'leader' && status === 'up');
-    facts.getOrInsert(played.titles.at(-1)!, leaders.map(({ id, commitIndex }) => [id, commitIndex]).flat());
+    const title = played.titles.at(-1)!;
+    if (!facts.has(title)) facts.set(title, leaders.flatMap(({ id, commitIndex }) => [id, commitIndex]));
   }
   expect([...facts]).toEqual([
     ['Five servers keep one key/value store.', [1, 4]],
