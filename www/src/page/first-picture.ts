@@ -52,7 +52,7 @@ function inOrder(all: readonly Press[]): readonly Press[] {
   // An action ends the introduction, and gives the headline's buttons other meanings.
   const presses = all.filter((press, at) => (isOn(press, 'other-step') ? at === 0 : isOn(press, 'store-') || isFirst(press)));
   const rank = (press: Press): number => (isOn(press, 'next-step') ? -1 : Number(isOn(press, '=play')));
-  return presses.toSorted((one, other) => rank(one) - rank(other));
+  return presses.sort((one, other) => rank(one) - rank(other));
 }
 
 function fill(page: Page, fields: Fields): void {
