@@ -3,7 +3,6 @@
 
 #![cfg(feature = "lab")]
 
-use kvraft_core::scenario::Scenario;
 use kvraft_core::session::Session;
 use kvraft_core::sim::Setup;
 use kvraft_core::types::Tick;
@@ -156,8 +155,11 @@ fn branches_share_the_earlier_actions_and_count_against_the_limit() {
     assert!(branches > 300, "{branches}");
 }
 
+#[cfg(feature = "json")]
 #[test]
 fn the_work_for_a_story_grows_like_its_lines() {
+    use kvraft_core::scenario::Scenario;
+
     let _turn = turn();
     let allocated = |count: usize| {
         let step = |key| format!(r#"{{"settled": true, "do": "put k{key} v"}}"#);
