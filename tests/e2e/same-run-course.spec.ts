@@ -16,6 +16,7 @@ import {
   sharedLink,
   test,
 } from './run-ways.ts';
+import { applySettings } from './settings-sheet.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -153,8 +154,7 @@ test('a challenge in an iframe outlasts a reload of its host', async ({ page, ba
 
 test('a new seed leaves a challenge', async ({ lab, page }) => {
   await lab.open('?challenge=two-leaders&lang=en');
-  await press(page, 'More');
-  await press(page, /new seed/i);
+  await applySettings(page, { seed: 'new' });
   await expect(page.locator('kvraft-challenge')).toBeHidden();
   await expect(page).toHaveURL(/seed=/);
 });
@@ -241,8 +241,7 @@ test.describe('Experiment', () => {
     await lab.open('?lesson=replication&step=3&lang=en');
     await page.getByTestId('experiment').click();
     await expect(page.getByTestId('way-back')).toBeVisible();
-    await press(page, 'More');
-    await press(page, /new seed/i);
+    await applySettings(page, { seed: 'new' });
     await expect(page).toHaveURL(/seed=/);
     await expect(page.getByTestId('broken')).toBeHidden();
   });
