@@ -84,7 +84,7 @@ export class LessonSession {
     this.mistake = isOwn(id) ? firstMistake(this.#script({})) : undefined;
   }
 
-  /** A reader who has jumped to the end continues at the first skipped step. */
+  /** After a jump to the end, the lesson continues at the first skipped step. */
   #continue({ done, chosen, seen }: Progress): void {
     const { parts } = this.lesson;
     for (const step of parts.keys()) if (seen?.includes(step) ?? step <= done) this.#seen.add(step);
