@@ -78,6 +78,8 @@ fn some(fingerprint: u128) -> u128 {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use kvraft_engine::rng::Rng;
+    use std::collections::BTreeSet;
 
     #[test]
     fn it_does_not_grow_beyond_a_limit() {
@@ -85,8 +87,6 @@ mod tests {
         assert!(set.make_room(96, 2048) && !set.make_room(97, 2048));
         assert_eq!(set.bytes(), 2048);
     }
-    use kvraft_engine::rng::Rng;
-    use std::collections::BTreeSet;
 
     #[test]
     fn it_is_a_set() {
