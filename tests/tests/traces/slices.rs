@@ -276,6 +276,33 @@ fn a_wrong_read_is_shown_with_the_write_that_it_contradicts_on_the_key_that_the_
 }
 
 #[test]
+fn a_read_that_has_an_append_twice_says_so_and_shows_both_copies_in_the_log() {
+    let cause = |applies: &str, other: &str, read: &str| {
+        let found = first(
+            &jsonl(&format!(
+                r#"run servers=3 first=0; {applies} {other}
+                call client=1 call=2 return=3 op=append key=k value=c1 answer=OK
+                call client=2 call=4 return=5 op=get key=k answer={{"value":"{read}"}}; test ok=false"#
+            )),
+            "",
+        );
+        (found.cause.as_ref().map_or_default(|it| it.sentence.to_string()), steps(&found))
+    };
+    let twice = "`get k` of C2 returned `c1c1`. So `append k c1` took effect twice, although C1 called it once.";
+    assert_eq!(cause("", "", "c1c1").0, twice);
+    let (told, steps) =
+        cause("apply s=0 index=1 text=k=c1; apply s=0 index=2 text=k=c1;", "", "c1c1");
+    assert_eq!(told, format!("{twice} It is in the log at indexes 1 and 2, as after a retry."));
+    assert_eq!(steps.iter().filter(|step| step.contains("applies")).count(), 2, "{steps:?}");
+    // Another write may have made the second copy.
+    for (value, read) in [("c1", "c1c1c1"), ("c1x", "c1c1"), ("c", "c1c1")] {
+        let other =
+            format!("call client=3 call=0 return=1 op=append key=k value={value} answer=OK;");
+        assert!(!cause("", &other, read).0.contains("twice"), "{value}");
+    }
+}
+
+#[test]
 fn a_value_that_no_call_wrote_is_a_violation_in_a_hunt_of_nodes() {
     for (test, count) in [("Hunt nodes=true", 1), ("TestBasic", 0)] {
         let review = crate::written::judged(&jsonl(&format!(

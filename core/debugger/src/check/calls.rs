@@ -1,11 +1,11 @@
 //! The calls of the clients are linearizable (§8).
 
 use super::findings::Findings;
+use super::repeats::{may_repeat, with_repeated_append};
 use super::{words, writers};
 use crate::finding::Finding;
 use crate::finding::catalogue::{Topic, causes, kinds};
 use crate::run::indexed::Run;
-use crate::run::record::What;
 use crate::statement::Statement;
 use crate::statement::say;
 use kvraft_engine::sentence::Word;
@@ -13,7 +13,7 @@ use kvraft_sim::check::linearizability::{
     Call, Counterexample, Judgement, MissingKey, Outcome, Semantics, judge_calls_as,
 };
 use kvraft_sim::check::{Breach, Property};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Display;
 
 /// The maximum number of operations that the search looks at.
@@ -131,19 +131,9 @@ fn explain(
     let mut found = Finding::new(record_of(example.stuck), None, headline, Topic::Service)
         .caused_by(&[causes::LOCAL_READ, causes::WRONG_WAITER, causes::NO_DEDUPLICATION])
         .mostly_by_if(may_repeat(run, &example.key), causes::NO_DEDUPLICATION);
-    found.clue =
-        contradiction(call(example.stuck), example.culprits.iter().map(|it| call(it.operation)));
+    let others = || example.culprits.iter().map(|it| call(it.operation));
+    found.clue = contradiction(call(example.stuck), others());
+    let found = with_repeated_append(found, run, call(example.stuck), others());
     let culprits = example.culprits.iter().take(20).map(|one| record_of(one.operation));
     culprits.fold(found, |found, at| found.shown_by(at, words::OPERATION))
-}
-
-/// Whether a command on a key may be in the log twice. It is not if all that were applied differ.
-fn may_repeat(run: &Run<'_>, key: &str) -> bool {
-    let mut indexes = BTreeMap::new();
-    let repeats = run.facts().any(|(_, what)| {
-        let What::Applied { index, entry: Some(entry), .. } = *what else { return false };
-        let text = &run.entries.get(entry).text;
-        text.contains(key) && *indexes.entry(text).or_insert(index) != index
-    });
-    repeats || indexes.is_empty()
 }

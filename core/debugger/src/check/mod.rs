@@ -25,6 +25,7 @@ mod nodes;
 mod order;
 mod progress;
 mod quorums;
+mod repeats;
 mod restarts;
 mod safety;
 mod second_vote;

@@ -19,6 +19,8 @@ words! {
     VOTE_IGNORED "clue-vote-ignored" "Before the second vote, `{name}` was already {value}."
     RESTARTED_BETWEEN "clue-restarted" "It restarted in between, so `{name}` had to come from its disk."
     CONTRADICTS "clue-contradicts" "`{command}` of {client} returned `{reply}` at {time} s, although `{command2}` of {client2} had returned `{reply2}` at {time2} s, before it began."
+    APPENDED_TWICE "clue-appended-twice" "`{command}` of {client} returned `{reply}`. So `{command2}` took effect twice, although {client2} called it once."
+    LOGGED_TWICE "clue-logged-twice" "`{command}` of {client} returned `{reply}`. So `{command2}` took effect twice, although {client2} called it once. It is in the log at indexes {index} and {index2}, as after a retry."
     UNEXPLAINED_REPLY "clue-unexplained-reply" "`{command}` of {client} returned `{reply}` at {time} s, which the other calls do not explain."
     VALUE_WAS "clue-value" "`{name}` was {value}."
     LOG_ENDED "clue-log-ended" "`{name}` then ended at index {last}."
@@ -55,6 +57,8 @@ words! {
     NOT_SAVED "proof-not-saved" "applied, not saved"
     LATE_WRITE "proof-late-write" "writes to disk"
     HERE "proof-here" "here"
+    FIRST_COPY "proof-first-copy" "applies the request"
+    SECOND_COPY "proof-second-copy" "applies it again"
     OPERATION "proof-operation" "contradicts the others"
 
     // Why a cause is ruled out.

@@ -70,6 +70,10 @@ export const reportFindings: Readonly<Record<string, string>> = {
   'told-replies': '{server} 回复客户端',
   'clue-contradicts':
     '{client} 的 `{command}` 在 {time} 秒返回了 `{reply}`，而在它开始之前，{client2} 的 `{command2}` 已在 {time2} 秒返回了 `{reply2}`。',
+  'clue-appended-twice':
+    '{client} 的 `{command}` 返回了 `{reply}`。可见 `{command2}` 生效了两次，而 {client2} 只调用了一次。',
+  'clue-logged-twice':
+    '{client} 的 `{command}` 返回了 `{reply}`。可见 `{command2}` 生效了两次，而 {client2} 只调用了一次。它在日志的索引 {index} 和 {index2} 各有一份，重试就会这样。',
   'clue-unexplained-reply': '{client} 的 `{command}` 在 {time} 秒返回了 `{reply}`，其他调用无法解释这个结果。',
   'told-plain': '{what}。',
   'told-with-fields': '{what}（{fields}）。',

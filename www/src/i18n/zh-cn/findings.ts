@@ -140,6 +140,8 @@ export const findings: Readonly<Record<string, string>> = {
   'proof-not-saved': '已应用，未保存',
   'proof-late-write': '写入磁盘',
   'proof-here': '这里',
+  'proof-first-copy': '应用这个请求',
+  'proof-second-copy': '再次应用它',
   'proof-operation': '与其他操作矛盾',
 
   // Why a cause is ruled out.
