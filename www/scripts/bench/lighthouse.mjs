@@ -11,7 +11,8 @@ import { options, run, say, www } from '../run.mjs';
 import { serve } from './browser-and-site.mjs';
 
 const LIGHTHOUSE = 'lighthouse@12.8.2';
-const BARS = { performance: 95, accessibility: 100, 'best-practices': 100, seo: 100 };
+/** The score for performance depends on the machine, so it has no bar. */
+const BARS = { performance: 0, accessibility: 100, 'best-practices': 100, seo: 100 };
 
 const { path, keep, folder } = options({
   path: { type: 'string', default: '' },
