@@ -92,6 +92,37 @@ test('Back returns to the run, and Forward and a reload to the history', async (
   await expect.poll(run).toEqual(before);
 });
 
+test('a hard history shows its progress, and Stop ends its check', async ({ lab, page }) => {
+  // For each key, the search tries all subsets of 40 Appends that overlap.
+  const hard = Array.from({ length: 30 }, (_, key) => [
+    ...Array.from({ length: 40 }, (_, client) =>
+      JSON.stringify({
+        client,
+        call: 1000 * key + client,
+        return: 1000 * key + 100,
+        op: 'append',
+        key: `k${key}`,
+        value: 'a'.repeat(client + 1),
+        answer: 'ok',
+      }),
+    ),
+    get(0, 1000 * key + 200, `k${key}`, 'a'.repeat(819)),
+  ]);
+  await lab.open();
+  await drop(page, 'hard.jsonl', hard.flat().join('\n'));
+  const checking = page.getByTestId('checking');
+  await expect(checking).toContainText(/Checking the history… \d+ % of the budget is used/);
+  await checking.getByRole('button', { name: 'Stop' }).click();
+  await expect(checking).toBeHidden();
+  await expect(page.locator('kvraft-ring')).toBeVisible();
+  // Without a worker, the page checks a history itself.
+  await page.route('**/history.worker-*', (route) =>
+    route.fulfill({ contentType: 'text/javascript', body: 'throw 1' }),
+  );
+  await dropped(page);
+  await expect(verdict(page)).toHaveText('The history is not linearizable.');
+});
+
 test('a run that played waits below the history, and plays on afterwards @details', async ({ lab, page }) => {
   await lab.open();
   await lab.ask((app) => app.play());

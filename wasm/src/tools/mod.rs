@@ -2,6 +2,7 @@
 //! The page fetches their module on demand.
 
 pub mod catalogue;
+mod checked_history;
 pub mod evidence;
 pub mod explore;
 pub mod history_file;

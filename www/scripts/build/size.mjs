@@ -19,7 +19,7 @@ const LIMITS = {
   // The module with the lab's tests.
   course: 260_000,
   // The module with the tools.
-  tools: 1_830_000,
+  tools: 1_840_000,
   // The element in one file, with its core, the answers, and all scenarios and lessons.
   element: 1_315_000,
   // All that a program loads for `kvraft-wasm/server`.

@@ -12,7 +12,7 @@ const source = new URL('./service-worker.js', import.meta.url);
 const ONLINE = [/^docs\//, /^embed\/(?!kvraft-lab\.standalone\.js$)/, /^examples\//, /^sw\.js$/, /^404\.html$/, /^robots\.txt$/, /^sitemap\.xml$/, /^og\.png$/, /\.tgz$/];
 
 /** Files that are cached at their first use: the tools, the answers, the lab's tests, the editor, the tap, the search's texts, the samples, the icons for installing, and the script of Share's HTML file. */
-const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|kvraft_answers_bg|kvraft_course|kvraft_course_bg|course\.worker|tests-host|tests-figure|editor|sandbox-script)-|^embed\/|\.go$|^search\.json$|^(sample|icon)-/;
+const ON_DEMAND = /^assets\/(kvraft_tools|kvraft_tools_bg|kvraft_answers_bg|kvraft_course|kvraft_course_bg|(course|history)\.worker|tests-host|tests-figure|editor|sandbox-script)-|^embed\/|\.go$|^search\.json$|^(sample|icon)-/;
 
 /** The files that the service worker caches at a first visit. */
 export function cachedAtOnce(folder) {

@@ -150,7 +150,9 @@ export interface Tools {
   /** Shrinks a scenario in which a judge reports a violation. */
   shrinker(json: string): Pick<Shrinker, 'advance' | 'story'>;
   /** A client history from a file, judged. Throws a `LabError` that names the line. */
-  historyFile(bytes: Uint8Array): HistoryFile;
+  historyFile(bytes: Uint8Array, progress?: (used: number) => void): HistoryFile;
+  /** The history whose `pack` has written these bytes. */
+  unpackHistory(packed: Uint8Array): HistoryFile;
 }
 
 /**
@@ -209,7 +211,8 @@ export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module
     explore: (...slice) => guard(() => wasm.explore(...slice)),
     linkOfSeed: (seed, bugs) => guard(() => wasm.link_of_seed(seed, bugs)),
     shrinker: (json) => guard(() => new wasm.Shrinker(json)),
-    historyFile: (bytes) => guard(() => new wasm.HistoryFile(bytes)),
+    historyFile: (bytes, progress) => guard(() => new wasm.HistoryFile(bytes, progress)),
+    unpackHistory: (packed) => guard(() => wasm.HistoryFile.unpack(packed)),
   };
 });
 

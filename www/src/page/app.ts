@@ -385,7 +385,7 @@ export class KvraftApp extends LitElement implements PageState {
       <div class="strips">
         ${noticeBar(this.problems, this.trouble, this.#actions.dismissNotice, this.language, t)}
         ${this.isCovered ? nothing : [title === undefined ? wayBack(run, this.#openLesson) : nothing, this.#offer?.render(title !== undefined), this.#keeper.render()]}
-        ${noteBar(this.note, () => (this.note = undefined), t)}
+        ${noteBar(this.note, () => (this.note = undefined), t)} ${this.#history?.notice()}
         ${isLesson || this.isCovered ? nothing : (ofTest ?? brokenBar(bugs, this.#actions.mendBugs, this.#trigger(), t))}
       </div>
       ${announcer}

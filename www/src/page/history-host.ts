@@ -2,7 +2,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 
-import { loadTools } from '../engine/engine.ts';
 import { toLabError } from '../engine/errors.ts';
 import { ownAccount as keptEn } from '../i18n/en/own-account.ts';
 import { texts } from '../i18n/texts.ts';
@@ -13,6 +12,7 @@ import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { HISTORY } from '../ui/room-address.ts';
 import { CoveringScreen } from './covering-screen.ts';
 import type { HeaderActions } from './header.ts';
+import { checkHistory } from './history-check.ts';
 import { JudgedHistory, sayIn } from './history-file.ts';
 import './history-screen.ts';
 import { historyPlaceStyles } from './history-screen.styles.ts';
@@ -21,8 +21,14 @@ import type { PageState } from './page-state.ts';
 
 const keptIn = texts(keptEn, keptZh);
 
-/** The size of a file whose check needs no note. */
-const QUICK_BYTES_MAX = 100_000;
+/** A check that ends within this many ms needs no notice. */
+const QUICK = 200;
+
+interface Check {
+  readonly stop: AbortController;
+  /** The percentage of its budget that it has used; undefined while it needs no notice. */
+  percent?: number;
+}
 
 interface Shown {
   readonly id: string;
@@ -35,6 +41,7 @@ export class HistoryHost {
   readonly #run: SimulatedRun;
   readonly #screen: CoveringScreen;
   #shown: Shown | undefined;
+  #check: Check | undefined;
 
   constructor(page: PageState, run: SimulatedRun, uncover: () => void) {
     [this.#page, this.#run] = [page, run];
@@ -55,6 +62,7 @@ export class HistoryHost {
   /** Throws a `LabError`, and then the screen stays as it is. */
   async open(bytes: Uint8Array, name: string): Promise<void> {
     const judged = await this.#judge(bytes, name);
+    if (judged === undefined) return;
     const { kept, written } = keepHistory(bytes, name);
     const { id } = kept.file;
     const replaces = this.#shown?.id === id || this.#shown?.content === 'absent';
@@ -63,23 +71,43 @@ export class HistoryHost {
     void written.then(() => this.#page.requestUpdate());
   }
 
-  async #judge(bytes: Uint8Array, name: string): Promise<JudgedHistory> {
-    const [tools] = await Promise.all([loadTools(), loadLanguage(this.#page.language)]);
+  /** Resolves to undefined if the reader stops the check, or opens another history meanwhile. */
+  async #judge(bytes: Uint8Array, name: string): Promise<JudgedHistory | undefined> {
+    this.#check?.stop.abort();
+    const check: Check = { stop: new AbortController() };
+    this.#check = check;
+    const tell = (percent: number): void => {
+      if (check.percent !== percent) this.#page.requestUpdate();
+      check.percent = percent;
+    };
+    const slow = setTimeout(() => tell(0), QUICK);
     try {
-      if (bytes.length > QUICK_BYTES_MAX) await this.#sayChecking();
-      return new JudgedHistory(tools.historyFile(bytes), name);
+      const progress = (used: number): unknown => check.percent !== undefined && tell(Math.floor(100 * used));
+      const [record] = await Promise.all([
+        checkHistory(bytes, progress, check.stop.signal),
+        loadLanguage(this.#page.language),
+      ]);
+      return record && new JudgedHistory(record, name);
     } finally {
-      if (this.#page.note === 'note.checking') this.#page.note = undefined;
+      clearTimeout(slow);
+      if (this.#check === check) this.#check = undefined;
+      this.#page.requestUpdate();
     }
   }
 
-  /** Resolves when the note is painted, because the page cannot paint during the check. A hidden tab has no frames. */
-  #sayChecking(): Promise<void> {
-    this.#page.note = 'note.checking';
-    return new Promise((resolve) => {
-      requestAnimationFrame(() => setTimeout(resolve));
-      setTimeout(resolve, 200);
-    });
+  /** The progress of a check that takes long. */
+  notice(): TemplateResult | typeof nothing {
+    const { percent, stop } = this.#check ?? {};
+    if (percent === undefined) return nothing;
+    const say = sayIn(this.#page);
+    const end = (): void => {
+      stop?.abort();
+      if (this.#shown !== undefined && this.#shown.content === undefined) this.leave();
+    };
+    return html`<div class="notice" data-testid="checking">
+      <p><span role="status">${say('file.checking')}</span> ${percent === 0 ? '' : say('file.budget', { percent })}</p>
+      <button class="plain" @click=${end}>${say('file.stop')}</button>
+    </div>`;
   }
 
   leave(): void {
@@ -92,7 +120,7 @@ export class HistoryHost {
     try {
       const bytes = await kept?.file.blob.arrayBuffer().catch(() => undefined);
       const judged = kept && bytes && (await this.#judge(new Uint8Array(bytes), kept.file.name));
-      if (shown !== this.#shown) return judged?.free();
+      if (shown !== this.#shown || (bytes && judged === undefined)) return judged?.free();
       shown.content = kept && judged ? { kept, judged } : 'absent';
     } catch (error) {
       if (shown === this.#shown) this.#page.trouble = { name: kept?.file.name ?? '', error: toLabError(error) };
@@ -102,6 +130,7 @@ export class HistoryHost {
 
   #show(shown: Shown | undefined): void {
     const { content } = this.#shown ?? {};
+    if (this.#shown !== undefined && content === undefined) this.#check?.stop.abort();
     // The diagram lets go of it in the next update.
     if (typeof content === 'object') setTimeout(() => content.judged.free());
     this.#shown = shown;

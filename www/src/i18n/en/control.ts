@@ -12,7 +12,6 @@ export const control = {
   'note.link-damaged': 'The run is here, but some other parts of the link could not be read.',
   'note.file-edited': 'The file has changed since it was saved, so it opens without its other branches.',
   'note.no-link': 'This URL has no run, because the run was too long for the address bar. Ask its sender for the link from Share.',
-  'note.checking': 'Checking the history…',
   'note.differs': 'This run differs from the run that was shared. Another release of KVRaft Lab may have made the link.',
   'note.progress-refused': 'The browser cannot keep your progress: its storage is full or switched off. The URL of a lesson has your step.',
   'note.figure-refused': 'The browser cannot keep this run: its storage is full or switched off.',

@@ -1,5 +1,8 @@
 /** The screen of a history from a file. Its verdict has the words of a typed history, in `answers.ts`. */
 export const historyFile = {
+  'file.checking': 'Checking the history…',
+  'file.budget': '{percent} % of the budget is used.',
+  'file.stop': 'Stop',
   'file.back': 'Back',
   'file.size':
     '{calls, plural, one {1 call} other {{calls} calls}} of {clients, plural, one {1 client} other {{clients} clients}}',

@@ -12,7 +12,6 @@ export const control: Readonly<Record<keyof typeof english, string>> = {
   'note.link-damaged': '这次模拟已打开，但链接中其余的内容未能全部读出。',
   'note.file-edited': '这个文件在保存之后被改动过，所以打开时不含其他分支。',
   'note.no-link': '这个 URL 不含模拟：那次模拟太长，地址栏放不下。请向发送者索取“分享”给出的链接。',
-  'note.checking': '正在检查历史……',
   'note.differs': '这次模拟与分享时的不同。链接可能来自 KVRaft Lab 的另一个版本。',
   'note.progress-refused': '浏览器无法保存你的进度：存储已满或已关闭。教程的 URL 中记有你所在的步骤。',
   'note.figure-refused': '浏览器无法保存这次模拟：存储已满或已关闭。',

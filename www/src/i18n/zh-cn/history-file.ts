@@ -1,6 +1,9 @@
 import type { historyFile as english } from '../en/history-file.ts';
 
 export const historyFile: Record<keyof typeof english, string> = {
+  'file.checking': '正在检查历史……',
+  'file.budget': '已用掉 {percent}% 的预算。',
+  'file.stop': '停止',
   'file.back': '返回',
   'file.size': '{clients} 个客户端的 {calls} 次调用',
   'file.every-key': '这里假定每个键起初为空。',
