@@ -30,7 +30,10 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
   const { options, source, kept, isBare } = opening;
   const { page, run, layout, lessons } = parts;
   // The core, the scenario and the texts load side by side. `run.open.first` reports a failure of the core.
-  loadCore().catch(() => undefined);
+  // The introduction also waits for its rows, which arrive while the run starts.
+  loadCore()
+    .then<unknown>(() => source.kind === 'introduction' && import('./open-panels.ts'))
+    .catch(() => undefined);
   if (source.kind === 'link' && kept.kind !== 'restore') fetchReader().catch(() => undefined);
   const file = source.kind === 'scenario' ? scenarioFile(source.id).catch(toLabError) : undefined;
   await (isBare ? loadFirstTexts : loadLanguage)(page.language);
