@@ -39,6 +39,7 @@ test('a cluster of five gets a sixth server and loses another, also after a relo
   await act(run, 'add 6', 'remove 2');
   expect([voters(run), run.identity, run.start.servers]).toEqual([[1, 3, 4, 5, 6], identity, 5]);
   expect(offered(run, 2)).toEqual(['add 2', 'add 7']);
+  expect(run.marks.map(({ kind, server }) => `${kind} ${server}`)).toEqual(['leader 1', 'added 6', 'removed 2']);
   const again = (await reloaded(run, await directed())).run;
   expect(voters(again)).toEqual([1, 3, 4, 5, 6]);
   await runLine(run, 'goto 600');

@@ -1,7 +1,7 @@
 //! `add` and `remove` change the members of a running cluster, and `add` starts a new server.
 
 use kvraft_core::scenario::Scenario;
-use kvraft_core::session::Session;
+use kvraft_core::session::{MarkKind, Session};
 use kvraft_core::sim::{Address, World};
 use kvraft_core::types::{ClientId, NodeId, RequestNumber, Tick};
 use kvraft_sim::export::{Export, Format};
@@ -72,6 +72,29 @@ fn a_run_with_a_new_server_is_the_same_after_a_step_back_and_in_a_link_and_a_fil
     let has = |format, text: &str| Export::new(&session, format).any(|line| line.contains(text));
     assert!(has(Format::ShiViz, "\nS6 {"));
     assert!(has(Format::Etcd, r#""name":"InitState","nid":"6""#));
+}
+
+#[test]
+fn the_time_line_marks_each_change_that_takes_effect_once() {
+    let changes = |session: &Session| {
+        let kinds = session.branches()[0].marks().iter().map(|mark| mark.kind);
+        kinds
+            .filter(|it| matches!(it, MarkKind::Added(_) | MarkKind::Removed(_)))
+            .collect::<Vec<_>>()
+    };
+    let (added, removed) = (|id| MarkKind::Added(NodeId(id)), |id| MarkKind::Removed(NodeId(id)));
+    let mut session = running();
+    run(&mut session, "add 6; remove 1; members 1 2 3 4 learners 5; isolate leader");
+    assert_eq!(changes(&session), [added(6), removed(1), added(1), removed(6)]);
+    // The leader is replaced at any moment of the change.
+    for ticks in (0..100).step_by(4) {
+        let mut session = running();
+        session.run_line("remove 5").expect("S1 leads");
+        session.seek(session.world().now().plus(ticks));
+        run(&mut session, "isolate 1; heal");
+        let expected = if voters(&session).contains(&5) { vec![] } else { vec![removed(5)] };
+        assert_eq!(changes(&session), expected, "after {ticks} ms");
+    }
 }
 
 #[test]

@@ -43,7 +43,7 @@ pub struct MarkView {
     pub tick: f64,
     /// The event's position in the run, from 0.
     pub event: f64,
-    /// `leader`, `crashed`, `restarted`, `cut`, `healed` or `violation`.
+    /// `leader`, `crashed`, `restarted`, `cut`, `healed`, `added`, `removed` or `violation`.
     pub kind: &'static str,
     /// The server that the event is about.
     #[tsify(optional)]
@@ -387,6 +387,8 @@ fn mark_view(mark: &Mark) -> MarkView {
         MarkKind::Restarted(server) => ("restarted", Some(server), None, None),
         MarkKind::Cut => ("cut", None, None, None),
         MarkKind::Healed => ("healed", None, None, None),
+        MarkKind::Added(server) => ("added", Some(server), None, None),
+        MarkKind::Removed(server) => ("removed", Some(server), None, None),
         MarkKind::Violation(property) => ("violation", None, None, Some(property.id())),
     };
     MarkView {

@@ -129,6 +129,8 @@ export type ExactMark = MarkView & (
     | { kind: "restarted"; server: number }
     | { kind: "cut" }
     | { kind: "healed" }
+    | { kind: "added"; server: number }
+    | { kind: "removed"; server: number }
     | { kind: "violation"; property: string }
 );
 "#;

@@ -427,7 +427,7 @@ impl Session {
             *is_met = condition.holds(Scene { world, report, events: &fresh });
         }
         let from = self.run.world.counts().events - fresh.len() as u64;
-        branch.mark(tick, from, &fresh);
+        branch.mark(&self.run.world, from, &fresh);
         branch.mark_violations(from, self.run.checker.report().violations());
         if self.events_kept > 0 {
             self.events.extend(fresh.drain(..).map(|event| Happened { tick, event }));

@@ -4,9 +4,10 @@ use super::record::{Planned, Recorded};
 use super::run::Place;
 use crate::check::{Property, Violation};
 use crate::scenario::Trouble;
-use crate::sim::Event;
+use crate::sim::{Event, World};
+use kvraft_engine::raft::{self, Membership};
 use kvraft_engine::tape::{Iter, Tape};
-use kvraft_engine::types::{NodeId, Term, Tick};
+use kvraft_engine::types::{LogIndex, NodeId, Term, Tick};
 use std::collections::VecDeque;
 use std::fmt;
 
@@ -115,14 +116,44 @@ impl Branch {
     }
 
     /// Adds marks for events, the first of which is at position `from` in the run.
-    pub(super) fn mark(&mut self, tick: Tick, from: u64, events: &[Event]) {
+    pub(super) fn mark(&mut self, world: &World, from: u64, events: &[Event]) {
+        let tick = world.now();
         let news = usize::try_from(self.marked.saturating_sub(from)).unwrap_or(usize::MAX);
         for (at, event) in (from..).zip(events).skip(news) {
             if let Some(kind) = MarkKind::of(event) {
                 self.add_mark(Mark { tick, event: at, kind });
+            } else if let Event::Raft { server, event } = event
+                && let raft::Event::MembershipEntered { index, membership } = event
+                && let Some(node) = world.node(*server).filter(|node| node.raft().is_leader())
+                && !membership.is_joint()
+            {
+                // A leader leaves a joint membership only when that is committed.
+                let before = node.raft().membership_at(LogIndex(index.0 - 1));
+                self.mark_members(world, at, before, membership);
             }
         }
         self.marked = self.marked.max(from + events.len() as u64);
+    }
+
+    /// Adds marks for the servers that have got a vote, and for those that are no longer members.
+    #[cold]
+    fn mark_members(&mut self, world: &World, event: u64, before: &Membership, after: &Membership) {
+        let voters = if before.is_joint() { before.outgoing() } else { before.voters() };
+        for server in (1..=world.server_count()).map(NodeId) {
+            let both = [MarkKind::Added(server), MarkKind::Removed(server)];
+            let kind = if after.is_voter(server) && !voters.contains(&server) {
+                both[0]
+            } else if before.contains(server) && !after.contains(server) {
+                both[1]
+            } else {
+                continue;
+            };
+            // The next leader repeats the last entry of a change if it lacks it.
+            let last = self.marks.iter().rfind(|mark| both.contains(&mark.kind));
+            if last.is_none_or(|last| last.kind != kind) {
+                self.add_mark(Mark { tick: world.now(), event, kind });
+            }
+        }
     }
 
     /// Adds marks for new violations, which a step reported that began at position `event`.
@@ -168,15 +199,17 @@ pub enum MarkKind {
     Cut,
     /// All links were restored.
     Healed,
+    /// A server became a voter.
+    Added(NodeId),
+    /// A server was removed from the members.
+    Removed(NodeId),
     /// A judge reported a violation.
     Violation(Property),
 }
 
 impl MarkKind {
     fn of(event: &Event) -> Option<Self> {
-        if let Event::Raft { server, event: kvraft_engine::raft::Event::BecameLeader { term } } =
-            event
-        {
+        if let Event::Raft { server, event: raft::Event::BecameLeader { term } } = event {
             Some(Self::Leader(*server, *term))
         } else if let Event::Crashed { server } = event {
             Some(Self::Crashed(*server))

@@ -74,7 +74,10 @@ impl Journal {
     pub(super) fn raft(&mut self, now: Tick, server: NodeId, event: raft::Event) {
         if !matches!(event, raft::Event::Appended { .. } | raft::Event::Committed { .. }) {
             self.has_owner = true;
-            self.has_news |= matches!(event, raft::Event::BecameLeader { .. });
+            self.has_news |= matches!(
+                event,
+                raft::Event::BecameLeader { .. } | raft::Event::MembershipEntered { .. }
+            );
         }
         let hash = self.hash_with(now, &(RAFT, server, &event));
         self.push(now, hash, || Event::Raft { server, event });

@@ -248,8 +248,8 @@ impl World {
         self.journal.events()
     }
 
-    /// Whether these events are certain to include no action, no crash and no new leader, and no
-    /// round of `compact auto` has ended.
+    /// Whether these events are certain to include no action, no crash, no new leader and no new
+    /// membership, and no round of `compact auto` has ended.
     pub(crate) fn is_routine(&self) -> bool {
         !self.journal.has_news && !self.compaction.has_round_ended
     }
