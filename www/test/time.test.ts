@@ -13,8 +13,9 @@ import { loadLanguage, translator } from '../src/i18n/translate.ts';
 import { choicesFor, linkIn, writeOptions } from '../src/simulation/url-options.ts';
 import { storyOf, textIn, withSeed } from '../src/simulation/scenario.ts';
 import { lengthFor, reignsOf, signsOf } from '../src/panels/scrubber-marks.ts';
+import { turnOf } from '../src/panels/so-far.ts';
 import { markFrom } from '../src/simulation/turns.ts';
-import { directed } from './directed.ts';
+import { directed, reloaded } from './directed.ts';
 
 beforeAll(async () => {
   const wasm = new URL('../../wasm/pkg/page/kvraft_wasm_bg.wasm', import.meta.url);
@@ -282,4 +283,20 @@ test('a client keeps trying for as long as the latest action says', () => {
   expect(engine.client(1).patience).toBe(8000);
   for (const line of ['c1 patience 500', 'all patience 900', 'c2 patience forever']) engine.run(line);
   expect([1, 2].map((client) => engine.client(client).patience)).toEqual([900, undefined]);
+});
+
+test.each([0, 1])('a reload in branch %i has both branches, and announces none', async (branch) => {
+  const tellsBranch = ({ run, player, draw }: Awaited<ReturnType<typeof directed>>) => {
+    draw();
+    return run.headline({ fraction: 0, realTime: 0, playing: false }, player).tellsBranch;
+  };
+  const first = await directed();
+  first.at(1000, 'crash 1');
+  first.at(500, 'crash 2');
+  expect(tellsBranch(first)).toBe(true);
+  first.run.travel.switchTo(branch);
+  const again = await reloaded(first.run, await directed());
+  expect([tellsBranch(again), again.run.travel.branches]).toEqual([false, 2]);
+  again.at(300, 'crash 3');
+  expect(tellsBranch(again)).toBe(true);
 });

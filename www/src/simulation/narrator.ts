@@ -47,8 +47,8 @@ export class Narrator {
   readonly #wipeReader = new WipeReader();
   #introduction: Introduction | undefined;
   #told = { at: 0, playing: false, pending: 0 };
-  /** The number of branches at the last action or jump, and until which real time a new one is announced. */
-  #branched = { count: 1, until: 0 };
+  /** `branchesBegun` at the last action or jump, and until which real time a new branch is announced. */
+  #branched = { count: 0, until: 0 };
 
   constructor(run: Simulation) {
     this.#run = run;
@@ -172,7 +172,7 @@ export class Narrator {
 
   /** Whether the reader's latest action has begun a branch, and that is still news. */
   #hasBranched({ realTime, playing }: Moment, { action, jump }: Changes): boolean {
-    const count = this.#run.travel.branches;
+    const count = this.#run.branchesBegun;
     if (action || jump)
       this.#branched = { count, until: action && this.#branched.count < count ? realTime + BRANCH_NEWS : 0 };
     return 0 < this.#branched.until && (!playing || realTime < this.#branched.until);

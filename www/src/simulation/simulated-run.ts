@@ -69,6 +69,7 @@ export class SimulatedRun implements Simulation, Branching {
   station: () => FollowPlace | undefined = () => undefined;
   /** Called before the core executes a line. */
   onaction: () => void = () => {};
+  branchesBegun = 0;
 
   #opened: OpenedRun | undefined;
   #values = NO_VALUES;
@@ -429,7 +430,10 @@ export class SimulatedRun implements Simulation, Branching {
     const { now } = this.travel.readView();
     this.playback.hasStepped = false;
     this.#acted++;
-    if (engine.branch() !== branch) this.transcript.abandon(now);
+    if (engine.branch() !== branch) {
+      this.branchesBegun++;
+      this.transcript.abandon(now);
+    }
     if (outcome.kind === 'done') {
       this.#lines = joins ? this.#lines + 1 : 1;
       opened.linesOfActions.set(`${now} ${outcome.line}`, this.#lines);

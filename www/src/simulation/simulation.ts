@@ -40,6 +40,8 @@ export interface Simulation extends ClusterRun {
   readonly draft: string | undefined;
   /** Whether the current branch contains actions that its origin does not. */
   readonly touched: boolean;
+  /** Counts the actions that have begun a branch. Branches that come with an opened run do not count. */
+  readonly branchesBegun: number;
   fillForm(values: Partial<FormValues>): void;
   /** The hash at the latest place that is known of the current branch. */
   furthestHash(): RunHash | undefined;

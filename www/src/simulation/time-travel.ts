@@ -100,7 +100,7 @@ export class Travel {
     this.stop();
     this.#wanted = this.#onstop = undefined;
     this.#hasToldCompaction = false;
-    Object.assign(this.#now, { marks: [], branch: 0, branches: 1 });
+    Object.assign(this.#now, { marks: [], branch: 0, branches: engine.branches().length });
     this.#run.playback.attach({
       advance: (ticks, milliseconds) => this.#watched(() => this.#advance(engine, ticks, milliseconds)) ?? ticks,
       step: () => {
