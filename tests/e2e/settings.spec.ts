@@ -105,3 +105,18 @@ test('a scenario plays under other settings @details', async ({ lab, page }) => 
   await expect(page.getByTestId('story')).toBeVisible();
   expect(page.url()).toContain('#r=');
 });
+
+test('the members are limited by the servers @details', async ({ lab, page }) => {
+  await lab.open();
+  await lab.dialog('settings');
+  const hint = page.locator('#members-hint');
+  await expect(hint).toContainText('1 to 5 ·');
+  await page.locator('#servers').fill('7');
+  await expect(hint).toContainText('1 to 7 ·');
+  await page.locator('#servers').fill('40');
+  await expect(hint).toContainText('1 to 5 ·');
+  await page.locator('#servers').fill('7');
+  await page.locator('#members').fill('8');
+  await page.getByTestId('apply').click();
+  await expect(page.getByTestId('setting-wrong')).toContainText('more members than servers');
+});

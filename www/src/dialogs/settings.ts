@@ -257,6 +257,12 @@ export class KvraftSettings extends Sheet {
     return !isSame(this.#drafted(setting), this.#current(setting));
   }
 
+  /** The typed number of servers if it is allowed, and otherwise the current one. */
+  get #servers(): number {
+    const typed = Number(this.draft['servers']);
+    return Number.isInteger(typed) && 0 < typed && typed <= SERVERS_MAX ? typed : this.size.servers;
+  }
+
   /** The settings to apply. */
   get #wanted(): Settings {
     const values = SETTINGS.map((setting) => [setting.key, this.#drafted(setting)] as const);
@@ -369,7 +375,8 @@ export class KvraftSettings extends Sheet {
   /** The allowed values of a setting, and its default. */
   #hint(setting: Setting): string {
     if (setting === SEED) return sayIn(this)('seed.hint');
-    const { limits, kind } = setting;
+    const { key, kind } = setting;
+    const limits = key === 'members' ? ([1, this.#servers] as const) : setting.limits;
     const bounds =
       limits === undefined
         ? undefined
