@@ -86,6 +86,19 @@ for (const [viewport, lang] of [
       }
     });
 
+    test('More does not show behind the sheet that it has opened @details', async ({ lab, page }) => {
+      await withData(lab, LINES, `lang=${lang}`);
+      const menu = page.locator('#more-menu');
+      await lab.dialog('explorer');
+      await expect(menu).toHaveCSS('opacity', '0');
+      await page
+        .locator('#explorer')
+        .getByRole('button', { name: /^(Close |关闭)/ })
+        .click();
+      await expect(menu).toBeHidden();
+      await expect(await lab.menu('more')).toHaveCSS('opacity', '1');
+    });
+
     test('Branches leaves the stores in view @details', async ({ lab, page }) => {
       await rewound(lab, lang);
       await lab.ask((app) => app.run('put city Rome'));

@@ -161,13 +161,17 @@ export class PageLayout implements ReactiveController {
     this.#page.renderRoot.addEventListener('beforetoggle', this.#onToggle, { capture: true });
   }
 
-  /** The menu closes together with a dialog that was opened from it. */
+  /** The menu hides behind a dialog that was opened from it, and closes together with that dialog. */
   readonly #onToggle = (event: Event): void => {
-    const isDialog = (event.target as Element).matches('[role=dialog]');
-    if (!isDialog || (event as ToggleEvent).newState !== 'closed') return;
+    if (!(event.target as Element).matches('[role=dialog]')) return;
+    const opens = (event as ToggleEvent).newState === 'open';
     // Not a menu that the same click opens afterwards.
-    const menu = this.#find('.choices:popover-open');
-    setTimeout(() => this.#find('[role=dialog]:popover-open') ?? menu?.hidePopover());
+    const menu = opens ? undefined : this.#find('.choices:popover-open');
+    setTimeout(() => {
+      const isCovered = Boolean(this.#find('[role=dialog]:popover-open'));
+      this.#find('#more-menu')?.classList.toggle('behind', isCovered);
+      if (!isCovered) menu?.hidePopover();
+    });
   };
 
   hostUpdated(): void {

@@ -66,6 +66,11 @@ export const topBarStyles = css`
   .of-steps > button {
     flex: none;
   }
+  /* To close the menu would close its dialog, too. The menu stays visible while it has the keyboard's focus. */
+  .choices.behind:not(:has(:focus-visible)) {
+    opacity: 0;
+    pointer-events: none;
+  }
   .choices .switches {
     grid-template-columns: 1fr 1fr;
     gap: var(--gap-1);
