@@ -134,7 +134,7 @@ test('each kind of entry does what it says @details', async ({ lab, page }) => {
   await expect(lab.errors).toHaveCount(0);
 });
 
-test('a command started in the palette is completed in the console, which reports errors @details', async ({
+test('a command started in the palette is completed there, and offered only if it can run @details', async ({
   lab,
   page,
 }) => {
@@ -151,9 +151,7 @@ test('a command started in the palette is completed in the console, which report
   await expect(page.getByTestId('console-echo').last()).toContainText('put colour red');
   await page.keyboard.press('Control+k');
   await field.fill('crash 77');
-  await page.keyboard.press('Enter');
-  await expect(lab.errors.last()).toContainText('no server 77');
-  await page.keyboard.press('Control+k');
+  await expect(page.getByTestId('palette').getByRole('option').first()).not.toHaveAttribute('data-deed', 'crash 77');
   await field.fill('zzzz');
   await expect(page.getByTestId('palette')).toContainText('No results');
 });

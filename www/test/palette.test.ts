@@ -16,7 +16,7 @@ import {
   type Translations,
 } from '../src/dialogs/palette-entries.ts';
 import { paletteResults } from '../src/dialogs/palette-results.ts';
-import { isValidCommand } from '../src/dialogs/valid-command.ts';
+import { isValidCommand, tryOnCopy } from '../src/dialogs/valid-command.ts';
 import { glossaryRows } from '../src/glossary/rows.ts';
 import { library } from './library.ts';
 import { Engine } from '../src/engine/engine.ts';
@@ -55,7 +55,7 @@ const voice = (language: 'en' | 'zh-CN'): Translations => {
   return { t: translator(language), say: texts(english, chinese)({ language }) };
 };
 
-const isCommand = (text: string): boolean => isValidCommand(text, (line) => line_with_ids(line, ''));
+const isCommand = (text: string): boolean => isValidCommand(text, (line) => tryOnCopy(anEngine(), line_with_ids(line, '')));
 
 /** A cluster with a leader, a waiting client, and messages in flight. */
 function anEngine(): Engine {
@@ -188,9 +188,10 @@ test('examples to be completed begin with a command', () => {
 
 const lists: Partial<Record<'en' | 'zh-CN', readonly PaletteEntry[]>> = {};
 
-function results(typed: string, language: 'en' | 'zh-CN' = 'en'): readonly string[] {
+function results(typed: string, language: 'en' | 'zh-CN' = 'en', keys: readonly string[] = []): readonly string[] {
   const entries = (lists[language] ??= all(language));
-  return paletteResults(typed, { entries, library, recent: [], isCommand, language, say: voice(language).say }).map(({ id }) => id);
+  const hasKey = (key: string): boolean => keys.includes(key);
+  return paletteResults(typed, { entries, library, recent: [], isCommand, hasKey, language, say: voice(language).say }).map(({ id }) => id);
 }
 
 const termsIn = (language: string): readonly string[] =>
@@ -258,6 +259,11 @@ test.each([
 
 test.each([
   ['duplicate element in Append result', 'answer applied-twice'],
+  ['get started', 'answer what-is-raft'],
+  ['help me', 'page help'],
+  ['how do I add a server', 'answer add-server'],
+  ['如何添加服务器', 'answer add-server'],
+  ['How can I remove a node?', 'answer add-server'],
   ['get wrong value', 'answer linearizability'],
   ['Why do we need a majority?', 'answer smaller-quorum'],
   ['who picks the leader', 'answer election'],
@@ -282,12 +288,32 @@ test.each([
   'until the entry is safe',
   'help me with elections',
   'c1 waits forever',
+  'help me',
 ])('“%s” begins like a command, but is none', (typed) => {
   expect(results(typed)).not.toContain(typed);
   expect(results(typed).length).toBeGreaterThan(0);
 });
 
-test.each(['Put(x, 1)', 'partition 1 2 | 3 4 5', 'until term 3', 'help put', 'bookmark first crash', 'add 6', 'all rest', 'delay 5ms 15ms'])(
+test.each(['crash 9', 'restart 2', 'add 8', 'c7 put x 1', 'drop m9999'])('“%s” is not offered, because the cluster would refuse it', (typed) => {
+  expect(results(typed)).not.toContain(typed);
+});
+
+test('trying a command leaves the run as it is', () => {
+  const engine = anEngine();
+  const before = engine.export();
+  tryOnCopy(engine, 'crash 2');
+  expect(engine.export()).toBe(before);
+});
+
+test.each(['append entries rpc', 'append log entries', 'get elected', 'delete snapshot'])(
+  '“%s” gets an answer before the request, unless a store has that key',
+  (typed) => {
+    expect(results(typed).slice(0, 2)).toEqual([expect.stringMatching(/^answer /), typed]);
+    expect(results(typed, 'en', [typed.split(' ')[1]!])[0]).toBe(typed);
+  },
+);
+
+test.each(['put x 1', 'put key value', 'get city', 'get sky', 'get x', 'append x 1', 'delete x', 'crash 2', 'Put(x, 1)', 'partition 1 2 | 3 4 5', 'until term 3', 'help put', 'bookmark first crash', 'add 6', 'all rest', 'delay 5ms 15ms'])(
   '“%s” is a command',
   (typed) => {
     expect(results(typed)[0]).toBe(typed);
@@ -303,6 +329,7 @@ test.each([
     library,
     recent: [],
     isCommand,
+    hasKey: () => false,
     language: 'en',
     say: voice('en').say,
   });

@@ -36,7 +36,8 @@ import { paletteStyles } from './command-palette.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { COMMANDS, referenceIn } from '../simulation/command-reference.ts';
 import { guideOf } from './guide-address.ts';
-import { isValidCommand } from './valid-command.ts';
+import { isValidCommand, tryOnCopy } from './valid-command.ts';
+import type { EngineReader } from '../engine/engine.ts';
 import { signal } from '../ui/view-events.ts';
 import type { PagePanel } from '../screen/panels.ts';
 import type { ActionId } from '../player/actions.ts';
@@ -44,8 +45,9 @@ import type { ActionId } from '../player/actions.ts';
 /** What the page provides for the palette's entries. */
 export interface PaletteHost {
   readonly read: () => Circumstances;
-  /** Throws for a line that is not in the action language. */
-  readonly parse: (line: string) => unknown;
+  readonly engine: () => EngineReader | undefined;
+  /** A typed line as the core reads it. Throws for a line that is not in the action language. */
+  readonly parse: (line: string) => string;
   readonly sheet: (name: SheetName, field: string | undefined) => void;
   readonly run: (id: ActionId, way: 1 | -1) => void;
   readonly forget: (tick: number) => void;
@@ -90,6 +92,8 @@ export class KvraftPalette extends Translated {
   #fetched = NOTHING;
   #library = new Library();
   #isLoading = true;
+  /** The latest text that was tried as a command. A copy of a long run is too slow for every redraw. */
+  #tried: { readonly text: string; readonly isValid: boolean } | undefined;
   #recent = (recall('deeds') ?? '').split('\n').filter((id) => id !== '');
 
   constructor() {
@@ -118,6 +122,7 @@ export class KvraftPalette extends Translated {
   async show(ahead?: Ahead): Promise<void> {
     if (this.open) return;
     this.#circumstances = this.host.read();
+    this.#tried = undefined;
     this.typed = '';
     this.at = 0;
     this.#isLoading = this.#fetched.stories.length === 0 || this.#library.topics.length === 0;
@@ -192,9 +197,15 @@ export class KvraftPalette extends Translated {
       return [...recentEntries(entries, this.#recent).slice(0, LATELY), ...first];
     }
     const { language } = this;
-    const isValid = (text: string): boolean => isValidCommand(text, this.host.parse);
-    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, isCommand: isValid, language, say: this.#say }).filter(this.#fits);
+    const hasKey = (key: string): boolean => this.#circumstances?.view.servers.some(({ id }) => this.host.engine()?.hasKey(id, key)) === true;
+    return paletteResults(typed, { entries, library: this.#library, recent: this.#recent, isCommand: this.#isValid, hasKey, language, say: this.#say }).filter(this.#fits);
   }
+
+  readonly #isValid = (text: string): boolean => {
+    const { engine, parse } = this.host;
+    if (this.#tried?.text !== text) this.#tried = { text, isValid: isValidCommand(text, (line) => tryOnCopy(engine(), parse(line))) };
+    return this.#tried.isValid;
+  };
 
   readonly #fits = (entry: PaletteEntry): boolean => this.#circumstances?.isCovered !== true || isGeneral(entry);
 

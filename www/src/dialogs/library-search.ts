@@ -145,6 +145,12 @@ export class Library {
     return [...new Set([...having((name) => name === test), ...begun, ...phrased])];
   }
 
+  /** Whether one answer has all words of a query. The glossary does not count, because it has examples of requests. */
+  hasAllWords(query: string): boolean {
+    const hits = this.#index.search(query, { combineWith: 'AND', prefix: false, fuzzy: false });
+    return hits.flatMap(({ id }) => this.#results[id as number] ?? []).some((each) => 'see' in each && !each.defines);
+  }
+
   /** The rows of the test that a query names, or else those with a complaint that it contains. */
   testsIn(typed: string): readonly Topic[] {
     const query = plain(typed);

@@ -19,6 +19,8 @@ export interface Searched {
   readonly recent: readonly string[];
   /** Whether a text is a valid command. */
   readonly isCommand: (text: string) => boolean;
+  /** Whether a store has this key. */
+  readonly hasKey: (key: string) => boolean;
   readonly language: Language;
   readonly say: Translations['say'];
 }
@@ -99,7 +101,8 @@ export function paletteResults(typed: string, searched: Searched): readonly Pale
   // `append twice` names an answer; `append x twice` and `break no-noop` give orders.
   const [answer] = library.named(text).filter(({ phrases }) => phrases !== undefined);
   const tests = library.testsIn(text).map((topic) => resultEntry({ topic }, searched));
-  const answered = answer ? found.slice(0, 1 + answer.see.length) : isLine && tests.length === 0 ? asTyped : [];
+  const asLine = onlyLooksLikeRequest(text, searched) ? [...found.slice(0, 1), ...asTyped] : asTyped;
+  const answered = answer ? found.slice(0, 1 + answer.see.length) : isLine && tests.length === 0 ? asLine : [];
   const first = [...answered, ...tests];
   // "Isolate the leader" begins like a command, but is the name of an action.
   const isTyped = (name: string): boolean => name.toLowerCase() === text.toLowerCase().replace(/\s+/g, ' ');
@@ -117,6 +120,12 @@ export function paletteResults(typed: string, searched: Searched): readonly Pale
     ...asTyped,
   ];
   return list.filter(({ id }, i) => list.findIndex((each) => each.id === id) === i);
+}
+
+/** Such as `append entries rpc`: no store has the key, and one answer has all the words. Only a Put is meant for new keys. */
+function onlyLooksLikeRequest(text: string, { hasKey, library }: Searched): boolean {
+  const key = /^(?:get|append|delete) +(\S+)/i.exec(text)?.[1];
+  return key !== undefined && !hasKey(key) && library.hasAllWords(text);
 }
 
 /** A key or a value may be any word, as in `put why 1`. */

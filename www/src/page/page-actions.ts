@@ -172,6 +172,7 @@ export class PageActions {
       language: this.#page.language,
       isCovered: this.#page.isCovered || this.#page.guide?.kind === 'lesson',
     }),
+    engine: () => this.#run.engine,
     parse: (line) => this.#run.open.core.withIds(line, this.#run.story?.names ?? []),
     run: this.run,
     forget: (tick) => {

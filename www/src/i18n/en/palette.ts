@@ -51,7 +51,7 @@ export const palette = {
   'judges.words': 'properties, invariants, judges, promises',
   'violation.words': 'violated property, broken promise',
   'until.words': 'until a promise is broken',
-  'help.words': 'simulator, laboratory',
+  'help.words': 'simulator, laboratory, help me',
   play: 'Play',
   pause: 'Pause',
   goto: 'Go to {time}',
