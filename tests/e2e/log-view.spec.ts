@@ -1,5 +1,5 @@
 import { DRAWN, frames } from './frames.ts';
-import { expect, test, type LabPage, type Locator, type Page } from './lab.ts';
+import { expect, test, withData, type LabPage, type Locator, type Page } from './lab.ts';
 
 /** A scenario of one hour with seed 42 and 50 clients. Before its end, the page does not compact the logs. */
 const AN_HOUR = 'AaQYP3siZm9ybWF0IjoxLCJtZW1iZXJzIjo1LCJjbGllbnRzIjo1MCwic2VlZCI6NDIsInVudGlsIjozNjAwMDAwfQ';
@@ -338,4 +338,24 @@ test('a slide marks two different committed entries at one index @details', asyn
   await page.goto('?scenario=figure-8-broken&caption=10');
   await expect(page.getByTestId('slide').locator('kvraft-logs[plain]')).toBeVisible();
   await expect(page.locator('kvraft-logs .outline.broken')).toHaveCount(2);
+});
+
+test('a line separates neighbouring terms of one hue, in the logs and on the time line @details', async ({
+  lab,
+  page,
+}) => {
+  await withData(lab, ['put city Lisbon']);
+  await lab.ask((app) => {
+    // Terms 1, 9 and 10 have a leader.
+    for (const elections of [8, 1]) {
+      const { id } = app.view.servers.find(({ role }) => role !== 'leader')!;
+      for (let i = 0; i < elections; i++) app.run(`timeout ${id}`);
+      app.seek(app.time + 400);
+    }
+  });
+  const divided = page.locator('[data-log="1"] .divided');
+  await expect(divided.locator('.cell')).toHaveAttribute('data-term', '9');
+  await expect(divided).not.toHaveCSS('box-shadow', 'none');
+  await expect(page.locator('kvraft-scrubber .reign')).toHaveCount(3);
+  await expect(page.locator('kvraft-scrubber .divider')).toHaveCount(1);
 });

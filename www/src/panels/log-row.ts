@@ -4,7 +4,7 @@ import { named } from '../i18n/server-names.ts';
 import type { ServerView } from '../engine/engine.ts';
 import type { ClusterView, ServerNode } from '../engine/frame.ts';
 import type { EntryView, LogView } from '../run/entry-fate.ts';
-import { hueOf } from '../ui/tokens.ts';
+import { hueOf, lookAlike } from '../ui/tokens.ts';
 import type { Named, Selection } from '../ui/view-events.ts';
 import { cellOf, wordsOf, type Drawing } from './log-cell.ts';
 import { placeOf } from './log-columns.ts';
@@ -96,7 +96,7 @@ export function logRow(row: LogRow, drawing: RowDrawing, end: unknown, hasLabel:
       aria-label=${words.filter((word) => word !== '').join(t('list.comma'))}
       >${name}</span
     >
-    ${drawing.hasLog ? row.pieces.map((piece) => slot(piece, row, drawing)) : nothing}
+    ${drawing.hasLog ? row.pieces.map((piece, i) => slot(piece, row.pieces[i - 1], row, drawing)) : nothing}
     <span class="note" aria-hidden="true">${0 < plan.notes ? note : ''}</span>
     ${end}
     <span class="signs" aria-hidden="true" ?hidden=${!drawing.hasLog}>
@@ -110,7 +110,7 @@ export function logRow(row: LogRow, drawing: RowDrawing, end: unknown, hasLabel:
   </div>`;
 }
 
-function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
+function slot(own: Piece, before: Piece | undefined, row: LogRow, drawing: RowDrawing): TemplateResult {
   const { log, cursor } = row;
   const { selection, plan, t } = drawing;
   const markOf = (...kinds: LogMark['kind'][]): LogMark | undefined =>
@@ -137,7 +137,7 @@ function slot(own: Piece, row: LogRow, drawing: RowDrawing): TemplateResult {
       : t('logs.lost', { text: entry.text, index: piece.from + drawing.offset });
   return html`<span
     role=${drawing.isPlain ? 'cell' : 'gridcell'}
-    class="slot ${piece.kind}"
+    class="slot ${piece.kind} ${lookAlike(piece.term, before?.term) ? 'divided' : ''}"
     id=${cursor !== undefined && includes(piece, cursor) ? idOf(log.server, cursor) : nothing}
     aria-colindex=${piece.from + 1}
     data-index=${piece.from}

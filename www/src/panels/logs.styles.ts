@@ -116,6 +116,11 @@ export const logsStyles = css`
     justify-content: center;
     width: calc(var(--n) * var(--column));
   }
+  .divided {
+    box-shadow:
+      -1px 0 var(--ink),
+      inset 1px 0 var(--ink);
+  }
   .slot button {
     flex: 1;
     align-items: stretch;

@@ -40,6 +40,10 @@ export const scrubberStyles = css`
   .reign {
     stroke: var(--hue);
   }
+  .divider {
+    stroke: var(--ink);
+    stroke-width: 2px;
+  }
   /* A thin line above the terms that shows the elapsed time. */
   .gone {
     stroke: var(--surface);

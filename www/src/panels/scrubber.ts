@@ -11,6 +11,7 @@ import { scrubberStyles } from './scrubber.styles.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { captionsOf, lengthFor, placesOf, reignsOf, signsOf, widthOf, type Sign, type SignKind, type Spot } from './scrubber-marks.ts';
 import { signal, differs } from '../ui/view-events.ts';
+import { lookAlike } from '../ui/tokens.ts';
 import { watchSize } from '../ui/resize-controller.ts';
 
 /** Shapes around a point below the line. A partition is a broken link, its healing a whole one. */
@@ -212,6 +213,9 @@ export class KvraftScrubber extends Translated {
                 x1=${percent(from)} x2=${percent(to)} y1="50%" y2="50%"></line>`,
             )}
           </g>
+          ${reigns.map(({ from, term }, i) =>
+            lookAlike(term, reigns[i - 1]?.term) ? svg`<line class="divider" x1=${percent(from)} x2=${percent(from)} y1="30%" y2="70%"></line>` : nothing,
+          )}
           ${reigns.map(({ from, to, term, hue, leader }, i) =>
             to - from < ROOM_FOR_TERM * String(term).length && i < reigns.length - 1
               ? nothing

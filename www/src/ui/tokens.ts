@@ -12,6 +12,9 @@ export function hueOf(term: number): number {
   return term <= 0 ? -1 : (term - 1) % HUES;
 }
 
+/** Whether two terms share a hue. Where they are neighbours, a line separates them. */
+export const lookAlike = (one: number, other = 0): boolean => one !== other && hueOf(one) === hueOf(other);
+
 export const tokens = css`
   :host {
     color-scheme: light dark;
