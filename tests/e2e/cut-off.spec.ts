@@ -137,6 +137,15 @@ test.describe('on a laptop', () => {
     for (const heading of await page.locator('.dock .head h2').all()) await expect(heading).toBeInViewport();
   });
 
+  test('the entries that change the members are whole, also among all entries @looks', async ({ lab, page }) => {
+    await withData(lab, [...LINES, 'add 6', 'remove 5', 'put a b', 'remove 4']);
+    await lab.show('console');
+    expect(await cutOff(page)).toEqual([]);
+    await page.locator('#logs').getByRole('button', { name: 'All' }).click();
+    await expect(page.locator('[data-log="1"] .members')).not.toHaveCount(2);
+    expect(await cutOff(page)).toEqual([]);
+  });
+
   test('a panel below a finding leaves its cluster and its logs whole @looks', async ({ lab, page }) => {
     await lab.open('?lang=en#own-raft');
     await page.getByTestId('own-hunt-sample').click();

@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import type { LogsView } from '../src/engine/engine.ts';
 import { EMPTY_VIEW, type ServerNode } from '../src/engine/frame.ts';
 import { entryIn } from '../src/own-raft/trace/commands.ts';
+import { translator } from '../src/i18n/translate.ts';
 import { ColumnNeeds } from '../src/panels/column-needs.ts';
+import { cellOf } from '../src/panels/log-cell.ts';
 import { briefOf, fitted, verbFits } from '../src/panels/log-command.ts';
 import { differenceOf, piecesOf } from '../src/panels/log-pieces.ts';
 import { NEWEST, planOf as planWith, ticksOf, type Wishes } from '../src/panels/log-plan.ts';
@@ -268,6 +270,26 @@ test.each([
   ['S1 S3 S9 S10 learners S11', 'S1 S3 S9–10 learners S11'],
 ])('a narrow cell writes the members %s with ranges', (members, text) => {
   expect(fitted(entryIn(1, `members ${members}`), 80, measure)).toBe(text);
+});
+
+test('the column of a short list of members has room for its verb', () => {
+  const column = planOf(logsOf([even(1)], { text: 'members S1' }), BOX).widths![0]!;
+  expect(verbFits(entryIn(1, 'members S1'), column, measure)).toBe(true);
+});
+
+test.each([
+  [90, 'members', 'S1–5'],
+  [60, '', 'S1–5'],
+  [46, '', '1'],
+])('a cell of %i px cuts no word of a change of members', (column, verb, text) => {
+  const logs = logsOf([even(1)], { text: 'members S1 S2 S3 S4 S5' });
+  const plan = { ...planOf(logs, BOX), widths: [column] };
+  const piece = piecesOf(logs, { from: 1, to: 1 }, false)[0]![0]!;
+  const drawing = { plan, partial: undefined, offset: 0, measure, t: translator('en') };
+  const anything = expect.anything();
+  expect(cellOf(piece, logs.newest.servers[0]!, '', drawing)).toMatchObject({
+    values: [anything, anything, verb, anything, text],
+  });
 });
 
 test('a column that shows a short command whole may be too narrow for its verb', () => {

@@ -84,7 +84,8 @@ export class ColumnNeeds {
       if (followed?.command && followed.indexes.includes(index)) return [signsOf(followed.command)];
       if (coming && !followed && index === logs.last + 1) return [signsOf(coming)];
       const briefs = logs.row(index).entries.flatMap((entry) => (entry ? briefOf(entry) : []));
-      return briefs.map(({ text, verb }) => text || verb);
+      // Unlike a command's signs, a list of servers does not say what the entry does.
+      return briefs.flatMap(({ text, verb }) => (verb === 'members' ? [verb, text] : text || verb));
     };
     if (followed === undefined) this.#entries.clear();
     const measured = (index: number): number =>

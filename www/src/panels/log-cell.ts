@@ -6,7 +6,7 @@ import { changesMembers, type LogView } from '../run/entry-fate.ts';
 import { hueOf } from '../ui/tokens.ts';
 import type { Measure } from '../run/cut-text.ts';
 import { READABLE, widthOf } from './log-columns.ts';
-import { briefOf, fitted, verbFits } from './log-command.ts';
+import { briefOf, fitted, membersAreCut, verbFits } from './log-command.ts';
 import type { Piece } from './log-pieces.ts';
 import { LARGE, type Plan } from './log-plan.ts';
 
@@ -45,21 +45,20 @@ export function cellOf(
 ): TemplateResult | typeof nothing {
   const { kind, term, entry } = piece;
   if (kind === 'none') return nothing;
-  const width = widthOf(piece, plan);
+  const [width, room] = [widthOf(piece, plan), roomOf(piece, plan)];
   let [verb, text, corner, look] = ['', '', '', `cell ${kind} ${looks}`];
   if (kind === 'snapshot') {
     text = width < 72 ? '…' : t('logs.snapshot');
     if (190 <= width) text = t('logs.snapshot.to', { last: log.first_index - 1 + offset });
-  } else if (entry === undefined || !showsCommand(piece, plan)) {
+  } else if (entry === undefined || !showsCommand(piece, plan) || membersAreCut(entry, room, measure)) {
     if (plan.label === 'command-only') text = '…';
     else if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {
     const brief = briefOf(entry);
-    const room = roomOf(piece, plan);
     text = fitted(entry, room, measure);
     if (entry.members !== undefined) text = named(text, t);
-    // The signs of a command say the same as its verb.
-    verb = entry.command && text !== '' && !verbFits(entry, room, measure) ? '' : brief.verb;
+    // The signs of a command say the same as its verb, and so does the round cell of the members.
+    verb = text !== '' && !verbFits(entry, room, measure) ? '' : brief.verb;
     corner = plan.label === 'command' ? String(term) : '';
     look += ` command ${brief.isIdle ? 'idle' : ''} ${verb === '' || text === '' ? 'single' : ''}`;
   }

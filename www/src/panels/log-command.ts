@@ -53,6 +53,11 @@ function membersText({ voters, outgoing, learners }: NonNullable<EntryView['memb
   return `${before && `${before}→`}${after}${others && ` learners ${others}`}`;
 }
 
+/** A part of a list of servers would be another list, so such an entry shows only its term. */
+export function membersAreCut(entry: EntryView, column: number, measure: Measure): boolean {
+  return entry.members !== undefined && column < around(entry.term) + measure(membersText(entry.members, true));
+}
+
 /** Shortens a text that is too long for its column. A write loses a part of its key first, because the value tells writes apart. */
 export function fitted(entry: EntryView, column: number, measure: Measure): string {
   const [{ command, members, term }, { text }] = [entry, briefOf(entry)];

@@ -220,6 +220,8 @@ export const logsStyles = css`
   }
   .cell.members {
     border-radius: min(var(--round-3), var(--row) / 2);
+  }
+  .command.members:not(.single) {
     padding-inline: 0.55em;
   }
   .cell.unknown,
