@@ -50,6 +50,12 @@ test('each term lasts until the next one; terms too short to tell apart are merg
 const drawn = (marks: readonly MarkView[], length: number, room: number) =>
   signsOf(marks, length, room).map((spot) => spot.map((sign) => [sign.kind, Number(sign.at.toFixed(4)), sign.marks.length]));
 
+test('an added and a removed server have a sign, and a line in So far', () => {
+  const marks = [mark('added', 200, { server: 6 }), mark('removed', 1000, { server: 5 })];
+  expect(drawn(marks, 2000, 40)).toEqual([[['added', 0.1, 1]], [['removed', 0.5, 1]]]);
+  expect(marks.map((each) => turnOf(each, t)?.text)).toEqual(['S6 was added to the cluster', 'S5 was removed from the cluster']);
+});
+
 test('signs of one tick are side by side, and no two signs overlap', () => {
   expect(drawn([mark('leader', 200), mark('cut', 500)], 2000, 50)).toEqual([[['cut', 0.25, 1]]]);
   const crash = [mark('crashed', 1000, { server: 1 }), mark('crashed', 1000, { server: 2 })];

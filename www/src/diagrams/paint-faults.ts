@@ -69,6 +69,11 @@ export function paintSign(pen: Pen, palette: Palette, kind: string, term: number
     case 'restarted':
       pen.shape(CIRCLE, x, y, colors.surface, { color: colors.ink, width: 1.75 });
       break;
+    case 'added':
+    case 'removed':
+      pen.line(x - 4, y, x + 4, y, { color: colors.ink, width: 1.75 });
+      if (kind === 'added') pen.line(x, y - 4, x, y + 4, { color: colors.ink, width: 1.75 });
+      break;
     case 'violation':
       pen.shape(DIAMOND, x, y, colors.broken);
       break;

@@ -46,7 +46,7 @@ export function reignsOf(
 /** The shortest visible distance between two periods, as a fraction of the scrubber. */
 const FINEST = 1 / 300;
 
-const KINDS = ['crashed', 'restarted', 'cut', 'healed', 'violation', 'committed', 'stuck'] as const;
+const KINDS = ['crashed', 'restarted', 'cut', 'healed', 'added', 'removed', 'violation', 'committed', 'stuck'] as const;
 export type SignKind = (typeof KINDS)[number];
 
 /** A sign on the scrubber. It represents one mark, or several of its kind that are too close for signs of their own. */

@@ -20,6 +20,8 @@ const SIGNS: Readonly<Record<SignKind, string>> = {
   restarted: 'M-3 0a3 3 0 1 0 6 0a3 3 0 1 0 -6 0',
   cut: 'M-7 0H-3.5M3.5 0H7M-2 4.5L2 -4.5',
   healed: 'M-7 0H7',
+  added: 'M-4 0H4M0 -4V4',
+  removed: 'M-3 0H3',
   committed: 'M-4 0.5L-1 3.5L4 -3',
   stuck: 'M-3 -3.5H3L-3 4H3Z',
   violation: 'M0 -6L6 0L0 6L-6 0Z',

@@ -84,9 +84,9 @@ export class KvraftSoFar extends Translated {
   }
 }
 
-const SIGNS = { leader: '★', crashed: '✕', restarted: '↻', cut: '╱', healed: '↻', violation: '!' } as const;
+const SIGNS = { leader: '★', crashed: '✕', restarted: '↻', cut: '╱', healed: '↻', added: '+', removed: '−', violation: '!' } as const;
 
-function turnOf({ tick, kind, server, term, property = '' }: MarkView, t: Translate): Turn | undefined {
+export function turnOf({ tick, kind, server, term, property = '' }: MarkView, t: Translate): Turn | undefined {
   if (!Object.hasOwn(SIGNS, kind)) return undefined;
   const name = kind as keyof typeof SIGNS;
   const text = t(`so-far.${name}`, { s: `S${server}`, term: term ?? 0, promise: promiseName(property, t) });

@@ -121,6 +121,8 @@ export const calm = {
   'word.restarted': 'back',
   'word.cut': 'cut',
   'word.healed': 'healed',
+  'word.added': 'added',
+  'word.removed': 'removed',
   'word.violation': 'violated',
 
   'scenario.place': '{number} of {all}',
@@ -138,6 +140,8 @@ export const calm = {
   'so-far.restarted': '{s} restarted',
   'so-far.cut': 'The network was cut',
   'so-far.healed': 'The network was healed',
+  'so-far.added': '{s} was added to the cluster',
+  'so-far.removed': '{s} was removed from the cluster',
   'so-far.violation': 'Violated: {promise}',
 
   'view.label': 'View',

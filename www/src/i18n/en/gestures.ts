@@ -31,6 +31,8 @@ export const gestures = {
   'mark.restarted': 'restart',
   'mark.cut': 'network cut',
   'mark.healed': 'network healed',
+  'mark.added': 'added',
+  'mark.removed': 'removed',
   'mark.violation': 'a property is violated',
   'ring.labels': 'Names',
   'ring.labels.label': 'Show what each message is',

@@ -122,6 +122,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'word.restarted': '重启',
   'word.cut': '切断',
   'word.healed': '恢复',
+  'word.added': '加入',
+  'word.removed': '移除',
   'word.violation': '违反',
 
   'scenario.place': '第 {number} 步，共 {all} 步',
@@ -139,6 +141,8 @@ export const calm: Readonly<Record<keyof typeof english, string>> = {
   'so-far.restarted': '{s} 重启',
   'so-far.cut': '网络被切断',
   'so-far.healed': '网络恢复',
+  'so-far.added': '{s} 加入集群',
+  'so-far.removed': '{s} 被移出集群',
   'so-far.violation': '违反：{promise}',
 
   'view.label': '视图',

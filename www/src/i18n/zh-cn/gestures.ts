@@ -32,6 +32,8 @@ export const gestures: Readonly<Record<keyof typeof english, string>> = {
   'mark.restarted': '重启',
   'mark.cut': '网络被切断',
   'mark.healed': '网络恢复',
+  'mark.added': '加入集群',
+  'mark.removed': '移出集群',
   'mark.violation': '一项性质被违反',
   'ring.labels': '名称',
   'ring.labels.label': '显示每条消息是什么',
