@@ -148,3 +148,14 @@ test('on the message of a leader that has forgotten the commit', () => {
   });
   expect(solid).toEqual([true, false]);
 });
+
+test.each([
+  [[], '110'],
+  [['ignore-prev-term'], '110'],
+  [['no-noop'], '000'],
+  [['no-noop', 'ignore-prev-term'], '000'],
+])('in given logs with the bugs %j', (bugs, terms) => {
+  const logs = { S1: [1, 1, 1], S2: [1, 1], S3: [1] };
+  const engine = new Engine(Session.play(JSON.stringify({ format: 1, revision: 2, servers: 3, logs, bugs })));
+  expect([engine, engine.copy()].map((each) => committed(each.logs(1, 3)))).toEqual([terms, terms]);
+});

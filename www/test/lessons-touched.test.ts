@@ -98,10 +98,7 @@ describe.each(index.map(({ id }) => id))('%s', (id) => {
         each.servers.map(({ role, term, status, commitIndex }) => [role, term, status, commitIndex]);
       const present = readValues(engine, engine.view());
       expect([run.now, facts(run.view), run.view.violations], place).toEqual([view.now, facts(view), view.violations]);
-      // Only the lesson knows that its given logs are from a time without the bug.
-      const isGiven = session.broken !== undefined && session.lesson.setup.includes('"logs"');
-      const window = isGiven ? { ...present.window, committedTerms: values.window.committedTerms } : present.window;
-      expect([window, present.servers.map(({ store }) => store)], place).toEqual([
+      expect([present.window, present.servers.map(({ store }) => store)], place).toEqual([
         values.window,
         values.servers.map(({ store }) => store),
       ]);

@@ -228,6 +228,17 @@ function readOnce<T>(session: Session, read: (session: Session) => T): T {
   return value;
 }
 
+/** The core calls no entry safe in a run with a bug. But given logs are from a time without the bug. */
+function safeAtStart(session: Session): Float64Array | undefined {
+  const bugs = session.scenario()?.bugs ?? [];
+  // This bug shows entries that no leader ever commits.
+  if (bugs.includes('no-noop')) return undefined;
+  const file = JSON.parse((0 < bugs.length && session.script()) || '{}') as object;
+  if (!('logs' in file)) return session.safe_entries();
+  const sound = (session.constructor as typeof Session).play(JSON.stringify({ ...file, bugs: [] }));
+  return readOnce(sound, (each) => each.safe_entries());
+}
+
 /** From about this many events on, the keyframes of a run are far apart. Views read up to `LOOK_BACK` events after a jump. */
 const SPARSE_FROM = 200_000;
 const LOOK_BACK = 5000;
@@ -252,9 +263,7 @@ export class Engine {
   /** A session that is a copy has the `original` engine. */
   constructor(session: Session, original?: Engine) {
     this.#session = session;
-    // This bug shows entries that no leader ever commits.
-    const isExempt = session.scenario()?.bugs.includes('no-noop') === true;
-    this.#safe = original ? original.#safe : isExempt ? undefined : session.safe_entries();
+    this.#safe = original ? original.#safe : safeAtStart(session);
   }
 
   now(): number {

@@ -79,24 +79,9 @@ export function record(script: Script, step: number): Take {
   }
 }
 
-/**
- * The terms of the committed entries in the logs that a lesson starts with, from index 1 on. With a bug, the core calls
- * none of them committed. But switching a rule off does not change the past.
- */
-function committedAtStart(script: Script): readonly (number | undefined)[] {
-  if (script.without === undefined || !('logs' in (JSON.parse(script.lesson.setup) as object))) return [];
-  const engine = script.play(scenarioOf({ ...script, without: undefined }));
-  try {
-    return engine.logs(1, Math.max(1, ...engine.view().servers.map(({ lastIndex }) => lastIndex))).committedTerms ?? [];
-  } finally {
-    engine.free();
-  }
-}
-
 class Recorder {
   readonly #engine: Engine;
   readonly #script: Script;
-  readonly #committed: readonly (number | undefined)[];
   #marks: readonly number[] = [];
   /** The shots of the current recording; undefined while earlier steps are played. */
   #shots: [Shot, ...Shot[]] | undefined;
@@ -108,7 +93,6 @@ class Recorder {
   constructor(engine: Engine, script: Script) {
     this.#engine = engine;
     this.#script = script;
-    this.#committed = committedAtStart(script);
   }
 
   take(step: number): Take {
@@ -223,9 +207,7 @@ class Recorder {
   #shot(): Shot {
     const engine = this.#engine;
     const view = engine.view();
-    const { window, ...read } = readValues(engine, view);
-    const committedTerms = window.committedTerms?.map((term, at) => term ?? this.#committed[window.from - 1 + at]) ?? [];
-    const values = { ...read, window: { ...window, committedTerms } };
+    const values = readValues(engine, view);
     return {
       view,
       values,
