@@ -118,3 +118,12 @@ test.each([
 test('a text without any room is still a text', () => {
   expect([cutEnd('Amsterdam', -5, measure), cutMiddle('Amsterdam', -5, measure)]).toEqual(['A…', '…']);
 });
+
+test('rows too low for borders leave room for the border of the open row', () => {
+  const needs = { width: 336, height: 120, servers: 5, hasLog: true, hasStore: false, opens: false, isTouched: true };
+  const rest = { hasRange: true, clerks: undefined, labels: 'none', texts: [] } as const;
+  const closed = layoutOf({ ...needs, ...rest, isOpen: false });
+  const open = layoutOf({ ...needs, ...rest, isOpen: true, height: 290 });
+  expect([open.isFramed, open.above + open.below]).toEqual([false, 170]);
+  expect(closed.logs.height - open.logs.height).toBe(6);
+});

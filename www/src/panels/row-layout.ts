@@ -116,7 +116,9 @@ export function layoutOf(needs: RowNeeds): RowLayout {
   const short = isNarrow && needs.hasRetry ? 0 : clamp(66, 0.24 * rest, 200);
   const labels = { none: 0, short, long }[needs.labels];
   const lines = needs.texts.reduce((sum, text) => sum + Math.ceil(text / Math.max(NAMES, width - NAMES)), 0);
-  const taken = (isFramed ? servers * (isCompact ? COMPACT : FRAME).height : 0) + (labels === 0 ? lines * LABEL : 0);
+  // An open row always has a border.
+  const borders = isFramed ? servers * (isCompact ? COMPACT : FRAME).height : isOpen ? FRAME.height : 0;
+  const taken = borders + (labels === 0 ? lines * LABEL : 0);
   const logs = { width: rest - labels, height: height - taken };
   const isHigh = LARGE_TEXT.row * Math.max(1, servers) <= logs.height - INDEXES;
   const isLarge = isHigh && (needs.hasRange ? LARGE_TEXT.given : LARGE_TEXT.log) <= logs.width;
