@@ -124,11 +124,12 @@ function tags(row: LogRow, state: string | undefined, drawing: ServerDrawing): T
   const label = ({ on: { indexes = [] }, point, more }: RowLabel): TemplateResult => {
     const [first, end = 0] = [indexes[0], indexes.at(-1)];
     const term = row.pieces.find(({ from, to }) => from <= end && end <= to)?.term;
-    // A label right after its entry need not name it.
+    // A label right after its entry need not name it. Below the entries, a label starts at the first column.
+    const isAtEntry = end === last && own.length === 1 && (0 < drawing.layout.labels || first === plan.from);
     const name =
       first === undefined
         ? nothing
-        : html`<span class=${end === last && own.length === 1 ? 'hidden-text' : 'muted'}>${labelPrefix(indexes, offset, t)}</span>`;
+        : html`<span class=${isAtEntry ? 'hidden-text' : 'muted'}>${labelPrefix(indexes, offset, t)}</span>`;
     return html`<p role=${role} class="tag" data-testid="label" data-hue=${term ? hueOf(term) : nothing}>${name}<b>${point}</b> <small>${more}</small></p>`;
   };
   const left =
