@@ -38,14 +38,20 @@ async function rewound(lab: LabPage, lang: string): Promise<void> {
   await expect(lab.page.getByTestId('past')).toBeVisible();
 }
 
-for (const [viewport, lang] of [
+function useWindow(viewport: typeof SMALL): void {
+  const isPhone = viewport.width < 600;
+  test.use({ viewport, isMobile: isPhone, hasTouch: isPhone });
+}
+
+const LOOKS = [
   [SMALL, 'zh-CN'],
   [WINDOWS.phone, 'zh-CN'],
   [LAPTOP, 'en'],
-] as const) {
-  test.describe(`${viewport.width} × ${viewport.height}`, () => {
-    const isPhone = viewport !== LAPTOP;
-    test.use({ viewport, isMobile: isPhone, hasTouch: isPhone });
+] as const;
+
+for (const [viewport, lang] of [...LOOKS, [SMALL, 'en'], [WINDOWS.laptop, 'en']] as const) {
+  test.describe(`${viewport.width} × ${viewport.height}, ${lang}`, () => {
+    useWindow(viewport);
 
     test('every step of every lesson is whole @looks', async ({ lab, page }) => {
       test.setTimeout(300_000);
@@ -62,13 +68,21 @@ for (const [viewport, lang] of [
             const parts = session.block ? [...root.querySelectorAll('kvraft-logs, kvraft-ring, .violation')] : [];
             return parts.some((part) => edge + 1 < part.getBoundingClientRect().bottom);
           });
-          faults.push(
-            ...[...found, ...(isCovered ? ['the picture is covered'] : [])].map((fault) => `${id} ${at}: ${fault}`),
-          );
+          if (isCovered) found.push('the picture is covered');
+          // The list of steps scrolls without a bar.
+          const steps = lesson.locator('kvraft-stepper ol');
+          if (await steps.evaluate((list) => list.clientWidth < list.scrollWidth)) found.push('the steps are cut off');
+          faults.push(...found.map((fault) => `${id} ${at}: ${fault}`));
         }
       }
       expect(faults).toEqual([]);
     });
+  });
+}
+
+for (const [viewport, lang] of LOOKS) {
+  test.describe(`${viewport.width} × ${viewport.height}`, () => {
+    useWindow(viewport);
 
     test('every sheet is whole, and has one close button that stays in view @details', async ({ lab, page }) => {
       await withData(lab, LINES, `lang=${lang}`);
@@ -113,6 +127,12 @@ for (const [viewport, lang] of [
 
 test.describe('on a phone', () => {
   test.use({ viewport: WINDOWS.phone, isMobile: true, hasTouch: true });
+
+  test('a label below a later entry names that entry @details', async ({ lab, page }) => {
+    await lab.open('?lesson=leader-dies&step=2&lang=en');
+    await page.getByTestId('next-caption').click();
+    await expect(page.getByTestId('label').locator('span:not(.hidden-text)')).toHaveText([/entry 2/, /entry 2/]);
+  });
 
   test('the notice about the past leaves the faults in view @details', async ({ lab, page }) => {
     await rewound(lab, 'zh-CN');

@@ -222,11 +222,20 @@ export const lessonStyles = css`
   }
   /* On a small phone, the picture needs the room that words and extras would keep. */
   @media (max-width: 599px) and (max-height: 760px) {
-    :is(.words, .extras):has(~ .stage :is(.logs, .ballot, .goroutines)) {
+    :is(.words, .extras):has(~ .stage :is(.logs, .ballot, .goroutines, .members)) {
       min-height: 0;
     }
     .words {
       padding-block: 0 var(--gap-1);
+    }
+  }
+  @media (max-width: 379px) and (max-height: 760px) {
+    h2 {
+      font-size: var(--size-4);
+    }
+    .text {
+      font-size: 0.875rem;
+      line-height: 1.3;
     }
   }
   /* A phone in landscape: words and answers on the left, the picture on the right. */

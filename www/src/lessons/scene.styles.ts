@@ -329,5 +329,8 @@ export const sceneStyles = css`
     .logs ::part(legend) {
       display: none;
     }
+    .ballot :is(th, td) {
+      padding-block: var(--gap-1);
+    }
   }
 `;

@@ -119,10 +119,17 @@ export const stepperStyles = css`
     .place {
       display: none;
     }
+    /* The names wrap before the list scrolls. */
+    ol {
+      grid-auto-columns: minmax(min-content, auto);
+    }
     .labelled li button {
       min-height: 38px;
-      padding: 18px 0.3em 0;
+      padding: 18px 0.2em 0;
       font-size: var(--size-1);
+      line-height: 1;
+      white-space: normal;
+      word-break: keep-all;
     }
     .ways {
       gap: var(--gap-1);
