@@ -106,6 +106,20 @@ test('the first picture stays until the core has come, which is fetched once @de
   expect(asked).toHaveLength(1);
 });
 
+test('no frame after the first picture has empty rows', async ({ page }) => {
+  const release = await openWithout(page, CORE);
+  await expect(page.locator('#first-picture')).toBeVisible();
+  const cells = page.evaluate(async () => {
+    const painted = (): Promise<unknown> => new Promise((end) => requestAnimationFrame(() => setTimeout(end)));
+    while (document.getElementById('first-picture') !== null) await painted();
+    await painted();
+    const logs = document.querySelector('kvraft-app')?.shadowRoot?.querySelector('kvraft-logs');
+    return logs?.shadowRoot?.querySelectorAll('.cell').length;
+  });
+  release();
+  expect(await cells).toBeGreaterThan(20);
+});
+
 test('requests, faults and a text that is being typed before the scripts have come are kept', async ({ lab, page }) => {
   const release = await openWithout(page);
   await page.getByRole('textbox', { name: 'Key' }).fill('');

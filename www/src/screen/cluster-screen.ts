@@ -40,6 +40,8 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
 
   declare protected readonly host: LitElement & { selection: Selection | undefined };
   readonly #budget = new FrameBudget();
+  /** Whether a view has just appeared. It must not say "nothing yet" until its turn comes. */
+  #hasEmptyView = false;
   readonly #panels: ReturnType<typeof sharedPanels>;
   readonly #names: (keyof Views)[] = [];
   /** The run at this frame, and at the last update of each view. */
@@ -111,6 +113,7 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     this.#panels.transcript();
     const views = this.#names.flatMap((name) => (isReady || name === 'kvraft-headline' ? (this.find(name) ?? []) : []));
     if (views.some((view) => this.#shown.get(view)?.t !== t)) playback.invalidate();
+    this.#hasEmptyView ||= views.some((view) => !this.#shown.has(view));
   }
 
   #select(selection: Selection | undefined): void {
@@ -134,7 +137,9 @@ export class ClusterScreen<R extends ClusterRun = ClusterRun> extends Controls<C
     if (changes.values && !playback.isFast) this.#panels.logs();
     if (changes.values && (playback.isPaced || before?.values.key !== run.key)) this.#panels.form();
     // So does the headline of a commit or a won election, even if a busy machine updates other texts seldom.
-    const isUrgent = changes.action || (playback.isPaced && hasLeaderNews(before?.values ?? NO_VALUES, run.values));
+    const hasNews = playback.isPaced && hasLeaderNews(before?.values ?? NO_VALUES, run.values);
+    const isUrgent = changes.action || hasNews || (this.#hasEmptyView && !playback.isFast);
+    this.#hasEmptyView = false;
     const work: FrameWork = {
       ring: (withTexts) => this.#paintRing(withTexts),
       clock: () => this.showTime(!moment.playing && run.now === run.actedAt),
