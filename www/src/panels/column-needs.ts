@@ -6,7 +6,7 @@ import { isWrite, signsOf, type Command } from '../run/command.ts';
 import { keysIn, valueIn, valueText } from '../run/values.ts';
 import type { Measure } from '../run/cut-text.ts';
 import { COMMAND, indexesOf } from './log-columns.ts';
-import { briefOf, columnFor } from './log-command.ts';
+import { briefOf, columnFor, columnForValue } from './log-command.ts';
 import type { LogReader } from './log-reader.ts';
 import { mostAdvanced, PADDING, type KeyColumn, type Stores } from './store-columns.ts';
 
@@ -35,6 +35,8 @@ export interface EntryNeeds {
   readonly end: number;
   /** The width that shows the commands at an index whole, up to the limit; 0 without a command. */
   readonly of: (index: number) => number;
+  /** The width that shows each value at these indexes; undefined unless all entries put a value at the same key. */
+  readonly ofValues?: (indexes: readonly number[]) => number | undefined;
 }
 
 export interface KeyNeeds {
@@ -95,7 +97,13 @@ export class ColumnNeeds {
       this.#entries.set(index, width);
       return width;
     };
-    if (hasTraffic !== true || followed) return { end: logs.last + Number(coming !== undefined), of };
+    const ofValues = (indexes: readonly number[]): number | undefined => {
+      const entries = indexes.flatMap((index) => logs.row(index).entries.flatMap((entry) => entry ?? []));
+      const puts = entries.flatMap(({ command }) => (command?.verb === 'put' && command.value ? command : []));
+      if (puts.length < entries.length || new Set(puts.map(({ key }) => key)).size !== 1) return undefined;
+      return Math.max(...puts.map(({ value = '' }) => columnForValue(value, measure.command)));
+    };
+    if (hasTraffic !== true || followed) return { end: logs.last + Number(coming !== undefined), of, ofValues };
     const needed = (count: number): number =>
       stepped(
         Math.max(COMMAND.usual, ...indexesOf({ from: Math.max(1, logs.last + 1 - count), to: logs.last }).map(of)),

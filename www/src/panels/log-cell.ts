@@ -55,7 +55,7 @@ export function cellOf(
     else if (0 < term && String(term).length * 7 + 5 < width) text = String(term);
   } else {
     const brief = briefOf(entry);
-    text = fitted(entry, room, measure);
+    text = (plan.hidesKey && entry.command?.value) || fitted(entry, room, measure);
     if (entry.members !== undefined) text = named(text, t);
     // The signs of a command say the same as its verb, and so does the round cell of the members.
     verb = text !== '' && !verbFits(entry, room, measure) ? '' : brief.verb;

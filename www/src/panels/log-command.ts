@@ -26,8 +26,10 @@ export function briefOf({ command, members, isOpaque, text: own }: EntryView): B
   return { verb: command.verb, text: signsOf(command), isIdle: !isWrite(command) };
 }
 
-/** What a column needs besides its text: the term, the borders and the gap. */
-const around = (term: number): number => 17 + 7 * String(term).length;
+/** The borders of a cell, and the gap to the next. */
+const BORDERS = 17;
+/** What a column needs besides its text. */
+const around = (term: number): number => BORDERS + 7 * String(term).length;
 /** The space between a text and its term, where there is room for it. */
 export const SPACE = 4;
 
@@ -35,6 +37,9 @@ export const SPACE = 4;
 export function columnFor(text: string, term: number, measure: Measure): number {
   return Math.max(READABLE, Math.ceil(around(term) + SPACE + measure(text)));
 }
+
+/** The width of a column that shows only a value. */
+export const columnForValue = (value: string, measure: Measure): number => Math.max(READABLE, BORDERS + measure(value));
 
 /** The width of a verb, which is not bold, as a share of its measured width. */
 const PLAIN = 0.94;

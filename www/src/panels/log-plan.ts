@@ -36,6 +36,8 @@ export interface Wishes {
 
 export interface Plan extends Columns {
   readonly label: LogLabel;
+  /** Whether a cell has only the value of its Put. */
+  readonly hidesKey?: boolean;
   /** Whether cells are so narrow that neighbours join. */
   readonly isBars: boolean;
   /** A low cell drops its verb; a large one is for the back of a lecture hall. */
@@ -58,7 +60,7 @@ export const LARGE = 1.3;
 /** The least width of logs that show more than their newest entries. */
 const OVERVIEW = 200;
 
-type Choice = Range & Pick<Plan, 'label' | 'widths'>;
+type Choice = Range & Pick<Plan, 'label' | 'hidesKey' | 'widths'>;
 
 const namesOf = ({ view }: LogReader, isLarge = false): number => (isLarge ? 76 : view.servers.length < 10 ? 46 : 54);
 
@@ -128,6 +130,12 @@ function choose(logs: LogReader, wishes: Wishes, room: number): Choice {
   const { range, place, marked, needs, named = [], spoken = Infinity } = wishes;
   const label = labelOf(logs, wishes);
   const fitted = (all: Range): Choice => {
+    const [indexes, even] = [indexesOf(all), room / countOf(all)];
+    // If the commands do not fit, the values of all say more than some commands beside dots.
+    const isShort = label === 'command-only' && room < sum(indexes.map(needs.of));
+    if (isShort && (needs.ofValues?.(indexes) ?? Infinity) <= even) {
+      return { from: all.from, to: all.to, label, hidesKey: true, widths: indexes.map(() => even) };
+    }
     const widths = label === 'term' ? undefined : widthsOfAll(all, wishes, room);
     return { from: all.from, to: all.to, label: widths ? label : 'term', widths };
   };
