@@ -125,6 +125,16 @@ for (const [viewport, lang] of LOOKS) {
   });
 }
 
+test('words for screen readers in a panel that scrolls give the page no scroll bar @details', async ({ lab, page }) => {
+  await page.setViewportSize(WINDOWS.laptop);
+  await lab.open('?lesson=log-repair&step=2&lang=en');
+  await page.getByTestId('next-caption').click();
+  await page.getByRole('button', { name: 'Break the rule' }).click();
+  await page.getByRole('button', { name: 'Experiment' }).click();
+  await expect(page.locator('kvraft-judges li.broken')).toBeAttached();
+  expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: WINDOWS.phone, isMobile: true, hasTouch: true });
 
@@ -132,6 +142,11 @@ test.describe('on a phone', () => {
     await lab.open('?lesson=leader-dies&step=2&lang=en');
     await page.getByTestId('next-caption').click();
     await expect(page.getByTestId('label').locator('span:not(.hidden-text)')).toHaveText([/entry 2/, /entry 2/]);
+  });
+
+  test('entries that have no room for their commands show their values @details', async ({ lab, page }) => {
+    await lab.open('?lesson=snapshots&lang=zh-CN');
+    await expect(page.locator('[data-row="1"] .cell b')).toHaveText(['rain', 'sun', 'fog']);
   });
 
   test('the notice about the past leaves the faults in view @details', async ({ lab, page }) => {

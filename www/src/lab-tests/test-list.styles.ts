@@ -22,6 +22,7 @@ export const testListStyles = css`
   }
   .tests .test,
   .tests button.test {
+    position: relative;
     display: grid;
     grid-template-columns: 1rem 1fr auto;
     align-items: center;

@@ -29,6 +29,7 @@ export const guideStyles = css`
     min-width: var(--target);
   }
   .body {
+    position: relative;
     overflow: auto;
     overscroll-behavior: contain;
     padding: var(--gap-3) var(--gap-4) var(--gap-5);

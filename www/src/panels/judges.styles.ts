@@ -2,6 +2,7 @@ import { css } from 'lit';
 
 export const judgesStyles = css`
   :host {
+    position: relative;
     display: flex;
     flex-direction: column;
     justify-content: space-between;
