@@ -48,7 +48,9 @@ async function expectAllRows(page: Page, lesson: string, lang: string): Promise<
   }
 }
 
-test('a lesson shows all its rows in a column of 576 px', ({ page }) => expectAllRows(page, 'clients', 'en'));
+test('a lesson shows all its rows in a column of 576 px, below the ring and beside it', async ({ page }) => {
+  for (const lesson of ['clients', 'figure-8']) await expectAllRows(page, lesson, 'en');
+});
 
 for (const lang of ['en', 'zh-CN']) {
   test(`so does each lesson of the course, and one with five servers: ${lang} @details`, async ({ page }) => {

@@ -275,6 +275,8 @@ export const sceneStyles = css`
       display: flex;
       flex: 1000 0 calc(var(--rows) * var(--least-row, 1.375rem) + var(--beside-rows));
       flex-direction: column;
+      /* In a figure, the stage may be a grid, which ignores the basis. */
+      height: calc(var(--rows) * var(--row) + var(--beside-rows));
       max-height: calc(var(--rows) * var(--row) + var(--beside-rows) + 2 * var(--gap-1));
       padding: 0;
     }
