@@ -379,11 +379,11 @@ test('a command that is refused while following says why, until the next station
   await page.getByTestId('store-follow').click();
   await next(page, 1);
   await page.keyboard.press('Control+k');
-  await page.getByTestId('palette-input').fill('crash 77');
+  await page.getByTestId('palette-input').fill('goto 7777777777');
   await page.keyboard.press('Enter');
-  await expect(page.locator('kvraft-headline')).toContainText('77');
+  await expect(page.locator('kvraft-headline')).toContainText('an hour');
   await next(page, 1);
-  await expect(page.locator('kvraft-headline')).not.toContainText('77');
+  await expect(page.locator('kvraft-headline')).not.toContainText('an hour');
 });
 
 test('an outcome begins at its cause, leads on to the next, and leaves the reader’s run as it was', async ({
