@@ -379,7 +379,7 @@ test('a command that is refused while following says why, until the next station
   await page.getByTestId('store-follow').click();
   await next(page, 1);
   await page.keyboard.press('Control+k');
-  await page.getByTestId('palette-input').fill('goto 7777777777');
+  await page.getByTestId('palette-input').fill('goto 7777777');
   await page.keyboard.press('Enter');
   await expect(page.locator('kvraft-headline')).toContainText('an hour');
   await next(page, 1);
