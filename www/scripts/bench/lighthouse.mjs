@@ -1,7 +1,6 @@
 // node scripts/bench/lighthouse.mjs [--path=?lang=en] [--keep=FOLDER] [--folder=ANOTHER_BUILD]
 // Runs Lighthouse on www/dist, as a phone and as a desktop, with the compression of public hosts. Run it by hand after
 // `npm run build`: npx fetches Lighthouse, which is not a dependency. Fails if a score is below BARS.
-// The line and the CPU are really throttled. A simulated score varies by whether the core arrives before the first paint.
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
