@@ -1,7 +1,7 @@
 //! The calls of the clients are linearizable (§8).
 
 use super::findings::Findings;
-use super::repeats::{may_repeat, with_repeated_append};
+use super::repeats::{appended_twice, logged_twice, may_repeat};
 use super::{words, writers};
 use crate::finding::Finding;
 use crate::finding::catalogue::{Topic, causes, kinds};
@@ -114,6 +114,35 @@ fn contradiction<'a>(wrong: &Call, others: impl Iterator<Item = &'a Call>) -> Op
     let values = own.iter().chain(other.iter().flatten());
     let facts: Vec<_> = names.into_iter().zip(values.map(|it| it as &dyn Display)).collect();
     Some(say(if other.is_some() { words::CONTRADICTS } else { words::UNEXPLAINED_REPLY }, &facts))
+}
+
+/// Adds to the finding of a wrong reply that it has the text of one Append twice, if it has.
+fn with_repeated_append<'a>(
+    mut found: Finding,
+    run: &Run<'a>,
+    wrong: &Call,
+    suspects: impl Iterator<Item = &'a Call>,
+) -> Finding {
+    let Some((append, text)) = appended_twice(&run.test.history.calls, wrong, suspects) else {
+        return found;
+    };
+    let logged = logged_twice(run, &[append.command.key(), text]);
+    let [(_, index), (_, index2)] = logged.unwrap_or_default();
+    let facts: [(_, &dyn Display); _] = [
+        ("client", &format!("C{}", wrong.process)),
+        ("command", &short(&wrong.command)),
+        ("reply", &result_of(wrong).unwrap_or_default()),
+        ("client2", &format!("C{}", append.process)),
+        ("command2", &short(&append.command)),
+        ("index", &index),
+        ("index2", &index2),
+    ];
+    found.clue = Some(match logged {
+        Some(_) => say(words::LOGGED_TWICE, &facts),
+        None => say(words::APPENDED_TWICE, &facts[..5]),
+    });
+    let copies = logged.into_iter().flatten().zip([words::FIRST_COPY, words::SECOND_COPY]);
+    copies.fold(found, |found, ((record, _), label)| found.shown_by(record, label))
 }
 
 /// `places` has the position in the run's history of each call that was judged.

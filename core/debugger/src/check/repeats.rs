@@ -1,11 +1,7 @@
 //! Finds signs that a write has been executed twice.
 
-use super::calls::{result_of, short};
-use super::words;
-use crate::finding::Finding;
 use crate::run::indexed::Run;
 use crate::run::record::What;
-use crate::statement::say;
 use kvraft_engine::kv::{Answer, Command};
 use kvraft_sim::check::linearizability::{Call, Outcome};
 use std::collections::BTreeMap;
@@ -19,7 +15,7 @@ fn applied<'a>(run: &'a Run<'_>) -> impl Iterator<Item = (usize, i64, &'a str)> 
 }
 
 /// The first command that has all of `parts` and is applied at two indexes: the two records, with those indexes.
-fn logged_twice(run: &Run<'_>, parts: &[&str]) -> Option<[(usize, i64); 2]> {
+pub(super) fn logged_twice(run: &Run<'_>, parts: &[&str]) -> Option<[(usize, i64); 2]> {
     let mut firsts = BTreeMap::new();
     let mut fitting = applied(run).filter(|(.., text)| parts.iter().all(|it| text.contains(it)));
     fitting.find_map(|(record, index, text)| {
@@ -34,7 +30,7 @@ pub(super) fn may_repeat(run: &Run<'_>, key: &str) -> bool {
 }
 
 /// An Append among `suspects` whose text is twice in a reply. No other write of its key has that text, or a part of it.
-fn appended_twice<'a>(
+pub(super) fn appended_twice<'a>(
     all: &[Call],
     wrong: &Call,
     mut suspects: impl Iterator<Item = &'a Call>,
@@ -49,33 +45,4 @@ fn appended_twice<'a>(
         (!value.is_empty() && read.matches(&**value).nth(1).is_some() && alike.count() == 1)
             .then_some((call, &**value))
     })
-}
-
-/// Adds to the finding of a wrong reply that it has the text of one Append twice, if it has.
-pub(super) fn with_repeated_append<'a>(
-    mut found: Finding,
-    run: &Run<'a>,
-    wrong: &Call,
-    suspects: impl Iterator<Item = &'a Call>,
-) -> Finding {
-    let Some((append, text)) = appended_twice(&run.test.history.calls, wrong, suspects) else {
-        return found;
-    };
-    let logged = logged_twice(run, &[append.command.key(), text]);
-    let [(_, index), (_, index2)] = logged.unwrap_or_default();
-    let facts: [(_, &dyn std::fmt::Display); _] = [
-        ("client", &format!("C{}", wrong.process)),
-        ("command", &short(&wrong.command)),
-        ("reply", &result_of(wrong).unwrap_or_default()),
-        ("client2", &format!("C{}", append.process)),
-        ("command2", &short(&append.command)),
-        ("index", &index),
-        ("index2", &index2),
-    ];
-    found.clue = Some(match logged {
-        Some(_) => say(words::LOGGED_TWICE, &facts),
-        None => say(words::APPENDED_TWICE, &facts[..5]),
-    });
-    let copies = logged.into_iter().flatten().zip([words::FIRST_COPY, words::SECOND_COPY]);
-    copies.fold(found, |found, ((record, _), label)| found.shown_by(record, label))
 }
