@@ -31,7 +31,7 @@ test('the row that is typed as crashed keeps its name, and typed lines mean thos
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('restart S1');
   await page.keyboard.press('Enter');
-  await expect(page.locator('[data-status=crashed] .name')).toHaveText('S2');
+  await expect(page.locator('[data-status=crashed] .name')).toHaveText(['S2']);
   await page.keyboard.press('Control+k');
   await page.getByTestId('palette-input').fill('S0: Crash');
   await page.keyboard.press('Enter');
