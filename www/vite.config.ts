@@ -72,7 +72,7 @@ export default defineConfig({
       { name: 'runs', description: 'plays long runs, or many' },
       { name: 'lint', description: 'tests the checks themselves' },
     ],
-    setupFiles: ['src/i18n/english.ts', 'test/same-random.ts'],
+    setupFiles: ['src/i18n/english.ts', 'test/same-random.ts', 'test/file-reader.ts'],
     environment: 'node', // a test that needs a DOM says `// @vitest-environment jsdom`
     // These only end a test that hangs. Vitest's own five seconds would judge the speed of the machine.
     testTimeout: 300_000,

@@ -223,8 +223,8 @@ test('the headline of a log claims no more than its lines show @details', async 
   }
   await room.getByTestId('own-one-cluster').click();
   await expect(room.locator('.found')).toContainText('S1 became leader of term 3');
-  await read(Buffer.from('PK\x03\x04'));
-  await expect(room.getByRole('alert')).toContainText('packed with zip');
+  await read(Buffer.from('PK\x03\x04\x14\0'));
+  await expect(room.getByRole('alert')).toContainText('unpack it');
 });
 
 test('a comparison without a difference has one row, and says so @details', async ({ lab }) => {

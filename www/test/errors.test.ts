@@ -14,6 +14,7 @@ import { errors } from '../src/i18n/zh-cn/errors.ts';
 import { LessonError } from '../src/lessons/block-lines.ts';
 import { notWatching, requestOf } from '../src/own-raft/watch/request.ts';
 import { conditionIn } from '../src/simulation/run-until.ts';
+import { notText } from '../src/engine/file-text.ts';
 
 // Every error is explained completely in the reader's language: the examples below cause one error of each kind.
 
@@ -47,9 +48,7 @@ const file = (value: unknown) => (): LabError =>
 const scenario = (more: object) => file({ format: 1, ...more });
 const link = (text: string) => (): LabError => thrown(() => Session.open_link(text));
 const start = (more: object) => (): LabError => thrown(() => new Session({ ...options, ...more } as typeof options));
-const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
-const brought = (what: string | Uint8Array) => (): LabError =>
-  thrown(() => recognize(typeof what === 'string' ? bytes(what) : what));
+const brought = (text: string) => (): LabError => thrown(() => recognize(text));
 const until = (text: string) => (): LabError => thrown(() => conditionIn(text));
 const command = (text: string) => (): LabError => thrown(() => parsePageCommand(text));
 /** The error of a scenario that fails while it is played. */
@@ -224,14 +223,14 @@ const CORPUS: Readonly<Record<string, readonly (() => LabError)[]>> = {
   'link-damaged': [link('AQAA'), link('')],
   'not-a-run': [brought('hello')],
   'file-empty': [brought(' ')],
-  'file-encoding': [brought(Uint8Array.of(0x7b, 0x22, 0xb5, 0xda, 0xd2, 0xbb)), brought(Uint8Array.of(0x89, 0x50, 0x0d, 0x0a, 0x1a)), brought('PK\x03\x04'), brought('%PDF-1.7')],
+  'file-encoding': [brought('PK\x03\x04\x14\0'), notText],
   'file-trace': [brought('{"tag":"trace","event":{}}')],
   'many-links': [brought('#r=AQAAAAAAAA #r=AQBBBBBBBB')],
   'file-history': [(): LabError => mistake('file-history', 'This is no scenario. Drop it on the page of KVRaft Lab to see it.')],
   'history-line': [
     '', '{"client":', '{"client":1,"call":1,"op":"take","key":"x"}', '{"client":1,"call":1,"op":"get","key":3}', '{:process 1, :type :sometimes}',
     '{"client":1,"call":9,"return":1,"op":"get","key":"x","answer":"no-key"}', '{"client":1,"call":1,"op":"get","key":"x","colour":"red"}', 'hello',
-  ].map((text) => (): LabError => thrown(() => new HistoryFile(bytes(text)))),
+  ].map((text) => (): LabError => thrown(() => new HistoryFile(text))),
   'scenario-missing': [(): LabError => mistake('scenario-missing', 'There is no scenario “{id}” here.', { id: 'x' })],
   'scenario-unreachable': [
     (): LabError => mistake('scenario-unreachable', 'There is no file at {url}.', { url: 'https://x.org/' }),

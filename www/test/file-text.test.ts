@@ -1,11 +1,17 @@
 import { expect, test } from 'vitest';
 
-import { textOf } from '../src/storage/file-text.ts';
+import { lossyText, scriptText, validText } from '../src/engine/file-text.ts';
 
-test('a script is read in the encodings and line ends of all systems', () => {
-  const little = Buffer.from('\ufeff// 中\r\na', 'utf16le');
-  const gbk = Buffer.from('2f2f20d6d00d0a61', 'hex');
-  for (const bytes of [Buffer.from('\ufeff// 中\r\na'), little, Buffer.from(little).swap16(), gbk]) {
-    expect(textOf(bytes)).toBe('// 中\na');
-  }
+test('a stray byte changes no other character, and only a log may have one', async () => {
+  const file = new Blob(['选举', Uint8Array.of(0xff), '领导者']);
+  expect(await lossyText(file)).toBe('选举\ufffd领导者');
+  await expect(validText(file)).rejects.toThrow('save it as UTF-8');
+});
+
+test('a valid file may contain the replacement character', async () => {
+  expect(await validText(new Blob(['a\ufffd']))).toBe('a\ufffd');
+});
+
+test('a script has line feeds, from any system', async () => {
+  expect(await scriptText(new TextEncoder().encode('a\r\nb\rc\n'))).toBe('a\nb\nc\n');
 });

@@ -8,8 +8,7 @@ import { JudgedHistory } from '../src/page/history-file.ts';
 
 initSync({ module: readFileSync(new URL('../../wasm/pkg/tools/kvraft_tools_bg.wasm', import.meta.url)) });
 
-const judged = (...lines: string[]): JudgedHistory =>
-  new JudgedHistory(new HistoryFile(new TextEncoder().encode(lines.join('\n'))), 'h');
+const judged = (...lines: string[]): JudgedHistory => new JudgedHistory(new HistoryFile(lines.join('\n')), 'h');
 
 test('the contradicting calls have the names and the times of the file, also beyond 2^53', () => {
   const history = judged(

@@ -39,7 +39,7 @@ test('a record has its section, its values, and the fields of the program', asyn
   expect([run.section(99), run.lastWrite(3, 1, 'vote'), run.changes(99)]).toEqual([undefined, undefined, []]);
 });
 
-test('a dropped file joins an open run, also in GBK, or is refused in both languages', async () => {
+test('a dropped file joins an open run, also with invalid bytes, or is refused in both languages', async () => {
   const evidence = await read({ e: 'run' }, { e: 'state', s: 0, at: 'raft.cpp:2' });
   const run = evidence.file.open(0);
   expect(run.sources()).toMatchObject([{ file: 'raft.cpp', has: 'none' }]);
@@ -48,9 +48,9 @@ test('a dropped file joins an open run, also in GBK, or is refused in both langu
     '`other.cpp` is not used: the trace names source lines only in `raft.cpp`.',
     '没有使用 `other.cpp`：轨迹只提到 `raft.cpp` 中的源码行。',
   ]);
-  const gbk = new File(['a\r\n// ', new Uint8Array([0xd1, 0xa1, 0xbe, 0xd9])], 'raft.cpp');
-  expect(await joinSource(evidence, gbk)).toBeUndefined();
-  expect(run.sources()).toMatchObject([{ has: 'whole', parts: [{ from: 1, lines: ['a', '// 选举'] }] }]);
+  const stray = new File(['a\r\n// ', new Uint8Array([0xff]), '选举'], 'raft.cpp');
+  expect(await joinSource(evidence, stray)).toBeUndefined();
+  expect(run.sources()).toMatchObject([{ has: 'whole', parts: [{ from: 1, lines: ['a', '// \ufffd选举'] }] }]);
 });
 
 test('the file for a TA opens at its finding, with excerpts only', async () => {

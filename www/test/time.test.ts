@@ -257,7 +257,7 @@ test('an error in a scenario has its place', () => {
 });
 
 test('pasted text is recognised as a file, a link, or an address with a link', () => {
-  const found = (text: string) => recognize(new TextEncoder().encode(text));
+  const found = (text: string) => recognize(text);
   expect(found(' {"format":1} ')).toEqual({ kind: 'scenario', text: '{"format":1}' });
   for (const none of ['hello', 'null', 'see https://example.org/', 'Term 3 started']) {
     expect(() => found(none)).toThrow(/neither a scenario file nor a link/);

@@ -32,7 +32,7 @@ pub fn separate_source(trace: &str, source: &str) -> Separated {
         return Separated { trace: trace.to_owned(), source };
     }
     let mut evidence = read(trace).unwrap_or_default();
-    let _ = evidence.add_source(SOURCE_ENDING, source.as_bytes());
+    let _ = evidence.add_source(SOURCE_ENDING, &source);
     let (quoted, mut explanations) = shown_by_findings(&evidence);
     let rewritten = |(number, (line, file)): (u32, &(&str, Option<SourceFile>))| match file {
         Some(file) => quotation(line, file, quoted.get(&*file.name)) + "\n",

@@ -3,6 +3,8 @@
 #![cfg_attr(docsrs, feature(doc_cfg))]
 
 pub mod kv;
+#[doc(hidden)]
+pub mod printable;
 pub mod raft;
 pub mod types;
 
@@ -13,7 +15,6 @@ pub mod reason;
 // Containers, hashes, random numbers and texts that are the same on every machine.
 #[cfg(feature = "lab")]
 pub mod canon;
-pub mod encoding;
 pub mod hash;
 #[doc(hidden)]
 pub mod meter;

@@ -63,7 +63,7 @@ pub struct Unused {
 impl Premises {
     /// Notes a text that has no effect on the answer.
     pub(crate) fn add_unused(&mut self, line: u64, text: &str) {
-        let text = text.trim_matches(|it: char| it.is_whitespace() || it == '\u{feff}');
+        let text = crate::sniff::bare(text);
         if self.unused.len() < UNUSED_MAX {
             let cut = text.char_indices().nth(TEXT_MAX).map(|(at, _)| [&text[..at], "…"].concat());
             let at = self.unused.partition_point(|it| it.line <= line);

@@ -133,6 +133,14 @@ pub fn time_position(line: &str) -> Option<usize> {
     line.as_bytes().windows(8).take(40).position(is_time)
 }
 
+/// Whether a file is an archive, a program or the like, or UTF-16 without a byte order mark: it has a zero
+/// near its beginning. A log may begin with zeros, if it was emptied while a program wrote to it.
+#[doc(hidden)]
+pub fn is_binary(text: &str) -> bool {
+    let first = text.bytes().skip_while(|byte| *byte == 0);
+    first.take(128).take_while(|byte| *byte != b'\n').any(|byte| byte == 0)
+}
+
 /// A line without the invisible characters around it.
 #[doc(hidden)]
 pub fn bare(line: &str) -> &str {

@@ -36,6 +36,10 @@ pub mod watch;
 mod spelling;
 
 #[cfg(feature = "command")]
+#[doc(hidden)]
+pub mod text;
+
+#[cfg(feature = "command")]
 mod secret;
 
 #[cfg(feature = "command")]

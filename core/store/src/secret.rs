@@ -1,6 +1,6 @@
 //! A shared secret. It is never printed, and never compared in a time that depends on its content.
 
-use kvraft_engine::encoding;
+use crate::text;
 use kvraft_replica::disk::new_file::NewFile;
 use std::fmt::{self, Write as _};
 use std::fs::File;
@@ -76,7 +76,7 @@ impl Secret {
         let mut bytes = Vec::new();
         let read = File::open(path).and_then(|file| file.take(1 << 16).read_to_end(&mut bytes));
         read.map_err(|error| error.to_string())?;
-        let text = encoding::decode(&bytes).unwrap_or_default();
+        let text = text::decode(&bytes).map_err(|error| error.to_string())?;
         Self::new(text.strip_prefix(HEADER).unwrap_or(&text))
     }
 

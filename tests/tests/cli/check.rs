@@ -288,10 +288,42 @@ fn bytes_of_another_encoding_matter_only_in_an_operation() {
         let output = check(&["code-page.log"]);
         let error = String::from_utf8_lossy(&output.stderr);
         assert_eq!(
-            (output.status.code(), error.contains("GBK")),
+            (output.status.code(), error.contains("save the file as UTF-8")),
             (Some(expected), expected == 65),
             "{text}{error}"
         );
+    }
+}
+
+#[test]
+fn a_trace_is_read_as_windows_saves_it_and_other_bytes_get_one_message() {
+    let trace = "{\"e\":\"run\",\"test\":\"Test选举\"}\r\n{\"e\":\"leader\",\"s\":0,\"term\":2}\r\n\
+                 {\"e\":\"leader\",\"s\":1,\"term\":2}\r\n";
+    let checked = |bytes: &[u8]| {
+        fs::write(file("saved.jsonl", ""), bytes).expect("it can be written");
+        let output = check(&["saved.jsonl"]);
+        (
+            output.status.code(),
+            String::from_utf8([output.stdout, output.stderr].concat()).expect("a text"),
+        )
+    };
+    let utf16 = |text: &str, unit: fn(u16) -> [u8; 2]| {
+        text.encode_utf16().flat_map(unit).collect::<Vec<_>>()
+    };
+    let (plain, marked) = (checked(trace.as_bytes()), format!("\u{feff}{trace}"));
+    assert!(plain.0 == Some(1) && plain.1.contains("Test选举"), "{plain:?}");
+    for bytes in
+        [utf16(&marked, u16::to_le_bytes), utf16(&marked, u16::to_be_bytes), marked.into_bytes()]
+    {
+        assert_eq!(checked(&bytes), plain);
+    }
+    // One stray byte leaves all other Chinese characters as they are.
+    let (code, stray) = checked(&[trace.as_bytes(), b"\xFF\n"].concat());
+    assert!(code == Some(1) && stray.contains("Test选举"), "{stray}");
+    let tar = [b"raft.jsonl", &[0; 502][..], trace.as_bytes()].concat();
+    for bytes in [utf16(trace, u16::to_le_bytes), tar, b"\x89PNG\r\n\x1a\n".to_vec()] {
+        let (code, error) = checked(&bytes);
+        assert!(code == Some(65) && error.contains("save it as UTF-8"), "{error}");
     }
 }
 

@@ -53,7 +53,7 @@ fn a_mistake_is_named_with_its_line() {
         ran.fails(65, words);
         assert!(ran.err.starts_with("error: c.toml:") && ran.err.lines().count() == 1, "{ran:?}");
     }
-    verdict(&folder, b"# \xd6\xd0\xce\xc4\n").fails(65, "c.toml:1: The file is not UTF-8");
+    verdict(&folder, b"# \xd6\xd0\xce\xc4\n").fails(65, "c.toml: The file is not UTF-8");
     verdict(&folder, "#".repeat(2 << 20)).fails(65, "larger than 1 MiB");
     folder.run("serve --config none.toml --id 1").fails(65, "none.toml: No such file");
     folder.run("client get x").fails(64, "Start `kvraft-lab cluster` here, or add --config");

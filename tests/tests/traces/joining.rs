@@ -5,32 +5,24 @@ use crate::written::jsonl;
 use kvraft_debugger::evidence::SOURCE_MAX;
 
 /// The second line of the file of a place, or the code of the refusal.
-fn joined(trace: &str, name: &str, bytes: &[u8], place: &str) -> Result<String, &'static str> {
+fn joined(trace: &str, name: &str, text: &str, place: &str) -> Result<String, &'static str> {
     let mut file = read(trace);
-    file.add_source(name, bytes).map_err(|why| why.code)?;
+    file.add_source(name, text).map_err(|why| why.code)?;
     Ok(file.sources(&file.runs[0]).line(place, 2).expect("it has joined").to_owned())
 }
 
 #[test]
 fn a_file_joins_as_any_editor_saves_it() {
     let trace = jsonl("state s=0 at=a.go:3");
-    let second = |bytes: &[u8]| joined(&trace, "a.go", bytes, "a.go");
-    let utf16: Vec<u8> =
-        "\u{feff}a\r\n\t选\r\nc".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    for bytes in [
-        "a\n\t选\nc".as_bytes(),
-        "\u{feff}a\r\n\t选\r\nc\r\n".as_bytes(),
-        "a\r\t选\rc".as_bytes(),
-        &utf16,
-    ] {
-        assert_eq!(second(bytes).as_deref(), Ok("\t选"));
+    let second = |text: &str| joined(&trace, "a.go", text, "a.go");
+    for text in ["a\n\t选\nc", "a\r\n\t选\r\nc\r\n", "a\r\t选\rc"] {
+        assert_eq!(second(text).as_deref(), Ok("\t选"));
     }
-    assert_eq!(second(b"a\nb // \xB5\xDA\nc").as_deref(), Ok("b // \u{fffd}\u{fffd}"));
-    assert_eq!(second(b"\x7fELF\0\0\0\n\n\n"), Err("source-no-text"));
-    assert_eq!(second(&vec![b'x'; SOURCE_MAX + 1]), Err("source-too-large"));
-    assert_eq!(second(&vec![b'\n'; 100_001]), Err("source-too-large"));
-    assert_eq!(second(b"a\nb\n"), Err("source-too-short"));
-    assert_eq!(second(b""), Err("source-too-short"));
+    assert_eq!(second("\x7fELF\0\0\0\n\n\n"), Err("source-no-text"));
+    assert_eq!(second(&"x".repeat(SOURCE_MAX + 1)), Err("source-too-large"));
+    assert_eq!(second(&"\n".repeat(100_001)), Err("source-too-large"));
+    assert_eq!(second("a\nb\n"), Err("source-too-short"));
+    assert_eq!(second(""), Err("source-too-short"));
 }
 
 #[test]
@@ -38,7 +30,7 @@ fn either_name_may_have_more_directories() {
     let trace = jsonl(
         "state s=0 at=raft.go:1; stall why=panic at=/src/raft/raft.go:2 waiting=[\"kv/util.go:1\",\"raft/util.go:1\"]",
     );
-    let join = |name, place| joined(&trace, name, b"a\nb", place);
+    let join = |name, place| joined(&trace, name, "a\nb", place);
     for name in ["raft.go", "./raft.go", "../raft/raft.go", r"src\raft\raft.go"] {
         assert_eq!(
             [join(name, "raft.go"), join(name, "/src/raft/raft.go")],
@@ -50,20 +42,20 @@ fn either_name_may_have_more_directories() {
     for name in ["draft.go", "shard/util.go", "", "/"] {
         assert_eq!(join(name, ""), Err("source-not-named"));
     }
-    assert_eq!(joined(&jsonl("state s=0"), "raft.go", b"a", ""), Err("source-no-places"));
+    assert_eq!(joined(&jsonl("state s=0"), "raft.go", "a", ""), Err("source-no-places"));
 }
 
 #[test]
 fn another_version_does_not_join() {
     let excerpt = jsonl("run; source file=a.go from=3 text=c; state s=0");
-    assert_eq!(joined(&excerpt, "a.go", b"a\nb\n  c\n", "a.go"), Ok("b".into()));
-    assert_eq!(joined(&excerpt, "a.go", b"a\nb\nnew\nc\n", "a.go"), Err("source-differs"));
+    assert_eq!(joined(&excerpt, "a.go", "a\nb\n  c\n", "a.go"), Ok("b".into()));
+    assert_eq!(joined(&excerpt, "a.go", "a\nb\nnew\nc\n", "a.go"), Err("source-differs"));
     let whole = source("a.go", "a\n\tb\n") + &jsonl("run; state s=0");
-    assert_eq!(joined(&whole, "a.go", b"a\n    b\n", "a.go"), Ok("\tb".into()));
+    assert_eq!(joined(&whole, "a.go", "a\n    b\n", "a.go"), Ok("\tb".into()));
 
     let mut both =
         read(&jsonl("run; state s=0 at=a.go:9; run; state s=0 at=a.go:1; run; state s=0"));
-    assert_eq!(both.add_source("a.go", b"a"), Ok(()));
+    assert_eq!(both.add_source("a.go", "a"), Ok(()));
     let lines: Vec<_> = both.runs.iter().map(|run| both.sources(run).line("a.go", 1)).collect();
     assert_eq!(lines, [None, Some("a"), None]);
 }
@@ -79,7 +71,7 @@ fn functions_that_begin_with_a_keyword_are_found() {
         (rust, &[("told", 2, 2), ("step", 3, 7)]),
     ] {
         let mut file = read(&jsonl("state s=0 at=a:1"));
-        file.add_source("a", text.as_bytes()).expect("the run names it");
+        file.add_source("a", text).expect("the run names it");
         let functions = &file.sources(&file.runs[0]).files()[0].functions;
         let found: Vec<_> = functions.iter().map(|one| (&*one.name, one.first, one.last)).collect();
         assert_eq!(found, expected);

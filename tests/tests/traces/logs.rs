@@ -168,7 +168,7 @@ fn no_single_line_makes_a_log_another_kind_of_file() {
 }
 
 #[test]
-fn stray_bytes_and_gzip_are_read_and_other_archives_named() {
+fn stray_bytes_and_gzip_are_read_and_other_archives_refused() {
     let stray = [b"\xe9\x80 \xff\n", FAILED.as_bytes()].concat();
     expect(&stray, 1, &ITS_VERDICT);
     let gzip = |bytes: &[u8]| {
@@ -178,8 +178,8 @@ fn stray_bytes_and_gzip_are_read_and_other_archives_named() {
     let packed = gzip(&stray);
     expect(&packed, 1, &ITS_VERDICT);
     expect(&packed[..packed.len() - 12], 65, &["gzip file is corrupt"]);
-    expect(gzip(&[&[0; 257][..], b"ustar"].concat()), 65, &["packed with tar"]);
-    expect(b"PK\x03\x04", 65, &["packed with zip"]);
+    expect(gzip(&[b"raft.log", &[0; 249][..], b"ustar"].concat()), 65, &["unpack it"]);
+    expect(b"PK\x03\x04\x14\0", 65, &["unpack it"]);
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_file_of_another_kind_is_told_as_what_it_seems_to_be() {
         (b"{\"name\":\"x\"}", "JSON of another kind"),
         (b"package raft\n", "source code"),
         (b"<html></html>", "a web page"),
-        (b"\x89PNG\r\n", "PNG"),
+        (b"\x89PNG\r\n", "not UTF-8"),
         (b"\0asm\x01", "kvraft-lab hunt"),
         (b"hello", "No line is about"),
     ] {

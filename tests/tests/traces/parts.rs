@@ -12,7 +12,7 @@ use std::process::Command;
 fn joined(files: &[String]) -> Evidence {
     let mut parts = Parts::default();
     for (number, file) in (1..).zip(files) {
-        parts.add(&format!("m{number}"), file.as_bytes()).expect("it is well-formed");
+        parts.add(&format!("m{number}"), file).expect("it is well-formed");
     }
     evidence::read(&parts.join()).expect("the joined text is well-formed")
 }

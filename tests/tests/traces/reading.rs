@@ -132,19 +132,19 @@ fn only_the_last_line_may_be_cut_off() {
 fn limits_hold_while_reading() {
     let text = jsonl("say; say; say");
     for limits in [Limits { lines: 2, bytes: 999 }, Limits { lines: 9, bytes: 20 }] {
-        assert!(Reader::new(limits).bytes(text.as_bytes()).is_err_and(|error| error.is_too_long()));
+        assert!(Reader::new(limits).text(&text).is_err_and(|error| error.is_too_long()));
     }
-    let endless = Reader::default().bytes(&vec![b'x'; 17 << 20]);
+    let endless = Reader::default().text(&"x".repeat(17 << 20));
     assert_eq!(endless.map_err(|error| error.code()), Err("trace-line-too-long"));
 }
 
 #[test]
-fn powershells_encoding_is_read_byte_by_byte() {
+fn a_text_is_read_character_by_character() {
     let text = jsonl("run test=选举; leader s=1 term=2");
-    let saved = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+    let saved = text.replace('\n', "\r\n");
     let mut reader = Reader::default();
-    for byte in saved.encode_utf16().flat_map(u16::to_le_bytes) {
-        reader.bytes(&[byte]).expect("it is UTF-16");
+    for piece in saved.split_inclusive(|_| true) {
+        reader.text(piece).expect("it is a trace");
     }
     let read = reader.end().expect("it is whole").runs.remove(0);
     assert_eq!((&*read.name, read.records), ("选举", run("run; leader s=1 term=2").records));

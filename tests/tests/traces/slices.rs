@@ -128,7 +128,7 @@ fn a_response_of_an_old_term_is_placed_at_the_lock_if_nothing_checks_the_term() 
 fn a_joined_source_file_keeps_the_facts_of_the_trace() {
     let trace = stall("", &[2, 6], &[10]) + &source_of(RAFT);
     let mut file = evidence::read(&trace).expect("it is a trace");
-    file.add_source("raft.go", RAFT.as_bytes()).expect("it is the same file");
+    file.add_source("raft.go", RAFT).expect("it is the same file");
     let report = file.report(&file.runs[0]);
     assert_eq!(places(&report.explanations[0]), places(&first(&trace, "")));
 }

@@ -136,7 +136,7 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
 
 fn read(text: &str) -> Result<Parsed, LineError> {
     let mut reader = Reader::new(LIMITS);
-    reader.bytes(text.as_bytes())?;
+    reader.text(text)?;
     let parsed = reader.parsed()?;
     let no_bars = LineError {
         line: 1,

@@ -1,5 +1,6 @@
 //! Recognises documents that are dropped or pasted into the page, or named in its address.
 
+use super::argument::Text;
 use crate::convert::{number, to_js};
 use crate::error::LabError;
 use kvraft_sim::document::{self, Document, Unknown};
@@ -20,15 +21,14 @@ pub struct DocumentView {
     pub at: Option<f64>,
 }
 
-/// Recognises the bytes of a file, or of a text in UTF-8. Throws a `LabError` if they belong to no
-/// known format.
+/// Recognises the text of a file. Throws a `LabError` if it has no known format.
 #[wasm_bindgen]
-pub fn recognize(bytes: &[u8]) -> Result<Ts<DocumentView>, JsValue> {
+pub fn recognize(text: &Text) -> Result<Ts<DocumentView>, JsValue> {
     #[expect(
         clippy::wildcard_enum_match_arm,
         reason = "what is left of the kinds that this page knows"
     )]
-    let (kind, text, at) = match document::open(bytes).map_err(LabError::from)? {
+    let (kind, text, at) = match document::recognize(&text.read("text")?).map_err(LabError::from)? {
         Document::Scenario(json) => ("scenario", json, None),
         Document::Story(text) => ("story", text, None),
         Document::Challenge(json) => ("challenge", json, None),

@@ -3,7 +3,7 @@
 use super::checked_history::{Checked, Found, Ruling};
 use crate::convert::{list, number};
 use crate::error::LabError;
-use crate::session::argument::{Number, saturated};
+use crate::session::argument::{Number, Text, saturated};
 use crate::session::history::what;
 use crate::session::view::{self, OperationView, OutcomeName};
 use kvraft_engine::kv::Answer;
@@ -38,13 +38,21 @@ pub struct HistoryFile(Checked);
 
 #[wasm_bindgen]
 impl HistoryFile {
-    /// Reads the bytes of a file and judges every key. Throws a `LabError` that names the line.
+    /// Reads the text of a file and judges every key. Throws a `LabError` that names the line.
+    /// `is_lossy` says that invalid bytes have become U+FFFD, which an operation must then not contain.
     /// Meanwhile it calls `progress` with the part of its budget that it has used, from 0 to 1.
     #[wasm_bindgen(constructor)]
     #[expect(clippy::needless_pass_by_value, reason = "an optional argument cannot be borrowed")]
-    pub fn new(bytes: &[u8], progress: Option<js_sys::Function>) -> Result<Self, JsValue> {
+    pub fn new(
+        text: &Text,
+        is_lossy: Option<bool>,
+        progress: Option<js_sys::Function>,
+    ) -> Result<Self, JsValue> {
         let mut reader = Reader::new(LIMITS);
-        let read = reader.bytes(bytes).and_then(|()| reader.parsed());
+        if is_lossy == Some(true) {
+            reader.expect_lost_bytes();
+        }
+        let read = reader.text(&text.read("text")?).and_then(|()| reader.parsed());
         let parsed = read.map_err(|error| LabError::from(&error))?;
         let tell = |steps: u64| {
             let part = JsValue::from(number(steps) / number(ALL_STEPS));

@@ -21,7 +21,7 @@ const { against } = /** @type {{ against?: string }} */ (options({ against: { ty
 const { module: stages } = await runnerImport(join(root, 'tests', 'stages', 'solution.ts'));
 const program = (stages.solution('hunt') + stages.ADAPTER).replace(/^if \(globalThis\.process\).*/ms, '');
 const { default: Node } = await import(`data:text/javascript,${encodeURIComponent(program)}`);
-const trace = gunzipSync(readFileSync(join(www, 'public', 'sample-slow.jsonl.gz')));
+const trace = gunzipSync(readFileSync(join(www, 'public', 'sample-slow.jsonl.gz'))).toString();
 
 /** @type {Record<string, (tools: Tools) => unknown>} */
 const JOBS = {
@@ -73,7 +73,7 @@ function checkRepair(tools) {
 /** @param {Tools} tools */
 function readTrace(tools) {
   const reader = new tools.EvidenceReader();
-  reader.bytes(trace);
+  reader.text(trace);
   const file = reader.end();
   for (const at of file.reading().runs.keys()) file.review(at);
   file.free();

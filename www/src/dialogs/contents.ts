@@ -30,7 +30,7 @@ type Outcome = Promise<LabError | undefined>;
 
 export interface ContentsActions {
   readonly open: (kind: 'lesson' | 'scenario' | 'challenge', id: string, step?: number) => Outcome;
-  readonly openText: (brought: string | Uint8Array, name: string) => Outcome;
+  readonly openText: (brought: string | Blob, name: string) => Outcome;
   /** Starts a new run with these bugs. */
   readonly breakOn: (bugs: readonly string[]) => Outcome;
   /** Shows a bug's scenario beside the same scenario without the bug. */

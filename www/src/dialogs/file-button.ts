@@ -6,15 +6,14 @@ const ENDINGS = '.json,.jsonl,.edn,.txt,.log,.html,.md,.gz,application/json';
 export function fileButton(
   id: string,
   label: string,
-  open: (bytes: Uint8Array, name: string) => Promise<unknown>,
+  open: (file: Blob, name: string) => Promise<unknown>,
 ): TemplateResult {
   const chosen = async (event: Event): Promise<void> => {
     const field = event.target as HTMLInputElement;
     const file = field.files?.[0];
     if (file === undefined) return;
-    const bytes = new Uint8Array(await file.arrayBuffer());
     field.value = '';
-    await open(bytes, file.name);
+    await open(file, file.name);
   };
   const choose = (event: Event): void =>
     ((event.currentTarget as Element).previousElementSibling as HTMLElement).click();

@@ -5,7 +5,7 @@ import type { Say } from '../i18n/translate.ts';
 import { fileButton } from './file-button.ts';
 
 /** Resolves to whether the scenario has opened. */
-type Open = (brought: string | Uint8Array, name: string) => Promise<boolean>;
+type Open = (brought: string | Blob, name: string) => Promise<boolean>;
 
 export function ownScenario(root: ParentNode, open: Open, say: Say<typeof contents>): TemplateResult {
   const pasted = async (): Promise<void> => {

@@ -26,7 +26,7 @@ export interface ShareActions {
   readonly seen: () => SeenRun;
   /** The number of the open lesson's step; undefined without a lesson. */
   readonly lessonStep: () => number | undefined;
-  readonly openText: (brought: Uint8Array, name: string) => Promise<LabError | undefined>;
+  readonly openText: (brought: Blob, name: string) => Promise<LabError | undefined>;
   readonly trace: (format: TraceFormat) => Iterable<string>;
   /** The actions for course notes and lectures. */
   readonly more: ShareMoreActions;
@@ -242,10 +242,10 @@ export class KvraftShare extends Sheet {
     return `${this.#say('share.not-saved')} ${errorText(toLabError(error), this.language)}`;
   }
 
-  async #open(bytes: Uint8Array, name: string): Promise<void> {
+  async #open(file: Blob, name: string): Promise<void> {
     // Closing the sheet would let the opened run play.
     this.#wait(false);
-    const error = await this.act.openText(bytes, name);
+    const error = await this.act.openText(file, name);
     if (error === undefined) return this.close();
     this.#wait(true);
     this.filed = { name, error };

@@ -135,7 +135,9 @@ export class Figure {
           return true;
         }
         const read = await readSource(source);
-        await prepareFor(read.file instanceof Uint8Array ? run.open.recognize(read.file).text : (read.file ?? ''));
+        await prepareFor(
+          typeof read.file === 'object' ? run.open.core.recognize(read.file.text).text : (read.file ?? ''),
+        );
         const answers = options.isTyped ? loadedAnswers() : undefined;
         const typed = answers && typeof read.file === 'string' ? typedLogs(read.file, options, answers) : undefined;
         this.#aboutLogs = typed?.problems ?? [];

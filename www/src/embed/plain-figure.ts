@@ -73,7 +73,7 @@ export class PlainFigure {
 
   async #fileOf(source: Source): Promise<string | undefined> {
     const { link, file } = await readSource(source);
-    if (link === undefined) return file instanceof Uint8Array ? new TextDecoder().decode(file) : file;
+    if (link === undefined) return typeof file === 'object' ? file.text : file;
     const { linkedScenario } = await import('./linked-scenario.ts');
     return linkedScenario(link, this.#place.parts);
   }

@@ -2,7 +2,7 @@
 import { mistake, toLabError, type LabError } from '../engine/errors.ts';
 import { errorText, type Language } from '../i18n/translate.ts';
 import { atItsLine, inLine } from '../simulation/json-line.ts';
-import { fetchScenario, get, readFileAt, type ReadScenario } from '../simulation/scenario-files.ts';
+import { fetchScenario, get, readFileAt, type ReadScenario, type FileText } from '../simulation/scenario-files.ts';
 import type { Failure } from './failure-texts.ts';
 import type { BlockLines, Source } from './attributes.ts';
 
@@ -27,7 +27,7 @@ export async function readScenario({ scenarios, bundled }: ScenarioParts, name: 
 }
 
 /** Reads a source. Throws a `LabError`. */
-export async function readSource(source: Source): Promise<{ link?: string; file?: string | Uint8Array; id?: string }> {
+export async function readSource(source: Source): Promise<{ link?: string; file?: string | FileText; id?: string }> {
   switch (source.kind) {
     case 'own':
     case 'test':

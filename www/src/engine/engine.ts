@@ -124,7 +124,7 @@ export interface Core {
   /** The link of a scenario file. */
   linkOf(json: string): string;
   /** Content that was pasted or dropped: a scenario, a link or a client history. Throws a `LabError` for anything else. */
-  recognize(bytes: Uint8Array): DocumentView;
+  recognize(text: string): DocumentView;
   /** The scenario file of a story. Throws a `LabError` whose path is a line. Typed logs need `loadAnswers`. */
   storyFile(story: string): string;
   /** Whether a story has typed logs. Throws as `storyFile` does. */
@@ -150,7 +150,7 @@ export interface Tools {
   /** Shrinks a scenario in which a judge reports a violation. */
   shrinker(json: string): Pick<Shrinker, 'advance' | 'story'>;
   /** A client history from a file, judged. Throws a `LabError` that names the line. */
-  historyFile(bytes: Uint8Array, progress?: (used: number) => void): HistoryFile;
+  historyFile(text: string, isLossy: boolean, progress?: (used: number) => void): HistoryFile;
   /** The history whose `pack` has written these bytes. */
   unpackHistory(packed: Uint8Array): HistoryFile;
 }
@@ -177,7 +177,7 @@ export const loadCore = /* @__PURE__ */ once(async (compile?: () => Promise<WebA
     scriptOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.script() ?? '')),
     revisionOf: (link) => guard(() => readOnce(wasm.Session.open_link(link), (session) => session.revision())),
     linkOf: (json) => guard(() => readOnce(wasm.Session.play(playable(json)), (session) => session.script_link() ?? '')),
-    recognize: (bytes) => guard(() => wasm.recognize(bytes)),
+    recognize: (text) => guard(() => wasm.recognize(text)),
     storyFile: (story) =>
       guard(() => {
         const setup = wasm.story_setup(story);
@@ -211,7 +211,7 @@ export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module
     explore: (...slice) => guard(() => wasm.explore(...slice)),
     linkOfSeed: (seed, bugs) => guard(() => wasm.link_of_seed(seed, bugs)),
     shrinker: (json) => guard(() => new wasm.Shrinker(json)),
-    historyFile: (bytes, progress) => guard(() => new wasm.HistoryFile(bytes, progress)),
+    historyFile: (...given) => guard(() => new wasm.HistoryFile(...given)),
     unpackHistory: (packed) => guard(() => wasm.HistoryFile.unpack(packed)),
   };
 });

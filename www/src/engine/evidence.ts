@@ -1,5 +1,6 @@
 /** Reads and judges a trace or a log with the core's tools, in slices, so that the page stays responsive. */
 import type { EvidenceFile, GrowingRun, PhraseView, ReadingView, ReviewView, TestView } from '../../../wasm/pkg/tools/kvraft_tools.js';
+import { lossyText } from './file-text.ts';
 import { loadTools } from './engine.ts';
 
 export type {
@@ -48,8 +49,9 @@ export interface Evidence extends Omit<ReadingView, 'runs'> {
   readonly file: Pick<EvidenceFile, 'line' | 'open' | 'report' | 'causes' | 'sources' | 'addSource' | 'free'>;
 }
 
-/** The bytes that are fetched at a time, and those that are read without a pause. */
-const BLOCK = 8 << 20;
+/** The core refuses a source file of more bytes. */
+const SOURCE_MAX = 8 << 20;
+/** The least number of characters that are read without a pause. */
 const PIECE = 128 << 10;
 /** Real ms of work between two pauses. */
 const SLICE = 40;
@@ -76,12 +78,13 @@ export async function readEvidence(
   if (options.isOneCluster === true) reader.expectOneCluster();
   let file: EvidenceFile | undefined;
   try {
-    for (let from = 0; from < blob.size; from += BLOCK) {
-      const block = new Uint8Array(await blob.slice(from, from + BLOCK).arrayBuffer());
-      for (let at = 0; at < block.length; at += PIECE) {
-        reader.bytes(block.subarray(at, at + PIECE));
-        await pause((0.8 * (from + at)) / blob.size);
-      }
+    const text = await lossyText(blob);
+    for (let from = 0; from < text.length; ) {
+      // A piece ends with a line, because it must not end inside a character.
+      const to = text.indexOf('\n', from + PIECE) + 1 || text.length;
+      reader.text(text.slice(from, to));
+      await pause((0.8 * from) / text.length);
+      from = to;
     }
     file = reader.end();
     const reading = file.reading();
@@ -111,27 +114,10 @@ export async function newGrowingRun(limit?: number): Promise<GrowingRun> {
 export async function withoutSource(trace: Blob): Promise<Blob> {
   await loadTools();
   const tools = await import('../../../wasm/pkg/tools/kvraft_tools.js');
-  return new Blob([tools.withoutSource(await trace.text())]);
+  return new Blob([tools.withoutSource(await lossyText(trace))]);
 }
 
 /** Joins a source file to the runs that name it. Resolves to the reason if none takes it. */
 export async function joinSource(evidence: Evidence, source: File): Promise<PhraseView | undefined> {
-  // The core refuses a file that is longer than this, so its rest need not be read.
-  const bytes = new Uint8Array(await source.slice(0, BLOCK).arrayBuffer());
-  return evidence.file.addSource(source.name, fromGbk(bytes) ?? bytes);
-}
-
-/** A text in GBK as UTF-8. The core has no table for that, and would lose the Chinese comments. */
-function fromGbk(bytes: Uint8Array): Uint8Array | undefined {
-  const decode = (encoding: string): string | undefined => {
-    try {
-      return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    } catch {
-      return undefined;
-    }
-  };
-  // In Western code pages, a byte above ASCII mostly stands alone.
-  const hasPair = bytes.some((byte, at) => byte > 0x7f && (bytes[at + 1] ?? 0) > 0x7f);
-  const text = hasPair && decode('utf-8') === undefined ? decode('gbk') : undefined;
-  return text === undefined ? undefined : new TextEncoder().encode(text);
+  return evidence.file.addSource(source.name, await lossyText(source.slice(0, SOURCE_MAX)));
 }

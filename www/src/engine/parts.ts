@@ -1,4 +1,5 @@
 /** Makes one text of the traces or logs that single servers have written. */
+import { lossyText } from './file-text.ts';
 import { loadTools } from './engine.ts';
 import { toLabError, type LabError } from './errors.ts';
 import { MIB_MAX, unpacked } from './unpack.ts';
@@ -22,7 +23,7 @@ export async function joinParts(files: readonly File[]): Promise<Blob | BadPart 
         size += content.size;
         // While they are joined, they are in memory several times.
         if ((MIB_MAX << 20) / 4 < size) return undefined;
-        parts.add(file.name, new Uint8Array(await content.arrayBuffer()));
+        parts.add(file.name, await lossyText(content));
       } catch (error) {
         bad ??= { name: file.name, error: toLabError(error) };
       }

@@ -6,7 +6,7 @@ import { mistake } from '../engine/errors.ts';
 import type { GuideName } from '../simulation/origin.ts';
 import { readFileAt } from '../simulation/scenario-files.ts';
 import { DROPPED, DROPPED_FILES, isDropped } from '../simulation/url-options.ts';
-import { textOf } from '../storage/file-text.ts';
+import { withLineFeeds } from '../engine/file-text.ts';
 import { Keeper } from '../storage/keeper.ts';
 
 const copies = new Keeper<{ readonly text: string }>(DROPPED_FILES, ({ text }) =>
@@ -24,7 +24,7 @@ export function keepDropped(place: GuideName['place'], name: string, text: strin
 
 /** Throws a `LabError`. */
 export async function ownText({ place, id }: GuideName): Promise<string> {
-  if (!isDropped(id)) return textOf(await readFileAt(new URL(id, document.baseURI)));
+  if (!isDropped(id)) return withLineFeeds((await readFileAt(new URL(id, document.baseURI))).text);
   const copy = copies.get(`${place}.${id}`);
   if (copy !== undefined) return copy.text;
   throw mistake(

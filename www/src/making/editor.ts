@@ -2,6 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { toLabError } from '../engine/errors.ts';
 import { errorText } from '../i18n/translate.ts';
+import { validText } from '../engine/file-text.ts';
 import { download } from '../ui/download.ts';
 import { shared } from '../ui/shared.styles.ts';
 import { Translated } from '../ui/translated.ts';
@@ -123,10 +124,11 @@ export class KvraftFigureEditor extends Translated implements Form {
     const [input, { draft }] = [target as HTMLInputElement, this];
     const file = input.files?.[0];
     if (file === undefined) return;
-    const bytes = new Uint8Array(await file.arrayBuffer());
+    const content = await validText(file).catch(toLabError);
     input.value = '';
     this.attempt(() => {
-      const { kind, text } = draft.run.open.recognize(bytes);
+      if (typeof content !== 'string') throw content;
+      const { kind, text } = draft.run.open.core.recognize(content);
       if (kind === 'scenario') draft.open(text);
       else this.error = this.say('not-scenario', { name: file.name });
     }, 'add');

@@ -262,7 +262,7 @@ export class KvraftApp extends LitElement implements PageState {
   undo(): void {
     void runCommand(this.#run, { kind: 'undo' });
   }
-  openScenario(brought: string | Uint8Array, name = '', tell = true): Promise<LabError | undefined> {
+  openScenario(brought: string | Blob, name = '', tell = true): Promise<LabError | undefined> {
     return this.#opener.open(brought, name, tell);
   }
 
@@ -270,8 +270,8 @@ export class KvraftApp extends LitElement implements PageState {
     return file === undefined ? this.#ownRaft.openPlace(false) : this.#ownRaft.open([file]);
   }
 
-  async openHistory(bytes: Uint8Array, name: string): Promise<void> {
-    await (await this.#fetchHistory()).open(bytes, name);
+  async openHistory(file: Blob, name: string): Promise<void> {
+    await (await this.#fetchHistory()).open(file, name);
   }
 
   async #fetchHistory(): Promise<HistoryHost> {

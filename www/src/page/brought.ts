@@ -3,6 +3,7 @@ import { isJson, readAttributes, wantedBy, type FigureOptions } from '../embed/a
 import { readBlock } from '../embed/block-text.ts';
 import { readSource } from '../embed/scenario-source.ts';
 import { loadAnswers } from '../engine/answers.ts';
+import { unpacked } from '../engine/unpack.ts';
 import { keepDropped } from '../lessons/own-files.ts';
 import { historyText } from '../plain/answer-texts.ts';
 import type { GuideName } from '../simulation/origin.ts';
@@ -10,10 +11,10 @@ import { fetchScenario } from '../simulation/scenario-files.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { placeIn, readSharedUrl } from '../simulation/url-options.ts';
 import type { Wanted } from '../simulation/wanted-run.ts';
-import { textOf } from '../storage/file-text.ts';
+import { isLossy, lossyText, notText, withLineFeeds } from '../engine/file-text.ts';
 
 export type Brought =
-  | { readonly kind: 'history' | 'evidence'; readonly bytes: Uint8Array }
+  | { readonly kind: 'history' | 'evidence'; readonly file: Blob }
   | { readonly kind: 'guide'; readonly guide: GuideName; readonly step?: number | undefined }
   | { readonly kind: 'run'; readonly wanted: Wanted };
 
@@ -23,16 +24,20 @@ const TYPED_MAX = 65_536;
 const SIZE = { servers: 5, clients: 2 };
 
 /** Throws a `LabError`. */
-export async function readBrought(run: SimulatedRun, brought: string | Uint8Array, name: string): Promise<Brought> {
-  const bytes = typeof brought === 'string' ? new TextEncoder().encode(brought) : await unpackedBytes(brought);
-  const head = textOf(bytes.subarray(0, TYPED_MAX));
+export async function readBrought(run: SimulatedRun, brought: string | Blob, name: string): Promise<Brought> {
+  const file = typeof brought === 'string' ? new Blob([brought]) : await unpacked(brought);
+  const whole = typeof brought === 'string' ? brought : await lossyText(file);
+  if (await isLossy(whole, file)) return { kind: kindOfLog(run, whole), file };
+  const head = withLineFeeds(whole.slice(0, TYPED_MAX));
   // JSON may quote a tag.
   const figure =
-    /^\s*[{[]/.test(head) || !/<kvraft-lab\b|```kvraft\b/.test(head) ? undefined : await figureIn(run, textOf(bytes));
+    /^\s*[{[]/.test(head) || !/<kvraft-lab\b|```kvraft\b/.test(head)
+      ? undefined
+      : await figureIn(run, withLineFeeds(whole));
   if (figure !== undefined) return figure;
-  const slide = bytes.length <= TYPED_MAX && BARS.test(head) ? await historySlide(head, name) : undefined;
-  const { kind, text, at } = run.open.recognize(slide ?? bytes);
-  if (kind === 'history' || kind === 'evidence') return { kind, bytes };
+  const slide = whole.length <= TYPED_MAX && BARS.test(head) ? await historySlide(head, name) : undefined;
+  const { kind, text, at } = run.open.core.recognize(slide ?? whole);
+  if (kind === 'history' || kind === 'evidence') return { kind, file };
   if (kind === 'lesson' || kind === 'challenge') return { kind: 'guide', guide: await dropped(run, kind, text) };
   if (kind === 'story') return { kind: 'run', wanted: { ...SIZE, story: text, opensAtEnd: true } };
   if (kind === 'scenario') return { kind: 'run', wanted: { ...SIZE, file: text, opensAtEnd: true } };
@@ -55,10 +60,15 @@ async function dropped(run: SimulatedRun, place: GuideName['place'], text: strin
   return { place, id: keepDropped(place, id, text) };
 }
 
-async function unpackedBytes(bytes: Uint8Array): Promise<Uint8Array> {
-  if (bytes[0] !== 0x1f) return bytes;
-  const { unpacked } = await import('../engine/unpack.ts');
-  return new Uint8Array(await (await unpacked(new Blob([bytes as BlobPart]))).arrayBuffer());
+/** Programs print any bytes into their logs. All other files must be valid. */
+function kindOfLog(run: SimulatedRun, text: string): 'history' | 'evidence' {
+  try {
+    const { kind } = run.open.core.recognize(text);
+    if (kind === 'history' || kind === 'evidence') return kind;
+  } catch {
+    // The invalid bytes may be the reason.
+  }
+  throw notText();
 }
 
 /** The run of the first tag or block in a text, as Share writes them. Undefined for a figure that needs another file. */

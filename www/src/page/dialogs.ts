@@ -43,7 +43,7 @@ export interface DialogNeeds {
 export function dialogActions({ page, screen, opener, lessons, beside, layout }: DialogNeeds): DialogActions {
   const { run } = screen;
   const { narrator } = run;
-  const openText = (text: string | Uint8Array, name: string) => opener.open(text, name, false);
+  const openText = (text: string | Blob, name: string) => opener.open(text, name, false);
   return {
     learn: {
       open: (kind, id, step) => lessons.openAt(kind, id, step),

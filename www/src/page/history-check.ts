@@ -1,10 +1,12 @@
 /** Checks a history in a Web Worker, so that the page can show progress and take input meanwhile. */
 import { loadTools, type HistoryFile } from '../engine/engine.ts';
 import { compileTools } from '../engine/tools-module.ts';
+import { isLossy, lossyText } from '../engine/file-text.ts';
 
 export interface Order {
   readonly module: WebAssembly.Module;
-  readonly bytes: Uint8Array;
+  readonly text: string;
+  readonly isLossy: boolean;
 }
 
 /** The part of the budget that is `used`, or the end: the result, if there is one. */
@@ -12,15 +14,16 @@ export type Report = { readonly used: number } | { readonly packed: Uint8Array |
 
 /** Resolves to undefined if `signal` ends the check. Throws a `LabError` that names the line. */
 export async function checkHistory(
-  bytes: Uint8Array,
+  file: Blob,
   progress: (used: number) => void,
   signal: AbortSignal,
 ): Promise<HistoryFile | undefined> {
-  const [module, tools] = await Promise.all([compileTools(), loadTools()]);
-  const packed = await inWorker({ module, bytes }, progress, signal).catch(() => undefined);
+  const [module, tools, text] = await Promise.all([compileTools(), loadTools(), lossyText(file)]);
+  const order = { module, text, isLossy: await isLossy(text, file) };
+  const packed = await inWorker(order, progress, signal).catch(() => undefined);
   if (signal.aborted) return undefined;
   // The worker could not start, or has refused the file. Then this call gives the result, or the error with its facts.
-  return packed === undefined ? tools.historyFile(bytes) : tools.unpackHistory(packed);
+  return packed === undefined ? tools.historyFile(text, order.isLossy) : tools.unpackHistory(packed);
 }
 
 async function inWorker(

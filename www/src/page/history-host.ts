@@ -60,7 +60,8 @@ export class HistoryHost {
   }
 
   /** Throws a `LabError`, and then the screen stays as it is. */
-  async open(bytes: Uint8Array, name: string): Promise<void> {
+  async open(file: Blob, name: string): Promise<void> {
+    const bytes = new Uint8Array(await file.arrayBuffer());
     const judged = await this.#judge(bytes, name);
     if (judged === undefined) return;
     const { kept, written } = keepHistory(bytes, name);
@@ -72,7 +73,7 @@ export class HistoryHost {
   }
 
   /** Resolves to undefined if the reader stops the check, or opens another history meanwhile. */
-  async #judge(bytes: Uint8Array, name: string): Promise<JudgedHistory | undefined> {
+  async #judge(bytes: Uint8Array<ArrayBuffer>, name: string): Promise<JudgedHistory | undefined> {
     this.#check?.stop.abort();
     const check: Check = { stop: new AbortController() };
     this.#check = check;
@@ -84,7 +85,7 @@ export class HistoryHost {
     try {
       const progress = (used: number): unknown => check.percent !== undefined && tell(Math.floor(100 * used));
       const [record] = await Promise.all([
-        checkHistory(bytes, progress, check.stop.signal),
+        checkHistory(new Blob([bytes]), progress, check.stop.signal),
         loadLanguage(this.#page.language),
       ]);
       return record && new JudgedHistory(record, name);

@@ -7,9 +7,9 @@ const scope = globalThis as unknown as {
   postMessage(report: Report, transfer?: Transferable[]): void;
 };
 
-scope.onmessage = ({ data: { module, bytes } }): void => {
+scope.onmessage = ({ data: { module, text, isLossy } }): void => {
   loadTools(module)
-    .then((tools) => tools.historyFile(bytes, (used) => scope.postMessage({ used })).pack())
+    .then((tools) => tools.historyFile(text, isLossy, (used) => scope.postMessage({ used })).pack())
     .then((packed) => scope.postMessage({ packed }, [packed.buffer]))
     .catch(() => scope.postMessage({ packed: undefined }));
 };

@@ -73,14 +73,14 @@ export class Opener {
   }
 
   /** Opens dropped, pasted or typed content after recognising its kind. */
-  open(brought: string | Uint8Array, name: string, tell: boolean): Promise<LabError | undefined> {
+  open(brought: string | Blob, name: string, tell: boolean): Promise<LabError | undefined> {
     const open = async (): Promise<'paused' | void> => {
       const { readBrought } = await import('./brought.ts');
       const found = await readBrought(this.#run, brought, name);
       if (found.kind === 'run') return this.openWanted(found.wanted);
       if (found.kind === 'guide') return this.openGuide(found.guide, found.step);
-      if (found.kind === 'history') return this.#page.openHistory(found.bytes, name).then(() => 'paused');
-      return this.#page.openOwnRaft(new File([found.bytes as BlobPart], name));
+      if (found.kind === 'history') return this.#page.openHistory(found.file, name).then(() => 'paused');
+      return this.#page.openOwnRaft(new File([found.file], name));
     };
     return this.try(name, open, tell);
   }

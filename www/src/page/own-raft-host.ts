@@ -8,6 +8,7 @@ import type { KvraftOwnRaft } from '../own-raft/room.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import type { Opener } from './opener.ts';
 import type { PageState } from './page-state.ts';
+import { lossyText } from '../engine/file-text.ts';
 
 /** The state of the room's entry in the browser's history, if the entry before it is the laboratory's. */
 const ENTRY = 'own-raft';
@@ -91,7 +92,7 @@ export class OwnRaftHost {
       return this.open(files, isSecureContext ? items.map((item) => item.getAsFileSystemHandle?.().catch(() => null)) : []);
     }
     if ((await file.slice(0, ACTIONS.length).text()) === ACTIONS) return this.open(files);
-    await this.#opener.open(new Uint8Array(await file.arrayBuffer()), file.name, true);
+    await this.#opener.open(file, file.name, true);
   }
 
   /** The room is left only for a file that opens. */
@@ -99,7 +100,7 @@ export class OwnRaftHost {
     await this.#page.ready;
     const kindOf = async (part: Blob): Promise<string> => {
       try {
-        return this.#run.open.recognize(new Uint8Array(await part.arrayBuffer())).kind;
+        return this.#run.open.core.recognize(await lossyText(part)).kind;
       } catch {
         return '';
       }
@@ -108,7 +109,7 @@ export class OwnRaftHost {
     if (kind === '' || kind === 'evidence') return 'evidence';
     // Alone, the file of one client could pass although the whole history does not.
     if (kind === 'history' && !isAlone) return 'part';
-    const error = await this.#opener.open(new Uint8Array(await content.arrayBuffer()), name, false);
+    const error = await this.#opener.open(content, name, false);
     if (error !== undefined) return error;
     this.#leave();
     return 'opened';

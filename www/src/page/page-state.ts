@@ -55,7 +55,7 @@ export interface PageState extends LitElement {
   /** Shows the lab's tests, with the choice in a fragment. */
   openTests(hash?: string): Promise<void>;
   /** Shows a history from a file. Throws a `LabError`. */
-  openHistory(bytes: Uint8Array, name: string): Promise<void>;
+  openHistory(file: Blob, name: string): Promise<void>;
   /** Whether the room or a `cover` is shown. */
   readonly isCovered: boolean;
   /** Leaves what has no store of the reader's, sends a Put, and follows it. */

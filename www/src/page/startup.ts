@@ -5,7 +5,7 @@ import { nextTask } from '../engine/next-task.ts';
 import { loadFirstTexts, loadLanguage } from '../i18n/translate.ts';
 import { INTRODUCTION_START } from '../simulation/introduction-script.ts';
 import type { KeptRun } from '../simulation/kept-run.ts';
-import { fetchScenario, readFileAt } from '../simulation/scenario-files.ts';
+import { fetchScenario, readFileAt, type FileText } from '../simulation/scenario-files.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
 import { parseName } from '../simulation/url-options.ts';
 import { fetchReader, wantedIn, type Wanted } from '../simulation/wanted-run.ts';
@@ -67,14 +67,14 @@ export async function startPage(opening: Opening, parts: PageParts): Promise<voi
 }
 
 /** One of our scenarios as text, or a teacher's file as it was saved. */
-function scenarioFile(id: string): Promise<string | Uint8Array> {
+function scenarioFile(id: string): Promise<string | FileText> {
   return parseName(id) === undefined ? readFileAt(new URL(id, document.baseURI)) : fetchScenario(id);
 }
 
 /** Opens the kept run, or else that of the URL. Undefined if a plain run should begin. */
 async function openFirst(
   opening: Opening,
-  file: string | Uint8Array | LabError | undefined,
+  file: string | FileText | LabError | undefined,
   parts: PageParts,
 ): Promise<{ plays: boolean } | undefined> {
   const { source, options, kept, fragment } = opening;

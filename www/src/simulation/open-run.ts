@@ -2,7 +2,7 @@
  * Loads the core, and opens runs. `record` is the one way in; the other methods only make a record for it. If a run is
  * invalid, a method throws a `LabError`, and the present run goes on.
  */
-import { loadCore, type Core, type DocumentView, type Engine } from '../engine/engine.ts';
+import { loadCore, type Core, type Engine } from '../engine/engine.ts';
 import { mistake, toLabError } from '../engine/errors.ts';
 import { scenarioOf } from '../engine/playable.ts';
 import { inTasks } from '../engine/portions.ts';
@@ -114,11 +114,6 @@ export class RunOpener {
 
   #randomSeed(): string {
     return this.#core?.randomSeed() ?? SEED_UNTIL_LOADED;
-  }
-
-  /** Recognises dropped, pasted or typed content. Throws a `LabError` if it is unknown. */
-  recognize(brought: string | Uint8Array): DocumentView {
-    return this.core.recognize(typeof brought === 'string' ? new TextEncoder().encode(brought) : brought);
   }
 
   /**

@@ -2,6 +2,7 @@
 import { prepareFor } from '../engine/playable.ts';
 import { LabError, mistake } from '../engine/errors.ts';
 import { parseName } from './url-options.ts';
+import { validText } from '../engine/file-text.ts';
 
 export interface GalleryEntry {
   readonly id: string;
@@ -69,11 +70,16 @@ export async function fetchScenarioList<T>(
   }
 }
 
-/** Fetches a file from any address, in any encoding. Throws a `LabError` if it does not exist or cannot be fetched. */
-export async function readFileAt(url: URL): Promise<Uint8Array> {
+/** The text of a teacher's file, whose kind is not known yet. */
+export interface FileText {
+  readonly text: string;
+}
+
+/** Fetches a file from any address. Throws a `LabError` if it does not exist, cannot be fetched or is no text. */
+export async function readFileAt(url: URL): Promise<FileText> {
   const answer = await reach(url);
   if (answer === undefined) throw mistake('scenario-unreachable', 'There is no file at {url}.', { url: url.href });
-  return new Uint8Array(await answer.arrayBuffer());
+  return { text: await validText(await answer.blob()) };
 }
 
 /** Fetches a text; undefined if it does not exist. */

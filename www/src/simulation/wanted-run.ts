@@ -11,12 +11,13 @@ import { readFragment } from './run-link.ts';
 import { playedRecording } from './scenario.ts';
 import type { SimulatedRun } from './simulated-run.ts';
 import { placeIn, type PageOptions } from './url-options.ts';
+import type { FileText } from './scenario-files.ts';
 
 export interface Wanted extends Context, Partial<Pick<PageOptions, 'seed' | 'revision' | 'settings' | 'test'>> {
   /** The text after `#r=`. */
   readonly link?: string | undefined;
   /** A scenario file, and its name in the page's collection. */
-  readonly file?: string | Uint8Array | undefined;
+  readonly file?: string | FileText | undefined;
   readonly id?: string | undefined;
   /** The text of a story, which has its own settings. */
   readonly story?: string | undefined;
@@ -71,7 +72,9 @@ async function readSource(run: SimulatedRun, wanted: Wanted): Promise<Received> 
     return named({ kind: 'options', servers, clients, ...open.seeded(seed, revision), settings: trimmed(settings) });
   // A link may be followed by the full stop of a sentence, even in a URL.
   const { kind, text } =
-    link === undefined && typeof given === 'string' ? { kind: 'scenario', text: given } : open.recognize(given);
+    link === undefined && typeof given === 'string'
+      ? { kind: 'scenario', text: given }
+      : open.core.recognize(typeof given === 'string' ? given : given.text);
   if (kind === 'link') return (await fetchReader()).linkedRun(open.core, text, wanted);
   if (kind === 'story') return readSource(run, { ...wanted, file: undefined, story: text });
   if (kind !== 'scenario')

@@ -33,7 +33,7 @@ function termless(file: string, count: number): number[] {
         .servers.flatMap(({ term }, i) => (term === undefined ? i + 1 : [])) ?? []
     );
   }
-  // An object without a leader needs no module. The file may begin with a byte order mark.
+  // An object without a leader needs no module.
   const { logs = {} }: { logs?: Record<string, { term?: number }> } = JSON.parse(file.trim());
   const given = Object.keys(logs).filter((name) => logs[name]?.term !== undefined);
   const ids = Array.from({ length: count }, (_, i) => i + 1);

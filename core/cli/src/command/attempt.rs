@@ -4,7 +4,6 @@ use super::input::{self, DOCUMENT_MAX};
 use super::run::{read, scenario, scenario_in};
 use super::{complain, say, unreadable};
 use crate::challenges;
-use kvraft_engine::encoding::decode;
 use kvraft_sim::challenge::{Attempt, judge};
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::scenario::{Challenge, Scenario};
@@ -53,14 +52,13 @@ fn find(which: &str) -> Result<Challenge, String> {
     let text = if let Some(text) = challenges::text_of(which) {
         text.to_owned()
     } else {
-        let bytes = input::read(Path::new(which), DOCUMENT_MAX).map_err(|error| {
+        input::read_text(Path::new(which), DOCUMENT_MAX).map_err(|error| {
             if error.kind() != ErrorKind::NotFound {
                 return format!("{which}: {error}");
             }
             let known: Vec<&str> = challenges::ALL.iter().map(|(id, _)| *id).collect();
             format!("{which}: {error}; and the challenges of the page are {}", known.join(", "))
-        })?;
-        decode(&bytes).map_err(|error| format!("{which}: {error}"))?.into_owned()
+        })?
     };
     Challenge::from_json(&text).map_err(|error| format!("{which}: {error}"))
 }

@@ -2,11 +2,12 @@
 
 use super::input;
 use kvraft_debugger::evidence::{self, Evidence, ReadError};
-use kvraft_engine::encoding::{Binary, Decoder};
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::history::{self, LineError, Parsed, Wrong};
 use kvraft_sim::scenario::{Scenario, story_file};
+use kvraft_store::text::{self, Pieces};
 use std::io::{self, Read};
+use std::iter;
 use std::path::Path;
 
 /// The number of bytes that are read at a time. The first of these tell what the file is, and a log
@@ -52,56 +53,58 @@ impl From<ReadError> for Failure {
 pub fn is_history(file: &Path) -> bool {
     let mut piece = Vec::new();
     let mut read = || input::open(file)?.take(PIECE).read_to_end(&mut piece);
-    file.is_file() && read().is_ok() && {
-        let beginning = Decoder::lenient().decode(&piece).unwrap_or_default();
-        matches!(document::recognize(&beginning), Ok(Document::History))
-    }
+    file.is_file()
+        && read().is_ok()
+        && document::recognize(&text::decode_lossy(&piece)) == Ok(Document::History)
 }
 
 /// Reads a file in pieces, because it may be long. `of_runs` gets it if it is a trace or a log.
 pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failure> {
-    let mut input = input::open(file)?;
-    let mut next = || {
-        let mut piece = Vec::new();
-        input.by_ref().take(PIECE).read_to_end(&mut piece).map(|_| piece)
-    };
-    let mut piece = next()?;
+    let mut pieces = pieces_of(input::open(file)?);
+    let (beginning, is_lossy) = pieces.next().transpose()?.unwrap_or_default();
     let other = |seems: &str| Failure::File(format!("{seems} {KINDS}"));
-    match Binary::of(&piece) {
-        Some(Binary::WEBASSEMBLY) => {
-            return Err(other(
-                "This is a `.wasm` build; `kvraft-lab hunt` or `kvraft-lab test` runs it.",
-            ));
-        }
-        Some(binary) => return Err(other(&binary.to_string())),
-        None => {}
+    if beginning.starts_with("\0asm") {
+        return Err(other(
+            "This is a `.wasm` build; `kvraft-lab hunt` or `kvraft-lab test` runs it.",
+        ));
     }
-    let beginning = Decoder::lenient().decode(&piece).unwrap_or_default();
-    let seems = match document::recognize(&beginning) {
-        Ok(Document::Evidence) => {
-            while !piece.is_empty() {
-                of_runs.bytes(&piece)?;
-                piece = next()?;
-            }
-            return Ok(Content::Evidence(of_runs.end()?.into()));
-        }
-        Ok(Document::History) | Err(Unknown::Empty) => None,
-        found => Some(seeming(&found, &beginning)),
+    let found = document::recognize(&beginning);
+    let seems = match found {
+        Ok(Document::Evidence | Document::History) | Err(Unknown::Empty) => None,
+        Err(Unknown::NotText) => return Err(other(&Unknown::NotText.to_string())),
+        _ if is_lossy => Some(Unknown::NotText.to_string()),
+        _ => Some(seeming(&found, &beginning)),
     };
+    let pieces = iter::once(Ok((beginning, is_lossy))).chain(pieces);
+    if found == Ok(Document::Evidence) {
+        for piece in pieces {
+            of_runs.text(&piece?.0)?;
+        }
+        return Ok(Content::Evidence(of_runs.end()?.into()));
+    }
     // A history may also begin after more lines of a console than were looked at.
+    let refuse = |error: LineError| seems.as_deref().map_or_else(|| error.into(), other);
     let mut of_calls = history::Reader::new(history::Limits::default());
-    let parsed = loop {
-        if piece.is_empty() {
-            break of_calls.parsed();
+    for piece in pieces {
+        let (text, is_lossy) = piece?;
+        if is_lossy {
+            of_calls.expect_lost_bytes();
         }
-        if let Err(error) = of_calls.bytes(&piece) {
-            break Err(error);
-        }
-        piece = next()?;
-    };
-    parsed
-        .map(|parsed| Content::History(Box::new(parsed)))
-        .map_err(|error| seems.map_or_else(|| error.into(), |it| other(&it)))
+        of_calls.text(&text).map_err(refuse)?;
+    }
+    Ok(Content::History(Box::new(of_calls.parsed().map_err(refuse)?)))
+}
+
+/// The text of an input in pieces, each with whether it had invalid bytes.
+fn pieces_of(mut input: impl Read) -> impl Iterator<Item = io::Result<(String, bool)>> {
+    let mut decoder = Some(Pieces::default());
+    iter::from_fn(move || {
+        let (mut pieces, mut bytes) = (decoder.take()?, Vec::new());
+        let read = input.by_ref().take(PIECE).read_to_end(&mut bytes);
+        let piece = pieces.decode(&bytes);
+        decoder = (!bytes.is_empty()).then_some(pieces);
+        Some(read.map(|_| piece))
+    })
 }
 
 /// What a text seems to be that is neither a trace, a log nor a history.

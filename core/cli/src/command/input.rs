@@ -1,10 +1,13 @@
 //! Opens the files that the command reads.
 
 use flate2::read::MultiGzDecoder;
-use kvraft_engine::encoding::Binary;
+use kvraft_store::text;
 use std::fs::File;
 use std::io::{self, Cursor, ErrorKind, Read};
 use std::path::Path;
+
+/// The first bytes of a file that is packed with gzip.
+const GZIP: &[u8] = b"\x1f\x8b";
 
 /// Whether two paths lead to one file that exists.
 pub fn is_same(one: &Path, other: &Path) -> bool {
@@ -12,18 +15,14 @@ pub fn is_same(one: &Path, other: &Path) -> bool {
 }
 
 /// Opens a file, or standard input for `-`. A file that is packed with gzip is unpacked while it is
-/// read, so the limits of its reader apply to the unpacked bytes. Any other archive is an error.
+/// read, so the limits of its reader apply to the unpacked bytes.
 pub fn open(path: &Path) -> io::Result<Box<dyn Read>> {
-    let file: Box<dyn Read> =
+    let mut file: Box<dyn Read> =
         if path.as_os_str() == "-" { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
-    let (mut kind, mut input) = look_into(file)?;
-    if kind == Some(Binary::GZIP) {
-        (kind, input) = look_into(Box::new(Unpacked(MultiGzDecoder::new(input))))?;
-    }
-    match kind {
-        Some(archive @ Binary::Archive(_)) => Err(io::Error::new(ErrorKind::InvalidData, archive)),
-        _ => Ok(input),
-    }
+    let mut first = Vec::new();
+    file.by_ref().take(GZIP.len() as u64).read_to_end(&mut first)?;
+    let (is_packed, whole) = (first == GZIP, Box::new(Cursor::new(first).chain(file)));
+    Ok(if is_packed { Box::new(Unpacked(MultiGzDecoder::new(whole))) } else { whole })
 }
 
 /// The maximum size of a scenario, a challenge, or a file of links, in bytes.
@@ -41,11 +40,15 @@ pub fn read(path: &Path, most: usize) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// The kind of an input, and the input from its beginning.
-fn look_into(mut input: Box<dyn Read>) -> io::Result<(Option<Binary>, Box<dyn Read>)> {
-    let mut first = Vec::new();
-    input.by_ref().take(Binary::ENOUGH as u64).read_to_end(&mut first)?;
-    Ok((Binary::of(&first), Box::new(Cursor::new(first).chain(input))))
+/// The same for a file that must be a valid text.
+pub fn read_text(path: &Path, most: usize) -> io::Result<String> {
+    let not_text = |error| io::Error::new(ErrorKind::InvalidData, error);
+    text::decode(&read(path, most)?).map(String::from).map_err(not_text)
+}
+
+/// The same for a log or a source file, in which invalid bytes become U+FFFD.
+pub fn read_lossy(path: &Path, most: usize) -> io::Result<String> {
+    Ok(text::decode_lossy(&read(path, most)?).into_owned())
 }
 
 /// The content of a gzip file. Its errors say that the packing is at fault, not the content.

@@ -2,7 +2,6 @@
 
 use super::input::{self, DOCUMENT_MAX};
 use super::{FOUND, complain, premises, say, say_lines, unreadable};
-use kvraft_engine::encoding::decode;
 use kvraft_sim::logs::{Arising, Candidate, Entries, Fate, Larger, Logs, Moment, STEPS};
 use kvraft_sim::premises::Premises;
 use kvraft_sim::scenario::logs_with_premises;
@@ -91,9 +90,7 @@ fn read(what: &str) -> Result<(Logs, Premises), String> {
     if what != "-" && !path.is_file() && !is_name {
         return logs_with_premises(what).map_err(|error| error.to_string());
     }
-    let bytes = input::read(path, DOCUMENT_MAX).map_err(|error| format!("{what}: {error}"))?;
-    let text = decode(&bytes)
-        .map_err(|error| format!("{what}: {}", kvraft_sim::document::Unknown::Encoding(error)))?;
+    let text = input::read_text(path, DOCUMENT_MAX).map_err(|error| format!("{what}: {error}"))?;
     logs_with_premises(&text).map_err(|error| format!("{what}: {error}"))
 }
 

@@ -7,7 +7,7 @@ use anstyle::Style;
 use kvraft_store::output::{note, print};
 use std::io::Write;
 
-pub use kvraft_engine::encoding::printable;
+pub use kvraft_engine::printable::printable;
 pub use kvraft_store::output::{say, say_aside, say_lines};
 
 /// The colours, which are those of rustc.

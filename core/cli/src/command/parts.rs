@@ -15,10 +15,11 @@ pub fn read(files: &[PathBuf], mut reader: Reader) -> Result<Evidence, (Option<&
     let most = usize::try_from(Limits::default().bytes).unwrap_or(usize::MAX);
     let mut parts = Parts::default();
     for file in files {
-        let mut add = || Ok(parts.add(&file.display().to_string(), &input::read(file, most)?)?);
+        let mut add =
+            || Ok(parts.add(&file.display().to_string(), &input::read_lossy(file, most)?)?);
         add().map_err(|failure| (Some(&**file), failure))?;
     }
-    let read = reader.bytes(parts.join().as_bytes()).and_then(|()| reader.end());
+    let read = reader.text(&parts.join()).and_then(|()| reader.end());
     read.map_err(|error| (None, error.into()))
 }
 

@@ -2,7 +2,6 @@
 
 use super::input;
 use super::skip::{self, Skip};
-use kvraft_engine::encoding::decode;
 use kvraft_engine::raft::BugSet;
 use kvraft_sim::nemesis::{Outcome, Seed, Version};
 use serde_json::{Map, Value, json};
@@ -139,8 +138,7 @@ impl Results {
     /// Reads a results file.
     pub fn read(path: &Path) -> Result<Self, String> {
         let name = path.display();
-        let bytes = input::read(path, BYTES_MAX).map_err(|error| format!("{name}: {error}"))?;
-        let text = decode(&bytes).map_err(|error| format!("{name}: {error}"))?;
+        let text = input::read_text(path, BYTES_MAX).map_err(|error| format!("{name}: {error}"))?;
         let value: Value =
             serde_json::from_str(&text).map_err(|error| format!("{name}: {error}"))?;
         let object = value.as_object().ok_or(format!("{name}: this is no object"))?;

@@ -4,7 +4,6 @@ use super::gallery::nearest;
 use super::input::{self, DOCUMENT_MAX};
 use super::{FOUND, say, say_lines, unreadable};
 use crate::gallery::text_of;
-use kvraft_engine::encoding::decode;
 use kvraft_engine::raft::BugSet;
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::logs::{Arising, STEPS};
@@ -132,10 +131,8 @@ pub fn open(what: &str) -> Result<Scenario, String> {
 /// The text of a file, of a scenario of the gallery, or of the argument itself if it is no name.
 pub fn read(what: &str) -> Result<String, String> {
     let path = Path::new(what);
-    match input::read(path, DOCUMENT_MAX) {
-        Ok(bytes) => decode(&bytes)
-            .map(String::from)
-            .map_err(|error| format!("{what}: {}", Unknown::Encoding(error))),
+    match input::read_text(path, DOCUMENT_MAX) {
+        Ok(text) => Ok(text),
         // A file has precedence, even if it cannot be read.
         Err(error) if what == "-" || path.exists() && !path.is_dir() => {
             Err(format!("{what}: {error}"))

@@ -74,8 +74,9 @@ pub fn join(evidence: &mut Evidence, files: &[PathBuf]) -> Result<(), String> {
     let mut refusals = Vec::new();
     for file in files {
         let name = file.display().to_string();
-        let bytes = input::read(file, SOURCE_MAX).map_err(|error| format!("{name}: {error}"))?;
-        refusals.extend(evidence.add_source(&name, &bytes).err());
+        let text =
+            input::read_lossy(file, SOURCE_MAX).map_err(|error| format!("{name}: {error}"))?;
+        refusals.extend(evidence.add_source(&name, &text).err());
     }
     refusals.sort_by_key(|refusal| refusal.code == NOT_NAMED);
     if let Some(first) = refusals.first().filter(|_| refusals.len() == files.len()) {

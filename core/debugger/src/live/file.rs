@@ -134,7 +134,7 @@ impl Plan {
 /// The content of a file or a link.
 fn unpacked(text: &str) -> Result<Value> {
     ensure(text.len() <= FILE_MAX, || LiveError::new(words::LONG_FILE).with("most", &FILE_MAX))?;
-    let text = text.trim_start_matches('\u{feff}').trim_end();
+    let text = text.trim_end();
     let no_file = || LiveError::new(words::NO_FILE);
     if text.trim_start().starts_with('{') {
         // The first line of a trace has `"live":true`.

@@ -37,8 +37,7 @@ impl fmt::Display for Place<'_> {
 }
 
 pub fn parse(line: &str) -> Result<Json<'_>> {
-    // Programs on Windows may begin their output with a byte order mark.
-    match Json::parse(line.trim_start_matches('\u{feff}')) {
+    match Json::parse(kvraft_sim::sniff::bare(line)) {
         Some(object @ Json::Object(_)) => Ok(object),
         _ => Err(Failure::new(failure::NO_JSON)),
     }

@@ -16,10 +16,7 @@ words! {
     /// The sentences of all errors, for translations.
     READ_ERRORS:
     EMPTY "trace-empty" "The file is empty."
-    ENCODING "trace-encoding" "The file is not UTF-8; save it as UTF-8."
-    CODE_PAGE "trace-code-page" "The file is not UTF-8; save it as UTF-8. It seems to be {found}."
-    ARCHIVE "trace-archive" "The file is packed with {archive}; unpack it first."
-    BINARY "trace-binary" "The file is in the format {format}; expected a text."
+    ENCODING "trace-encoding" "The file is not UTF-8; save it as UTF-8. If it is an archive, unpack it first."
     WEB_PAGE "trace-web-page" "The file is a web page; give the text log that it was made from."
     TOO_LONG "trace-too-long" "The file has more than {lines} lines or {bytes} bytes; trace fewer tests at a time."
     LINE_TOO_LONG "trace-line-too-long" "The line is longer than 16 MiB; write one event on each line."

@@ -1,13 +1,12 @@
 //! The files that the servers of one cluster have written, each by itself.
 
 use super::error::ReadError;
-use super::reader::Reader;
+use super::reader::read;
 use super::{text, trace};
 use crate::run::file::Evidence;
 use crate::run::lines::Lines;
 use crate::run::record::What;
 use crate::run::test_run::TestRun;
-use kvraft_engine::encoding::Decoder;
 use std::collections::BTreeSet;
 
 impl Evidence {
@@ -76,14 +75,14 @@ impl Speakers {
     }
 }
 
-/// Traces or logs of one cluster, which become one text for a [`Reader`].
+/// Traces or logs of one cluster, which become one text for a [`Reader`](super::reader::Reader).
 ///
 /// ```
 /// use kvraft_debugger::evidence::{Parts, read};
 ///
 /// let mut parts = Parts::default();
-/// parts.add("s0.jsonl", br#"{"t":90,"e":"leader","s":0,"term":2}"#)?;
-/// parts.add("s1.jsonl", br#"{"t":40,"e":"leader","s":1,"term":2}"#)?;
+/// parts.add("s0.jsonl", r#"{"t":90,"e":"leader","s":0,"term":2}"#)?;
+/// parts.add("s1.jsonl", r#"{"t":40,"e":"leader","s":1,"term":2}"#)?;
 /// let joined = read(&parts.join())?;
 /// assert_eq!(joined.review(&joined.runs[0]).violations.len(), 1);
 /// # Ok::<(), kvraft_debugger::evidence::ReadError>(())
@@ -97,14 +96,12 @@ pub struct Parts {
 
 impl Parts {
     /// Adds a whole file. An error names a line of that file.
-    pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), ReadError> {
-        let mut reader = Reader::default();
-        reader.bytes(bytes)?;
-        let file = reader.end()?;
+    pub fn add(&mut self, name: &str, text: &str) -> Result<(), ReadError> {
+        let file = read(text)?;
         let name = self.unique(name);
         self.speakers.add(&name, &file);
         if file.reading.style == "trace" {
-            self.traces.push((name, Decoder::lenient().decode(bytes).unwrap_or_default()));
+            self.traces.push((name, text.to_owned()));
         } else {
             self.logs.push((name, file.lines));
         }

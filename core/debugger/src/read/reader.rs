@@ -1,11 +1,10 @@
-//! Reads a file as its bytes arrive: a trace if it has lines of one, else a text log.
+//! Reads a file as its text arrives: a trace if it has lines of one, else a text log.
 
 use super::error::{self, ReadError};
 use super::text::{self, Cluster, Unwrapper};
 use super::trace::Trace;
 use crate::run::file::Evidence;
 use crate::run::lines::{LINE_KEPT, LINE_MAX, Lines};
-use kvraft_engine::encoding::{Binary, Decoder, NotUnicode};
 use kvraft_sim::sniff::{self, is_trace};
 
 /// The limits at which a [`Reader`] stops with an error.
@@ -29,9 +28,6 @@ impl Default for Limits {
 pub struct Reader {
     limits: Limits,
     bytes: u64,
-    /// The first bytes, as many as are enough to recognise a file that is no text.
-    first: Vec<u8>,
-    decoder: Decoder,
     /// The beginning of a line whose end has not arrived yet.
     partial: String,
     unwrapper: Unwrapper,
@@ -54,8 +50,6 @@ impl Reader {
         Self {
             limits,
             bytes: 0,
-            first: Vec::new(),
-            decoder: Decoder::lenient(),
             partial: String::new(),
             unwrapper: Unwrapper::default(),
             lines: Lines::default(),
@@ -71,21 +65,15 @@ impl Reader {
         self.cluster = Cluster::One;
     }
 
-    /// Reads the next bytes of the file, divided anywhere.
-    pub fn bytes(&mut self, bytes: &[u8]) -> Result<(), ReadError> {
-        self.bytes += bytes.len() as u64;
-        self.first.extend(bytes.iter().take(Binary::ENOUGH - self.first.len()));
-        if let Some(binary) = Binary::of(&self.first) {
-            return Err(not_text(binary));
+    /// Reads the next piece of the file, divided anywhere.
+    pub fn text(&mut self, text: &str) -> Result<(), ReadError> {
+        if self.bytes == 0 && sniff::is_binary(text) {
+            return Err(ReadError::new(error::ENCODING).in_line(1));
         }
+        self.bytes += text.len() as u64;
         if self.bytes > self.limits.bytes {
             return Err(self.too_long());
         }
-        let text = self.decoder.decode(bytes).map_err(in_encoding)?;
-        self.text(&text)
-    }
-
-    fn text(&mut self, text: &str) -> Result<(), ReadError> {
         let mut rest = text;
         while let Some((line, after)) = rest.split_once('\n') {
             if self.partial.is_empty() {
@@ -140,12 +128,11 @@ impl Reader {
 
     /// The runs, at the end of the file.
     pub fn end(mut self) -> Result<Evidence, ReadError> {
-        let stray = self.decoder.stray();
-        let last = std::mem::take(&mut self.decoder).finish().map_err(in_encoding)?;
         // A killed test may leave half of a character.
-        self.text(last.trim_end_matches(char::REPLACEMENT_CHARACTER))?;
+        self.partial.truncate(self.partial.trim_end_matches(char::REPLACEMENT_CHARACTER).len());
         if !self.partial.is_empty() {
-            self.text("\n")?;
+            let last = std::mem::take(&mut self.partial);
+            self.line(&last)?;
         }
         let unfinished = self.unwrapper.rest();
         if !unfinished.is_empty() {
@@ -168,10 +155,10 @@ impl Reader {
             return Err(ReadError::new(error::WEB_PAGE).in_line(1));
         }
         let log = text::read(lines, cluster);
-        match stray.filter(|_| log.reading.understood == 0 && !is_log(&log.lines)) {
-            Some(stray) => Err(in_encoding(stray)),
-            None => Ok(log),
-        }
+        let is_unread = log.reading.understood == 0 && !is_log(&log.lines);
+        let is_lossy = |line: &str| is_unread && line.contains(char::REPLACEMENT_CHARACTER);
+        let lossy = log.lines.iter().find_map(|(number, line)| is_lossy(line).then_some(number));
+        lossy.map_or(Ok(log), |number| Err(ReadError::new(error::ENCODING).in_line(number)))
     }
 }
 
@@ -193,23 +180,9 @@ fn is_web_page(lines: &Lines) -> bool {
     tag.is_some_and(|tag| TAGS.iter().any(|known| tag.eq_ignore_ascii_case(known)))
 }
 
-fn not_text(binary: Binary) -> ReadError {
-    let word = if matches!(binary, Binary::Archive(_)) { error::ARCHIVE } else { error::BINARY };
-    let (_, fact, name) = binary.refusal();
-    ReadError::new(word).with(fact, &name).in_line(1)
-}
-
-fn in_encoding(found: NotUnicode) -> ReadError {
-    let error = match found.perhaps.name() {
-        Some(name) => ReadError::new(error::CODE_PAGE).with("found", &name),
-        None => ReadError::new(error::ENCODING),
-    };
-    error.in_line(u32::try_from(found.line).unwrap_or(u32::MAX))
-}
-
 /// Reads a whole trace or log.
 pub fn read(text: &str) -> Result<Evidence, ReadError> {
     let mut reader = Reader::default();
-    reader.bytes(text.as_bytes())?;
+    reader.text(text)?;
     reader.end()
 }

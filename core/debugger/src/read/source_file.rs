@@ -17,10 +17,9 @@ pub(crate) fn source_in(line: &str) -> Option<SourceFile> {
 
 impl Evidence {
     /// Joins source to each run that names it, and that it does not contradict: one file of a program, or
-    /// all that are in a file with the [`SOURCE_ENDING`]. Bytes that are neither UTF-8 nor UTF-16 become
-    /// U+FFFD. Fails if no run takes it.
-    pub fn add_source(&mut self, name: &str, bytes: &[u8]) -> Result<(), Statement> {
-        let text = crate::run::program::text_of(name, bytes)?;
+    /// all that are in a file with the [`SOURCE_ENDING`]. Fails if no run takes it.
+    pub fn add_source(&mut self, name: &str, text: &str) -> Result<(), Statement> {
+        let text = crate::run::program::text_of(name, text)?;
         if name.ends_with(SOURCE_ENDING) {
             self.add_whole_source(name, text.lines().filter_map(source_in).collect())
         } else {

@@ -1,7 +1,6 @@
 //! The kinds of documents, and the errors for texts that are none.
 
 use crate::scenario::LinkError;
-use kvraft_engine::encoding::{Binary, NotUnicode};
 use kvraft_engine::sentence::{self, Fact, Facts, Sentence};
 use std::fmt;
 
@@ -44,8 +43,8 @@ pub enum Document {
 pub enum Unknown {
     /// It is empty.
     Empty,
-    /// It is not Unicode.
-    Encoding(NotUnicode),
+    /// It is in another encoding, or an archive, a picture or the like.
+    NotText,
     /// It begins with this word, which no known format does.
     Begins(String),
     /// It is an export for other tools, which cannot be opened here.
@@ -54,8 +53,6 @@ pub enum Unknown {
     Link(LinkError),
     /// It contains this number of links, which do not all have the same run.
     Links(usize),
-    /// It is an archive, a picture or the like.
-    Binary(Binary),
 }
 
 impl Unknown {
@@ -63,7 +60,7 @@ impl Unknown {
     pub fn code(&self) -> &'static str {
         match self {
             Self::Empty => "file-empty",
-            Self::Encoding(_) | Self::Binary(_) => "file-encoding",
+            Self::NotText => "file-encoding",
             Self::Begins(_) => "not-a-run",
             Self::Trace => "file-trace",
             Self::Links(_) => "many-links",
@@ -75,23 +72,18 @@ impl Unknown {
     pub fn into_sentence(self) -> Sentence {
         match self {
             Self::Link(error) => error.into_sentence(),
-            Self::Empty
-            | Self::Encoding(_)
-            | Self::Begins(_)
-            | Self::Trace
-            | Self::Links(_)
-            | Self::Binary(_) => Sentence::new(self.template(), self.facts()),
+            Self::Empty | Self::NotText | Self::Begins(_) | Self::Trace | Self::Links(_) => {
+                Sentence::new(self.template(), self.facts())
+            }
         }
     }
 
     fn template(&self) -> &'static str {
         match self {
             Self::Empty => "The file is empty.",
-            Self::Encoding(NotUnicode { perhaps, .. }) if perhaps.name().is_some() => {
-                "The file is not UTF-8; save it as UTF-8. It seems to be {found}."
+            Self::NotText => {
+                "The file is not UTF-8; save it as UTF-8. If it is an archive, unpack it first."
             }
-            Self::Encoding(_) => "The file is not UTF-8; save it as UTF-8.",
-            Self::Binary(binary) => binary.refusal().0,
             Self::Trace => {
                 "This trace was exported for other tools. Open the run by its link or its scenario file."
             }
@@ -106,14 +98,7 @@ impl Unknown {
         match self {
             Self::Links(count) => vec![("count", Fact::Number(*count as u64))],
             Self::Begins(found) => vec![("found", Fact::name(found))],
-            Self::Encoding(NotUnicode { perhaps, .. }) => {
-                perhaps.name().map(|name| ("found", Fact::name(&name))).into_iter().collect()
-            }
-            Self::Binary(binary) => {
-                let (_, fact, name) = binary.refusal();
-                vec![(fact, Fact::name(&name))]
-            }
-            Self::Empty | Self::Trace | Self::Link(_) => Facts::new(),
+            Self::Empty | Self::NotText | Self::Trace | Self::Link(_) => Facts::new(),
         }
     }
 }
@@ -122,12 +107,9 @@ impl fmt::Display for Unknown {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Link(error) => error.fmt(f),
-            Self::Empty
-            | Self::Encoding(_)
-            | Self::Begins(_)
-            | Self::Trace
-            | Self::Links(_)
-            | Self::Binary(_) => sentence::fill(self.template(), &self.facts(), f),
+            Self::Empty | Self::NotText | Self::Begins(_) | Self::Trace | Self::Links(_) => {
+                sentence::fill(self.template(), &self.facts(), f)
+            }
         }
     }
 }

@@ -25,29 +25,14 @@ pub use link::{FoundLink, links};
 use crate::history;
 use crate::scenario;
 use crate::sniff;
-use kvraft_engine::encoding::{self, Binary, Decoder};
 use serde_json::{Deserializer, Value};
-
-/// Recognises the content of a file.
-pub fn open(bytes: &[u8]) -> Result<Document, Unknown> {
-    if let Some(binary) = Binary::of(bytes) {
-        return Err(Unknown::Binary(binary));
-    }
-    encoding::decode(bytes).map_or_else(
-        // Programs print any bytes into their logs.
-        |error| match recognize(&Decoder::lenient().decode(bytes).unwrap_or_default()) {
-            Ok(log @ (Document::Evidence | Document::History)) => Ok(log),
-            Ok(_) | Err(_) => Err(Unknown::Encoding(error)),
-        },
-        |text| recognize(&text),
-    )
-}
 
 /// Recognises a text.
 pub fn recognize(text: &str) -> Result<Document, Unknown> {
     let (whole, text) = (text, bare(text));
     match text.chars().next() {
         None => Err(Unknown::Empty),
+        Some(_) if sniff::is_binary(text) => Err(Unknown::NotText),
         Some('{') => object(text),
         Some('[') if text[1..].trim_start().starts_with('{') => {
             match object(text[1..].trim_start()) {
@@ -91,11 +76,10 @@ fn lines(text: &str) -> Result<Document, Unknown> {
 
 /// The text without the signs that mail, editors and Markdown put around it.
 fn bare(text: &str) -> &str {
-    let is_blank = |c: char| c.is_whitespace() || ['\u{feff}', '\u{200b}'].contains(&c);
-    let text = text.trim_matches(is_blank);
+    let text = sniff::bare(text);
     let fenced = text.strip_prefix("```").and_then(|rest| rest.split_once('\n'));
     let inner = fenced.and_then(|(_, inner)| inner.trim_end().strip_suffix("```"));
-    inner.map_or(text, |inner| inner.trim_matches(is_blank))
+    inner.map_or(text, sniff::bare)
 }
 
 /// Recognises a text that begins with a brace, by the names in its first object. A text that cannot

@@ -86,9 +86,6 @@ fn what_begins_with_a_brace_is_a_scenario_or_a_history() {
     ] {
         assert_eq!(opened(&text), scenario);
     }
-    let utf16: Vec<u8> =
-        format!("\u{feff}{SCENARIO}").encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(open(&utf16), Ok(scenario));
     let put = r#"{"client":1,"call":0,"return":9,"op":"put","key":"x","value":"a","answer":"ok"}"#;
     let histories = [
         format!("{put}\n{put}"),
@@ -121,10 +118,11 @@ fn what_nobody_knows_is_told_with_what_it_seems_to_be() {
         refusal(r#"{"tag":"trace","ts":0.000,"event":{"name":"InitState"}}"#)
             .starts_with("This trace")
     );
-    let gbk = open(b"{\"format\":1,\"title\":\"\xB5\xDA\xD2\xBB\xB4\xCE\xD1\xA1\xBE\xD9\"}");
-    let gbk = gbk.expect_err("it is in a code page");
-    assert_eq!(gbk.to_string(), "The file is not UTF-8; save it as UTF-8. It seems to be GBK.");
-    assert_eq!(gbk.code(), "file-encoding");
+    let without_mark: String = SCENARIO.chars().flat_map(|c| [c, '\0']).collect();
+    for binary in [&*without_mark, "PK\u{3}\u{4}\u{14}\0\0\0a.json{}", "\0asm\u{1}\0\0\0"] {
+        assert_eq!(recognize(binary), Err(Unknown::NotText), "{binary:?}");
+    }
+    assert_eq!(recognize("\0\0\0\n--- FAIL: TestBasic (1.00s)\n"), Ok(Document::Evidence));
 }
 
 #[test]

@@ -5,7 +5,6 @@ use super::error::Wrong;
 use super::spelling::{Spellings, values_of};
 use crate::check::linearizability::{Call, MissingKey, Outcome, Semantics};
 use crate::premises::Premises;
-use kvraft_engine::encoding::NotUnicode;
 use kvraft_engine::kv::{Answer, Command, Text};
 use kvraft_engine::sorted::{SortedMap, sort_by_number, sort_by_order};
 
@@ -109,8 +108,8 @@ pub(super) const LOST: char = char::REPLACEMENT_CHARACTER;
 pub(super) struct Events {
     calls: Vec<Call>,
     lines: Vec<u64>,
-    /// The first bytes so far that are no Unicode. Such bytes were replaced by [`LOST`].
-    pub(super) stray: Option<NotUnicode>,
+    /// Whether invalid bytes of the file were replaced by [`LOST`].
+    pub(super) is_lossy: bool,
     /// Whether a key or a value has lost bytes, so that different texts may look the same.
     pub(super) is_garbled: bool,
     /// The last call of each process.
@@ -172,7 +171,7 @@ impl Events {
 
     /// Looks at all texts of a call or an outcome, which its debug form has.
     fn note_lost(&mut self, part: &impl std::fmt::Debug) {
-        self.is_garbled |= self.stray.is_some() && format!("{part:?}").contains(LOST);
+        self.is_garbled |= self.is_lossy && format!("{part:?}").contains(LOST);
     }
 
     /// Fails if an earlier key of Jepsen has the same text and another type.

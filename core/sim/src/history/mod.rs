@@ -106,10 +106,10 @@ pub use events::{History, Parsed};
 #[doc(hidden)]
 pub use join::partial_histories;
 
+use crate::sniff;
 use bars::Bars;
 use events::Events;
 use events::LOST;
-use kvraft_engine::encoding::{CodePage, Decoder, NotUnicode};
 use pieces::Pieces;
 use std::borrow::Cow;
 use std::fmt;
@@ -184,7 +184,7 @@ enum Layout {
     Page,
 }
 
-/// Reads a history line by line, or from bytes as they arrive.
+/// Reads a history line by line, or from pieces of its text as they arrive.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
     format: Option<Format>,
@@ -196,7 +196,8 @@ pub struct Reader {
     pieces: Pieces,
     /// The rows of a typed history. They count only if no line has another format.
     bars: Bars,
-    decoder: Option<Decoder>,
+    /// The first line with lost bytes.
+    lossy: Option<u64>,
     /// The beginning of a line whose end has not arrived yet.
     partial: String,
     /// The number of the first line that does not belong to the history. Such lines may come before
@@ -228,7 +229,7 @@ impl Reader {
     pub fn line(&mut self, line: &str) -> Result<(), LineError> {
         self.line += 1;
         self.bytes += line.len() as u64;
-        let text = line.trim_matches(|c: char| c.is_whitespace() || c == '\u{feff}');
+        let text = sniff::bare(line);
         if text.is_empty() {
             return Ok(());
         }
@@ -238,6 +239,8 @@ impl Reader {
         if self.bytes > self.limits.bytes {
             return Err(self.wrong(Wrong::TooLong(Limit::Bytes(self.limits.bytes))));
         }
+        let is_lossy = self.events.is_lossy && text.contains(LOST);
+        self.lossy = self.lossy.or(is_lossy.then_some(self.line));
         let is_in_text = self.pieces.is_in_text();
         let taken = if is_in_text || self.layout == Some(Layout::Page) {
             self.take(text)
@@ -251,11 +254,10 @@ impl Reader {
         } else {
             self.take(&plain_spaces(text))
         };
-        let Some(stray) = self.events.stray else { return taken };
         if self.events.is_garbled
-            || text.contains(LOST) && (taken.is_err() || self.has_lost_syntax(text, is_in_text))
+            || is_lossy && (taken.is_err() || self.has_lost_syntax(text, is_in_text))
         {
-            return Err(in_encoding(NotUnicode { line: self.line, ..stray }));
+            return Err(not_utf8(self.line));
         }
         taken
     }
@@ -317,19 +319,17 @@ impl Reader {
         json::read(line, number, &mut self.events).map_err(|kind| LineError { line: number, kind })
     }
 
-    /// Reads the next bytes of a file, divided anywhere; see [`kvraft_engine::encoding`]. Lines before the
-    /// history, as on a console, are skipped. An answer that is impossible for its operation is an
-    /// error here, while [`Reader::line`] leaves it to the judge. Bytes of another encoding are an
-    /// error only where they could change an operation.
-    pub fn bytes(&mut self, bytes: &[u8]) -> Result<(), LineError> {
-        (self.is_patient, self.events.is_strict) = (true, true);
-        let decoder = self.decoder.get_or_insert_with(Decoder::lenient);
-        let text = decoder.decode(bytes).map_err(in_encoding)?;
-        self.events.stray = decoder.stray();
-        self.text(&text)
+    /// Says that invalid bytes of the file have become U+FFFD. That is an error only where it could
+    /// change an operation.
+    pub fn expect_lost_bytes(&mut self) {
+        self.events.is_lossy = true;
     }
 
-    fn text(&mut self, text: &str) -> Result<(), LineError> {
+    /// Reads the next piece of a file, divided anywhere. Lines before the history, as on a console, are
+    /// skipped. An answer that is impossible for its operation is an error here, while
+    /// [`Reader::line`] leaves it to the judge.
+    pub fn text(&mut self, text: &str) -> Result<(), LineError> {
+        (self.is_patient, self.events.is_strict) = (true, true);
         let mut rest = text;
         while let Some((line, behind)) = rest.split_once('\n') {
             if self.partial.is_empty() {
@@ -478,13 +478,8 @@ impl Reader {
 
     /// Reads the incomplete last line, and reports an error if the history is not complete.
     fn close(&mut self) -> Result<(), LineError> {
-        let last = self.decoder.take().unwrap_or_default().finish().map_err(in_encoding)?;
-        if last.contains(LOST) {
-            let cut_off = NotUnicode { line: self.line + 1, perhaps: CodePage::Unknown };
-            self.events.stray.get_or_insert(cut_off);
-        }
-        let last = std::mem::take(&mut self.partial) + &last;
-        last.split('\n').try_for_each(|line| self.lines(line))?;
+        let last = std::mem::take(&mut self.partial);
+        self.lines(&last)?;
         if let Some((piece, line)) = self.pieces.unfinished() {
             let kind = read_piece(piece, line, &mut Events::default()).err();
             let kind = kind.unwrap_or_else(|| Wrong::expected("`}`"));
@@ -492,13 +487,10 @@ impl Reader {
         }
         if self.bars.has_rows() {
             // Lost bytes would move the columns.
-            return self.events.stray.map_or_else(|| self.bars.check(), |it| Err(in_encoding(it)));
+            return self.lossy.map_or_else(|| self.bars.check(), |line| Err(not_utf8(line)));
         }
         if let (Some(line), None) = (self.stranger, self.layout) {
-            return Err(self
-                .events
-                .stray
-                .map_or(LineError { line, kind: Wrong::Format }, in_encoding));
+            return Err(self.lossy.map_or(LineError { line, kind: Wrong::Format }, not_utf8));
         }
         self.events.check_order().map_err(|(line, kind)| LineError { line, kind })
     }
@@ -520,11 +512,8 @@ fn plain_spaces(text: &str) -> Cow<'_, str> {
     text.chars().map(plain).collect()
 }
 
-fn in_encoding(error: NotUnicode) -> LineError {
-    let name =
-        error.perhaps.name().map_or(String::new(), |name| format!("; it seems to be {name}"));
-    let kind = Wrong::Syntax(format!("UTF-8{name}; save the file as UTF-8"));
-    LineError { line: error.line, kind }
+fn not_utf8(line: u64) -> LineError {
+    LineError { line, kind: Wrong::expected("UTF-8; save the file as UTF-8") }
 }
 
 /// Whether a line is one whole object in JSON, as in a file with one on each line.

@@ -6,7 +6,7 @@ use kvraft_engine::kv::Answer;
 
 fn read(text: &str) -> Result<Parsed, LineError> {
     let mut reader = Reader::new(Limits::default());
-    reader.bytes(text.as_bytes())?;
+    reader.text(text)?;
     reader.parsed()
 }
 

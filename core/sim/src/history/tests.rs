@@ -77,7 +77,7 @@ fn a_reader_gives_up_at_its_limits() {
 /// Reads a file in the same way as the command.
 fn read(text: &str) -> Result<History, LineError> {
     let mut reader = Reader::new(Limits::default());
-    reader.bytes(text.as_bytes())?;
+    reader.text(text)?;
     reader.end()
 }
 
@@ -328,7 +328,7 @@ fn the_first_value_that_explains_a_history_is_found() {
     ] {
         let text: String = calls.iter().map(|call| ok(call)).collect();
         let mut reader = Reader::default();
-        reader.bytes(text.as_bytes()).expect("it is a history");
+        reader.text(&text).expect("it is a history");
         let parsed = reader.parsed().expect("it is whole");
         assert_ne!(check_calls(&parsed.history.calls, 10_000), Verdict::Linearizable, "{text}");
         let doubt = parsed.decide(&mut Budget::new(10_000), MissingKey::AsShown).doubt;
@@ -362,16 +362,17 @@ fn an_empty_put_is_a_put() {
 }
 
 #[test]
-fn bytes_are_read_in_any_pieces_and_an_end_too_early_is_told() {
+fn a_text_is_read_in_any_pieces_and_an_end_too_early_is_told() {
     let text = EDN.join("\n");
     for size in [1, 7, 1000] {
         let mut reader = Reader::new(Limits::default());
-        text.as_bytes().chunks(size).for_each(|piece| reader.bytes(piece).expect("well-formed"));
+        let pieces = text.as_bytes().chunks(size).map(|it| str::from_utf8(it).expect("ASCII"));
+        pieces.for_each(|piece| reader.text(piece).expect("well-formed"));
         assert_eq!(reader.end().as_ref(), Ok(&parse(&text).expect("well-formed")));
     }
     let end = |text: &str| {
         let mut reader = Reader::new(Limits::default());
-        reader.bytes(text.as_bytes()).and_then(|()| reader.end()).map_err(|error| error.to_string())
+        reader.text(text).and_then(|()| reader.end()).map_err(|error| error.to_string())
     };
     let none = "expected at least one operation; there is no operation in it";
     assert_eq!(end(""), Err(format!("line 1: {none}")));

@@ -5,7 +5,7 @@ use crate::check::linearizability::{Budget, Judgement, MissingKey};
 
 fn decide(text: &str) -> Result<Decision, LineError> {
     let mut reader = Reader::default();
-    reader.bytes(text.as_bytes())?;
+    reader.text(text)?;
     Ok(reader.parsed()?.decide(&mut Budget::new(100_000), MissingKey::AsShown))
 }
 

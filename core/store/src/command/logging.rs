@@ -1,7 +1,7 @@
 //! Sends the log to the standard error, a line for each event. Another thread writes the lines, because
 //! a pipe that nobody reads would block the server. Lines beyond a limit are dropped, and counted.
 
-use kvraft_engine::encoding::printable;
+use kvraft_engine::printable::printable;
 use std::io::{self, Write};
 use std::sync::OnceLock;
 use std::sync::mpsc::{Sender, SyncSender, channel, sync_channel};

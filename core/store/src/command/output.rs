@@ -2,7 +2,7 @@
 //! leave a cut file in silence.
 
 use super::exit::Exit;
-use kvraft_engine::encoding::printable;
+use kvraft_engine::printable::printable;
 use std::io::{self, Write};
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicBool, Ordering};

@@ -1,7 +1,7 @@
 //! The input of the client: lines from a prompt with history or from a pipe, or one value.
 
 use super::exit::{Exit, Failed};
-use kvraft_engine::encoding::{Decoder, NotUnicode};
+use crate::text::{NotUtf8, Pieces};
 use kvraft_engine::kv::VALUE_MAX;
 use rustyline::DefaultEditor;
 use rustyline::error::ReadlineError;
@@ -55,19 +55,19 @@ pub fn value() -> Result<String, Failed> {
 
 /// Gives each line of the standard input to `take` as soon as it is complete, with its number.
 pub fn piped(mut take: impl FnMut(u64, &str) -> ControlFlow<()>) -> Result<(), Failed> {
-    let not_text =
-        |error: NotUnicode| Exit::Unreadable.because(format!("line {}: {error}", error.line));
-    let (mut input, mut decoder) = (io::stdin().lock(), Decoder::default());
+    let (mut input, mut pieces) = (io::stdin().lock(), Pieces::default());
     let (mut line, mut number, mut is_after_cr) = (String::new(), 1, false);
     loop {
         let bytes = input.fill_buf().map_err(|it| Exit::Unreadable.because(it.to_string()))?;
-        if bytes.is_empty() {
-            let _ = take(number, &(line + &decoder.finish().map_err(not_text)?));
-            return Ok(());
-        }
         // A line at a time, so that all lines before one that is not text are done.
         let length = bytes.iter().position(|byte| *byte == b'\n').map_or(bytes.len(), |at| at + 1);
-        let text = decoder.decode(&bytes[..length]).map_err(not_text)?;
+        let (text, is_lossy) = pieces.decode(&bytes[..length]);
+        if is_lossy {
+            return Err(Exit::Unreadable.because(format!("line {number}: {NotUtf8}")));
+        } else if length == 0 {
+            let _ = take(number, &(line + &text));
+            return Ok(());
+        }
         input.consume(length);
         for piece in text.split_inclusive(ENDS) {
             if std::mem::replace(&mut is_after_cr, piece.ends_with('\r')) && piece == "\n" {

@@ -6,7 +6,7 @@ mod table;
 use crate::budget::{self, Budget, MEMORY_USUAL};
 use crate::options::Options;
 use crate::secret::{self, Secret};
-use kvraft_engine::encoding;
+use crate::text;
 use kvraft_engine::types::NodeId;
 use kvraft_replica::Member;
 use kvraft_replica::address::Address;
@@ -96,8 +96,7 @@ impl Config {
         if bytes.len() > FILE_MAX {
             return Err(format!("{name}: The file is larger than 1 MiB, the limit for its kind."));
         }
-        let text =
-            encoding::decode(&bytes).map_err(|error| format!("{name}:{}: {error}", error.line))?;
+        let text = text::decode(&bytes).map_err(|error| format!("{name}: {error}"))?;
         let text = text.replace("\r\n", "\n").replace('\r', "\n");
         let mut config = Self::parse(&text, path)
             .map_err(|Mistake { at, words }| format!("{name}:{}: {words}", line_of(&text, at)))?;

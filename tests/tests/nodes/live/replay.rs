@@ -31,7 +31,7 @@ fn open(text: &str) -> Desk {
 fn files_and_links_of_version_1_repeat_their_run() {
     let desk = by_hand();
     assert_eq!((&*desk.live.file(), &*desk.live.link()), (FILE, LINK.trim_end()));
-    let windows = format!("\u{feff}{}", FILE.replace('\n', "\r\n"));
+    let windows = FILE.replace('\n', "\r\n");
     for text in
         [FILE, &windows, LINK, &format!("See <https://example.org/#own-raft&{}>.", LINK.trim_end())]
     {

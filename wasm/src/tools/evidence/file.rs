@@ -9,6 +9,7 @@ use super::source::{self, SourceView};
 use crate::convert::{list, to_js};
 use crate::error::LabError;
 use crate::session::argument::Number;
+use crate::session::argument::Text;
 use kvraft_debugger::evidence::{
     CauseKeys, Clock, Evidence, Explanation, ReadError, Reader, TestRun,
 };
@@ -44,9 +45,9 @@ impl EvidenceReader {
         self.0.expect_one_cluster();
     }
 
-    /// Reads the next piece, which may end anywhere.
-    pub fn bytes(&mut self, bytes: &[u8]) -> Result<(), JsValue> {
-        self.0.bytes(bytes).map_err(|error| thrown(&error))
+    /// Reads the next piece, which may end after any character.
+    pub fn text(&mut self, text: &Text) -> Result<(), JsValue> {
+        self.0.text(&text.read("text")?).map_err(|error| thrown(&error))
     }
 
     /// Ends the file. The reader can then read another one.
@@ -187,8 +188,8 @@ impl EvidenceFile {
 
     /// Joins a source file to the runs that name it, also to open ones. Returns why none takes it.
     #[wasm_bindgen(js_name = addSource)]
-    pub fn add_source(&self, name: &str, bytes: &[u8]) -> Result<Option<Ts<PhraseView>>, JsValue> {
-        let refusal = self.0.borrow_mut().add_source(name, bytes).err();
+    pub fn add_source(&self, name: &str, text: &Text) -> Result<Option<Ts<PhraseView>>, JsValue> {
+        let refusal = self.0.borrow_mut().add_source(name, &text.read("text")?).err();
         refusal.map(|why| to_js(&PhraseView::from(&why))).transpose()
     }
 

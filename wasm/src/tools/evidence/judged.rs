@@ -44,8 +44,8 @@ impl Judged {
     }
 
     /// An analysis does not depend on the source, but a report does.
-    pub(super) fn add_source(&mut self, name: &str, bytes: &[u8]) -> Result<(), Statement> {
-        self.file.add_source(name, bytes)?;
+    pub(super) fn add_source(&mut self, name: &str, text: &str) -> Result<(), Statement> {
+        self.file.add_source(name, text)?;
         self.reports.fill(OnceCell::new());
         Ok(())
     }

@@ -1,6 +1,7 @@
 //! The files of single servers as one text.
 
 use super::file::thrown;
+use crate::session::argument::Text;
 use kvraft_debugger::evidence::Parts;
 use wasm_bindgen::prelude::*;
 
@@ -18,8 +19,8 @@ impl EvidenceParts {
     }
 
     /// Adds a whole file. Throws a `LabError` that names a line of it.
-    pub fn add(&mut self, name: &str, bytes: &[u8]) -> Result<(), JsValue> {
-        self.0.add(name, bytes).map_err(|error| thrown(&error))
+    pub fn add(&mut self, name: &str, text: &Text) -> Result<(), JsValue> {
+        self.0.add(name, &text.read("text")?).map_err(|error| thrown(&error))
     }
 
     /// Whether each file has one server, and not all the same.

@@ -121,8 +121,8 @@ export const JOBS = [
     3000,
     10,
     ({ HistoryFile }, random, size) => {
-      const bytes = new TextEncoder().encode(inputs.history(random, size));
-      return () => new HistoryFile(bytes);
+      const text = inputs.history(random, size);
+      return () => new HistoryFile(text);
     },
   ],
 ];

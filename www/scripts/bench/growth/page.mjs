@@ -154,8 +154,8 @@ export const PAGE_JOBS = [
     3000,
     10,
     inNewRun((page, random, size) => {
-      const bytes = `new TextEncoder().encode(${JSON.stringify(inputs.history(random, size))})`;
-      return ask(page, `await app.openHistory(${bytes}, 'history.jsonl')`);
+      const file = `new Blob([${JSON.stringify(inputs.history(random, size))}])`;
+      return ask(page, `await app.openHistory(${file}, 'history.jsonl')`);
     }),
   ],
 ];

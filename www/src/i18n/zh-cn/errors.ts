@@ -80,7 +80,7 @@ export const errors: ErrorTexts = {
     'link-damaged': '链接已损坏：有一部分缺失或被改动。',
     'not-a-run': '这既不是场景文件，也不是链接、轨迹、调试日志或历史。场景文件以花括号开头；这个以“{found}”开头。',
     'file-empty': '文件是空的。',
-    'file-encoding': ['文件不是 UTF-8 编码；请另存为 UTF-8。它似乎是 {found}。', '文件是 {archive} 压缩包；请先解压。', '文件是 {format} 格式；应为文本。', '文件不是 UTF-8 编码；请另存为 UTF-8。'],
+    'file-encoding': '文件不是 UTF-8 编码；请另存为 UTF-8。如果是压缩包，请先解压。',
     'file-trace': '这份跟踪记录是为其他工具导出的。请用这次模拟的链接或场景文件打开它。',
     'file-history': '这不是场景；把它拖到 KVRaft Lab 的页面上即可查看。',
     'many-links': '这段文字里有 {count} 个链接，内容各不相同；请一次打开一个。',

@@ -12,11 +12,8 @@ export const findings: Readonly<Record<string, string>> = {
   // Errors of the reader.
   'trace-line': '第 {line} 行：{problem}',
   'trace-empty': '文件是空的。',
-  'trace-encoding': '文件不是 UTF-8；请另存为 UTF-8。',
-  'trace-code-page': '文件不是 UTF-8，看起来是 {found}；请另存为 UTF-8。',
+  'trace-encoding': '文件不是 UTF-8 编码；请另存为 UTF-8。如果是压缩包，请先解压。',
   'trace-web-page': '这个文件是网页；请提供生成它的文本日志。',
-  'trace-archive': '文件是 {archive} 压缩包；请先解压。',
-  'trace-binary': '文件是 {format} 格式；应为文本。',
   'trace-too-long': '文件超过 {lines} 行或 {bytes} 字节；请一次少跟踪几个测试。',
   'trace-line-too-long': '这一行超过 16 MiB；请每行只写一个事件。',
   'trace-syntax': '第 {column} 列的 JSON 无效；请每行写一个完整的对象。',

@@ -7,7 +7,7 @@ import { timeText } from '../../i18n/translate.ts';
 import { showInAddress } from '../../ui/room-address.ts';
 import type { Intake, Loaded } from '../intake/intake.ts';
 import type { Saying } from '../trace/joining.ts';
-import { textOf } from '../../storage/file-text.ts';
+import { lossyText } from '../../engine/file-text.ts';
 import type { Program } from '../program/program.ts';
 import { kindOf } from '../sandbox/sandbox.ts';
 import { hashOf, ticketIn, ticketOfTrace, type Ticket } from '../program/ticket.ts';
@@ -100,7 +100,7 @@ export class LiveHost {
   /** Takes the first file of actions among some files; returns the others. */
   async sift(files: readonly File[]): Promise<readonly File[]> {
     for (const file of files.filter(({ name, size }) => /\.json$/i.test(name) && size <= FILE_MAX)) {
-      const text = textOf(new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer())));
+      const text = await lossyText(file).catch(() => '');
       const { live_module_of } = await loadLiveTools();
       if (live_module_of(text) === undefined && !/\.live\b/i.test(file.name)) continue;
       const others = files.filter((other) => other !== file);

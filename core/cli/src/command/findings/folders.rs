@@ -1,6 +1,7 @@
 //! Finds the file of a place on this machine, so that an editor can follow its path.
 
 use kvraft_debugger::evidence::SourceFile;
+use kvraft_store::text::decode_lossy;
 use std::collections::BTreeSet;
 use std::path::{Component, Path, PathBuf};
 use std::{env, fs};
@@ -49,8 +50,7 @@ impl Folders {
         Path::new(name).is_relative().then_some(())?;
         let is_file =
             |path: &PathBuf| path.metadata().is_ok_and(|it| it.is_file() && it.len() <= SIZE_MAX);
-        let read =
-            |path: &Path| fs::read_to_string(path).unwrap_or_default().replace('\u{feff}', "");
+        let read = |path: &Path| decode_lossy(&fs::read(path).unwrap_or_default()).into_owned();
         let likeness = |path: PathBuf, source: &SourceFile| {
             let text = read(&path);
             let lines: BTreeSet<_> = text.lines().collect();

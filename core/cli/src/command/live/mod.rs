@@ -6,7 +6,6 @@ mod played;
 use super::review::UNTOLD;
 use super::{FOUND, input, say, say_aside, say_lines};
 use kvraft_debugger::live::{FILE_MAX, Live, Scenario, unknown_field};
-use kvraft_engine::encoding;
 pub use played::{Played, Task};
 use std::path::Path;
 
@@ -88,8 +87,7 @@ fn open(given: &str, module: u32) -> Result<Live, String> {
         Live::open(given, module).map_err(|error| error.to_string())?
     } else {
         let wrong = |error: &dyn std::fmt::Display| format!("{given}: {error}");
-        let bytes = input::read(Path::new(given), FILE_MAX).map_err(|error| wrong(&error))?;
-        let text = encoding::decode(&bytes).map_err(|error| wrong(&error))?;
+        let text = input::read_text(Path::new(given), FILE_MAX).map_err(|error| wrong(&error))?;
         if let Some(warning) = unknown_field(&text) {
             say_aside(&wrong(&warning));
         }

@@ -2,7 +2,6 @@
 
 use crate::command::input;
 use kvraft_debugger::hunt::search::Kept;
-use kvraft_engine::encoding;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
@@ -33,12 +32,10 @@ pub fn trace_in(folder: &Path, name: &str) -> PathBuf {
 /// Reads the list of a folder. It is empty if there is none.
 pub fn read(folder: &Path) -> Result<Kept, String> {
     let path = folder.join(LIST);
-    let kept = match input::read(&path, input::DOCUMENT_MAX) {
+    let kept = match input::read_text(&path, input::DOCUMENT_MAX) {
         Err(error) if error.kind() == ErrorKind::NotFound => return Ok(Kept::default()),
         Err(error) => Err(error.to_string()),
-        Ok(bytes) => {
-            encoding::decode(&bytes).map_err(|it| it.to_string()).and_then(|it| Kept::read(&it))
-        }
+        Ok(text) => Kept::read(&text),
     };
     kept.map_err(|why| format!("{}: {}.", path.display(), why.trim_end_matches('.')))
 }

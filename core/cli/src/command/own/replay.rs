@@ -15,7 +15,6 @@ use kvraft_debugger::hunt::search::{Plan, Run};
 use kvraft_debugger::hunt::{Faults, NAME};
 use kvraft_debugger::live::Live;
 use kvraft_debugger::node::stages::Check;
-use kvraft_engine::encoding;
 use serde_json::Value;
 use std::fmt::Display;
 use std::fs;
@@ -49,8 +48,7 @@ impl Recorded {
             let why = if path.extension().is_some() { "It does not exist." } else { NO_RUN };
             return Self::named(given).ok_or_else(|| wrong(&why));
         }
-        let bytes = input::read(path, TRACE_MAX).map_err(|why| wrong(&why))?;
-        let text = encoding::decode(&bytes).map_err(|why| wrong(&why))?;
+        let text = input::read_lossy(path, TRACE_MAX).map_err(|why| wrong(&why))?;
         let file = evidence::read(&text).map_err(|why| wrong(&why));
         let traced = file.and_then(|file| Self::in_trace(&file).ok_or_else(|| wrong(&NO_RUN)));
         traced.or_else(|why| Self::named(&text).ok_or(why))

@@ -229,8 +229,8 @@ impl<'a> Member<'a> {
 
 /// A line of a trace with these members in place of its own of the same names.
 pub(crate) fn with_members(line: &str, members: &Value) -> String {
-    let line = Object::parse(line.trim_start_matches('\u{feff}').trim().trim_end_matches(','))
-        .unwrap_or_default();
+    let line =
+        Object::parse(kvraft_sim::sniff::bare(line).trim_end_matches(',')).unwrap_or_default();
     let own = line.members().filter(|one| members.get(one.name.to_ascii_lowercase()).is_none());
     let own: String = own.flat_map(|one| ["\"", one.name, "\":", one.json, ","]).collect();
     format!("{{{own}{}", &members.to_string()[1..])

@@ -7,7 +7,6 @@ use crate::run::record::What;
 use crate::run::source::{Function, SourceFile, split_place};
 use crate::run::test_run::TestRun;
 use crate::statement::Statement;
-use kvraft_engine::encoding::Decoder;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -160,16 +159,15 @@ fn are_one_file(one: &str, other: &str) -> bool {
     pairs.peek().is_some() && pairs.all(|(one, other)| one == other)
 }
 
-pub(crate) fn text_of(name: &str, bytes: &[u8]) -> Result<String, Statement> {
+/// A source file with line feeds, unless it is too large or no text.
+pub(crate) fn text_of(name: &str, text: &str) -> Result<String, Statement> {
     let refuse = |word| refusal(word, &[("name", &name)]);
-    if bytes.len() > SOURCE_MAX {
+    if text.len() > SOURCE_MAX {
         return Err(refuse(words::TOO_LARGE));
+    } else if text.contains('\0') {
+        return Err(refuse(words::NO_TEXT));
     }
-    let mut decoder = Decoder::lenient();
-    let text = decoder.decode(bytes).and_then(|text| Ok(text + &decoder.finish()?));
-    let text =
-        text.ok().filter(|text| !text.contains('\0')).ok_or_else(|| refuse(words::NO_TEXT))?;
-    let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
+    let text = if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") };
     if text.lines().count() > LINES_MAX { Err(refuse(words::TOO_LARGE)) } else { Ok(text) }
 }
 

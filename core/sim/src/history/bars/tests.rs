@@ -6,7 +6,7 @@ use kvraft_engine::rng::Rng;
 
 fn parsed(text: &str) -> Result<Parsed, LineError> {
     let mut reader = Reader::default();
-    reader.bytes(text.as_bytes())?;
+    reader.text(text)?;
     reader.parsed()
 }
 

@@ -1,7 +1,7 @@
 /** Makes the nodes of a cluster from a program: objects of its class, or instances of its module. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
 import { compile, Process } from '../../../engine/wasi.ts';
-import { textOf } from '../../../storage/file-text.ts';
+import { scriptText } from '../../../engine/file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';
@@ -26,7 +26,7 @@ async function loadClass(
   { print, threw, stepped }: Listener,
   recorder?: Recorder,
 ): Promise<NodeExchange> {
-  const script = await loadScript(name, recorder?.code ?? textOf(bytes), print);
+  const script = await loadScript(name, recorder?.code ?? (await scriptText(bytes)), print);
   const lives: NodeObject[] = [];
   const subjectsOf = (node: NodeObject | undefined): unknown[] =>
     Array.isArray(node?.watched) ? node.watched : [node];
