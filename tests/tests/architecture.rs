@@ -85,7 +85,7 @@ const DEBUGGER: &str = "statement run finding read check diagnose report analysi
                         growing quoting evidence hunt node live reference";
 
 /// Each folder of the page's source, with the folders or single files that it may import. Only
-/// `engine` may import the core, from `wasm/pkg`.
+/// `engine` may import the core and the layout of its frame, from `wasm`.
 const PAGE_ARROWS: [(&str, &str); 24] = [
     ("i18n", ""),
     ("storage", ""),
@@ -580,7 +580,7 @@ fn folders_of_the_page_import_only_those_they_may() {
             let (other, _) = imported.split_once('/').unwrap_or((&imported, ""));
             let ok = match other {
                 ".." if folder == "glossary" => imported.ends_with("/glossary.md?raw"),
-                ".." => folder == "engine" && imported.starts_with("../../wasm/pkg/"),
+                ".." => folder == "engine" && imported.starts_with("../../wasm/"),
                 _ => {
                     other == folder || allowed.split(' ').any(|may| may == other || may == imported)
                 }

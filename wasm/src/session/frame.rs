@@ -10,14 +10,7 @@ use kvraft_engine::types::{NodeId, Tick};
 use kvraft_sim::session::Session;
 use kvraft_sim::sim::{Address, Client, InFlight, Node, Packet, Status, World};
 
-/// Numbers in the header.
-pub const HEADER: usize = 10;
-/// Numbers per server.
-pub const SERVER: usize = 20;
-/// Numbers per client.
-pub const CLIENT: usize = 6;
-/// Numbers per message.
-pub const MESSAGE: usize = 12;
+include!(concat!(env!("OUT_DIR"), "/frame_layout.rs"));
 
 /// The state at the current moment.
 pub fn frame(session: &Session) -> Vec<f64> {
@@ -29,20 +22,20 @@ pub fn frame(session: &Session) -> Vec<f64> {
         + SERVER * nodes.len()
         + CLIENT * clients.len()
         + MESSAGE * messages
-        + 2 * cuts.len();
+        + CUT * cuts.len();
     let mut out = Vec::with_capacity(size);
-    out.extend([
-        number(world.now().0),
-        count(nodes.len()),
-        count(clients.len()),
-        count(messages),
-        count(cuts.len()),
-        number(session.event_count()),
-        world.next_due().map_or(-1.0, |Tick(due)| number(due)),
-        logs_version(world),
-        clients_version(world),
-        count(session.report().violations().len()),
-    ]);
+    let mut words = [0.0; HEADER];
+    words[HEADER_NOW] = number(world.now().0);
+    words[HEADER_SERVERS] = count(nodes.len());
+    words[HEADER_CLIENTS] = count(clients.len());
+    words[HEADER_MESSAGES] = count(messages);
+    words[HEADER_CUTS] = count(cuts.len());
+    words[HEADER_EVENTS] = number(session.event_count());
+    words[HEADER_NEXT_DUE] = world.next_due().map_or(-1.0, |Tick(due)| number(due));
+    words[HEADER_LOGS_VERSION] = logs_version(world);
+    words[HEADER_CLIENTS_VERSION] = clients_version(world);
+    words[HEADER_VIOLATIONS] = count(session.report().violations().len());
+    out.extend(words);
     for node in nodes {
         push_server(&mut out, node);
     }
@@ -53,7 +46,10 @@ pub fn frame(session: &Session) -> Vec<f64> {
         push_message(&mut out, message, world.now());
     }
     for (from, to) in cuts {
-        out.extend([party(from), party(to)]);
+        let mut words = [0.0; CUT];
+        words[CUT_FROM] = party(from);
+        words[CUT_TO] = party(to);
+        out.extend(words);
     }
     debug_assert_eq!(out.len(), size, "the layout is as documented");
     out
@@ -97,28 +93,28 @@ fn push_server(out: &mut Vec<f64>, node: &Node) {
     };
     let (from, due) =
         node.timer().map_or((-1.0, -1.0), |(from, due)| (number(from.0), number(due.0)));
-    out.extend([
-        f64::from(node.id().0),
-        role,
-        status,
-        number(raft.current_term().0),
-        server_or_zero(without_count(raft.voted_for())),
-        server_or_zero(raft.leader()),
-        number(raft.commit_index().0),
-        number(raft.last_applied().0),
-        number(raft.log().last_index().0),
-        from,
-        due,
-        f64::from(votes),
-        number(node.disk().last_index().0),
-        count(node.disk().pending()),
-        count(server.store().len()),
-        count(server.waiting().len()),
-        f64::from(voters(raft.membership())),
-        f64::from(bits(raft.membership().learners())),
-        f64::from(node.clock_percent()),
-        f64::from(disk_faults(node)),
-    ]);
+    let mut words = [0.0; SERVER];
+    words[SERVER_ID] = f64::from(node.id().0);
+    words[SERVER_ROLE] = role;
+    words[SERVER_STATUS] = status;
+    words[SERVER_TERM] = number(raft.current_term().0);
+    words[SERVER_VOTED_FOR] = server_or_zero(without_count(raft.voted_for()));
+    words[SERVER_LEADER] = server_or_zero(raft.leader());
+    words[SERVER_COMMIT_INDEX] = number(raft.commit_index().0);
+    words[SERVER_LAST_APPLIED] = number(raft.last_applied().0);
+    words[SERVER_LAST_INDEX] = number(raft.log().last_index().0);
+    words[SERVER_TIMER_FROM] = from;
+    words[SERVER_TIMER_DUE] = due;
+    words[SERVER_VOTES] = f64::from(votes);
+    words[SERVER_DURABLE_INDEX] = number(node.disk().last_index().0);
+    words[SERVER_PENDING_WRITES] = count(node.disk().pending());
+    words[SERVER_STORE_KEYS] = count(server.store().len());
+    words[SERVER_WAITING] = count(server.waiting().len());
+    words[SERVER_VOTERS] = f64::from(voters(raft.membership()));
+    words[SERVER_LEARNERS] = f64::from(bits(raft.membership().learners()));
+    words[SERVER_CLOCK] = f64::from(node.clock_percent());
+    words[SERVER_DISK] = f64::from(disk_faults(node));
+    out.extend(words);
 }
 
 /// The servers whose votes count; during a change, also the old voters.
@@ -139,14 +135,14 @@ fn disk_faults(node: &Node) -> u32 {
 fn push_client(out: &mut Vec<f64>, world: &World, client: &Client) {
     let clerk = client.clerk();
     let since = clerk.request().and_then(|_| call_of(world, client)).unwrap_or(Tick(0));
-    out.extend([
-        f64::from(clerk.id().0),
-        f64::from(u8::from(clerk.request().is_some())),
-        f64::from(clerk.target().0),
-        number(clerk.last_number().0),
-        number(since.0),
-        f64::from(clerk.attempts()),
-    ]);
+    let mut words = [0.0; CLIENT];
+    words[CLIENT_ID] = f64::from(clerk.id().0);
+    words[CLIENT_WAITING] = f64::from(u8::from(clerk.request().is_some()));
+    words[CLIENT_TARGET] = f64::from(clerk.target().0);
+    words[CLIENT_NUMBER] = number(clerk.last_number().0);
+    words[CLIENT_SINCE] = number(since.0);
+    words[CLIENT_ATTEMPTS] = f64::from(clerk.attempts());
+    out.extend(words);
 }
 
 fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
@@ -190,20 +186,20 @@ fn push_message(out: &mut Vec<f64>, message: &InFlight, now: Tick) {
             (5.0, 0.0, number(of.call().0), flag(matches!(reply, Reply::Executed(_))))
         }
     };
-    out.extend([
-        number(message.id.0),
-        kind,
-        party(message.from),
-        party(message.to),
-        term,
-        number(sent.0),
-        number(due.0),
-        flag(message.loss.is_some()),
-        a,
-        b,
-        flag(message.is_copy),
-        flag(message.held.is_some()),
-    ]);
+    let mut words = [0.0; MESSAGE];
+    words[MESSAGE_ID] = number(message.id.0);
+    words[MESSAGE_KIND] = kind;
+    words[MESSAGE_FROM] = party(message.from);
+    words[MESSAGE_TO] = party(message.to);
+    words[MESSAGE_TERM] = term;
+    words[MESSAGE_SENT] = number(sent.0);
+    words[MESSAGE_DUE] = number(due.0);
+    words[MESSAGE_LOST] = flag(message.loss.is_some());
+    words[MESSAGE_A] = a;
+    words[MESSAGE_B] = b;
+    words[MESSAGE_DUPLICATE] = flag(message.is_copy);
+    words[MESSAGE_HELD] = flag(message.held.is_some());
+    out.extend(words);
 }
 
 /// A number that changes whenever a log changes, or its committed, applied or durable part.

@@ -239,7 +239,7 @@ function fingerprint({ features }, profile) {
   ];
   const sources = crates.flatMap((crate) => [`${crate}/Cargo.toml`, `${crate}/src`]);
   const scripts = ['www/scripts/build/wasm.mjs', 'www/scripts/build/snippets.mjs'];
-  const settings = ['Cargo.toml', 'Cargo.lock', 'www/package-lock.json', ...scripts];
+  const settings = ['Cargo.toml', 'Cargo.lock', 'wasm/build.rs', 'www/package-lock.json', ...scripts];
   const variables = Object.entries(process.env).filter(([name]) => /RUSTFLAGS$|^CARGO_PROFILE_/.test(name));
   const files = digestOf([...sources, ...settings].map((path) => join(root, path)));
   return JSON.stringify([profile, ask('rustc', ['--version']), variables, files]);

@@ -2,6 +2,7 @@
 // plays each scenario with the same wasm that it serves, so the pictures are never outdated.
 import { readFileSync } from 'node:fs';
 
+import { decodeFrame } from '../../src/engine/frame.ts';
 import { pageCore } from './page-core.mjs';
 
 const folder = new URL('../../../core/cli/gallery/scenarios/', import.meta.url);
@@ -9,10 +10,7 @@ const NAME = 'scenarios/strips.json';
 
 /** Samples taken of each run. */
 const SAMPLES = 96;
-/** The offset of the first server in a frame, and the numbers per server; see `frame` in wasm/src/session/mod.rs. */
-const [HEADER, SERVER] = [10, 20];
-/** 0 down, 1 follower, 2 candidate, 3 leader, 4 paused. */
-const kindOf = (role, status) => (status === 1 ? 0 : status === 2 ? 4 : [1, 2, 3, 2][role]);
+const KINDS = { crashed: 0, follower: 1, candidate: 2, leader: 3, paused: 4 };
 
 /**
  * A summary of a run. Each lane is a server: segments [samples, term, kind], one after the other.
@@ -24,10 +22,10 @@ export function stripOf({ Session }, json) {
   const lanes = Array.from({ length: servers }, () => []);
   for (let sample = 0; sample < SAMPLES; sample++) {
     session.seek(Math.round(((sample + 0.5) * until) / SAMPLES));
-    const frame = session.frame();
+    const view = decodeFrame(session.frame());
     for (const [at, lane] of lanes.entries()) {
-      const [, role, status, term] = frame.slice(HEADER + at * SERVER);
-      const kind = kindOf(role, status);
+      const { role, status, term } = view.servers[at];
+      const kind = KINDS[status === 'up' ? role : status];
       const last = lane.at(-1);
       if (last?.[1] === term && last[2] === kind) last[0] += 1;
       else lane.push([1, term, kind]);

@@ -1,18 +1,11 @@
 /**
  * The state of the cluster at a moment. The core writes it as one array of numbers, which is ten times as fast as
  * objects, sixty times a second. This module converts it into named, read-only facts.
- *
- *   header 10 | servers n × 20 | clients c × 6 | messages m × 12 | cuts k × 2
  */
+import * as word from '../../../wasm/src/session/frame-layout.ts';
 
 /** A server (1, 2, …) or a client (-1, -2, …): either end of a message. */
 export type Party = number;
-
-export const HEADER = 10;
-export const SERVER = 20;
-export const CLIENT = 6;
-export const MESSAGE = 12;
-export const CUT = 2;
 
 export type Role = 'follower' | 'candidate' | 'leader';
 export type Health = 'up' | 'crashed' | 'paused';
@@ -193,15 +186,15 @@ export const PLAIN_SERVER: ServerNode = {
 export function decodeFrame(words: Float64Array, majorities: Uint32Array = new Uint32Array()): ClusterView {
   // All words are whole numbers. After `trunc`, engines store them inside the objects instead of allocating each one.
   const at = (index: number): number => Math.trunc(words[index] ?? Number.NaN);
-  const servers = at(1);
-  const clients = at(2);
-  const messages = at(3);
-  const cuts = at(4);
-  const expected = HEADER + servers * SERVER + clients * CLIENT + messages * MESSAGE + cuts * CUT;
+  const servers = at(word.HEADER_SERVERS);
+  const clients = at(word.HEADER_CLIENTS);
+  const messages = at(word.HEADER_MESSAGES);
+  const cuts = at(word.HEADER_CUTS);
+  const expected = word.HEADER + servers * word.SERVER + clients * word.CLIENT + messages * word.MESSAGE + cuts * word.CUT;
   if (words.length !== expected) {
     throw new RangeError(`a frame of ${words.length} words; its header promises ${expected}`);
   }
-  let base = HEADER;
+  let base = word.HEADER;
   /** Reads `count` records of `width` words each, one after the other. */
   const records = <T>(count: number, width: number, read: (o: number) => T): readonly T[] => {
     const list = new Array<T>(count);
@@ -209,59 +202,59 @@ export function decodeFrame(words: Float64Array, majorities: Uint32Array = new U
     return list;
   };
   return {
-    now: at(0),
-    eventCount: at(5),
-    nextDue: at(6),
-    logsVersion: at(7),
-    clientVersion: at(8),
-    violations: at(9),
-    servers: records(servers, SERVER, (o) => ({
-      id: at(o),
-      role: ROLES[at(o + 1)] ?? 'follower',
-      status: HEALTHS[at(o + 2)] ?? 'up',
-      term: at(o + 3),
-      votedFor: at(o + 4),
-      leader: at(o + 5),
-      commitIndex: at(o + 6),
-      lastApplied: at(o + 7),
-      lastIndex: at(o + 8),
-      timerFrom: at(o + 9),
-      timerDue: at(o + 10),
-      votes: at(o + 11),
-      durableIndex: at(o + 12),
-      pendingWrites: at(o + 13),
-      storeKeys: at(o + 14),
-      waiting: at(o + 15),
-      asksFirst: at(o + 1) === ASKS_FIRST,
-      voters: at(o + 16),
-      learners: at(o + 17),
-      majorities: setsOf(majorities[2 * at(o) - 2], majorities[2 * at(o) - 1]),
-      clock: at(o + 18),
-      disk: faultsOf(at(o + 19)),
+    now: at(word.HEADER_NOW),
+    eventCount: at(word.HEADER_EVENTS),
+    nextDue: at(word.HEADER_NEXT_DUE),
+    logsVersion: at(word.HEADER_LOGS_VERSION),
+    clientVersion: at(word.HEADER_CLIENTS_VERSION),
+    violations: at(word.HEADER_VIOLATIONS),
+    servers: records(servers, word.SERVER, (o) => ({
+      id: at(o + word.SERVER_ID),
+      role: ROLES[at(o + word.SERVER_ROLE)] ?? 'follower',
+      status: HEALTHS[at(o + word.SERVER_STATUS)] ?? 'up',
+      term: at(o + word.SERVER_TERM),
+      votedFor: at(o + word.SERVER_VOTED_FOR),
+      leader: at(o + word.SERVER_LEADER),
+      commitIndex: at(o + word.SERVER_COMMIT_INDEX),
+      lastApplied: at(o + word.SERVER_LAST_APPLIED),
+      lastIndex: at(o + word.SERVER_LAST_INDEX),
+      timerFrom: at(o + word.SERVER_TIMER_FROM),
+      timerDue: at(o + word.SERVER_TIMER_DUE),
+      votes: at(o + word.SERVER_VOTES),
+      durableIndex: at(o + word.SERVER_DURABLE_INDEX),
+      pendingWrites: at(o + word.SERVER_PENDING_WRITES),
+      storeKeys: at(o + word.SERVER_STORE_KEYS),
+      waiting: at(o + word.SERVER_WAITING),
+      asksFirst: at(o + word.SERVER_ROLE) === ASKS_FIRST,
+      voters: at(o + word.SERVER_VOTERS),
+      learners: at(o + word.SERVER_LEARNERS),
+      majorities: setsOf(majorities[2 * at(o + word.SERVER_ID) - 2], majorities[2 * at(o + word.SERVER_ID) - 1]),
+      clock: at(o + word.SERVER_CLOCK),
+      disk: faultsOf(at(o + word.SERVER_DISK)),
     })),
-    clients: records(clients, CLIENT, (o) => ({
-      id: at(o),
-      waiting: at(o + 1) === 1,
-      target: at(o + 2),
-      number: at(o + 3),
-      since: at(o + 4),
-      attempts: at(o + 5),
+    clients: records(clients, word.CLIENT, (o) => ({
+      id: at(o + word.CLIENT_ID),
+      waiting: at(o + word.CLIENT_WAITING) === 1,
+      target: at(o + word.CLIENT_TARGET),
+      number: at(o + word.CLIENT_NUMBER),
+      since: at(o + word.CLIENT_SINCE),
+      attempts: at(o + word.CLIENT_ATTEMPTS),
     })),
-    messages: records(messages, MESSAGE, (o) => ({
-      id: at(o),
-      kind: MESSAGE_KINDS[at(o + 1)] ?? 'other',
-      from: at(o + 2),
-      to: at(o + 3),
-      term: at(o + 4),
-      sent: at(o + 5),
-      due: at(o + 6),
-      lost: at(o + 7) === 1,
-      a: at(o + 8),
-      b: at(o + 9),
-      duplicate: at(o + 10) === 1,
-      held: at(o + 11) === 1,
+    messages: records(messages, word.MESSAGE, (o) => ({
+      id: at(o + word.MESSAGE_ID),
+      kind: MESSAGE_KINDS[at(o + word.MESSAGE_KIND)] ?? 'other',
+      from: at(o + word.MESSAGE_FROM),
+      to: at(o + word.MESSAGE_TO),
+      term: at(o + word.MESSAGE_TERM),
+      sent: at(o + word.MESSAGE_SENT),
+      due: at(o + word.MESSAGE_DUE),
+      lost: at(o + word.MESSAGE_LOST) === 1,
+      a: at(o + word.MESSAGE_A),
+      b: at(o + word.MESSAGE_B),
+      duplicate: at(o + word.MESSAGE_DUPLICATE) === 1,
+      held: at(o + word.MESSAGE_HELD) === 1,
     })),
-    cuts: records(cuts, CUT, (o) => ({ from: at(o), to: at(o + 1) })),
+    cuts: records(cuts, word.CUT, (o) => ({ from: at(o + word.CUT_FROM), to: at(o + word.CUT_TO) })),
   };
 }
 
