@@ -834,7 +834,7 @@ fn each_way_to_leave_the_pure_parts_of_std_is_found() {
 fn compiled_for(package: &str, features: &str) -> BTreeSet<String> {
     let output = Command::new(env!("CARGO"))
         .args(["tree", "--locked", "--edges=no-dev", "--prefix=none", "--no-default-features"])
-        .args(["--package", package, "--features", features, "--depth=2"])
+        .args(["--package", package, "--features", features, "--depth=2", "--no-dedupe"])
         .output()
         .expect("cargo is installed");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
@@ -847,9 +847,9 @@ fn the_core_depends_on_nothing_but_what_is_asked_for() {
     let list = |features| Vec::from_iter(compiled_for("kvraft-core", features)).join(" ");
     let ours = "kvraft-core kvraft-debugger kvraft-engine kvraft-sim";
     assert_eq!(list(""), "kvraft-core kvraft-engine");
-    assert_eq!(list("lab"), "kvraft-core kvraft-engine kvraft-sim");
+    assert_eq!(list("lab"), "kvraft-core kvraft-engine kvraft-sim strsim");
     assert_eq!(list("serde"), "kvraft-core kvraft-engine serde");
-    assert_eq!(list("json"), format!("{ours} serde_core serde_json"));
+    assert_eq!(list("json"), format!("base64 {ours} serde_core serde_json strsim"));
 }
 
 #[test]

@@ -29,7 +29,8 @@ test.each([
   ['s0', { kind: 'no-server', word: 'S0', count: 5 }],
   ['C3', { kind: 'no-client', word: 'C3', count: 2 }],
   ['kind:crashd', { kind: 'no-kind', word: 'crashd', nearest: 'crashed' }],
-  ['kind:', { kind: 'no-kind', word: '', nearest: 'cut' }],
+  ['kind:restrted', { kind: 'no-kind', word: 'restrted', nearest: 'restarted' }],
+  ['kind:', { kind: 'no-kind', word: '', nearest: 'crashed' }],
   ['term:two', { kind: 'no-number', word: 'term:two' }],
 ])('%j is no query, and says why', (typed, read) => {
   expect(readQuery(typed, cast)).toEqual(read);

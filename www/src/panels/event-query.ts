@@ -1,6 +1,7 @@
 /** Parses search queries for events, and checks whether an event matches. Pure. */
 import type { EventView } from '../engine/engine.ts';
 import { EVENT_KINDS } from '../engine/event-codes.ts';
+import { similarity } from '../ui/fuzzy-match.ts';
 
 /** One term of a query. An event must match all of them. */
 type Wanted =
@@ -75,28 +76,9 @@ function patternOf(word: string): RegExp {
   return new RegExp(word.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&'), 'giu');
 }
 
-/** The kind with the smallest edit distance. */
+/** The most similar kind, or else an example. */
 function nearestTo(word: string): string {
-  let best = '';
-  let least = Number.POSITIVE_INFINITY;
-  for (const kind of EVENT_KINDS) {
-    const away = distance(word, kind);
-    if (away < least) [best, least] = [kind, away];
-  }
-  return best;
-}
-
-function distance(one: string, other: string): number {
-  let row = Array.from({ length: other.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= one.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= other.length; j++) {
-      const change = (row[j - 1] ?? 0) + (one[i - 1] === other[j - 1] ? 0 : 1);
-      next.push(Math.min(change, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
-    }
-    row = next;
-  }
-  return row.at(-1) ?? 0;
+  return EVENT_KINDS.reduce<string>((best, kind) => (similarity(word, best) < similarity(word, kind) ? kind : best), 'crashed');
 }
 
 /** Whether an event matches. `sentence` is its text for the reader. */

@@ -105,22 +105,7 @@ pub fn nearest<'a>(
     known: impl IntoIterator<Item = &'a &'static str>,
 ) -> Option<&'static str> {
     let word: String = word.chars().take(20).collect();
-    let distances = known.into_iter().map(|known| (distance(&word, known), *known));
+    let distances = known.into_iter().map(|known| (strsim::levenshtein(&word, known), *known));
     let (distance, known) = distances.min()?;
     (distance <= 2 && distance < known.len()).then_some(known)
-}
-
-/// The number of letters to add, remove or change (Levenshtein distance).
-fn distance(a: &str, b: &str) -> usize {
-    let b: Vec<char> = b.chars().collect();
-    let mut row: Vec<usize> = (0..=b.len()).collect();
-    for (at, c) in a.chars().enumerate() {
-        let mut diagonal = std::mem::replace(&mut row[0], at + 1);
-        for (column, &d) in b.iter().enumerate() {
-            let changed = diagonal + usize::from(c != d);
-            diagonal = row[column + 1];
-            row[column + 1] = changed.min(row[column] + 1).min(diagonal + 1);
-        }
-    }
-    row[b.len()]
 }

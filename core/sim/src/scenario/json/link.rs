@@ -9,6 +9,9 @@
 use super::error::FormatError;
 use super::read;
 use crate::scenario::{Scenario, Step, Trigger};
+use base64::Engine;
+use base64::alphabet::URL_SAFE;
+use base64::engine::general_purpose::{GeneralPurpose, NO_PAD};
 use kvraft_engine::hash::fingerprint;
 use kvraft_engine::sentence::{self, Fact, Facts, Sentence};
 use serde_json::{Value, json};
@@ -227,7 +230,7 @@ pub fn pack(
     let [low, high, ..] = fingerprint(&body.as_slice()).to_le_bytes();
     let mut bytes = vec![VERSION, low, high];
     bytes.append(&mut body);
-    to_base64(&bytes)
+    BASE64.encode(&bytes)
 }
 
 /// Whether a step consists only of lines at a tick, and so has a short form.
@@ -381,37 +384,16 @@ impl Reader<'_> {
     }
 }
 
-const ALPHABET: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-
-fn to_base64(bytes: &[u8]) -> String {
-    let mut text = String::with_capacity(bytes.len() * 4 / 3 + 3);
-    for chunk in bytes.chunks(3) {
-        let mut word = [0; 4];
-        word[1..=chunk.len()].copy_from_slice(chunk);
-        let word = u32::from_be_bytes(word);
-        for at in 0..=chunk.len() {
-            let sextet = word >> (18 - 6 * at) & 63;
-            text.push(ALPHABET[sextet as usize].into());
-        }
-    }
-    text
-}
+/// A link that was cut off may end with bits that belong to no byte. Its checksum then finds that.
+const BASE64: GeneralPurpose =
+    GeneralPurpose::new(&URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
 
 fn from_base64(text: &str) -> Result<Vec<u8>, LinkError> {
-    let mut bytes = Vec::with_capacity(text.len() * 3 / 4);
-    let (mut word, mut bits) = (0_u32, 0);
-    for (at, found) in text.trim().chars().enumerate() {
-        let sextet = ALPHABET.iter().position(|known| char::from(*known) == found);
-        let sextet = sextet.and_then(|at| u32::try_from(at).ok());
-        let column = at + 1;
-        word = word << 6 | sextet.ok_or(LinkError::BadCharacter { found, column })?;
-        bits += 6;
-        if bits >= 8 {
-            bits -= 8;
-            bytes.push(u8::try_from(word >> bits & 255).expect("eight bits"));
-        }
+    let is_digit = |c: char| c.is_ascii_alphanumeric() || ['-', '_'].contains(&c);
+    if let Some((column, found)) = (1..).zip(text.trim().chars()).find(|(_, c)| !is_digit(*c)) {
+        return Err(LinkError::BadCharacter { found, column });
     }
-    Ok(bytes)
+    BASE64.decode(text.trim()).map_err(|_| LinkError::Damaged)
 }
 
 #[cfg(test)]
@@ -453,7 +435,7 @@ mod tests {
         for (bytes, text) in
             [("", ""), ("f", "Zg"), ("fo", "Zm8"), ("foo", "Zm9v"), ("fooba", "Zm9vYmE")]
         {
-            assert_eq!(to_base64(bytes.as_bytes()), text);
+            assert_eq!(BASE64.encode(bytes), text);
             assert_eq!(from_base64(text).as_deref(), Ok(bytes.as_bytes()));
         }
     }
