@@ -74,16 +74,6 @@ pub enum KvEffect {
     },
 }
 
-impl KvEffect {
-    /// Whether it only reports what happened and involves neither disk nor network.
-    pub fn is_report(&self) -> bool {
-        matches!(
-            self,
-            Self::RaftEvent(_) | Self::Applied(_) | Self::Restored { .. } | Self::ChangeAccepted(_)
-        )
-    }
-}
-
 /// The destination of a KV server's effects. Each arrives as soon as it arises, in order: in a
 /// vector, or wherever a driver wants it.
 pub trait KvSink {

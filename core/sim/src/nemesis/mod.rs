@@ -180,11 +180,6 @@ impl Nemesis {
         &self.session
     }
 
-    /// The run, to continue with. From this moment on, it can also be rewound.
-    pub fn into_session(self) -> Session {
-        self.session
-    }
-
     /// The seed of this run.
     pub fn seed(&self) -> Seed {
         Seed::new(self.version, self.seed)
