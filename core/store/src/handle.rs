@@ -30,7 +30,7 @@ pub(crate) fn start_within(
     connections_max: usize,
     watchers: Vec<Box<dyn Watcher>>,
 ) -> io::Result<Handle> {
-    let Options { quota_bytes, memory_bytes, .. } = options;
+    let (quota_bytes, memory_bytes) = (options.quota_bytes, options.memory_bytes);
     if quota_bytes > memory_bytes / 4 {
         log::warn!(
             "the quota is more than a quarter of the memory, {memory_bytes} bytes, which may run out"

@@ -5,7 +5,6 @@ use super::{folder, listen, logging, process};
 use crate::config::SecretSource;
 use crate::handle::start_within;
 use crate::open_files::OpenFiles;
-use crate::options::Options;
 use crate::watch::{self, TraceFile};
 use crate::watcher::Watcher;
 use crate::{budget, http};
@@ -68,8 +67,9 @@ pub async fn run(arguments: &Arguments) -> Result<Exit, Failed> {
     let trace = folder::trace(arguments.trace.as_deref(), &config, TraceFile::append)?;
     let (recorder, tracing) = trace.map(|file| watch::trace_server(server.id, file)).unzip();
     let watchers = recorder.into_iter().map(|it| Box::new(it) as Box<dyn Watcher>).collect();
-    let (only_joins, is_insecure) = (arguments.join, arguments.insecure);
-    let options = Options { only_joins, is_insecure, ..config.options(server) };
+    let mut options = config.options(server);
+    options.only_joins = arguments.join;
+    options.is_insecure = arguments.insecure;
     let wanted = budget::connections(config.budget());
     let OpenFiles { all, raft, http } = OpenFiles::for_connections(wanted);
     if (http as u64) < wanted {
