@@ -4,14 +4,13 @@
 // paint shows the store at work and keeps input, but the run does not go on yet, so it does not count as drawn.
 // In visits of their own, a reader presses the button that writes a value as soon as it is there: the last two columns
 // tell when the client sends that request, and when it has the reply. The other page has them if it is a build of ours.
-import { existsSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import { extname, join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { chromium } from '@playwright/test';
 
 import { percentile } from './bench-page.mjs';
+import { serve } from './browser-and-site.mjs';
 import { CHROMIUM_ARGS, findChromium } from '../browser.mjs';
 import { grouped, options, say, www } from '../run.mjs';
 
@@ -20,7 +19,6 @@ const { peer, drawn, loads } = options({
   drawn: { type: 'string', default: '#servers .server' },
   loads: { type: 'string', default: '9' },
 });
-const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm', '.svg': 'image/svg+xml' };
 /** A phone has this line, a small window, and a CPU that is four times slower. */
 const SLOW = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 93_750 };
 /** The first load is all that is requested until this many ms after the first picture. */
@@ -34,7 +32,7 @@ const pages = [
   { name: 'in Chinese', ...ours, locale: 'zh-CN' },
   ...(peer === undefined ? [] : [{ name: 'the other page', ...other(peer) }]),
 ];
-const hosts = await Promise.all(pages.map(({ folder }) => host(folder)));
+const hosts = await Promise.all(pages.map(({ folder }) => serve(folder, { gzip: true })));
 const browser = await chromium.launch({ executablePath: findChromium(), args: CHROMIUM_ARGS });
 try {
   say('| line | page | first paint, ms | core arrived, ms | cluster drawn, ms | layout shift, ‰ | thread until then, ms | first load, gzip | put sent, ms | put answered, ms |');
@@ -53,22 +51,7 @@ try {
   }
 } finally {
   await browser.close();
-  for (const { server } of hosts) server.close();
-}
-
-/** Serves a folder as public hosts do: compressed, from memory. Counts the bytes. */
-async function host(folder) {
-  const zipped = new Map();
-  const server = createServer((request, response) => {
-    const file = join(folder, new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html'));
-    if (!existsSync(file)) return void response.writeHead(404).end();
-    if (!zipped.has(file)) zipped.set(file, gzipSync(readFileSync(file), { level: 9 }));
-    served.bytes += zipped.get(file).length;
-    response.writeHead(200, { 'content-type': TYPES[extname(file)] ?? 'text/plain', 'content-encoding': 'gzip' }).end(zipped.get(file));
-  });
-  const served = { server, bytes: 0 };
-  await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve));
-  return served;
+  for (const { server } of hosts) server.kill();
 }
 
 /** Opens a page with an empty cache. Returns when `script` has told its times in the console. */
@@ -81,9 +64,8 @@ async function visit({ servers, locale = 'en' }, served, conditions, script) {
   if (conditions !== undefined) await cdp.send('Network.emulateNetworkConditions', conditions);
   await cdp.send('Emulation.setCPUThrottlingRate', { rate: conditions ? 4 : 1 });
   await page.waitForTimeout(500); // the browser is still busy with its new window
-  served.bytes = 0;
   const told = page.waitForEvent('console', (message) => message.text().startsWith('times '));
-  await page.goto(`http://127.0.0.1:${served.server.address().port}/`, { waitUntil: 'commit' });
+  await page.goto(served.site, { waitUntil: 'commit' });
   return { context, page, cdp, times: (await told).text().split(' ').slice(1).map(Number) };
 }
 
@@ -92,8 +74,7 @@ async function untouched(site, served, conditions) {
   const { context, page, cdp, times: [time] } = await visit(site, served, conditions, watch);
   const { metrics } = await cdp.send('Performance.getMetrics');
   await page.waitForTimeout(FIRST_SECOND);
-  const { bytes } = served;
-  const [paint, core, shift] = await page.evaluate(timings);
+  const [paint, core, shift, bytes] = await page.evaluate(timings);
   await context.close();
   return [paint, core, time, shift, 1000 * metrics.find(({ name }) => name === 'TaskDuration').value, bytes];
 }
@@ -115,7 +96,7 @@ function watch(servers) {
   requestAnimationFrame(look);
 }
 
-/** Runs in the page. Returns the times of the first paint and of the core's last byte, and the sum of all layout shifts. */
+/** Runs in the page. Returns the times of the first paint and of the core's last byte, the sum of all layout shifts, and the bytes so far. */
 function timings() {
   const observer = new PerformanceObserver(() => {});
   observer.observe({ type: 'layout-shift', buffered: true });
@@ -123,6 +104,7 @@ function timings() {
     performance.getEntriesByName('first-contentful-paint')[0]?.startTime,
     performance.getEntriesByType('resource').find(({ name }) => name.endsWith('.wasm'))?.responseEnd ?? 0,
     1000 * observer.takeRecords().reduce((sum, { value }) => sum + value, 0),
+    performance.getEntries().reduce((sum, { encodedBodySize = 0 }) => sum + encodedBodySize, 0),
   ];
 }
 
