@@ -44,7 +44,7 @@ async function install(program, list) {
 async function make(venv) {
   const python = ['python3', 'python'].find((name) => fits(ask(name, ['--version'])));
   if (python === undefined) {
-    throw new SetupError('The guides, the sample notes and the tests with Go need Python ≥ 3.11. Without it: npm --prefix www test');
+    throw new SetupError('The sample notes and the tests with Go need Python ≥ 3.11. Without it: npm --prefix www test');
   }
   if ((await run(python, ['-m', 'venv', venv], { quiet: true })).ok) return;
   // Debian and Ubuntu package half of the venv module separately.

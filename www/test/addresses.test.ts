@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { guideSources } from '../scripts/build/guide-sources.mjs';
-import { guidePages } from '../scripts/plugins/guides.mjs';
+import { guidePages } from '../scripts/build/guides.mjs';
 import { root } from '../scripts/run.mjs';
 import { addressesOf, put } from '../scripts/build/site-url.mjs';
 
@@ -77,13 +77,13 @@ describe('the setting', () => {
 describe.each(['en', 'zh-CN'])('the guides in %s', (language) => {
   const all = (addresses: typeof NOWHERE): string => [...guideSources(language, addresses).values()].join('\n');
 
-  it('name only files of the clone if nothing is published', () => {
+  it('name only files of the clone if nothing is published', async () => {
     // Real servers on the reader's own machine are no download.
     expect(all(NOWHERE)).not.toMatch(
-      /^(curl(?!.* http:\/\/127\.)|cargo .*--git)|^<!-- published|%[A-Z]+%|\]\(\.\.\/\.\./m,
+      /^(curl(?!.* http:\/\/127\.)|cargo .*--git)|^<!-- published|%[A-Z]+%|\]\(\.\.\/\.\.\/(\.\.|src|package|\w+\.md)/m,
     );
     expect(all(NOWHERE)).toContain('`core/examples/tcp`');
-    const page = guidePages(undefined, NOWHERE).get(`docs/${language}/engineers.html`);
+    const page = (await guidePages({ addresses: NOWHERE })).get(`docs/${language}/engineers.html`);
     expect(page).not.toContain('docs/rust');
   });
 

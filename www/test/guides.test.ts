@@ -5,13 +5,14 @@ import { fileURLToPath } from 'node:url';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 
-import { MOVED, redirects } from '../scripts/build/moved-guides.mjs';
+import MOVED from '../docs/moved.json' with { type: 'json' };
+import { guideFiles } from '../scripts/build/guides.mjs';
 import { galleryFiles } from '../scripts/plugins/exhibits.mjs';
-import { guidePages, guidePictures } from '../scripts/plugins/guides.mjs';
 
-// Checks the plain guides that every build has. Sphinx checks its own pages.
+// Checks the guides that every build has. tests/e2e/guides.spec.ts has their search.
 
-const pages = guidePages() as ReadonlyMap<string, string>;
+const files = await guideFiles();
+const pages = new Map([...files].flatMap(([place, content]) => (place.endsWith('.html') ? [[place, String(content)] as const] : [])));
 const gallery = galleryFiles() as ReadonlyMap<string, string>;
 const isPublic = (path: string): boolean => existsSync(fileURLToPath(new URL(`../public/${path}`, import.meta.url)));
 /** Files that are built after the page, and the one that tap.mjs joins. */
@@ -27,15 +28,15 @@ describe.each([...pages.keys()])('%s', (place) => {
       const target = path === '' ? place : posix.join(posix.dirname(place), path);
       const scenario = new URLSearchParams(query).get('scenario');
       if (scenario !== null) expect([link, gallery.has(`scenarios/${scenario}.json`)]).toEqual([link, true]);
-      const isThere = target === 'index.html' || pages.has(target) || guidePictures().includes(target) || isPublic(target) || LATER.test(target);
+      const isThere = target === 'index.html' || files.has(target) || isPublic(target) || LATER.test(target);
       expect([link, isThere]).toEqual([link, true]);
-      if (fragment && pages.has(target)) expect([link, pages.get(target)?.includes(` id="${fragment}"`)]).toEqual([link, true]);
+      if (fragment && pages.has(target)) expect([link, pages.get(target)?.includes(` id="${decodeURI(fragment)}"`)]).toEqual([link, true]);
     }
   });
 
-  it('has no syntax that only Sphinx understands', () => {
+  it('shows no syntax of Markdown', () => {
     const text = page.replaceAll(/<(pre|code)\b[\s\S]*?<\/\1>/g, '');
-    expect(text).not.toMatch(/\{(toctree|include|literalinclude)\}|\)=\s|^:[\w-]+:|\*\*/m);
+    expect(text).not.toMatch(/\]\(|\*\*|^\| /m);
   });
 });
 
@@ -45,8 +46,8 @@ it('contains the parts of other files that the guides include', () => {
 });
 
 it.each(['en', 'zh-CN'])('every guide lists all guides by task, and leads back to the page: %s', (language) => {
-  const guides = [...pages].filter(([place]) => !redirects().has(place));
-  const names = guides.flatMap(([place]) => /^docs\/en\/(?!index)(.*)/.exec(place)?.[1] ?? []);
+  const guides = [...pages].filter(([, page]) => page.includes('<main>'));
+  const names = guides.flatMap(([place]) => /^docs\/en\/(?!index|search)(.*)/.exec(place)?.[1] ?? []);
   for (const [place, page] of guides) {
     if (!place.startsWith(`docs/${language}/`)) continue;
     const list = /<nav class="guides".*?<\/nav>/s.exec(page)?.[0] ?? '';
@@ -54,19 +55,21 @@ it.each(['en', 'zh-CN'])('every guide lists all guides by task, and leads back t
     expect([place, listed.sort()]).toEqual([place, names.sort()]);
     expect(list.match(/class="caption"/g)).toHaveLength(7);
     expect(page).toMatch(/<header>\s*<a class="home" href="\.\.\/\.\.\/index\.html/);
-    expect(page).toMatch(/:root \{ color-scheme: light dark; --paper: /);
   }
+  expect(files.get('docs/guides.css')).toMatch(/:root \{\s+color-scheme: light dark;\s+--paper: /);
 });
 
-it.each(['en', 'zh-CN'])('each earlier address leads to a guide and its chapter: %s', (language) => {
+it.each(['en', 'zh-CN'] as const)('each earlier address leads to a guide and its chapter: %s', (language) => {
   const pageOf = (name = '') => pages.get(posix.join('docs', language, name)) ?? '';
-  const earlier = Object.keys(MOVED[language] ?? {});
+  const earlier = Object.keys(MOVED[language]);
   expect(earlier.length).toBeGreaterThan(10);
   for (const old of earlier) {
     const [name, chapter] = old.split('#');
     let now = '';
     const location = { hash: encodeURI(chapter === undefined ? '' : `#${chapter}`), replace: (address: string) => (now = address) };
-    runInNewContext(/<script>(\{ const moved.*?)<\/script>/.exec(pageOf(`${name}.html`))?.[1] ?? '', { location });
+    const moved = / data-moved="(.*?)"/.exec(pageOf(`${name}.html`))?.[1]?.replaceAll('&quot;', '"');
+    const document = { currentScript: { dataset: { moved } } };
+    runInNewContext(String(files.get('docs/guides.js')), { location, document, addEventListener: () => undefined });
     const [file, id] = now.split('#');
     expect([old, pageOf(file).includes(id === undefined ? '<main' : ` id="${id}"`)]).toEqual([old, true]);
   }

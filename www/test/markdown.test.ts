@@ -5,8 +5,7 @@ import { join, posix } from 'node:path';
 import { Marked, type Token } from 'marked';
 import { describe, expect, it } from 'vitest';
 
-import { titleOf } from '../scripts/build/guide-frame.mjs';
-import { guideText } from '../scripts/build/guide-sources.mjs';
+import { guideText, titleOf } from '../scripts/build/guide-sources.mjs';
 import { root } from '../scripts/run.mjs';
 
 // Checks the manual and the READMEs as GitHub or an editor shows them: as plain Markdown, without a build.

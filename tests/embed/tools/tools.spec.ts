@@ -60,7 +60,7 @@ test.beforeEach(async ({ context }) => {
   await context.route(({ protocol, hostname }) => protocol.startsWith('http') && hostname !== '127.0.0.1', (route) => route.abort());
 });
 
-/** Our own guides, and the way to them: made by Sphinx, with figures in them. */
+/** Our own guides with their figures, and the way to them. */
 for (const language of ['en', 'zh-CN'] as const) {
   test(`the guides, ${language}`, async ({ lab, notes, page }) => {
     await lab.open(`?seed=42&lang=${language}`);
@@ -88,25 +88,6 @@ for (const language of ['en', 'zh-CN'] as const) {
       const { status } = await page.evaluate((url) => fetch(url).then(({ status }) => ({ status })), new URL(`../../scenarios/${id}.json`, page.url()).href);
       expect(`${id} ${status}`).toBe(`${id} 200`);
     }
-  });
-
-  test(`the guides can be searched under the policy that they give to hosts, ${language}`, async ({ notes, page }) => {
-    const guide = readFileSync(new URL(`../../../www/docs/${language}/embed.md`, import.meta.url), 'utf8');
-    const [policy = "default-src 'none'"] = /^script-src .*$/m.exec(guide) ?? [];
-    await page.route(/\/search\.html/, async (route) => {
-      const response = await route.fetch();
-      await route.fulfill({ response, headers: { ...response.headers(), 'content-security-policy': policy } });
-    });
-    await page.goto(`./docs/${language}/index.html`);
-    await page.locator('header a[href="search.html"]').click();
-    // The page's script fills the field from the URL once it has loaded.
-    await page.waitForURL(/search\.html/);
-    // The guide has both Chinese words, but not as this phrase.
-    await page.getByRole('textbox').fill(language === 'en' ? 'backup quota' : '备份配额');
-    await page.keyboard.press('Enter');
-    await expect(page.locator('#search-results a[href^="operations.html"]').first()).toBeVisible();
-    await expect(page.locator('.search-summary')).toContainText(/\d/);
-    onlyOurs(notes, page);
   });
 }
 

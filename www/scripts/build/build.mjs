@@ -7,6 +7,7 @@ import { FOR_PAGE, setUpOrExit } from '../setup.mjs';
 import { layOutBindings, packBindings } from './bindings.mjs';
 import { buildEmbed } from './embed.mjs';
 import { buildExample } from './example.mjs';
+import { buildSearch } from './guide-search.mjs';
 import { buildAnswers, buildCore, buildCourse, buildServer, buildTools } from './wasm.mjs';
 
 /** @param {Promise<boolean>[]} steps */
@@ -40,6 +41,6 @@ say('Building www/dist. The .wasm files take most of the time …');
 const built =
   (await modules()) &&
   (await step('page', buildPage)) &&
-  (await all(step('bindings', buildBindings), step('element', buildEmbed), step('example', buildExample)));
+  (await all(step('bindings', buildBindings), step('element', buildEmbed), step('example', buildExample), step('search', buildSearch)));
 say(built ? `Built www/dist in ${spoken(Date.now() - began)}.` : 'The build failed: see the output above.');
 process.exitCode = built ? 0 : 1;

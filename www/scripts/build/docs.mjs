@@ -1,26 +1,22 @@
 // npm --prefix www run docs
-// Builds the guides of www/docs in both languages with Sphinx, and the references of the core (rustdoc) and of the
-// element (TypeDoc), into www/dist/docs. Build the page first. Every link between them is checked: a missing page or
-// anchor is an error.
+// Adds the references of the core (rustdoc) and of the element (TypeDoc) to www/dist/docs, and links the guides to
+// them. Build the page first. Every link of the guides is checked: a missing page or anchor is an error.
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { copy, remove } from '../files.mjs';
 import { targetFolder } from '../cargo.mjs';
-import { frame } from './guide-frame.mjs';
-import { guideSources } from './guide-sources.mjs';
-import { changedByJekyll, renameMarkdown, renameSphinxFolders } from './jekyll.mjs';
-import { redirects } from './moved-guides.mjs';
+import { buildSearch } from './guide-search.mjs';
+import { LANGUAGES } from './guide-sources.mjs';
+import { guideFiles } from './guides.mjs';
+import { changedByJekyll, renameMarkdown } from './jekyll.mjs';
 import { filesBelow, writeMaps, writeWorker } from '../plugins/offline.mjs';
-import { pythonOf } from '../python.mjs';
 import { root, run, runNode, say, spoken, www } from '../run.mjs';
 import { SetupError } from '../setup.mjs';
-import { SITE } from './site-url.mjs';
 
 const dist = join(www, 'dist');
 const out = join(dist, 'docs');
-const LANGUAGES = ['en', 'zh-CN'];
 const CRATES = ['kvraft_engine', 'kvraft_sim', 'kvraft_debugger', 'kvraft_core'];
 
 export async function buildGuides() {
@@ -30,13 +26,11 @@ export async function buildGuides() {
   mkdirSync(out, { recursive: true });
   await rustReference();
   await typescriptReference();
-  const python = await pythonOf(join(www, 'docs'));
-  for (const language of LANGUAGES) await guides(python('sphinx-build'), language);
-  // An address without a language leads to the English guides.
-  writeFileSync(join(out, 'index.html'), '<!doctype html><html lang="en"><head><meta charset="utf-8"><title>KVRaft Lab guides</title>'
-    + '<meta http-equiv="refresh" content="0; url=en/index.html"></head><body><a href="en/index.html">English</a> '
-    + '<a href="zh-CN/index.html" lang="zh-CN">简体中文</a></body></html>\n');
-  for (const [path, page] of redirects()) writeFileSync(join(dist, path), page);
+  for (const [path, content] of await guideFiles({ hasReferences: true })) {
+    mkdirSync(dirname(join(dist, path)), { recursive: true });
+    writeFileSync(join(dist, path), content);
+  }
+  await buildSearch();
   const broken = brokenLinks();
   if (broken.length > 0) throw new SetupError(`These links lead nowhere:\n${broken.join('\n')}`);
   const changed = changedByJekyll(dist);
@@ -44,27 +38,6 @@ export async function buildGuides() {
   writeMaps(dist);
   writeWorker(dist);
   say(`www/dist/docs: the guides in ${LANGUAGES.join(' and ')}, and the references, in ${spoken(Date.now() - began)}`);
-}
-
-async function guides(sphinx, language) {
-  const source = join(www, 'docs');
-  const sources = guideSources(language);
-  // Sphinx needs a file for each guide in one folder, with the pictures beside that folder.
-  const staged = join(source, '.venv', 'sources');
-  const texts = join(staged, language);
-  remove(staged);
-  mkdirSync(texts, { recursive: true });
-  copy(join(source, 'pictures'), join(staged, 'pictures'));
-  for (const [name, text] of sources) writeFileSync(join(texts, `${name}.md`), text);
-  const build = { element: '../../embed/kvraft-lab.js', hasSearch: true };
-  const frames = [...sources.keys(), 'search'].map((name) => [name, frame(language, name, build)]);
-  writeFileSync(join(texts, 'frames.json'), JSON.stringify(Object.fromEntries(frames)));
-  const env = { KVRAFT_GUIDE: language, KVRAFT_SITE_URL: SITE, PYTHONDONTWRITEBYTECODE: '1' };
-  const doctrees = join(www, 'docs', '.venv', 'doctrees', language);
-  // -E: Sphinx would keep a page whose file is unchanged, also if the addresses in it have changed.
-  await must(sphinx, ['-q', '-E', '-W', '--keep-going', '-b', 'html', '-c', source, '-d', doctrees, texts, join(out, language)], { env });
-  for (const name of ['.buildinfo', 'objects.inv', '_sources']) remove(join(out, language, name));
-  renameSphinxFolders(join(out, language));
 }
 
 async function rustReference() {

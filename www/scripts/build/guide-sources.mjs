@@ -1,6 +1,5 @@
-// The guides of www/docs are written for a reader with a clone. This file makes them the sources of a built site, for
-// the plain pages and for Sphinx: it adds the lines that need a published address, redirects the links to files, and
-// writes the lists of guides in MyST.
+// The guides of www/docs are written for a reader with a clone. This file makes them the sources of a built site: it
+// adds the lines that need a published address, and redirects the links to files.
 import { readFileSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
@@ -9,25 +8,27 @@ import { ADDRESSES, filled } from './site-url.mjs';
 
 /** @typedef {import('./site-url.mjs').Addresses} Addresses */
 
+export const LANGUAGES = ['en', 'zh-CN'];
+
 /** In a guide, the place of the parts with this name; in www/docs/published, the beginning of such a part. */
 const MARK = /^<!-- published: ([\w-]+) -->\n/gm;
 /**
- * A link whose title is its address in the site, in a scheme of conf.py: `[the page](install.md#start-the-page "lab:")`.
+ * A link whose title is its address in the site: `[the page](install.md#start-the-page "lab:")`.
  * Only a reader of the Markdown follows its target.
  */
-const WITH_ADDRESS = /\]\([^\s)]+ "((?:lab|stage|story|site|rust):[^"]*)"\)/g;
+const WITH_ADDRESS = /\[([^[\]]*)\]\([^\s)]+ "(lab|stage|story|site|rust):([^"]*)"\)/g;
+/** The same for a picture that is a link. */
+const PICTURE_WITH_ADDRESS = /\[(!\[.*\]\(.*\))\]\([^\s)]+ "(lab|stage|story|site|rust):([^"]*)"\)/g;
 /** Links that need no such title, because the name of their file gives the address. */
-const TO_SCENARIO = /\]\((?:\.\.\/){3}core\/cli\/gallery\/scenarios\/(?!index\.)([\w/-]+)\.json\)/g;
-const TO_LESSON = /\]\((?:\.\.\/){3}www\/public\/lessons\/[\w-]+\/([\w-]+)\.md\)/g;
-const TO_ENGLISH = /\]\(\.\.\/en\/([\w-]+)\.md(#[\w-]+)?\)/g;
-/** A link to a chapter of this guide or of another. */
-const TO_CHAPTER = /\]\((?:([\w-]+)\.md)?#([\w-]+)\)/g;
+const TO_SCENARIO = /\[([^[\]]*)\]\((?:\.\.\/){3}core\/cli\/gallery\/scenarios\/(?!index\.)([\w/-]+)\.json\)/g;
+const TO_LESSON = /\[([^[\]]*)\]\((?:\.\.\/){3}www\/public\/lessons\/[\w-]+\/([\w-]+)\.md\)/g;
+const TO_GUIDE = /\]\(((?:\.\.\/en\/)?[\w-]+)\.md(?=[#)])/g;
 /** In `index.md`, a bold caption and the list of its guides. */
 const GROUP = /^\*\*(.*)\*\*\n\n((?:- \[.*\]\([\w-]+\.md\)\n)+)/gm;
 /** The marks of a copy of another file. www/test/markdown.test.ts compares the two. */
 const COPY = /^<!-- (?:copy: .*|end of copy) -->\n/gm;
 /** A link that leaves the folder of the guides. */
-const TO_FILE = /\[([^[\]]*)\]\((\.\.\/\.\.\/[^)]*)\)/g;
+const TO_FILE = /\[([^[\]]*)\]\((\.\.\/\.\.\/[^\s)]*)\)/g;
 
 /** @param {string[]} path below www/docs */
 const read = (...path) => readFileSync(join(www, 'docs', ...path), 'utf8').replaceAll('\r\n', '\n');
@@ -52,14 +53,33 @@ export function guideText(language, name) {
     : read(language, `${name}.md`).replaceAll(`](../${catalogue}`, '](catalogue.md');
 }
 
+/** @type {(language: string, name: string) => string} */
+export const titleOf = (language, name) => /^# (.*)$/m.exec(guideText(language, name))?.[1] ?? name;
+
+/**
+ * The guides by task, as `index.md` lists them. The guides that exist only in English are a last group without a caption.
+ * @param {string} language
+ */
+export function guideGroups(language) {
+  /** @type {(language: string, name: string) => { language: string, name: string, title: string }} */
+  const guide = (its, name) => ({ language: its, name, title: titleOf(its, name) });
+  const groups = [...guideText(language, 'index').matchAll(GROUP)].map(([, caption = '', list = '']) => ({
+    caption,
+    guides: [...list.matchAll(/\(([\w-]+)\.md\)$/gm)].map(([, name = '']) => guide(language, name)),
+  }));
+  const names = guideNames(language);
+  const english = guideNames('en').flatMap((name) => (names.includes(name) ? [] : guide('en', name)));
+  return english.length === 0 ? groups : [...groups, { caption: '', guides: english }];
+}
+
 /**
  * The Markdown of each guide in a language, by its name.
  * @param {string} language
  * @param {Addresses} addresses
+ * @param {boolean} hasReferences whether the references of Rust and TypeScript are beside the guides
  * @returns {Map<string, string>}
  */
-export function guideSources(language, addresses = ADDRESSES) {
-  const names = guideNames(language);
+export function guideSources(language, addresses = ADDRESSES, hasReferences = false) {
   const parts = publishedParts(language, addresses);
   /** @type {(mark: string, name: string) => string} */
   const part = (_, name) => {
@@ -68,48 +88,46 @@ export function guideSources(language, addresses = ADDRESSES) {
     return text;
   };
   /** @type {(link: string, words: string, target: string) => string} */
-  const link = (_, words, target) => {
+  const fileLink = (_, words, target) => {
     const path = posix.join('www/docs', language, target);
     const address = inRepository(path, addresses);
     if (address !== undefined) return `[${words}](${address})`;
     if (words.includes(path)) return words;
     return language === 'en' ? `${words} (\`${path}\`)` : `${words}（\`${path}\`）`;
   };
-  const source = (/** @type {string} */ guide) => {
-    /** @type {(whole: string, name: string | undefined, id: string) => string} Sphinx does not see anchors in HTML. */
-    const chapter = (whole, name = guide, id) =>
-      names.includes(name) && guideText(language, name).includes(`<a id="${id}">`)
-        ? `](guide:${name}.html#${id})`
-        : whole;
-    const published = guideText(language, guide).replace(MARK, part);
-    const text = forSite(published).replace(TO_CHAPTER, chapter).replace(TO_FILE, link);
-    return guide === 'index' ? withToctrees(text) : text;
+  /** @type {(link: string, words: string, scheme: string, path: string) => string} */
+  const siteLink = (_, words, scheme, path) => {
+    const place = placeOf(scheme, path, language);
+    if (hasReferences || !/^docs\/(rust|typescript)\//.test(place)) return `[${words}](../../${place})`;
+    // Only `npm run docs` builds the references. Other builds link to the published ones, if there is a site.
+    return addresses.site === '' ? words : `[${words}](${addresses.site}${place})`;
   };
-  return new Map(names.map((name) => [name, source(name)]));
+  const source = (/** @type {string} */ name) =>
+    guideText(language, name)
+      .replace(MARK, part)
+      .replace(COPY, '')
+      .replace(GROUP, (group) => (name === 'index' ? `<div class="group">\n\n${group}\n</div>\n` : group))
+      .replace(TO_SCENARIO, '[$1](. "story:$2")')
+      .replace(TO_LESSON, '[$1](. "lab:?lesson=$2")')
+      .replace(TO_FILE, fileLink)
+      .replace(PICTURE_WITH_ADDRESS, siteLink)
+      .replace(WITH_ADDRESS, siteLink)
+      .replace(TO_GUIDE, ']($1.html');
+  return new Map(guideNames(language).map((name) => [name, source(name)]));
 }
 
 /**
- * A guide with the links of the built site.
- * @param {string} text
+ * The address below the page's folder for a link's title, such as `story:figure-8`.
+ * @param {string} scheme
+ * @param {string} path
+ * @param {string} language
  */
-function forSite(text) {
-  return text
-    .replace(WITH_ADDRESS, ']($1)')
-    .replace(TO_SCENARIO, '](story:$1)')
-    .replace(TO_LESSON, '](lab:?lesson=$1)')
-    .replace(TO_ENGLISH, '](site:docs/en/$1.html$2)')
-    .replace(COPY, '');
-}
-
-/**
- * The text of `index.md`, with each group of guides as a `toctree` directive.
- * @param {string} index
- */
-export function withToctrees(index) {
-  return index.replace(GROUP, (_, caption, list) => {
-    const names = list.replaceAll(/^.*\(([\w-]+)\.md\)$/gm, '$1');
-    return `\`\`\`{toctree}\n:caption: ${caption}\n:maxdepth: 1\n\n${names}\`\`\`\n`;
-  });
+function placeOf(scheme, path, language) {
+  const speak = language === 'en' ? '' : `&lang=${language}`;
+  if (scheme === 'lab') return `index.html?${path.replace(/^\?/, '')}${speak}`;
+  if (scheme === 'stage') return `index.html?${speak.slice(1)}#build&stage=${path}`;
+  if (scheme === 'story') return `index.html?scenario=${path}${speak}`;
+  return scheme === 'rust' ? `docs/rust/kvraft_core/${path}` : path;
 }
 
 /**

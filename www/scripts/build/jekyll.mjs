@@ -1,6 +1,6 @@
 // Many course sites are made by Jekyll, and GitHub Pages runs it on a branch by default. Jekyll leaves out some names
 // and converts some files, so the build has neither.
-import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, renameSync, statSync } from 'node:fs';
 import { join, sep } from 'node:path';
 
 const LEFT_OUT = /(^|\/)([_.#~][^/]*|[^/]*~|vendor|node_modules|gemfiles|Gemfile(\.lock)?)$/;
@@ -43,17 +43,5 @@ export function chunkFileNames({ name }) {
 export function renameMarkdown(folder) {
   for (const path of pathsBelow(folder).filter((each) => MARKDOWN.test(each))) {
     renameSync(join(folder, path), join(folder, path.replace(MARKDOWN, '.txt')));
-  }
-}
-
-/**
- * Takes the underscore from `_static` and `_images`, for which Sphinx has no setting.
- * @param {string} folder the guides of one language
- */
-export function renameSphinxFolders(folder) {
-  for (const name of ['static', 'images']) renameSync(join(folder, `_${name}`), join(folder, name));
-  for (const path of pathsBelow(folder).filter((each) => each.endsWith('.html'))) {
-    const page = readFileSync(join(folder, path), 'utf8');
-    writeFileSync(join(folder, path), page.replaceAll(/(<\w[^<>]*\s(?:href|src)=")_(?=static\/|images\/)/g, '$1'));
   }
 }

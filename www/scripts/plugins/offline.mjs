@@ -59,7 +59,7 @@ export function writeMaps(folder, addresses = ADDRESSES) {
 }
 
 function isGuide(path) {
-  return /^docs\/.*\.html$/.test(path) && !/\/(genindex|search|static|rust)/.test(path);
+  return /^docs\/.*\.html$/.test(path) && !/\/(search|rust)/.test(path);
 }
 
 /** @returns {import('vite').Plugin} */

@@ -76,7 +76,7 @@ const SAMPLES = {
     const source = copied('sphinx', '_static/kvraft');
     story(join(source, '_static'));
     examples(source, '---\norphan: true\n---\n\n');
-    const program = await pythonOf(join(www, 'docs'));
+    const program = await pythonOf(join(tools, 'sphinx'));
     await must(program('sphinx-build'), ['-q', '-W', '-b', 'html', source, join(built, 'sphinx')]);
   },
 

@@ -5,6 +5,7 @@ import { layOutBindings, packBindings } from '../build/bindings.mjs';
 import { buildGuides } from '../build/docs.mjs';
 import { buildEmbed } from '../build/embed.mjs';
 import { buildExample } from '../build/example.mjs';
+import { buildSearch } from '../build/guide-search.mjs';
 import { checkSize } from '../build/size.mjs';
 import { buildBothQuickly, buildPageQuickly, buildQuickly, buildServer, buildWasm } from '../build/wasm.mjs';
 import { commandFile, MAIN, TESTED, testPrograms } from '../cargo.mjs';
@@ -101,6 +102,7 @@ export const STEPS = [
     needs: ['bindings build'],
     run: () => moduleTests(vitestFiles('bindings')),
   },
+  { name: 'manual search', needs: ['vite build'], publishes: true, run: () => built(buildSearch) },
   { name: 'archive, example', needs: ['vite build', 'bindings build'], publishes: true, run: addBindings },
   {
     name: 'bindings',
@@ -127,11 +129,17 @@ export const STEPS = [
   { name: 'exempt files', group: 'lint', run: () => printed(async () => checkExempt()) },
   { name: 'determinism', group: 'release', needs: ['wasm build', 'release command'], run: compareDigests },
   { name: 'size', group: 'release', needs: ['archive, example'], run: async () => ({ ok: checkSize().length === 0 }) },
-  // It builds www/dist again: the later steps add the guides to that build, and test it.
+  // It builds www/dist again: the later steps add the references to that build, and test it.
   inBrowser('install', 'install', ['--project=install'], 'release command'),
   inBrowser('journeys', 'journeys', ['--project=journeys']),
   inBrowser('tools journeys', 'tools', ['--project=tools']),
-  inBrowser('e2e', 'e2e', ['--project=chromium', '--project=firefox', '--project=webkit'], 'archive, example'),
+  inBrowser(
+    'e2e',
+    'e2e',
+    ['--project=chromium', '--project=firefox', '--project=webkit'],
+    'archive, example',
+    'manual search',
+  ),
   inBrowser('details', 'details', ['--project=details'], 'archive, example'),
   inBrowser('wasm hosts', 'tap', ['--project=tap'], 'command'),
   // Alone, because the guides' servers have fixed ports.

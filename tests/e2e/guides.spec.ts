@@ -1,0 +1,50 @@
+/** The manual's search and its old addresses, under the Content-Security-Policy that the manual gives to hosts. */
+import { readFileSync } from 'node:fs';
+
+import { problems } from './axe.ts';
+import { expect, test } from './lab.ts';
+
+test.beforeEach(async ({ context }) => {
+  const guide = readFileSync(new URL('../../www/docs/en/embed.md', import.meta.url), 'utf8');
+  const [policy = "default-src 'none'"] = /^script-src .*$/m.exec(guide) ?? [];
+  await context.route(/\/docs\/.*\.(html|js)/, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, headers: { ...response.headers(), 'content-security-policy': policy } });
+  });
+});
+
+for (const [language, query, guide, word] of [
+  ['en', 'WireGuard tunnels', 'operations', /WireGuard|tunnel/],
+  // The guide has both words, but not as this phrase.
+  ['zh-CN', '隧道流量', 'operations', /隧道|流量/],
+  ['zh-CN', '沙箱缓冲区', 'sandbox', /沙箱|缓冲区/],
+] as const) {
+  test(`the manual's search finds “${query}”, and opens at the match`, async ({ page, troubles }) => {
+    await page.goto(`./docs/${language}/index.html`);
+    await page.locator('header a[href="search.html"]').click();
+    await page.getByRole('searchbox').fill(query);
+    const first = page.locator('.results a').first();
+    await expect(first).toHaveAttribute('href', new RegExp(`/some/course/docs/${language}/${guide}\\.html`));
+    expect(await problems(page)).toEqual([]);
+    await first.click();
+    await expect(page.locator(':target ~ * mark').first()).toBeInViewport();
+    await expect(page.locator(':target ~ * mark').first()).toHaveText(word);
+
+    await page.goBack();
+    await expect(first).toBeVisible();
+    await page.getByRole('searchbox').fill(language === 'en' ? '"no such phrase"' : '熊猫');
+    await expect(page.getByRole('status')).toHaveText(/\D0$/);
+    expect(troubles).toEqual([]);
+  });
+}
+
+for (const [old, now] of [
+  ['en/grading.html#in-a-container', 'en/teachers.html#in-a-container'],
+  ['zh-CN/hunt.html#faults', 'zh-CN/hunt-reference.html#faults'],
+] as const) {
+  test(`the old address ${old} leads to its section`, async ({ page, baseURL }) => {
+    await page.goto(`./docs/${old}`, { waitUntil: 'commit' });
+    await expect(page).toHaveURL(`${baseURL}docs/${now}`);
+    await expect(page.locator(':target')).toBeInViewport();
+  });
+}

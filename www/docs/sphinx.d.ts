@@ -1,2 +1,0 @@
-/** What `_static/search-chinese.js` uses of Sphinx's scripts. */
-declare const Documentation: { addTranslations: (catalog: { messages: object; locale: string }) => void };
