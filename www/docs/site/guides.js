@@ -10,7 +10,12 @@
   /** Marks the words that a search has found, and shows the first of them in the chapter of the URL. */
   const showMatch = async () => {
     const { default: Highlight } = await import(new URL('../pagefind/pagefind-highlight.js', location.href).href);
-    void new Highlight({ highlightParam: 'mark', markContext: 'main', addStyles: false });
+    new Highlight({
+      highlightParam: 'mark',
+      markContext: 'main',
+      markOptions: { acrossElements: true },
+      addStyles: false,
+    });
     const chapter = document.querySelector(':target') ?? document.body;
     const marks = [...document.querySelectorAll('mark')];
     const first = marks.find((mark) => chapter.compareDocumentPosition(mark) & Node.DOCUMENT_POSITION_FOLLOWING);
