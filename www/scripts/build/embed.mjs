@@ -210,7 +210,7 @@ function forColumn(styles, id) {
 }
 
 /** Provides the core, the scenarios, the challenges and the lessons as modules. */
-function inside() {
+export function inside() {
   const modules = {
     'virtual:kvraft-wasm': () => `export const wasm = ${packed(wasmFile)};\nexport const answers = ${packed(answersFile)};\n`,
     'virtual:kvraft-scenarios': () => {
