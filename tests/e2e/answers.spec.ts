@@ -69,7 +69,7 @@ test('the parts of Figure 8 are marked on the time line @details', async ({ lab,
 
 for (const lang of ['en', 'zh-CN']) {
   test(`every guide that the help names is part of the built page: ${lang} @details`, async ({ lab, page }) => {
-    for (const name of ['teachers', 'own-raft', 'engineers', 'embed']) {
+    for (const name of ['teachers', 'hunt', 'engineers', 'embed']) {
       await lab.open(`?seed=42&lang=${lang}&at=0`);
       await page.keyboard.press('?');
       await page.getByTestId(`guide-${name}`).click();

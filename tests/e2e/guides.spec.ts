@@ -14,10 +14,11 @@ test.beforeEach(async ({ context }) => {
 });
 
 for (const [language, query, guide, word] of [
-  ['en', 'WireGuard tunnels', 'operations', /WireGuard|tunnel/],
+  ['en', 'WireGuard tunnels', 'servers', /WireGuard|tunnel/],
   // The guide has both words, but not as this phrase.
-  ['zh-CN', '隧道流量', 'operations', /隧道|流量/],
-  ['zh-CN', '沙箱缓冲区', 'sandbox', /沙箱|缓冲区/],
+  ['zh-CN', '隧道流量', 'servers', /隧道|流量/],
+  // Pagefind's dictionary lacks this word.
+  ['zh-CN', '误报', '(hunt|teachers|glossary)', /^误报$/],
 ] as const) {
   test(`the manual's search finds “${query}”, and opens at the match`, async ({ page, troubles }) => {
     await page.goto(`./docs/${language}/index.html`);
@@ -39,7 +40,9 @@ for (const [language, query, guide, word] of [
 }
 
 for (const [old, now] of [
-  ['en/grading.html#in-a-container', 'en/teachers.html#in-a-container'],
+  ['en/operations.html#replace-a-server', 'en/servers.html#replace-a-server'],
+  ['en/sandbox.html', 'en/live.html#the-sandbox'],
+  ['zh-CN/own-raft.html#在页面里测试', `zh-CN/live.html#${encodeURI('在页面里测试')}`],
   ['zh-CN/hunt.html#faults', 'zh-CN/hunt-reference.html#faults'],
 ] as const) {
   test(`the old address ${old} leads to its section`, async ({ page, baseURL }) => {

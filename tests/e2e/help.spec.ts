@@ -14,12 +14,12 @@ test('the help begins with five things, folds its reference, and leads to a guid
   await expect(help.getByText('cut a server off')).toBeHidden();
   await help.getByText('Commands', { exact: true }).press('Enter');
   await expect(help.getByText('cut a server off')).toBeVisible();
-  await expect(help.getByRole('link')).toContainText(['The page', 'The hunt', 'Debug a failed test']);
+  await expect(help.getByRole('link')).toContainText(['The page', 'Find your bugs']);
 
   const paper = await page.locator('kvraft-app').evaluate((app) => getComputedStyle(app).backgroundColor);
   expect(paper).toBe('rgb(14, 17, 21)');
-  await help.getByRole('link', { name: 'The hunt' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('Find your first bug');
+  await help.getByRole('link', { name: 'Find your bugs' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Find the bugs in your Raft');
   await expect(page.locator('body')).toHaveCSS('background-color', paper);
   expect(await problems(page)).toEqual([]);
   await page.getByRole('link', { name: 'Open the lab' }).click();

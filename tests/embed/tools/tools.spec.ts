@@ -64,7 +64,7 @@ test.beforeEach(async ({ context }) => {
 for (const language of ['en', 'zh-CN'] as const) {
   test(`the guides, ${language}`, async ({ lab, notes, page }) => {
     await lab.open(`?seed=42&lang=${language}`);
-    for (const name of ['embed', 'teachers', 'own-raft', 'engineers']) {
+    for (const name of ['embed', 'teachers', 'hunt', 'engineers']) {
       await lab.open(`?seed=42&lang=${language}`);
       await page.keyboard.press('?');
       await page.getByTestId(`guide-${name}`).click();
@@ -79,7 +79,7 @@ for (const language of ['en', 'zh-CN'] as const) {
       await screenshot(page, `guide-${name}-${language}`);
     }
     // What a guide says of stories is what the page plays.
-    await page.goto(`./docs/${language}/own-raft.html`);
+    await page.goto(`./docs/${language}/hunt.html`);
     const stories = await page.locator('a[href*="scenario="]').evaluateAll((all) => all.map((each) => (each as HTMLAnchorElement).href));
     expect(stories.length).toBeGreaterThan(10);
     for (const story of stories) {

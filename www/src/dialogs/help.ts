@@ -58,7 +58,7 @@ const FIRST = [
   ['find', ACTIONS.palette.keys],
 ] as const;
 
-const GUIDES = ['page', 'embed', 'teachers', 'hunt', 'own-raft', 'engineers', 'glossary'] as const;
+const GUIDES = ['page', 'embed', 'teachers', 'hunt', 'engineers', 'glossary'] as const;
 
 export class KvraftHelp extends Translated {
   static override styles = [shared, dialogStyles, helpStyles, SIGNS.styles];

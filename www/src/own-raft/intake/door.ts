@@ -69,7 +69,7 @@ export function door(card: TemplateResult | undefined, kept: TemplateResult | un
       </div>
       <div>
         <h3>${say('door.rare')}</h3>
-        <p class="muted">${withCode(say('door.rare.note'))} <a href="./docs/${language}/own-raft.html">${say('door.guide')}</a></p>
+        <p class="muted">${withCode(say('door.rare.note'))} <a href="./docs/${language}/hunt.html#debug-a-failed-test">${say('door.guide')}</a></p>
         ${commandLine(`${TEST_COMMAND} --test 3A`, speech)}
         <button class="link" data-testid="own-sample" @click=${() => act.sample(SAMPLES.trace)}>${say('door.rare.sample')}</button>
       </div>
