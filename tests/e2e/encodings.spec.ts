@@ -37,3 +37,14 @@ test('files of Windows open, and one in a code page says what to do', async ({ l
   await drop(page, 'raft.jsonl', utf16(trace));
   await expect(page.locator('kvraft-own-raft').getByText('Test选举').first()).toBeVisible();
 });
+
+test('a file that is too large for a string is refused for its size', async ({ lab, page }) => {
+  await lab.open();
+  await page.evaluate(() => {
+    const data = new DataTransfer();
+    const mebibyte = new Blob(['S1 T1 is leader\n'.repeat(1 << 16)]);
+    data.items.add(new File(Array<Blob>(600).fill(mebibyte), 'large.log'));
+    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true }));
+  });
+  await expect(page.getByTestId('own-problem')).toContainText('more than 256 MiB');
+});

@@ -3,7 +3,7 @@ import { isJson, readAttributes, wantedBy, type FigureOptions } from '../embed/a
 import { readBlock } from '../embed/block-text.ts';
 import { readSource } from '../embed/scenario-source.ts';
 import { loadAnswers } from '../engine/answers.ts';
-import { unpacked } from '../engine/unpack.ts';
+import { MIB_MAX, unpacked } from '../engine/unpack.ts';
 import { keepDropped } from '../lessons/own-files.ts';
 import { historyText } from '../plain/answer-texts.ts';
 import type { GuideName } from '../simulation/origin.ts';
@@ -26,6 +26,8 @@ const SIZE = { servers: 5, clients: 2 };
 /** Throws a `LabError`. */
 export async function readBrought(run: SimulatedRun, brought: string | Blob, name: string): Promise<Brought> {
   const file = typeof brought === 'string' ? new Blob([brought]) : await unpacked(brought);
+  // A string cannot hold every file. Only a record of a run is that large, and its reader names the limit.
+  if (MIB_MAX << 20 < file.size) return { kind: 'evidence', file };
   const whole = typeof brought === 'string' ? brought : await lossyText(file);
   if (await isLossy(whole, file)) return { kind: kindOfLog(run, whole), file };
   const head = withLineFeeds(whole.slice(0, TYPED_MAX));
