@@ -177,7 +177,7 @@ const NAME_BUGS: [(&str, &str); 9] = [
 ];
 
 /// The only files of `raft` that may use random numbers: they seed and choose the election timeouts.
-const RAFT_WITH_DICE: [&str; 2] = ["start.rs", "server.rs"];
+const RAFT_WITH_DICE: [&str; 3] = ["start.rs", "server.rs", "state.rs"];
 
 /// Words that the core must not contain, because they mean results that depend on the machine,
 /// clocks, output, or unsafe code.

@@ -12,12 +12,7 @@ use crate::types::LogIndex;
 impl Service {
     /// Applies the request in entry `at`. `reply` is set at least if the client `asked_here`; the
     /// other servers need none.
-    // In WebAssembly, a second copy costs too many bytes.
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it runs for each entry on each server")
-    )]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(super) fn apply_request(
         &mut self,
         request: &Request,
@@ -49,9 +44,7 @@ impl Service {
                 *reply = Some(Reply::NoSession);
                 return Execution::Nothing;
             }
-            Verdict::Duplicate if rules::answers_duplicates(self.bugs, asked_here) => {
-                Execution::Duplicate
-            }
+            Verdict::Duplicate if !self.bugs.executes_duplicate(asked_here) => Execution::Duplicate,
             Verdict::Execute | Verdict::Duplicate => {
                 let session = match session {
                     Some(session) => session,
@@ -68,7 +61,6 @@ impl Service {
     }
 
     /// The reply to a request that was executed, now or before.
-    #[expect(clippy::inline_always, reason = "it runs for each request on the leader")]
     #[inline(always)]
     pub(super) fn remembered_reply(&mut self, request: &Request) -> Reply {
         match self.sessions.look_up(request.client, request.number) {
@@ -79,7 +71,6 @@ impl Service {
     }
 
     /// The reply to a retry of a Get whose value a snapshot has dropped.
-    #[cold]
     fn read_again(&mut self, command: &Command) -> Reply {
         let is_get = matches!(command, Command::Get { .. });
         if is_get { Reply::Executed(self.store.execute(command)) } else { Reply::Outdated }
@@ -112,7 +103,6 @@ impl Service {
     }
 
     /// Applies the entry with a session rule.
-    #[cold]
     pub(super) fn set_rule(&mut self, rule: SessionRule) -> Execution {
         match self.sessions.rule() {
             Some(earlier) if !rule.may_follow(earlier) => return Execution::Nothing,

@@ -46,7 +46,6 @@ impl KvServer {
     }
 
     /// A new leader finds the last rule in its log, or writes the first one.
-    #[cold]
     pub(super) fn begin_term(&mut self, effects: &mut impl KvSink) {
         self.last_rule_in_log = self.last_known_rule();
         if self.last_rule_in_log.is_some() {

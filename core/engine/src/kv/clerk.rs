@@ -145,13 +145,11 @@ impl Clerk {
     }
 
     /// The only way to change the Clerk. What follows from `input` is added to `effects`.
-    #[inline]
     pub fn step(&mut self, input: ClerkInput, effects: &mut Vec<ClerkEffect>) {
         self.step_with_reason(input, effects);
     }
 
     /// [`Clerk::step`] that returns its reason; none if there was nothing to decide.
-    #[inline]
     #[doc(hidden)]
     pub fn step_with_reason(
         &mut self,
@@ -233,7 +231,6 @@ impl Clerk {
         Some(patience.map_or(call.retry_in, |left| left.min(call.retry_in)).max(1))
     }
 
-    #[inline(never)]
     fn start_call(&mut self, command: Command, effects: &mut Vec<ClerkEffect>) {
         assert!(self.call.is_none(), "a Clerk makes one call at a time");
         self.silent.clear();
@@ -273,7 +270,6 @@ impl Clerk {
         effects.push(ClerkEffect::Send { to, request: call.sent().clone() });
     }
 
-    #[inline(never)]
     fn handle_reply(
         &mut self,
         from: NodeId,
@@ -381,7 +377,6 @@ impl Clerk {
     }
 
     /// The outcome of the call is lost. A Get reads again by ReadIndex, which needs no session.
-    #[cold]
     pub(super) fn read_again_or_finish(
         &mut self,
         answer: Option<Answer>,
@@ -416,7 +411,6 @@ impl Clerk {
     /// Every call may end before it gets to the leader. For example, S1 has lost its majority and is
     /// silent, so the Clerk asks S2, which still follows S1. So if this call has only asked servers
     /// that earlier calls have asked in vain, the next one begins with another server.
-    #[cold]
     fn give_up(&mut self, effects: &mut Vec<ClerkEffect>) {
         let Some(call) = self.call.take() else { return };
         match (0..self.servers.len()).find(|at| !self.asked.contains(at)) {
@@ -451,7 +445,6 @@ impl Clerk {
         }
     }
 
-    #[cold]
     fn ask_again(&mut self, server: Option<NodeId>, effects: &mut Vec<ClerkEffect>) {
         if self.call.is_some() {
             match server {

@@ -81,7 +81,6 @@ impl Call {
     }
 
     /// What a new call sends in place of its request, if anything.
-    #[inline]
     pub(super) fn first_instead(&self, session: Session, mode: Mode) -> Option<Op> {
         let (needs_session, opens_first) =
             (self.request.command.uses_session(), mode == Mode::OpensFirst);

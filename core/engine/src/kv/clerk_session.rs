@@ -25,7 +25,6 @@ impl Clerk {
         Reason::OpensSession
     }
 
-    #[cold]
     pub(super) fn handle_query_answer(
         &mut self,
         from: NodeId,
@@ -38,7 +37,6 @@ impl Clerk {
         self.open_session(found.session, from, effects)
     }
 
-    #[cold]
     pub(super) fn handle_opening_answer(
         &mut self,
         from: NodeId,
@@ -64,7 +62,6 @@ impl Clerk {
     }
 
     /// A server has executed a later request of this client, or another one with the same number.
-    #[cold]
     pub(super) fn handle_outdated(&mut self, effects: &mut Vec<ClerkEffect>) -> Reason {
         let Some(call) = &mut self.call else { return Reason::LateReply };
         if call.is_opening() {

@@ -82,21 +82,18 @@ pub trait KvSink {
 
     /// Takes a [`KvEffect::Persist`]. Returns whether it is already durable, like
     /// [`raft::Sink::persist`].
-    #[inline]
     fn persist(&mut self, id: WriteId, write: Write<Op>) -> bool {
         self.push(KvEffect::Persist { id, write });
         false
     }
 
     /// Takes a [`KvEffect::Applied`]. The request is borrowed, as in [`raft::Sink::apply`].
-    #[inline]
     fn applied(&mut self, id: EntryId, request: Option<&Op>, outcome: Execution, digest: u64) {
         let request = request.cloned();
         self.push(KvEffect::Applied(Applied { id, request, outcome, digest }));
     }
 
     /// Like [`raft::Sink::reason`], with the request that the decision is about.
-    #[inline]
     #[doc(hidden)]
     fn reason(
         &mut self,
@@ -109,7 +106,6 @@ pub trait KvSink {
 }
 
 impl KvSink for Vec<KvEffect> {
-    #[inline]
     fn push(&mut self, effect: KvEffect) {
         Self::push(self, effect);
     }

@@ -24,6 +24,8 @@
 //! (`session_id.rs`), so a request is never executed in two sessions. `legacy/` is only for
 //! the entries that earlier releases wrote before that rule.
 
+#![expect(clippy::inline_always, reason = "each saves instructions, see `core/benches/README.md`")]
+
 mod text;
 
 mod command;

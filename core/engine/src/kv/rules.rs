@@ -1,5 +1,5 @@
-//! The rules of the service that decide correctness. This is the only file in `kv` that asks for
-//! bugs.
+//! The rules of the service that decide correctness. Each also shows the teaching bugs that get it
+//! wrong. The other bugs of the service are in `raft/switches.rs`.
 
 use super::session_id::SessionId;
 use crate::raft::{BugId, BugSet};
@@ -18,7 +18,6 @@ pub(super) enum Verdict {
 
 /// The verdict on a request (paper §8, diss. §6.3). `last` is the last number in its client's session;
 /// none if the client has none. With a limit on sessions, a client must open a session first.
-#[inline]
 pub(super) fn verdict(
     bugs: BugSet,
     number: RequestNumber,
@@ -28,39 +27,17 @@ pub(super) fn verdict(
     match last {
         Some(last) if !number.shares_session(last) => Verdict::Refuse,
         Some(last) if number == last => Verdict::Duplicate,
-        Some(last) if number < last && skips_earlier_numbers(bugs) => Verdict::Duplicate,
+        Some(last) if number < last && !bugs.executes_earlier_numbers() => Verdict::Duplicate,
         _ if has_limit && number.session().is_none() => Verdict::Refuse,
         None if number.session().is_some() => Verdict::Refuse,
         Some(_) | None => Verdict::Execute,
     }
 }
 
-/// A request that was executed before is answered from the table of sessions and not executed again
-/// (paper §8). `asked_here` says whether this server received the request from the client.
-pub fn answers_duplicates(bugs: BugSet, asked_here: bool) -> bool {
-    !bugs.contains(BugId::ForgetDuplicates)
-        && (asked_here || !bugs.contains(BugId::DeduplicateWhereAsked))
-}
-
-/// A late copy of an earlier request is a duplicate too, although its number is not the session's last.
-pub(super) fn skips_earlier_numbers(bugs: BugSet) -> bool {
-    !bugs.contains(BugId::EqualNumberOnly)
-}
-
-/// A duplicate gets a reply, because its client has not received the first one.
-pub(super) fn replies_to_duplicates(bugs: BugSet) -> bool {
-    !bugs.contains(BugId::SilentDuplicate)
-}
-
 /// A client that waits for an entry of term `waiting` receives the answer of `applied` only if that
 /// is the same entry. After a change of leader, the index may hold another command (diss. §6.3).
 pub fn is_the_awaited(bugs: BugSet, waiting: Term, applied: EntryId) -> bool {
     bugs.contains(BugId::AnswerByIndex) || waiting == applied.term
-}
-
-/// A leader confirms that it is still leader before it answers a read outside the log (diss. §6.4).
-pub fn confirms_reads(bugs: BugSet) -> bool {
-    !bugs.contains(BugId::ReadUnconfirmed)
 }
 
 /// A waiting client is told to retry as soon as this server no longer leads the term in which the
@@ -73,9 +50,4 @@ pub fn keeps_waiting(bugs: BugSet, waiting: Term, leading: Option<Term>) -> bool
 /// again would accept a late copy of a request that a removed session has executed (diss. §6.3).
 pub(super) fn session_id(bugs: BugSet, opened_at: LogIndex) -> SessionId {
     SessionId::at(if bugs.contains(BugId::ReopenSession) { LogIndex::ZERO } else { opened_at })
-}
-
-/// The table of sessions is part of the state, and so of every snapshot (paper §8, diss. §6.3).
-pub fn snapshots_sessions(bugs: BugSet) -> bool {
-    !bugs.contains(BugId::SessionsNotInSnapshot)
 }

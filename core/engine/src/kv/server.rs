@@ -3,8 +3,7 @@
 use super::command::{ReadMode, Reply, Request};
 use super::effects::{KvEffect, KvInput, KvSink, Op, Waiting};
 use super::error::KvError;
-use super::rules;
-use super::service::{Read, Relay, Service};
+use super::service::{Handling, Read, Relay, Service};
 use super::session_rule::SessionRule;
 use super::sessions::Sessions;
 use super::snapshot;
@@ -49,7 +48,6 @@ impl KvServer {
 
     /// [`KvServer::step`] that returns the error if the server has stopped, now or before. The
     /// effects until then are still to be carried out.
-    #[inline]
     pub fn try_step(&mut self, input: KvInput, effects: &mut impl KvSink) -> Result<(), KvError> {
         self.step(input, effects);
         self.error().map_or(Ok(()), Err)
@@ -57,7 +55,6 @@ impl KvServer {
 
     /// The way to change the server. What follows from `input` is added to `effects`. A driver must
     /// also look at [`KvServer::error`], or call [`KvServer::try_step`] instead.
-    #[expect(clippy::inline_always, reason = "it only chooses a function, and the input is large")]
     #[inline(always)]
     pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
         match input {
@@ -85,7 +82,6 @@ impl KvServer {
     }
 
     /// Lets time pass if that has no effects. Otherwise does nothing and returns false.
-    #[inline]
     #[doc(hidden)]
     pub fn pass_quietly(&mut self, elapsed: u64) -> bool {
         let now = self.raft.uptime().saturating_add(elapsed);
@@ -151,8 +147,6 @@ impl KvServer {
         }
     }
 
-    // A function of its own, so that `step` is small enough to be inlined. Most inputs are for
-    // Raft.
     #[inline(never)]
     fn handle_request(&mut self, request: Op, effects: &mut impl KvSink) {
         let Request { client, number, .. } = *request;
@@ -164,12 +158,14 @@ impl KvServer {
             Reply::NoSession
         } else if self.raft.is_leader() {
             match self.service.answer_without_log(&request) {
-                Ok(()) => return self.propose(request, effects),
-                Err(None) => {
+                Handling::Propose => return self.propose(request, effects),
+                Handling::AlreadyWaiting => {
                     return effects.reason(Some((client, number)), || Reason::AlreadyWaiting);
                 }
-                Err(Some(Reply::Executed(_))) if self.reuses_number(&request) => Reply::Outdated,
-                Err(Some(reply)) => reply,
+                Handling::Reply(Reply::Executed(_)) if self.reuses_number(&request) => {
+                    Reply::Outdated
+                }
+                Handling::Reply(reply) => reply,
             }
         } else {
             Reply::WrongLeader { hint: self.raft.leader() }
@@ -179,14 +175,12 @@ impl KvServer {
 
     /// Whether the client's last executed request has the number of this one, but another command.
     /// A session keeps no command, so this is known only while that request is in the log.
-    #[cold]
     fn reuses_number(&self, request: &Request) -> bool {
         let last = self.raft.log().entry(self.service.sessions.last_used(request.client));
         matches!(last.map(|entry| &entry.payload), Some(Payload::Command(last))
             if last.number == request.number && last.command != request.command)
     }
 
-    #[inline]
     fn propose(&mut self, request: Op, effects: &mut impl KvSink) {
         #[cfg(feature = "lab")]
         if self.is_proposal_before_rule(&request) {
@@ -200,10 +194,7 @@ impl KvServer {
     pub(super) fn handle_read(&mut self, request: Op, effects: &mut impl KvSink) {
         let Request { client, number, ref command } = *request;
         let Service { store, reads, .. } = &mut self.service;
-        if self.raft.is_leader()
-            && !rules::confirms_reads(self.raft.bugs())
-            && command.bypasses_log()
-        {
+        if self.raft.bugs().reads_unconfirmed() && self.raft.is_leader() && command.bypasses_log() {
             effects.reason(Some((client, number)), || Reason::ReadAtOnce);
             let reply = Reply::Executed(store.execute(command));
             return effects.push(KvEffect::Reply { client, number, reply });
@@ -270,7 +261,6 @@ impl KvServer {
     }
 
     /// Takes a snapshot of the state after the last applied entry.
-    #[cold]
     fn compact(&mut self, effects: &mut impl KvSink) {
         self.service.applied_bytes = 0;
         self.service.needs_snapshot = false;
@@ -278,8 +268,8 @@ impl KvServer {
         let is_certain = self.error().is_none() && self.service.legacy.is_certain();
         if is_certain && up_to >= self.raft.log().first_index() {
             let none = Sessions::default();
-            let holds_sessions = rules::snapshots_sessions(self.raft.bugs());
-            let sessions = if holds_sessions { &self.service.sessions } else { &none };
+            let omits_sessions = self.raft.bugs().omits_sessions_from_snapshot();
+            let sessions = if omits_sessions { &none } else { &self.service.sessions };
             let data = snapshot::encode(&self.service.store, sessions);
             let (keys, sessions) = (self.store().len().into(), sessions.len().into());
             self.service.note_snapshot(data.len());
@@ -298,19 +288,22 @@ pub(super) fn reply_at_once(
     reply: Reply,
     effects: &mut impl KvSink,
 ) {
-    effects.reason(Some((client, number)), || match reply {
+    effects.reason(Some((client, number)), || why_at_once(&reply));
+    effects.push(KvEffect::Reply { client, number, reply });
+}
+
+fn why_at_once(reply: &Reply) -> Reason {
+    match *reply {
         Reply::Executed(_) => Reason::Remembered,
         Reply::WrongLeader { hint: Some(leader) } => Reason::NotLeader { leader },
         Reply::WrongLeader { hint: None } => Reason::NoLeader,
         Reply::Outdated => Reason::Outdated,
         Reply::NoSession => Reason::NoSession,
         Reply::Timeout => unreachable!("only a waiting request times out"),
-    });
-    effects.push(KvEffect::Reply { client, number, reply });
+    }
 }
 
 /// What a server that has stopped does with an input.
-#[cold]
 fn refuse(input: KvInput, effects: &mut impl KvSink) {
     if let KvInput::Request(request) = input {
         let (client, number) = (request.client, request.number);

@@ -85,6 +85,16 @@ fn name(client: ClientId, number: RequestNumber) -> u64 {
     u64::from(client.0).rotate_left(32) ^ number.0
 }
 
+/// What a leader does with a request.
+pub(super) enum Handling {
+    /// It proposes the request for the log.
+    Propose,
+    /// It replies now, from the table of sessions.
+    Reply(Reply),
+    /// Nothing, because an earlier copy of the request waits for its entry. One reply will follow.
+    AlreadyWaiting,
+}
+
 /// A read outside the log: a Get, or a request that gets no entry (`legacy/leading.rs`).
 #[derive(Clone, Debug)]
 pub(super) struct Read {
@@ -141,33 +151,25 @@ impl Service {
         self.store.is_empty() && self.sessions.len() == 0
     }
 
-    /// Tries to handle a request without a new entry in the log. Returns `Ok` if the request needs
-    /// an entry, `Err` with a reply if one is possible now, and `Err(None)` if the reply will
-    /// follow later.
-    pub(super) fn answer_without_log(&mut self, request: &Request) -> Result<(), Option<Reply>> {
-        let Request { client, number, .. } = *request;
-        if request.command.uses_session() && rules::answers_duplicates(self.bugs, true) {
-            // An executed request is committed, so even a former leader may repeat its answer.
-            match self.look_up(request) {
-                // A snapshot has dropped the value of this Get, so it goes through the log again.
-                Seen::New | Seen::Answered(Answer::Maybe) => {}
-                Seen::Answered(_) if !rules::replies_to_duplicates(self.bugs) => {}
-                Seen::Answered(answer) => return Err(Some(Reply::Executed(answer))),
-                Seen::Outdated if !rules::skips_earlier_numbers(self.bugs) => {}
-                Seen::Outdated => return Err(Some(Reply::Outdated)),
-            }
-            // A retry of a request that is already waiting needs no second entry. One reply will
-            // follow.
-            if !self.under_way.insert(client, number) {
-                return Err(None);
-            }
+    /// Tries to handle a request without a new entry in the log.
+    pub(super) fn answer_without_log(&mut self, request: &Request) -> Handling {
+        if !request.command.uses_session() || self.bugs.forgets_duplicates() {
+            return Handling::Propose;
         }
-        Ok(())
+        // An executed request is committed, so even a former leader may repeat its answer.
+        match self.look_up(request) {
+            // A snapshot has dropped the value of this Get, so it goes through the log again.
+            Seen::New | Seen::Answered(Answer::Maybe) => {}
+            Seen::Answered(_) if self.bugs.omits_reply_to_duplicate() => {}
+            Seen::Answered(answer) => return Handling::Reply(Reply::Executed(answer)),
+            Seen::Outdated if self.bugs.executes_earlier_numbers() => {}
+            Seen::Outdated => return Handling::Reply(Reply::Outdated),
+        }
+        let is_new = self.under_way.insert(request.client, request.number);
+        if is_new { Handling::Propose } else { Handling::AlreadyWaiting }
     }
 
     /// What is known about a request in the session that it names.
-    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each request")]
-    #[inline(always)]
     fn look_up(&self, request: &Request) -> Seen {
         let Request { client, number, .. } = *request;
         if number.session().is_some() && request.is_opening() {
@@ -191,11 +193,7 @@ impl Service {
     }
 
     /// Removes and returns the request waiting at `index`.
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it runs for each entry on each server")
-    )]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn take_waiting(&mut self, index: LogIndex) -> Option<Waiting> {
         let (_, waiting) = match self.waiting.front() {
             None => return None,
@@ -210,11 +208,7 @@ impl Service {
         Some(waiting)
     }
 
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it runs for each entry on each server")
-    )]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>, effects: &mut impl KvSink) {
         let EntryId { index, term } = id;
         effects.reason(None, || Reason::Applied { index, term });
@@ -229,9 +223,8 @@ impl Service {
                 }
                 let outcome = self.apply_request(request, index, waiting.is_some(), &mut reply);
                 if outcome != Execution::Nothing || request.session_rule().is_none() {
-                    effects.reason(Some((request.client, request.call())), || {
-                        self.why(outcome, request, index, waiting.is_some())
-                    });
+                    let call = Some((request.client, request.call()));
+                    effects.reason(call, || self.why(outcome, request, index, waiting.is_some()));
                 }
                 (Some(request), outcome)
             }
@@ -243,7 +236,7 @@ impl Service {
         effects.applied(id, request, outcome, self.store.digest());
         let Some(waiting @ Waiting { client, number, term: own, .. }) = waiting else { return };
         match reply {
-            _ if outcome == Execution::Duplicate && !rules::replies_to_duplicates(self.bugs) => {
+            _ if self.bugs.omits_reply_to_duplicate() && outcome == Execution::Duplicate => {
                 self.under_way.insert(client, number);
                 self.wait(index, waiting);
             }
@@ -267,7 +260,7 @@ impl Service {
         asked_here: bool,
     ) -> Reason {
         let is_checked =
-            request.command.uses_session() && rules::answers_duplicates(self.bugs, asked_here);
+            request.command.uses_session() && !self.bugs.executes_duplicate(asked_here);
         match outcome {
             Execution::Executed if is_checked => Reason::Executed { index },
             Execution::Executed => Reason::ExecutedUnchecked { index },
@@ -323,11 +316,7 @@ impl Service {
             } else {
                 return true;
             };
-            effects.reason(Some((client, number)), || match reply {
-                Reply::Executed(_) => Reason::ReadAnswered { index: raft.last_applied() },
-                Reply::NoSession => Reason::NoSession,
-                Reply::WrongLeader { .. } | Reply::Outdated | Reply::Timeout => Reason::ReadRefused,
-            });
+            effects.reason(Some((client, number)), || why_read_ends(&reply, raft.last_applied()));
             effects.push(KvEffect::Reply { client, number, reply });
             false
         });
@@ -368,6 +357,15 @@ impl Service {
     }
 }
 
+/// The reason for this reply to a read, after the entry at `index` was applied.
+fn why_read_ends(reply: &Reply, index: LogIndex) -> Reason {
+    match reply {
+        Reply::Executed(_) => Reason::ReadAnswered { index },
+        Reply::NoSession => Reason::NoSession,
+        Reply::WrongLeader { .. } | Reply::Outdated | Reply::Timeout => Reason::ReadRefused,
+    }
+}
+
 fn decode(snapshot: &Snapshot) -> Result<(Store, Sessions), KvError> {
     let (last, bytes) = (snapshot.last, snapshot.data.len());
     snapshot::decode(&snapshot.data).ok_or(KvError::BadSnapshot { last, bytes })
@@ -385,10 +383,6 @@ pub(super) struct Relay<'a, S> {
 }
 
 impl<S: KvSink> Sink<Op> for Relay<'_, S> {
-    #[expect(
-        clippy::inline_always,
-        reason = "each caller knows the effect: only its arm is left there"
-    )]
     #[inline(always)]
     fn push(&mut self, effect: Effect<Op>) {
         let Self { service, proposed, now, effects } = self;
@@ -437,21 +431,14 @@ impl<S: KvSink> Sink<Op> for Relay<'_, S> {
         }
     }
 
-    #[inline]
     fn persist(&mut self, id: WriteId, write: Write<Op>) -> bool {
         self.effects.persist(id, write)
     }
 
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it runs for each entry on each server")
-    )]
     fn apply(&mut self, id: EntryId, payload: &Payload<Op>) {
         self.service.apply(id, payload, self.effects);
     }
 
-    #[inline]
     fn reason(&mut self, reason: impl FnOnce() -> Reason) {
         self.effects.reason(self.proposed, reason);
     }

@@ -65,19 +65,16 @@ impl SessionId {
 impl RequestNumber {
     /// The number of the call, without the id of a session. A [`Clerk`](super::Clerk) adds that id
     /// if the cluster limits its sessions. Then this has only the lowest 26 bits of the call's number.
-    #[inline]
     pub fn call(self) -> Self {
         if self.session().is_some() { Self(self.0 & FIELD) } else { self }
     }
 
     /// The session that this number names, if any.
-    #[inline]
     pub(super) fn session(self) -> Option<SessionId> {
         (self.0 >> (2 * BITS) == 1).then_some(SessionId(self.0 >> BITS & FIELD))
     }
 
     /// Whether both numbers name the same session, or both are plain.
-    #[inline]
     pub(super) fn shares_session(self, other: Self) -> bool {
         // Nearly always, the two differ only in the number of the call.
         (self.0 ^ other.0) <= FIELD || (self.session().is_none() && other.session().is_none())
@@ -90,7 +87,6 @@ impl Request {
     }
 
     /// The number of its call, see [`RequestNumber::call`]; 0 for the opening of a session.
-    #[inline]
     pub fn call(&self) -> RequestNumber {
         let is_opening = self.number.session().is_some() && self.is_opening();
         if is_opening { RequestNumber(0) } else { self.number.call() }

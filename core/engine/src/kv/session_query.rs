@@ -27,7 +27,6 @@ impl Request {
         Self { client, number: query_number(), command }
     }
 
-    #[inline]
     pub(super) fn is_session_query(&self) -> bool {
         self.number == query_number() && self.command.bypasses_log() && self.command.key() == KEY
     }
@@ -44,7 +43,6 @@ pub(super) struct Found {
 
 impl Sessions {
     /// The result of a query, in the state after the entry `applied`.
-    #[cold]
     pub(super) fn found(&self, client: ClientId, applied: LogIndex) -> Found {
         let session = self.last_number(client).and_then(RequestNumber::session);
         Found { session: session.unwrap_or(SessionId::NONE), next: SessionId::at(applied.next()) }

@@ -125,12 +125,10 @@ impl SessionRule {
 
 impl Request {
     /// The rule, if this is no client's request but the entry that sets a [`SessionRule`].
-    #[inline]
     pub fn session_rule(&self) -> Option<SessionRule> {
         if self.client == CLIENT { self.read_session_rule() } else { None }
     }
 
-    #[cold]
     fn read_session_rule(&self) -> Option<SessionRule> {
         let Command::Get { key, via: ReadMode::Log } = &self.command else { return None };
         let limit = key.strip_prefix(KEY_PREFIX)?.parse().ok()?;

@@ -59,13 +59,11 @@ pub(super) fn replicated(answer: &Answer) -> &Answer {
 
 impl Session {
     /// The number of its last request.
-    #[inline]
     pub(super) fn number(&self) -> RequestNumber {
         self.number
     }
 
     /// Notes that entry `used` executes request `number`. Returns the place for its answer.
-    #[inline]
     pub(super) fn advance(&mut self, number: RequestNumber, used: LogIndex) -> &mut Answer {
         (self.number, self.used) = (number, used);
         &mut self.answer
@@ -85,7 +83,6 @@ pub enum Seen {
 
 impl Sessions {
     /// What is known about request `number` of `client`.
-    #[expect(clippy::inline_always, reason = "it is short, and runs twice for each request")]
     #[inline(always)]
     pub fn look_up(&self, client: ClientId, number: RequestNumber) -> Seen {
         match self.session(client) {
@@ -97,7 +94,6 @@ impl Sessions {
 
     /// What is known about an opening. If its client has another session than the one to replace, that
     /// session comes from a copy of the opening.
-    #[inline(never)]
     pub(super) fn look_up_opening(&self, opening: &Request) -> Seen {
         let Some(last) = self.last_number(opening.client) else { return Seen::New };
         match last.session() {
@@ -147,7 +143,6 @@ impl Sessions {
         self.rule
     }
 
-    #[inline]
     pub(super) fn has_limit(&self) -> bool {
         self.has_limit
     }
@@ -197,7 +192,6 @@ impl Sessions {
     }
 
     /// Gives a client a session for its request in entry `used`, whose answer is not known yet.
-    #[cold]
     pub(super) fn add(
         &mut self,
         client: ClientId,
@@ -246,11 +240,6 @@ impl Sessions {
             .map(|Session { client, number, answer, .. }| (*client, *number, answer))
     }
 
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it is short, and runs twice for each request")
-    )]
     fn session(&self, client: ClientId) -> Option<&Session> {
         self.last.get(client.0.into(), of(client))
     }

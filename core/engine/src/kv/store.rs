@@ -75,11 +75,7 @@ impl Store {
     }
 
     /// Like [`Store::execute`], but the answer replaces `kept`.
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "it runs for each entry on each server")
-    )]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(super) fn execute_into(&mut self, command: &Command, kept: &mut Answer) {
         if let Command::Put { key, value } = command {
             // The answer is known beforehand, so the processor need not wait for it.
@@ -190,7 +186,6 @@ impl Store {
         self.digest
     }
 
-    #[inline]
     fn set(&mut self, key: &Text, value: &Text) -> Answer {
         self.write(key, value, None);
         Answer::Ok
@@ -218,7 +213,6 @@ impl Store {
 
 impl Pair {
     /// Updates the fingerprint. Returns the bits by which the digest of the store changes.
-    #[inline]
     fn renew(&mut self, hashes: Hashes) -> u64 {
         let before = self.fingerprint;
         self.fingerprint = hashes.fingerprint(self.version);

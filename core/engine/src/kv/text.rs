@@ -50,7 +50,6 @@ struct Buffer {
 
 impl Text {
     /// The length in bytes.
-    #[inline]
     pub fn len(&self) -> usize {
         match &self.0 {
             Form::Plain(text) => text.len(),
@@ -65,7 +64,6 @@ impl Text {
 
     /// Gives the text to `read`. Use this for each new version of a value that grows: `&*text` would
     /// copy each version, and keep the copy as long as `text` exists.
-    #[inline]
     pub fn with<T>(&self, read: impl FnOnce(&str) -> T) -> T {
         let guard;
         read(match &self.0 {
@@ -250,7 +248,6 @@ impl Ord for Text {
 }
 
 impl Hash for Text {
-    #[inline]
     fn hash<H: Hasher>(&self, hasher: &mut H) {
         self.with(|text| text.hash(hasher));
     }

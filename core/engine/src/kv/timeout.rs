@@ -8,7 +8,6 @@ use crate::reason::{Count, Reason};
 
 impl KvServer {
     /// Ticks until a tick has an effect: Raft's timer fires, or a waiting request times out.
-    #[inline]
     pub fn timer(&self) -> u64 {
         let Some(due) = self.next_timeout() else { return self.raft.timer() };
         self.raft.timer().min(due.saturating_sub(self.raft.uptime()).max(1))
@@ -33,7 +32,6 @@ impl KvServer {
     }
 
     /// Replies `ErrTimeout` to each request that has waited too long. Its retry gets a new entry.
-    #[cold]
     pub(super) fn time_out(&mut self, effects: &mut impl KvSink) {
         let Some(ticks) = self.handler_timeout else { return };
         let (now, under_way) = (self.raft.uptime(), &mut self.service.under_way);

@@ -28,7 +28,6 @@ pub(super) struct Hashes {
 
 impl Hashes {
     /// Continues the hash of a key, or of a key and complete pieces, with the rest of the text.
-    #[inline]
     pub(super) fn new(mut pieces: Fingerprint, text: &[u8]) -> Self {
         let (complete, rest) = text.as_chunks::<PIECE>();
         for piece in complete {
@@ -40,7 +39,6 @@ impl Hashes {
     }
 
     /// The fingerprint of key, text and version together.
-    #[inline]
     pub(super) fn fingerprint(mut self, version: u64) -> u64 {
         self.whole.write_u64(version);
         self.whole.finish()
@@ -49,7 +47,6 @@ impl Hashes {
 
 impl Value {
     /// The value with this text. `hashes` must be those of the text.
-    #[inline]
     pub(super) fn new(text: Text, hashes: Hashes) -> Self {
         Self { text, pieces: hashes.pieces }
     }

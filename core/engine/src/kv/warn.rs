@@ -38,7 +38,6 @@ impl KvServer {
     }
 
     /// Compares the options with the cluster's rule, once this server has applied an entry of its leader.
-    #[cold]
     fn check_options(&mut self) {
         let raft = &self.raft;
         let is_current = raft.leader().is_some()

@@ -8,7 +8,8 @@ use super::membership::Membership;
 use super::message::{Campaign, Envelope, Message, Mismatch, ReadId};
 use super::progress::{CatchUp, Pace, Progress};
 use super::role::{Leader, Role};
-use super::server::{Server, Start, Unsaved};
+use super::server::Server;
+use super::state::{Start, Unsaved};
 use super::stored::Durable;
 use crate::canon::{Canonical, Writer};
 use crate::types::NodeId;
@@ -18,55 +19,56 @@ impl<C: Clone + Canonical> Server<C> {
     /// reported. Writes are numbered relative to it, because the number of earlier ones does not
     /// matter.
     pub fn write_canonical(&self, durable: WriteId, out: &mut Writer<'_>) {
+        let state = &self.state;
         let since = |write: WriteId| write.0.saturating_sub(durable.0);
-        self.current_term.write(out);
-        self.voted_for.write(out);
-        self.log.write(out);
-        self.snapshot.write(out);
-        self.commit_index.write(out);
-        self.last_applied.write(out);
+        state.current_term.write(out);
+        state.voted_for.write(out);
+        state.log.write(out);
+        state.snapshot.write(out);
+        state.commit_index.write(out);
+        state.last_applied.write(out);
         self.write_role(out);
-        out.list(&self.memberships.list, |out, (index, membership)| {
+        out.list(&state.memberships.list, |out, (index, membership)| {
             index.write(out);
             membership.write(out);
         });
         // Time stands still, so a leader that was heard at all was heard recently.
-        out.tag(self.ticks_since_leader_contact.is_some());
-        out.tag(self.vote_lockout > 0);
-        out.list(&self.forwarded, |out, read| {
+        out.tag(state.ticks_since_leader_contact.is_some());
+        out.tag(state.vote_lockout > 0);
+        out.list(&state.forwarded, |out, read| {
             out.number(read.id.0);
             out.number(read.sent_as.0);
         });
         if out.has_rounds {
-            out.number(self.answered_round);
+            out.number(state.answered_round);
         }
-        out.tag(self.incoming.is_some());
-        if let Some(Incoming { term, last, bytes }) = &self.incoming {
+        out.tag(state.incoming.is_some());
+        if let Some(Incoming { term, last, bytes }) = &state.incoming {
             term.write(out);
             last.write(out);
             out.bytes(bytes);
         }
-        out.number(self.pre_votes);
-        out.number(self.forwards);
+        out.number(state.pre_votes);
+        out.number(state.forwards);
         // Until a server has sent an id, its start id only matters by being new.
-        if let (Start::Given(id), true) = (self.start, self.pre_votes + self.forwards > 0) {
+        if let (Start::Given(id), true) = (state.start, state.pre_votes + state.forwards > 0) {
             out.number(id);
         }
-        out.tag(self.kept.is_some());
-        if let Some(kept) = &self.kept {
+        out.tag(state.kept.is_some());
+        if let Some(kept) = &state.kept {
             kept.log.write(out);
         }
-        let Unsaved { hard_state, snapshot, log_from } = self.unsaved;
+        let Unsaved { hard_state, snapshot, log_from } = state.unsaved;
         out.tag(u8::from(hard_state) | u8::from(snapshot) << 1);
         log_from.write(out);
-        out.number(since(self.last_write));
-        out.number(since(self.last_hard_state_write));
-        out.list(&self.writing, |out, (write, index)| {
+        out.number(since(state.last_write));
+        out.number(since(state.last_hard_state_write));
+        out.list(&state.writing, |out, (write, index)| {
             out.number(since(*write));
             index.write(out);
         });
-        self.durable_index.write(out);
-        out.list(&self.held, |out, (after, envelope)| {
+        state.durable_index.write(out);
+        out.list(&state.held, |out, (after, envelope)| {
             out.number(since(*after));
             envelope.write(out);
         });

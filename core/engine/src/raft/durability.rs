@@ -5,38 +5,43 @@ use super::effects::{Effect, Sink, Write, WriteId};
 use super::log::Snapshot;
 use super::message::{Envelope, Message};
 use super::role::Role;
-use super::server::{Server, Unsaved};
-use super::switches;
+use super::server::Server;
+use super::state::{State, Unsaved};
 use crate::types::{LogIndex, NodeId};
 use std::sync::Arc;
 
 impl<C: Clone> Server<C> {
+    /// The disk has reported write `id`. What is now durable may complete a majority.
     pub(super) fn persisted(&mut self, id: WriteId, effects: &mut impl Sink<C>) {
-        if !switches::counts_furthest_completion(self.bugs)
-            && let Some(&(_, index)) = self.writing.iter().find(|(write, _)| *write == id)
-        {
-            self.durable_index = index;
+        self.state.advance_durable_index(id);
+        if self.state.snapshot_write.is_some() {
+            self.state.advance_snapshot_write(id, effects);
         }
-        while let Some(&(write, index)) = self.writing.front() {
-            if write > id || !switches::counts_furthest_completion(self.bugs) {
-                break;
-            }
-            self.writing.pop_front();
-            self.durable_index = self.durable_index.max(index);
-        }
-        if self.snapshot_write.is_some() {
-            self.advance_snapshot_write(id, effects);
-        }
-        if id >= self.last_hard_state_write {
+        if id >= self.state.last_hard_state_write {
             self.count_own_vote(effects);
         }
-        // This server's own copy may complete a majority with followers that are ahead of the
-        // commit index, or be a majority by itself.
-        if let Role::Leader(leader) = &self.role
-            && (leader.progress.iter().any(|one| one.match_index > self.commit_index)
-                || self.membership().is_majority(&[self.id]))
+        // A leader's own copy may complete a majority with followers that are ahead of the commit
+        // index, or be a majority by itself.
+        if let Self { state, role: Role::Leader(leader) } = self
+            && (leader.progress.iter().any(|one| one.match_index > state.commit_index)
+                || state.membership().is_majority(&[state.id]))
+            && leader.advance_commit_index(state, effects).is_break()
         {
-            self.advance_commit_index(effects);
+            self.become_follower(None, effects);
+        }
+    }
+}
+
+impl<C: Clone> State<C> {
+    /// Notes that write `id` and all writes before it are durable.
+    fn advance_durable_index(&mut self, id: WriteId) {
+        if self.bugs.counts_last_reported_write() {
+            let reported = self.writing.iter().find(|(write, _)| *write == id);
+            self.durable_index = reported.map_or(self.durable_index, |&(_, index)| index);
+            return;
+        }
+        while let Some((_, index)) = self.writing.pop_front_if(|(write, _)| *write <= id) {
+            self.durable_index = self.durable_index.max(index);
         }
     }
 
@@ -62,7 +67,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// Sends a message that relies on all state changed so far. Unsaved changes are written first.
-    #[expect(clippy::inline_always, reason = "the message is written once, where it goes")]
     #[inline(always)]
     pub(super) fn send(&mut self, to: NodeId, message: Message<C>, effects: &mut impl Sink<C>) {
         self.save(effects);
@@ -71,7 +75,6 @@ impl<C: Clone> Server<C> {
 
     /// Sends a message of a leader. It relies on the term and vote being durable, but not on the
     /// leader's own log.
-    #[expect(clippy::inline_always, reason = "the message is written once, where it goes")]
     #[inline(always)]
     pub(super) fn send_as_leader(
         &mut self,
@@ -83,11 +86,7 @@ impl<C: Clone> Server<C> {
         self.send_after(self.last_hard_state_write, to, message, effects);
     }
 
-    #[cfg_attr(
-        not(target_family = "wasm"),
-        inline(always),
-        expect(clippy::inline_always, reason = "the message is written once, where it goes")
-    )]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(super) fn send_after(
         &mut self,
         after: WriteId,
@@ -104,7 +103,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// Writes all unsaved changes. Usually there are none, and this runs for every message.
-    #[inline]
     pub(super) fn save(&mut self, effects: &mut impl Sink<C>) {
         let Unsaved { hard_state, snapshot, log_from } = self.unsaved;
         if hard_state || snapshot || log_from.is_some() {
@@ -124,16 +122,11 @@ impl<C: Clone> Server<C> {
             self.begin_snapshot_write();
         }
         if let Some(first) = self.unsaved.log_from.take() {
-            let entries = if self.is_leader() {
-                self.batch.after(&self.log, first.previous(), usize::MAX)
-            } else {
-                self.batch.take_after(&self.log, first.previous())
-            };
+            let entries = self.batch.for_write(&self.log, first.previous());
             self.persist_log(self.log.last_index(), Write::Log { first, entries }, effects);
         }
     }
 
-    #[inline]
     pub(super) fn save_hard_state(&mut self, effects: &mut impl Sink<C>) {
         if std::mem::take(&mut self.unsaved.hard_state) {
             self.write_hard_state(effects);
@@ -160,7 +153,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// Emits a write under the next number, and returns that number.
-    #[inline]
     fn persist(&mut self, write: Write<C>, effects: &mut impl Sink<C>) -> WriteId {
         self.last_write.0 += 1;
         if effects.persist(self.last_write, write) {

@@ -382,7 +382,6 @@ pub trait Sink<C> {
     /// Takes an [`Effect::Persist`]. Returns whether this write and all before it are already
     /// durable. A disk that takes no time returns true, and then need not report the write with
     /// [`Input::Persisted`].
-    #[inline]
     fn persist(&mut self, id: WriteId, write: Write<C>) -> bool {
         self.push(Effect::Persist { id, write });
         false
@@ -390,7 +389,6 @@ pub trait Sink<C> {
 
     /// Takes an [`Effect::Apply`]. The payload is borrowed, so that a sink clones it only if it
     /// keeps it. A clone takes two atomic instructions for each entry on each server.
-    #[inline]
     fn apply(&mut self, id: EntryId, payload: &Payload<C>)
     where
         C: Clone,
@@ -400,7 +398,6 @@ pub trait Sink<C> {
 
     /// Whether the state machine can decode a snapshot that has arrived from the leader. If so,
     /// [`Effect::Restore`] follows. If not, the server neither writes nor acknowledges the snapshot.
-    #[inline]
     fn can_restore(&mut self, _snapshot: &Snapshot) -> bool {
         true
     }
@@ -412,7 +409,6 @@ pub trait Sink<C> {
     }
 
     /// Takes the reason for a decision. Only a sink that wants it calls the function.
-    #[inline]
     #[doc(hidden)]
     fn reason(&mut self, _reason: impl FnOnce() -> Reason)
     where
@@ -451,7 +447,6 @@ impl<C> Effects<C> {
 }
 
 impl<C> Sink<C> for Effects<C> {
-    #[inline]
     fn push(&mut self, effect: Effect<C>) {
         self.list.push(effect);
     }

@@ -1,4 +1,4 @@
-//! Leader election (paper §5.2 and §5.4.1).
+//! Leader election (paper §5.2 and §5.4.1). PreVote is in `pre_vote.rs`.
 
 use super::config::Config;
 use super::effects::{Event, Ignored, Sink, VoteRefusal};
@@ -9,218 +9,13 @@ use super::progress::Progress;
 use super::role::{Leader, Role};
 use super::rules;
 use super::server::Server;
-use super::switches;
+use super::state::State;
 use crate::reason::Reason;
 use crate::types::{EntryId, NodeId, Term};
 use std::sync::Arc;
 
-impl<C: Clone> Server<C> {
-    /// The election timer expired: no leader was heard for an election timeout.
-    pub(super) fn time_out(&mut self, effects: &mut impl Sink<C>) {
-        effects.reason(|| Reason::TimerExpired);
-        if !switches::may_stand(self.bugs, self.memberships.may_vote(self.id, self.commit_index)) {
-            // Learners and removed servers wait until they hear a leader, however long that takes.
-            // Until then they name none to clients.
-            self.become_follower(None, effects);
-            self.restart_election_timer();
-        } else if self.config.pre_vote || !self.membership().is_voter(self.id) {
-            // A server that is being removed always asks first. Otherwise it would make a leader
-            // step down again and again although the cluster no longer needs this server (paper §6,
-            // third problem).
-            self.start_pre_vote(effects);
-        } else {
-            self.start_election(Campaign::Timeout, effects);
-        }
-    }
-
-    /// The election timer was fired by hand. A leader's lease may still rely on this server to elect
-    /// no other leader. If so, the server may ask for pre-votes, but votes only after that time.
-    pub(super) fn time_out_early(&mut self, effects: &mut impl Sink<C>) {
-        let promised = self.lease_promise();
-        self.vote_lockout = self.vote_lockout.max(promised);
-        if promised > 0 && !self.config.pre_vote {
-            self.start_timer(promised);
-        } else {
-            self.time_out(effects);
-        }
-    }
-
-    /// The ticks for which a leader's lease may still rely on this server.
-    fn lease_promise(&self) -> u64 {
-        let Config { lease_drift, leader_stickiness, election_timeout_min, .. } = self.config;
-        let is_alone = |(_, membership): &(_, Arc<Membership>)| membership.is_majority(&[self.id]);
-        if lease_drift.is_none() || !leader_stickiness || self.memberships.list.iter().all(is_alone)
-        {
-            return 0;
-        }
-        let since = self.ticks_since_leader_contact.unwrap_or(u64::MAX);
-        self.vote_lockout.max(election_timeout_min.saturating_sub(since))
-    }
-
-    /// Asks whether it would win an election, without disturbing the other servers (diss. §9.6).
-    fn start_pre_vote(&mut self, effects: &mut impl Sink<C>) {
-        assert!(!self.is_leader(), "a leader does not stand for election");
-        self.restart_election_timer();
-        let orphans = self.take_reads();
-        // It gives up the leader it remembers. Otherwise two servers that both remember it would
-        // refuse each other forever.
-        self.ticks_since_leader_contact = None;
-        let round = self.next_pre_vote_round();
-        self.role = Role::PreCandidate { round, votes: vec![self.id] };
-        self.refuse_reads(orphans, effects);
-        effects.event(Event::PreVoteStarted { term: self.current_term });
-        let last = self.log.last();
-        for peer in self.membership().other_voters(self.id) {
-            self.send(peer, Message::RequestPreVote { last, round }, effects);
-        }
-        self.stand_if_winning(effects);
-    }
-
-    /// Whether this server keeps its own term although the message has a later one. A pre-vote must
-    /// not disturb a server that has a leader (diss. §9.6): it will be refused, and a removed
-    /// server may ask forever from a later term.
-    pub(super) fn stays_for_pre_vote(&self, message: &Message<C>) -> bool {
-        match message {
-            Message::RequestPreVote { .. } => {
-                self.hears_leader().is_some() || self.ignores_candidates()
-            }
-            // It belongs to an attempt that is over.
-            Message::RequestPreVoteResponse { .. } => self.hears_leader().is_some(),
-            Message::RequestVote { .. }
-            | Message::RequestVoteResponse { .. }
-            | Message::TimeoutNow
-            | Message::AppendEntries { .. }
-            | Message::AppendEntriesResponse { .. }
-            | Message::InstallSnapshot { .. }
-            | Message::InstallSnapshotResponse { .. }
-            | Message::ReadIndex { .. }
-            | Message::ReadIndexResponse { .. } => false,
-        }
-    }
-
-    /// Another server asks whether it would get this server's vote in the term after `term`.
-    pub(super) fn handle_request_pre_vote(
-        &mut self,
-        candidate: NodeId,
-        term: Term,
-        last: EntryId,
-        round: u64,
-        effects: &mut impl Sink<C>,
-    ) {
-        let own = self.log.last();
-        if term >= self.current_term && self.hears_leader().is_none() && self.ignores_candidates() {
-            // It would also ignore the request for a vote. It does not know which leader it
-            // protects, so there is none to name in a response.
-            return effects.event(Event::Ignored { from: candidate, reason: Ignored::LeaderAlive });
-        }
-        let refusal = if term < self.current_term {
-            Some(VoteRefusal::OldTerm)
-        } else if let Some(leader) = self.hears_leader() {
-            Some(VoteRefusal::LeaderAlive(leader))
-        } else if !rules::is_promising(self.bugs, last, own) {
-            Some(VoteRefusal::LogBehind { own, candidates: last })
-        } else {
-            None
-        };
-        effects.event(match refusal {
-            None => Event::PreVoteGranted { candidate, term },
-            Some(reason) => Event::PreVoteRefused { candidate, term, reason },
-        });
-        if !switches::pre_vote_leaves_timer(self.bugs) {
-            self.restart_election_timer();
-        }
-        let granted = refusal.is_none();
-        self.send(candidate, Message::RequestPreVoteResponse { round, granted }, effects);
-    }
-
-    /// Another server says whether it would vote for this one.
-    #[inline(never)]
-    pub(super) fn handle_request_pre_vote_response(
-        &mut self,
-        voter: NodeId,
-        answers: u64,
-        granted: bool,
-        effects: &mut impl Sink<C>,
-    ) {
-        match &mut self.role {
-            Role::PreCandidate { round, votes } if *round == answers => {
-                if granted && !votes.contains(&voter) {
-                    votes.push(voter);
-                    effects.reason(|| self.why_counted());
-                    self.stand_if_winning(effects);
-                } else {
-                    effects
-                        .reason(|| if granted { Reason::VoteRepeated } else { Reason::VoteDenied });
-                }
-            }
-            Role::Follower { .. }
-            | Role::PreCandidate { .. }
-            | Role::Candidate { .. }
-            | Role::Leader(_) => {
-                effects.reason(|| Reason::ElectionOver);
-                effects.event(Event::Ignored { from: voter, reason: Ignored::OldAnswer });
-            }
-        }
-    }
-
-    fn stand_if_winning(&mut self, effects: &mut impl Sink<C>) {
-        if let Role::PreCandidate { votes, .. } = &self.role
-            && self.membership().is_majority(votes)
-        {
-            match self.lease_promise() {
-                0 => self.start_election(Campaign::Timeout, effects),
-                promised => self.start_timer(promised),
-            }
-        }
-    }
-
-    /// The leader asks this server to take over. A server without a vote cannot do that
-    /// (etcd-io/etcd#10998).
-    #[inline(never)]
-    pub(super) fn handle_timeout_now(&mut self, leader: NodeId, effects: &mut impl Sink<C>) {
-        // Only a leader sends this message, but this server itself leads the term.
-        if self.is_leader() {
-            return effects.event(Event::Ignored { from: leader, reason: Ignored::RivalLeader });
-        }
-        if !switches::may_stand(self.bugs, self.membership().is_voter(self.id)) {
-            return effects.event(Event::Ignored { from: leader, reason: Ignored::NoVote });
-        }
-        effects.reason(|| Reason::TakesOver);
-        self.start_election(Campaign::Transfer, effects);
-    }
-
-    /// Becomes a candidate in a new term and asks for votes.
-    pub(super) fn start_election(&mut self, campaign: Campaign, effects: &mut impl Sink<C>) {
-        assert!(!self.is_leader(), "a leader does not stand for election");
-        self.restart_election_timer();
-        // There is no term after the last one, which a forged message can bring about.
-        let Some(term) = self.current_term.next() else { return };
-        let orphans = self.take_reads();
-        self.enter_term(term);
-        self.vote_for(self.id);
-        self.role = Role::Candidate { votes: Vec::new() };
-        self.refuse_reads(orphans, effects);
-        effects.event(Event::ElectionStarted { term });
-        let last = self.log.last();
-        for peer in rules::electorate(self.bugs, self.membership(), self.id) {
-            self.send(peer, Message::RequestVote { last, campaign }, effects);
-        }
-    }
-
-    /// The candidate's vote for itself is durable, so it now counts like any other. If it counted
-    /// earlier, a crash could take it back, and a cluster of one server could elect a leader twice
-    /// in the same term.
-    pub(super) fn count_own_vote(&mut self, effects: &mut impl Sink<C>) {
-        let (_, membership) = self.memberships.latest();
-        if let Role::Candidate { votes } = &mut self.role
-            && !votes.contains(&self.id)
-            && switches::counts_own_vote(self.bugs, membership, self.id)
-        {
-            votes.push(self.id);
-            self.become_leader_if_elected(effects);
-        }
-    }
-
+/// RequestVote RPC, receiver implementation.
+impl<C: Clone> State<C> {
     /// A candidate asks for this server's vote.
     pub(super) fn handle_request_vote(
         &mut self,
@@ -230,7 +25,8 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) {
         let refusal = self.refusal_of(candidate, term, last);
-        if switches::vote_restarts_timer(self.bugs, refusal.is_none()) {
+        let granted = refusal.is_none();
+        if granted || self.bugs.refusal_restarts_timer() {
             self.restart_election_timer();
         }
         match refusal {
@@ -243,83 +39,175 @@ impl<C: Clone> Server<C> {
         }
         // The response carries this server's term. A candidate of an earlier term learns from it
         // and steps down.
-        let answer = Message::RequestVoteResponse { granted: refusal.is_none() };
-        self.send(candidate, answer, effects);
+        self.send(candidate, Message::RequestVoteResponse { granted }, effects);
     }
 
     fn refusal_of(&self, candidate: NodeId, term: Term, last: EntryId) -> Option<VoteRefusal> {
+        // Rule 1: refuse an earlier term.
         if term < self.current_term {
             return Some(VoteRefusal::OldTerm);
         }
-        let own = self.log.last();
+        // Rule 2: vote once per term, and only for a log that is at least as up-to-date.
         let has_vote =
             rules::has_vote_for(self.bugs, self.voted_for, candidate) && !self.has_counted_start();
-        match self.voted_for {
-            Some(voted) if !has_vote => Some(VoteRefusal::AlreadyVoted(voted)),
-            _ if !rules::is_up_to_date(self.bugs, last, own) => {
-                Some(VoteRefusal::LogBehind { own, candidates: last })
+        if !has_vote && let Some(voted) = self.voted_for {
+            return Some(VoteRefusal::AlreadyVoted(voted));
+        }
+        let own = self.log.last();
+        if !rules::is_up_to_date(self.bugs, last, own) {
+            return Some(VoteRefusal::LogBehind { own, candidates: last });
+        }
+        None
+    }
+}
+
+/// Rules for followers and candidates.
+impl<C: Clone> Server<C> {
+    /// The election timer expired: no leader was heard for an election timeout.
+    pub(super) fn time_out(&mut self, effects: &mut impl Sink<C>) {
+        effects.reason(|| Reason::TimerExpired);
+        let state = &self.state;
+        if !state.may_lead() && !state.bugs.learner_starts_elections() {
+            // Learners and removed servers wait until they hear a leader, however long that takes.
+            // Until then they name none to clients.
+            self.become_follower(None, effects);
+            self.state.restart_election_timer();
+        } else if state.config.pre_vote || !state.membership().is_voter(state.id) {
+            // A server that is being removed always asks first. Otherwise it would make a leader
+            // step down again and again although the cluster no longer needs this server (paper §6,
+            // third problem).
+            self.start_pre_vote(effects);
+        } else {
+            self.start_election(Campaign::Timeout, effects);
+        }
+    }
+
+    /// The election timer was fired by hand. A leader's lease may still rely on this server to elect
+    /// no other leader. If so, the server may ask for pre-votes, but votes only after that time.
+    pub(super) fn time_out_early(&mut self, effects: &mut impl Sink<C>) {
+        let state = &mut self.state;
+        let promised = state.lease_promise();
+        state.vote_lockout = state.vote_lockout.max(promised);
+        if promised > 0 && !state.config.pre_vote {
+            state.start_timer(promised);
+        } else {
+            self.time_out(effects);
+        }
+    }
+
+    /// The leader asks this server to take over. A server without a vote cannot do that
+    /// (etcd-io/etcd#10998).
+    pub(super) fn handle_timeout_now(&mut self, leader: NodeId, effects: &mut impl Sink<C>) {
+        let state = &self.state;
+        if !state.membership().is_voter(state.id) && !state.bugs.learner_starts_elections() {
+            return effects.event(Event::Ignored { from: leader, reason: Ignored::NoVote });
+        }
+        effects.reason(|| Reason::TakesOver);
+        self.start_election(Campaign::Transfer, effects);
+    }
+
+    /// Becomes a candidate in a new term and asks for votes.
+    pub(super) fn start_election(&mut self, campaign: Campaign, effects: &mut impl Sink<C>) {
+        assert!(!self.is_leader(), "a leader does not stand for election");
+        self.state.restart_election_timer();
+        // There is no term after the last one, which a forged message can bring about.
+        let Some(term) = self.state.current_term.next() else { return };
+        let orphans = self.take_reads();
+        self.role = Role::Candidate { votes: Vec::new() };
+        self.refuse_reads(orphans, effects);
+        let state = &mut self.state;
+        state.enter_term(term);
+        state.vote_for(state.id);
+        effects.event(Event::ElectionStarted { term });
+        let last = state.log.last();
+        for peer in rules::electorate(state.bugs, state.membership(), state.id) {
+            state.send(peer, Message::RequestVote { last, campaign }, effects);
+        }
+    }
+
+    /// The candidate's vote for itself is durable, so it now counts like any other. If it counted
+    /// earlier, a crash could take it back, and a cluster of one server could elect a leader twice
+    /// in the same term.
+    pub(super) fn count_own_vote(&mut self, effects: &mut impl Sink<C>) {
+        let Self { state, role: Role::Candidate { votes } } = self else { return };
+        if state.bugs.leaving_forgets_own_vote() && !state.membership().voters().contains(&state.id)
+        {
+            return;
+        }
+        if !votes.contains(&state.id) {
+            votes.push(state.id);
+            if rules::has_won(state.bugs, state.membership(), votes) {
+                self.become_leader(effects);
             }
-            _ => None,
         }
     }
 
     /// A voter responds.
-    #[inline(never)]
     pub(super) fn handle_request_vote_response(
         &mut self,
         voter: NodeId,
         granted: bool,
         effects: &mut impl Sink<C>,
     ) {
-        let Role::Candidate { votes } = &mut self.role else {
+        let Self { state, role: Role::Candidate { votes } } = self else {
             effects.reason(|| Reason::ElectionOver);
             return effects.event(Event::Ignored { from: voter, reason: Ignored::OldAnswer });
         };
-        if granted && rules::is_another_vote(self.bugs, votes, voter) {
-            votes.push(voter);
-            effects.reason(|| self.why_counted());
-            self.become_leader_if_elected(effects);
-        } else {
-            effects.reason(|| if granted { Reason::VoteRepeated } else { Reason::VoteDenied });
+        if !granted {
+            return effects.reason(|| Reason::VoteDenied);
         }
-    }
-
-    fn become_leader_if_elected(&mut self, effects: &mut impl Sink<C>) {
-        if let Role::Candidate { votes } = &self.role
-            && rules::has_won(self.bugs, self.membership(), votes)
-        {
+        if !rules::is_another_vote(state.bugs, votes, voter) {
+            return effects.reason(|| Reason::VoteRepeated);
+        }
+        votes.push(voter);
+        effects.reason(|| state.why_vote_counted(votes));
+        if rules::has_won(state.bugs, state.membership(), votes) {
             self.become_leader(effects);
         }
     }
 
     fn become_leader(&mut self, effects: &mut impl Sink<C>) {
-        effects.event(Event::BecameLeader { term: self.current_term });
-        if !switches::starts_with_whole_log(self.bugs) {
-            self.truncate_from(self.commit_index.next(), effects);
+        let state = &mut self.state;
+        effects.event(Event::BecameLeader { term: state.current_term });
+        if state.bugs.leader_drops_tail() {
+            state.truncate_from(state.commit_index.next(), effects);
         }
-        self.take_lead(Leader::default());
-        self.append_first_entry(effects);
-        self.send_heartbeats(effects);
+        let mut leader = state.new_leader();
+        state.append_first_entry(effects);
+        leader.send_heartbeats(state, effects);
+        self.role = Role::Leader(leader);
+    }
+}
+
+/// What the rules above share.
+impl<C: Clone> State<C> {
+    /// The ticks for which a leader's lease may still rely on this server.
+    pub(super) fn lease_promise(&self) -> u64 {
+        let Config { lease_drift, leader_stickiness, election_timeout_min, .. } = self.config;
+        let is_alone = |(_, membership): &(_, Arc<Membership>)| membership.is_majority(&[self.id]);
+        if lease_drift.is_none() || !leader_stickiness || self.memberships.list.iter().all(is_alone)
+        {
+            return 0;
+        }
+        let since = self.ticks_since_leader_contact.unwrap_or(u64::MAX);
+        self.vote_lockout.max(election_timeout_min.saturating_sub(since))
     }
 
-    pub(super) fn take_lead(&mut self, leader: Leader) {
+    /// The state with which this server begins to lead: nextIndex and matchIndex of each peer.
+    pub(super) fn new_leader(&self) -> Leader {
+        let mut peers = self.membership().members();
+        peers.retain(|&peer| peer != self.id);
         let last = self.log.last_index();
-        let progress = self.peers().into_iter().map(|peer| Progress::new(peer, last)).collect();
-        self.role = Role::Leader(Leader { progress, ..leader });
+        let progress = peers.into_iter().map(|peer| Progress::new(peer, last)).collect();
+        Leader { progress, ..Leader::default() }
     }
 
     /// Once the no-op is committed, so is everything before it (paper §8, §5.4.2). It is also the
     /// first heartbeat.
     pub(super) fn append_first_entry(&mut self, effects: &mut impl Sink<C>) {
-        if switches::begins_with_noop(self.bugs) {
+        if !self.bugs.omits_noop() {
             let EntryId { index, .. } = self.append_own(Payload::Noop, effects);
             effects.reason(|| Reason::NoOp { index });
         }
-    }
-
-    fn peers(&self) -> Vec<NodeId> {
-        let mut peers = self.membership().members();
-        peers.retain(|&peer| peer != self.id);
-        peers
     }
 }

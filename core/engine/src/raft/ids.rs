@@ -16,8 +16,8 @@
 //! [`Durable`]: super::Durable
 
 use super::message::ReadId;
-use super::server::{Server, Start};
-use super::switches;
+use super::server::Server;
+use super::state::{Start, State};
 use crate::types::{NodeId, Term};
 
 /// Ids with a start id are from here up to 2^53, so that JavaScript's numbers hold them. All other
@@ -39,9 +39,10 @@ impl<C: Clone> Server<C> {
     /// [`Write::HardState`](super::Write::HardState). That costs one write, and is correct as long
     /// as the disk loses nothing.
     #[must_use]
-    pub fn with_start_id(self, id: u64) -> Self {
-        if id == 0 && self.current_term > Term(0) {
-            return Self { start: Start::Uncounted(self.current_term), ..self };
+    pub fn with_start_id(mut self, id: u64) -> Self {
+        if id == 0 && self.state.current_term > Term(0) {
+            self.state.start = Start::Uncounted(self.state.current_term);
+            return self;
         }
         self.with_exact_start_id(id)
     }
@@ -49,10 +50,13 @@ impl<C: Clone> Server<C> {
     /// [`Server::with_start_id`] for a simulation, where a first start can have a given log.
     #[doc(hidden)]
     #[must_use]
-    pub fn with_exact_start_id(self, id: u64) -> Self {
-        Self { start: Start::Given(id), ..self }
+    pub fn with_exact_start_id(mut self, id: u64) -> Self {
+        self.state.start = Start::Given(id);
+        self
     }
+}
 
+impl<C: Clone> State<C> {
     /// The round of a new attempt at a pre-vote.
     pub(super) fn next_pre_vote_round(&mut self) -> u64 {
         self.pre_votes += 1;
@@ -65,7 +69,11 @@ impl<C: Clone> Server<C> {
     /// The id under which the driver's read `id` goes to the leader.
     pub(super) fn forwarded_id(&mut self, id: ReadId) -> ReadId {
         self.forwards += 1;
-        match switches::start_of_read(self.bugs, self.start_id()) {
+        let mut start = self.start_id();
+        if self.bugs.reuses_read_ids() {
+            start = 0;
+        }
+        match start {
             0 if id.0 < WITH_START_ID => id,
             start => ReadId(id_of(start, self.forwards)),
         }

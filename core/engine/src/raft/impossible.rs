@@ -1,23 +1,22 @@
 //! Messages that no server sends while Raft's assumptions hold. They come from a server that has lost
-//! its disk, from another cluster, or from a wrong driver.
+//! its disk, from another cluster, or from a wrong driver. A leader also doubts a response from the
+//! time before a follower was removed and added again.
 
 use super::effects::{Event, Ignored, Sink};
 use super::log::Entry;
 use super::message::Mismatch;
-use super::progress::Progress;
-use super::role::Role;
-use super::server::Server;
-use super::switches;
+use super::progress::{Progress, Proof};
+use super::role::Leader;
+use super::state::State;
+use crate::reason::Reason;
 use crate::types::{EntryId, LogIndex, NodeId};
 
-impl<C: Clone> Server<C> {
+impl<C: Clone> State<C> {
     /// Whether the server ignores a message that would break its invariants.
     pub(super) fn ignores_impossible(&mut self, from: NodeId, effects: &mut impl Sink<C>) -> bool {
         self.ignores(from, Ignored::Impossible, effects)
     }
 
-    #[cold]
-    #[inline(never)]
     fn ignores(&mut self, from: NodeId, reason: Ignored, effects: &mut impl Sink<C>) -> bool {
         if self.distrusts_peers() {
             effects.event(Event::Ignored { from, reason });
@@ -29,12 +28,11 @@ impl<C: Clone> Server<C> {
 
     /// Whether it looks for impossible messages, and for followers that have lost entries.
     fn distrusts_peers(&self) -> bool {
-        self.limits.revision.distrusts_peers() && switches::is_correct(self.bugs)
+        self.limits.revision.distrusts_peers() && !self.bugs.any()
     }
 
     /// Whether the leader of the current term can have sent these entries after `prev`. Their terms
     /// must not decrease, and they must agree with what this server knows to be committed.
-    #[inline]
     pub(super) fn are_possible(&self, prev: EntryId, entries: &[Entry<C>]) -> bool {
         let mut term = prev.term;
         for entry in entries {
@@ -47,44 +45,72 @@ impl<C: Clone> Server<C> {
             && (self.commit_index <= prev.index || self.agree_with_committed(prev, entries))
     }
 
-    #[cold]
     fn agree_with_committed(&self, prev: EntryId, entries: &[Entry<C>]) -> bool {
         let mut committed = prev.index.up_to(self.commit_index).zip(entries);
         committed.all(|(index, entry)| self.log.term_at(index) == Some(entry.term))
     }
+}
 
-    /// A leader handles a refusal that shows lost entries, or that names an entry beyond its log.
-    /// Returns false for any other refusal.
-    #[cold]
-    pub(super) fn handle_impossible_refusal(
+impl Leader {
+    /// Whether a response to an AppendEntries proves what it says. Any other is handled here.
+    pub(super) fn believes_response<C: Clone>(
         &mut self,
-        follower: NodeId,
+        state: &mut State<C>,
+        at: usize,
+        outcome: Result<LogIndex, Mismatch>,
+        round: u64,
+        effects: &mut impl Sink<C>,
+    ) -> bool {
+        if let Err(mismatch) = outcome
+            && self.handle_impossible_refusal(state, at, mismatch, round, effects)
+        {
+            return false;
+        }
+        let follower = &mut self.progress[at];
+        match follower.weigh(outcome, round) {
+            Proof::Full => return true,
+            Proof::ToBeTried(index) => {
+                follower.heard = true;
+                follower.set_back(index.next());
+                effects.reason(|| Reason::BacksUp { index: follower.next_index });
+                state.try_now(follower, self.round, effects);
+            }
+            Proof::None => {
+                effects.reason(|| Reason::LateResponse);
+                effects.event(Event::Ignored { from: follower.server, reason: Ignored::OldAnswer });
+            }
+        }
+        false
+    }
+
+    /// Handles a refusal that shows lost entries, or that names an entry beyond the leader's log.
+    /// Returns false for any other refusal.
+    fn handle_impossible_refusal<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        at: usize,
         mismatch: Mismatch,
         round: u64,
         effects: &mut impl Sink<C>,
     ) -> bool {
-        let Role::Leader(leader) = &self.role else { return false };
-        let Some(at) = leader.position(follower) else { return false };
-        let progress = &leader.progress[at];
-        if self.distrusts_peers() && progress.has_lost_entries(mismatch, round.min(leader.round)) {
-            let acknowledged = progress.match_index;
+        let Progress { server: follower, match_index: acknowledged, leaves, .. } =
+            self.progress[at];
+        let last = state.log.last_index();
+        if state.distrusts_peers()
+            && self.progress[at].has_lost_entries(mismatch, round.min(self.round))
+        {
             effects.event(Event::FollowerLostEntries { follower, acknowledged });
-            self.forget_progress(at);
-            self.try_now(at, effects);
+            // The leader forgets what the follower has acknowledged, as if the follower were removed
+            // and added again.
+            self.begin_round();
+            self.progress[at] =
+                Progress { since: self.round, leaves, ..Progress::new(follower, last) };
+            state.try_now(&mut self.progress[at], self.round, effects);
             return true;
         }
         // A refusal of a request from an earlier term has the follower's term, which may be this one.
-        let next = mismatch.prev_index.min(self.log.resume_after(mismatch.conflict));
-        next > self.log.last_index().next() && self.ignores(follower, Ignored::OldAnswer, effects)
-    }
-
-    /// A leader forgets what a follower has acknowledged, as if it were removed and added again.
-    fn forget_progress(&mut self, at: usize) {
-        let Role::Leader(leader) = &mut self.role else { return };
-        leader.begin_round();
-        let Progress { server, leaves, .. } = leader.progress[at];
-        let unknown = Progress::new(server, self.log.last_index());
-        leader.progress[at] = Progress { since: leader.round, leaves, ..unknown };
+        let next = mismatch.prev_index.min(state.log.resume_after(mismatch.conflict));
+        next > last.next() && state.ignores(follower, Ignored::OldAnswer, effects)
     }
 }
 

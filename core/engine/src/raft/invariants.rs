@@ -4,6 +4,7 @@
 use super::progress::{Pace, Progress};
 use super::role::{Leader, Role};
 use super::server::Server;
+use super::state::State;
 use crate::types::{EntryId, NodeId};
 
 /// Returns the condition as text unless it holds.
@@ -24,14 +25,22 @@ impl<C: Clone> Server<C> {
     /// server refuses.
     #[doc(hidden)]
     pub fn check_invariants(&self) -> Checked {
-        if !self.is_sound {
+        let state = &self.state;
+        if !state.is_sound {
             return Ok(());
         }
-        self.check_log()?;
-        self.check_writes()?;
-        self.check_role()
+        state.check_log()?;
+        state.check_writes()?;
+        state.check_role(&self.role)?;
+        // The search and the page do not pay for these.
+        if cfg!(debug_assertions) {
+            state.check_details(&self.role)?;
+        }
+        Ok(())
     }
+}
 
+impl<C: Clone> State<C> {
     fn check_log(&self) -> Checked {
         let (base, last) = (self.log.base(), self.log.last());
         invariant!(base == self.snapshot.as_ref().map_or(EntryId::ZERO, |it| it.last));
@@ -41,7 +50,7 @@ impl<C: Clone> Server<C> {
         invariant!(self.log.term_at(last.index.previous()) <= Some(last.term));
         invariant!(last.term <= self.current_term);
         invariant!(self.memberships.latest().0 <= last.index);
-        invariant!(self.kept_log().is_none_or(|kept| kept.last() == base && self.is_leader()));
+        invariant!(self.kept_log().is_none_or(|kept| kept.last() == base));
         Ok(())
     }
 
@@ -53,8 +62,9 @@ impl<C: Clone> Server<C> {
         Ok(())
     }
 
-    fn check_role(&self) -> Checked {
-        match &self.role {
+    fn check_role(&self, role: &Role) -> Checked {
+        invariant!(self.kept.is_none() || matches!(role, Role::Leader(_)));
+        match role {
             Role::Follower { leader } => {
                 invariant!(*leader != Some(self.id));
             }
@@ -84,6 +94,24 @@ impl<C: Clone> Server<C> {
             invariant!(one.in_flight.len() <= self.config.in_flight_max);
             invariant!(one.match_index < oldest && newest < one.next_index);
         }
+        Ok(())
+    }
+
+    fn check_details(&self, role: &Role) -> Checked {
+        invariant!(self.timer <= self.timer_length);
+        invariant!(self.memberships.list.is_sorted_by(|a, b| a.0 < b.0));
+        invariant!(self.writing.iter().is_sorted_by(|a, b| a.0 < b.0));
+        invariant!(self.writing.back().is_none_or(|&(write, _)| write <= self.last_write));
+        if let Some(write) = self.snapshot_write {
+            invariant!(write.first <= write.last && write.reported < write.last);
+            invariant!(write.since <= write.progressed && write.progressed <= self.uptime);
+        }
+        let Role::Leader(leader) = role else { return Ok(()) };
+        invariant!(leader.round == 0 || leader.round_began(leader.round).is_some());
+        invariant!(leader.progress.iter().all(|one| one.since <= leader.round));
+        invariant!(leader.reads.is_sorted_by_key(|read| read.round));
+        invariant!(leader.transfer_to().is_none_or(|to| self.membership().is_voter(to)));
+        invariant!(leader.pending_change.as_ref().is_none_or(|it| it.idle <= it.round_age));
         Ok(())
     }
 }
@@ -116,9 +144,11 @@ mod tests {
             server.check_invariants().expect_err("it is wrong")
         };
         assert_eq!(leader().check_invariants(), Ok(()));
-        assert_eq!(broken(|it| it.current_term = Term(0)), "last.term <= self.current_term");
-        assert!(broken(|it| it.durable_index = LogIndex(2)).starts_with("self.durable_index"));
-        assert!(broken(|it| it.voted_for = None).starts_with("self.voted_for"));
+        assert_eq!(broken(|it| it.state.current_term = Term(0)), "last.term <= self.current_term");
+        assert!(
+            broken(|it| it.state.durable_index = LogIndex(2)).starts_with("self.durable_index")
+        );
+        assert!(broken(|it| it.state.voted_for = None).starts_with("self.voted_for"));
         let ahead = broken(|it| {
             let Role::Leader(leader) = &mut it.role else { return };
             leader.progress[0].match_index = LogIndex(1);
@@ -128,10 +158,18 @@ mod tests {
 
     #[test]
     #[cfg(debug_assertions)]
+    fn a_debug_build_checks_the_details_too() {
+        let mut server = leader();
+        server.state.timer = server.state.timer_length + 1;
+        assert_eq!(server.check_invariants(), Err("self.timer <= self.timer_length"));
+    }
+
+    #[test]
+    #[cfg(debug_assertions)]
     #[should_panic(expected = "last.term <= self.current_term")]
     fn a_step_checks_the_state() {
         let mut server = leader();
-        server.current_term = Term(0);
+        server.state.current_term = Term(0);
         server.step(Input::Heartbeat, &mut Effects::new());
     }
 }

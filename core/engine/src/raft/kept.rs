@@ -13,60 +13,60 @@
 
 use super::log::{Entries, Kept, Log};
 use super::progress::{Pace, Progress};
-use super::role::Role;
-use super::server::Server;
+use super::role::Leader;
+use super::state::State;
 use crate::tape::Tape;
 use crate::types::{EntryId, LogIndex};
 
-impl<C: Clone> Server<C> {
-    /// The compacted entries that this leader keeps for followers.
-    #[doc(hidden)]
-    pub fn kept_log(&self) -> Option<&Log<C>> {
-        self.kept.as_ref().map(|kept| &kept.log)
-    }
-
+impl Leader {
     /// The log is about to be compacted up to `up_to`. Keeps the entries that followers need.
-    pub(super) fn keep_entries(&mut self, up_to: LogIndex) {
+    pub(super) fn keep_entries<C: Clone>(&mut self, state: &mut State<C>, up_to: LogIndex) {
         // A follower that needs an older entry is beyond the limit: later ones are of no use to it.
-        let oldest = self.kept_log().unwrap_or(&self.log).base().index;
-        let Role::Leader(leader) = &mut self.role else { return };
-        for one in &mut leader.progress {
+        let oldest = state.kept_log().unwrap_or(&state.log).base().index;
+        for one in &mut self.progress {
             let lacks = up_to.0.saturating_sub(one.match_index.0);
-            let is_near = (1..=self.limits.lag_entries as u64).contains(&lacks);
+            let is_near = (1..=state.limits.lag_entries as u64).contains(&lacks);
             let is_far = one.catch_up.keeps_entries && one.next_index <= up_to;
             one.catch_up.keeps_entries = (is_near || is_far) && oldest < one.next_index;
         }
-        if leader.progress.iter().filter_map(needs_after).all(|index| index >= up_to) {
-            self.kept = None;
+        if self.progress.iter().filter_map(needs_after).all(|index| index >= up_to) {
+            state.kept = None;
             return;
         }
-        let base = self.log.base();
+        let base = state.log.base();
         let empty = || Box::new(Kept { log: Log::after_base(base, Tape::default()), bytes: 0 });
-        let kept = self.kept.get_or_insert_with(empty);
-        for entry in base.index.up_to(up_to).filter_map(|index| self.log.entry(index)) {
-            kept.bytes = kept.bytes.saturating_add(self.size_of.entry(entry));
+        let kept = state.kept.get_or_insert_with(empty);
+        for entry in base.index.up_to(up_to).filter_map(|index| state.log.entry(index)) {
+            kept.bytes = kept.bytes.saturating_add(state.size_of.entry(entry));
             kept.log.push(entry.clone());
         }
-        self.trim_kept();
+        self.trim_kept(state);
     }
 
     /// Removes the kept entries that no follower needs, and the oldest ones beyond the limit.
-    pub(super) fn trim_kept(&mut self) {
-        let (Role::Leader(leader), Some(kept)) = (&self.role, &mut self.kept) else { return };
-        let needed = leader.progress.iter().filter_map(needs_after).min();
+    pub(super) fn trim_kept<C: Clone>(&self, state: &mut State<C>) {
+        let Some(kept) = &mut state.kept else { return };
+        let needed = self.progress.iter().filter_map(needs_after).min();
         let mut last = kept.log.base();
         while (needed.is_none_or(|needed| last.index < needed)
-            || kept.bytes > self.limits.kept_bytes)
+            || kept.bytes > state.limits.kept_bytes)
             && let Some(entry) = kept.log.entry(last.index.next())
         {
-            kept.bytes = kept.bytes.saturating_sub(self.size_of.entry(entry));
+            kept.bytes = kept.bytes.saturating_sub(state.size_of.entry(entry));
             last = EntryId::new(last.index.next(), entry.term);
         }
         if last == kept.log.last() {
-            self.kept = None;
+            state.kept = None;
         } else {
             kept.log.compact(last);
         }
+    }
+}
+
+impl<C: Clone> State<C> {
+    /// The compacted entries that this leader keeps for followers.
+    pub(super) fn kept_log(&self) -> Option<&Log<C>> {
+        self.kept.as_ref().map(|kept| &kept.log)
     }
 
     /// Whether the entry that this follower needs next is kept for it.

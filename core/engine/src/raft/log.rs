@@ -43,6 +43,8 @@ pub type Entries<C> = Arc<[Entry<C>]>;
 pub(super) struct Batch<C> {
     prev: LogIndex,
     entries: Option<Entries<C>>,
+    /// Whether the entries came from the leader, so that only the disk will ask for them.
+    is_received: bool,
     /// The empty list for heartbeats. `Entries::default` has one reference count for the whole
     /// process, so servers on different threads would wait for each other.
     empty: Option<Entries<C>>,
@@ -50,7 +52,7 @@ pub(super) struct Batch<C> {
 
 impl<C> Default for Batch<C> {
     fn default() -> Self {
-        Self { prev: LogIndex::ZERO, entries: None, empty: None }
+        Self { prev: LogIndex::ZERO, entries: None, is_received: false, empty: None }
     }
 }
 
@@ -69,13 +71,12 @@ impl<C> Hash for Batch<C> {
 
 impl<C: Clone> Batch<C> {
     /// Notes that the log has appended these received entries after `prev`.
-    #[inline]
     pub fn receive(&mut self, prev: LogIndex, entries: &Entries<C>) {
         (self.prev, self.entries) = (prev, Some(entries.clone()));
+        self.is_received = true;
     }
 
     /// A list without entries.
-    #[inline]
     pub fn empty(&mut self) -> Entries<C> {
         self.empty.get_or_insert_with(|| Arc::new([])).clone()
     }
@@ -92,20 +93,18 @@ impl<C: Clone> Batch<C> {
         }
     }
 
-    /// All entries of `log` after `prev`, for a caller that will not ask for them again. Giving the
-    /// batch away saves the two atomic instructions of a clone.
-    #[inline]
-    pub fn take_after(&mut self, log: &Log<C>, prev: LogIndex) -> Entries<C> {
-        let fits =
-            |entries: &mut Entries<C>| self.prev == prev && entries.len() == log.count_after(prev);
+    /// All entries of `log` after `prev`, for the disk. Giving a received batch away saves the two
+    /// atomic instructions of a clone.
+    pub fn for_write(&mut self, log: &Log<C>, prev: LogIndex) -> Entries<C> {
+        let fits = |entries: &mut Entries<C>| {
+            self.is_received && self.prev == prev && entries.len() == log.count_after(prev)
+        };
         self.entries.take_if(fits).unwrap_or_else(|| self.after(log, prev, usize::MAX))
     }
 
-    // A function of its own, so that `after` is small enough to be inlined. Most calls ask for the
-    // same entries as the call before and do not get here.
     #[inline(never)]
     fn copy(&mut self, log: &Log<C>, prev: LogIndex, count: usize) -> Entries<C> {
-        self.prev = prev;
+        (self.prev, self.is_received) = (prev, false);
         self.entries.insert(log.after(prev, count).into()).clone()
     }
 }
@@ -204,7 +203,6 @@ impl<C: Clone> Log<C> {
     }
 
     /// One or more of the entries after `prev`, without a copy; none if there is no such entry.
-    #[inline]
     pub(super) fn some_after(&self, prev: LogIndex) -> &[Entry<C>] {
         self.position_behind(prev).map_or(&[], |at| self.entries.contiguous_from(at))
     }

@@ -113,25 +113,33 @@ impl Membership {
 
     /// The highest index that a majority has reached (during a change, both majorities), if
     /// `reached` tells how far each server is.
-    pub fn majority_index(&self, mut reached: impl FnMut(NodeId) -> LogIndex) -> LogIndex {
+    pub fn majority_index(&self, reached: impl FnMut(NodeId) -> LogIndex) -> LogIndex {
+        self.majority_value(reached)
+    }
+
+    /// The same for any value that only increases, such as a round.
+    pub(super) fn majority_value<T: Copy + Default + Ord>(
+        &self,
+        mut reached: impl FnMut(NodeId) -> T,
+    ) -> T {
         let mut of_half = |half: &[NodeId]| {
             // This runs for every commit, so clusters of common size allocate nothing.
-            let mut few = [LogIndex::ZERO; 9];
+            let mut few = [T::default(); 9];
             let mut many = Vec::new();
-            let indexes = if let Some(few) = few.get_mut(..half.len()) {
+            let values = if let Some(few) = few.get_mut(..half.len()) {
                 few
             } else {
-                many.resize(half.len(), LogIndex::ZERO);
+                many.resize(half.len(), T::default());
                 many.as_mut_slice()
             };
-            for (index, &voter) in indexes.iter_mut().zip(half) {
-                *index = reached(voter);
+            for (value, &voter) in values.iter_mut().zip(half) {
+                *value = reached(voter);
             }
-            sort_few(indexes, |a, b| a > b);
-            indexes.get(majority(half) - 1).copied().unwrap_or_default()
+            sort_few(values, |a, b| a > b);
+            values.get(majority(half) - 1).copied().unwrap_or_default()
         };
-        let index = of_half(&self.voters);
-        if self.is_joint() { index.min(of_half(&self.outgoing)) } else { index }
+        let value = of_half(&self.voters);
+        if self.is_joint() { value.min(of_half(&self.outgoing)) } else { value }
     }
 
     /// Whether a majority (during a change, both majorities) has reached an index above `index`.
@@ -197,7 +205,6 @@ impl Memberships {
     }
 
     /// The membership in force, with the index of its entry.
-    #[inline]
     pub(super) fn latest(&self) -> (LogIndex, &Arc<Membership>) {
         let (index, membership) = self.list.last().expect("the first one is never removed");
         (*index, membership)

@@ -87,7 +87,7 @@
 //! | in the paper | rule | function |
 //! | --- | --- | --- |
 //! | **Figure 2, State** | Write term, vote and log before responding | `durability::send` |
-//! | | Initialise nextIndex and matchIndex after an election | `election::become_leader`, `progress::new` |
+//! | | Initialise nextIndex and matchIndex after an election | `election::new_leader`, `progress::new` |
 //! | **AppendEntries** 1 | Refuse an earlier term | `receive::receive_old` |
 //! | 2 | Refuse if no entry matches prevLogIndex and prevLogTerm | `replication::append_entries`, `rules::prev_matches` |
 //! | 3 | Remove a conflicting entry and all after it | `replication::append_missing`, `rules::conflicts` |
@@ -96,18 +96,18 @@
 //! | **RequestVote** 1 | Refuse an earlier term | `election::refusal_of` |
 //! | 2 | Vote once per term, for a log that is at least as up-to-date | `election::handle_request_vote`, `rules::has_vote_for`, `rules::is_up_to_date` |
 //! | **All servers** | Apply committed entries in order | `replication::commit_up_to` |
-//! | | On a later term, adopt it and become a follower | `receive::receive`, `server::enter_term` |
-//! | **Followers** | Respond to candidates and leaders | `receive::receive` |
+//! | | On a later term, adopt it and become a follower | `receive::receive`, `state::enter_term` |
+//! | **Followers** | Respond to candidates and leaders | `receive::receive_current` |
 //! | | On an election timeout, become a candidate | `server::tick`, `election::time_out` |
 //! | **Candidates** | Increment the term, vote for itself, restart the timer, ask for votes | `election::start_election` |
 //! | | With a majority of votes, become leader | `election::handle_request_vote_response`, `rules::has_won` |
 //! | | On AppendEntries from a new leader, become a follower | `replication::follow` |
 //! | | On an election timeout, start a new election | `election::time_out` |
 //! | **Leaders** | Send heartbeats after the election, and repeat them | `election::become_leader`, `replication::send_heartbeats` |
-//! | | Append a client's command; the service replies once it is applied | `server::propose`, `replication::append_own` |
+//! | | Append a client's command; the service replies once it is applied | `replication::propose`, `replication::append_own` |
 //! | | Send each follower the entries from its nextIndex on | `replication::replicate`, `sending::send_append` |
-//! | | On success, update nextIndex and matchIndex | `replication::handle_append_entries_response`, `progress::accepted` |
-//! | | On a mismatch, decrease nextIndex and retry | `replication::handle_append_entries_response`, `progress::refused` |
+//! | | On success, update nextIndex and matchIndex | `replication::handle_success`, `progress::accepted` |
+//! | | On a mismatch, decrease nextIndex and retry | `replication::handle_mismatch`, `progress::refused` |
 //! | | Commit an entry of the current term that a majority has | `replication::advance_commit_index`, `rules::commits_by_counting` |
 //! | **Figure 13, InstallSnapshot** 1 | Refuse an earlier term | `receive::receive_old` |
 //! | 2 | Begin a new snapshot at the first chunk | `snapshot::handle_install_snapshot` |
@@ -125,17 +125,28 @@
 //! (diss. §4.1). Leadership transfer (§3.10), snapshots (paper §7) and reads outside the log (§6.4)
 //! are an [`Input`] each.
 //!
+//! # How to read a handler
+//!
+//! A [`Server`] is a `State`, which it has in every role, and a [`Role`]. The rules for leaders are
+//! methods of [`Leader`], and get the `State` as an argument. Rules that need no role are methods of
+//! `State`. The methods of `Server` choose between them, and change the role.
+//!
+//! You can skip two things. Each `bugs.…()` switches a teaching bug, and is false in a correct
+//! server. Each `effects.reason(…)` only explains a decision to the page.
+//!
 //! # Where to find what
 //!
 //! Types come first: `log`, `message`, `membership`, `progress`, `config`, `revision`, `limits`,
-//! `effects`, `role`, `stored`. `rules` has the conditions that decide safety, and `switches` the functions that only
-//! switch a teaching bug. [`Server`] and its `step` are in `server`. Then there is one file per
-//! subject: `receive` (what each message means), `election`, `replication`, `sending` (batches of
-//! entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids` (of requests,
-//! across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted entries for
-//! followers), `durability` and `slow_write` (of a snapshot). `reasons` collects the values that
-//! explain a decision. `invariants` has what holds between steps, and `impossible` the messages that
-//! would break it.
+//! `effects`, `role`, `stored`, `state`. `rules` has the conditions that decide safety, and `switches`
+//! the switches of teaching bugs. [`Server`] and its `step` are in `server`. Then there is one file per
+//! subject: `receive` (what each message means), `election`, `pre_vote`, `replication`, `sending`
+//! (batches of entries), `leadership` (CheckQuorum, transfer), `change` (of members), `reads`, `ids`
+//! (of requests, across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted
+//! entries for followers), `durability` and `slow_write` (of a snapshot). `reasons` collects the values
+//! that explain a decision. `invariants` has what holds between steps, and `impossible` the messages
+//! that would break it.
+
+#![expect(clippy::inline_always, reason = "each saves instructions, see `core/benches/README.md`")]
 
 pub mod log;
 
@@ -176,6 +187,8 @@ mod stored;
 #[cfg(feature = "serde")]
 mod stored_form;
 
+mod state;
+
 mod server;
 
 mod start;
@@ -189,6 +202,8 @@ mod other_cluster;
 mod receive;
 
 mod election;
+
+mod pre_vote;
 
 mod replication;
 

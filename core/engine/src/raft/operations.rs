@@ -10,27 +10,27 @@ use crate::types::{LogIndex, NodeId};
 impl<C: Clone> Server<C> {
     /// Before the first step: the state machine has applied the committed entries up to `index`.
     pub fn resume_after(&mut self, index: LogIndex) {
-        self.commit_index = index.clamp(self.commit_index, self.log.last_index());
-        self.last_applied = self.commit_index;
+        self.state.commit_index = index.clamp(self.state.commit_index, self.state.log.last_index());
+        self.state.last_applied = self.state.commit_index;
     }
 
     /// Restarts the election timer of a server that must not start an election.
     pub fn postpone_election(&mut self) {
-        self.restart_election_timer();
+        self.state.restart_election_timer();
     }
 
     /// A leader appends a no-op. A follower that acknowledges it has caught up, and can write.
     pub fn append_noop(&mut self, effects: &mut impl Sink<C>) {
-        if self.is_leader() {
-            self.append_own(Payload::Noop, effects);
-            self.replicate(effects);
+        if let Role::Leader(leader) = &mut self.role {
+            self.state.append_own(Payload::Noop, effects);
+            leader.replicate(&mut self.state, effects);
             self.end_step(effects);
         }
     }
 
     /// Changes [`Limits::kept_bytes`](super::Limits::kept_bytes).
     pub fn set_kept_bytes(&mut self, bytes: usize) {
-        self.limits.kept_bytes = bytes;
+        self.state.limits.kept_bytes = bytes;
     }
 
     /// The driver no longer has the data of the snapshot that a follower receives. The leader goes on
@@ -38,7 +38,7 @@ impl<C: Clone> Server<C> {
     pub fn abandon_snapshot(&mut self, follower: NodeId) {
         if let Role::Leader(leader) = &mut self.role
             && let Some(at) = leader.position(follower)
-            && let Some(latest) = &self.snapshot
+            && let Some(latest) = &self.state.snapshot
         {
             leader.progress[at].start_snapshot(latest.clone());
         }

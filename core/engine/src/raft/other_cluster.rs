@@ -12,8 +12,6 @@ use crate::types::{LogIndex, NodeId, Term};
 
 impl<C: Clone> Server<C> {
     /// Whether the server ignores this message of a leader, because that leads another cluster.
-    #[cold]
-    #[inline(never)]
     pub(super) fn ignores_other_cluster(
         &mut self,
         leader: NodeId,
@@ -21,15 +19,15 @@ impl<C: Clone> Server<C> {
         message: &Message<C>,
         effects: &mut impl Sink<C>,
     ) -> bool {
-        if !self.leaders.may_be_foreign || self.membership().contains(leader) {
-            self.leaders.member = Some(leader);
+        if !self.state.leaders.may_be_foreign || self.membership().contains(leader) {
+            self.state.leaders.member = Some(leader);
             return false;
         }
-        if !self.leaders.foreign.contains(&leader) {
+        if !self.state.leaders.foreign.contains(&leader) {
             if !self.cannot_have_been_added(leader, term, message) {
                 return false;
             }
-            self.leaders.foreign.push(leader);
+            self.state.leaders.foreign.push(leader);
         }
         if self.leader() == Some(leader) {
             self.become_follower(None, effects);
@@ -40,20 +38,22 @@ impl<C: Clone> Server<C> {
 
     /// Whether no change of members can have made this server, which is no member, the leader of `term`.
     fn cannot_have_been_added(&self, leader: NodeId, term: Term, message: &Message<C>) -> bool {
-        let ((changed_at, members), base) = (self.memberships.latest(), self.log.base());
+        let ((changed_at, members), base) =
+            (self.state.memberships.latest(), self.state.log.base());
         // A server that was removed before the snapshot may still lead (diss. §4.2.2).
-        let may_be_removed =
-            base.index > LogIndex::ZERO && (term < base.term || self.voted_for == Some(leader));
-        let knows_members = changed_at <= base.index && members.is_voter(self.id);
-        if !knows_members || may_be_removed || self.log.last_index() == LogIndex::ZERO {
+        let may_be_removed = base.index > LogIndex::ZERO
+            && (term < base.term || self.state.voted_for == Some(leader));
+        let knows_members = changed_at <= base.index && members.is_voter(self.state.id);
+        if !knows_members || may_be_removed || self.state.log.last_index() == LogIndex::ZERO {
             return false;
         }
         // Without a majority of the others, this server would have each change in its log.
-        if !members.is_majority(&members.other_voters(self.id)) {
+        if !members.is_majority(&members.other_voters(self.state.id)) {
             return true;
         }
         let Message::AppendEntries { prev, entries, .. } = message else { return false };
-        let continues = prev.index <= base.index || self.log.term_at(prev.index) == Some(prev.term);
+        let continues =
+            prev.index <= base.index || self.state.log.term_at(prev.index) == Some(prev.term);
         let keeps_members = |entry: &&Entry<C>| !matches!(entry.payload, Payload::Membership(_));
         let mut before_change = entries.iter().take_while(keeps_members);
         continues && (prev.term == term || before_change.any(|entry| entry.term == term))

@@ -115,7 +115,6 @@ impl Progress {
     }
 
     /// Whether entries may be sent now, if at most `in_flight_max` requests may be unanswered.
-    #[inline]
     pub fn may_send(&self, in_flight_max: usize) -> bool {
         match self.pace {
             Pace::Probe { waiting } => !waiting,
@@ -125,20 +124,17 @@ impl Progress {
     }
 
     /// Whether the logs agree and a request with entries is unanswered.
-    #[inline]
     pub fn is_busy(&self) -> bool {
         matches!(self.pace, Pace::Replicate) && !self.in_flight.is_empty()
     }
 
     /// Whether the follower is busy, and the unsent entries up to `last` do not fill a request.
-    #[inline]
     pub(super) fn awaits_batch(&self, last: LogIndex, batch_max: usize) -> bool {
         self.is_busy() && self.next_index.previous().plus(batch_max) > last
     }
 
     /// Whether the follower has responded to all requests with entries, but has not been told that
     /// its entries up to `commit_index` are committed.
-    #[inline]
     pub fn awaits_notice(&self, commit_index: LogIndex) -> bool {
         let known = self.next_index.previous().min(commit_index);
         matches!(self.pace, Pace::Replicate)
@@ -163,7 +159,7 @@ impl Progress {
 
     /// Starts to send this snapshot instead of entries.
     pub fn start_snapshot(&mut self, snapshot: Arc<Snapshot>) {
-        if !matches!(self.pace, Pace::Snapshot { .. }) {
+        if !self.takes_snapshot() {
             self.catch_up = CatchUp::default();
         }
         self.catch_up.keeps_entries = true;
@@ -172,14 +168,13 @@ impl Progress {
         self.pace = Pace::Snapshot { snapshot, offset: 0 };
     }
 
-    /// Whether the follower has begun to receive a snapshot.
-    pub(super) fn is_receiving(&self) -> bool {
-        self.catch_up.is_receiving && matches!(self.pace, Pace::Snapshot { .. })
+    /// Whether the leader sends a snapshot to the follower, instead of entries.
+    pub(super) fn takes_snapshot(&self) -> bool {
+        matches!(self.pace, Pace::Snapshot { .. })
     }
 
     /// Notes that the follower's log equals the leader's up to `index`. Returns whether that was
     /// not known before.
-    #[inline]
     pub fn accepted(&mut self, index: LogIndex) -> bool {
         while self.in_flight.front().is_some_and(|&last| last <= index) {
             self.in_flight.pop_front();
@@ -201,7 +196,6 @@ impl Progress {
     }
 
     /// What a response with this round proves.
-    #[inline]
     pub(super) fn weigh(&self, outcome: Result<LogIndex, Mismatch>, round: u64) -> Proof {
         if round >= self.since {
             return Proof::Full;

@@ -6,9 +6,10 @@
 
 use super::effects::{Effect, NotLeader, ReadKind, Sink};
 use super::message::{Message, ReadId};
-use super::role::{Forwarded, PendingRead, Role};
+use super::role::{Forwarded, Leader, PendingRead, Role};
 use super::rules;
 use super::server::Server;
+use super::state::State;
 use crate::reason::Reason;
 use crate::types::{LogIndex, NodeId};
 
@@ -23,28 +24,10 @@ const READ_TIMEOUTS: u64 = 4;
 impl<C: Clone> Server<C> {
     /// Handles a request to read the state machine of this server.
     pub(super) fn read(&mut self, id: ReadId, kind: ReadKind, effects: &mut impl Sink<C>) {
-        match (&self.role, kind) {
-            (Role::Leader(_), ReadKind::Lease) if self.holds_lease() => {
-                effects.reason(|| Reason::LeaseHeld { index: self.commit_index });
-                effects.push(Effect::ReadReady { id, index: self.commit_index });
-            }
-            (Role::Leader(_), ReadKind::Lease | ReadKind::Index) => {
-                effects.reason(|| match kind {
-                    ReadKind::Lease => Reason::NoLease,
-                    ReadKind::Index => Reason::ReadWaits,
-                });
-                self.queue_read(id, None, effects);
-            }
-            (Role::Follower { leader: Some(leader) }, ReadKind::Index) => {
-                let leader = *leader;
-                effects.reason(|| Reason::ReadForwarded { leader });
-                if self.forwarded.len() >= FORWARDED_MAX {
-                    let oldest = self.forwarded.remove(0);
-                    self.refuse_read(oldest.id, effects);
-                }
-                let sent_as = self.forwarded_id(id);
-                self.forwarded.push(Forwarded { id, sent_as, due: self.read_deadline() });
-                self.send(leader, Message::ReadIndex { id: sent_as }, effects);
+        match (&mut self.role, kind) {
+            (Role::Leader(leader), _) => leader.read(&mut self.state, id, kind, effects),
+            (&mut Role::Follower { leader: Some(leader) }, ReadKind::Index) => {
+                self.forward_read(leader, id, effects);
             }
             (Role::Follower { .. } | Role::PreCandidate { .. } | Role::Candidate { .. }, _) => {
                 self.refuse_read(id, effects);
@@ -52,58 +35,69 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    fn refuse_read(&mut self, id: ReadId, effects: &mut impl Sink<C>) {
-        let refusal = NotLeader { leader: self.leader() };
-        effects.push(Effect::ReadRefused { id, refusal });
-    }
-
-    /// The uptime at which a read that arrives now is refused, unless it is answered before.
-    pub(crate) fn read_deadline(&self) -> u64 {
-        self.uptime.saturating_add(self.config.election_timeout_max.saturating_mul(READ_TIMEOUTS))
+    /// A follower asks the leader up to which entry it must apply its log before it may read.
+    fn forward_read(&mut self, leader: NodeId, id: ReadId, effects: &mut impl Sink<C>) {
+        effects.reason(|| Reason::ReadForwarded { leader });
+        if self.state.forwarded.len() >= FORWARDED_MAX {
+            let oldest = self.state.forwarded.remove(0);
+            self.refuse_read(oldest.id, effects);
+        }
+        let state = &mut self.state;
+        let sent_as = state.forwarded_id(id);
+        state.forwarded.push(Forwarded { id, sent_as, due: state.read_deadline() });
+        state.send(leader, Message::ReadIndex { id: sent_as }, effects);
     }
 
     /// The uptime at which the oldest read is refused; none if no read waits.
-    #[inline]
     pub(super) fn first_read_due(&self) -> Option<u64> {
         match &self.role {
             Role::Leader(leader) => leader.reads.first().map(|read| read.due),
             Role::Follower { .. } | Role::PreCandidate { .. } | Role::Candidate { .. } => {
-                self.forwarded.first().map(|read| read.due)
+                self.state.forwarded.first().map(|read| read.due)
             }
         }
     }
 
     /// Refuses the reads that have waited too long. A follower refuses those that it forwarded.
     pub(super) fn refuse_overdue_reads(&mut self, effects: &mut impl Sink<C>) {
-        let now = self.uptime;
-        if self.first_read_due().is_none_or(|due| now < due) {
-            return;
+        let now = self.state.uptime;
+        if self.first_read_due().is_some_and(|due| due <= now) {
+            let overdue = self.take_reads_due_by(now);
+            self.refuse_reads(overdue, effects);
         }
-        let forwarded = self.forwarded.extract_if(.., |read| read.due <= now);
-        let mut overdue: Vec<ReadId> = forwarded.map(|read| read.id).collect();
+    }
+
+    /// Removes and returns the reads that came to this server, because it is no longer leader or
+    /// follows another one.
+    pub(super) fn take_reads(&mut self) -> Vec<ReadId> {
+        self.take_reads_due_by(u64::MAX)
+    }
+
+    /// Removes the reads that are due by this uptime, and returns those that came to this server.
+    fn take_reads_due_by(&mut self, uptime: u64) -> Vec<ReadId> {
+        let forwarded = self.state.forwarded.extract_if(.., |read| read.due <= uptime);
+        let mut taken: Vec<ReadId> = forwarded.map(|read| read.id).collect();
         if let Role::Leader(leader) = &mut self.role {
-            let reads = leader.reads.extract_if(.., |read| read.due <= now);
-            overdue.extend(reads.filter(|read| read.asker.is_none()).map(|read| read.id));
+            let reads = leader.reads.extract_if(.., |read| read.due <= uptime);
+            taken.extend(reads.filter(|read| read.asker.is_none()).map(|read| read.id));
         }
-        self.refuse_reads(overdue, effects);
+        taken
     }
 
-    /// A follower forwards a read. If this server is not leader, the follower will hear from the
-    /// leader itself.
-    pub(super) fn handle_read_index(
-        &mut self,
-        asker: NodeId,
-        id: ReadId,
-        effects: &mut impl Sink<C>,
-    ) {
-        if self.is_leader() {
-            effects.reason(|| Reason::ReadWaits);
-            self.queue_read(id, Some(asker), effects);
-        } else {
-            effects.reason(|| Reason::OnlyForLeader);
+    /// Refuses these reads and names the server that this one now considers the leader, if any.
+    pub(super) fn refuse_reads(&self, orphans: Vec<ReadId>, effects: &mut impl Sink<C>) {
+        for id in orphans {
+            self.refuse_read(id, effects);
         }
     }
 
+    fn refuse_read(&self, id: ReadId, effects: &mut impl Sink<C>) {
+        let refusal = NotLeader { leader: self.leader() };
+        effects.push(Effect::ReadRefused { id, refusal });
+    }
+}
+
+impl<C: Clone> State<C> {
     /// The leader has responded to a read that this server forwarded.
     pub(super) fn handle_read_index_response(
         &mut self,
@@ -119,18 +113,9 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    /// Assigns a read to the next round and begins that round, unless earlier reads still wait for
-    /// theirs. In that case all reads that arrive in the meantime share the round after it.
-    fn queue_read(&mut self, id: ReadId, asker: Option<NodeId>, effects: &mut impl Sink<C>) {
-        let (index, due) = (self.readable_index(), self.read_deadline());
-        let Role::Leader(leader) = &mut self.role else { return };
-        let is_idle = leader.reads.is_empty();
-        let round = rules::round_for_read(self.bugs, leader.round);
-        leader.reads.push(PendingRead { id, asker, round, index, due });
-        if is_idle {
-            self.send_heartbeats(effects);
-            self.serve_reads(effects);
-        }
+    /// The uptime at which a read that arrives now is refused, unless it is answered before.
+    pub(super) fn read_deadline(&self) -> u64 {
+        self.uptime.saturating_add(self.config.election_timeout_max.saturating_mul(READ_TIMEOUTS))
     }
 
     /// The index that a read must wait for; none while the leader cannot know it.
@@ -139,93 +124,118 @@ impl<C: Clone> Server<C> {
         rules::knows_what_is_committed(self.bugs, committed, self.current_term)
             .then_some(self.commit_index)
     }
+}
 
-    /// Answers the reads whose round a majority has acknowledged, and begins the next round if more
-    /// reads wait.
-    #[inline]
-    pub(super) fn serve_reads(&mut self, effects: &mut impl Sink<C>) {
-        if matches!(&self.role, Role::Leader(leader) if !leader.reads.is_empty()) {
-            self.serve_waiting_reads(effects);
+impl Leader {
+    /// Handles a read that came to the leader itself.
+    fn read<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        id: ReadId,
+        kind: ReadKind,
+        effects: &mut impl Sink<C>,
+    ) {
+        match kind {
+            ReadKind::Lease if self.holds_lease(state) => {
+                effects.reason(|| Reason::LeaseHeld { index: state.commit_index });
+                return effects.push(Effect::ReadReady { id, index: state.commit_index });
+            }
+            ReadKind::Lease => effects.reason(|| Reason::NoLease),
+            ReadKind::Index => effects.reason(|| Reason::ReadWaits),
+        }
+        self.queue_read(state, id, None, effects);
+    }
+
+    /// Handles a read that a follower has forwarded.
+    pub(super) fn handle_read_index<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        asker: NodeId,
+        id: ReadId,
+        effects: &mut impl Sink<C>,
+    ) {
+        effects.reason(|| Reason::ReadWaits);
+        self.queue_read(state, id, Some(asker), effects);
+    }
+
+    /// Assigns a read to the next round and begins that round, unless earlier reads still wait for
+    /// theirs. In that case all reads that arrive in the meantime share the round after it.
+    fn queue_read<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        id: ReadId,
+        asker: Option<NodeId>,
+        effects: &mut impl Sink<C>,
+    ) {
+        let is_idle = self.reads.is_empty();
+        let round = rules::round_for_read(state.bugs, self.round);
+        let (index, due) = (state.readable_index(), state.read_deadline());
+        self.reads.push(PendingRead { id, asker, round, index, due });
+        if is_idle {
+            self.send_heartbeats(state, effects);
+            self.serve_reads(state, effects);
         }
     }
 
-    fn serve_waiting_reads(&mut self, effects: &mut impl Sink<C>) {
-        let acknowledged = self.acknowledged_round();
-        let readable = self.readable_index();
-        let Role::Leader(leader) = &mut self.role else { return };
-        let mut ready = Vec::new();
-        leader.reads.retain_mut(|read| {
+    /// Answers the reads whose round a majority has acknowledged, and begins the next round if more
+    /// reads wait.
+    pub(super) fn serve_reads<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        effects: &mut impl Sink<C>,
+    ) {
+        if !self.reads.is_empty() {
+            self.serve_waiting_reads(state, effects);
+        }
+    }
+
+    fn serve_waiting_reads<C: Clone>(&mut self, state: &mut State<C>, effects: &mut impl Sink<C>) {
+        let acknowledged = self.acknowledged_round(state);
+        let readable = state.readable_index();
+        self.reads.retain_mut(|read| {
             // A read that arrived before the no-op was committed waits for it, then reads the state
             // after it.
             read.index = read.index.or(readable);
-            match read.index {
-                Some(index) if read.round <= acknowledged => {
-                    ready.push((*read, index));
-                    false
-                }
-                _ => true,
-            }
-        });
-        let wants_round = leader.reads.iter().any(|read| read.round > leader.round);
-        let is_out = acknowledged < leader.round;
-        for (PendingRead { id, asker, .. }, index) in ready {
+            let PendingRead { id, asker, round, index, .. } = *read;
+            let Some(index) = index.filter(|_| round <= acknowledged) else { return true };
             match asker {
                 None => effects.push(Effect::ReadReady { id, index }),
                 Some(asker) => {
-                    self.send_as_leader(asker, Message::ReadIndexResponse { id, index }, effects);
+                    state.send_as_leader(asker, Message::ReadIndexResponse { id, index }, effects);
                 }
             }
-        }
-        if wants_round && !is_out {
-            self.send_heartbeats(effects);
+            false
+        });
+        let wants_round = self.reads.iter().any(|read| read.round > self.round);
+        if wants_round && acknowledged >= self.round {
+            self.send_heartbeats(state, effects);
         }
     }
 
     /// The latest round that a majority has acknowledged, counting this leader.
-    fn acknowledged_round(&self) -> u64 {
-        let Role::Leader(leader) = &self.role else { return 0 };
-        let mut progress_of = leader.progress_in_turn();
-        let reached = |server: NodeId| {
-            if server == self.id {
-                return LogIndex(leader.round);
+    fn acknowledged_round<C: Clone>(&self, state: &State<C>) -> u64 {
+        let mut progress_of = self.progress_in_turn();
+        state.membership().majority_value(|server| {
+            if server == state.id {
+                self.round
+            } else {
+                progress_of(server).map_or(0, |follower| follower.round)
             }
-            LogIndex(progress_of(server).map_or(0, |one| one.round))
-        };
-        self.membership().majority_index(reached).0
+        })
     }
 
     /// Whether no other server can have been elected since a majority last acknowledged a round.
     /// The servers that acknowledged it vote for nobody during the shortest election timeout after
     /// that (leader stickiness), as long as the clocks stay within the allowed drift.
-    fn holds_lease(&self) -> bool {
-        let Role::Leader(leader) = &self.role else { return false };
-        let Some(drift) = self.config.lease_drift else { return false };
+    fn holds_lease<C: Clone>(&self, state: &State<C>) -> bool {
+        let Some(drift) = state.config.lease_drift else { return false };
         // Once the leader's removal is committed, the only voter that is left protects nobody.
-        if !self.config.leader_stickiness || leader.gave_up_lease || !self.may_lead() {
+        if !state.config.leader_stickiness || self.gave_up_lease || !state.may_lead() {
             return false;
         }
-        let acknowledged = self.acknowledged_round();
-        let Some(began) = leader.round_began(acknowledged) else { return false };
+        let Some(began) = self.round_began(self.acknowledged_round(state)) else { return false };
         let kept = u64::from(1000u32.saturating_sub(drift));
-        let lease = rules::lease(self.bugs, self.config.election_timeout_min, kept);
-        self.readable_index().is_some() && leader.age.saturating_sub(began) < lease
-    }
-
-    /// Removes and returns the reads that came to this server, because it is no longer leader or
-    /// follows another one.
-    pub(super) fn take_reads(&mut self) -> Vec<ReadId> {
-        let mut orphans: Vec<ReadId> = self.forwarded.drain(..).map(|read| read.id).collect();
-        if let Role::Leader(leader) = &mut self.role {
-            let own = leader.reads.drain(..).filter(|read| read.asker.is_none());
-            orphans.extend(own.map(|read| read.id));
-        }
-        orphans
-    }
-
-    /// Refuses these reads and names the server that this one now considers the leader, if any.
-    pub(super) fn refuse_reads(&mut self, orphans: Vec<ReadId>, effects: &mut impl Sink<C>) {
-        for id in orphans {
-            self.refuse_read(id, effects);
-        }
+        let lease = rules::lease(state.bugs, state.config.election_timeout_min, kept);
+        state.readable_index().is_some() && self.age.saturating_sub(began) < lease
     }
 }

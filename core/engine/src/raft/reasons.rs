@@ -2,43 +2,46 @@
 //! nothing here runs unless a sink asks for reasons.
 
 use super::membership::Membership;
-use super::role::{Leader, Role};
-use super::server::Server;
+use super::role::Leader;
+use super::state::State;
 use crate::reason::{Count, Reason};
 use crate::types::{EntryId, LogIndex, NodeId};
 
-impl<C: Clone> Server<C> {
+impl<C: Clone> State<C> {
     /// This server grants its vote to a candidate whose log ends with this entry.
     pub(super) fn why_vote(&self, EntryId { index, term }: EntryId) -> Reason {
         let own = self.log.last();
         Reason::VoteGranted { index, term, last: own.index, own: own.term }
     }
 
-    /// This server has counted another vote or pre-vote.
-    #[cold]
-    pub(super) fn why_counted(&self) -> Reason {
-        let (votes, is_pre_vote) = match &self.role {
-            Role::PreCandidate { votes, .. } => (votes, true),
-            Role::Candidate { votes } => (votes, false),
-            Role::Follower { .. } | Role::Leader(_) => return Reason::ElectionOver,
-        };
+    /// This candidate has counted another vote.
+    pub(super) fn why_vote_counted(&self, votes: &[NodeId]) -> Reason {
+        match self.count_votes(votes) {
+            Votes::Simple(votes) => Reason::VoteCounted { votes },
+            Votes::Joint([(old, old_voters), (new, new_voters)]) => {
+                Reason::VoteCountedJointly { old, old_voters, new, new_voters }
+            }
+        }
+    }
+
+    /// The same for a pre-vote.
+    pub(super) fn why_pre_vote_counted(&self, votes: &[NodeId]) -> Reason {
+        match self.count_votes(votes) {
+            Votes::Simple(votes) => Reason::PreVoteCounted { votes },
+            Votes::Joint([(old, old_voters), (new, new_voters)]) => {
+                Reason::PreVoteCountedJointly { old, old_voters, new, new_voters }
+            }
+        }
+    }
+
+    fn count_votes(&self, votes: &[NodeId]) -> Votes {
         let membership = self.membership();
-        if !membership.is_joint() {
-            // A server that is being removed has voted for itself, but is no voter.
-            let counts = |voter: &&NodeId| **voter != self.id || membership.is_voter(self.id);
-            let votes = votes.iter().filter(counts).count().into();
-            return if is_pre_vote {
-                Reason::PreVoteCounted { votes }
-            } else {
-                Reason::VoteCounted { votes }
-            };
+        if membership.is_joint() {
+            return Votes::Joint(tally(membership, |it| votes.contains(&it)));
         }
-        let [(old, old_voters), (new, new_voters)] = tally(membership, |it| votes.contains(&it));
-        if is_pre_vote {
-            Reason::PreVoteCountedJointly { old, old_voters, new, new_voters }
-        } else {
-            Reason::VoteCountedJointly { old, old_voters, new, new_voters }
-        }
+        // A server that is being removed has voted for itself, but is no voter.
+        let counts = |voter: &&NodeId| **voter != self.id || membership.is_voter(self.id);
+        Votes::Simple(votes.iter().filter(counts).count().into())
     }
 
     /// This log does not hold the entry before those of an AppendEntries.
@@ -55,12 +58,19 @@ impl<C: Clone> Server<C> {
         Reason::Appended { first: LogIndex(index.0 - count as u64).next(), index }
     }
 
+    /// This follower is about to commit the entries up to `index`. The leader's commit index is
+    /// `commit`.
+    pub(super) fn why_follower_commits(&self, index: LogIndex, commit: LogIndex) -> Reason {
+        Reason::LearnsCommit { first: self.commit_index.next(), index, commit }
+    }
+}
+
+impl Leader {
     /// No majority holds the entry after the commit index.
-    #[cold]
-    pub(super) fn why_no_majority(&self, leader: &Leader) -> Reason {
-        let index = self.commit_index.next();
-        let [(old, old_voters), (new, new_voters)] = self.copies_of(index, leader);
-        if self.membership().is_joint() {
+    pub(super) fn why_no_majority<C: Clone>(&self, state: &State<C>) -> Reason {
+        let index = state.commit_index.next();
+        let [(old, old_voters), (new, new_voters)] = self.copies_of(state, index);
+        if state.membership().is_joint() {
             Reason::NoJointMajority { index, old, old_voters, new, new_voters }
         } else {
             Reason::NoMajority { index, copies: new, voters: new_voters }
@@ -68,21 +78,26 @@ impl<C: Clone> Server<C> {
     }
 
     /// This leader is about to commit the entries up to `index`.
-    #[cold]
-    pub(super) fn why_committed(&self, index: LogIndex, leader: &Leader) -> Reason {
-        let first = self.commit_index.next();
-        let [(old, old_voters), (new, new_voters)] = self.copies_of(index, leader);
-        if self.membership().is_joint() {
+    pub(super) fn why_committed<C: Clone>(&self, state: &State<C>, index: LogIndex) -> Reason {
+        let first = state.commit_index.next();
+        let [(old, old_voters), (new, new_voters)] = self.copies_of(state, index);
+        if state.membership().is_joint() {
             Reason::CommittedJointly { first, index, old, old_voters, new, new_voters }
         } else {
             Reason::Committed { first, index, copies: new, voters: new_voters }
         }
     }
 
-    fn copies_of(&self, index: LogIndex, leader: &Leader) -> [(Count, Count); 2] {
-        let mut reached = self.reached(leader);
-        tally(self.membership(), |server| index <= reached(server))
+    fn copies_of<C: Clone>(&self, state: &State<C>, index: LogIndex) -> [(Count, Count); 2] {
+        let mut reached = self.reached(state);
+        tally(state.membership(), |server| index <= reached(server))
     }
+}
+
+/// The votes that a server has: their number or, during a change, their [`tally`].
+enum Votes {
+    Simple(Count),
+    Joint([(Count, Count); 2]),
 }
 
 /// For the old voters and for the new voters: how many of them count, and how many there are. Without

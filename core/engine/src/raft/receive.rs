@@ -1,28 +1,27 @@
-//! What a server does with each message. Handlers of rare messages are never inlined, so that the
-//! code for AppendEntries and its response stays in the cache.
+//! What a server does with each message.
 
 use super::effects::{Event, Ignored, Sink};
 use super::message::{Campaign, Envelope, Message};
+use super::role::Role;
 use super::server::Server;
 use super::snapshot::Part;
-use super::switches;
 use crate::reason::Reason;
 use crate::types::{NodeId, Term};
 
 impl<C: Clone> Server<C> {
     pub(super) fn receive(&mut self, envelope: Envelope<C>, effects: &mut impl Sink<C>) {
         let Envelope { from, to, term, message } = envelope;
-        if to != self.id {
+        if to != self.state.id {
             return effects.event(Event::Ignored { from, reason: Ignored::Misdirected });
         }
         // Messages from any other server are handled, even from one that this server does not know
         // as a member. It may not have heard yet that the sender was added, and must follow it and
         // vote for it all the same (paper §6). Responses from non-members are never counted.
-        if from == self.id {
+        if from == self.state.id {
             return effects.event(Event::Ignored { from, reason: Ignored::Stranger });
         }
         if matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
-            && self.leaders.member != Some(from)
+            && self.state.leaders.member != Some(from)
             && self.ignores_other_cluster(from, term, &message, effects)
         {
             return;
@@ -34,30 +33,38 @@ impl<C: Clone> Server<C> {
         if is_deposing && self.ignores_candidates() {
             return effects.event(Event::Ignored { from, reason: Ignored::LeaderAlive });
         }
-        // Terms are compared here and nowhere else (paper §5.1). A message of a later term makes
-        // this server a follower in that term, whatever it was doing.
-        if term > self.current_term && !self.stays_for_pre_vote(&message) {
-            let is_pre_vote = matches!(
-                message,
-                Message::RequestPreVote { .. } | Message::RequestPreVoteResponse { .. }
-            );
-            if switches::teaches_term(self.bugs, is_pre_vote) {
-                effects.reason(|| Reason::NewerTerm { own: self.current_term, term });
-                self.enter_term(term);
-                self.become_follower(None, effects);
-            }
+        // A message of a later term makes this server a follower in that term, whatever it was
+        // doing (Figure 2, All servers). Only a pre-vote may leave it in its own term.
+        if term > self.state.current_term && !self.stays_for_pre_vote(&message) {
+            effects.reason(|| Reason::NewerTerm { own: self.state.current_term, term });
+            self.state.enter_term(term);
+            self.become_follower(None, effects);
         }
-        if term < self.current_term {
-            return self.receive_old(from, term, &message, effects);
+        if term < self.state.current_term {
+            self.receive_old(from, term, &message, effects);
+        } else {
+            self.receive_current(from, term, message, effects);
         }
+    }
+
+    /// Handles a message of the current term, or a pre-vote of a later one.
+    fn receive_current(
+        &mut self,
+        from: NodeId,
+        term: Term,
+        message: Message<C>,
+        effects: &mut impl Sink<C>,
+    ) {
+        let Self { state, role } = self;
+        let ignored = |reason| Event::Ignored { from, reason };
         match message {
             // A candidate asks for a vote. This server votes for it if it has not voted for another
             // one in this term, and if the candidate's log is at least as up-to-date as its own.
             Message::RequestVote { last, .. } => {
-                if !switches::votes_unasked(self.bugs, self.membership().is_voter(self.id)) {
-                    return effects.event(Event::Ignored { from, reason: Ignored::NoVote });
+                if state.bugs.learner_refuses_votes() && !state.membership().is_voter(state.id) {
+                    return effects.event(ignored(Ignored::NoVote));
                 }
-                self.handle_request_vote(from, term, last, effects);
+                state.handle_request_vote(from, term, last, effects);
             }
             // A voter responds to this candidate, which becomes leader once a majority has voted
             // for it.
@@ -66,8 +73,8 @@ impl<C: Clone> Server<C> {
             }
             // Another server asks whether it would win an election. The response promises nothing.
             Message::RequestPreVote { last, round } => {
-                if !switches::answers_pre_votes(self.bugs, self.config.pre_vote) {
-                    return effects.event(Event::Ignored { from, reason: Ignored::NoVote });
+                if state.bugs.ignores_pre_votes() && !state.config.pre_vote {
+                    return effects.event(ignored(Ignored::NoVote));
                 }
                 self.handle_request_pre_vote(from, term, last, round, effects);
             }
@@ -76,45 +83,74 @@ impl<C: Clone> Server<C> {
             Message::RequestPreVoteResponse { round, granted } => {
                 self.handle_request_pre_vote_response(from, round, granted, effects);
             }
-            // The leader transfers its leadership to this server, which starts an election
-            // immediately.
-            Message::TimeoutNow => self.handle_timeout_now(from, effects),
+
+            // Only a leader sends these, but this server itself leads the term. That takes a bug.
+            Message::AppendEntries { .. }
+            | Message::InstallSnapshot { .. }
+            | Message::TimeoutNow
+                if matches!(role, Role::Leader(_)) =>
+            {
+                effects.event(ignored(Ignored::RivalLeader));
+            }
             // The leader sends entries, or only a heartbeat. This server follows it, appends the
             // entries if its log matches the leader's up to `prev`, and tells the leader how far
             // they now agree.
             Message::AppendEntries { prev, entries, leader_commit, round } => {
-                self.handle_append_entries(from, prev, &entries, leader_commit, round, effects);
-            }
-            // A follower says up to which entry its log matches this leader's, or where the two
-            // disagree. The leader commits what a majority now holds, and sends the follower what
-            // it still lacks.
-            Message::AppendEntriesResponse { outcome, round } => {
-                self.handle_append_entries_response(from, outcome, round, effects);
+                self.follow(from, effects);
+                let state = &mut self.state;
+                state.handle_append_entries(from, prev, &entries, leader_commit, round, effects);
             }
             // The leader has already compacted the entries that this server needs, and sends a
             // chunk of its snapshot instead.
             Message::InstallSnapshot { last, membership, offset, chunk, done } => {
+                self.follow(from, effects);
                 let part = Part { last, membership: &membership, offset, chunk: &chunk, done };
-                self.handle_install_snapshot(from, &part, effects);
+                self.state.handle_install_snapshot(from, &part, effects);
+            }
+            // The leader transfers its leadership to this server, which starts an election
+            // immediately.
+            Message::TimeoutNow => self.handle_timeout_now(from, effects),
+            // The leader says up to which entry this follower must apply its log before it may
+            // answer a read.
+            Message::ReadIndexResponse { id, index } => {
+                state.handle_read_index_response(id, index, effects);
+            }
+
+            // A follower says up to which entry its log matches this leader's, or where the two
+            // disagree. The leader commits what a majority now holds, and sends the follower what
+            // it still lacks.
+            Message::AppendEntriesResponse { outcome, round }
+                if let Role::Leader(leader) = role =>
+            {
+                let tenure =
+                    leader.handle_append_entries_response(state, from, outcome, round, effects);
+                if tenure.is_break() {
+                    self.become_follower(None, effects);
+                }
             }
             // A follower says which chunk of the snapshot it needs next.
-            Message::InstallSnapshotResponse { last, next_offset } => {
-                self.handle_install_snapshot_response(from, last, next_offset, effects);
+            Message::InstallSnapshotResponse { last, next_offset }
+                if let Role::Leader(leader) = role =>
+            {
+                leader.handle_install_snapshot_response(state, from, last, next_offset, effects);
             }
-            // A follower asks up to which entry it must apply its log before it may answer a read.
-            // The leader responds once a majority has confirmed that it is still leader.
-            Message::ReadIndex { id } => self.handle_read_index(from, id, effects),
-            // The leader names that entry for a read of this follower.
-            Message::ReadIndexResponse { id, index } => {
-                self.handle_read_index_response(id, index, effects);
+            // A follower forwards a read. The leader responds once a majority has confirmed that it
+            // is still leader.
+            Message::ReadIndex { id } if let Role::Leader(leader) = role => {
+                leader.handle_read_index(state, from, id, effects);
             }
+            // These three are of no use to a server that does not lead.
+            Message::AppendEntriesResponse { .. } | Message::InstallSnapshotResponse { .. } => {
+                effects.reason(|| Reason::OnlyForLeader);
+                effects.event(ignored(Ignored::OldAnswer));
+            }
+            Message::ReadIndex { .. } => effects.reason(|| Reason::OnlyForLeader),
         }
     }
 
     /// Handles a message of an earlier term. A request still gets a response: it carries this
     /// server's term, from which a former leader or candidate learns that it must step down. A
     /// response is ignored.
-    #[inline(never)]
     fn receive_old(
         &mut self,
         from: NodeId,
@@ -122,12 +158,13 @@ impl<C: Clone> Server<C> {
         message: &Message<C>,
         effects: &mut impl Sink<C>,
     ) {
-        let own = self.current_term;
+        let state = &mut self.state;
+        let own = state.current_term;
         match *message {
             // A candidate of an earlier term: its vote is refused.
             Message::RequestVote { last, .. } => {
                 effects.reason(|| Reason::OldRequest { own, term });
-                self.handle_request_vote(from, term, last, effects);
+                state.handle_request_vote(from, term, last, effects);
             }
             // The same for a pre-vote.
             Message::RequestPreVote { last, round } => {
@@ -137,15 +174,15 @@ impl<C: Clone> Server<C> {
             // A former leader: its entries are refused.
             Message::AppendEntries { prev, round, .. } => {
                 effects.reason(|| Reason::OldRequest { own, term });
-                let outcome = Err(self.mismatch(from, prev, effects));
-                let round = switches::round_of_old_request(self.bugs, round);
-                self.send(from, Message::AppendEntriesResponse { outcome, round }, effects);
+                let outcome = Err(state.mismatch(from, prev, effects));
+                let round = if state.bugs.echoes_old_round() { round } else { 0 };
+                state.send(from, Message::AppendEntriesResponse { outcome, round }, effects);
             }
             // A former leader: its snapshot is not installed.
             Message::InstallSnapshot { last, .. } => {
                 effects.reason(|| Reason::OldRequest { own, term });
                 let answer = Message::InstallSnapshotResponse { last, next_offset: 0 };
-                self.send(from, answer, effects);
+                state.send(from, answer, effects);
             }
             // The senders of these do not wait for a response.
             Message::TimeoutNow | Message::ReadIndex { .. } => {
@@ -153,7 +190,7 @@ impl<C: Clone> Server<C> {
                 effects.event(Event::Ignored { from, reason: Ignored::OldRequest });
             }
             // A vote of an earlier election, which does not count in this one.
-            Message::RequestVoteResponse { granted } if switches::counts_old_votes(self.bugs) => {
+            Message::RequestVoteResponse { granted } if state.bugs.counts_old_votes() => {
                 self.handle_request_vote_response(from, granted, effects);
             }
             // Responses to requests of an earlier term.

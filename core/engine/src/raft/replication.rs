@@ -1,22 +1,21 @@
 //! Log replication and commitment (paper §5.3 and §5.4.2), in the order of Figure 2. How many entries
 //! go into which message is in `sending.rs`.
 
-use super::effects::{Event, Ignored, Sink};
+use super::effects::{Effect, Event, Ignored, NotLeader, Sink};
 use super::log::{Batch, Entries, Entry, Payload};
+use super::membership::Membership;
 use super::message::{Message, Mismatch};
-use super::progress::{Pace, Proof};
-use super::role::{Leader, Role};
+use super::role::{Leader, StepDown, Tenure};
 use super::rules;
 use super::server::Server;
-use super::switches;
+use super::state::State;
 use crate::reason::Reason;
 use crate::types::{EntryId, LogIndex, NodeId};
+use std::ops::ControlFlow::{Break, Continue};
 
 /// AppendEntries RPC, receiver implementation. Rule 1 is in `receive.rs`.
-impl<C: Clone> Server<C> {
+impl<C: Clone> State<C> {
     /// Handles entries or a heartbeat from the leader of the current term.
-    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
-    #[inline(always)]
     pub(super) fn handle_append_entries(
         &mut self,
         leader: NodeId,
@@ -26,9 +25,6 @@ impl<C: Clone> Server<C> {
         round: u64,
         effects: &mut impl Sink<C>,
     ) {
-        if !self.follow(leader, effects) {
-            return;
-        }
         if self.snapshot_write.is_some() && round > self.answered_round {
             self.respond_during_snapshot_write(leader, round, effects);
         }
@@ -43,8 +39,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// Rules 2 to 5. Returns the outcome to respond with; none if the message is ignored.
-    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
-    #[inline(always)]
     fn append_entries(
         &mut self,
         leader: NodeId,
@@ -54,18 +48,7 @@ impl<C: Clone> Server<C> {
         effects: &mut impl Sink<C>,
     ) -> Option<Result<LogIndex, Mismatch>> {
         let verified = prev.index.plus(received.len());
-        // Compacted entries are committed, and the leader has all committed entries, so the logs
-        // agree up to the base.
-        let base = self.log.base();
-        let (prev, entries) = if prev.index < base.index && switches::agrees_up_to_base(self.bugs) {
-            let known = usize::try_from(base.index.0 - prev.index.0).unwrap_or(usize::MAX);
-            (base, received.get(known..).unwrap_or_default())
-        } else {
-            (prev, &received[..])
-        };
-        if prev.index < base.index && !switches::agrees_up_to_base(self.bugs) {
-            self.truncate_from(self.log.first_index(), effects);
-        }
+        let (prev, entries) = self.skip_compacted(prev, received, effects);
         // Rule 2: refuse if the log has no entry that matches `prev`.
         if !rules::prev_matches(self.bugs, &self.log, prev) {
             effects.reason(|| self.why_mismatch(prev));
@@ -75,11 +58,10 @@ impl<C: Clone> Server<C> {
             return None;
         }
         // Rules 3 and 4: remove entries that conflict, and append the new ones.
-        if entries.is_empty() {
-            effects.reason(|| match received.len() {
-                0 => Reason::Heartbeat { index: verified },
-                _ => Reason::AlreadyHas { index: verified },
-            });
+        if received.is_empty() {
+            effects.reason(|| Reason::Heartbeat { index: verified });
+        } else if entries.is_empty() {
+            effects.reason(|| Reason::AlreadyHas { index: verified });
         } else if self.log.last_index() == prev.index && entries.len() == received.len() {
             // The usual case: the whole message continues the log, so nothing can conflict.
             self.log.adopt(received);
@@ -92,15 +74,34 @@ impl<C: Clone> Server<C> {
         let last = self.log.last_index();
         let limit = rules::commit_limit(self.bugs, leader_commit, verified, last);
         if limit > self.commit_index {
-            let first = self.commit_index.next();
-            effects.reason(|| Reason::LearnsCommit { first, index: limit, commit: leader_commit });
+            effects.reason(|| self.why_follower_commits(limit, leader_commit));
             self.commit_up_to(limit, effects);
         }
-        Some(Ok(switches::acknowledged(self.bugs, verified, last)))
+        Some(Ok(if self.bugs.acknowledges_whole_log() { verified.max(last) } else { verified }))
     }
 
-    /// AppendEntries rules 3 and 4: skip entries that are already there, remove everything from the
-    /// first conflict on, append the rest.
+    /// The part of a request after the base of the log. Compacted entries are committed, and the
+    /// leader has all committed entries, so the logs agree up to the base.
+    fn skip_compacted<'a>(
+        &mut self,
+        prev: EntryId,
+        entries: &'a [Entry<C>],
+        effects: &mut impl Sink<C>,
+    ) -> (EntryId, &'a [Entry<C>]) {
+        let base = self.log.base();
+        if base.index <= prev.index {
+            return (prev, entries);
+        }
+        if self.bugs.compacted_prev_conflicts() {
+            self.truncate_from(self.log.first_index(), effects);
+            return (prev, entries);
+        }
+        let known = usize::try_from(base.index.0 - prev.index.0).unwrap_or(usize::MAX);
+        (base, entries.get(known..).unwrap_or_default())
+    }
+
+    /// Rules 3 and 4: skip entries that are already there, remove everything from the first
+    /// conflict on, append the rest.
     fn append_missing(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
         let mut known = prev;
         for (at, entry) in entries.iter().enumerate() {
@@ -120,215 +121,7 @@ impl<C: Clone> Server<C> {
         }
         effects.reason(|| Reason::AlreadyHas { index: known.index });
     }
-}
 
-/// Rules for all servers, and for followers and candidates.
-impl<C: Clone> Server<C> {
-    /// Marks the entries up to `index` as committed, and hands new ones to the state machine in
-    /// order.
-    pub(super) fn commit_up_to(&mut self, index: LogIndex, effects: &mut impl Sink<C>) {
-        let from = self.commit_index;
-        self.commit_index = index;
-        effects.event(Event::Committed { from, to: index });
-        let count = index.0.saturating_sub(self.last_applied.0);
-        let count = usize::try_from(count).unwrap_or(usize::MAX);
-        let mut entries = self.log.some_after(self.last_applied);
-        for left in (0..switches::applied_at_once(self.bugs, count)).rev() {
-            let Some(entry) = entries.split_off_first() else { break };
-            self.last_applied = self.last_applied.next();
-            effects.apply(EntryId::new(self.last_applied, entry.term), &entry.payload);
-            if left > 0 && entries.is_empty() {
-                entries = self.log.some_after(self.last_applied);
-            }
-        }
-    }
-
-    /// Follows the leader of the current term, from which a message has just arrived. Returns false
-    /// if this server itself leads that term, which cannot happen without bugs.
-    #[inline]
-    pub(super) fn follow(&mut self, leader: NodeId, effects: &mut impl Sink<C>) -> bool {
-        if self.is_leader() {
-            effects.event(Event::Ignored { from: leader, reason: Ignored::RivalLeader });
-            return false;
-        }
-        self.become_follower(Some(leader), effects);
-        self.ticks_since_leader_contact = Some(0);
-        self.restart_election_timer();
-        true
-    }
-}
-
-/// Rules for leaders.
-impl<C: Clone> Server<C> {
-    /// Appends an entry of the leader's own term to its log.
-    pub(super) fn append_own(
-        &mut self,
-        payload: Payload<C>,
-        effects: &mut impl Sink<C>,
-    ) -> EntryId {
-        let prev = self.log.last();
-        let membership = match &payload {
-            Payload::Membership(membership) => Some(membership.clone()),
-            Payload::Noop | Payload::Command(_) => None,
-        };
-        let last = self.log.push(Entry { term: self.current_term, payload });
-        self.log_changed(last.index);
-        effects.event(Event::Appended { prev, last });
-        if let Some(membership) = membership {
-            self.note_membership(last.index, &membership, effects);
-        }
-        last
-    }
-
-    /// Sends each follower the entries it lacks, as far as its window allows.
-    pub(super) fn replicate(&mut self, effects: &mut impl Sink<C>) {
-        let mut at = 0;
-        while let Some(progress) = self.follower(at) {
-            // A snapshot continues when the follower responds to a chunk.
-            if !matches!(progress.pace, Pace::Snapshot { .. }) {
-                self.send_new_entries(at, effects);
-            }
-            at += 1;
-        }
-    }
-
-    /// Begins a new round and sends every follower an AppendEntries, with entries if it may receive
-    /// any.
-    pub(super) fn send_heartbeats(&mut self, effects: &mut impl Sink<C>) {
-        self.start_timer(self.config.heartbeat_interval.max(1));
-        if let Role::Leader(leader) = &mut self.role {
-            leader.begin_round();
-        }
-        let mut at = 0;
-        while let Some(progress) = self.follower(at) {
-            // A follower that has not responded may be down, or a message was lost. It is asked
-            // again, without entries. `prev` is the last entry sent, so if anything before it was
-            // lost, the follower refuses.
-            let may_send = progress.may_send(self.config.in_flight_max);
-            let (is_busy, matched) = (progress.is_busy(), progress.match_index);
-            if self.gets_snapshot(at) && switches::repeats_chunks(self.bugs) {
-                self.send_heartbeat_in_transfer(at, effects);
-            } else if is_busy && !switches::heartbeat_asks_for_last_sent(self.bugs) {
-                self.send_append_after(matched, at, 0, effects);
-            } else {
-                let count = if may_send { self.config.batch_max } else { 0 };
-                self.send_append(at, count, effects);
-            }
-            at += 1;
-        }
-    }
-
-    /// A follower responds to an AppendEntries of this term.
-    #[expect(clippy::inline_always, reason = "it has one caller, which runs for each message")]
-    #[inline(always)]
-    pub(super) fn handle_append_entries_response(
-        &mut self,
-        follower: NodeId,
-        outcome: Result<LogIndex, Mismatch>,
-        round: u64,
-        effects: &mut impl Sink<C>,
-    ) {
-        let last = self.log.last_index();
-        let ignored = |reason| Event::Ignored { from: follower, reason };
-        if let Err(mismatch) = outcome
-            && self.handle_impossible_refusal(follower, mismatch, round, effects)
-        {
-            return;
-        }
-        let Role::Leader(leader) = &mut self.role else {
-            effects.reason(|| Reason::OnlyForLeader);
-            return effects.event(ignored(Ignored::OldAnswer));
-        };
-        let Some(at) = leader.position(follower) else {
-            return effects.event(ignored(Ignored::Stranger));
-        };
-        let one = &mut leader.progress[at];
-        match one.weigh(outcome, round) {
-            Proof::Full => {}
-            Proof::ToBeTried(index) => {
-                one.heard = true;
-                one.set_back(index.next());
-                effects.reason(|| Reason::BacksUp { index: one.next_index });
-                return self.try_now(at, effects);
-            }
-            Proof::None => {
-                effects.reason(|| Reason::LateResponse);
-                return effects.event(ignored(Ignored::OldAnswer));
-            }
-        }
-        one.heard = true;
-        // Whether it accepted or refused, the follower considers this server the leader. A round
-        // that has not begun yet can only be forged.
-        if round <= leader.round {
-            one.round = one.round.max(round);
-        }
-        match outcome {
-            Ok(index) if index > last => return effects.event(ignored(Ignored::Impossible)),
-            Ok(index) => {
-                let news = one.accepted(index);
-                // A snapshot continues when the follower responds to its chunks.
-                let takes_snapshot = matches!(one.pace, Pace::Snapshot { .. });
-                if news {
-                    one.match_round = leader.round;
-                    effects.reason(|| Reason::Matched { index });
-                    // It has installed an earlier snapshot. It must get the end of this one, too.
-                    one.catch_up.is_receiving |= takes_snapshot;
-                    // One more copy of an entry below the commit index changes nothing.
-                    if index > self.commit_index {
-                        self.advance_commit_index(effects);
-                    }
-                    self.advance_pending_change(effects);
-                } else {
-                    effects.reason(|| Reason::NothingNew { index, known: one.match_index });
-                }
-                if takes_snapshot {
-                    self.note_response_in_transfer(at, index, round);
-                    return self.serve_reads(effects);
-                }
-            }
-            Err(mismatch) => {
-                let hint = self.log.resume_after(mismatch.conflict);
-                let is_trusted = switches::trusts_hint(self.bugs, hint, mismatch.prev_index);
-                if switches::heeds_late_refusals(self.bugs) {
-                    one.set_back(hint);
-                } else if !(is_trusted && one.refused(mismatch, hint)) {
-                    effects.reason(|| Reason::LateResponse);
-                    return effects.event(ignored(Ignored::OldAnswer));
-                }
-                effects.reason(|| Reason::BacksUp { index: one.next_index });
-            }
-        }
-        self.send_to(follower, effects);
-        self.hand_over_after_answer_of(follower, effects);
-        self.serve_reads(effects);
-    }
-
-    /// Commits the highest index that a majority holds, if the entry there is of the current term
-    /// (Figure 2, Leaders). This server's own log counts only as far as it is durable.
-    pub(super) fn advance_commit_index(&mut self, effects: &mut impl Sink<C>) {
-        let Role::Leader(leader) = &self.role else { return };
-        let Some(index) = self.new_majority_index(leader) else {
-            if self.commit_index < self.log.last_index() {
-                effects.reason(|| self.why_no_majority(leader));
-            }
-            return;
-        };
-        let counts = |term| rules::commits_by_counting(self.bugs, term, self.current_term);
-        if !self.log.term_at(index).is_some_and(counts) {
-            return effects.reason(|| Reason::OldEntry { index, own: self.current_term });
-        }
-        effects.reason(|| self.why_committed(index, leader));
-        self.commit_up_to(index, effects);
-        self.membership_committed(effects);
-        self.serve_reads(effects);
-        if self.config.commit_notice {
-            self.replicate(effects);
-        }
-    }
-}
-
-/// What the rules above share.
-impl<C: Clone> Server<C> {
     /// The refusal of an AppendEntries whose term is too old, or whose `prev` this log does not
     /// hold.
     pub(super) fn mismatch(
@@ -342,30 +135,13 @@ impl<C: Clone> Server<C> {
         Mismatch { prev_index: prev.index, conflict }
     }
 
-    /// The highest index that a majority holds; none unless that is above the commit index.
-    #[expect(clippy::inline_always, reason = "it has one caller, which runs for most responses")]
-    #[inline(always)]
-    fn new_majority_index(&self, leader: &Leader) -> Option<LogIndex> {
-        let last = self.log.last_index();
-        let membership = switches::counted_members(self.bugs, self.membership(), self.id);
-        // Most responses do not complete a majority, and the one that does often completes it for
-        // the whole log. Neither case needs a sort.
-        if !membership.has_majority_beyond(self.commit_index, self.reached(leader)) {
-            return None;
-        }
-        let is_next = last == self.commit_index.next();
-        if is_next || membership.has_majority_beyond(last.previous(), self.reached(leader)) {
-            return Some(last);
-        }
-        Some(rules::majority_index(self.bugs, &membership, self.reached(leader)))
-    }
-
     /// Removes all entries from `from` on, if there are any.
     pub(super) fn truncate_from(&mut self, from: LogIndex, effects: &mut impl Sink<C>) {
+        debug_assert!(!self.is_sound || self.commit_index < from, "committed entries stay");
         let last = self.log.last();
         if from <= last.index {
             self.log.truncate_from(from);
-            if switches::cuts_memberships(self.bugs) {
+            if !self.bugs.keeps_removed_membership() {
                 self.memberships.truncate_from(from);
             }
             self.batch = Batch::default();
@@ -376,7 +152,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// Notes that the log now ends with `entries`, after `prev`.
-    #[inline]
     fn note_appended(&mut self, prev: EntryId, entries: &[Entry<C>], effects: &mut impl Sink<C>) {
         self.log_changed(prev.index.next());
         effects.event(Event::Appended { prev, last: self.log.last() });
@@ -393,17 +168,316 @@ impl<C: Clone> Server<C> {
     fn is_notice(&self, entries: &Entries<C>, round: u64) -> bool {
         self.config.commit_notice && entries.is_empty() && round <= self.answered_round
     }
+}
+
+/// Rules for all servers.
+impl<C: Clone> State<C> {
+    /// Marks the entries up to `index` as committed, and hands new ones to the state machine in
+    /// order.
+    pub(super) fn commit_up_to(&mut self, index: LogIndex, effects: &mut impl Sink<C>) {
+        let from = self.commit_index;
+        debug_assert!(!self.is_sound || from < index, "the commit index only increases");
+        self.commit_index = index;
+        effects.event(Event::Committed { from, to: index });
+        let mut count = index.0.saturating_sub(self.last_applied.0);
+        if self.bugs.applies_one_page() {
+            count = count.min(3);
+        }
+        let mut entries = self.log.some_after(self.last_applied);
+        for left in (0..count).rev() {
+            let Some(entry) = entries.split_off_first() else { break };
+            self.last_applied = self.last_applied.next();
+            effects.apply(EntryId::new(self.last_applied, entry.term), &entry.payload);
+            if left > 0 && entries.is_empty() {
+                entries = self.log.some_after(self.last_applied);
+            }
+        }
+    }
+}
+
+/// Rules for followers and candidates.
+impl<C: Clone> Server<C> {
+    /// Follows the leader of the current term, from which a message has just arrived.
+    pub(super) fn follow(&mut self, leader: NodeId, effects: &mut impl Sink<C>) {
+        debug_assert!(!self.is_leader(), "a leader follows nobody in its own term");
+        self.become_follower(Some(leader), effects);
+        self.state.ticks_since_leader_contact = Some(0);
+        self.state.restart_election_timer();
+    }
+}
+
+/// What a leader does to its own log.
+impl<C: Clone> State<C> {
+    /// Appends an entry of the current term.
+    pub(super) fn append_own(
+        &mut self,
+        payload: Payload<C>,
+        effects: &mut impl Sink<C>,
+    ) -> EntryId {
+        let prev = self.log.last();
+        let last = self.log.push(Entry { term: self.current_term, payload });
+        self.log_changed(last.index);
+        effects.event(Event::Appended { prev, last });
+        last
+    }
+}
+
+/// Rules for leaders.
+impl Leader {
+    /// Sends heartbeats, because their interval is over or the driver asks for them.
+    pub(super) fn heartbeat<C: Clone>(&mut self, state: &mut State<C>, effects: &mut impl Sink<C>) {
+        effects.reason(|| Reason::Heartbeats);
+        self.send_heartbeats(state, effects);
+        // If this server has become the only voter, no response will arrive to trigger this.
+        self.serve_reads(state, effects);
+    }
+
+    /// Begins a new round and sends every follower an AppendEntries, with entries if it may receive
+    /// any.
+    pub(super) fn send_heartbeats<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        effects: &mut impl Sink<C>,
+    ) {
+        state.start_timer(state.config.heartbeat_interval.max(1));
+        self.begin_round();
+        for follower in &mut self.progress {
+            // A follower that has not responded may be down, or a message was lost. It is asked
+            // again, without entries. `prev` is the last entry sent, so if anything before it was
+            // lost, the follower refuses.
+            let may_send = follower.may_send(state.config.in_flight_max);
+            let is_busy = follower.is_busy();
+            if state.gets_snapshot(follower) && !state.bugs.sends_chunks_once() {
+                state.send_heartbeat_in_transfer(follower, self.round, &self.reads, effects);
+            } else if state.bugs.heartbeat_names_match_index() && is_busy {
+                state.send_append_after(follower.match_index, follower, self.round, 0, effects);
+            } else {
+                let count = if may_send { state.config.batch_max } else { 0 };
+                state.send_append(follower, self.round, count, effects);
+            }
+        }
+    }
+
+    /// Appends a client's command to the log, and sends it to the followers.
+    pub(super) fn propose<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        command: C,
+        effects: &mut impl Sink<C>,
+    ) {
+        if self.accept(state, command, effects) && !self.all_await_batches(state) {
+            self.replicate(state, effects);
+        }
+    }
+
+    /// Appends a command to the log, or refuses it. Returns whether it was appended.
+    pub(super) fn accept<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        command: C,
+        effects: &mut impl Sink<C>,
+    ) -> bool {
+        // The target of a transfer might not receive a command proposed now, so the client should
+        // ask that server.
+        if let Some(target) = self.transfer_to() {
+            effects.push(Effect::Proposed(Err(NotLeader { leader: Some(target) })));
+            return false;
+        }
+        let id = state.append_own(Payload::Command(command), effects);
+        effects.push(Effect::Proposed(Ok(id)));
+        true
+    }
+
+    /// Sends each follower the entries it lacks, as far as its window allows.
+    pub(super) fn replicate<C: Clone>(&mut self, state: &mut State<C>, effects: &mut impl Sink<C>) {
+        for follower in &mut self.progress {
+            // A snapshot continues when the follower responds to a chunk.
+            if !follower.takes_snapshot() {
+                state.send_new_entries(follower, self.round, effects);
+            }
+        }
+    }
+
+    /// A follower responds to an AppendEntries of this term.
+    pub(super) fn handle_append_entries_response<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        from: NodeId,
+        outcome: Result<LogIndex, Mismatch>,
+        round: u64,
+        effects: &mut impl Sink<C>,
+    ) -> Tenure {
+        let Some(at) = self.position(from) else {
+            effects.event(Event::Ignored { from, reason: Ignored::Stranger });
+            return Continue(());
+        };
+        if !self.believes_response(state, at, outcome, round, effects) {
+            return Continue(());
+        }
+        // Whether it accepted or refused, the follower considers this server the leader. A round
+        // that has not begun yet can only be forged.
+        let follower = &mut self.progress[at];
+        follower.heard = true;
+        if round <= self.round {
+            follower.round = follower.round.max(round);
+        }
+        match outcome {
+            Ok(index) if index > state.log.last_index() => {
+                effects.event(Event::Ignored { from, reason: Ignored::Impossible });
+                Continue(())
+            }
+            Ok(index) => self.handle_success(state, at, index, round, effects),
+            Err(mismatch) => self.handle_mismatch(state, at, mismatch, effects),
+        }
+    }
+
+    /// The follower's log matches up to `index`: update its nextIndex and matchIndex, and commit
+    /// what a majority now holds.
+    fn handle_success<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        at: usize,
+        index: LogIndex,
+        round: u64,
+        effects: &mut impl Sink<C>,
+    ) -> Tenure {
+        let follower = &mut self.progress[at];
+        let is_news = follower.accepted(index);
+        let (from, takes_snapshot) = (follower.server, follower.takes_snapshot());
+        if is_news {
+            effects.reason(|| Reason::Matched { index });
+            follower.match_round = self.round;
+            // It has installed an earlier snapshot. It must get the end of this one, too.
+            follower.catch_up.is_receiving |= takes_snapshot;
+            // One more copy of an entry below the commit index changes nothing.
+            if index > state.commit_index {
+                self.advance_commit_index(state, effects)?;
+            }
+            if self.pending_change.is_some() {
+                self.advance_pending_change(state, effects);
+            }
+        } else {
+            effects.reason(|| Reason::NothingNew { index, known: follower.match_index });
+            if takes_snapshot {
+                follower.note_response_in_transfer(index, round);
+            }
+        }
+        // A snapshot continues when the follower responds to its chunks.
+        if !takes_snapshot {
+            self.continue_with(state, from, effects)?;
+        }
+        self.serve_reads(state, effects);
+        Continue(())
+    }
+
+    /// The follower's log lacks the `prev` of a request: decrease its nextIndex, and retry.
+    fn handle_mismatch<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        at: usize,
+        mismatch: Mismatch,
+        effects: &mut impl Sink<C>,
+    ) -> Tenure {
+        let follower = &mut self.progress[at];
+        let from = follower.server;
+        let hint = state.log.resume_after(mismatch.conflict);
+        if state.bugs.heeds_late_refusals() {
+            follower.set_back(hint);
+        } else if (state.bugs.distrusts_far_hints() && hint.plus(4) < mismatch.prev_index)
+            || !follower.refused(mismatch, hint)
+        {
+            effects.reason(|| Reason::LateResponse);
+            effects.event(Event::Ignored { from, reason: Ignored::OldAnswer });
+            return Continue(());
+        }
+        effects.reason(|| Reason::BacksUp { index: follower.next_index });
+        self.continue_with(state, from, effects)?;
+        self.serve_reads(state, effects);
+        Continue(())
+    }
+
+    /// Sends a follower that has responded what it still lacks, unless it has left the cluster.
+    #[inline(always)]
+    fn continue_with<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        follower: NodeId,
+        effects: &mut impl Sink<C>,
+    ) -> Tenure {
+        if let Some(at) = self.position(follower) {
+            state.send_new_entries(&mut self.progress[at], self.round, effects);
+        }
+        // The target of a transfer is asked to start an election after each of its responses,
+        // because the request may get lost. A response means that it has not started one yet.
+        if self.transfer_to() == Some(follower)
+            && self.hand_over_if_ready(state, effects)
+            && state.is_removal_committed()
+        {
+            return Break(StepDown);
+        }
+        Continue(())
+    }
+
+    /// Commits the highest index that a majority holds, if the entry there is of the current term.
+    pub(super) fn advance_commit_index<C: Clone>(
+        &mut self,
+        state: &mut State<C>,
+        effects: &mut impl Sink<C>,
+    ) -> Tenure {
+        let Some(index) = self.new_majority_index(state) else {
+            if state.commit_index < state.log.last_index() {
+                effects.reason(|| self.why_no_majority(state));
+            }
+            return Continue(());
+        };
+        let counts = |term| rules::commits_by_counting(state.bugs, term, state.current_term);
+        if !state.log.term_at(index).is_some_and(counts) {
+            effects.reason(|| Reason::OldEntry { index, own: state.current_term });
+            return Continue(());
+        }
+        effects.reason(|| self.why_committed(state, index));
+        state.commit_up_to(index, effects);
+        self.membership_committed(state, effects)?;
+        self.serve_reads(state, effects);
+        if state.config.commit_notice {
+            self.replicate(state, effects);
+        }
+        Continue(())
+    }
+
+    /// The highest index that a majority holds; none unless that is above the commit index.
+    fn new_majority_index<C: Clone>(&self, state: &State<C>) -> Option<LogIndex> {
+        let last = state.log.last_index();
+        let mut membership = state.membership();
+        let with_leader;
+        if state.bugs.removed_leader_counts_itself() && !membership.is_voter(state.id) {
+            with_leader = Membership::new(membership.voters().iter().copied().chain([state.id]));
+            membership = &with_leader;
+        }
+        // Most responses do not complete a majority, and the one that does often completes it for
+        // the whole log. Neither case needs a sort.
+        if !membership.has_majority_beyond(state.commit_index, self.reached(state)) {
+            return None;
+        }
+        let is_next = last == state.commit_index.next();
+        if is_next || membership.has_majority_beyond(last.previous(), self.reached(state)) {
+            return Some(last);
+        }
+        Some(rules::majority_index(state.bugs, membership, self.reached(state)))
+    }
 
     /// Returns how far the log of each server is known to be durable and equal to this leader's.
     /// Fastest if servers are asked for in ascending order.
-    pub(super) fn reached(&self, leader: &Leader) -> impl FnMut(NodeId) -> LogIndex {
-        let mut progress_of = leader.progress_in_turn();
+    pub(super) fn reached<C: Clone>(&self, state: &State<C>) -> impl FnMut(NodeId) -> LogIndex {
+        let mut progress_of = self.progress_in_turn();
         move |server| {
-            if server == self.id {
-                let last = self.log.last_index();
-                return switches::own_reach(self.bugs, self.durable_index(), last);
+            if server != state.id {
+                progress_of(server).map_or(LogIndex::ZERO, |follower| follower.match_index)
+            } else if state.bugs.counts_undurable_entries() {
+                state.log.last_index()
+            } else {
+                state.durable_index
             }
-            progress_of(server).map_or(LogIndex::ZERO, |one| one.match_index)
         }
     }
 }

@@ -5,6 +5,7 @@ use super::message::ReadId;
 use super::progress::Progress;
 use crate::types::{LogIndex, NodeId};
 use std::collections::VecDeque;
+use std::ops::ControlFlow;
 
 /// The role of a server (Figure 4), with the state that exists only in that role.
 #[expect(
@@ -66,6 +67,13 @@ pub struct Leader {
     pub(super) owes_noop: bool,
 }
 
+/// Whether a leader goes on leading. It cannot change the role that holds it, so it returns
+/// `Break(StepDown)`. Then `?` skips the rest of its work, and the server becomes a follower.
+pub(super) type Tenure = ControlFlow<StepDown>;
+
+/// The leader must step down.
+pub(super) struct StepDown;
+
 /// The number of rounds whose start a leader remembers. Acknowledgements of older rounds cannot
 /// support a lease.
 const ROUNDS_KEPT: usize = 64;
@@ -125,8 +133,6 @@ pub(super) struct PendingChange {
 
 impl Leader {
     /// The position of `server` in `progress`.
-    #[cfg_attr(target_family = "wasm", inline(always))]
-    #[cfg_attr(not(target_family = "wasm"), inline)]
     pub(super) fn position(&self, server: NodeId) -> Option<usize> {
         // Servers are usually numbered from 1 without gaps, except for the leader itself.
         let is_at = |at: &usize| self.progress.get(*at).is_some_and(|one| one.server == server);
@@ -137,7 +143,6 @@ impl Leader {
 
     /// Returns the progress of each server; none for the leader itself and for servers it does not
     /// send to. Fastest if servers are asked for in ascending order.
-    #[inline]
     pub(super) fn progress_in_turn<'a>(&'a self) -> impl FnMut(NodeId) -> Option<&'a Progress> {
         let mut next = self.progress.iter();
         move |server| match next.next() {
@@ -173,6 +178,19 @@ impl Leader {
     /// The server it is transferring leadership to.
     pub fn transfer_to(&self) -> Option<NodeId> {
         self.transfer.map(|transfer| transfer.to)
+    }
+
+    /// Advances the clocks of the leader.
+    pub(super) fn pass_time(&mut self, elapsed: u64) {
+        self.age = self.age.saturating_add(elapsed);
+        self.counted = self.counted.saturating_add(elapsed);
+        if let Some(transfer) = &mut self.transfer {
+            transfer.age = transfer.age.saturating_add(elapsed);
+        }
+        if let Some(change) = &mut self.pending_change {
+            change.round_age = change.round_age.saturating_add(elapsed);
+            change.idle = change.idle.saturating_add(elapsed);
+        }
     }
 
     /// Begins a new round. Messages sent from now on ask for acknowledgements of it.

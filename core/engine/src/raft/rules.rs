@@ -68,7 +68,6 @@ pub fn has_won(bugs: BugSet, membership: &Membership, supporters: &[NodeId]) -> 
 
 /// AppendEntries rule 2: the follower has an entry at the index of `prev`, with the same term
 /// (paper §5.3).
-#[inline]
 pub fn prev_matches<C: Clone>(bugs: BugSet, log: &Log<C>, prev: EntryId) -> bool {
     match log.term_at(prev.index) {
         Some(term) => term == prev.term || bugs.contains(BugId::IgnorePrevTerm),

@@ -6,105 +6,127 @@ use super::effects::Sink;
 use super::log::{Entries, Entry, Log};
 use super::message::Message;
 use super::progress::{Pace, Progress};
-use super::role::Role;
-use super::server::Server;
-use super::switches;
-use crate::types::{EntryId, LogIndex, NodeId};
+use super::role::Leader;
+use super::state::State;
+use crate::types::{EntryId, LogIndex};
 
-impl<C: Clone> Server<C> {
-    /// Sends `follower` the entries it lacks, as far as its window allows.
-    #[inline]
-    pub(super) fn send_to(&mut self, follower: NodeId, effects: &mut impl Sink<C>) {
-        let Role::Leader(leader) = &self.role else { return };
-        if let Some(at) = leader.position(follower) {
-            self.send_new_entries(at, effects);
-        }
+/// With [`Config::coalesce`], new entries wait while the followers are busy.
+impl Leader {
+    /// Whether every follower is busy, and none lacks enough entries to fill a request.
+    pub(super) fn all_await_batches<C: Clone>(&self, state: &State<C>) -> bool {
+        let Config { coalesce, batch_max, .. } = state.config;
+        let last = state.log.last_index();
+        coalesce && self.progress.iter().all(|one| one.awaits_batch(last, batch_max))
     }
 
-    #[cfg_attr(target_family = "wasm", inline(always))]
-    #[cfg_attr(not(target_family = "wasm"), inline)]
-    pub(super) fn send_new_entries(&mut self, at: usize, effects: &mut impl Sink<C>) {
+    /// Whether new entries wait because every follower still has an unanswered request.
+    pub(super) fn is_holding_back<C: Clone>(&self, state: &State<C>) -> bool {
+        let last = state.log.last_index();
+        state.config.coalesce
+            && !self.progress.is_empty()
+            && self.progress.iter().all(|one| one.is_busy() && one.next_index <= last)
+    }
+}
+
+/// Sending to one follower. `round` is the leader's current round.
+impl<C: Clone> State<C> {
+    /// Sends `follower` the entries it lacks, as far as its window allows.
+    pub(super) fn send_new_entries(
+        &mut self,
+        follower: &mut Progress,
+        round: u64,
+        effects: &mut impl Sink<C>,
+    ) {
         // This runs for each response, and most of them find that everything has been sent.
-        let lacks_something = |progress: &Progress| {
-            progress.next_index <= self.log.last_index()
-                || matches!(progress.pace, Pace::Snapshot { .. })
-                || (self.config.commit_notice && progress.awaits_notice(self.commit_index))
-        };
-        if self.follower(at).is_some_and(lacks_something) {
-            self.send_lacking(at, effects);
+        if follower.next_index <= self.log.last_index()
+            || follower.takes_snapshot()
+            || (self.config.commit_notice && follower.awaits_notice(self.commit_index))
+        {
+            self.send_lacking(follower, round, effects);
         }
     }
 
     #[inline(never)]
-    fn send_lacking(&mut self, at: usize, effects: &mut impl Sink<C>) {
+    fn send_lacking(&mut self, follower: &mut Progress, round: u64, effects: &mut impl Sink<C>) {
         let Config { batch_max, in_flight_max, coalesce, commit_notice, .. } = self.config;
         let last = self.log.last_index();
-        let holds_back = |progress: &Progress| coalesce && progress.awaits_batch(last, batch_max);
-        if self.follower(at).is_none_or(holds_back) {
+        let holds_back = |follower: &Progress| coalesce && follower.awaits_batch(last, batch_max);
+        if holds_back(follower) {
             return;
         }
-        if self.gets_snapshot(at) {
-            return self.send_chunk(at, effects);
+        if self.gets_snapshot(follower) {
+            return self.send_chunk(follower, round, effects);
         }
-        while let Some(progress) = self.follower(at)
-            && progress.next_index <= last
-            && progress.may_send(in_flight_max)
-            && !holds_back(progress)
+        while follower.next_index <= last
+            && follower.may_send(in_flight_max)
+            && !holds_back(follower)
         {
-            self.send_append(at, batch_max, effects);
+            self.send_append(follower, round, batch_max, effects);
         }
-        let awaits_notice = |progress: &Progress| progress.awaits_notice(self.commit_index);
-        if commit_notice && self.follower(at).is_some_and(awaits_notice) {
-            self.send_append(at, 0, effects);
+        if commit_notice && follower.awaits_notice(self.commit_index) {
+            self.send_append(follower, round, 0, effects);
         }
     }
 
     /// Finds out whether the follower's log matches up to where the leader would continue. The
     /// request carries entries if there are any.
-    pub(super) fn try_now(&mut self, at: usize, effects: &mut impl Sink<C>) {
-        self.send_new_entries(at, effects);
-        if self.follower(at).is_some_and(|one| one.pace == Pace::Probe { waiting: false }) {
-            self.send_append(at, 0, effects);
+    pub(super) fn try_now(
+        &mut self,
+        follower: &mut Progress,
+        round: u64,
+        effects: &mut impl Sink<C>,
+    ) {
+        self.send_new_entries(follower, round, effects);
+        if matches!(follower.pace, Pace::Probe { waiting: false }) {
+            self.send_append(follower, round, 0, effects);
         }
     }
 
-    #[inline]
-    pub(super) fn send_append(&mut self, at: usize, count: usize, effects: &mut impl Sink<C>) {
-        let Some(progress) = self.follower(at) else { return };
-        let prev = progress.next_index.previous();
-        self.send_append_after(prev, at, count, effects);
+    /// Sends an AppendEntries with up to `count` entries, from the follower's nextIndex on.
+    pub(super) fn send_append(
+        &mut self,
+        follower: &mut Progress,
+        round: u64,
+        count: usize,
+        effects: &mut impl Sink<C>,
+    ) {
+        self.send_append_after(follower.next_index.previous(), follower, round, count, effects);
     }
 
-    #[inline]
     pub(super) fn send_append_after(
         &mut self,
         prev: LogIndex,
-        at: usize,
+        follower: &mut Progress,
+        round: u64,
         count: usize,
         effects: &mut impl Sink<C>,
     ) {
         let (prev, entries) = match self.log.id_at(prev) {
             Some(id) if count == 0 => (id, self.batch.empty()),
-            Some(id) => {
-                let is_full = prev.plus(count) < self.log.last_index();
-                let after = switches::follows(self.bugs, prev, is_full);
-                let is_limited = self.limits.message_bytes.is_some();
-                let count = if is_limited { self.fitting(&self.log, after, count) } else { count };
-                (id, self.batch.after(&self.log, after, count))
-            }
+            Some(id) => (id, self.entries_after(prev, count)),
             None => self.entries_outside_log(prev, count),
         };
-        let Role::Leader(leader) = &mut self.role else { return };
-        let (progress, round) = (&mut leader.progress[at], leader.round);
-        let leader_commit = switches::told_commit(self.bugs, self.commit_index, entries.is_empty());
-        progress.sent(prev.index.plus(entries.len()), leader_commit);
-        let to = progress.server;
+        let mut leader_commit = self.commit_index;
+        if self.bugs.heartbeat_omits_commit() && entries.is_empty() {
+            leader_commit = LogIndex::ZERO;
+        }
+        follower.sent(prev.index.plus(entries.len()), leader_commit);
         let message = Message::AppendEntries { prev, entries, leader_commit, round };
-        self.send_as_leader(to, message, effects);
+        self.send_as_leader(follower.server, message, effects);
+    }
+
+    /// Up to `count` entries after `prev`, as far as they fit into one message.
+    fn entries_after(&mut self, mut prev: LogIndex, mut count: usize) -> Entries<C> {
+        if self.bugs.leaves_gap_in_batch() && prev.plus(count) < self.log.last_index() {
+            prev = prev.next();
+        }
+        if self.limits.message_bytes.is_some() {
+            count = self.fitting(&self.log, prev, count);
+        }
+        self.batch.after(&self.log, prev, count)
     }
 
     /// How many of the `count` entries after `prev` fit into one message. The first one always does.
-    #[inline(never)]
     pub(super) fn fitting(&self, log: &Log<C>, prev: LogIndex, count: usize) -> usize {
         let (most, mut bytes) = (self.limits.message_bytes.unwrap_or(usize::MAX), 0usize);
         let fits = |entry: &&Entry<C>| {
@@ -116,17 +138,8 @@ impl<C: Clone> Server<C> {
     }
 
     /// The `prev` and the entries of a request, if the log has no entry at `prev`.
-    #[cold]
     fn entries_outside_log(&mut self, prev: LogIndex, count: usize) -> (EntryId, Entries<C>) {
         // The entry is kept. Only a bug truncates a leader's log, or sends no snapshot.
         self.kept_after(prev, count).unwrap_or_else(|| (self.log.last(), self.batch.empty()))
-    }
-
-    /// The progress of the follower at this position. None after the last one, and none unless this
-    /// server is leader.
-    #[inline]
-    pub(super) fn follower(&self, at: usize) -> Option<&Progress> {
-        let Role::Leader(leader) = &self.role else { return None };
-        leader.progress.get(at)
     }
 }

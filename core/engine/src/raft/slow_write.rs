@@ -12,7 +12,7 @@
 
 use super::effects::{Effect, Sink, WriteId};
 use super::message::{Envelope, Message};
-use super::server::{Server, SnapshotWrite};
+use super::state::{SnapshotWrite, State};
 use crate::types::{LogIndex, NodeId};
 
 /// The number of longest election timeouts after which a disk that reports no write counts as hung.
@@ -22,7 +22,7 @@ const HUNG_TIMEOUTS: u64 = 10;
 /// be in the network.
 const HELD_MAX: usize = 1024;
 
-impl<C: Clone> Server<C> {
+impl<C: Clone> State<C> {
     /// Notes that the last write is a snapshot.
     pub(super) fn begin_snapshot_write(&mut self) {
         let (id, now) = (self.last_write, self.uptime);
@@ -39,7 +39,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// The disk has reported write `id`. Emits the messages that no longer wait for a snapshot.
-    #[cold]
     pub(super) fn advance_snapshot_write(&mut self, id: WriteId, effects: &mut impl Sink<C>) {
         if let Some(write) = &mut self.snapshot_write
             && write.reported < id
@@ -59,7 +58,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// Emits a message, or keeps it back if it waits for a snapshot.
-    #[cold]
     #[inline(never)]
     pub(super) fn send_during_snapshot_write(
         &mut self,
@@ -79,7 +77,6 @@ impl<C: Clone> Server<C> {
     }
 
     /// A follower that writes a snapshot for long sends a response that acknowledges no entry.
-    #[cold]
     pub(super) fn respond_during_snapshot_write(
         &mut self,
         leader: NodeId,

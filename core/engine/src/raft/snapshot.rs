@@ -6,10 +6,11 @@ use super::effects::{Effect, Event, Sink};
 use super::log::{Batch, Incoming, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::message::Message;
+use super::role::Role;
 use super::rules;
 use super::server::Server;
+use super::state::State;
 use super::stored::INDEX_MAX;
-use super::switches;
 use crate::reason::{Count, Reason};
 use crate::types::{EntryId, LogIndex, NodeId};
 use std::sync::Arc;
@@ -26,36 +27,37 @@ pub(super) struct Part<'a> {
 impl<C: Clone> Server<C> {
     /// Replaces the log up to entry `up_to` by a snapshot that the state machine took after it.
     /// Ignored unless that entry is applied and still in the log, and its membership is known.
-    #[inline(never)]
     pub(super) fn compact(&mut self, up_to: LogIndex, data: Arc<[u8]>, effects: &mut impl Sink<C>) {
-        if up_to <= self.log.base().index || up_to > self.last_applied {
+        let state = &mut self.state;
+        if up_to <= state.log.base().index || up_to > state.last_applied {
             return;
         }
-        let Some(last) = self.log.id_at(up_to) else { return };
-        let membership = self.memberships.at(up_to).clone();
+        let Some(last) = state.log.id_at(up_to) else { return };
+        let membership = state.memberships.at(up_to).clone();
         // The founders are in no entry, so a server that was added does not know the membership of
         // the first entries.
         if membership.voters().is_empty() {
             return;
         }
-        self.keep_entries(up_to);
-        self.log.compact(last);
-        self.memberships.compact(up_to);
-        self.keep_snapshot(Arc::new(Snapshot { last, membership, data }));
+        if let Role::Leader(leader) = &mut self.role {
+            leader.keep_entries(state, up_to);
+        }
+        state.log.compact(last);
+        state.memberships.compact(up_to);
+        state.keep_snapshot(Arc::new(Snapshot { last, membership, data }));
         effects.event(Event::Compacted { last });
     }
+}
 
+/// InstallSnapshot RPC, receiver implementation. Rule 1 is in `receive.rs`.
+impl<C: Clone> State<C> {
     /// Handles a chunk of a snapshot from the leader of the current term.
-    #[inline(never)]
     pub(super) fn handle_install_snapshot(
         &mut self,
         leader: NodeId,
         part: &Part<'_>,
         effects: &mut impl Sink<C>,
     ) {
-        if !self.follow(leader, effects) {
-            return;
-        }
         self.respond_during_snapshot_write(leader, 0, effects);
         let Part { last, membership, offset, chunk, done } = *part;
         let is_impossible = last.term > self.current_term || last.index > INDEX_MAX;
@@ -111,7 +113,7 @@ impl<C: Clone> Server<C> {
             self.log.compact(last);
             self.memberships.compact(last.index);
             // A server that was added has these entries, but does not know the founders.
-            if switches::takes_membership(self.bugs) {
+            if !self.bugs.ignores_members_of_snapshot() {
                 self.memberships.list[0].1 = snapshot.membership.clone();
             }
         } else {
@@ -120,7 +122,7 @@ impl<C: Clone> Server<C> {
             self.unsaved.log_from = None;
             self.log.reset(last);
             self.batch = Batch::default();
-            if switches::takes_membership(self.bugs) {
+            if !self.bugs.ignores_members_of_snapshot() {
                 self.memberships = Memberships::new(snapshot.membership.clone(), last.index);
             }
         }

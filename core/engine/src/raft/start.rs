@@ -69,9 +69,9 @@ impl<C: Clone> Server<C> {
         let writes_at_once = unsaved_founders.is_some() && !durable.is_empty();
         let rng = Rng::new(seed).fork(id.0.into());
         let mut server = Self::new(id, founders, config, BugSet::NONE, durable, rng);
-        server.unsaved_founders = unsaved_founders;
-        server.leaders.may_be_foreign = true;
-        server.unsaved.hard_state = writes_at_once;
+        server.state.unsaved_founders = unsaved_founders;
+        server.state.leaders.may_be_foreign = true;
+        server.state.unsaved.hard_state = writes_at_once;
         Ok(server)
     }
 }

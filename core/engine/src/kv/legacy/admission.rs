@@ -115,7 +115,6 @@ impl Admission {
     }
 
     /// Whether a request needs this folder. All other requests mean the same with and without a rule.
-    #[inline]
     pub(in crate::kv) fn concerns(
         &self,
         request: &Request,
@@ -148,7 +147,6 @@ impl Admission {
 
     /// Whether this is the usual request with `sessions_max`: it names the session that the log has
     /// given to its client.
-    #[inline]
     fn is_in_session(&self, request: &Request, at: LogIndex, sessions: &Sessions) -> bool {
         let named = request.number.session_before(at);
         named.is_some()

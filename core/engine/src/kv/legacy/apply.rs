@@ -5,7 +5,6 @@ use super::numbers::limit_in;
 use crate::kv::command::{Reply, Request};
 use crate::kv::effects::Execution;
 use crate::kv::error::KvError;
-use crate::kv::rules;
 use crate::kv::service::Service;
 use crate::types::LogIndex;
 
@@ -65,7 +64,7 @@ impl Service {
             *reply = Some(Reply::Executed(self.store.execute(command)));
             return Execution::Executed;
         }
-        let is_duplicate = rules::answers_duplicates(self.bugs, asked_here)
+        let is_duplicate = !self.bugs.executes_duplicate(asked_here)
             && Some(number) <= self.sessions.last_number(client);
         if !is_duplicate {
             let session = self.sessions.add(client, number, at);

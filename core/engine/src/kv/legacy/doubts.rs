@@ -54,7 +54,6 @@ pub(super) struct Doubts {
 
 impl Doubts {
     /// Whether a request in this client's session can show nothing about earlier ones.
-    #[inline]
     pub(super) fn is_settled(&self, client: ClientId) -> bool {
         self.latest.is_none() && (self.unopened.is_empty() || !self.unopened.contains_key(&client))
     }

@@ -8,7 +8,6 @@ use super::admission::{Admission, Decides};
 use super::numbers::is_below_session;
 use crate::kv::command::{Answer, Reply, Request};
 use crate::kv::effects::{KvSink, Op, requests_after};
-use crate::kv::rules;
 use crate::kv::server::{KvServer, reply_at_once};
 use crate::kv::service::Service;
 use crate::kv::session_id::{FIELD, SessionId};
@@ -41,7 +40,6 @@ impl Named {
 }
 
 impl Unapplied {
-    #[inline]
     fn is_empty(&self) -> bool {
         self.last.is_empty()
     }
@@ -109,7 +107,6 @@ impl Admission {
 
 impl KvServer {
     /// Whether a leader gives this request to [`KvServer::propose_before_rule`].
-    #[inline]
     pub(in crate::kv) fn is_proposal_before_rule(&self, request: &Request) -> bool {
         let Service { legacy, sessions, .. } = &self.service;
         let (None, Some(unapplied)) = (self.last_rule_in_log, &self.without_rule) else {
@@ -134,7 +131,6 @@ impl KvServer {
         true
     }
 
-    #[inline(never)]
     pub(in crate::kv) fn propose_before_rule(&mut self, request: Op, effects: &mut impl KvSink) {
         let Request { client, number, .. } = *request;
         let (applied, at) = (self.raft.last_applied(), self.raft.log().last_index().next());
@@ -164,7 +160,7 @@ impl KvServer {
         let is_refused = legacy.decides == Decides::LeaderInLog
             && legacy.sessions_max.is_none()
             && request.command.uses_session()
-            && rules::answers_duplicates(*bugs, true)
+            && !bugs.forgets_duplicates()
             && is_below_session(request.number, sessions.last_number(request.client));
         is_refused.then_some(Reply::NoSession)
     }
@@ -173,7 +169,6 @@ impl KvServer {
 impl Service {
     /// The reply to a request that got no entry, once the read for it is confirmed. None if the client
     /// is to retry. `at` is the index after the end of the log.
-    #[cold]
     pub(in crate::kv) fn reply_without_entry(
         &mut self,
         request: &Request,
