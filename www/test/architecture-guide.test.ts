@@ -11,7 +11,7 @@ import { root } from '../scripts/run.mjs';
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 const FILES = execFileSync('git', ['ls-files', '-z'], { cwd: root, encoding: 'utf8' }).split('\0');
 const inside = (target: string) => FILES.filter((file) => `${file}/`.startsWith(`${target.replace(/\/$/, '')}/`));
-const DECLARES = '(fn|struct|enum|trait|type|class|mod)';
+const DECLARES = '(fn|struct|enum|trait|type|class|interface|mod)';
 
 /** The links of the guide that lead nowhere, or whose text is a name that their target does not declare. */
 function wrongLinks(guide: string): string[] {
