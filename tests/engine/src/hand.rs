@@ -66,6 +66,12 @@ impl Hand {
         all
     }
 
+    /// Proposes commands in one step. Writes do not become durable by themselves.
+    pub fn propose_all(&mut self, commands: &[Number]) -> Vec<Effect<Number>> {
+        self.server.propose_all(commands.iter().copied(), &mut self.effects);
+        self.effects.drain().collect()
+    }
+
     /// Delivers a message from a member.
     pub fn receive(
         &mut self,

@@ -109,7 +109,10 @@ impl<C: Clone> State<C> {
     fn install(&mut self, snapshot: Arc<Snapshot>, effects: &mut impl Sink<C>) {
         let last = snapshot.last;
         let is_longer = self.log.last_index() > last.index;
+        // With `coalesce`, a server that was leader until this step may have unwritten entries.
+        // Only those that stay in the log are still written.
         if rules::keeps_tail(self.bugs, self.log.contains(last), is_longer) {
+            self.unsaved.log_from = self.unsaved.log_from.map(|from| from.max(last.index.next()));
             self.log.compact(last);
             self.memberships.compact(last.index);
             // A server that was added has these entries, but does not know the founders.
@@ -118,7 +121,6 @@ impl<C: Clone> State<C> {
             }
         } else {
             self.supersede_writes(LogIndex::ZERO);
-            // With `coalesce`, a server that was leader until this step may have unwritten entries.
             self.unsaved.log_from = None;
             self.log.reset(last);
             self.batch = Batch::default();

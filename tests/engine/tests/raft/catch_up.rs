@@ -219,6 +219,30 @@ fn a_snapshot_replaces_entries_that_a_leader_had_not_written_yet() {
 }
 
 #[test]
+fn unwritten_entries_after_a_snapshot_reach_the_disk() {
+    let config = Config { coalesce: true, batch_max: 4, ..Config::default() };
+    let mut hand = Hand::with(1, 2, Durable::default(), config, BugSet::NONE);
+    let mut effects = hand.elect(&[2]);
+    let stored = Message::AppendEntriesResponse { outcome: Ok(LogIndex(1)), round: 1 };
+    effects.extend(hand.receive(2, 1, stored));
+    // Entries 2 to 5 are sent. Entries 6 and 7 wait, and so does the write of all six.
+    effects.extend(hand.propose_all(&[2, 3, 4, 5, 6, 7]));
+    let (last, membership) = (id(5, 1), Membership::new([NodeId(1), NodeId(2)]).into());
+    let chunk =
+        Message::InstallSnapshot { last, membership, offset: 0, chunk: [].into(), done: true };
+    effects.extend(hand.receive(2, 2, chunk));
+
+    let mut disk = Durable::default();
+    for effect in &effects {
+        if let Effect::Persist { write, .. } = effect {
+            disk.apply(write);
+        }
+    }
+    assert_eq!(hand.server().log().last(), id(7, 1));
+    assert_eq!(Hand::restarted(1, 2, disk).server().log().last(), id(7, 1));
+}
+
+#[test]
 fn a_new_server_learns_the_members_from_a_snapshot_whose_last_entry_it_has() {
     let (config, log) = (Config::default(), durable(1, &[1, 1]));
     let mut hand = Hand::with(2, 0, log, config, BugSet::NONE);
