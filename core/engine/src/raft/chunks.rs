@@ -16,7 +16,7 @@ const COPIES_MAX: u8 = 3;
 impl<C: Clone> State<C> {
     /// Whether this follower receives a snapshot, because the next entry it needs is compacted. If
     /// so, the snapshot is started here.
-    pub(super) fn gets_snapshot(&self, follower: &mut Progress) -> bool {
+    pub(super) fn start_snapshot_if_needed(&self, follower: &mut Progress) -> bool {
         if follower.next_index <= self.log.base().index {
             self.offer_snapshot(follower);
         }

@@ -48,6 +48,7 @@ impl<C: Clone> State<C> {
             return Some(VoteRefusal::OldTerm);
         }
         // Rule 2: vote once per term, and only for a log that is at least as up-to-date.
+        // `voted_for` may hold a count of restarts instead, which uses up the vote (`ids.rs`).
         let has_vote =
             rules::has_vote_for(self.bugs, self.voted_for, candidate) && !self.has_counted_start();
         if !has_vote && let Some(voted) = self.voted_for {
@@ -113,6 +114,7 @@ impl<C: Clone> Server<C> {
         // There is no term after the last one, which a forged message can bring about.
         let Some(term) = self.state.current_term.next() else { return };
         let orphans = self.take_reads();
+        // Its own vote counts once it is durable, in `count_own_vote`.
         self.role = Role::Candidate { votes: Vec::new() };
         self.refuse_reads(orphans, effects);
         let state = &mut self.state;

@@ -56,8 +56,8 @@ pub enum Message<C> {
     },
     /// A leader asks a server that has its whole log to start an election now (diss. §3.10).
     TimeoutNow,
-    /// A leader replicates entries. Without entries the message is a heartbeat, which only
-    /// maintains the leader's authority.
+    /// A leader replicates entries. Without entries the message is a heartbeat. That still
+    /// checks `prev`, and announces the commit index.
     AppendEntries {
         /// The entry immediately before `entries` (`prevLogIndex`, `prevLogTerm`).
         prev: EntryId,
@@ -83,7 +83,7 @@ pub enum Message<C> {
         /// Whether it is the last chunk.
         done: bool,
     },
-    /// The response to every chunk except the last. The last one is answered by an
+    /// The response to a chunk that does not complete the snapshot. One that does is answered by an
     /// AppendEntriesResponse for the entries up to `last`.
     InstallSnapshotResponse {
         /// The last entry that the snapshot covers.

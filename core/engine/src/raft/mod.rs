@@ -51,15 +51,18 @@
 //! is *committed*: it is applied, together with all entries before it, and every later leader has it
 //! (§5.4.3).
 //!
+//! The paper has no *rounds*. A leader numbers its heartbeats, each AppendEntries has the latest number,
+//! and the response repeats it. So the leader knows that a response is newer than a read (diss. §6.4).
+//!
 //! # Durability
 //!
-//! The founders, `current_term`, `voted_for` and the log must survive a crash. Each change is emitted as an
-//! [`Effect::Persist`] with a number, and each [`Effect::Send`] names the write it relies on. The
-//! driver must not send the message before that write is durable: otherwise a crash could take back a
-//! vote or an acknowledgement that another server already counts. Only a leader may send entries while
-//! it is still writing them. In return, its own copy counts towards a majority only after
-//! [`Input::Persisted`] (diss. §10.2.1). A disk that takes no time may report a write immediately
-//! ([`Sink::persist`]).
+//! `current_term`, `voted_for`, the log, and the cluster's first members (its *founders*) must survive a
+//! crash. Each change is emitted as an [`Effect::Persist`] with a number, and each [`Effect::Send`] names
+//! the write it relies on. The driver must not send the message before that write is durable:
+//! otherwise a crash could take back a vote or an acknowledgement that another server already counts.
+//! Only a leader may send entries while it is still writing them. In return, its own copy counts
+//! towards a majority only after [`Input::Persisted`] (diss. §10.2.1). A disk that takes no time may
+//! report a write immediately ([`Sink::persist`]).
 //!
 //! A snapshot may take longer to write than an election timeout. Meanwhile a follower keeps its
 //! leader by responses that acknowledge no entry. Those responses end when its disk has reported no
@@ -99,7 +102,7 @@
 //! | | On a later term, adopt it and become a follower | `receive::receive`, `state::enter_term` |
 //! | **Followers** | Respond to candidates and leaders | `receive::receive_current` |
 //! | | On an election timeout, become a candidate | `server::tick`, `election::time_out` |
-//! | **Candidates** | Increment the term, vote for itself, restart the timer, ask for votes | `election::start_election` |
+//! | **Candidates** | Increment the term, vote for itself, restart the timer, ask for votes | `election::start_election`, `election::count_own_vote` |
 //! | | With a majority of votes, become leader | `election::handle_request_vote_response`, `rules::has_won` |
 //! | | On AppendEntries from a new leader, become a follower | `replication::follow` |
 //! | | On an election timeout, start a new election | `election::time_out` |
@@ -110,7 +113,7 @@
 //! | | On a mismatch, decrease nextIndex and retry | `replication::handle_mismatch`, `progress::refused` |
 //! | | Commit an entry of the current term that a majority has | `replication::advance_commit_index`, `rules::commits_by_counting` |
 //! | **Figure 13, InstallSnapshot** 1 | Refuse an earlier term | `receive::receive_old` |
-//! | 2 | Begin a new snapshot at the first chunk | `snapshot::handle_install_snapshot` |
+//! | 2 | Begin a new snapshot when a chunk of another one arrives | `snapshot::handle_install_snapshot` |
 //! | 3 | Write the data at its offset | `snapshot::handle_install_snapshot` |
 //! | 4 | Respond, and wait for the next chunk | `snapshot::handle_install_snapshot` |
 //! | 5 | Save the snapshot, and discard earlier ones | `rules::is_news`, `durability::keep_snapshot` |
@@ -132,7 +135,7 @@
 //! `State`. The methods of `Server` choose between them, and change the role.
 //!
 //! You can skip two things. Each `bugs.…()` switches a teaching bug, and is false in a correct
-//! server. Each `effects.reason(…)` only explains a decision to the page.
+//! server. Each `effects.reason(…)` only explains a decision, for the simulator's web page.
 //!
 //! # Where to find what
 //!

@@ -224,7 +224,7 @@ impl Progress {
     /// refusal belongs to an older request, which changes nothing.
     pub fn refused(&mut self, mismatch: Mismatch, resume: LogIndex) -> bool {
         let stale = match self.pace {
-            // A follower that refuses what it has acknowledged (which happens only with bugs) is
+            // A follower that refuses what it has acknowledged (after a bug or a lost disk) is
             // asked again with the next heartbeat, not at once. Otherwise, in a network that
             // duplicates messages, each refusal would cause another request, without end.
             Pace::Probe { .. } => {

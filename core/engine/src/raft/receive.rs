@@ -26,8 +26,9 @@ impl<C: Clone> Server<C> {
         {
             return;
         }
-        // A server that hears a leader ignores candidates, even with a higher term: they would make
-        // that leader step down. The leader's own successor is let through (diss. §4.2.3).
+        // With `leader_stickiness`, a server that hears a leader ignores candidates, even with a
+        // higher term: they would make that leader step down. The leader's own successor is let
+        // through (diss. §4.2.3).
         let is_deposing =
             matches!(message, Message::RequestVote { campaign: Campaign::Timeout, .. });
         if is_deposing && self.ignores_candidates() {

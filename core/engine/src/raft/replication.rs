@@ -54,6 +54,7 @@ impl<C: Clone> State<C> {
             effects.reason(|| self.why_mismatch(prev));
             return Some(Err(self.mismatch(leader, prev, effects)));
         }
+        // No correct leader sends such entries. Only teaching bugs and old revisions take them.
         if !self.are_possible(prev, entries) && self.ignores_impossible(leader, effects) {
             return None;
         }
@@ -183,6 +184,7 @@ impl<C: Clone> State<C> {
         if self.bugs.applies_one_page() {
             count = count.min(3);
         }
+        // The log is stored in pieces, and `some_after` returns one piece at a time.
         let mut entries = self.log.some_after(self.last_applied);
         for left in (0..count).rev() {
             let Some(entry) = entries.split_off_first() else { break };
@@ -247,7 +249,7 @@ impl Leader {
             // lost, the follower refuses.
             let may_send = follower.may_send(state.config.in_flight_max);
             let is_busy = follower.is_busy();
-            if state.gets_snapshot(follower) && !state.bugs.sends_chunks_once() {
+            if state.start_snapshot_if_needed(follower) && !state.bugs.sends_chunks_once() {
                 state.send_heartbeat_in_transfer(follower, self.round, &self.reads, effects);
             } else if state.bugs.heartbeat_names_match_index() && is_busy {
                 state.send_append_after(follower.match_index, follower, self.round, 0, effects);
@@ -311,6 +313,7 @@ impl Leader {
             effects.event(Event::Ignored { from, reason: Ignored::Stranger });
             return Continue(());
         };
+        // Beyond the paper: responses of a follower that has lost its disk are handled there.
         if !self.believes_response(state, at, outcome, round, effects) {
             return Continue(());
         }
@@ -347,7 +350,7 @@ impl Leader {
         if is_news {
             effects.reason(|| Reason::Matched { index });
             follower.match_round = self.round;
-            // It has installed an earlier snapshot. It must get the end of this one, too.
+            // If a snapshot is on its way to it, go on with that one, even if a newer one appears.
             follower.catch_up.is_receiving |= takes_snapshot;
             // One more copy of an entry below the commit index changes nothing.
             if index > state.commit_index {
@@ -455,12 +458,14 @@ impl Leader {
             membership = &with_leader;
         }
         // Most responses do not complete a majority, and the one that does often completes it for
-        // the whole log. Neither case needs a sort.
+        // the whole log. Both cases give the result of `majority_index`, without its sort.
         if !membership.has_majority_beyond(state.commit_index, self.reached(state)) {
             return None;
         }
-        let is_next = last == state.commit_index.next();
-        if is_next || membership.has_majority_beyond(last.previous(), self.reached(state)) {
+        let one_is_uncommitted = last == state.commit_index.next();
+        if one_is_uncommitted
+            || membership.has_majority_beyond(last.previous(), self.reached(state))
+        {
             return Some(last);
         }
         Some(rules::majority_index(state.bugs, membership, self.reached(state)))

@@ -17,7 +17,8 @@ pub fn has_vote_for(bugs: BugSet, voted_for: Option<NodeId>, candidate: NodeId) 
 }
 
 /// A voter only votes for a candidate whose log is at least as up-to-date as its own. A majority of
-/// such votes means that the candidate holds every committed entry (paper §5.4.1).
+/// such votes means that the candidate holds every committed entry (paper §5.4.1). Ids of entries
+/// compare by term first, and then by index.
 pub fn is_up_to_date(bugs: BugSet, candidate: EntryId, own: EntryId) -> bool {
     if bugs.contains(BugId::CompareLengths) {
         return candidate.index >= own.index;
@@ -44,8 +45,8 @@ pub fn electorate(bugs: BugSet, membership: &Membership, candidate: NodeId) -> V
     membership.other_voters(candidate)
 }
 
-/// A candidate wins with a majority of distinct voters; during a change, with one of the old voters
-/// and one of the new (paper §5.2, §6).
+/// A candidate wins with a majority of distinct voters; during a change, with a majority of the old
+/// voters and a majority of the new (paper §5.2, §6).
 pub fn has_won(bugs: BugSet, membership: &Membership, supporters: &[NodeId]) -> bool {
     let (voters, outgoing) = (membership.voters(), membership.outgoing());
     let count = |half: &[NodeId]| half.iter().filter(|voter| supporters.contains(voter)).count();
@@ -116,7 +117,7 @@ pub fn commits_by_counting(bugs: BugSet, entry: Term, current: Term) -> bool {
 
 // Figure 13, InstallSnapshot.
 
-/// A snapshot that covers only committed entries is of no use (Figure 13).
+/// A snapshot is of no use if this server has already committed all that it covers.
 pub fn is_news(bugs: BugSet, last: LogIndex, committed: LogIndex) -> bool {
     last > committed || bugs.contains(BugId::InstallOldSnapshot)
 }

@@ -54,7 +54,7 @@ impl<C: Clone> State<C> {
         if holds_back(follower) {
             return;
         }
-        if self.gets_snapshot(follower) {
+        if self.start_snapshot_if_needed(follower) {
             return self.send_chunk(follower, round, effects);
         }
         while follower.next_index <= last
@@ -139,7 +139,7 @@ impl<C: Clone> State<C> {
 
     /// The `prev` and the entries of a request, if the log has no entry at `prev`.
     fn entries_outside_log(&mut self, prev: LogIndex, count: usize) -> (EntryId, Entries<C>) {
-        // The entry is kept. Only a bug truncates a leader's log, or sends no snapshot.
+        // The entry is compacted, but still in `kept`. Only a teaching bug reaches the fallback.
         self.kept_after(prev, count).unwrap_or_else(|| (self.log.last(), self.batch.empty()))
     }
 }

@@ -137,6 +137,7 @@ impl<C: Clone> Server<C> {
         if elapsed < self.state.timer {
             self.state.timer -= elapsed;
         } else if let Role::Leader(leader) = &mut self.role {
+            // Only a leader of a teaching scenario owes a no-op.
             leader.append_owed_noop(&mut self.state, effects);
             leader.heartbeat(&mut self.state, effects);
         } else {
