@@ -84,9 +84,11 @@ async fn a_watch_wakes_for_commands_for_leaders_and_at_the_end() {
     let handles = THREE.map(|id| cluster.start(id, &THREE));
     push(&handles[0], "a").await;
     // A query would not show that: a server that has just started passes it to the leader.
-    let applied =
-        status_with(&handles[0], |it| (it.applied == it.last.index).then_some(it.applied)).await;
-    status_with(&handles[2], |it| (it.applied >= applied).then_some(())).await;
+    for handle in &handles {
+        // The leader, whichever it is, has applied the command.
+        let applied = status_with(handle, |it| Some(it.applied)).await;
+        status_with(&handles[2], |it| (it.applied >= applied).then_some(())).await;
+    }
     let mut watch = cluster.servers[&3].watch();
     for id in [1, 3].map(NodeId) {
         eventually(|| handles[0].change(Change::Transfer(id))).await;
