@@ -33,7 +33,7 @@ export async function feedOf(
     return Promise.resolve(nodes.order(text, exchange));
   };
   vi.mocked(openCluster).mockResolvedValue({ order, trouble: undefined, close: () => undefined });
-  const feed = new ProgramFeed({ name: 'raft.mjs', bytes: new Uint8Array() }, start);
+  const feed = new ProgramFeed({ name: 'raft.mjs', bytes: new Uint8Array(), text: '' }, start);
   await feed.ready;
   return feed;
 }

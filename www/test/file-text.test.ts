@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { lossyText, scriptText, validText } from '../src/engine/file-text.ts';
+import { lossyText, validText, withLineFeeds } from '../src/engine/file-text.ts';
 
 test('a stray byte changes no other character, and only a log may have one', async () => {
   const file = new Blob(['选举', Uint8Array.of(0xff), '领导者']);
@@ -12,6 +12,6 @@ test('a valid file may contain the replacement character', async () => {
   expect(await validText(new Blob(['a\ufffd']))).toBe('a\ufffd');
 });
 
-test('a script has line feeds, from any system', async () => {
-  expect(await scriptText(new TextEncoder().encode('a\r\nb\rc\n'))).toBe('a\nb\nc\n');
+test('a script has line feeds, from any system', () => {
+  expect(withLineFeeds('a\r\nb\rc\n')).toBe('a\nb\nc\n');
 });

@@ -21,7 +21,7 @@ const SECOND = readFileSync(join(import.meta.dirname, '../../tests/stages/second
 const passedIds = (): string[] => IDS.filter((id) => passed(id) !== undefined);
 
 function written(id: string, author: Partial<Author> = {}): Program {
-  const program = { name: 'raft.mjs', bytes: new Uint8Array() };
+  const program = { name: 'raft.mjs', bytes: new Uint8Array(), text: '' };
   authors.set(program, { id, isFile: false, isSolution: false, ...author } as Author);
   return program;
 }

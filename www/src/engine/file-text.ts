@@ -27,7 +27,3 @@ export async function validText(file: Blob): Promise<string> {
 }
 
 export const withLineFeeds = (text: string): string => text.replace(/\r\n?/g, '\n');
-
-/** The source of a script, from the bytes of its file. */
-export const scriptText = (bytes: Uint8Array<ArrayBuffer>): Promise<string> =>
-  lossyText(new Blob([bytes])).then(withLineFeeds);

@@ -136,7 +136,7 @@ export class KvraftEditor extends LitElement {
       };
       this.#sheet = new Sheet(this.renderRoot as ShadowRoot, host, stageIn(location.hash) !== undefined);
     }
-    if (changed.has('dropped') && this.dropped !== undefined) void this.#sheet.edit(this.dropped);
+    if (changed.has('dropped') && this.dropped !== undefined) this.#sheet.edit(this.dropped);
     this.#opened = this.dropped;
     if (changed.has('speech')) this.#sheet.code.speak(this.speech.language);
   }

@@ -8,7 +8,6 @@ import { download } from '../../ui/download.ts';
 import { hasSolutions } from '../../ui/room-address.ts';
 import type { Program } from '../program/program.ts';
 import { authors, type Editable } from '../sandbox/author.ts';
-import { scriptText } from '../../engine/file-text.ts';
 import { CONSOLE_MAX, ENDLESS } from '../sandbox/limits.ts';
 import type { Fault } from '../sandbox/reports.ts';
 import { explain, type Reason } from '../sandbox/trouble.ts';
@@ -97,8 +96,8 @@ export class Sheet implements Editable {
     else if (!isSolution(this.draft)) this.openText(ourText());
   }
 
-  async edit(program: Program): Promise<void> {
-    const text = withoutAdapter(await scriptText(program.bytes));
+  edit(program: Program): void {
+    const text = withoutAdapter(program.text);
     this.#show(drafts.all().find(({ id }) => id === made.get(program)?.id) ?? draftOf(program.name, text));
     if (this.draft.text === text) this.code.take();
     this.#listenTo(program, { ...this.draft, text });

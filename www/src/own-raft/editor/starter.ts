@@ -23,6 +23,7 @@ export const withAdapter = (text: string): string =>
 export const programOf = (name: string, text: string): Program => ({
   name,
   bytes: new TextEncoder().encode(withAdapter(text)),
+  text: withAdapter(text),
 });
 
 /** An adapter that differs from today's stays in the text, because the reader may have changed it. */

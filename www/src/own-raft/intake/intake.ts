@@ -2,6 +2,7 @@
  * The files in the room: reads one, reads it again when it changes, joins source to it, or passes a program to its
  * source of runs. The open run stays until another one has been read.
  */
+import { lossyText, withLineFeeds } from '../../engine/file-text.ts';
 import type { ReactiveControllerHost } from 'lit';
 
 import { isLog, isProgram, isScript, sorted } from '../program/dropped.ts';
@@ -351,5 +352,7 @@ export class Intake {
 
 export async function programOf(file: File): Promise<Program> {
   checkSize(file);
-  return { name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) };
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const text = isScript(file.name) ? withLineFeeds(await lossyText(new Blob([bytes]))) : '';
+  return { name: file.name, bytes, text };
 }

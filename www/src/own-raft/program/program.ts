@@ -2,4 +2,6 @@
 export interface Program {
   readonly name: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
+  /** The source of a script, with line feeds. Empty for a `.wasm` file. */
+  readonly text: string;
 }

@@ -10,6 +10,7 @@ export interface Setup {
   readonly kind: Kind;
   readonly name: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
+  readonly text: string;
   /** Whether the trace gets the source of a script, and its lines that run. The command would not add them. */
   readonly recordsLines: boolean;
   /** The core with its tools. Browsers pass no compiled module to another origin. */

@@ -77,7 +77,7 @@ export class Sandbox {
 
   async #open(): Promise<Unfinished | undefined> {
     if (this.#frame !== undefined) return undefined;
-    const { name, bytes } = this.#program;
+    const { name, bytes, text } = this.#program;
     if (LIMITS.module * MIB < bytes.length) return trouble('large');
     if (import.meta.hot) await toolsGate.wait();
     const parts = await Promise.all([import('virtual:sandbox-script'), fetchTools()]).catch(() => undefined);
@@ -91,7 +91,7 @@ export class Sandbox {
       return trouble('blocked'); // by Trusted Types
     }
     const [kind, recordsLines] = [kindOf(this.#program), authors.has(this.#program)];
-    this.#frame.port.postMessage({ kind, name, bytes, recordsLines, tools } satisfies Setup);
+    this.#frame.port.postMessage({ kind, name, bytes, text, recordsLines, tools } satisfies Setup);
     return undefined;
   }
 

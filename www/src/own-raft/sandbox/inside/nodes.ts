@@ -1,7 +1,6 @@
 /** Makes the nodes of a cluster from a program: objects of its class, or instances of its module. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
 import { compile, Process } from '../../../engine/wasi.ts';
-import { scriptText } from '../../../engine/file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault } from '../reports.ts';
@@ -22,11 +21,11 @@ export function loadNodes(setup: Setup, listener: Listener, recorder?: Recorder)
 }
 
 async function loadClass(
-  { name, bytes }: Setup,
+  { name, text }: Setup,
   { print, threw, stepped }: Listener,
   recorder?: Recorder,
 ): Promise<NodeExchange> {
-  const script = await loadScript(name, recorder?.code ?? (await scriptText(bytes)), print);
+  const script = await loadScript(name, recorder?.code ?? text, print);
   const lives: NodeObject[] = [];
   const subjectsOf = (node: NodeObject | undefined): unknown[] =>
     Array.isArray(node?.watched) ? node.watched : [node];

@@ -1,6 +1,5 @@
 /** The reader's nodes: they tell the page how far they are, and keep what they print. */
 import type { NodeExchange } from '../../../engine/node-tools.ts';
-import { scriptText } from '../../../engine/file-text.ts';
 import { LIMITS, MIB } from '../limits.ts';
 import type { Setup } from '../orders.ts';
 import type { Fault, Position, Said } from '../reports.ts';
@@ -50,7 +49,7 @@ export async function watchNodes(setup: Setup): Promise<WatchedNodes> {
     if (0 < sendable-- && sent++ < SENT_MAX) report({ kind: 'printed', text: labelled(turn, kept) });
     if (prints.push({ server: turn, text: kept }) === 10 * PRINTS_MAX) prints = prints.slice(-5 * PRINTS_MAX);
   };
-  const recorder = setup.recordsLines ? record(setup.name, await scriptText(setup.bytes)) : undefined;
+  const recorder = setup.recordsLines ? record(setup.name, setup.text) : undefined;
   report({ kind: 'running' });
   let ownData: OwnData | undefined;
   const listener: Listener = {
