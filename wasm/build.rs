@@ -3,7 +3,7 @@
 use std::path::Path;
 use std::{env, fs, io};
 
-const LAYOUT: &str = "src/session/frame-layout.ts";
+const LAYOUT: &str = "src/session/frame-layout.mts";
 
 fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed={LAYOUT}");

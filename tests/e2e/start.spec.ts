@@ -28,7 +28,7 @@ const STAND_INS = {
 function copyProject(): string {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'kvraft-start-')));
   const filter = (path: string): boolean => !GENERATED.has(basename(path));
-  for (const part of ['www', 'core/cli', 'wasm/src/session/frame-layout.ts', 'Cargo.toml'])
+  for (const part of ['www', 'core/cli', 'wasm/src/session/frame-layout.mts', 'Cargo.toml'])
     cpSync(join(root, part), join(copy, part), { recursive: true, filter });
   cpSync(join(root, 'wasm/package'), join(copy, 'wasm/pkg'), { recursive: true });
   const packages = 'www/node_modules';

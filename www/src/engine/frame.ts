@@ -2,7 +2,7 @@
  * The state of the cluster at a moment. The core writes it as one array of numbers, which is ten times as fast as
  * objects, sixty times a second. This module converts it into named, read-only facts.
  */
-import * as word from '../../../wasm/src/session/frame-layout.ts';
+import * as word from '../../../wasm/src/session/frame-layout.mts';
 
 /** A server (1, 2, …) or a client (-1, -2, …): either end of a message. */
 export type Party = number;
