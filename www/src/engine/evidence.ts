@@ -49,8 +49,8 @@ export interface Evidence extends Omit<ReadingView, 'runs'> {
   readonly file: Pick<EvidenceFile, 'line' | 'open' | 'report' | 'causes' | 'sources' | 'addSource' | 'free'>;
 }
 
-/** The core refuses a source file of more bytes. */
-const SOURCE_MAX = 8 << 20;
+/** The bytes of a source file that are read. Even in UTF-16, they are more text than the core accepts. */
+const SOURCE_MAX = 16 << 20;
 /** The least number of characters that are read without a pause. */
 const PIECE = 128 << 10;
 /** Real ms of work between two pauses. */
