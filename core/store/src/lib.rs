@@ -78,6 +78,6 @@ pub use watcher::{View, Watcher};
 #[cfg(feature = "command")]
 #[doc(hidden)]
 pub use {
-    client::line::VERBS as CLIENT_VERBS, command::output, command::time,
-    config::memory::limit as memory_limit,
+    client::line::VERBS as CLIENT_VERBS, command::client::piped_value, command::output,
+    command::time, config::memory::limit as memory_limit,
 };

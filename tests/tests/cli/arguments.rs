@@ -49,6 +49,8 @@ fn a_command_of_the_client_names_it() {
 fn only_a_dash_that_is_no_standard_input_gets_a_warning() {
     for (line, is_warned) in [
         ("client put f -", false),
+        ("client cas f old -", false),
+        ("client cas f - new", true),
         ("client backup -", true),
         ("tap --out -", true),
         ("client put f -1", false),

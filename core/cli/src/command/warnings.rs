@@ -19,8 +19,8 @@ fn values<'a>(matches: &'a ArgMatches, id: &str) -> impl Iterator<Item = &'a str
 }
 
 fn dash(verb: &str, matches: &ArgMatches) -> Option<String> {
-    let is_write = |word: &str| ["put", "append"].iter().any(|it| word.eq_ignore_ascii_case(it));
-    let has_value = values(matches, "words").next().is_some_and(is_write);
+    let words: Vec<&str> = values(matches, "words").collect();
+    let has_value = kvraft_store::piped_value(&words).is_some();
     let is_literal = |id: &&str| {
         (OF_SERVERS.contains(&verb) && !(has_value && *id == "words")) || WRITTEN.contains(id)
     };

@@ -48,15 +48,22 @@ fn commands_and_codes() -> String {
     )
 }
 
+/// The position of the word `-`, if it means a value from the standard input.
+pub fn piped_value(words: &[&str]) -> Option<usize> {
+    let (verb, at) = match words {
+        [verb, _, "-"] | [verb, _, "-", "at", _] => (verb, 2),
+        [verb, _, _, "-"] => (verb, 3),
+        _ => return None,
+    };
+    ["put", "append", "cas"].iter().any(|it| verb.eq_ignore_ascii_case(it)).then_some(at)
+}
+
 pub fn run(arguments: &Arguments, runtime: &Runtime) -> Result<Exit, Failed> {
     let mut words: Vec<&str> = arguments.words.iter().map(String::as_str).collect();
     let input;
-    if let [verb, _, value @ "-"] | [verb, _, _, value @ "-"] | [verb, _, value @ "-", "at", _] =
-        &mut words[..]
-        && ["put", "append", "cas"].contains(&verb.to_ascii_lowercase().as_str())
-    {
+    if let Some(at) = piped_value(&words) {
         input = prompt::value()?;
-        *value = &input;
+        words[at] = &input;
     }
     let line = words.split_first().map(|(verb, rest)| Line::of(verb, rest)).transpose();
     let line = line.map_err(|why| Exit::Usage.because(why))?;

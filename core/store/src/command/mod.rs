@@ -2,7 +2,7 @@
 
 mod backup;
 mod children;
-mod client;
+pub(crate) mod client;
 mod cluster;
 mod diagnosis;
 mod exit;
