@@ -1,5 +1,9 @@
 //! The JSON of a line. A leader may send its whole log in each line, and a [`Value`] of that, with
 //! a map and strings for each entry, would take most of a run's time.
+//!
+//! The `Object` of traces cannot replace this tree. It scans a value again at each level, which takes
+//! three to four times the instructions for such a line. And traces need the digits of their decimal
+//! numbers, which a tree has lost.
 
 use serde_core::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use serde_core::ser::{Serialize, Serializer};
