@@ -246,6 +246,31 @@ proptest! {
     }
 }
 
+#[test]
+fn a_call_that_a_lost_versioned_put_explains_is_no_culprit() {
+    let (key, a) = (Text::from("x"), Text::from("a"));
+    let put_at =
+        |value: &str, version| Command::PutAt { key: key.clone(), value: value.into(), version };
+    let delete = Command::Delete { key: key.clone() };
+    for (command, answer) in [(delete.clone(), Answer::Ok), (Command::get("x"), Answer::Value(a))] {
+        let calls = [
+            (put_at("b", 0), 0, 0, Outcome::Unknown),
+            (put_at("a", 1), 1, 1, Outcome::Unknown),
+            (delete.clone(), 11, 23, Outcome::Answered(Answer::Value("b".into()))),
+            (command, 12, 20, Outcome::Answered(answer)),
+        ];
+        let call = |(process, (command, call, end, outcome))| Call {
+            process,
+            command,
+            call,
+            returned: Some(end),
+            outcome,
+        };
+        let history: Vec<Call> = (0..).zip(calls).map(call).collect();
+        examine_judgement(&history).expect("each claim of the counterexample holds");
+    }
+}
+
 /// The exported history of a simulated cluster has the same verdict as in the simulation.
 #[test]
 fn a_run_can_be_exported_and_judged() {

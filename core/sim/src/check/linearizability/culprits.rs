@@ -127,7 +127,9 @@ impl<'a> Illegal<'a> {
         if let Some(at) = (0..views.len()).find(creates) {
             helps[at] = true;
         }
-        let is_vague = culprits.iter().any(is_vague);
+        // A versioned Put can create the key, and any write can bring about the version that it needs.
+        let has_versions = views.iter().any(|view| matches!(view.command, Command::PutAt { .. }));
+        let is_vague = has_versions || culprits.iter().any(is_vague);
         let mut kept = Vec::new();
         for (at, view) in views.iter().enumerate() {
             let is_write = !matches!(view.command, Command::Get { .. });
