@@ -320,6 +320,12 @@ fn a_trace_is_read_as_windows_saves_it_and_other_bytes_get_one_message() {
     // One stray byte leaves all other Chinese characters as they are.
     let (code, stray) = checked(&[trace.as_bytes(), b"\xFF\n"].concat());
     assert!(code == Some(1) && stray.contains("Test选举"), "{stray}");
+    // Two different commands in GBK, which both become `��`.
+    let applies = b"{\"e\":\"apply\",\"s\":0,\"index\":1,\"text\":\"\xbc\xd7\"}\n\
+                    {\"e\":\"apply\",\"s\":1,\"index\":1,\"text\":\"\xd2\xd2\"}\n";
+    let (_, gbk) = checked(applies);
+    assert!(gbk.contains("no property could be checked"), "{gbk}");
+    assert!(gbk.contains("line 1 has `\u{fffd}`") && !plain.1.contains("UTF-8"), "{gbk}");
     let tar = [b"raft.jsonl", &[0; 502][..], trace.as_bytes()].concat();
     for bytes in [utf16(trace, u16::to_le_bytes), tar, b"\x89PNG\r\n\x1a\n".to_vec()] {
         let (code, error) = checked(&bytes);

@@ -389,6 +389,7 @@ fn judge_runs(name: &str, file: &Path, mut evidence: Evidence, arguments: &Argum
     } else {
         say_explained(explained);
         say(&format!("{name}: {}", review::headline(&evidence, &runs)));
+        say_lines(review::lost_bytes(&evidence));
         say_lines(review::ids(&evidence));
         say_lines(review::not_understood(&evidence).in_words());
         show(review::in_words(

@@ -58,6 +58,15 @@ pub fn headline(evidence: &Evidence, runs: &[Reported<'_>]) -> String {
     format!("{untold}read as `{style}`; {understood} % of {lines} lines understood{guessed}")
 }
 
+/// The first line that has lost bytes, and what to do.
+pub fn lost_bytes(evidence: &Evidence) -> Option<String> {
+    let is_lossy = |(_, line): &(u32, &str)| line.contains(char::REPLACEMENT_CHARACTER);
+    let (number, _) = evidence.lines.iter().find(is_lossy)?;
+    Some(format!(
+        "line {number} has `\u{fffd}`; if the file is not UTF-8, save it as UTF-8, or a finding may be missed"
+    ))
+}
+
 /// What the file calls the servers, for each run in which that is not their number.
 pub fn ids(evidence: &Evidence) -> impl Iterator<Item = String> {
     let mut lists: Vec<_> = evidence.runs.iter().map(|run| evidence.ids(run)).collect();

@@ -61,7 +61,8 @@ impl Judge {
             }
             let (first, other, first_at) =
                 *self.applied.entry(index).or_insert((server, entry, at));
-            if first_at != at {
+            // Commands that have lost bytes may differ although their texts are equal.
+            if first_at != at && !command.text.contains(char::REPLACEMENT_CHARACTER) {
                 findings.checked(Property::StateMachineSafety);
             }
             // Programs often add their current term to a command that they apply, not that of its entry.
