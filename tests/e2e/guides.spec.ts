@@ -39,6 +39,25 @@ for (const [language, query, guide, word] of [
   });
 }
 
+test("the manual's search says when its results are inexact, cut short or unavailable", async ({
+  page,
+  context,
+  troubles,
+}) => {
+  const [field, status] = [page.getByRole('searchbox'), page.getByRole('status')];
+  await page.goto('./docs/en/search.html?q=server');
+  await expect(status).toHaveText(/^Sections found: \d{3}$/);
+  await expect(page.getByText('Only the first are shown')).toBeVisible();
+  await field.fill('snapshto');
+  await expect(status).toContainText('similar');
+  expect(troubles).toEqual([]);
+
+  await context.route('**/pagefind/**', (route) => route.abort());
+  await field.fill('election');
+  await expect(status).toContainText('could not load');
+  await expect(page.locator('.results a')).toHaveCount(0);
+});
+
 for (const [old, now] of [
   ['en/operations.html#replace-a-server', 'en/servers.html#replace-a-server'],
   ['en/sandbox.html', 'en/live.html#the-sandbox'],

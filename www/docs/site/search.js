@@ -9,6 +9,7 @@
   const field = /** @type {HTMLInputElement} */ (document.querySelector('input'));
   const status = /** @type {HTMLElement} */ (document.querySelector('[role=status]'));
   const list = /** @type {HTMLElement} */ (document.querySelector('.results'));
+  const more = /** @type {HTMLElement} */ (document.querySelector('.more'));
 
   /** @type {(section: Section, phrase: string) => boolean} */
   const has = ({ content }, phrase) => content.toLowerCase().includes(phrase.toLowerCase());
@@ -33,6 +34,17 @@
     return item;
   }
 
+  /**
+   * For a word that it lacks, Pagefind finds sections with a part of that word.
+   * @param {Section[]} sections
+   * @param {string} phrase
+   */
+  function outcomeOf(sections, phrase) {
+    if (sections.length === 0) return 'fewer';
+    const words = phrase.split(/\s+/);
+    return sections.some((section) => words.every((word) => has(section, word))) ? 'found' : 'similar';
+  }
+
   async function search() {
     const query = field.value;
     history.replaceState(null, '', `?${new URLSearchParams({ q: query })}`);
@@ -41,15 +53,21 @@
       /** @type {Found | null} null if a later query has replaced this one */
       const found = await pagefind.debouncedSearch(query);
       const sections = await Promise.all(found?.results.slice(0, SHOWN).map((result) => result.data()) ?? []);
+      // Pagefind finds nothing if it cannot fetch a part of its index. Then this request fails too.
+      if (found?.results.length === 0) await fetch('../pagefind/pagefind-entry.json', { cache: 'no-store' });
       if (found === null || query !== field.value) return;
       // Pagefind ranks by single words, and splits a Chinese word that it does not know. So the exact phrase comes first.
       const phrase = query.replaceAll('"', '').trim();
       sections.sort((one, other) => Number(has(other, phrase)) - Number(has(one, phrase)));
       list.replaceChildren(...sections.map((section) => itemOf(section, phrase)));
-      status.textContent = phrase === '' ? '' : `${status.dataset['found']} ${found.results.length}`;
+      more.hidden = found.results.length <= SHOWN;
+      status.textContent =
+        phrase === '' ? '' : `${status.dataset[outcomeOf(sections, phrase)]} ${found.results.length}`;
     } catch (error) {
+      list.replaceChildren();
+      more.hidden = true;
       status.textContent = status.dataset['failed'] ?? '';
-      throw error;
+      console.error(error);
     }
   }
 
