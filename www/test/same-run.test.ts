@@ -236,7 +236,10 @@ async function passOn(run: SimulatedRun, about: string) {
   return receivers;
 }
 
-test.each(seeds(105 * SEED_FACTOR))(
+/** Their blocks cannot be stories: they are at a first slide, or at a station that shares its ms with an action. */
+const RARE = [197, 246, 277, 886];
+
+test.each([...new Set([...seeds(105 * SEED_FACTOR), ...RARE])])(
   'seed %i: a run has the same record and stores in each form',
   { timeout: 60_000 },
   async (seed) => {

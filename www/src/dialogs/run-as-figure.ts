@@ -55,7 +55,7 @@ export function embeddingOf({ run, page, shows }: SeenRun, place: Place): Embedd
       ...(at === undefined ? [] : [['at', String(at)] as const]),
       ...(slide === 1 ? [] : [['slide', String(slide)] as const]),
     ],
-    body: hasLink && place.within === undefined ? bodyOf(run, slide) : undefined,
+    body: hasLink && place.within === undefined ? bodyOf(run, place) : undefined,
     hasTitle: title !== '',
     title: title === '' ? run.t('title') : title,
     address: address.length <= LINK_MAX ? address : undefined,
@@ -64,13 +64,16 @@ export function embeddingOf({ run, page, shows }: SeenRun, place: Place): Embedd
 }
 
 /** A scenario that a story cannot tell stays JSON. Undefined for a run that needs its link. */
-function bodyOf(run: SimulatedRun, slide: number): string | undefined {
+function bodyOf(run: SimulatedRun, { at, slide, follow }: Place): string | undefined {
   const { origin, touched, engine } = run;
   if (engine === undefined || run.guide !== undefined) return undefined;
   const isOwnFile = origin.kind === 'file' && origin.id === undefined && !touched && hasScript(origin.json);
-  // A recording has no captions, so it could not open at a later slide.
-  if (!isOwnFile && 1 < slide) return undefined;
+  // A recording has no captions, so it could not open at a slide.
+  if (!isOwnFile && slide !== undefined) return undefined;
   const { page: _, ...file } = JSON.parse(isOwnFile ? origin.json : recordingOf(run, engine).recording) as ScenarioFile;
+  // A story would open at a station before the other actions of that ms. The first station is an action itself.
+  const due = (file.steps ?? []).flatMap((step) => (step.at === at ? (step.do ?? []) : []));
+  if (!isOwnFile && typeof follow === 'object' && (follow.station === 1 ? 1 : 0) < due.length) return undefined;
   // JavaScript rounds a large seed.
   const exact = Number(file['seed']) > Number.MAX_SAFE_INTEGER ? { ...file, seed: run.start.seed } : file;
   return storyText(exact, run) ?? (isOwnFile ? JSON.stringify(exact, undefined, 2) : undefined);
