@@ -3,11 +3,13 @@ import { readFileSync } from 'node:fs';
 
 import type { KvraftShare } from '../../www/src/dialogs/share.ts';
 import type { KvraftApp } from '../../www/src/page/app.ts';
+import { rested } from './crossings.ts';
 import { drop } from './drop.ts';
 import { expect, type Page } from './lab.ts';
 import {
   actBy,
   chooseFile,
+  formOf,
   goTo,
   isolateLeader,
   momentOf,
@@ -115,6 +117,28 @@ test.describe('a file', () => {
     await expect(reader.getByTestId('headline')).toHaveText('It rains.');
     expect(await momentOf(reader)).toEqual(await momentOf(page));
   });
+});
+
+test('the address bar follows the client and the value in the form', async ({ page, visit }) => {
+  await page.goto(`./${RUN}`);
+  await started(page);
+  await page.locator('kvraft-app').evaluate((app: KvraftApp) => app.pause());
+  const form = page.locator('kvraft-store-form');
+  for (const change of [
+    () => form.getByRole('button', { name: 'C2' }).click(),
+    () =>
+      form
+        .getByLabel('Value')
+        .fill('snow')
+        .then(() => form.getByLabel('Value').blur()),
+  ]) {
+    await rested(page);
+    const before = page.url();
+    await change();
+    await expect(page).not.toHaveURL(before);
+  }
+  const reader = await visit(page.url());
+  await expect.poll(() => formOf(reader)).toMatchObject({ client: 'C2', value: 'snow' });
 });
 
 test('a shrunk run has an address that opens it for somebody else @tools @journey', async ({ lab, page, visit }) => {

@@ -3,6 +3,7 @@ import type { ReactiveController } from 'lit';
 
 import type { ClusterScreen } from '../screen/cluster-screen.ts';
 import type { SimulatedRun } from '../simulation/simulated-run.ts';
+import { onSignal } from '../ui/view-events.ts';
 import type { PageState } from './page-state.ts';
 import { shownAddress, type ShownPlace } from './shown-address.ts';
 
@@ -37,6 +38,8 @@ export class AddressBar implements ReactiveController {
     this.#screen = screen;
     this.#place = place;
     screen.eachFrame.push(() => this.#followMoment());
+    // The form changes without an update of the page.
+    onSignal(page, 'lab-form', () => this.#hasStarted && this.#writeIn(REST));
     page.addController(this);
   }
 

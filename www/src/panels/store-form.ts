@@ -48,7 +48,9 @@ export class KvraftStoreForm extends Translated {
   protected override willUpdate(changed: PropertyValues<this>): void {
     if (changed.has('values')) this.client = this.values?.client ?? this.client;
     if (this.clients < this.client) this.client = 1;
-    if (this.values !== undefined) this.values.client = this.client;
+    if (this.values === undefined || this.values.client === this.client) return;
+    this.values.client = this.client;
+    signal(this, 'lab-form', null);
   }
 
   override render(): TemplateResult {
@@ -66,7 +68,7 @@ export class KvraftStoreForm extends Translated {
           enterkeyhint=${name === 'key' ? 'next' : 'send'}
           @input=${() => this.values && (this.values[name] = this.#field(name).value)}
           @keydown=${this.#onKey}
-          @change=${name === 'key' ? this.#onKeyTyped : nothing}
+          @change=${() => this.#onTyped(name)}
         />
       </label>`;
     return html`<div class="form" role="group" aria-label=${t('form.label')}>
@@ -117,9 +119,10 @@ export class KvraftStoreForm extends Translated {
     return value === this.key ? value : value.trim();
   }
 
-  readonly #onKeyTyped = (): void => {
-    if (this.#typedKey !== '') this.choose(this.#typedKey);
-  };
+  #onTyped(name: 'key' | 'value'): void {
+    if (name === 'key' && this.#typedKey !== '') this.choose(this.#typedKey);
+    signal(this, 'lab-form', null);
+  }
 
   /** Enter in Key goes on to Value, and there it puts. */
   readonly #onKey = (event: KeyboardEvent): void => {

@@ -37,6 +37,8 @@ export interface Signals {
   /** Opens a server's row, or closes the open one. */
   'lab-open': { readonly server: number | undefined };
   'lab-follow': CallId;
+  /** The reader has chosen another client in the form, or has finished typing in a field. */
+  'lab-form': null;
   /** Opens the lab's tests at this fragment. */
   'lab-tests': string;
   'lab-pause': null;
