@@ -39,12 +39,13 @@ export class AddressBar implements ReactiveController {
     this.#place = place;
     screen.eachFrame.push(() => this.#followMoment());
     // The form changes without an update of the page.
-    onSignal(page, 'lab-form', () => this.#hasStarted && this.#writeIn(REST));
+    onSignal(page, 'lab-form', this.#writeSoon);
     page.addController(this);
   }
 
   hostConnected(): void {
-    addEventListener('popstate', this.#onMove);
+    // Two entries may share a run, which has gone on since the address of this one was written.
+    addEventListener('popstate', this.#writeSoon);
     void this.#page.ready.then(() => {
       this.#hasStarted = true;
       this.follow();
@@ -52,12 +53,11 @@ export class AddressBar implements ReactiveController {
   }
 
   hostDisconnected(): void {
-    removeEventListener('popstate', this.#onMove);
+    removeEventListener('popstate', this.#writeSoon);
     clearTimeout(this.#timer);
   }
 
-  /** Two entries may share a run, which has gone on since the address of this one was written. */
-  readonly #onMove = (): void => {
+  readonly #writeSoon = (): void => {
     if (this.#hasStarted) this.#writeIn(REST);
   };
 
