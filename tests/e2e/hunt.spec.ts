@@ -218,10 +218,12 @@ test('a hunt that sees only a deviation does not say that it found nothing @deta
 });
 
 test('no finding is called fixed while its cause shows as a deviation', async ({ page }) => {
-  const failing = readFileSync(new URL('../../www/public/sample-hunt.jsonl', import.meta.url), 'utf8');
+  const sample = readFileSync(new URL('../../www/public/sample-hunt.jsonl', import.meta.url), 'utf8');
+  // The module makes its decisions in each try, so shrinking them would use up all 1,200 tries.
+  const failing = sample.replaceAll(/.*"e":"decision".*\n/g, '');
   // Without the commit and the crash, the removed entry is only a deviation.
   const harmless = failing
-    .replace(/.*"what":"crash"[^]*/, '{"e":"say","reached":[]}\n{"e":"test","ok":true}\n')
+    .replace(/.*"e":"crash"[^]*/, '{"e":"say","reached":[]}\n{"e":"test","ok":true}\n')
     .replaceAll(/.*"e":"apply".*\n/g, '')
     .replaceAll(/"(commit|applied)":2/g, '"$1":1');
   await page.clock.install();
