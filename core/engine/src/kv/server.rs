@@ -59,8 +59,13 @@ impl KvServer {
     pub fn step(&mut self, input: KvInput, effects: &mut impl KvSink) {
         match input {
             _ if self.service.error.is_some() => refuse(input, effects),
-            KvInput::Raft(Input::Tick { elapsed }) if self.pass_quietly(elapsed) => {}
-            KvInput::Raft(Input::Tick { elapsed }) => self.tick(elapsed, effects),
+            KvInput::Raft(tick @ Input::Tick { elapsed }) => {
+                // A tick owns nothing, and the call that drops an input is a tenth of an idle step.
+                std::mem::forget(tick);
+                if !self.pass_quietly(elapsed) {
+                    self.tick(elapsed, effects);
+                }
+            }
             KvInput::Raft(input) => self.step_raft(input, effects),
             KvInput::Request(request) => self.handle_request(request, effects),
             KvInput::Compact => self.compact(effects),
