@@ -60,6 +60,16 @@ impl<C: Clone> State<C> {
         }
         None
     }
+
+    /// Whether it stands for election when its timer expires.
+    pub(super) fn starts_elections(&self) -> bool {
+        self.may_lead() || self.bugs.learner_starts_elections()
+    }
+
+    /// False in a correct server.
+    pub(super) fn forgets_own_vote(&self) -> bool {
+        self.bugs.leaving_forgets_own_vote() && !self.membership().voters().contains(&self.id)
+    }
 }
 
 /// Rules for followers and candidates.
@@ -68,7 +78,7 @@ impl<C: Clone> Server<C> {
     pub(super) fn time_out(&mut self, effects: &mut impl Sink<C>) {
         effects.reason(|| Reason::TimerExpired);
         let state = &self.state;
-        if !state.may_lead() && !state.bugs.learner_starts_elections() {
+        if !state.starts_elections() {
             // Learners and removed servers wait until they hear a leader, however long that takes.
             // Until then they name none to clients.
             self.become_follower(None, effects);
@@ -132,11 +142,7 @@ impl<C: Clone> Server<C> {
     /// in the same term.
     pub(super) fn count_own_vote(&mut self, effects: &mut impl Sink<C>) {
         let Self { state, role: Role::Candidate { votes } } = self else { return };
-        if state.bugs.leaving_forgets_own_vote() && !state.membership().voters().contains(&state.id)
-        {
-            return;
-        }
-        if !votes.contains(&state.id) {
+        if !votes.contains(&state.id) && !state.forgets_own_vote() {
             votes.push(state.id);
             if rules::has_won(state.bugs, state.membership(), votes) {
                 self.become_leader(effects);

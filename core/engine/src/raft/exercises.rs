@@ -48,15 +48,14 @@ impl<C: Clone> Server<C> {
 
     /// The other servers that it would ask for their votes; none if it would start no election.
     pub fn would_ask(&self) -> Option<Vec<NodeId>> {
-        (self.may_lead() || self.bugs().learner_starts_elections())
+        self.state
+            .starts_elections()
             .then(|| rules::electorate(self.bugs(), self.membership(), self.id()))
     }
 
     /// Whether these votes of other servers would elect it.
     pub fn would_win(&self, mut votes: Vec<NodeId>) -> bool {
-        if !self.bugs().leaving_forgets_own_vote()
-            || self.membership().voters().contains(&self.id())
-        {
+        if !self.state.forgets_own_vote() {
             votes.push(self.id());
         }
         rules::has_won(self.bugs(), self.membership(), &votes)
