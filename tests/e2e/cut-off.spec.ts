@@ -195,6 +195,50 @@ test.describe('on a laptop', () => {
     }
   });
 
+  for (const [lang, sample] of [
+    ['en', 'own-sample'],
+    ['zh-CN', 'own-hunt-sample'],
+  ] as const) {
+    test(`the diagram of a finding covers neither its step nor its buttons, in ${lang} @looks`, async ({
+      lab,
+      page,
+    }) => {
+      await lab.open(`?lang=${lang}#own-raft`);
+      await page.getByTestId(sample).click();
+      await page.locator('[data-panel=space-time]:visible').click();
+      const result = page.locator('kvraft-own-result');
+      await expect(result.locator('.story .open')).toBeInViewport({ ratio: 0.99 });
+      await expect(result.locator('#space-time .cursor span')).toBeInViewport({ ratio: 0.99 });
+      expect(await cutOff(page)).toEqual([]);
+      const [save, time] = [page.getByTestId('own-save'), result.locator('kvraft-transport')];
+      expect(overlap(await boxOf(save), await boxOf(time))).toBe(false);
+      await save.focus();
+      await expect(save).toBeInViewport({ ratio: 0.99 });
+      expect(overlap(await boxOf(save), await boxOf(time))).toBe(false);
+    });
+  }
+
+  test('the time at the cursor covers no part of a number of the axis @looks', async ({ lab, page }) => {
+    await withData(lab, LINES, 'lang=en');
+    await lab.show('space-time');
+    const inkAtCursor = () =>
+      page.locator('kvraft-spacetime .stage').evaluate((stage) => {
+        const canvas = stage.querySelector<HTMLCanvasElement>('canvas.base')!;
+        const [all, time] = [canvas, stage.querySelector('.cursor span')!].map((it) => it.getBoundingClientRect());
+        const row = canvas
+          .getContext('2d')!
+          .getImageData(0, Math.round(time!.top + time!.height / 2 - all!.top), canvas.width, 1);
+        const inked = [...Array(canvas.width).keys()].filter((x) => 0 < row.data[4 * x + 3]!);
+        const below = inked.filter((x) => time!.left <= all!.left + x && all!.left + x <= time!.right);
+        return { hasNumbers: 50 < inked.length, below };
+      });
+    for (const tick of [800, 770, 740, 710]) {
+      await page.evaluate(`document.querySelector('kvraft-app').seek(${tick})`);
+      await expect(page.locator('kvraft-spacetime .cursor')).toContainText(`${tick}`);
+      await expect.poll(inkAtCursor).toEqual({ hasNumbers: true, below: [] });
+    }
+  });
+
   test('the length of a run does not overprint the last election @details', async ({ lab, page }) => {
     await lab.open();
     const steps = [{ at: 3000, do: 'crash leader' }];

@@ -72,24 +72,43 @@ export function paintAxis(pen: Pen, plot: Plot, colors: Colors): void {
   pen.line(plot.left, y + 0.5, plot.right, y + 0.5, { color: colors.faint, width: 1 });
   const axis = axisAlong(plot);
   paintGaps(pen, plot, colors);
-  let written = '';
-  let free = Number.NEGATIVE_INFINITY;
   for (const tick of axis.minor) {
     const x = Math.round(xOf(plot, tick)) + 0.5;
     pen.line(x, y, x, y + 3, { color: colors.faint, width: 1 });
   }
   for (const tick of axis.ticks) {
     const x = Math.round(xOf(plot, tick)) + 0.5;
-    const text = plot.clock?.timeAt(tick) ?? tickText(tick, stepOf(tick, axis.step));
-    const reach = text.length * HALF_LETTER;
-    const at = Math.max(plot.left + reach - 8, Math.min(plot.right - reach, x));
     pen.line(x, y, x, y + 6, { color: colors.muted, width: 1 });
-    // Skip numbers that would overlap, which happens beside breaks.
-    if (at - reach < free || text === written) continue;
-    written = text;
-    free = at + reach + 6;
-    pen.text(text, at, y + 19, { color: colors.muted, size: 11, anchor: 'middle' });
   }
+  paintNumbers(pen, plot, colors, numbersOf(plot));
+}
+
+/** A time below the axis: its middle, and half its width. */
+export interface AxisNumber {
+  readonly text: string;
+  readonly x: number;
+  readonly reach: number;
+}
+
+/** The distance from the axis at which the row of its numbers begins. */
+export const NUMBERS_FROM = 8;
+
+export function numbersOf(plot: Plot): readonly AxisNumber[] {
+  const { ticks, step } = axisAlong(plot);
+  const numbers: AxisNumber[] = [];
+  for (const tick of ticks) {
+    const text = plot.clock?.timeAt(tick) ?? tickText(tick, stepOf(tick, step));
+    const reach = text.length * HALF_LETTER;
+    const x = Math.max(plot.left + reach - 8, Math.min(plot.right - reach, Math.round(xOf(plot, tick)) + 0.5));
+    const last = numbers.at(-1);
+    // Skip numbers that would overlap, which happens beside breaks.
+    if (last === undefined || (last.x + last.reach + 6 <= x - reach && text !== last.text)) numbers.push({ text, x, reach });
+  }
+  return numbers;
+}
+
+export function paintNumbers(pen: Pen, plot: Plot, colors: Colors, numbers: readonly AxisNumber[]): void {
+  for (const { text, x } of numbers) pen.text(text, x, plot.bottom + 19, { color: colors.muted, size: 11, anchor: 'middle' });
 }
 
 /** The precision with which a less round number is written. */

@@ -14,6 +14,7 @@ import { Ruler } from './folded-scale.ts';
 import type { AxisClock, Plot } from './lanes.ts';
 import { foldAt, lengthText, paintFoldFocus } from './paint-folds.ts';
 import { readPalette, type Palette } from './canvas-colors.ts';
+import { numbersOf, NUMBERS_FROM, paintNumbers, type AxisNumber } from './axis.ts';
 import { CanvasPen, type Pen } from './canvas-and-svg-pen.ts';
 import { PlotGestures } from './plot-gestures.ts';
 import { slideAsPng, slideAsSvg, type Format, type Sign, type Slide } from './slide.ts';
@@ -113,6 +114,9 @@ export abstract class TimePlot extends Translated {
   protected stale = true;
 
   #ruler: { readonly span: Span; readonly width: number; readonly ruler: Ruler } | undefined;
+  /** The numbers of the axis, and those of them that are left out for the cursor. */
+  #numbers: readonly AxisNumber[] = [];
+  #leftOut = '';
   #handle: number | undefined;
   /** The real time of the last picture. */
   #drawn = Number.NEGATIVE_INFINITY;
@@ -456,6 +460,20 @@ export abstract class TimePlot extends Translated {
     on.clearRect(0, 0, this.width, this.height);
     this.paintBase(new CanvasPen(on), on);
     this.stale = false;
+    [this.#numbers, this.#leftOut] = [numbersOf(this.plot()), ''];
+  }
+
+  /** Leaves out the numbers of the axis that lie partly below the cursor's time. */
+  #makeRoom(middle: number, reach: number): void {
+    const isCovered = (number: AxisNumber): boolean => Math.abs(number.x - middle) < number.reach + reach;
+    const leftOut = this.#numbers.filter(isCovered).map(({ text }) => text).join();
+    if (leftOut === this.#leftOut) return;
+    const on = this.renderRoot.querySelector<HTMLCanvasElement>('canvas.base')?.getContext('2d');
+    if (on == null || this.palette === undefined) return;
+    this.#leftOut = leftOut;
+    const plot = this.plot();
+    on.clearRect(0, plot.bottom + NUMBERS_FROM, this.width, this.height);
+    paintNumbers(new CanvasPen(on), plot, this.palette.colors, this.#numbers.filter((number) => !isCovered(number)));
   }
 
   #over(): void {
@@ -490,6 +508,7 @@ export abstract class TimePlot extends Translated {
     const reach = 4 * text.length;
     const shift = Math.max(reach - x, Math.min(0, this.width - reach - x));
     label.style.setProperty('--shift', `${(shift * this.scale).toFixed(0)}px`);
+    this.#makeRoom(cursor.hidden ? Infinity : x + shift, reach + 8);
     const veiled = Math.floor(now) < end && x < this.right();
     future.hidden = !veiled;
     if (veiled) future.style.transform = `translateX(${(this.scale * Math.max(this.left(), x)).toFixed(1)}px)`;

@@ -5,21 +5,19 @@ export class CurrentRows implements ReactiveController {
   readonly #host: LitElement;
   #current: readonly Element[] = [];
   #column: Element | null = null;
+  /** A panel that opens makes the lists smaller. */
+  readonly #sizes = new ResizeObserver(() => this.#current.forEach(showRow));
 
   constructor(host: LitElement) {
     this.#host = host;
     host.addController(this);
   }
 
-  /** Scrolls a new current row to the middle of its list if it is near an edge, without moving the page. */
   hostUpdated(): void {
     const rows = [...this.#host.renderRoot.querySelectorAll('.story .open, .tests .open')];
     for (const row of rows.filter((each) => !this.#current.includes(each))) {
-      const list = row.closest('.scroll');
-      if (list === null) continue;
-      const [{ top, bottom }, box] = [row.getBoundingClientRect(), list.getBoundingClientRect()];
-      if (box.top <= top && bottom + (bottom - top) / 2 <= box.bottom) continue;
-      list.scrollTop += Math.min(top - box.top, (top + bottom - box.top - box.bottom) / 2);
+      showRow(row);
+      this.#sizes.observe(row.closest('.scroll') ?? row);
     }
     this.#current = rows;
     const column = this.#host.renderRoot.querySelector('.shards [aria-current]');
@@ -27,6 +25,20 @@ export class CurrentRows implements ReactiveController {
     if (column !== null && column !== this.#column) requestAnimationFrame(() => showColumn(column));
     this.#column = column;
   }
+
+  hostDisconnected(): void {
+    this.#sizes.disconnect();
+    this.#current = [];
+  }
+}
+
+/** Scrolls a row to the middle of its list if it is near an edge, without moving the page. */
+function showRow(row: Element): void {
+  const list = row.closest('.scroll');
+  if (list === null) return;
+  const [{ top, bottom }, box] = [row.getBoundingClientRect(), list.getBoundingClientRect()];
+  if (box.top <= top && bottom + (bottom - top) / 2 <= box.bottom) return;
+  list.scrollTop += Math.min(top - box.top, (top + bottom - box.top - box.bottom) / 2);
 }
 
 /** The first column of the table stays where it is, and covers those that scroll. */

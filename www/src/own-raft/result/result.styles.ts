@@ -170,10 +170,18 @@ export const resultStyles = css`
       max-height: none;
     }
   }
-  /* Where the subject and one row of panels fill the window, the remarks follow below it. */
-  @media screen and (min-height: 48rem) {
+  /* Where the subject, one row of panels and the time line fill the window, the remarks follow below it. */
+  @media screen and (min-height: 48rem) and (max-height: 55rem) {
     .frame.switched.docked {
-      min-height: 49rem;
+      position: relative;
+    }
+    .switched.docked .upper > .pane:not(#account) {
+      min-height: 16rem;
+    }
+    .switched.docked .foot {
+      position: absolute;
+      inset: 100% 0 auto;
+      padding-block: var(--gap-2) var(--gap-4);
     }
   }
 
