@@ -5,6 +5,8 @@ use kvraft_replica::{Metrics, Seat};
 use serde::{Deserialize, Serialize};
 
 /// The state of one server, as far as it knows.
+// It cannot contain the replica's `Status`: the order of these fields is that of a frame, which has
+// `keys` among them and no `problem`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Status {

@@ -71,7 +71,8 @@ function bodyOf(run: SimulatedRun, { at, slide, follow }: Place): string | undef
   // A recording has no captions, so it could not open at a slide.
   if (!isOwnFile && slide !== undefined) return undefined;
   const { page: _, ...file } = JSON.parse(isOwnFile ? origin.json : recordingOf(run, engine).recording) as ScenarioFile;
-  // A story would open at a station before the other actions of that ms. The first station is an action itself.
+  // A file does a step's actions together with the event that causes it, and a story has a step for each action. So a
+  // story would open at a station before the other actions of that ms. The first station is an action itself.
   const due = (file.steps ?? []).flatMap((step) => (step.at === at ? (step.do ?? []) : []));
   if (!isOwnFile && typeof follow === 'object' && (follow.station === 1 ? 1 : 0) < due.length) return undefined;
   // JavaScript rounds a large seed.
