@@ -156,3 +156,16 @@ test('the end of slides opens Learn, and a lesson has Share and the search @deta
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/lesson=one-server/);
 });
+
+test('after Break the rule, a response has the sign of that run @details', async ({ lab, page }) => {
+  await lab.open('?lesson=lab-timer&step=2&lang=en');
+  await page.getByRole('button', { name: 'It restarts' }).click();
+  const signs = () =>
+    page
+      .locator('kvraft-lesson [data-kind=vote-response] .sign')
+      .evaluateAll((all) => all.map((sign) => sign.getAttribute('d')));
+  await expect.poll(async () => (await signs()).length).toBe(2);
+  expect(new Set(await signs()).size).toBe(1);
+  await page.getByRole('button', { name: 'Break the rule' }).click();
+  await expect.poll(async () => new Set(await signs()).size).toBe(2);
+});

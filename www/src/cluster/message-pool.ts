@@ -136,6 +136,7 @@ function erase({ element, name }: Drawn): void {
   name?.remove();
 }
 
-function whatIs({ kind, from, to, term, value }: MessageInFlight): string {
-  return `${kind} ${from} ${to} ${term} ${value}`;
+/** In another run or branch, the same id may belong to another message. */
+function whatIs({ kind, from, to, term, a, b, value, duplicate }: MessageInFlight): string {
+  return `${kind} ${from} ${to} ${term} ${a} ${b} ${value} ${duplicate}`;
 }

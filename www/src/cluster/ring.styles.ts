@@ -318,9 +318,6 @@ export const ringStyles = css`
   [data-status='paused'] :is(.body, .arc) {
     opacity: 0.55;
   }
-  .fresh .track {
-    stroke: var(--faint);
-  }
   .vote {
     stroke: var(--hue);
     stroke-width: 1.75;

@@ -48,9 +48,6 @@ interface Tip {
 /** Events that close a menu, because it does not scroll with the page. */
 const ELSEWHERE = ['pointerdown', 'scroll', 'wheel'];
 
-/** Virtual ms during which a change stays highlighted. */
-const FRESH = 40;
-
 let controls: typeof import('./ring-controls.ts') | undefined;
 
 /** The page has a note for a part that cannot be fetched. */
@@ -164,8 +161,6 @@ export class KvraftRing extends Translated {
     wait: (waits) => signal(this, 'lab-wait', { waits }),
   });
   #still = false;
-  /** When each server last changed visibly, in virtual time. */
-  readonly #changed = new Map<number, { key: string; tick: number }>();
 
   constructor() {
     super();
@@ -293,9 +288,8 @@ export class KvraftRing extends Translated {
     this.requestUpdate();
   }
 
-  /** After a jump in time or in a new run everything is different, so no change is highlighted. */
+  /** After a jump in time or in a new run everything is different, so the menu closes. */
   arrive(): void {
-    this.#changed.clear();
     this.menu = undefined;
   }
 
@@ -326,20 +320,13 @@ export class KvraftRing extends Translated {
       signal(this, 'lab-select', { selection: { kind: 'message', message: next } });
   }
 
-  /**
-   * All that the ring's texts show. `Changes` cannot replace this key: most events change no text, and a highlight
-   * needs to know which server has changed and when.
-   */
+  /** All that the ring's texts show. `Changes` cannot replace this key: most events change no text. */
   #factsKey(view: ClusterView): string {
     const { values } = this;
     const parts = [values?.key, values && JSON.stringify(tallyOf(view, values)), this.#bridges?.bridgesOf(view, this.#scene)];
     for (const s of view.servers) {
       const key = `${s.role} ${s.status} ${s.term} ${s.lastIndex} ${s.commitIndex} ${s.pendingWrites} ${s.votes} ${s.asksFirst} ${s.voters} ${s.learners} ${s.clock} ${Object.values(s.labels ?? s.disk).join()}`;
-      const before = this.#changed.get(s.id);
-      if (before === undefined || before.key !== key || view.now < before.tick) {
-        this.#changed.set(s.id, { key, tick: before === undefined ? -FRESH : view.now });
-      }
-      parts.push(key, this.#fresh(s.id) ? '!' : '');
+      parts.push(key);
       if (values) parts.push(`${s.lastApplied} ${s.storeKeys} ${storedOn(values, s.id)?.text} ${values.logs[s.id - 1]?.at(-1)?.term}`);
     }
     for (const c of view.clients) parts.push(`${c.waiting} ${c.attempts} ${c.target}`);
@@ -347,10 +334,6 @@ export class KvraftRing extends Translated {
       for (const m of view.messages) if (m.kind.endsWith('vote-response')) parts.push(`v${m.id}`);
     }
     return parts.join(';');
-  }
-
-  #fresh(id: number): boolean {
-    return this.#view.now - (this.#changed.get(id)?.tick ?? -FRESH) < FRESH;
   }
 
   #move(): void {
@@ -490,7 +473,6 @@ export class KvraftRing extends Translated {
             view,
             {
               ...this.#stateOf(server.id),
-              fresh: this.#fresh(server.id),
               menuOpen: this.acts || this.inspects.includes('server') ? this.#serverOfMenu === server.id : undefined,
               accused: this.accused.includes(partyName(server.id, view.first)),
               values: hasValues ? this.values : undefined,

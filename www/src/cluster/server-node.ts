@@ -27,8 +27,6 @@ export interface PartyState {
 }
 
 export interface NodeState extends PartyState {
-  /** Whether it has just changed. */
-  readonly fresh?: boolean;
   /** Undefined if it has no menu. */
   readonly menuOpen?: boolean | undefined;
   /** Whether a violation names it. */
@@ -80,7 +78,6 @@ export function serverNode(
   const looks = Object.entries({
     little: r < 20,
     selected: state.selected,
-    fresh: state.fresh,
     unsure: server.isUnsure,
     untimed: isDown || hides.includes('timers') || (server.labels !== undefined && !leads),
     roomy,
@@ -233,11 +230,12 @@ function clockBadge(percent: number, r: number): SVGTemplateResult {
 
 /** The sign of a disk fault: ? confirms too early, ⇄ reorders writes, ! is full. */
 function diskBadge(faults: DiskFaults, r: number): SVGTemplateResult {
-  const at = (r * 0.84).toFixed(1);
+  // It stays clear of the term, which fills the width of a small server.
+  const [x, y] = [Math.max(r * 0.84, Math.min(r + 6, 30)), r * 0.84].map((each) => each.toFixed(1));
   const signs = [faults.lies ? '?' : '', faults.disorder ? '⇄' : '', faults.full ? '!' : ''];
   const text = signs.filter((each) => each !== '').join(' ');
   const width = 26 + 9 * text.length;
-  return svg`<g class="badge" data-badge="disk" transform="translate(-${at} ${at})">
+  return svg`<g class="badge" data-badge="disk" transform="translate(-${x} ${y})">
     <rect x=${10 - width} y="-10" width=${width} height="20" rx="10"></rect>
     <path transform="translate(${20 - width} 0)" d="M-5 -4v7c0 1.3 2.2 2.2 5 2.2s5 -.9 5 -2.2v-7a5 2.2 0 1 0 -10 0a5 2.2 0 1 0 10 0"></path>
     <text x=${20 - 4.5 * text.length - 11} y="4">${text}</text>

@@ -37,6 +37,9 @@ export const lessonStyles = css`
     font-weight: inherit;
     overflow-wrap: anywhere;
   }
+  code.option {
+    white-space: nowrap;
+  }
   pre {
     margin: var(--gap-2) 0 0;
     padding: var(--gap-2) var(--gap-3);

@@ -1,5 +1,5 @@
 /** Renders Markdown as templates. Nothing in it is interpreted as HTML. */
-import { html, nothing } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { marked, type Token, type Tokens } from 'marked';
 
 /** Renders a piece of plain text. */
@@ -33,7 +33,7 @@ function one(token: Token, plain: Plain): unknown {
     case 'code':
       return html`<pre><code>${(token as Tokens.Code).text}</code></pre>`;
     case 'codespan':
-      return html`<code>${(token as Tokens.Codespan).text}</code>`;
+      return codeSpan((token as Tokens.Codespan).text);
     case 'list': {
       const { ordered, items } = token as Tokens.List;
       const list = items.map((item) => html`<li>${markdown(item.tokens, plain)}</li>`);
@@ -52,4 +52,9 @@ function one(token: Token, plain: Plain): unknown {
 /** Links may lead only to this page or to an https address. */
 function safe(href: string): string {
   return /^(\?|#|https:\/\/)/.test(href) ? href : '#';
+}
+
+/** A line must not break after the dash of an option. */
+function codeSpan(text: string): TemplateResult {
+  return html`<code class=${/^-\S{1,16}$/.test(text) ? 'option' : ''}>${text}</code>`;
 }

@@ -21,7 +21,7 @@ export function goroutines({ session, shot: { program: state }, t }: Scene): Tem
       <ol>
         ${code.map(
           (statement, at) => html`<li class=${at < next ? 'muted' : ''} aria-current=${at === next ? 'step' : nothing}>
-            ${statement}${at === next && blocked ? html`<span class="said" data-testid="blocked">${say('go.blocked')}</span>` : nothing}
+            ${statement.replace('// ', '//\u00a0')}${at === next && blocked ? html`<span class="said" data-testid="blocked">${say('go.blocked')}</span>` : nothing}
           </li>`,
         )}
       </ol>
