@@ -72,7 +72,7 @@ func (f *file) asTraceLine(flow [][]interface{}) string {
 		Text      string          `json:"text"`
 		Functions [][]interface{} `json:"functions"`
 		Flow      [][]interface{} `json:"flow,omitempty"`
-	}{"source", f.name, strings.ReplaceAll(strings.TrimPrefix(f.text, "\ufeff"), "\r\n", "\n"), functions, flow})
+	}{"source", f.name, strings.ReplaceAll(f.text, "\r\n", "\n"), functions, flow})
 	return strings.TrimSpace(text.String())
 }
 

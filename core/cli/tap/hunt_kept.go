@@ -3,7 +3,6 @@ package main
 // "Is it fixed?" The findings of a hunt are kept in its folder. The next hunt plays them first.
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -73,13 +72,15 @@ func readKept(folder string) (*keptFile, error) {
 	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
 		return nil, fmt.Errorf("%s is a file; the hunt needs a folder for its findings, which %s names", folder, flagName("o"))
 	}
-	text, err := os.ReadFile(name)
+	text, err := readText(name)
 	if os.IsNotExist(err) {
 		return kept, nil
 	}
 	if err == nil {
 		kept.Version = 0
-		err = json.Unmarshal(bytes.TrimPrefix(text, []byte("\ufeff")), kept)
+		if err = json.Unmarshal(text, kept); err != nil {
+			err = fmt.Errorf("%v; expected JSON in UTF-8", err)
+		}
 	}
 	if err == nil && kept.Version != 1 {
 		err = fmt.Errorf("found version %d; expected 1", kept.Version)

@@ -45,12 +45,12 @@ type recording struct {
 }
 
 func readRecordings(file string) (runs []*recording, err error) {
-	text, err := os.ReadFile(file)
+	text, err := readText(file)
 	if err != nil {
 		return nil, err
 	}
 	run := &recording{}
-	for i, line := range bytes.Split(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\n")) {
+	for i, line := range bytes.Split(text, []byte("\n")) {
 		var l struct {
 			E, Test, Wasm, Layer string
 			Version, Client      int

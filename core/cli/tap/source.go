@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"go/ast"
 	"go/parser"
@@ -36,14 +37,20 @@ type edit struct {
 	text     string
 }
 
+// readText reads a file that an editor may have saved. The standard library has no reader that follows a byte order mark.
+func readText(name string) ([]byte, error) {
+	text, err := os.ReadFile(name)
+	return bytes.TrimPrefix(text, []byte("\ufeff")), err
+}
+
 func (w *workspace) parseFile(name string) (*file, error) {
 	text, added := w.added[name]
 	if !added {
-		bytes, err := os.ReadFile(name)
+		content, err := readText(name)
 		if err != nil {
 			return nil, err
 		}
-		text = string(bytes)
+		text = string(content)
 	}
 	f := &file{path: name, text: text}
 	var err error
