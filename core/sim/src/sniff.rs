@@ -141,6 +141,17 @@ pub fn is_binary(text: &str) -> bool {
     first.take(128).take_while(|byte| *byte != b'\n').any(|byte| byte == 0)
 }
 
+/// Whether a line ends with the line break of another encoding, because `>>` has added it. That of
+/// UTF-16 has zeros. In a file in UTF-16, that of UTF-8 is half of the last character of a text
+/// without any ASCII.
+#[doc(hidden)]
+pub fn has_foreign_break(line: &str) -> bool {
+    const LOST: char = char::REPLACEMENT_CHARACTER;
+    let is_paired = |text: &str| text.len() > 30 && text.chars().all(|c| c > '\u{7f}' && c != LOST);
+    line.ends_with("\r\0")
+        || line.strip_suffix(|c| matches!(c, '\u{a00}'..'\u{a80}' | LOST)).is_some_and(is_paired)
+}
+
 /// A line without the invisible characters around it.
 #[doc(hidden)]
 pub fn bare(line: &str) -> &str {

@@ -296,6 +296,55 @@ fn bytes_of_another_encoding_matter_only_in_an_operation() {
 }
 
 #[test]
+fn lines_that_were_added_in_another_encoding_are_not_skipped() {
+    let checked = |bytes: Vec<u8>| {
+        fs::write(file("added.log", ""), bytes).expect("it can be written");
+        let output = check(&["added.log"]);
+        (output.status.code(), String::from_utf8(output.stderr).expect("a text"))
+    };
+    let utf16 = |text: &str| {
+        text.replace('\n', "\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>()
+    };
+    // The added lines have the violation.
+    for (first, added) in [
+        ("0 :invoke :write 1\n0 :ok :write 1\n", "1 :invoke :read nil\n1 :ok :read 2\n"),
+        (
+            "{\"e\":\"run\"}\n{\"e\":\"leader\",\"s\":0,\"term\":2}\n",
+            "{\"e\":\"leader\",\"s\":1,\"term\":2}\n",
+        ),
+    ] {
+        let marked = utf16(&format!("\u{feff}{first}"));
+        for bytes in [
+            [first.as_bytes(), &utf16(added)].concat(),
+            [&marked, added.as_bytes()].concat(),
+            [&marked, &b" "[..], added.as_bytes()].concat(),
+        ] {
+            let (code, error) = checked(bytes);
+            assert!(
+                code == Some(65) && error.contains(":3: ") && error.contains("UTF-8"),
+                "{error}"
+            );
+        }
+        let chinese = "选举超时之后跟随者成为候选人并请求投票".as_bytes();
+        for last in [
+            chinese,
+            &[b"S1 ", &chinese[..chinese.len() - 1]].concat(),
+            &chinese[..10],
+            &b"\xB4\xED\xCE\xF3".repeat(10),
+            "══════════════上══════════════\n".as_bytes(),
+            "ਸਤ ਸ੍ਰੀ ਅਕਾਲ ਸਤ ਸ੍ਰੀ ਅਕਾਲ\n".as_bytes(),
+            b"snapshot \x0c\0\x01\0\n",
+            b"progress\r\r\n",
+            b"\0\0\0\0",
+            b"\x1a",
+        ] {
+            let (code, error) = checked([first.as_bytes(), added.as_bytes(), last].concat());
+            assert_eq!(code, Some(1), "{}: {error}", last.escape_ascii());
+        }
+    }
+}
+
+#[test]
 fn a_trace_is_read_as_windows_saves_it_and_other_bytes_get_one_message() {
     let trace = "{\"e\":\"run\",\"test\":\"Test选举\"}\r\n{\"e\":\"leader\",\"s\":0,\"term\":2}\r\n\
                  {\"e\":\"leader\",\"s\":1,\"term\":2}\r\n";

@@ -96,7 +96,7 @@ fn lines_and_members_of_another_shape_change_nothing() {
 
 #[test]
 fn source_is_no_line_of_the_run_and_may_be_long() {
-    let text = format!("\u{feff}one\r\n\ttwo\r\n{}four", "--- FAIL: TestX (1.00s)\n".repeat(500));
+    let text = format!("one\r\n\ttwo\r\n{}four", "--- FAIL: TestX (1.00s)\n".repeat(500));
     let functions = json!([["f", 1, 9], ["f.inner", 2, 3], ["backwards", 5, 4], "odd"]);
     let line = json!({ "e": "source", "file": "a.go", "text": text, "functions": functions });
     let file = read(&format!("{line}\n{}noise\n", jsonl("run; state s=0")));

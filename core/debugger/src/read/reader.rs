@@ -93,6 +93,9 @@ impl Reader {
 
     /// Reads a line, or several if they end with a carriage return alone.
     fn line(&mut self, text: &str) -> Result<(), ReadError> {
+        if sniff::has_foreign_break(text) {
+            return Err(ReadError::new(error::ENCODING).in_line(self.lines.count() + 1));
+        }
         for line in text.trim_end_matches('\r').split('\r') {
             if self.lines.count() >= self.limits.lines {
                 return Err(self.too_long());
@@ -128,8 +131,10 @@ impl Reader {
 
     /// The runs, at the end of the file.
     pub fn end(mut self) -> Result<Evidence, ReadError> {
-        // A killed test may leave half of a character.
-        self.partial.truncate(self.partial.trim_end_matches(char::REPLACEMENT_CHARACTER).len());
+        if !sniff::has_foreign_break(&self.partial) {
+            // A killed test may leave half of a character.
+            self.partial.truncate(self.partial.trim_end_matches(char::REPLACEMENT_CHARACTER).len());
+        }
         if !self.partial.is_empty() {
             let last = std::mem::take(&mut self.partial);
             self.line(&last)?;

@@ -363,6 +363,9 @@ impl Reader {
 
     /// Reads a line, or several if they end as on old Macintoshes.
     fn lines(&mut self, line: &str) -> Result<(), LineError> {
+        if sniff::has_foreign_break(line) {
+            return Err(not_utf8(self.line + 1));
+        }
         let line = line.strip_suffix('\r').unwrap_or(line);
         if line.contains('\r') {
             line.split('\r').try_for_each(|line| self.line(line))

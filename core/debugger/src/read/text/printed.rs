@@ -117,11 +117,12 @@ fn after<'a>(shape: &str, line: &'a str) -> Option<&'a str> {
     Some(rest.strip_prefix([' ', '\t']).unwrap_or(rest))
 }
 
-/// A line without the escape sequences for colours, and with plain spaces where a web page or a word
-/// processor has put others.
+/// A line without invisible characters and the escape sequences for colours, and with plain spaces
+/// where a web page or a word processor has put others.
 fn plain(line: &str) -> Cow<'_, str> {
-    let line = line.trim_start_matches(['\u{feff}', '\0']).trim_end();
-    let is_odd = |c: char| !c.is_ascii() && (c.is_whitespace() || c == '\u{200b}');
+    const INVISIBLE: [char; 2] = ['\u{200b}', '\u{feff}'];
+    let line = line.trim_start_matches('\0').trim_end();
+    let is_odd = |c: char| !c.is_ascii() && (c.is_whitespace() || INVISIBLE.contains(&c));
     if !line.contains('\u{1b}') && (line.is_ascii() || !line.contains(is_odd)) {
         return line.into();
     }
@@ -130,5 +131,5 @@ fn plain(line: &str) -> Cow<'_, str> {
     let parts =
         parts.filter_map(|part| Some(part.split_once(|c: char| c.is_ascii_alphabetic())?.1));
     let text: String = first.into_iter().chain(parts).collect();
-    text.replace('\u{200b}', "").trim_end().replace(is_odd, " ").into()
+    text.replace(INVISIBLE, "").trim_end().replace(is_odd, " ").into()
 }

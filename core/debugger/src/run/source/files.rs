@@ -70,7 +70,7 @@ impl SourceFile {
 
     /// A whole file, or with `from` an excerpt that begins at that line.
     pub(crate) fn new(name: &str, text: &str, from: Option<u32>) -> Self {
-        let lines = text.trim_start_matches('\u{feff}').lines().map(Box::from);
+        let lines = text.lines().map(Box::from);
         let lines = (from.unwrap_or(1)..=u32::MAX).zip(lines).take(LINES_MAX + 1).collect();
         Self { name: name.to_owned(), is_whole: from.is_none(), lines, ..Self::default() }
     }
