@@ -48,6 +48,7 @@ func TestEachSwitchIsListed(t *testing.T) {
 
 // With Go alone, and with one worker, so that the first damage is always the same.
 func TestTheHuntFindsThePlantedBugs(t *testing.T) {
+	long(t)
 	t.Parallel()
 	setenv(t, "PATH", goFolder())
 	for _, p := range slices.Concat(planted, plantedElsewhere) {

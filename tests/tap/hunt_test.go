@@ -195,6 +195,7 @@ func TestRetriesWithoutEndAreAFindingAndNoLostRun(t *testing.T) {
 
 // The hunt itself calls these, and the finding keeps its number when an edit moves its line.
 func TestAPanicInStartOrInAClerkHasItsOwnWordsAndLine(t *testing.T) {
+	long(t)
 	t.Parallel()
 	raft := variant(t)
 	service := filepath.Join(raft, "..", "kvraft")

@@ -114,6 +114,7 @@ func (s subject) behave() map[any][]string {
 }
 
 func TestAGoFolderAndANodeHaveOneSearchAndOneSchema(t *testing.T) {
+	long(t)
 	t.Parallel()
 	setenv(t, "PATH", goFolder()+string(os.PathListSeparator)+os.Getenv("PATH"))
 	lab := subject{t, t.TempDir(), func(hasBug bool) []string {
