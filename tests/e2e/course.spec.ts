@@ -169,3 +169,32 @@ test('after Break the rule, a response has the sign of that run @details', async
   await page.getByRole('button', { name: 'Break the rule' }).click();
   await expect.poll(async () => new Set(await signs()).size).toBe(2);
 });
+
+test('a server that has just changed its term shows its running timer like the others @details', async ({
+  lab,
+  page,
+}) => {
+  await lab.open('?lesson=lab-timer&lang=en');
+  await page.getByRole('button', { name: 'It keeps running' }).click();
+  await expect(page.locator('kvraft-lesson [data-server="1"]').first()).toHaveAttribute('data-term', '2');
+  const tracks = page.locator('kvraft-lesson .server .track');
+  const [first, ...others] = await tracks.evaluateAll((all) => all.map((track) => getComputedStyle(track).stroke));
+  expect(others).toEqual([first, first]);
+});
+
+test('the sign of a lying disk leaves the term whole @details', async ({ lab, page }) => {
+  await page.setViewportSize(WINDOWS.laptop);
+  await lab.open('?lesson=disks&step=4&lang=zh-CN');
+  const sign = (await page.locator('[data-badge=disk] rect').boundingBox())!;
+  const term = (await page.locator('.server[data-server="3"] .term').boundingBox())!;
+  expect(sign.x + sign.width).toBeLessThanOrEqual(term.x);
+});
+
+test('a line breaks neither inside an option nor after the slashes of a comment @details', async ({ lab, page }) => {
+  await page.setViewportSize(WINDOWS.laptop);
+  await lab.open('?lesson=lab-applier&step=3&lang=zh-CN');
+  await page.locator('[data-answer]').nth(1).click();
+  const option = page.locator('kvraft-lesson code', { hasText: '-race' });
+  expect.soft(await option.evaluate((code) => code.getClientRects().length)).toBe(1);
+  expect(await page.locator('.goroutines li', { hasText: 'rf.Snapshot' }).textContent()).toContain('//\u00a0rf');
+});
