@@ -61,12 +61,12 @@ impl<C: Clone> State<C> {
         None
     }
 
-    /// Whether it stands for election when its timer expires.
+    /// Whether the server starts an election when its timer expires.
     pub(super) fn starts_elections(&self) -> bool {
         self.may_lead() || self.bugs.learner_starts_elections()
     }
 
-    /// False in a correct server.
+    /// Whether a bug keeps a leaving server from counting its own vote. False in a correct server.
     pub(super) fn forgets_own_vote(&self) -> bool {
         self.bugs.leaving_forgets_own_vote() && !self.membership().voters().contains(&self.id)
     }
