@@ -349,19 +349,26 @@ test('in a frame of another site, Build says that the text may not last @details
 test.describe(() => {
   test.use({ serviceWorkers: 'block' });
 
-  test('a run is offered if an action changes the URL while the page is being reloaded', async ({ page, address }) => {
-    await page.goto(`${address}?seed=42&lang=en`);
-    await ask(page, 'it.pause(); it.seek(600)');
-    await expect(page).toHaveURL(/at=600/);
-    // As on a slow connection. Playwright cannot reach the page until the response comes, so the page acts by a timer.
-    await page.route(/at=600/, (route) => void setTimeout(() => void route.continue(), 2000), { times: 1 });
-    const loaded = page.waitForEvent('load');
-    await ask(page, `setTimeout(() => { location.reload(); setTimeout(() => it.run('crash 2'), 200) }, 100)`);
-    await loaded;
-    await expect(page.getByTestId('kept-run')).toBeVisible();
-    await page.getByTestId('replay').click();
-    expect(await crashed(page)).toBe(2);
-  });
+  for (const [part, before, meanwhile] of [
+    ['query', '', `it.run('crash 2')`],
+    ['fragment', `it.run('crash 3'); it.seek(900); it.seek(500); it.run('crash 2')`, 'it.seek(1500)'],
+  ]) {
+    test(`a run outlasts a reload during which the URL's ${part} changes`, async ({ page, address }) => {
+      await page.goto(`${address}?seed=42&lang=en`);
+      await ask(page, `it.seek(600); ${before}; it.pause(); it.seek(700)`);
+      await expect(page).toHaveURL(/at=700/);
+      const { branches } = await workOf(page);
+      // As on a slow connection. Playwright cannot reach the page until the response comes, so the page acts by a timer.
+      await page.route(/lang=en/, (route) => void setTimeout(() => void route.continue(), 2000), { times: 1 });
+      const loaded = page.waitForEvent('load');
+      await ask(page, `setTimeout(() => { location.reload(); setTimeout(() => { ${meanwhile} }, 200) }, 100)`);
+      await loaded;
+      await started(page);
+      expect(await crashed(page)).toBe(2);
+      expect((await workOf(page)).branches).toHaveLength(branches.length);
+      await expect(page.getByTestId('kept-run')).toBeHidden();
+    });
+  }
 });
 
 test('a long run is offered after each reload, until it is replayed @details', async ({ page, address }) => {

@@ -17,9 +17,6 @@ const INTERVAL = 500;
 const REST = 300;
 
 export class AddressBar implements ReactiveController {
-  /** Gets each URL that has been replaced. */
-  onreplace: (url: URL) => void = () => {};
-
   readonly #page: PageState;
   readonly #screen: ClusterScreen<SimulatedRun>;
   readonly #place: () => ShownPlace;
@@ -110,10 +107,8 @@ export class AddressBar implements ReactiveController {
     const address = shownAddress(run, this.#place(), location);
     if (address === location.search + location.hash) return;
     this.#restedAt = Math.max(now, this.#restedAt) + INTERVAL;
-    const before = new URL(location.href);
     try {
       history.replaceState(history.state, '', location.pathname + address);
-      this.onreplace(before);
     } catch {
       // Sandboxed frames forbid it; nothing depends on it.
     }

@@ -49,6 +49,7 @@ import { dialogActions, dialogs } from './dialogs.ts';
 import { RunKeeper } from './keep-run.ts';
 import type { FigureHost } from './figure-host.ts';
 import { openingOf } from './opening.ts';
+import { keepEntryOverReload } from './reloaded-entry.ts';
 import { recalledLanguage, recalledLevel, recalledTheme } from './preferences.ts';
 import type { ReplayOffer } from './replay-offer.ts';
 import { historyEntry } from './screen-history.ts';
@@ -170,7 +171,6 @@ export class KvraftApp extends LitElement implements PageState {
       hasPanels: hasChosenViews(),
       prefersReducedMotion: reducedMotion.matches,
     });
-    this.#address.onreplace = (url) => this.#opener.history.replacedUrl(url);
     const { options, problems } = opening;
     this.language = options.lang ?? recalledLanguage() ?? preferredLanguage(navigator.languages);
     this.theme = options.theme ?? recalledTheme() ?? 'auto';
@@ -609,4 +609,5 @@ export class KvraftApp extends LitElement implements PageState {
   };
 }
 
+keepEntryOverReload();
 customElements.define('kvraft-app', KvraftApp);

@@ -98,11 +98,6 @@ export class ScreenHistory implements ReactiveController {
   #screen = historyEntry().screen ?? (typeof history.state === 'string' ? lastScreen() : undefined) ?? Math.random();
   /** The screen of this visit that a later one would offer. */
   #noted: number | undefined;
-  /**
-   * The URL that this entry had before its query last changed. A reload that began at that URL loses `history.state`, so
-   * the next page sees a new visit of it.
-   */
-  #replaced: string | undefined;
   #home = historyEntry().home;
   #behind = historyEntry().behind;
   #began = historyEntry().began;
@@ -134,12 +129,10 @@ export class ScreenHistory implements ReactiveController {
   hostConnected(): void {
     this.#moves = this.#page.ready.then(() => (this.#isRecording = true));
     addEventListener('popstate', this.#onMove);
-    addEventListener('pagehide', this.#noteReplaced);
   }
 
   hostDisconnected(): void {
     removeEventListener('popstate', this.#onMove);
-    removeEventListener('pagehide', this.#noteReplaced);
   }
 
   hostUpdated(): void {
@@ -178,17 +171,6 @@ export class ScreenHistory implements ReactiveController {
   #earlierVisit(): readonly Aside[] {
     return history.state === null ? screensOfVisit(this.#visited).map((screen) => ({ screen })) : [];
   }
-
-  /** The address bar has had this URL until now. */
-  replacedUrl({ pathname, search, hash }: URL): void {
-    if (search !== location.search) this.#replaced = pathname + search + hash;
-  }
-
-  readonly #noteReplaced = (): void => {
-    if (this.#replaced === undefined) return;
-    const screens = [...this.#asides.map(({ screen }) => screen), ...(this.#isOffered ? [this.#screen] : [])];
-    for (const screen of screens) noteVisit(this.#replaced, screen, undefined);
-  };
 
   /** Whether a later visit offers the present run. Figures keep their own progress, and a followed call is only looked at. */
   get #isOffered(): boolean {
