@@ -48,11 +48,12 @@ impl<C: Clone> State<C> {
             return Some(VoteRefusal::OldTerm);
         }
         // Rule 2: vote once per term, and only for a log that is at least as up-to-date.
-        // `voted_for` may hold a count of restarts instead, which uses up the vote (`ids.rs`).
-        let has_vote =
-            rules::has_vote_for(self.bugs, self.voted_for, candidate) && !self.has_counted_start();
-        if !has_vote && let Some(voted) = self.voted_for {
-            return Some(VoteRefusal::AlreadyVoted(voted));
+        if let Some(voted) = self.voted_for {
+            let is_for_another = !rules::has_vote_for(self.bugs, Some(voted), candidate);
+            // Beyond the paper: a restart can use up the vote of its term (`ids.rs`).
+            if is_for_another || self.has_counted_start() {
+                return Some(VoteRefusal::AlreadyVoted(voted));
+            }
         }
         let own = self.log.last();
         if !rules::is_up_to_date(self.bugs, last, own) {
@@ -180,6 +181,7 @@ impl<C: Clone> Server<C> {
         if state.bugs.leader_drops_tail() {
             state.truncate_from(state.commit_index.next(), effects);
         }
+        // Each nextIndex is set before the no-op is appended, so the first heartbeat carries it.
         let mut leader = state.new_leader();
         state.append_first_entry(effects);
         leader.send_heartbeats(state, effects);
@@ -210,8 +212,7 @@ impl<C: Clone> State<C> {
         Leader { progress, ..Leader::default() }
     }
 
-    /// Once the no-op is committed, so is everything before it (paper §8, §5.4.2). It is also the
-    /// first heartbeat.
+    /// Once the no-op is committed, so is everything before it (paper §8, §5.4.2).
     pub(super) fn append_first_entry(&mut self, effects: &mut impl Sink<C>) {
         if !self.bugs.omits_noop() {
             let EntryId { index, .. } = self.append_own(Payload::Noop, effects);

@@ -53,7 +53,8 @@ impl<C: Clone> Server<C> {
         self.state.current_term
     }
 
-    /// The candidate it voted for in the current term.
+    /// The candidate it voted for in the current term. After a restart without a start id, it may be
+    /// a count of starts instead, which is no server's id and uses up the vote.
     pub fn voted_for(&self) -> Option<NodeId> {
         self.state.voted_for
     }

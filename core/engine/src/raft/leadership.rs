@@ -77,8 +77,8 @@ impl Leader {
         effects.event(Event::TransferAbandoned { to });
     }
 
-    /// Asks the target of a transfer to start an election, once it has the whole log and no voter
-    /// can refuse it. Returns whether it was asked.
+    /// Asks the target of a transfer to start an election, once it has the whole log, so that no
+    /// voter's log is ahead of its own. Returns whether it was asked.
     pub(super) fn hand_over_if_ready<C: Clone>(
         &mut self,
         state: &mut State<C>,

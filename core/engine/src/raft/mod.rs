@@ -53,6 +53,7 @@
 //!
 //! The paper has no *rounds*. A leader numbers its heartbeats, each AppendEntries has the latest number,
 //! and the response repeats it. So the leader knows that a response is newer than a read (diss. §6.4).
+//! The `round` of a pre-vote is another number: the id of that attempt.
 //!
 //! # Durability
 //!
@@ -63,15 +64,6 @@
 //! Only a leader may send entries while it is still writing them. In return, its own copy counts
 //! towards a majority only after [`Input::Persisted`] (diss. §10.2.1). A disk that takes no time may
 //! report a write immediately ([`Sink::persist`]).
-//!
-//! A snapshot may take longer to write than an election timeout. Meanwhile a follower keeps its
-//! leader by responses that acknowledge no entry. Those responses end when its disk has reported no
-//! write for ten times `election_timeout_max`. With [`Config::check_quorum`], a leader whose majority
-//! needs that follower then steps down within twice `election_timeout_min`.
-//!
-//! A driver may send all messages in order, because the server itself keeps back those that wait for
-//! a snapshot, until [`Input::Persisted`]. Such a driver must finish the writes before a snapshot
-//! without waiting for the snapshot. Otherwise their messages hold up the later ones.
 //!
 //! # Figure 2 in our names
 //!
@@ -120,6 +112,17 @@
 //! | 6 | Keep the later entries if the log has the snapshot's last entry | `snapshot::install`, `rules::keeps_tail` |
 //! | 7 | Otherwise discard the whole log | `snapshot::install` |
 //! | 8 | Reset the state machine and the members | `snapshot::install` |
+//!
+//! # While a snapshot is written
+//!
+//! A snapshot may take longer to write than an election timeout. Meanwhile a follower keeps its
+//! leader by responses that acknowledge no entry. Those responses end when its disk has reported no
+//! write for ten times `election_timeout_max`. With [`Config::check_quorum`], a leader whose majority
+//! needs that follower then steps down within twice `election_timeout_min`.
+//!
+//! A driver may send all messages in order, because the server itself keeps back those that wait for
+//! a snapshot, until [`Input::Persisted`]. Such a driver must finish the writes before a snapshot
+//! without waiting for the snapshot. Otherwise their messages hold up the later ones.
 //!
 //! # Options beyond the paper's basic form
 //!

@@ -224,9 +224,9 @@ impl Progress {
     /// refusal belongs to an older request, which changes nothing.
     pub fn refused(&mut self, mismatch: Mismatch, resume: LogIndex) -> bool {
         let stale = match self.pace {
-            // A follower that refuses what it has acknowledged (after a bug or a lost disk) is
-            // asked again with the next heartbeat, not at once. Otherwise, in a network that
-            // duplicates messages, each refusal would cause another request, without end.
+            // A refusal of what the follower has acknowledged may be a late duplicate, unless
+            // `impossible.rs` has found lost entries. A new request for each such refusal would
+            // multiply without end in a network that duplicates messages.
             Pace::Probe { .. } => {
                 mismatch.prev_index.next() != self.next_index
                     || mismatch.prev_index <= self.match_index

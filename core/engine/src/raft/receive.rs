@@ -149,9 +149,8 @@ impl<C: Clone> Server<C> {
         }
     }
 
-    /// Handles a message of an earlier term. A request still gets a response: it carries this
-    /// server's term, from which a former leader or candidate learns that it must step down. A
-    /// response is ignored.
+    /// Handles a message of an earlier term. A former leader or candidate still gets a response, and
+    /// learns from its term that it must step down. Other messages are ignored.
     fn receive_old(
         &mut self,
         from: NodeId,
@@ -185,7 +184,7 @@ impl<C: Clone> Server<C> {
                 let answer = Message::InstallSnapshotResponse { last, next_offset: 0 };
                 state.send(from, answer, effects);
             }
-            // The senders of these do not wait for a response.
+            // A TimeoutNow has no response, and the sender of a ReadIndex gives up at its deadline.
             Message::TimeoutNow | Message::ReadIndex { .. } => {
                 effects.reason(|| Reason::OldMessage { own, term });
                 effects.event(Event::Ignored { from, reason: Ignored::OldRequest });

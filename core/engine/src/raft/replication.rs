@@ -54,7 +54,8 @@ impl<C: Clone> State<C> {
             effects.reason(|| self.why_mismatch(prev));
             return Some(Err(self.mismatch(leader, prev, effects)));
         }
-        // No correct leader sends such entries. Only teaching bugs and old revisions take them.
+        // Beyond the paper: ignore entries that no correct leader sends, such as a change of a
+        // committed entry (`impossible.rs`).
         if !self.are_possible(prev, entries) && self.ignores_impossible(leader, effects) {
             return None;
         }
@@ -180,18 +181,15 @@ impl<C: Clone> State<C> {
         debug_assert!(!self.is_sound || from < index, "the commit index only increases");
         self.commit_index = index;
         effects.event(Event::Committed { from, to: index });
-        let mut count = index.0.saturating_sub(self.last_applied.0);
-        if self.bugs.applies_one_page() {
-            count = count.min(3);
-        }
+        let last =
+            if self.bugs.applies_one_page() { index.min(self.last_applied.plus(3)) } else { index };
         // The log is stored in pieces, and `some_after` returns one piece at a time.
-        let mut entries = self.log.some_after(self.last_applied);
-        for left in (0..count).rev() {
-            let Some(entry) = entries.split_off_first() else { break };
-            self.last_applied = self.last_applied.next();
-            effects.apply(EntryId::new(self.last_applied, entry.term), &entry.payload);
-            if left > 0 && entries.is_empty() {
-                entries = self.log.some_after(self.last_applied);
+        while self.last_applied < last
+            && let piece @ [_, ..] = self.log.some_after(self.last_applied)
+        {
+            for (index, entry) in self.last_applied.up_to(last).zip(piece) {
+                self.last_applied = index;
+                effects.apply(EntryId::new(index, entry.term), &entry.payload);
             }
         }
     }
@@ -244,9 +242,8 @@ impl Leader {
         state.start_timer(state.config.heartbeat_interval.max(1));
         self.begin_round();
         for follower in &mut self.progress {
-            // A follower that has not responded may be down, or a message was lost. It is asked
-            // again, without entries. `prev` is the last entry sent, so if anything before it was
-            // lost, the follower refuses.
+            // A heartbeat has entries only if the follower may be sent more. Its `prev` is the entry
+            // before nextIndex, so a follower that has missed a message refuses it.
             let may_send = follower.may_send(state.config.in_flight_max);
             let is_busy = follower.is_busy();
             if state.start_snapshot_if_needed(follower) && !state.bugs.sends_chunks_once() {
@@ -313,7 +310,8 @@ impl Leader {
             effects.event(Event::Ignored { from, reason: Ignored::Stranger });
             return Continue(());
         };
-        // Beyond the paper: responses of a follower that has lost its disk are handled there.
+        // Beyond the paper: if the follower has lost its disk, `impossible.rs` sets its progress
+        // back and asks it again.
         if !self.believes_response(state, at, outcome, round, effects) {
             return Continue(());
         }
@@ -384,11 +382,16 @@ impl Leader {
         let follower = &mut self.progress[at];
         let from = follower.server;
         let hint = state.log.resume_after(mismatch.conflict);
-        if state.bugs.heeds_late_refusals() {
+        let has_backed_up = if state.bugs.heeds_late_refusals() {
             follower.set_back(hint);
-        } else if (state.bugs.distrusts_far_hints() && hint.plus(4) < mismatch.prev_index)
-            || !follower.refused(mismatch, hint)
-        {
+            true
+        } else if state.bugs.distrusts_far_hints() && hint.plus(4) < mismatch.prev_index {
+            false
+        } else {
+            // Decreases nextIndex, unless the refusal is that of an older request.
+            follower.refused(mismatch, hint)
+        };
+        if !has_backed_up {
             effects.reason(|| Reason::LateResponse);
             effects.event(Event::Ignored { from, reason: Ignored::OldAnswer });
             return Continue(());
@@ -448,7 +451,7 @@ impl Leader {
         Continue(())
     }
 
-    /// The highest index that a majority holds; none unless that is above the commit index.
+    /// The result of [`rules::majority_index`], if that is above the commit index.
     fn new_majority_index<C: Clone>(&self, state: &State<C>) -> Option<LogIndex> {
         let last = state.log.last_index();
         let mut membership = state.membership();
@@ -457,11 +460,11 @@ impl Leader {
             with_leader = Membership::new(membership.voters().iter().copied().chain([state.id]));
             membership = &with_leader;
         }
-        // Most responses do not complete a majority, and the one that does often completes it for
-        // the whole log. Both cases give the result of `majority_index`, without its sort.
+        // Two shortcuts save its sort. First: most responses complete no new majority.
         if !membership.has_majority_beyond(state.commit_index, self.reached(state)) {
             return None;
         }
+        // Second: a majority has the last entry. That is certain by now if no other is uncommitted.
         let one_is_uncommitted = last == state.commit_index.next();
         if one_is_uncommitted
             || membership.has_majority_beyond(last.previous(), self.reached(state))

@@ -60,8 +60,8 @@ pub struct Leader {
     pub(super) age: u64,
     /// Reads that wait until a majority has acknowledged a round, oldest first.
     pub(super) reads: Vec<PendingRead>,
-    /// Whether it has asked another server to start an election. No voter will refuse that server,
-    /// so this leader can no longer rely on its lease.
+    /// Whether it has asked another server to start an election. Voters then no longer protect this
+    /// leader, so it cannot rely on its lease.
     pub(super) gave_up_lease: bool,
     /// Whether it was made the leader of an exercise, and has sent no heartbeat yet.
     pub(super) owes_noop: bool,

@@ -140,7 +140,7 @@ pub fn may_change_membership(bugs: BugSet, committed: Option<Term>, current: Ter
     bugs.contains(BugId::ChangeBeforeCommit) || committed == Some(current)
 }
 
-/// A pre-vote is refused for every reason for which a vote would be refused (diss. §9.6).
+/// A pre-vote, like a vote, needs a log that is at least as up-to-date (diss. §9.6).
 pub fn is_promising(bugs: BugSet, candidate: EntryId, own: EntryId) -> bool {
     bugs.contains(BugId::PreVoteWithoutLog) || is_up_to_date(bugs, candidate, own)
 }

@@ -1,4 +1,4 @@
-//! One Raft server, and its single entry point [`Server::step`].
+//! One Raft server, and its entry points [`Server::step`] and [`Server::propose_all`].
 
 use super::bug::BugSet;
 use super::config::Config;

@@ -34,11 +34,11 @@ pub(super) struct State<C> {
     pub(super) current_term: Term,
     pub(super) voted_for: Option<NodeId>,
     pub(super) log: Log<C>,
-    /// The entries most recently sent, written or received.
+    /// The entries most recently sent, written or received. A cache of the log, not written itself.
     pub(super) batch: Batch<C>,
     /// The latest snapshot, which covers the log up to its base. None while nothing is compacted.
     pub(super) snapshot: Option<Arc<Snapshot>>,
-    /// Compacted entries that followers still need. None unless this server is leader.
+    /// Compacted entries that followers still need. Not written; none unless this server is leader.
     pub(super) kept: Option<Box<Kept<C>>>,
 
     // Volatile state on all servers. `last_applied` never exceeds `commit_index`.
