@@ -849,7 +849,10 @@ fn the_core_depends_on_nothing_but_what_is_asked_for() {
     assert_eq!(list(""), "kvraft-core kvraft-engine");
     assert_eq!(list("lab"), "kvraft-core kvraft-engine kvraft-sim strsim");
     assert_eq!(list("serde"), "kvraft-core kvraft-engine serde");
-    assert_eq!(list("json"), format!("base64 {ours} serde_core serde_json strsim"));
+    assert_eq!(
+        list("json"),
+        format!("base64 {ours} serde_core serde_json serde_json_borrow strsim")
+    );
 }
 
 #[test]

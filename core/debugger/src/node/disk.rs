@@ -104,7 +104,7 @@ impl Saved {
             // Any other member would be gone after a restart. Term 0 is that of a dummy entry, which has no index here.
             entry.only(&["term", "command", "own"])?;
             entry.get("term").between(1, NUMBER_MAX)?;
-            let own = entry.get("own").optional(|own| Ok(own.object()?.compact()))?;
+            let own = entry.get("own").optional(Member::compact)?;
             Ok((LogEntry::read(entry)?, own))
         })?;
         let (entries, own): (Vec<_>, Vec<_>) = entries.into_iter().unzip();

@@ -334,7 +334,7 @@ impl NodeWorld<'_> {
         response: Member<'_, '_>,
         places: &str,
     ) -> Result {
-        let Some(whole) = response.optional(Member::object)? else {
+        let Some(json) = response.optional(Member::compact)? else {
             self.trace.message(self.now, "answer", id);
             self.trace.message(self.now, "lost", id);
             return Ok(());
@@ -349,9 +349,8 @@ impl NodeWorld<'_> {
         } else {
             self.trace.message(self.now, "answer", id);
         }
-        let response = whole.compact();
-        self.traffic.bytes += response.len();
-        self.post(id, Cargo::Response(call.clone(), response));
+        self.traffic.bytes += json.len();
+        self.post(id, Cargo::Response(call.clone(), json));
         self.network.check_load()
     }
 

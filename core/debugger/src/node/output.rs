@@ -113,12 +113,12 @@ impl<'a> Output<'a> {
 }
 
 fn outgoing<'a>(message: Member<'a, '_>, expected: Expected) -> Result<Outgoing<'a>> {
-    let whole = message.object()?;
+    let json = message.compact()?;
     let to = message.get("to").below(expected.servers)?;
     ensure(to != expected.server, || Failure::new(failure::TO_ITSELF))?;
     let kind = RpcKind::read(message, expected.allows_own_kinds)?;
     let request = kind.map(|kind| RpcRequest::read(kind, message)).transpose()?;
-    Ok(Outgoing { to, request, json: whole.compact() })
+    Ok(Outgoing { to, request, json })
 }
 
 fn application<'a>(item: Member<'a, '_>) -> Result<Application<'a>> {

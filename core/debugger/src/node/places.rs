@@ -1,9 +1,10 @@
 //! The places in its source that a node names for one input.
 
 use super::failure::{Result, clipped};
-use super::json::{Json, List, Quoted};
+use super::json::{List, Quoted};
 use super::member::Member;
 use crate::evidence::Variable;
+use serde_json_borrow::Value as Json;
 
 /// The number of characters that the trace keeps of a place or of the name of a function.
 const TEXT_MAX: usize = 300;
@@ -49,13 +50,7 @@ fn ran(ran: Member<'_, '_>) -> Result<Ran> {
         lines.truncate(RAN_MAX);
         Ok((clipped(file, TEXT_MAX), lines))
     };
-    ran.object()?
-        .members()
-        .iter()
-        .filter_map(|(file, _)| file.text())
-        .take(RAN_MAX)
-        .map(of_file)
-        .collect()
+    ran.object()?.keys().take(RAN_MAX).map(of_file).collect()
 }
 
 fn wrote(wrote: Member<'_, '_>) -> Result<String> {
@@ -64,7 +59,7 @@ fn wrote(wrote: Member<'_, '_>) -> Result<String> {
     let mut lists = Vec::new();
     for key in keys.into_iter().filter(|key| !wrote.get(key).is_null()) {
         let member = wrote.get(key);
-        let places = if member.value.and_then(Json::text).is_some() {
+        let places = if member.value.is_some_and(Json::is_string) {
             vec![text(member)?]
         } else {
             member.list(text)?

@@ -3,7 +3,7 @@
 
 use super::disk::{Saved, SavedSnapshot};
 use super::failure::{self, Result};
-use super::json::{Json, List, OrNull, Quoted};
+use super::json::{List, OrNull, Quoted};
 use super::member::{self, Member};
 use super::message::{LogEntry, RpcKind, RpcRequest, RpcResponse};
 use super::nodes::Nodes;
@@ -204,7 +204,7 @@ impl Life {
         let Some(kind) = RpcKind::read(message, true)? else { return Ok(None) };
         let (term, message) = if is_response {
             let count = message.get("entries").value.filter(|_| kind == RpcKind::Append);
-            let count = count.and_then(Json::items).map_or(0, <[_]>::len);
+            let count = count.and_then(|entries| entries.as_array()).map_or(0, <[_]>::len);
             let request = RpcRequest::read_head(kind, message)?;
             our_response(&request, count, RpcResponse::read(kind, line.get("response"))?)
         } else {
