@@ -112,6 +112,7 @@ fn a_lesson_and_a_challenge_are_recognised() {
     let text = |name| fs::read_to_string(path(name)).expect("it is there");
     let lesson = text("../www/public/lessons/en/clients.md").replace('\n', "\r\n");
     assert!(matches!(recognize(&lesson), Ok(Document::Lesson(_))));
+    assert!(matches!(recognize(&lesson.replace('\n', "")), Ok(Document::Lesson(_))));
     let challenge = text("../core/cli/gallery/challenges/two-leaders.json");
     assert!(matches!(recognize(&challenge), Ok(Document::Challenge(_))));
 }

@@ -40,7 +40,8 @@ export async function readBrought(run: SimulatedRun, brought: string | Blob, nam
   const slide = whole.length <= TYPED_MAX && BARS.test(head) ? await historySlide(head, name) : undefined;
   const { kind, text, at } = run.open.core.recognize(slide ?? whole);
   if (kind === 'history' || kind === 'evidence') return { kind, file };
-  if (kind === 'lesson' || kind === 'challenge') return { kind: 'guide', guide: await dropped(run, kind, text) };
+  if (kind === 'lesson' || kind === 'challenge')
+    return { kind: 'guide', guide: await dropped(run, kind, withLineFeeds(text)) };
   if (kind === 'story') return { kind: 'run', wanted: { ...SIZE, story: text, opensAtEnd: true } };
   if (kind === 'scenario') return { kind: 'run', wanted: { ...SIZE, file: text, opensAtEnd: true } };
   const { options, fragment } = readSharedUrl(head);

@@ -43,7 +43,7 @@ pub fn recognize(text: &str) -> Result<Document, Unknown> {
         Some('(') if text[1..].trim_start().starts_with("{:") => Ok(Document::History),
         Some('<') if history::is_page(text) => Ok(Document::History),
         Some(_) if sniff::is_trace(text) => Ok(Document::Evidence),
-        Some(_) if whole.lines().any(|line| line.trim_end() == "```setup") => {
+        Some(_) if whole.split(['\n', '\r']).any(|line| line.trim_end() == "```setup") => {
             Ok(Document::Lesson(whole.to_owned()))
         }
         Some(_) if scenario::is_story(text) => Ok(Document::Story(whole.to_owned())),
