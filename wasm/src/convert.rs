@@ -1,6 +1,7 @@
 //! The conversions between Rust and JavaScript that all bindings share.
 
 use crate::error::{LabError, code};
+#[cfg(any(feature = "course", feature = "manual", feature = "session", feature = "tools"))]
 pub(crate) use crate::write::number;
 #[cfg(feature = "manual")]
 use crate::write::write_all;
