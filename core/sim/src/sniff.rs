@@ -141,22 +141,17 @@ pub fn is_binary(text: &str) -> bool {
     first.take(128).take_while(|byte| *byte != b'\n').any(|byte| byte == 0)
 }
 
-/// Whether a line ends with the line break of another encoding, because `>>` has added it. That of
-/// UTF-16 has zeros. In a file in UTF-16, that of UTF-8 is half of the last character of a text
-/// without any ASCII.
+/// Whether a line would be skipped only because it has zeros between its characters.
 #[doc(hidden)]
-pub fn has_foreign_break(line: &str) -> bool {
-    const LOST: char = char::REPLACEMENT_CHARACTER;
-    let is_paired = |text: &str| text.len() > 30 && text.chars().all(|c| c > '\u{7f}' && c != LOST);
-    line.ends_with("\r\0")
-        || line.strip_suffix(|c| matches!(c, '\u{a00}'..'\u{a80}' | LOST)).is_some_and(is_paired)
+pub fn is_hidden_by_zeros(line: &str, is_read: impl Fn(&str) -> bool) -> bool {
+    line.contains('\0') && !is_read(line) && is_read(&line.replace('\0', ""))
 }
 
 /// A line without the invisible characters around it.
 #[doc(hidden)]
 pub fn bare(line: &str) -> &str {
     line.trim_matches(|c: char| {
-        c.is_whitespace() || ['\u{feff}', '\u{200b}', '\u{1a}'].contains(&c)
+        c.is_whitespace() || ['\u{feff}', '\u{200b}', '\u{1a}', '\0'].contains(&c)
     })
 }
 

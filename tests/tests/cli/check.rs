@@ -295,52 +295,87 @@ fn bytes_of_another_encoding_matter_only_in_an_operation() {
     }
 }
 
+/// The first lines of a history and of a trace, and further lines that have a violation.
+const HALVES: [(&str, &str); 2] = [
+    ("0 :invoke :write 1\n0 :ok :write 1\n", "1 :invoke :read nil\n1 :ok :read 2\n"),
+    (
+        "{\"e\":\"run\"}\n{\"e\":\"leader\",\"s\":0,\"term\":2}\n",
+        "{\"e\":\"leader\",\"s\":1,\"term\":2}\n",
+    ),
+];
+
+/// The exit code and the errors for a file with these parts.
+fn check_parts(name: &str, parts: &[&[u8]]) -> (Option<i32>, String) {
+    fs::write(file(name, ""), parts.concat()).expect("it can be written");
+    let output = check(&[name]);
+    (output.status.code(), String::from_utf8(output.stderr).expect("a text"))
+}
+
+fn as_powershell_writes(text: &str) -> Vec<u8> {
+    text.replace('\n', "\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
 #[test]
-fn lines_that_were_added_in_another_encoding_are_not_skipped() {
-    let checked = |bytes: Vec<u8>| {
-        fs::write(file("added.log", ""), bytes).expect("it can be written");
-        let output = check(&["added.log"]);
-        (output.status.code(), String::from_utf8(output.stderr).expect("a text"))
-    };
-    let utf16 = |text: &str| {
-        text.replace('\n', "\r\n").encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>()
-    };
-    // The added lines have the violation.
-    for (first, added) in [
-        ("0 :invoke :write 1\n0 :ok :write 1\n", "1 :invoke :read nil\n1 :ok :read 2\n"),
-        (
-            "{\"e\":\"run\"}\n{\"e\":\"leader\",\"s\":0,\"term\":2}\n",
-            "{\"e\":\"leader\",\"s\":1,\"term\":2}\n",
-        ),
+fn an_event_with_zeros_in_it_is_not_skipped() {
+    let bars = ("C1: |-Wx1-|\nC2: |-Wx1-|\n", "C3:         |-Rx2-|\n");
+    let output = ("=== RUN   TestA\n--- PASS: TestA (1.00s)\n", "--- FAIL: TestB (1.00s)\n");
+    for (first, added) in HALVES.into_iter().chain([bars, output]) {
+        let added = as_powershell_writes(added);
+        let (code, error) = check_parts("zeros.log", &[first.as_bytes(), &added]);
+        assert!(code == Some(65) && error.contains(":3: ") && error.contains("UTF-8"), "{error}");
+    }
+    // A file that was emptied while a program wrote to it has zeros before a line.
+    for (first, added) in HALVES {
+        let parts = [first.as_bytes(), &[0; 300], added.as_bytes()];
+        assert_eq!(check_parts("zeros.log", &parts).0, Some(1), "{first}");
+    }
+}
+
+#[test]
+fn a_history_of_only_events_does_not_end_in_the_rest_of_a_line() {
+    let (first, added) = HALVES[0];
+    let marked = as_powershell_writes(&format!("\u{feff}{first}"));
+    for parts in [
+        [first.as_bytes(), b"1 :inv"],
+        [&marked, added.as_bytes()],
+        [&marked, added.trim_end().as_bytes()],
+        [&marked, b"1 :invoke :read nil"],
     ] {
-        let marked = utf16(&format!("\u{feff}{first}"));
-        for bytes in [
-            [first.as_bytes(), &utf16(added)].concat(),
-            [&marked, added.as_bytes()].concat(),
-            [&marked, &b" "[..], added.as_bytes()].concat(),
-        ] {
-            let (code, error) = checked(bytes);
-            assert!(
-                code == Some(65) && error.contains(":3: ") && error.contains("UTF-8"),
-                "{error}"
-            );
-        }
-        let chinese = "选举超时之后跟随者成为候选人并请求投票".as_bytes();
+        let (code, error) = check_parts("rest.log", &parts);
+        assert!(code == Some(65) && error.contains(":3: ") && error.contains("cut off"), "{error}");
+    }
+}
+
+#[test]
+fn other_lines_of_a_console_may_end_a_history_or_a_trace() {
+    let chinese = "选举超时之后跟随者成为候选人并请求投票".as_bytes();
+    for (first, added) in HALVES {
         for last in [
             chinese,
-            &[b"S1 ", &chinese[..chinese.len() - 1]].concat(),
-            &chinese[..10],
+            &chinese[..chinese.len() - 1],
             &b"\xB4\xED\xCE\xF3".repeat(10),
             "══════════════上══════════════\n".as_bytes(),
-            "ਸਤ ਸ੍ਰੀ ਅਕਾਲ ਸਤ ਸ੍ਰੀ ਅਕਾਲ\n".as_bytes(),
+            b"Analysis invalid!",
+            b"$ ",
             b"snapshot \x0c\0\x01\0\n",
             b"progress\r\r\n",
             b"\0\0\0\0",
             b"\x1a",
         ] {
-            let (code, error) = checked([first.as_bytes(), added.as_bytes(), last].concat());
+            let parts = [first.as_bytes(), b"Tearing down\n", added.as_bytes(), last];
+            let (code, error) = check_parts("console.log", &parts);
             assert_eq!(code, Some(1), "{}: {error}", last.escape_ascii());
         }
+    }
+}
+
+#[test]
+fn the_kind_of_a_line_is_read_in_any_case() {
+    let (first, added) = HALVES[1];
+    for kind in ["LEADER", "Leader", " leader "] {
+        let added = added.replace("leader", kind);
+        let (code, error) = check_parts("case.jsonl", &[first.as_bytes(), added.as_bytes()]);
+        assert_eq!(code, Some(1), "{kind}: {error}");
     }
 }
 

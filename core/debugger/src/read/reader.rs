@@ -93,7 +93,7 @@ impl Reader {
 
     /// Reads a line, or several if they end with a carriage return alone.
     fn line(&mut self, text: &str) -> Result<(), ReadError> {
-        if sniff::has_foreign_break(text) {
+        if sniff::is_hidden_by_zeros(text, |line| is_trace(line) || sniff::is_test_output(line)) {
             return Err(ReadError::new(error::ENCODING).in_line(self.lines.count() + 1));
         }
         for line in text.trim_end_matches('\r').split('\r') {
@@ -131,10 +131,8 @@ impl Reader {
 
     /// The runs, at the end of the file.
     pub fn end(mut self) -> Result<Evidence, ReadError> {
-        if !sniff::has_foreign_break(&self.partial) {
-            // A killed test may leave half of a character.
-            self.partial.truncate(self.partial.trim_end_matches(char::REPLACEMENT_CHARACTER).len());
-        }
+        // A killed test may leave half of a character.
+        self.partial.truncate(self.partial.trim_end_matches(char::REPLACEMENT_CHARACTER).len());
         if !self.partial.is_empty() {
             let last = std::mem::take(&mut self.partial);
             self.line(&last)?;

@@ -12,7 +12,7 @@ pub const SOURCE_ENDING: &str = ".source";
 /// The file in a `source` line.
 pub(crate) fn source_in(line: &str) -> Option<SourceFile> {
     let object = line.contains(r#""source""#).then(|| Object::parse(line.trim()).ok())??;
-    (object.text(&["e"]).ok()? == "source").then(|| paths::source(&object))?
+    (object.kind()? == "source").then(|| paths::source(&object))?
 }
 
 impl Evidence {

@@ -161,9 +161,7 @@ fn as_event(line: &str) -> String {
         return if line.starts_with('{') { line.to_owned() } else { said(line) };
     }
     // A `source` line that was not understood still has its file. One that is cut off has no record.
-    let is_other = |line: &Object<'_>| {
-        line.get(&["e"]).is_some_and(|kind| !kind.printed().eq_ignore_ascii_case("source"))
-    };
+    let is_other = |line: &Object<'_>| line.kind().is_some_and(|kind| kind != "source");
     match line.starts_with('{').then(|| Object::parse(line.trim_end_matches(','))) {
         Some(Ok(event)) if is_other(&event) => line.to_owned(),
         Some(Err(_)) if is_event(line) => String::new(),

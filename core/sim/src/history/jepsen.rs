@@ -157,9 +157,13 @@ pub(super) fn columns(text: &str) -> Option<(usize, &str, &str, &str)> {
     })
 }
 
-/// Parses a line of `history.txt` or of the console, where other lines may come between the events.
-pub(super) fn read_columns(text: &str, line: u64, events: &mut Events) -> Result<(), Wrong> {
-    let Some((_, process, kind, rest)) = columns(text) else { return Ok(()) };
+/// Parses an event of `history.txt` or of the console, given its [`columns`].
+pub(super) fn read_columns(
+    text: &str,
+    (_, process, kind, rest): (usize, &str, &str, &str),
+    line: u64,
+    events: &mut Events,
+) -> Result<(), Wrong> {
     if process.starts_with(':') {
         return Ok(());
     }

@@ -203,6 +203,8 @@ pub struct Reader {
     /// The number of the first line that does not belong to the history. Such lines may come before
     /// it.
     stranger: Option<u64>,
+    /// The number of the first line between or after columns that is no event.
+    skipped: Option<u64>,
     is_patient: bool,
     /// The number of Markdown's code fences so far.
     fences: u64,
@@ -254,7 +256,10 @@ impl Reader {
         } else {
             self.take(&plain_spaces(text))
         };
+        let is_read = |line: &str| jepsen::columns(line).is_some() || sniff::has_bar(line);
         if self.events.is_garbled
+            || sniff::is_hidden_by_zeros(text, is_read)
+            || taken.is_err() && text.contains('\0')
             || is_lossy && (taken.is_err() || self.has_lost_syntax(text, is_in_text))
         {
             return Err(not_utf8(self.line));
@@ -363,9 +368,6 @@ impl Reader {
 
     /// Reads a line, or several if they end as on old Macintoshes.
     fn lines(&mut self, line: &str) -> Result<(), LineError> {
-        if sniff::has_foreign_break(line) {
-            return Err(not_utf8(self.line + 1));
-        }
         let line = line.strip_suffix('\r').unwrap_or(line);
         if line.contains('\r') {
             line.split('\r').try_for_each(|line| self.line(line))
@@ -399,7 +401,13 @@ impl Reader {
             #[cfg(not(feature = "json"))]
             Layout::Lines => Err(Wrong::Format),
             Layout::Page => Ok(()),
-            Layout::Columns => jepsen::read_columns(text, line, events),
+            Layout::Columns if let Some(columns) = jepsen::columns(text) => {
+                jepsen::read_columns(text, columns, line, events)
+            }
+            Layout::Columns => {
+                self.skipped.get_or_insert(line);
+                Ok(())
+            }
             Layout::Pieces => {
                 let most = self.limits.operations;
                 let each = |piece: &str, line| {
@@ -483,6 +491,10 @@ impl Reader {
     fn close(&mut self) -> Result<(), LineError> {
         let last = std::mem::take(&mut self.partial);
         self.lines(&last)?;
+        // Only a console has other lines. Where all are events, this one is what is left of some more.
+        if self.stranger.is_none() && self.skipped == Some(self.line) {
+            return Err(self.wrong(Wrong::expected(CUT_OFF)));
+        }
         if let Some((piece, line)) = self.pieces.unfinished() {
             let kind = read_piece(piece, line, &mut Events::default()).err();
             let kind = kind.unwrap_or_else(|| Wrong::expected("`}`"));
@@ -514,6 +526,8 @@ fn plain_spaces(text: &str) -> Cow<'_, str> {
     };
     text.chars().map(plain).collect()
 }
+
+const CUT_OFF: &str = "an event; the last line is cut off, or is not UTF-8";
 
 fn not_utf8(line: u64) -> LineError {
     LineError { line, kind: Wrong::expected("UTF-8; save the file as UTF-8") }

@@ -275,6 +275,8 @@ export const errors: ErrorTexts = {
     'a value': '值',
     'a value less deep': '层数较少的值',
     'a whole number': '整数',
+    'an event; the last line is cut off, or is not UTF-8': '一个事件；最后一行被截断了，或者不是 UTF-8 编码',
+    'UTF-8; save the file as UTF-8': 'UTF-8 编码；请把文件另存为 UTF-8',
     'an operation that begins with `{`': '以“{”开头的操作',
     'at least one operation; there is no operation in it': '至少一个操作；其中没有操作',
     "operations of clients, but this page has only the tester's annotations; check the output of `go test` instead, or trace the test with the tap":

@@ -27,7 +27,7 @@ pub(crate) fn join(traces: &[(&str, &str)]) -> String {
             };
             let is_unclear = line.message.is_some_and(|(id, _)| unclear.contains(&id));
             let text = rewritten((line, &object), time, (strand, strands.len()), is_unclear);
-            if object.text(&["e"]).is_ok_and(|kind| kind == "test") {
+            if object.kind().is_some_and(|kind| kind == "test") {
                 results.push((object.get(&["ok"]).map(|ok| ok.json), text));
             } else {
                 joined += &text;
@@ -82,7 +82,7 @@ fn rewritten(
     (strand, strands): (usize, usize),
     is_unclear: bool,
 ) -> String {
-    let kind = object.text(&["e"]).unwrap_or_default();
+    let kind = object.kind().unwrap_or_default();
     let mut text = time.map_or("{".to_owned(), |time| format!("{{\"t\":{time},"));
     for member in object.members() {
         let number = match member.name {

@@ -83,8 +83,7 @@ impl Trace {
         }
         let mut is_known = false;
         match text.starts_with('{').then(|| Object::parse(text.trim_end_matches(','))) {
-            Some(Ok(line)) if let Some(kind) = line.get(&["e"]) => {
-                let kind = kind.printed();
+            Some(Ok(line)) if let Some(kind) = line.kind() => {
                 if let Some(error) = self.cut_off.take().filter(|_| kind != "run" && kind != "test")
                 {
                     return Err(error);

@@ -98,6 +98,13 @@ impl<'a> Object<'a> {
         self.get(names).map(parse).transpose()
     }
 
+    /// What a line of a trace says has happened: its `e`, in lower case and without spaces around it.
+    pub(crate) fn kind(&self) -> Option<Cow<'a, str>> {
+        let kind = self.get(&["e"])?.printed();
+        let is_plain = kind.bytes().all(|letter| letter.is_ascii_lowercase());
+        Some(if is_plain { kind } else { kind.trim().to_ascii_lowercase().into() })
+    }
+
     /// An optional number.
     pub(crate) fn number(&self, names: &[&str]) -> Result<Option<i64>, ReadError> {
         self.read(names, Member::number)

@@ -76,7 +76,7 @@ fn of_file<'a>(file: &'a str, trace: &'a str) -> Vec<Strand<'a>> {
     for (number, text) in (1..).zip(lines) {
         let text = super::bare(text).trim_end_matches(',');
         let object = Object::parse(text).unwrap_or_default();
-        let kind = object.text(&["e"]).unwrap_or_default();
+        let kind = object.kind().unwrap_or_default();
         if kind == "run" {
             let name = object.text(&["test"]).unwrap_or_default();
             unit = unit_of(&object);
