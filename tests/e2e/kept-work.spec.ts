@@ -371,6 +371,20 @@ test.describe(() => {
   }
 });
 
+test('a new visit of the last URL offers the branches that its link lacks', async ({ page, address }) => {
+  await page.goto(`${address}?seed=42&lang=en`);
+  await ask(
+    page,
+    `it.seek(600); it.run('crash 3'); it.seek(900); it.seek(500); it.run('crash 2'); it.pause(); it.seek(700)`,
+  );
+  await expect(page).toHaveURL(/at=700/);
+  const last = page.url();
+  await page.goto('about:blank');
+  await page.goto(last);
+  await page.getByTestId('replay').click();
+  await expect.poll(async () => (await workOf(page)).branches.length).toBe(2);
+});
+
 test('a long run is offered after each reload, until it is replayed @details', async ({ page, address }) => {
   await page.goto(`${address}?seed=42&lang=en`);
   const hash = await ask(page, `it.seek(600); it.run('all work 20 50'); it.seek(2_800_000); return it.hash`);

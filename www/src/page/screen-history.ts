@@ -10,7 +10,7 @@ import type { FollowPlace } from '../simulation/follow-place.ts';
 import { hasKeptWork, isEarlier, isLong, type KeptRun } from '../simulation/kept-run.ts';
 import { guideOf, type Origin } from '../simulation/origin.ts';
 import type { OpenOptions, SimulatedRun } from '../simulation/simulated-run.ts';
-import { readOptions } from '../simulation/url-options.ts';
+import { NO_LINK, readOptions } from '../simulation/url-options.ts';
 import type { OpenPiece } from '../storage/keeper.ts';
 import type { PageState } from './page-state.ts';
 import {
@@ -69,6 +69,8 @@ interface Added {
 /** The most replaced runs that an entry keeps. */
 const REPLACED_MAX = 3;
 
+const presentUrl = (): string => location.pathname + location.search + location.hash;
+
 export const historyEntry = (): Entry => (history.state as Entry | null) ?? {};
 
 export function amendEntry(more: Entry, how: 'replaceState' | 'pushState' = 'replaceState'): void {
@@ -94,7 +96,7 @@ export class ScreenHistory implements ReactiveController {
   readonly #run: SimulatedRun;
   readonly #open: OpenKept;
   /** The URL at which the page was loaded. A frame is loaded there again, without its entries, when its notes are reloaded. */
-  readonly #visited = location.pathname + location.search + location.hash;
+  readonly #visited = presentUrl();
   #screen = historyEntry().screen ?? (typeof history.state === 'string' ? lastScreen() : undefined) ?? Math.random();
   /** The screen of this visit that a later one would offer. */
   #noted: number | undefined;
@@ -129,10 +131,12 @@ export class ScreenHistory implements ReactiveController {
   hostConnected(): void {
     this.#moves = this.#page.ready.then(() => (this.#isRecording = true));
     addEventListener('popstate', this.#onMove);
+    addEventListener('pagehide', this.#noteLastUrl);
   }
 
   hostDisconnected(): void {
     removeEventListener('popstate', this.#onMove);
+    removeEventListener('pagehide', this.#noteLastUrl);
   }
 
   hostUpdated(): void {
@@ -171,6 +175,13 @@ export class ScreenHistory implements ReactiveController {
   #earlierVisit(): readonly Aside[] {
     return history.state === null ? screensOfVisit(this.#visited).map((screen) => ({ screen })) : [];
   }
+
+  /** A later visit of the address bar's last URL offers the run too, if that URL does not have all of it. */
+  readonly #noteLastUrl = (): void => {
+    const { engine, guide } = this.#run;
+    const isPartial = location.hash === NO_LINK || 1 < (engine?.branches().length ?? 0);
+    if (isPartial && guide === undefined && this.#isOffered) noteVisit(presentUrl(), this.#screen, undefined);
+  };
 
   /** Whether a later visit offers the present run. Figures keep their own progress, and a followed call is only looked at. */
   get #isOffered(): boolean {
