@@ -1,6 +1,9 @@
 /** A dropped file is read by its byte order mark. Invalid bytes show as `�` in a log, and are refused elsewhere. */
+import { readFileSync } from 'node:fs';
+
 import { drop } from './drop.ts';
 import { expect, test } from './lab.ts';
+import { paste } from './run-ways.ts';
 
 const utf16 = (text: string): Buffer => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
 /** Each `~` becomes a Chinese character in GBK. */
@@ -47,4 +50,11 @@ test('a file that is too large for a string is refused for its size', async ({ l
     document.body.dispatchEvent(new DragEvent('drop', { dataTransfer: data, bubbles: true }));
   });
   await expect(page.getByTestId('own-problem')).toContainText('more than 256 MiB');
+});
+
+test('a pasted lesson may begin with a byte order mark', async ({ lab, page }) => {
+  await lab.open('?lang=en');
+  const lesson = readFileSync(new URL('../../www/public/lessons/en/clients.md', import.meta.url), 'utf8');
+  await paste(page, `\ufeff${lesson.replace(/^# .*/, '# My lesson')}`);
+  await expect(page.getByText('My lesson').first()).toBeVisible();
 });

@@ -28,7 +28,7 @@ export async function readBrought(run: SimulatedRun, brought: string | Blob, nam
   const file = typeof brought === 'string' ? new Blob([brought]) : await unpacked(brought);
   // A string cannot hold every file. Only a record of a run is that large, and its reader names the limit.
   if (MIB_MAX << 20 < file.size) return { kind: 'evidence', file };
-  const whole = typeof brought === 'string' ? brought : await lossyText(file);
+  const whole = await lossyText(file);
   if (await isLossy(whole, file)) return { kind: kindOfLog(run, whole), file };
   const head = withLineFeeds(whole.slice(0, TYPED_MAX));
   // JSON may quote a tag.
