@@ -57,6 +57,14 @@ test('the teacher’s guide: logs, a label, an election, a slide, a reload and t
   await expect(page.getByTestId('headline')).toHaveText('Who can <b>win</b>?');
 });
 
+test('the editor opens a story, also with typed logs @details', async ({ lab, page }) => {
+  await lab.open('?lang=en');
+  await begin(page, '');
+  const buffer = Buffer.from('S1: 1 1\nS2: 1\nS3: 1\n> S2 crashes.\ncrash S2\n');
+  await page.locator('kvraft-figure-editor #file').setInputFiles({ name: 'story.txt', mimeType: 'text/plain', buffer });
+  await expect(page.getByTestId('headline')).toHaveText('S2 crashes.');
+});
+
 test('a mistake is named at its line, and a quiz can hide its violation @details', async ({ lab, page }) => {
   await lab.open('?lang=en');
   await begin(page, 'S1: 1 3 3\nS2: 1 2 3 x');

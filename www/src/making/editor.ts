@@ -1,5 +1,6 @@
 /** The editor of figures. It is a panel beside the page, which shows the draft as it shows any scenario. */
 import { html, nothing, type TemplateResult } from 'lit';
+import { loadAnswers } from '../engine/answers.ts';
 import { toLabError } from '../engine/errors.ts';
 import { errorText } from '../i18n/translate.ts';
 import { validText } from '../engine/file-text.ts';
@@ -126,10 +127,14 @@ export class KvraftFigureEditor extends Translated implements Form {
     if (file === undefined) return;
     const content = await validText(file).catch(toLabError);
     input.value = '';
+    const { core } = draft.run.open;
+    // A story may have typed logs.
+    await loadAnswers().catch(() => undefined);
     this.attempt(() => {
       if (typeof content !== 'string') throw content;
-      const { kind, text } = draft.run.open.core.recognize(content);
+      const { kind, text } = core.recognize(content);
       if (kind === 'scenario') draft.open(text);
+      else if (kind === 'story') draft.open(core.storyFile(text));
       else this.error = this.say('not-scenario', { name: file.name });
     }, 'add');
   };
