@@ -141,17 +141,11 @@ pub fn is_binary(text: &str) -> bool {
     first.take(128).take_while(|byte| *byte != b'\n').any(|byte| byte == 0)
 }
 
-/// Whether a line would be skipped only because it has zeros between its characters.
-#[doc(hidden)]
-pub fn is_hidden_by_zeros(line: &str, is_read: impl Fn(&str) -> bool) -> bool {
-    line.contains('\0') && !is_read(line) && is_read(&line.replace('\0', ""))
-}
-
 /// A line without the invisible characters around it.
 #[doc(hidden)]
 pub fn bare(line: &str) -> &str {
     line.trim_matches(|c: char| {
-        c.is_whitespace() || ['\u{feff}', '\u{200b}', '\u{1a}', '\0'].contains(&c)
+        c.is_whitespace() || ['\u{feff}', '\u{200b}', '\u{1a}'].contains(&c)
     })
 }
 

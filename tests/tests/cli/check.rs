@@ -324,48 +324,70 @@ fn an_event_with_zeros_in_it_is_not_skipped() {
         let (code, error) = check_parts("zeros.log", &[first.as_bytes(), &added]);
         assert!(code == Some(65) && error.contains(":3: ") && error.contains("UTF-8"), "{error}");
     }
-    // A file that was emptied while a program wrote to it has zeros before a line.
-    for (first, added) in HALVES {
-        let parts = [first.as_bytes(), &[0; 300], added.as_bytes()];
-        assert_eq!(check_parts("zeros.log", &parts).0, Some(1), "{first}");
+}
+
+#[test]
+fn zeros_before_a_line_do_not_hide_it() {
+    let log = ("Test (3A): election ...\n", "S0 becomes leader in term 2\n");
+    let log = (&*[log.0, log.1].concat(), "S1 becomes leader in term 2\n");
+    for (first, added) in [HALVES[1], log] {
+        let (first, added, zeros) = (first.as_bytes(), added.as_bytes(), &[0; 4096][..]);
+        for parts in [[first, zeros, added], [zeros, first, added]] {
+            let (code, error) = check_parts("emptied.log", &parts);
+            assert_eq!(code, Some(1), "{}: {error}", added.escape_ascii());
+        }
     }
 }
 
 #[test]
-fn a_history_of_only_events_does_not_end_in_the_rest_of_a_line() {
+fn a_damaged_event_of_a_history_is_not_skipped() {
     let (first, added) = HALVES[0];
     let marked = as_powershell_writes(&format!("\u{feff}{first}"));
-    for parts in [
-        [first.as_bytes(), b"1 :inv"],
-        [&marked, added.as_bytes()],
-        [&marked, added.trim_end().as_bytes()],
-        [&marked, b"1 :invoke :read nil"],
+    let first = first.as_bytes();
+    for (parts, cause) in [
+        ([first, b"1 :inv"], "whole event"),
+        ([first, b"INFO  jepsen.util - 1\t:o\n"], "whole event"),
+        ([first, b"1 :INVOKE :read nil\n"], "whole event"),
+        ([first, b"1 invoke :read nil\n"], "whole event"),
+        ([first, b":invoke :read nil\n"], "whole event"),
+        ([first, b"1 :invoke :read nil1 :ok :read 2\n"], "whole event"),
+        ([first, b"1 :inv\0\0\0 :read nil\n"], "zero bytes"),
+        ([first, &[0; 512]], "zero bytes"),
+        ([first, b"1"], "cut off"),
+        ([&marked, added.as_bytes()], "cut off"),
+        ([&marked, added.trim_end().as_bytes()], "cut off"),
+        ([&marked, b"1 :invoke :read nil"], "cut off"),
     ] {
-        let (code, error) = check_parts("rest.log", &parts);
-        assert!(code == Some(65) && error.contains(":3: ") && error.contains("cut off"), "{error}");
+        let (code, error) = check_parts("damaged.log", &parts);
+        let is_named = error.contains(":3: ") && error.contains(cause);
+        assert!(code == Some(65) && is_named, "{}: {error}", parts[1].escape_ascii());
     }
 }
 
 #[test]
 fn other_lines_of_a_console_may_end_a_history_or_a_trace() {
     let chinese = "选举超时之后跟随者成为候选人并请求投票".as_bytes();
-    for (first, added) in HALVES {
-        for last in [
-            chinese,
-            &chinese[..chinese.len() - 1],
-            &b"\xB4\xED\xCE\xF3".repeat(10),
-            "══════════════上══════════════\n".as_bytes(),
-            b"Analysis invalid!",
-            b"$ ",
-            b"snapshot \x0c\0\x01\0\n",
-            b"progress\r\r\n",
-            b"\0\0\0\0",
-            b"\x1a",
-        ] {
-            let parts = [first.as_bytes(), b"Tearing down\n", added.as_bytes(), last];
-            let (code, error) = check_parts("console.log", &parts);
-            assert_eq!(code, Some(1), "{}: {error}", last.escape_ascii());
-        }
+    let of_both = [
+        &[b"S1 ", &chinese[..chinese.len() - 1]].concat()[..],
+        &[chinese, b"\n"].concat(),
+        "══════════════上══════════════\n".as_bytes(),
+        b"INFO  jepsen.core - Run complete, writing",
+        b"Analysis invalid!",
+        b"WARN  the key \"\0\" is odd\n",
+        b" :op {:process 1, :type :ok, :f :read, :value 2},\n",
+        b" :ok-count 3 :fail-count 0\n",
+        b"$ ",
+        b"progress\r\r\n",
+        b"\x1a",
+    ]
+    .map(<[u8]>::to_vec);
+    let of_trace =
+        [chinese, &chinese[..chinese.len() - 1], b"snapshot \x0c\0\x01\0\n", b"\0\0\0\0"];
+    let of_trace = of_trace.into_iter().map(|last| (HALVES[1], last));
+    let of_both = of_both.iter().flat_map(|last| HALVES.map(|halves| (halves, &last[..])));
+    for ((first, added), last) in of_both.chain(of_trace) {
+        let (code, error) = check_parts("console.log", &[first.as_bytes(), added.as_bytes(), last]);
+        assert_eq!(code, Some(1), "{}: {error}", last.escape_ascii());
     }
 }
 

@@ -93,7 +93,9 @@ impl Reader {
 
     /// Reads a line, or several if they end with a carriage return alone.
     fn line(&mut self, text: &str) -> Result<(), ReadError> {
-        if sniff::is_hidden_by_zeros(text, |line| is_trace(line) || sniff::is_test_output(line)) {
+        // A file that was emptied while a program wrote to it has zeros before a line.
+        let text = text.trim_start_matches('\0');
+        if is_hidden_by_zeros(text) {
             return Err(ReadError::new(error::ENCODING).in_line(self.lines.count() + 1));
         }
         for line in text.trim_end_matches('\r').split('\r') {
@@ -163,6 +165,13 @@ impl Reader {
         let lossy = log.lines.iter().find_map(|(number, line)| is_lossy(line).then_some(number));
         lossy.map_or(Ok(log), |number| Err(ReadError::new(error::ENCODING).in_line(number)))
     }
+}
+
+/// Whether an event or a line of the tester would be skipped because it has zeros in it. Other lines
+/// may have them, such as one that prints a snapshot.
+fn is_hidden_by_zeros(line: &str) -> bool {
+    let is_read = |line: &str| is_trace(line) || sniff::is_test_output(line);
+    line.contains('\0') && !is_read(line) && is_read(&line.replace('\0', ""))
 }
 
 /// Whether the lines that are not those of a trace look like a log.

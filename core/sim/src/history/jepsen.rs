@@ -36,6 +36,8 @@ const WRITES: [&str; 3] = ["write", "put", "w"];
 
 const KINDS: &str = "`:invoke`, `:ok`, `:fail` or `:info`";
 
+pub(super) const EVENT: &str = "one whole event on each line, such as `1 :ok :read 2`";
+
 /// The members that Jepsen and Maelstrom add to an event.
 const ADDED: [&str; 6] = ["index", "time", "error", "exception", "node", "final?"];
 
@@ -157,6 +159,24 @@ pub(super) fn columns(text: &str) -> Option<(usize, &str, &str, &str)> {
     })
 }
 
+/// Whether a text that has no [`columns`] is a part of an event, such as `1 :o` or `:OK :read 1`.
+pub(super) fn is_damaged(text: &str) -> bool {
+    let is_cut = |word: &str| {
+        word.len() > 1 && [":invoke", ":ok", ":fail", ":info"].iter().any(|it| it.starts_with(word))
+    };
+    let mut last = text.split_whitespace().rev();
+    has_kind_and_operation(text)
+        || last.next().is_some_and(is_cut)
+            && last.next().is_some_and(|it| it.parse::<u64>().is_ok())
+}
+
+fn has_kind_and_operation(text: &str) -> bool {
+    text.split_whitespace().zip(text.split_whitespace().skip(1)).any(|(kind, operation)| {
+        operation.strip_prefix(':').is_some_and(|it| check_known(it).is_ok())
+            && Kind::of(&kind.trim_start_matches(':').to_ascii_lowercase()).is_some()
+    })
+}
+
 /// Parses an event of `history.txt` or of the console, given its [`columns`].
 pub(super) fn read_columns(
     text: &str,
@@ -174,6 +194,10 @@ pub(super) fn read_columns(
     let kind = Kind::of(kind).ok_or_else(|| Wrong::expected(KINDS))?;
     if kind == Kind::Invoke && operation.trim_start_matches(':') != "txn" {
         check_known(operation.trim_start_matches(':'))?;
+    }
+    // Two events are on this line. A quoted value may say anything.
+    if has_kind_and_operation(rest.rsplit('"').next().unwrap_or(rest)) {
+        return Err(Wrong::expected(EVENT));
     }
     let is_cas = operation == ":cas";
     let (mut value, mut is_explained) = (Datum::Nil, false);

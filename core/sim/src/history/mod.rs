@@ -231,6 +231,11 @@ impl Reader {
     pub fn line(&mut self, line: &str) -> Result<(), LineError> {
         self.line += 1;
         self.bytes += line.len() as u64;
+        // A crash leaves zeros in place of events, and each missing event can change the verdict.
+        let is_unquoted = |(before, _): (&str, _)| before.matches('"').count().is_multiple_of(2);
+        if !self.pieces.is_in_text() && line.split_once('\0').is_some_and(is_unquoted) {
+            return Err(self.wrong(Wrong::expected(ZEROS)));
+        }
         let text = sniff::bare(line);
         if text.is_empty() {
             return Ok(());
@@ -256,10 +261,7 @@ impl Reader {
         } else {
             self.take(&plain_spaces(text))
         };
-        let is_read = |line: &str| jepsen::columns(line).is_some() || sniff::has_bar(line);
         if self.events.is_garbled
-            || sniff::is_hidden_by_zeros(text, is_read)
-            || taken.is_err() && text.contains('\0')
             || is_lossy && (taken.is_err() || self.has_lost_syntax(text, is_in_text))
         {
             return Err(not_utf8(self.line));
@@ -404,6 +406,7 @@ impl Reader {
             Layout::Columns if let Some(columns) = jepsen::columns(text) => {
                 jepsen::read_columns(text, columns, line, events)
             }
+            Layout::Columns if jepsen::is_damaged(text) => Err(Wrong::expected(jepsen::EVENT)),
             Layout::Columns => {
                 self.skipped.get_or_insert(line);
                 Ok(())
@@ -491,8 +494,9 @@ impl Reader {
     fn close(&mut self) -> Result<(), LineError> {
         let last = std::mem::take(&mut self.partial);
         self.lines(&last)?;
-        // Only a console has other lines. Where all are events, this one is what is left of some more.
-        if self.stranger.is_none() && self.skipped == Some(self.line) {
+        // After nothing but events, a last line without words is what is left of more events.
+        let has_words = last.bytes().any(|byte| byte.is_ascii_graphic() && !byte.is_ascii_digit());
+        if !has_words && self.stranger.is_none() && self.skipped == Some(self.line) {
             return Err(self.wrong(Wrong::expected(CUT_OFF)));
         }
         if let Some((piece, line)) = self.pieces.unfinished() {
@@ -527,7 +531,9 @@ fn plain_spaces(text: &str) -> Cow<'_, str> {
     text.chars().map(plain).collect()
 }
 
-const CUT_OFF: &str = "an event; the last line is cut off, or is not UTF-8";
+const CUT_OFF: &str = "a line break; the last line is cut off, or is not UTF-8";
+
+const ZEROS: &str = "text without zero bytes; the file is damaged, or is not UTF-8";
 
 fn not_utf8(line: u64) -> LineError {
     LineError { line, kind: Wrong::expected("UTF-8; save the file as UTF-8") }

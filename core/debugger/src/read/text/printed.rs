@@ -121,7 +121,7 @@ fn after<'a>(shape: &str, line: &'a str) -> Option<&'a str> {
 /// where a web page or a word processor has put others.
 fn plain(line: &str) -> Cow<'_, str> {
     const INVISIBLE: [char; 2] = ['\u{200b}', '\u{feff}'];
-    let line = line.trim_start_matches('\0').trim_end();
+    let line = line.trim_end();
     let is_odd = |c: char| !c.is_ascii() && (c.is_whitespace() || INVISIBLE.contains(&c));
     if !line.contains('\u{1b}') && (line.is_ascii() || !line.contains(is_odd)) {
         return line.into();
