@@ -337,6 +337,11 @@ fn zeros_before_a_line_do_not_hide_it() {
             assert_eq!(code, Some(1), "{}: {error}", added.escape_ascii());
         }
     }
+    for (name, zeros, server) in [("whole.jsonl", 0, 0), ("emptied.jsonl", 500, 1)] {
+        let leader = format!("{{\"t\":1,\"e\":\"leader\",\"s\":{server},\"term\":2}}");
+        file(name, &format!("{}{{\"e\":\"run\"}}\n{leader}\n", "\0".repeat(zeros)));
+    }
+    assert_eq!(check(&["--join", "whole.jsonl", "emptied.jsonl"]).status.code(), Some(1));
 }
 
 #[test]

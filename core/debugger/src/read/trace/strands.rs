@@ -74,7 +74,7 @@ fn of_file<'a>(file: &'a str, trace: &'a str) -> Vec<Strand<'a>> {
     let (mut strands, mut unit) = (vec![Strand::default()], unit_of(&Object::default()));
     let lines = trace.split('\n').flat_map(|line| line.trim_end_matches('\r').split('\r'));
     for (number, text) in (1..).zip(lines) {
-        let text = super::bare(text).trim_end_matches(',');
+        let text = super::bare(text.trim_start_matches('\0')).trim_end_matches(',');
         let object = Object::parse(text).unwrap_or_default();
         let kind = object.kind().unwrap_or_default();
         if kind == "run" {
