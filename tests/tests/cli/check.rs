@@ -356,6 +356,7 @@ fn a_damaged_event_of_a_history_is_not_skipped() {
         ([first, b"1 invoke :read nil\n"], "whole event"),
         ([first, b":invoke :read nil\n"], "whole event"),
         ([first, b"1 :invoke :read nil1 :ok :read 2\n"], "whole event"),
+        ([first, b"1 :invoke :write \"b\" 1 :ok :write \"b\"\n"], "whole event"),
         ([first, b"1 :inv\0\0\0 :read nil\n"], "zero bytes"),
         ([first, &[0; 512]], "zero bytes"),
         ([first, b"1"], "cut off"),
@@ -376,6 +377,7 @@ fn other_lines_of_a_console_may_end_a_history_or_a_trace() {
         &[b"S1 ", &chinese[..chinese.len() - 1]].concat()[..],
         &[chinese, b"\n"].concat(),
         "══════════════上══════════════\n".as_bytes(),
+        "ਸਤ ਸ੍ਰੀ ਅਕਾਲ ਸਤ ਸ੍ਰੀ ਅਕਾਲ\n".as_bytes(),
         b"INFO  jepsen.core - Run complete, writing",
         b"Analysis invalid!",
         b"WARN  the key \"\0\" is odd\n",
@@ -386,8 +388,14 @@ fn other_lines_of_a_console_may_end_a_history_or_a_trace() {
         b"\x1a",
     ]
     .map(<[u8]>::to_vec);
-    let of_trace =
-        [chinese, &chinese[..chinese.len() - 1], b"snapshot \x0c\0\x01\0\n", b"\0\0\0\0"];
+    let of_trace = [
+        chinese,
+        &chinese[..10],
+        &chinese[..chinese.len() - 1],
+        &b"\xB4\xED\xCE\xF3".repeat(10),
+        b"snapshot \x0c\0\x01\0\n",
+        b"\0\0\0\0",
+    ];
     let of_trace = of_trace.into_iter().map(|last| (HALVES[1], last));
     let of_both = of_both.iter().flat_map(|last| HALVES.map(|halves| (halves, &last[..])));
     for ((first, added), last) in of_both.chain(of_trace) {

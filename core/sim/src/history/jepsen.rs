@@ -196,7 +196,7 @@ pub(super) fn read_columns(
         check_known(operation.trim_start_matches(':'))?;
     }
     // Two events are on this line. A quoted value may say anything.
-    if has_kind_and_operation(rest.rsplit('"').next().unwrap_or(rest)) {
+    if rest.split('"').step_by(2).any(has_kind_and_operation) {
         return Err(Wrong::expected(EVENT));
     }
     let is_cas = operation == ":cas";
