@@ -1,39 +1,55 @@
 //! What a server says about itself.
 
 use crate::members::Member;
-use kvraft_engine::types::{EntryId, LogIndex, NodeId, Term};
+use kvraft_engine::types::LogIndex;
 use serde::{Deserialize, Serialize};
 use std::time::Duration;
 
-/// The state of one server, as far as it knows.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[non_exhaustive]
-pub struct Status {
-    /// Its id.
-    pub id: NodeId,
-    /// The name of its cluster; may be empty.
-    pub cluster: String,
-    /// `leader`, `follower`, `candidate`, `pre-candidate`, `learner`, or `joining` while it waits
-    /// to be added.
-    pub role: String,
-    /// Its term.
-    pub term: Term,
-    /// The server that it believes to be leader; its own id if it is leader.
-    pub leader: Option<NodeId>,
-    /// Its last entry.
-    pub last: EntryId,
-    /// The last entry that it knows to be committed.
-    pub commit: LogIndex,
-    /// The last entry that it has applied.
-    pub applied: LogIndex,
-    /// The last entry that its snapshot covers.
-    pub snapshot: LogIndex,
-    /// The members by the latest membership in its log, ascending.
-    pub members: Vec<Seat>,
-    /// Its counters.
-    pub metrics: Metrics,
-    /// Why it is of less use to its cluster than it seems, such as a disk that hangs.
-    pub problem: Option<String>,
+/// Declares a `Status` with the fields of every server, and with those of a service. The order of
+/// the fields is that of the service's frames, so one struct cannot contain the other.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! status {
+    (before_members { $($data:tt)* } last { $($last:tt)* }) => {
+        /// The state of one server, as far as it knows.
+        #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+        #[non_exhaustive]
+        pub struct Status {
+            /// Its id.
+            pub id: kvraft_engine::types::NodeId,
+            /// The name of its cluster; may be empty.
+            pub cluster: String,
+            /// `leader`, `follower`, `candidate`, `pre-candidate`, `learner`, or `joining` while it waits
+            /// to be added.
+            pub role: String,
+            /// Its term.
+            pub term: kvraft_engine::types::Term,
+            /// The server that it believes to be leader; its own id if it is leader.
+            pub leader: Option<kvraft_engine::types::NodeId>,
+            /// Its last entry.
+            pub last: kvraft_engine::types::EntryId,
+            /// The last entry that it knows to be committed.
+            pub commit: kvraft_engine::types::LogIndex,
+            /// The last entry that it has applied.
+            pub applied: kvraft_engine::types::LogIndex,
+            /// The last entry that its snapshot covers.
+            pub snapshot: kvraft_engine::types::LogIndex,
+            $($data)*
+            /// The members by the latest membership in its log, ascending.
+            pub members: Vec<$crate::Seat>,
+            /// Its counters.
+            pub metrics: $crate::Metrics,
+            $($last)*
+        }
+    };
+}
+
+status! {
+    before_members {}
+    last {
+        /// Why it is of less use to its cluster than it seems, such as a disk that hangs.
+        pub problem: Option<String>,
+    }
 }
 
 /// A member's place in the cluster.
