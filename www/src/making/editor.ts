@@ -1,6 +1,5 @@
 /** The editor of figures. It is a panel beside the page, which shows the draft as it shows any scenario. */
 import { html, nothing, type TemplateResult } from 'lit';
-import { loadAnswers } from '../engine/answers.ts';
 import { toLabError } from '../engine/errors.ts';
 import { errorText } from '../i18n/translate.ts';
 import { validText } from '../engine/file-text.ts';
@@ -128,8 +127,6 @@ export class KvraftFigureEditor extends Translated implements Form {
     const content = await validText(file).catch(toLabError);
     input.value = '';
     const { core } = draft.run.open;
-    // A story may have typed logs.
-    await loadAnswers().catch(() => undefined);
     this.attempt(() => {
       if (typeof content !== 'string') throw content;
       const { kind, text } = core.recognize(content);

@@ -9,20 +9,20 @@ const KEY = 'tab-entries';
 const URLS_MAX = 40;
 
 /** The end of a long link has the run's moment and hash. */
-const presentUrl = (): string => location.href.slice(-200);
+const urlEnd = (): string => location.href.slice(-200);
 
 /** Gives a reloaded page the state that it has lost, and notes its states for the next reload. */
 export function keepEntryOverReload(): void {
-  const lost = fieldsIn(inTab.read(KEY))[presentUrl()];
+  const lost = fieldsIn(inTab.read(KEY))[urlEnd()];
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   if (lost && history.state === null && load?.type === 'reload') history.replaceState(lost, '');
 
   // A frame is loaded at its first URL again when its notes are reloaded, and that is a new visit.
-  const frameUrl = parent === window ? undefined : presentUrl();
+  const frameUrl = parent === window ? undefined : urlEnd();
   const states = new Map<string, unknown>();
   const note = (): void => {
-    states.delete(presentUrl());
-    if (presentUrl() !== frameUrl) states.set(presentUrl(), history.state);
+    states.delete(urlEnd());
+    if (urlEnd() !== frameUrl) states.set(urlEnd(), history.state);
     if (URLS_MAX < states.size) states.delete(states.keys().next().value!);
   };
   note();
