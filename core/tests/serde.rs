@@ -3,8 +3,8 @@
 
 use kvraft_core::kv::{Answer, Command, Op, ReadMode, Reply, Request};
 use kvraft_core::raft::{
-    Campaign, Conflict, Durable, Entries, Entry, Envelope, Membership, Message, Mismatch, Payload,
-    ReadId, Snapshot, Write, WriteId,
+    Campaign, ClusterId, Conflict, Durable, Entries, Entry, Envelope, Membership, Message,
+    Mismatch, Payload, ReadId, Snapshot, Write, WriteId,
 };
 use kvraft_core::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term, Tick};
 use serde::Serialize;
@@ -117,7 +117,13 @@ fn forms<T: Serialize + DeserializeOwned + PartialEq + Debug>(value: &T) -> Stri
 
 #[test]
 fn the_forms_are_those_of_the_first_version() {
-    let envelope = |message| Envelope { from: NodeId(1), to: NodeId(2), term: Term(3), message };
+    let envelope = |message| Envelope {
+        cluster: None,
+        from: NodeId(1),
+        to: NodeId(2),
+        term: Term(3),
+        message,
+    };
     let durable = Durable {
         current_term: Term(4),
         voted_for: Some(NodeId(2)),
@@ -157,4 +163,25 @@ fn a_long_log_reads_back() {
     let durable = Durable { log: log.into(), ..Durable::default() };
     let bytes = postcard::to_vec(&durable).expect("it has a form");
     assert_eq!(postcard::from_bytes::<Durable<Op>>(&bytes), Ok(durable));
+}
+
+#[test]
+fn the_forms_with_a_cluster_are_those_of_release_030() {
+    let cluster = ClusterId::of(&Membership::new([1, 2, 3].map(NodeId)));
+    let (from, to, term) = (NodeId(1), NodeId(2), Term(3));
+    let envelope = Envelope::<Op> { cluster, from, to, term, message: Message::TimeoutNow };
+    let founders = Some(Arc::default());
+    let durable = Durable::<Op> { current_term: term, founders, cluster, ..Durable::default() };
+    let found = [
+        forms(&envelope),
+        forms(&Write::<Op>::Cluster(cluster.expect("it has founders"))),
+        forms(&durable),
+        forms(&Durable { cluster: None, ..durable.clone() }),
+    ];
+    assert_eq!(found.concat(), include_str!("serde-clusters.txt"));
+    // Values that equal a mark read back too.
+    forms(&Envelope { cluster: None, from: NodeId(u32::MAX), ..envelope });
+    for current_term in [Term(u64::MAX), Term(u64::MAX - 1)] {
+        forms(&Durable::<Op> { current_term, ..Durable::default() });
+    }
 }

@@ -70,14 +70,14 @@ const ARROWS: [(&str, &[&str]); 32] = [
     ("challenge", &["types", "sentence", "sim", "scenario", "session"]),
     ("export", &["types", "raft", "kv", "sim", "trace", "session"]),
     ("model", &["types", "hash", "canon", "raft", "kv", "sim", "check", "scenario"]),
-    ("shrink", &["types", "raft", "sim", "check", "console", "scenario", "session"]),
     (
         "nemesis",
         &[
             "types", "sentence", "rng", "hash", "raft", "kv", "sim", "check", "scenario",
-            "session", "sorted",
+            "session", "sorted", "console",
         ],
     ),
+    ("shrink", &["types", "raft", "sim", "check", "console", "scenario", "session", "nemesis"]),
 ];
 
 /// The modules of the debugger. Each may name only those before it.
@@ -546,9 +546,10 @@ fn assert_no_circles_in(top: &str, shared: Option<&str>) {
             let named = module.named.iter().filter(|named| named.len() > folder.len());
             named.filter_map(|named| Some((part(&module.path)?, part(named)?)))
         });
-        // `kv/legacy` adds its hook to the service that calls it, so that all old code is in one folder.
+        // `kv/legacy` and `kv/simulated` add their hooks to the service that calls them.
+        let has_hooks = |part: &String| part == "legacy" || part == "simulated";
         let counts =
-            |from: &String, to: &String| from != to && from != "legacy" && shared != Some(to);
+            |from: &String, to: &String| from != to && !has_hooks(from) && shared != Some(to);
         let arrows: Vec<(String, String)> = arrows.filter(|(from, to)| counts(from, to)).collect();
         let arrows = arrows.iter().map(|(from, to)| (from.as_str(), to.as_str())).collect();
         let circles = circles(arrows);

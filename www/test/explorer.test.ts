@@ -22,7 +22,7 @@ function fake(): { readonly hired: Hired[]; readonly hire: Hire } {
 const slice = (next: string, findings: readonly { seed: string }[] = []): Report => ({
   kind: 'explored',
   view: {
-    next: `v4:${next}`,
+    next: `v5:${next}`,
     seeds: 10,
     ticks: 60_000,
     events: 500,
@@ -49,14 +49,14 @@ test('every worker gets the bugs and the version of the search, also one that re
 test('findings beyond the list are still counted', () => {
   const { explorer, crew } = begin(1);
   explorer.start(0n);
-  for (let at = 0; at < 250; at += 1) crew[0]?.report(slice(`${at + 1}`, [{ seed: `v4:${at}` }]));
+  for (let at = 0; at < 250; at += 1) crew[0]?.report(slice(`${at + 1}`, [{ seed: `v5:${at}` }]));
   expect([explorer.totals.failed, explorer.totals.findings.length]).toEqual([250, 200]);
 });
 
 test('each worker has its own seeds, and the last seed is followed by the first', () => {
   const { explorer, crew } = begin(3);
   explorer.start(2n ** 64n - SHARE);
-  expect(crew.map(({ order }) => order.first)).toEqual(['v4:18446744072709551616', 'v4:0', 'v4:1000000000']);
+  expect(crew.map(({ order }) => order.first)).toEqual(['v5:18446744072709551616', 'v5:0', 'v5:1000000000']);
   expect(explorer.totals).toMatchObject({ running: true, workers: 3, seeds: 0 });
 });
 
@@ -91,11 +91,11 @@ test("if a worker's core stops, one replacement finds the seed and the next cont
   explorer.start(0n);
   crew[0]?.report(slice('10'));
   crew[0]?.report(failed('run'));
-  expect(crew[1]?.order).toMatchObject({ first: 'v4:10', single: true });
+  expect(crew[1]?.order).toMatchObject({ first: 'v5:10', single: true });
   crew[1]?.report(slice('11'));
   crew[1]?.report(failed('run'));
-  expect(crew[2]?.order).toMatchObject({ first: 'v4:12', single: false });
-  expect(explorer.totals.findings).toMatchObject([{ seed: 'v4:11', kind: 'panic' }]);
+  expect(crew[2]?.order).toMatchObject({ first: 'v5:12', single: false });
+  expect(explorer.totals.findings).toMatchObject([{ seed: 'v5:11', kind: 'panic' }]);
   expect(explorer.totals).toMatchObject({ running: true, workers: 1, deaths: 2 });
 });
 

@@ -98,7 +98,7 @@ test('50 seeds of `new Session` and of the URL have the runs of release 0.1.6', 
 test('a session without a seed has the latest revision, and a later one is refused', () => {
   expect(new Session({}).revision()).toBe(LATEST_REVISION);
   expect(JSON.parse(new Session({}).export())).toMatchObject({ revision: LATEST_REVISION });
-  expect(() => new Session({ revision: LATEST_REVISION + 1 })).toThrow('The revision cannot be 4; from 1 to 3.');
+  expect(() => new Session({ revision: LATEST_REVISION + 1 })).toThrow('The revision cannot be 5; from 1 to 4.');
   expect(readOptions('?revision=4').problems).toEqual([
     { name: 'revision', value: '4', expected: 'expected.revision' },
   ]);

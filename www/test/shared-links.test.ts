@@ -102,7 +102,7 @@ test('a URL with only a seed has the hash, too', async () => {
   const { run, at } = await directed();
   at(700);
   const { search, hash } = new URL(addressOf(run, PAGE, placeToShare(run)));
-  expect(search).toBe('?lang=en&seed=12&revision=3&at=700');
+  expect(search).toBe('?lang=en&seed=12&revision=4&at=700');
   run.restart();
   expect(await differs(run, readFragment(hash).hash)).toBe(false);
   run.restart('13');

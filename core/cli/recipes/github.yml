@@ -4,7 +4,7 @@ on:
     inputs:
       seeds:
         description: The seeds, without the last one
-        default: v4:0..1000000
+        default: v5:0..1000000
       options:
         description: More options for `kvraft-lab explore`
       source:

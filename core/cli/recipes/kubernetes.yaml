@@ -22,7 +22,7 @@ spec:
           env:
             - { name: REPOSITORY, value: "" } # the Git URL of KVRaft Lab
             - { name: SHARDS, value: "8" }
-            - { name: SEEDS, value: v4:0..1000000 }
+            - { name: SEEDS, value: v5:0..1000000 }
             - { name: OPTIONS, value: "" }
           command:
             - sh

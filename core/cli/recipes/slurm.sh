@@ -1,7 +1,7 @@
 #!/bin/sh
 # sh slurm.sh SEEDS [OPTIONS OF EXPLORE]
 set -eu
-: "${1:?Give the seeds, such as v4:0..1000000.}"
+: "${1:?Give the seeds, such as v5:0..1000000.}"
 kvraft-lab --version >&2 # without the command, stop before the job waits in the queue
 folder=$(mktemp -d explore-XXXXXX)
 cd "$folder"

@@ -76,7 +76,7 @@ mod tests {
             leader_commit: LogIndex(2),
             round: 8,
         };
-        Envelope { from: NodeId(1), to: NodeId(2), term: Term(3), message }
+        Envelope { cluster: None, from: NodeId(1), to: NodeId(2), term: Term(3), message }
     }
 
     #[test]

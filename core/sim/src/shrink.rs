@@ -1,4 +1,5 @@
-//! Shrinking: reduces a run in which a judge reports a violation to its shortest form.
+//! Shrinking: reduces a run in which a judge reports a violation to its shortest form. It does the
+//! same for any other finding of the random search.
 //! Deterministic. Each [`Shrinker::step`] plays one candidate, so that the caller can show progress
 //! and stop at any time.
 //!
@@ -10,6 +11,7 @@
 
 use crate::check::Property;
 use crate::console;
+use crate::nemesis::{Finding, Kind, Nemesis, Repeated, Repeater};
 use crate::scenario::{
     Condition, Deadline, Expectation, Scenario, Step, Texts, Trigger, action_sentence, narration,
 };
@@ -30,8 +32,8 @@ const EVENTS_FACTOR: u64 = 2;
 #[derive(Clone, Debug)]
 pub struct Shrinker {
     best: Scenario,
-    property: Property,
-    /// When the best scenario breaks the property.
+    goal: Goal,
+    /// When the best scenario fails.
     fails_at: Tick,
     events_max: u64,
     pass: Pass,
@@ -43,6 +45,14 @@ pub struct Shrinker {
     progress: bool,
     trials: u64,
     is_done: bool,
+}
+
+/// What each smaller run must still have.
+#[derive(Clone, Debug)]
+enum Goal {
+    Violation(Property),
+    /// Another finding of the random search, and the smallest run with it so far.
+    Finding(Box<(Repeater, Repeated)>),
 }
 
 /// The thing that a pass makes smaller.
@@ -91,28 +101,52 @@ impl Shrinker {
             .ok_or(NoViolation { stopped: session.ensure_room().err() })?;
         let (property, fails_at) = (violation.breach.property(), violation.tick);
         let mut best = session.export();
-        (best.id, best.until) = (String::new(), Some(fails_at));
-        best.steps.retain(|step| is_before(step, fails_at));
         for step in &mut best.steps {
             (step.say, step.show) = Default::default();
         }
-        Ok(Self {
+        let events_max = session.event_count().saturating_mul(EVENTS_FACTOR);
+        Ok(Self::beginning(best, Goal::Violation(property), fails_at, events_max))
+    }
+
+    /// Starts with the finding of a seed that has not run yet, of whatever kind.
+    pub fn of_seed(nemesis: Nemesis) -> Result<Self, NoViolation> {
+        let (repeater, first) = Repeater::of(nemesis).ok_or(NoViolation { stopped: None })?;
+        if let Kind::Violation(_) = first.finding.kind {
+            return Self::new(&first.whole);
+        }
+        let (best, fails_at) = (first.actions.clone(), first.actions.until.unwrap_or_default());
+        Ok(Self::beginning(best, Goal::Finding(Box::new((repeater, first))), fails_at, u64::MAX))
+    }
+
+    fn beginning(mut best: Scenario, goal: Goal, fails_at: Tick, events_max: u64) -> Self {
+        (best.id, best.until) = (String::new(), Some(fails_at));
+        best.steps.retain(|step| is_before(step, fails_at));
+        Self {
             best,
-            property,
+            goal,
             fails_at,
-            events_max: session.event_count().saturating_mul(EVENTS_FACTOR),
+            events_max,
             pass: Pass::Steps,
             at: 0,
             chunk: usize::MAX,
             progress: false,
             trials: 0,
             is_done: false,
-        })
+        }
     }
 
-    /// The broken property. It is the same in the first run and in all smaller ones.
-    pub fn property(&self) -> Property {
-        self.property
+    /// The violated property, or another kind of finding. It is the same in the first run and in all
+    /// smaller ones.
+    pub fn kind(&self) -> Kind {
+        match &self.goal {
+            Goal::Violation(property) => Kind::Violation(*property),
+            Goal::Finding(found) => found.1.finding.kind,
+        }
+    }
+
+    /// The finding of the smallest run so far; none for a violation.
+    pub fn finding(&self) -> Option<&Finding> {
+        if let Goal::Finding(found) = &self.goal { Some(&found.1.finding) } else { None }
     }
 
     /// The number of candidates played.
@@ -127,44 +161,59 @@ impl Shrinker {
 
     /// The smallest failing scenario so far.
     pub fn best(&self) -> &Scenario {
-        &self.best
+        if let Goal::Finding(found) = &self.goal { &found.1.whole } else { &self.best }
     }
 
-    /// The smallest failing scenario so far, narrated step by step in English and Chinese, with the
-    /// violation as its expected end.
+    /// The number of its actions.
+    pub fn actions(&self) -> usize {
+        self.best().steps.iter().map(|step| step.lines.len()).sum()
+    }
+
+    /// The smallest failing scenario so far, narrated step by step in English and Chinese. It ends with
+    /// the finding. A violation is also its expectation.
     pub fn story(&self) -> Scenario {
-        let mut story = self.best.clone();
+        let mut story = self.best().clone();
         for step in &mut story.steps {
-            step.say = match step.lines.first().map(|line| console::parse(line, None)) {
-                Some(Ok(action)) => action_sentence::of_action(&action),
-                Some(Err(_)) | None => Texts::new(),
-            };
+            if let Some(Ok(action)) = step.lines.first().map(|line| console::parse(line, None)) {
+                step.say = action_sentence::of_action(&action);
+            }
         }
-        let violation = Condition::Violation(Some(self.property));
+        // These were about the first run, whose servers and actions may be gone.
+        (story.caption, story.source) = (Texts::new(), String::new());
+        match &self.goal {
+            Goal::Violation(property) => self.end_with_violation(&mut story, *property),
+            Goal::Finding(found) => {
+                let Finding { kind, at, .. } = found.1.finding;
+                story.steps.retain(|step| is_before(step, at));
+                (story.until, story.title) = (Some(at), narration::title_of_finding(kind.id()));
+            }
+        }
+        story
+    }
+
+    fn end_with_violation(&self, story: &mut Scenario, property: Property) {
+        let violation = Condition::Violation(Some(property));
         story.steps.push(Step {
             trigger: Trigger::When(violation.clone()),
-            say: self.last_words(),
+            say: self.last_words(property),
             ..Step::default()
         });
         let until = self.fails_at.plus(1);
         story.expectations = vec![Expectation { that: violation, deadline: Deadline::By(until) }];
         story.until = Some(until.plus(1_000));
-        story.title = narration::title(self.property);
-        // These were about the first run, whose servers and actions may be gone.
-        (story.caption, story.source) = (Texts::new(), String::new());
-        story
+        story.title = narration::title(property);
     }
 
-    fn last_words(&self) -> Texts {
+    fn last_words(&self, property: Property) -> Texts {
         let mut session = Session::play_unseen(Arc::new(self.best.clone()));
         session.seek(self.fails_at);
         let violations = session.report().violations();
-        let found = violations.iter().find(|found| found.breach.property() == self.property);
+        let found = violations.iter().find(|found| found.breach.property() == property);
         let sentence = found.map_or_default(|found| found.breach.to_string());
-        narration::of_violation(self.property, sentence)
+        narration::of_violation(property, sentence)
     }
 
-    /// Plays one candidate, and keeps it if it breaks the same property. False if there is nothing
+    /// Plays one candidate, and keeps it if it fails in the same way. False if there is nothing
     /// left to try.
     pub fn step(&mut self) -> bool {
         while !self.is_done {
@@ -179,16 +228,25 @@ impl Shrinker {
 
     fn try_out(&mut self, candidate: Scenario) {
         self.trials += 1;
-        let end = self.fails_at.plus(PATIENCE);
+        let is_repaired = matches!(&self.goal, Goal::Finding(found) if found.0.needs_repair());
+        let end = self.fails_at.plus(if is_repaired { 0 } else { PATIENCE });
         let until = Scenario { until: Some(end), ..candidate };
-        let Some((fails_at, exported)) = failure(until, self.property, self.events_max) else {
-            return self.skip();
+        let mut repeated = None;
+        let failed = match &self.goal {
+            Goal::Violation(property) => failure(until, *property, self.events_max),
+            Goal::Finding(found) => {
+                repeated = found.0.repeat(&until);
+                repeated.as_ref().and_then(|it| Some((it.actions.until?, it.actions.clone())))
+            }
         };
-        let mut smaller = exported;
+        let Some((fails_at, mut smaller)) = failed else { return self.skip() };
         smaller.until = Some(fails_at);
         smaller.steps.retain(|step| is_before(step, fails_at));
         if size(&smaller, fails_at) < size(&self.best, self.fails_at) {
             (self.best, self.fails_at) = (smaller, fails_at);
+            if let (Goal::Finding(found), Some(repeated)) = (&mut self.goal, repeated) {
+                found.1 = repeated;
+            }
             self.progress = true;
             // After a removal, the next step is at this position already.
             if self.pass != Pass::Steps {
@@ -251,6 +309,8 @@ impl Shrinker {
                 setup.clients -= 1;
                 drop_impossible(&mut smaller);
             }
+            // The rules and demands of the search are fair only with the settings that it has drawn.
+            Pass::Surroundings if matches!(self.goal, Goal::Finding(_)) => return None,
             Pass::Surroundings => {
                 *setup = simplifications(setup, setup.link).into_iter().nth(self.at)?;
             }

@@ -31,9 +31,9 @@ pub fn replay(format: u8, bytes: &[u8], first: usize) -> Result<Durable<Proposal
     if at == first || !is_torn(&bytes[at..], take_writes) {
         return Err(at);
     }
-    let Durable { current_term, voted_for, snapshot, log, founders } = durable;
+    let Durable { current_term, voted_for, snapshot, log, founders, cluster } = durable;
     let log = log.iter().map(convert).collect();
-    Ok(Durable { current_term, voted_for, snapshot, log, founders })
+    Ok(Durable { current_term, voted_for, snapshot, log, founders, cluster })
 }
 
 fn convert(entry: &Entry<Op>) -> Entry<Proposal> {

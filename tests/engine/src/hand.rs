@@ -80,7 +80,7 @@ impl Hand {
         message: Message<Number>,
     ) -> Vec<Effect<Number>> {
         let (from, to) = (NodeId(from), self.server.id());
-        self.step(Input::Receive(Envelope { from, to, term: Term(term), message }))
+        self.step(Input::Receive(Envelope { cluster: None, from, to, term: Term(term), message }))
     }
 
     /// Fires its election timer, and delivers the votes of `voters`.

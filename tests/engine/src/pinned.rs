@@ -41,6 +41,9 @@ pub const DIGEST_V3: u64 = 0x2FED_6376_2801_6B4D;
 /// The same for `v4:0..50`.
 pub const DIGEST_V4: u64 = 0x104E_2AEC_8F0D_5FA2;
 
+/// The same for `v5:0..50`.
+pub const DIGEST_V5: u64 = 0x1701_8D81_228C_AB0C;
+
 /// Ten seconds with an election and no calls.
 fn quiet() -> u64 {
     let mut session = Session::new(first_revision());

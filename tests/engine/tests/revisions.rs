@@ -35,7 +35,7 @@ fn files_and_links_keep_the_revisions_of_servers_and_clerks() {
 
 #[test]
 fn a_revision_of_a_later_release_is_refused() {
-    let error = Scenario::from_json(r#"{"format":1,"revision":4}"#).expect_err("there are three");
+    let error = Scenario::from_json(r#"{"format":1,"revision":5}"#).expect_err("there are four");
     assert!(error.to_string().starts_with("revision"), "{error}");
 }
 

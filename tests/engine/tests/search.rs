@@ -122,7 +122,7 @@ fn every_bug_of_the_museum_is_found() {
 }
 
 #[test]
-fn only_noted_seeds_count_starts_in_their_votes() {
+fn new_seeds_have_servers_that_count_starts_in_their_votes_as_by_default() {
     let counts_starts = |version| {
         (0..200).any(|number| {
             let mut nemesis = Nemesis::of(Seed::new(version, number), BugSet::NONE);
@@ -131,5 +131,28 @@ fn only_noted_seeds_count_starts_in_their_votes() {
             nodes.any(|node| counted_start(node.raft().voted_for()).is_some())
         })
     };
-    assert_eq!([Version::V2, Version::LATEST].map(counts_starts), [true, false]);
+    assert_eq!([Version::V2, Version::V4, Version::LATEST].map(counts_starts), [true, false, true]);
+}
+
+/// Without these, the seeds of version 5 would test less than they claim.
+#[test]
+fn new_seeds_start_programs_grow_from_one_founder_and_wipe_founders() {
+    let (mut wiped, mut sole_wiped, mut late) = (0, 0, 0);
+    for number in 0..400 {
+        let mut nemesis = Nemesis::of(Seed::new(Version::V5, number), BugSet::NONE);
+        nemesis.run();
+        let (world, steps) = (nemesis.session().world(), nemesis.export().steps);
+        if !nemesis.is_honest() {
+            continue;
+        }
+        for node in world.nodes().iter().filter(|it| it.raft().last_applied().0 > 20) {
+            assert!(node.raft().cluster().is_some() && node.server().session_rule().is_some());
+        }
+        let has = |verb| steps.iter().flat_map(|it| &it.lines).any(|it| it.starts_with(verb));
+        wiped += u32::from(has("wipe"));
+        sole_wiped += u32::from(has("wipe") && world.setup().members == Some(1));
+        late += u32::from(has("heartbeat") && has("deliver"));
+    }
+    let counts = [wiped, sole_wiped, late];
+    assert!(counts.iter().all(|count| *count >= 5), "{counts:?}");
 }

@@ -181,7 +181,7 @@ impl Watched {
                 Message::RequestVoteResponse { granted: true },
             ] {
                 let term = term.max(self.server.raft().current_term());
-                let envelope = Envelope { from, to: self.id, term, message };
+                let envelope = Envelope { cluster: None, from, to: self.id, term, message };
                 self.step(KvInput::Raft(Input::Receive(envelope)));
                 self.sync(usize::MAX);
             }
@@ -316,6 +316,7 @@ impl Liar<'_, '_> {
             5 => Input::TransferLeadership { to: self.server()? },
             6 => Input::Propose(self.request()?),
             _ => Input::Receive(Envelope {
+                cluster: None,
                 from: self.server()?,
                 to: if self.bytes.ratio(15, 16)? { self.raft.id() } else { self.server()? },
                 term: self.term()?,

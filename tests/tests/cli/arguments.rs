@@ -17,11 +17,11 @@ fn lab(line: &str) -> (i32, String, String) {
 
 #[test]
 fn each_flag_for_a_time_takes_a_unit() {
-    for line in ["run v4:1", "trace v4:1 --format etcd"] {
+    for line in ["run v5:1", "trace v5:1 --format etcd"] {
         assert_eq!(lab(&format!("{line} --until 1.5s")), lab(&format!("{line} --until 1500")));
     }
     for line in [
-        "explore --for TIME --seeds v4:1",
+        "explore --for TIME --seeds v5:1",
         "exhaust --seconds TIME --states 1",
         "run figure-8 --until TIME",
         "test --wait TIME --list -- true",
@@ -69,13 +69,13 @@ fn a_plain_range_means_the_latest_search_and_a_plain_seed_is_asked_about() {
         let output = lab(&format!("explore --json --seeds {seeds}")).1;
         serde_json::from_str::<serde_json::Value>(&output).expect(&output)["digest"].to_string()
     };
-    assert_eq!([digest("2"), digest("0..2")], [digest("v4:0..2"), digest("v4:0..2")]);
+    assert_eq!([digest("2"), digest("0..2")], [digest("v5:0..2"), digest("v5:0..2")]);
     assert_ne!(digest("0..2"), digest("v1:0..2"));
-    assert!(lab("explore --seeds 0..2").1.contains("v4:0..2"));
+    assert!(lab("explore --seeds 0..2").1.contains("v5:0..2"));
     for verb in ["replay", "shrink", "trace --format etcd"] {
         let (code, _, aside) = lab(&format!("{verb} 42"));
         assert!(
-            code == 64 && aside.contains("v4:42") && aside.contains("v1:42"),
+            code == 64 && aside.contains("v5:42") && aside.contains("v1:42"),
             "{verb}: {aside}"
         );
     }

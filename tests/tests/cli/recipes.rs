@@ -205,7 +205,7 @@ fn gives_the_results_of_one_machine(name: &str, system: fn(&Trial) -> Output) {
     }
     let (code, printed) = results(&system(&Trial::new(name, "", 8)));
     assert_eq!(code, Some(1));
-    assert!(printed.starts_with("the seeds v4:9..11 were not run\n9 seeds"), "{printed}");
+    assert!(printed.starts_with("the seeds v5:9..11 were not run\n9 seeds"), "{printed}");
 }
 
 #[test]
@@ -254,7 +254,7 @@ fn a_cancelled_slurm_task_keeps_its_results() {
     let (code, printed) = results(&slurm_with(&trial, "0..1000000000", &variables));
     assert_eq!(code, Some(1));
     let (missing, kept) = printed.split_once("..1000000000 were not run\n").expect(&printed);
-    let end = missing.strip_prefix("the seeds v4:").expect(&printed);
+    let end = missing.strip_prefix("the seeds v5:").expect(&printed);
     // The task may have been cancelled before its first seed.
     assert!(end == "0" || kept == results(&lab(&format!("explore --seeds 0..{end}"))).1, "{kept}");
 }

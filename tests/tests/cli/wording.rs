@@ -149,7 +149,7 @@ fn every_error_begins_alike() {
 
 #[test]
 fn the_example_of_explore_uses_the_best_search() {
-    assert!(lab("--help").1.contains("explore --seeds v4:"));
+    assert!(lab("--help").1.contains("explore --seeds v5:"));
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn replay_says_whose_raft_it_plays_and_names_the_finding() {
         assert!(printed.contains("replay kvraft-hunt/raft/71-conflict.jsonl"), "{printed}");
         assert!(code == expected && !printed.contains("gallery"), "{printed}");
     }
-    let printed = lab("replay v4:7").1;
+    let printed = lab("replay v5:7").1;
     assert!(printed.contains("not your code") && !printed.contains(['{', '[']), "{printed}");
     assert!(!printed.contains("kvraft-hunt"), "{printed}");
 }

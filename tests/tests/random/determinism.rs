@@ -4,7 +4,7 @@
 use kvraft_core::nemesis::{self, Nemesis, Seed, Version};
 use kvraft_core::raft::BugSet;
 use kvraft_core::session::Session;
-use kvraft_tests::pinned::{DIGEST_V2, DIGEST_V3, DIGEST_V4, DIGESTS, RUNS, SEEDS_EACH};
+use kvraft_tests::pinned::{DIGEST_V2, DIGEST_V3, DIGEST_V4, DIGEST_V5, DIGESTS, RUNS, SEEDS_EACH};
 use std::sync::Arc;
 use std::thread;
 
@@ -41,9 +41,9 @@ fn a_thousand_seeds_have_their_digests() {
 }
 
 #[test]
-fn seeds_of_versions_2_to_4_have_their_digests() {
-    use nemesis::Version::{V2, V3, V4};
-    for (version, pinned) in [(V2, DIGEST_V2), (V3, DIGEST_V3), (V4, DIGEST_V4)] {
+fn seeds_of_versions_2_to_5_have_their_digests() {
+    use nemesis::Version::{V2, V3, V4, V5};
+    for (version, pinned) in [(V2, DIGEST_V2), (V3, DIGEST_V3), (V4, DIGEST_V4), (V5, DIGEST_V5)] {
         let found = version.digest(0..SEEDS_EACH as u64);
         assert_eq!(format!("{found:016x}"), format!("{pinned:016x}"), "{version:?}");
     }

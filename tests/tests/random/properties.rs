@@ -283,7 +283,7 @@ proptest! {
                 Happening::Input(input) => input,
                 Happening::Message { from, to, term: chosen, message } => {
                     let term = chosen.map_or(term, Term);
-                    Input::Receive(Envelope { from: NodeId(from), to: NodeId(to), term, message })
+                    Input::Receive(Envelope { cluster: None, from: NodeId(from), to: NodeId(to), term, message })
                 }
             };
             let effects = if instant_disk { hand.step(input) } else { hand.step_only(input) };

@@ -76,6 +76,8 @@ impl Cluster {
         }
         cluster.give(NodeId(1), Input::Timeout);
         cluster.run(100);
+        cluster.give(NodeId(1), Input::Grow(cluster.options.servers));
+        cluster.run(300);
         cluster
     }
 

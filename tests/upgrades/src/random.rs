@@ -1,9 +1,9 @@
 //! A seed draws options and faults, and upgrades servers and Clerks one at a time while clients call.
-//! Meanwhile the cluster gets a session rule, which then changes.
+//! Half of the clusters have grown from fewer founders. Meanwhile the session rule changes.
 
 use crate::cluster::{Cluster, Faults, STEP};
 use crate::release::Release::{self, Last, Today};
-use crate::release::{Constructor, Input, Options};
+use crate::release::{Input, Options};
 use kvraft_engine::kv::{Answer, Command, ReadMode, SessionRule};
 use kvraft_engine::rng::Rng;
 use kvraft_engine::types::ClientId;
@@ -22,10 +22,10 @@ struct Run {
 impl Run {
     fn new(seed: u64) -> Self {
         let mut rng = Rng::new(seed).fork(1);
-        let constructors = [Constructor::Open, Constructor::Start, Constructor::New];
+        let servers = *rng.pick(&[1, 3, 3, 3, 5]).unwrap();
         let options = Options {
-            servers: *rng.pick(&[1, 3, 3, 3, 5]).unwrap(),
-            constructor: *rng.pick(&constructors).unwrap(),
+            servers,
+            founders: if rng.chance(500) { servers } else { rng.between(1, servers.into()) as u32 },
             max_raft_state: rng.chance(600).then(|| rng.between(50, 2000)),
             sessions_max: *rng.pick(&[None, None, Some(2), Some(3), Some(100)]).unwrap(),
             is_production: rng.chance(500),
@@ -107,6 +107,10 @@ impl Run {
         let reader = self.client(Today);
         for key in KEYS {
             self.cluster.call(reader, Command::get(key)).ok_or("a read gets no reply")?;
+        }
+        let joined = self.cluster.nodes.values().filter(|node| node.disk.cluster.is_some()).count();
+        if joined as u32 != self.cluster.options.servers - self.cluster.options.founders {
+            return Err(format!("{joined} servers have stored their cluster"));
         }
         let has_rule = self.cluster.nodes.values().all(|node| node.server.has_rule());
         has_rule.then_some(()).ok_or_else(|| "a server has no session rule".to_owned())

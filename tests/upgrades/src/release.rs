@@ -13,21 +13,14 @@ pub enum Release {
     Today,
 }
 
-/// What the program of the last release has called. Only `Open` gives a cluster a session rule.
-#[derive(Clone, Copy, Debug)]
-pub enum Constructor {
-    Open,
-    Start,
-    New,
-}
-
 /// The options of a server.
 #[derive(Clone, Debug)]
 pub struct Options {
     pub servers: u32,
-    pub constructor: Constructor,
+    /// The number of founders. The other servers are added.
+    pub founders: u32,
     pub max_raft_state: Option<u64>,
-    /// With `Open`, the limit of the session rule.
+    /// The limit of the session rule.
     pub sessions_max: Option<u32>,
     pub is_production: bool,
     pub coalesce: bool,
@@ -40,6 +33,8 @@ pub enum Input {
     Tick(u64),
     Timeout,
     Compact,
+    /// Asks the leader to make this many servers the voters.
+    Grow(u32),
     Persisted(u64),
     Message(Envelope<Op>),
     Request(Op),
@@ -79,13 +74,8 @@ impl Release {
         }
     }
 
-    /// Every second Clerk of the last release opens no session unless it must.
     pub fn clerk(self, id: ClientId, servers: u32) -> Box<dyn Clerk> {
         match self {
-            Self::Last if id.0.is_multiple_of(2) => {
-                let servers = last::ids(servers);
-                Box::new(last_engine::kv::Clerk::new(cross(&id), servers, last::timeouts()))
-            }
             Self::Last => Box::new(last::clerk(id, servers)),
             Self::Today => Box::new(today::clerk(id, servers)),
         }
@@ -97,6 +87,11 @@ fn cross<T: DeserializeOwned>(data: &impl Serialize) -> T {
     postcard::from_bytes(&postcard::to_vec(data).unwrap()).expect("every release reads it")
 }
 
+/// The same for an envelope. Only a format with field names lets a release skip a later field.
+fn cross_by_name<T: DeserializeOwned>(data: &impl Serialize) -> T {
+    serde_json::from_slice(&serde_json::to_vec(data).unwrap()).expect("every release reads it")
+}
+
 macro_rules! release {
     ($engine:ident) => {
         use super::*;
@@ -106,8 +101,12 @@ macro_rules! release {
             (1..=servers).map(types::NodeId).collect()
         }
 
-        /// The options that both releases have.
-        fn shared(options: &Options, start_id: Option<u64>) -> kv::KvOptions {
+        pub fn server(
+            id: NodeId,
+            options: &Options,
+            disk: &Durable<Op>,
+            start_id: Option<u64>,
+        ) -> kv::KvServer {
             let mut own = kv::KvOptions::default();
             if !options.is_production {
                 own.raft = raft::Config::default();
@@ -117,10 +116,9 @@ macro_rules! release {
             own.compaction =
                 options.max_raft_state.map_or(own.compaction, kv::Compaction::AfterBytes);
             own.start_id = start_id;
-            if let (Constructor::Open, Some(most)) = (options.constructor, options.sessions_max) {
-                own.session_rule = Some(kv::SessionRule::from_number(most));
-            }
-            own
+            own.session_rule = options.sessions_max.map(kv::SessionRule::from_number);
+            let founders = ids(if id.0 <= options.founders { options.founders } else { 0 });
+            kv::KvServer::open(cross(&id), &founders, cross(disk), own).unwrap()
         }
 
         pub fn timeouts() -> kv::ClerkConfig {
@@ -138,8 +136,14 @@ macro_rules! release {
                     Input::Tick(elapsed) => Raft(raft::Input::Tick { elapsed }),
                     Input::Timeout => Raft(raft::Input::ElectionTimeout),
                     Input::Compact => Compact,
+                    Input::Grow(count) => Raft(raft::Input::ChangeMembership(raft::Change {
+                        voters: ids(count),
+                        learners: Vec::new(),
+                    })),
                     Input::Persisted(id) => Raft(raft::Input::Persisted(raft::WriteId(id))),
-                    Input::Message(envelope) => Raft(raft::Input::Receive(cross(&envelope))),
+                    Input::Message(envelope) => {
+                        Raft(raft::Input::Receive(cross_by_name(&envelope)))
+                    }
                     Input::Request(request) => Request(cross(&request)),
                     Input::Rule(rule) => {
                         let (rule, mut effects) =
@@ -167,7 +171,7 @@ macro_rules! release {
             use kv::KvEffect::*;
             Some(match effect {
                 Persist { id, write } => Output::Persist(id.0, cross(&write)),
-                Send { after, envelope } => Output::Send(after.0, cross(&envelope)),
+                Send { after, envelope } => Output::Send(after.0, cross_by_name(&envelope)),
                 Reply { client, number, reply } => {
                     Output::Reply(cross(&client), cross(&number), cross(&reply))
                 }
@@ -208,50 +212,22 @@ macro_rules! release {
 
 mod last {
     release!(last_engine);
-
-    pub fn server(
-        id: NodeId,
-        options: &Options,
-        disk: &Durable<Op>,
-        start_id: Option<u64>,
-    ) -> kv::KvServer {
-        let (own, founders) = (shared(options, start_id), ids(options.servers));
-        if let Constructor::Open = options.constructor {
-            return kv::KvServer::open(cross(&id), &founders, cross(disk), own).unwrap();
-        }
-        let members = raft::Membership::new(founders);
-        let raft = raft::Server::start(cross(&id), members, own.raft, cross(disk), id.0.into());
-        let raft = start_id.into_iter().fold(raft.unwrap(), raft::Server::with_start_id);
-        let sessions_max = options.sessions_max.map(|most| most as usize);
-        let config = kv::KvConfig { max_raft_state: options.max_raft_state, sessions_max };
-        match options.constructor {
-            Constructor::New => kv::KvServer::new(raft, config),
-            _ => kv::KvServer::start(raft, config).unwrap(),
-        }
-    }
 }
 
 mod today {
     release!(kvraft_engine);
+}
 
-    /// As "Upgrading" in the manual says, only a program that had `sessions_max` gives `log_before_rule`.
-    pub fn server(
-        id: NodeId,
-        options: &Options,
-        disk: &Durable<Op>,
-        start_id: Option<u64>,
-    ) -> kv::KvServer {
-        let mut own = shared(options, start_id);
-        // The same chapter: Clerks of the last release cannot read the reply of this timeout.
-        own.handler_timeout = None;
-        let writer = match options.constructor {
-            Constructor::Open => None,
-            Constructor::Start => Some(kv::OldWriter::StartFrom015),
-            Constructor::New => Some(kv::OldWriter::NewFrom015),
-        };
-        if let Some((writer, most)) = writer.zip(options.sessions_max) {
-            own.log_before_rule = kv::OldLog { writer, sessions_max: Some(most as usize) };
-        }
-        kv::KvServer::open(id, &ids(options.servers), disk.clone(), own).unwrap()
+/// So "Upgrading" says to stop all servers whose envelopes have such a format.
+#[test]
+fn the_last_release_refuses_an_envelope_that_names_its_cluster_without_field_names() {
+    use kvraft_engine::raft::{ClusterId, Membership, Message};
+    for founders in 1..=9 {
+        let cluster = ClusterId::of(&Membership::new(today::ids(founders)));
+        let (from, to, term) = (NodeId(1), NodeId(2), kvraft_engine::types::Term(3));
+        let envelope = Envelope::<Op> { cluster, from, to, term, message: Message::TimeoutNow };
+        let bytes = postcard::to_vec(&envelope).unwrap();
+        let read = postcard::from_bytes::<last_engine::raft::Envelope<last_engine::kv::Op>>(&bytes);
+        assert!(read.is_err(), "{read:?}");
     }
 }

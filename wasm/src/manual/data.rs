@@ -5,9 +5,10 @@ use super::read::counter;
 use super::session_rule::SessionRule;
 use crate::error::LabError;
 use kvraft_engine::kv::{self, Op};
-use kvraft_engine::raft::{Durable, Entry, Membership, Payload, Snapshot};
+use kvraft_engine::raft::{ClusterId, Durable, Entry, Membership, Payload, Snapshot};
 use kvraft_engine::types::{ClientId, EntryId, LogIndex, NodeId, RequestNumber, Term};
 use serde::{Deserialize, Serialize};
+use std::num::NonZeroU64;
 use std::sync::Arc;
 use tsify::Tsify;
 
@@ -27,6 +28,10 @@ pub struct DurableState {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[tsify(optional)]
     pub founders: Option<Vec<u32>>,
+    /// The cluster that an added server has joined.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional, type = "number")]
+    pub cluster: Option<NonZeroU64>,
 }
 
 /// A snapshot: the store and its sessions as bytes.
@@ -296,6 +301,7 @@ impl From<DurableState> for Durable<Op> {
             voted_for: state.voted_for.map(NodeId),
             log: state.log.into_iter().map(Into::into).collect(),
             founders: state.founders.map(founders),
+            cluster: state.cluster.map(ClusterId),
         }
     }
 }
@@ -308,6 +314,7 @@ impl From<&Durable<Op>> for DurableState {
             snapshot: durable.snapshot.as_deref().map(Into::into),
             log: durable.log.iter().map(Into::into).collect(),
             founders: durable.founders.as_deref().map(|it| Members::from(it).voters),
+            cluster: durable.cluster.map(|cluster| cluster.0),
         }
     }
 }

@@ -1,13 +1,13 @@
 //! The persistent state of a server, and how its writes change it.
 
 use super::data::{self, DurableState};
-use super::effect::{FoundersWrite, HardStateWrite, LogWrite, SnapshotWrite};
+use super::effect::{ClusterWrite, FoundersWrite, HardStateWrite, LogWrite, SnapshotWrite};
 use super::read::{Wrong, read, read_effect, read_kind};
 use crate::convert::{in_form, number};
 use crate::error::LabError;
 use crate::write::Form;
 use kvraft_engine::kv::Op;
-use kvraft_engine::raft::{self, BadState, Entry, Write, counted_start};
+use kvraft_engine::raft::{self, BadState, ClusterId, Entry, Write, counted_start};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use std::sync::Arc;
 use wasm_bindgen::prelude::*;
@@ -98,10 +98,14 @@ impl Durable {
             Write::Founders(new) if self.state.founders.as_ref().is_some_and(|old| old != new) => {
                 "The state has other founders".to_owned()
             }
+            Write::Cluster(new) if self.state.cluster.is_some_and(|old| old != *new) => {
+                "The state has another cluster".to_owned()
+            }
             Write::HardState { .. }
             | Write::Log { .. }
             | Write::Snapshot(_)
-            | Write::Founders(_) => return None,
+            | Write::Founders(_)
+            | Write::Cluster(_) => return None,
         })
     }
 
@@ -120,9 +124,15 @@ impl Durable {
 
 /// The id and the content of a write, and the term in which it was made if it names one.
 fn read_write(effect: &JsValue) -> Result<(u64, Write<Op>, Option<u64>), LabError> {
-    const KINDS: &[&str] =
-        &["persist-hard-state", "persist-log", "persist-snapshot", "persist-founders"];
-    let expected = "persist-hard-state, persist-log, persist-snapshot or persist-founders";
+    const KINDS: &[&str] = &[
+        "persist-hard-state",
+        "persist-log",
+        "persist-snapshot",
+        "persist-founders",
+        "persist-cluster",
+    ];
+    let expected =
+        "persist-hard-state, persist-log, persist-snapshot, persist-founders or persist-cluster";
     Ok(match read_kind("write", effect, KINDS, expected)? {
         "persist-hard-state" => {
             let HardStateWrite { id, current_term, voted_for } = read_effect("write", effect)?;
@@ -141,6 +151,10 @@ fn read_write(effect: &JsValue) -> Result<(u64, Write<Op>, Option<u64>), LabErro
         "persist-snapshot" => {
             let SnapshotWrite { id, snapshot } = read_effect("write", effect)?;
             (id, Write::Snapshot(Arc::new(snapshot.into())), None)
+        }
+        "persist-cluster" => {
+            let ClusterWrite { id, cluster } = read_effect("write", effect)?;
+            (id, Write::Cluster(ClusterId(cluster)), None)
         }
         _ => {
             let FoundersWrite { id, founders } = read_effect("write", effect)?;

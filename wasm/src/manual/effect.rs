@@ -9,6 +9,7 @@ use kvraft_engine::raft::{Write, WriteId};
 use kvraft_engine::types::{NodeId, Term};
 use serde::{Deserialize, Serialize};
 use std::fmt::Write as _;
+use std::num::NonZeroU64;
 use tsify::Tsify;
 
 /// An action that a server asks its driver to carry out, in order.
@@ -19,6 +20,7 @@ pub enum ServerEffect {
     PersistLog(LogWrite),
     PersistSnapshot(SnapshotWrite),
     PersistFounders(FoundersWrite),
+    PersistCluster(ClusterWrite),
     /// The store was replaced by a snapshot.
     Restored {
         last: Id,
@@ -87,6 +89,15 @@ pub struct FoundersWrite {
     pub founders: Vec<u32>,
 }
 
+/// Make the cluster that the server joins durable for good, and then call `persisted(id)`. It is written
+/// once.
+#[derive(Debug, Deserialize, Serialize, Tsify)]
+pub struct ClusterWrite {
+    pub id: u64,
+    #[tsify(type = "number")]
+    pub cluster: NonZeroU64,
+}
+
 impl ServerEffect {
     /// An effect of the server `server`, whose latest write before it has left this `term` on the disk.
     pub fn of(server: NodeId, term: Term, effect: &KvEffect) -> Self {
@@ -140,6 +151,9 @@ impl ServerEffect {
             Write::Founders(founders) => {
                 let founders = Members::from(&**founders).voters;
                 Self::PersistFounders(FoundersWrite { id, founders })
+            }
+            Write::Cluster(cluster) => {
+                Self::PersistCluster(ClusterWrite { id, cluster: cluster.0 })
             }
         }
     }

@@ -4,15 +4,20 @@ use super::bytes::Bytes;
 use super::data::{Id, LogEntry, Members};
 use super::read::counter;
 use kvraft_engine::kv::Op;
-use kvraft_engine::raft::{Campaign, Conflict, Envelope, Message, Mismatch, ReadId};
+use kvraft_engine::raft::{Campaign, ClusterId, Conflict, Envelope, Message, Mismatch, ReadId};
 use kvraft_engine::types::{LogIndex, NodeId, Term};
 use serde::{Deserialize, Serialize};
+use std::num::NonZeroU64;
 use std::sync::Arc;
 use tsify::Tsify;
 
 /// A message between servers.
 #[derive(Debug, Clone, Deserialize, Serialize, Tsify)]
 pub struct MessageEnvelope {
+    /// The sender's cluster, a hash of its founders. A server of a release before 0.3.0 sends none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[tsify(optional, type = "number")]
+    pub cluster: Option<NonZeroU64>,
     pub from: u32,
     pub to: u32,
     #[serde(deserialize_with = "counter")]
@@ -136,7 +141,8 @@ impl From<&Envelope<Op>> for MessageEnvelope {
                 RaftMessage::ReadIndexResponse { id: id.0, index: index.0 }
             }
         };
-        Self { from: envelope.from.0, to: envelope.to.0, term: envelope.term.0, message }
+        let cluster = envelope.cluster.map(|cluster| cluster.0);
+        Self { cluster, from: envelope.from.0, to: envelope.to.0, term: envelope.term.0, message }
     }
 }
 
@@ -197,6 +203,7 @@ impl From<MessageEnvelope> for Envelope<Op> {
             }
         };
         Self {
+            cluster: envelope.cluster.map(ClusterId),
             from: NodeId(envelope.from),
             to: NodeId(envelope.to),
             term: Term(envelope.term),

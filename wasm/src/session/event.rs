@@ -325,7 +325,7 @@ fn describe_raft(
             view.peer = Some(from.0);
             let reason = match reason {
                 Ignored::Misdirected => "misdirected",
-                Ignored::Stranger => "stranger",
+                Ignored::Stranger | Ignored::OtherCluster | Ignored::UnknownCluster => "stranger",
                 Ignored::OldAnswer => "old-answer",
                 Ignored::OldRequest => "old-request",
                 Ignored::NoVote => "no-vote",

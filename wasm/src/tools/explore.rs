@@ -6,7 +6,7 @@
 //! panic ends the worker: it is the finding of the last known seed `next`, or of one of the `count`
 //! seeds after it.
 //!
-//! A seed such as `v4:42` belongs to version 4 of the search, and a plain number to version 1.
+//! A seed such as `v5:42` belongs to version 5 of the search, and a plain number to version 1.
 
 use crate::convert::{self, number, to_js};
 use crate::error::{LabError, by_name};
@@ -38,7 +38,7 @@ pub struct ExplorationView {
 /// A seed with a problem.
 #[derive(Debug, Serialize, Tsify)]
 pub struct FindingView {
-    /// The seed, such as `v4:42`.
+    /// The seed, such as `v5:42`.
     pub seed: String,
     /// The judge that reported a violation, or another kind of problem: `no-leader`, `diverged`, …
     pub kind: &'static str,
@@ -55,7 +55,7 @@ pub struct FindingView {
 }
 
 impl FindingView {
-    fn new(seed: Seed, finding: Finding) -> Self {
+    pub(super) fn new(seed: Seed, finding: Finding) -> Self {
         Self {
             seed: seed.to_string(),
             kind: finding.kind.id(),
@@ -67,7 +67,7 @@ impl FindingView {
     }
 }
 
-fn read_seed(text: &str) -> Result<Seed, LabError> {
+pub(super) fn read_seed(text: &str) -> Result<Seed, LabError> {
     let (version, number) = Version::split(text);
     // Stored results have the seeds of the first version as plain numbers.
     Ok(Seed::new(version.unwrap_or(Version::V1), convert::seed(number)?))
@@ -81,7 +81,7 @@ extern "C" {
 }
 
 /// Reads the list as the field `bugs` of a scenario file, so that both have the same errors.
-fn read_bugs(ids: Option<BugIds>) -> Result<BugSet, LabError> {
+pub(super) fn read_bugs(ids: Option<BugIds>) -> Result<BugSet, LabError> {
     let Some(ids) = ids else { return Ok(BugSet::NONE) };
     let list = js_sys::JSON::stringify(&ids).ok().and_then(|json| json.as_string());
     let file = format!(r#"{{"format":1,"bugs":{}}}"#, list.as_deref().unwrap_or("false"));
@@ -90,7 +90,7 @@ fn read_bugs(ids: Option<BugIds>) -> Result<BugSet, LabError> {
 
 /// Runs at most `count` seeds from `first` on, but at least one, and starts none after
 /// `milliseconds` have passed. A seed takes some ms. Throws a `LabError` if `first` is not a seed.
-/// Give one such as `v4:0`: a plain number belongs to the first version of the search.
+/// Give one such as `v5:0`: a plain number belongs to the first version of the search.
 ///
 /// Every cluster has the `bugs`, such as `['vote-twice']`, as with `kvraft-lab explore --bug`.
 #[wasm_bindgen]
@@ -136,7 +136,7 @@ pub fn digest_of_seeds(first: &str, count: &Number) -> Result<String, JsValue> {
 }
 
 /// A link that repeats all actions of a seed's run, for `Session.open_link`. Give the `bugs` with
-/// which the seed was explored.
+/// which the seed was explored. A finding that no judge reports is a caption at its moment.
 #[wasm_bindgen]
 pub fn link_of_seed(seed: &str, bugs: Option<BugIds>) -> Result<String, JsValue> {
     let mut nemesis = Nemesis::of(read_seed(seed)?, read_bugs(bugs)?);

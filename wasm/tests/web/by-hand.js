@@ -464,6 +464,26 @@ test('a restart with other founders is refused', () => {
   equal(start({ servers: [3, 2, 1], durable }).id(), 1);
 });
 
+test('a grown cluster refills its only founder, and its added servers store their cluster', () => {
+  const [cluster, clerk] = [new Cluster([1]), new Clerk({ servers: [1, 2, 3] })];
+  const writer = new Clerk({ servers: [1] });
+  for (let count = 1; count <= 100; count++) cluster.call(writer, put('x', String(count)));
+  for (const id of [2, 3]) cluster.start(id);
+  cluster.at(1).change_membership([1, 2, 3], []);
+  cluster.wait(300);
+  const stored = [1, 2].map((id) => JSON.parse(JSON.stringify(cluster.disks.get(id).state())));
+  equal([stored[0].cluster, new Durable(stored[1]).state().cluster], [undefined, 5387633496028479]);
+  throws(() => new Durable(stored[1]).apply({ kind: 'persist-cluster', id: 1, cluster: 7 }), 'another cluster', 'write-out-of-order');
+
+  cluster.servers.delete(1);
+  cluster.disks.delete(1);
+  cluster.wait(1000);
+  cluster.start(1);
+  cluster.wait(1000);
+  equal([cluster.at(1).role(), cluster.at(1).read_local('x')], ['follower', '100']);
+  equal(cluster.call(clerk, put('x', 'new')).outcome, 'ok');
+});
+
 test('a follower that has lost its state is filled again, with a warning', () => {
   const [cluster, warnings] = [new Cluster([1, 2, 3]), []];
   cluster.take = (server) => server.take_effects().filter((effect) => !effect.warning || !warnings.push(effect.text));

@@ -43,7 +43,7 @@ const chosen = [...all].sort((a, b) => rank(a).localeCompare(rank(b))).slice(0, 
 
 const first = Number(sample) * 1_000_000_000;
 const range = `${first}..${first + Number(seeds)}`;
-say(`${chosen.length} of ${all.length} mutants, with the seeds v4:${range}`);
+say(`${chosen.length} of ${all.length} mutants, with the seeds v5:${range}`);
 const test = [
   '--test-package=kvraft-engine-tests',
   '--profile=mutants',

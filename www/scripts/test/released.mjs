@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { remove } from '../files.mjs';
 import { ask, must, root, SetupError } from '../run.mjs';
 
-/** The commit of the last release, 0.1.7. */
-export const RELEASED = '6d445a13';
+/** The commit of the last release, 0.2.0. */
+export const RELEASED = '121dccf3';
 /** Where its files are unpacked. tests/upgrades names this folder, too. */
 export const RELEASED_TREE = join(root, 'target', 'released', 'last');
 const PATHS = ['Cargo.toml', 'README.md', 'core', 'wasm/package', 'www/package', 'www/docs/en'];

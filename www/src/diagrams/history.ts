@@ -1,4 +1,5 @@
 /** The clients' history: a bar for each call, and the moments that explain all replies, or why there are none. */
+import { LIVENESS } from '../narration/violation-text.ts';
 import { signsOf } from '../run/command.ts';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EngineReader, OperationView } from '../engine/engine.ts';
@@ -52,6 +53,7 @@ export class KvraftHistory extends TimePlot {
     keys: { state: true },
     verdict: { state: true },
     told: { state: true },
+    isUnsafe: { state: true },
   };
   static override styles = [shared, plotStyles];
 
@@ -62,6 +64,8 @@ export class KvraftHistory extends TimePlot {
   declare keys: readonly string[];
   declare verdict: Verdict;
   declare told: number | undefined;
+  /** Whether the run has violated a property of safety. */
+  declare isUnsafe: boolean;
 
   readonly store = new CallStore();
   #source: OwnedHistory | undefined;
@@ -78,6 +82,8 @@ export class KvraftHistory extends TimePlot {
   /** The faults of the cluster when the history was last painted. */
   #marks: Look['marks'] = [];
   #painted = 0;
+  /** The number of violations that `isUnsafe` is about. */
+  #violations = 0;
 
   constructor() {
     super();
@@ -96,11 +102,14 @@ export class KvraftHistory extends TimePlot {
     this.verdict = { kind: 'none' };
     this.told = undefined;
     this.#focused = undefined;
+    this.#violations = 0;
+    this.isUnsafe = false;
   }
 
   protected read(look: Look): boolean {
     const source = this.#source;
     if (source === undefined) return false;
+    this.#noteViolations(look);
     const held = this.store.count;
     const changed = this.store.follow(source);
     // In another branch the calls are different.
@@ -121,6 +130,12 @@ export class KvraftHistory extends TimePlot {
     this.#painted = now;
     this.#behind = false;
     return true;
+  }
+
+  #noteViolations({ engine, file, view }: Look): void {
+    if (file !== undefined || view.violations === this.#violations) return;
+    this.#violations = view.violations;
+    this.isUnsafe = engine?.violations().some(({ judge }) => !LIVENESS.includes(judge)) ?? false;
   }
 
   /** Keeps the chosen key, and judges at once so that the verdict does not flicker. */
@@ -509,6 +524,7 @@ export class KvraftHistory extends TimePlot {
       case 'open':
         return say('hi.open');
       case 'linearizable':
+        if (this.isUnsafe) return say('hi.linearizable.unseen');
         return say(this.#window === 0 ? 'hi.linearizable' : 'hi.linearizable.recent', { count: verdict.count });
       case 'unknown':
         return say('hi.unknown', { key: verdict.key });

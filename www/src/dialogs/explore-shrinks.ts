@@ -1,5 +1,5 @@
 /** Shrinks failing runs, one at a time, and knows to which run each result belongs. No DOM. */
-import type { ShrinkView } from '../engine/engine.ts';
+import type { FailingRun, ShrinkView } from '../engine/engine.ts';
 import type { Hire, Report } from './explore-workers.ts';
 
 /** The interval between two updates of the progress, in ms. */
@@ -72,15 +72,15 @@ export class Shrinks {
     return this.#jobs.find(({ opened }) => opened?.branch === branch && opened.identity === identity);
   }
 
-  /** Shrinks the scenario `json`. Any other shrink stops, and keeps its result so far. */
-  start(source: Source, json: string): void {
+  /** Shrinks the `run`. Any other shrink stops, and keeps its result so far. */
+  start(source: Source, run: FailingRun): void {
     this.stop();
     const job = new Job(source);
     // A run that has left the screen does not come back, and would keep its engine in memory.
     const isGone = ({ source: own }: Job): boolean =>
       typeof own !== 'string' && typeof source !== 'string' && own.identity !== source.identity;
     this.#jobs = [...this.#jobs.filter((other) => !other.isOf(source) && !isGone(other)), job];
-    this.#send(job, json, this.#hire);
+    this.#send(job, run, this.#hire);
     this.onchange();
   }
 
@@ -105,13 +105,13 @@ export class Shrinks {
     this.onchange();
   }
 
-  #send(job: Job, json: string, hire: Hire): void {
+  #send(job: Job, run: FailingRun, hire: Hire): void {
     let told = -Infinity;
     const hear = (report: Report): void => {
       if (!job.isRunning) return;
       if (report.kind === 'failed' && report.stage === 'load' && hire !== this.#alone) {
         job.end();
-        this.#send(job, json, this.#alone);
+        this.#send(job, run, this.#alone);
         return;
       }
       if (report.kind === 'shrunk') job.best = { view: report.view, story: report.story };
@@ -121,7 +121,7 @@ export class Shrinks {
       told = this.#now();
       this.onchange();
     };
-    job.end = hire({ kind: 'shrink', json }, hear);
+    job.end = hire({ kind: 'shrink', run }, hear);
   }
 }
 

@@ -2,7 +2,7 @@
  * Explores random clusters with random faults in Web Workers, and collects what they find. No DOM except for the
  * workers. If no worker can start, the page's own thread explores in small portions.
  */
-import type { Tools, ExplorationView, FindingView, ShrinkView } from '../engine/engine.ts';
+import type { Tools, ExplorationView, FailingRun, FindingView, ShrinkView } from '../engine/engine.ts';
 
 /** Milliseconds that a worker explores before it reports. */
 export const SLICE = 200;
@@ -11,9 +11,9 @@ const SMALL_SLICE = 8;
 /** The number of seeds reserved for each worker; it never reaches the end. */
 export const SHARE = 10n ** 9n;
 /** What is written before a seed of the latest search. A plain number belongs to the first version. */
-export const LATEST = 'v4:';
+export const LATEST = 'v5:';
 /** The same for any version. */
-export const VERSION = /^v[1-4]:/;
+export const VERSION = /^v[1-5]:/;
 const SEEDS = 2n ** 64n;
 const WORKERS_MAX = 8;
 /** After this many crashes no worker is started again. */
@@ -34,7 +34,7 @@ export interface ExploreOrder {
 }
 export interface ShrinkOrder {
   readonly kind: 'shrink';
-  readonly json: string;
+  readonly run: FailingRun;
   readonly module?: WebAssembly.Module | undefined;
 }
 export type Order = ExploreOrder | ShrinkOrder;
@@ -64,8 +64,8 @@ export function explorer(tools: Tools, order: ExploreOrder): (ms: number) => Rep
 }
 
 /** Returns a function that shrinks a failing run by one portion per call. */
-export function shrinker(tools: Tools, json: string): (ms: number) => Report {
-  const shrinking = tools.shrinker(json);
+export function shrinker(tools: Tools, run: FailingRun): (ms: number) => Report {
+  const shrinking = tools.shrinker(run);
   return (ms) => {
     const view = shrinking.advance(ms);
     return { kind: 'shrunk', view, story: shrinking.story() };
@@ -249,7 +249,7 @@ export class Explorer {
   }
 }
 
-/** The number of a seed such as `v4:42`. */
+/** The number of a seed such as `v5:42`. */
 export function numberOf(seed: string): bigint {
   return BigInt(seed.replace(VERSION, ''));
 }
@@ -305,7 +305,7 @@ export function pageThread(load: () => Promise<Tools>): Hire {
       report({ kind: 'failed', stage, code: code ?? 'internal', detail: message });
     };
     const begin = (tools: Tools): void => {
-      const go = order.kind === 'explore' ? explorer(tools, order) : shrinker(tools, order.json);
+      const go = order.kind === 'explore' ? explorer(tools, order) : shrinker(tools, order.run);
       const next = (): void => {
         if (ended) return;
         try {

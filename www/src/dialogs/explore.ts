@@ -11,7 +11,7 @@ import { parseSeed } from '../player/numbers.ts';
 import { writeLink } from '../simulation/run-link.ts';
 import { bugName, fetchExhibits, type Exhibit } from '../simulation/bug-catalog.ts';
 import { Shrinks, type Shrink, type ShownRun } from './explore-shrinks.ts';
-import { withViolationIn } from './explore-story.ts';
+import { withFindingIn, withViolationIn } from './explore-story.ts';
 import { Explorer, LATEST, numberOf, pageThread, versionOf, worker } from './explore-workers.ts';
 import { errorText, grouped, isTextKey, timeText, type Say } from '../i18n/translate.ts';
 import { explore } from '../i18n/en/explore.ts';
@@ -31,7 +31,10 @@ export interface ExploreActions {
 const sayIn = texts(explore, chinese);
 const isOwn = (key: string): key is keyof typeof explore => Object.hasOwn(explore, key);
 
-/** Opens a finding this many virtual ms earlier, so that the reader sees it happen. */
+/** Whether the checkers report this kind of finding. Any other finding is a caption in the run of its seed. */
+const isViolation = (kind: string): boolean => isTextKey(`judge.${kind}`);
+
+/** Opens a violation this many virtual ms earlier, so that the reader sees it happen. */
 const BEFORE = 300;
 /** The interval between two sentences for screen readers, in ms. */
 const SPOKEN_EVERY = 10_000;
@@ -275,14 +278,9 @@ export class KvraftExplorer extends Sheet {
     const bugs = this.#bugs;
     const source = [seed, ...bugs].join(' ');
     const shrunk = this.#shrinks.of(source);
-    const shrink = async (): Promise<void> => {
-      try {
-        const [core, tools] = await Promise.all([loadCore(), loadTools()]);
-        this.trouble = '';
-        this.#shrinks.start(source, core.scriptOf(tools.linkOfSeed(seed, bugs)));
-      } catch (error) {
-        this.trouble = this.#say('explore.failed', { detail: errorText(toLabError(error), this.language) });
-      }
+    const shrink = (): void => {
+      this.trouble = '';
+      this.#shrinks.start(source, { seed, bugs });
     };
     return html`<div class="finding" data-finding=${seed}>
       <strong>${name}</strong>
@@ -291,13 +289,13 @@ export class KvraftExplorer extends Sheet {
       <div class="row">
         <button
           aria-label=${`${this.#say('explore.open')}: ${seed}`}
-          @click=${() => void this.#open(seed, Math.max(0, at - BEFORE))}
+          @click=${() => void this.#open(seed)}
         >
           ${this.#say('explore.open')}
         </button>
         ${
-          isTextKey(judge) && shrunk === undefined
-            ? html`<button aria-label=${`${this.#say('explore.shrink')}: ${seed}`} @click=${() => void shrink()}>
+          kind !== 'panic' && shrunk === undefined
+            ? html`<button aria-label=${`${this.#say('explore.shrink')}: ${seed}`} @click=${shrink}>
                 ${this.#say('explore.shrink')}
               </button>`
             : nothing
@@ -324,8 +322,11 @@ export class KvraftExplorer extends Sheet {
   /** The progress or the result of a shrink. It has no buttons if its result is on the screen. */
   #shrinking(shrink: Shrink, hasButtons: boolean): TemplateResult {
     const { best, trouble, isRunning } = shrink;
-    const play = async (story: string): Promise<LabError | undefined> =>
-      this.act.openText(withViolationIn(this.t, story, await loadCore()), this.#say('explore.shrink'));
+    const play = async (story: string): Promise<LabError | undefined> => {
+      const finding = shrink.best?.view.finding;
+      const file = finding ? withFindingIn(this.t, story, finding) : withViolationIn(this.t, story, await loadCore());
+      return this.act.openText(file, this.#say('explore.shrink'));
+    };
     const open = async (story: string): Promise<ShownRun | undefined> =>
       (await this.#opens(() => play(story))) ? this.#shown() : undefined;
     return html`<div class="shrink">
@@ -378,7 +379,7 @@ export class KvraftExplorer extends Sheet {
   readonly #openAny = (): void => {
     const seed = this.#typed('#any');
     if (seed === '') this.renderRoot.querySelector<HTMLInputElement>('#any')?.focus();
-    else if (seed !== undefined) void this.#open(seed, 0);
+    else if (seed !== undefined) void this.#open(seed);
   };
 
   /** The seed in a field; undefined if the field is empty or invalid, which is reported. */
@@ -391,13 +392,23 @@ export class KvraftExplorer extends Sheet {
     return seed;
   }
 
-  async #open(seed: string, tick: number): Promise<void> {
+  /** Opens the run of a seed: at its finding, if it has one. */
+  async #open(seed: string): Promise<void> {
     const bugs = this.#bugs;
+    let plays = true;
     const open = async (): Promise<LabError | undefined> => {
-      const link = (await loadTools()).linkOfSeed(seed, bugs);
-      return this.act.openText(`#r=${writeLink(link, { at: tick === 0 ? undefined : tick })}`, seed);
+      const [core, tools] = await Promise.all([loadCore(), loadTools()]);
+      const link = tools.linkOfSeed(seed, bugs);
+      const listed = this.#explorer.totals.findings.find((each) => each.seed === seed);
+      const finding = listed ?? tools.explore(seed, 1, 0, bugs).findings[0];
+      if (finding !== undefined && !isViolation(finding.kind)) {
+        plays = false;
+        return this.act.openText(withFindingIn(this.t, core.scriptOf(link), finding), seed);
+      }
+      const at = finding === undefined || finding.at <= BEFORE ? undefined : finding.at - BEFORE;
+      return this.act.openText(`#r=${writeLink(link, { at })}`, seed);
     };
-    if (await this.#opens(open)) this.act.play();
+    if ((await this.#opens(open)) && plays) this.act.play();
   }
 
   /** Whether a run has opened. The sheet then closes, and otherwise shows the error. */

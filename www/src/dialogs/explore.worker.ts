@@ -15,7 +15,7 @@ async function work(order: Order): Promise<void> {
   try {
     const tools = await loadTools(order.module);
     stage = 'run';
-    const go = order.kind === 'explore' ? explorer(tools, order) : shrinker(tools, order.json);
+    const go = order.kind === 'explore' ? explorer(tools, order) : shrinker(tools, order.run);
     const next = (): void => {
       try {
         const report = go(SLICE);

@@ -226,7 +226,7 @@ export interface KvraftApi {
   ask?: string;
   /** An unsigned 64-bit integer, decimal. Empty: the scenario's own seed, or a random one. */
   seed: string;
-  /** The behaviour of servers and Clerks; `3` is today's. Empty: a seed or a scenario plays as it always has. */
+  /** The behaviour of servers and Clerks; `4` is today's. Empty: a seed or a scenario plays as it always has. */
   revision?: string;
   /** From 1 to 9, for a run without a scenario, or for `logs`. */
   servers: number;

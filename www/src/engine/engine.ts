@@ -141,14 +141,17 @@ export interface Core {
   challenge(json: string): Pick<Challenge, 'view' | 'allows' | 'judge' | 'free'>;
 }
 
+/** A scenario file, or a seed with the bugs of its search. */
+export type FailingRun = string | { readonly seed: string; readonly bugs: readonly string[] };
+
 /** A separate core, fetched when it is first needed. */
 export interface Tools {
   /** Runs seeds from `first` on, at most `count`, within `milliseconds`; at least one. Their servers have these `bugs`. */
   explore(first: string, count: number, milliseconds: number, bugs: readonly string[]): ExplorationView;
   /** A link to the run of a seed that was explored with these bugs. */
   linkOfSeed(seed: string, bugs: readonly string[]): string;
-  /** Shrinks a scenario in which a judge reports a violation. */
-  shrinker(json: string): Pick<Shrinker, 'advance' | 'story'>;
+  /** Shrinks a scenario in which a judge reports a violation, or the finding of a seed. */
+  shrinker(run: FailingRun): Pick<Shrinker, 'advance' | 'story'>;
   /** A client history from a file, judged. Throws a `LabError` that names the line. */
   historyFile(text: string, isLossy: boolean, progress?: (used: number) => void): HistoryFile;
   /** The history whose `pack` has written these bytes. */
@@ -210,7 +213,8 @@ export const loadTools = /* @__PURE__ */ once(async (module?: WebAssembly.Module
   return {
     explore: (...slice) => guard(() => wasm.explore(...slice)),
     linkOfSeed: (seed, bugs) => guard(() => wasm.link_of_seed(seed, bugs)),
-    shrinker: (json) => guard(() => new wasm.Shrinker(json)),
+    shrinker: (run) =>
+      guard(() => (typeof run === 'string' ? new wasm.Shrinker(run) : wasm.Shrinker.of_seed(run.seed, run.bugs))),
     historyFile: (...given) => guard(() => new wasm.HistoryFile(...given)),
     unpackHistory: (packed) => guard(() => wasm.HistoryFile.unpack(packed)),
   };

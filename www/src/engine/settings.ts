@@ -41,7 +41,7 @@ export const REQUEST_TIMEOUT = 8000;
 const PATIENCE = 'clerk.give_up_after';
 
 /** The revision of a run whose seed the page chooses. A test compares it with the core's. */
-export const LATEST_REVISION = 3;
+export const LATEST_REVISION = 4;
 /** The revision of a scenario file that names none. */
 export const FIRST_REVISION = 1;
 /** The default of a block, and of typed logs that need it. It never changes, so that published notes keep their runs. */

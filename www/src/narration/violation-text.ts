@@ -4,6 +4,9 @@ import type { ViolationView } from '../engine/engine.ts';
 import { breachTold, isTextKey, type Translate } from '../i18n/translate.ts';
 import type { Told } from '../i18n/teller.ts';
 
+/** The properties that demand progress. All others are about safety. */
+export const LIVENESS: readonly string[] = ['leader-elected', 'quiet-terms', 'followers-catch-up', 'requests-finish'];
+
 /** The sentence of a judge, or of the explorer. */
 export interface Found {
   /** The English sentence. */

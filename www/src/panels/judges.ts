@@ -1,6 +1,6 @@
 /** The judges: the properties that they check at every step, and the hash of the trace. */
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { breachText, namedIn } from '../narration/violation-text.ts';
+import { breachText, LIVENESS, namedIn } from '../narration/violation-text.ts';
 import type { ExpectationView, JudgeView, Trouble, ViolationView } from '../engine/engine.ts';
 import { errorText, grouped, isTextKey, timeText } from '../i18n/translate.ts';
 import type { Expectation } from '../narration/condition-text.ts';
@@ -29,7 +29,7 @@ const GROUPS = [
   { id: 'servers', judges: [] },
   {
     id: 'progress',
-    judges: ['leader-elected', 'quiet-terms', 'followers-catch-up', 'requests-finish'],
+    judges: LIVENESS,
   },
 ] as const;
 type Group = (typeof GROUPS)[number]['id'];

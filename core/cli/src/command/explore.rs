@@ -74,7 +74,7 @@ pub fn seeds(text: &str) -> Result<Range<u64>, String> {
     if start < end { Ok(start..end) } else { Err(format!("there is no seed in {text}")) }
 }
 
-/// Parses seeds of the search, written as `v4:A..B`, or as `A..B` for the latest version.
+/// Parses seeds of the search, written as `v5:A..B`, or as `A..B` for the latest version.
 pub fn versioned_seeds(text: &str) -> Result<(Version, Range<u64>), String> {
     let (version, range) = Version::split(text);
     let version = version.unwrap_or(Version::LATEST);
@@ -116,7 +116,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         .clone()
         .map_or((Version::LATEST, None), |(version, seeds)| (version, Some(seeds)));
     if arguments.situations && version == Version::V1 {
-        complain("--situations needs seeds of version 2 or later, such as --seeds v4:0..1000.");
+        complain("--situations needs seeds of version 2 or later, such as --seeds v5:0..1000.");
         return ExitCode::from(USAGE);
     }
     let seeds = if let Some(seeds) = &of {

@@ -25,7 +25,7 @@ const GROUPS: [Group; 3] = [
             ("digest", "Print hashes that show whether runs are the same on two machines"),
             ("schema", "Print the JSON Schema of scenario files"),
         ],
-        &["run figure-8", "explore --seeds v4:0..1000"],
+        &["run figure-8", "explore --seeds v5:0..1000"],
     ),
     (
         "Your Raft",

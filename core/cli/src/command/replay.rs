@@ -23,7 +23,7 @@ const SIMULATOR: &str = "For the simulator";
 #[command(after_help = "Examples:\n  \
     kvraft-lab replay kvraft-hunt/1-conflict.jsonl\n  \
     kvraft-lab replay raft.jsonl -- python3 raft.py\n  \
-    kvraft-lab replay v4:2 --bug vote-twice")]
+    kvraft-lab replay v5:2 --bug vote-twice")]
 pub struct Arguments {
     /// Of your Raft: a trace, or the link or the saved actions of a run in the page. Of the
     /// simulator: a seed, a scenario file, a name from the gallery, a link or `-`.

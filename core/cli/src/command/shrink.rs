@@ -1,15 +1,18 @@
 //! `kvraft-lab shrink`: reduces a failing run to its shortest form.
 
-use super::run::{name_of_run, open_run, save};
-use super::{FOUND, complain, say_aside, say_lines, unreadable};
+use super::explore::bug;
+use super::run::{name_of_run, open, save};
+use super::{FOUND, USAGE, complain, say_aside, say_lines, unreadable};
 use indicatif::{ProgressBar, ProgressStyle};
+use kvraft_engine::raft::BugSet;
+use kvraft_sim::nemesis::{Kind, Nemesis};
 use kvraft_sim::shrink::Shrinker;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use std::time::Duration;
 
 /// Reduce a run that violates a property to its shortest form: fewer servers, actions,
-/// requests and faults, with the same property violated.
+/// requests and faults, with the same property violated. A seed keeps its finding, of any kind.
 ///
 /// Writes a scenario with narration. Exits with 0; 1 if no property is violated, 64 for wrong
 /// arguments, 65 for an input that is not a scenario.
@@ -19,6 +22,9 @@ pub struct Arguments {
     /// A scenario file, a name from the gallery, a link, a seed of `explore`, or `-`.
     #[arg(value_parser = name_of_run)]
     what: String,
+    /// Switch on this bug, as `explore --bug` did. Only for a seed.
+    #[arg(long, value_name = "NAME", value_parser = bug)]
+    bug: Option<BugSet>,
     /// Write the scenario to this file instead of printing it.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -29,11 +35,18 @@ pub struct Arguments {
 
 /// Shrinks the run.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let scenario = match open_run(&arguments.what) {
-        Ok(scenario) => scenario,
-        Err(error) => return unreadable(&error),
+    let started = match (arguments.what.parse(), arguments.bug) {
+        (Ok(seed), bugs) => Shrinker::of_seed(Nemesis::of(seed, bugs.unwrap_or(BugSet::NONE))),
+        (Err(_), Some(_)) => {
+            complain("--bug is only for a seed; a scenario names its own bugs.");
+            return ExitCode::from(USAGE);
+        }
+        (Err(_), None) => match open(&arguments.what) {
+            Ok(scenario) => Shrinker::new(&scenario),
+            Err(error) => return unreadable(&error),
+        },
     };
-    let mut shrinker = match Shrinker::new(&scenario) {
+    let mut shrinker = match started {
         Ok(shrinker) => shrinker,
         Err(error) => {
             complain(&error.to_string());
@@ -47,14 +60,15 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     while shrinker.trials() < arguments.trials && shrinker.step() {
         bar.set_position(shrinker.trials());
         let best = shrinker.best();
-        bar.set_message(format!("{} actions, {} servers", best.steps.len(), best.setup.servers));
+        bar.set_message(format!("{} actions, {} servers", shrinker.actions(), best.setup.servers));
     }
     bar.finish_and_clear();
     let best = shrinker.best();
+    let kind = shrinker.kind();
+    let verb = if matches!(kind, Kind::Violation(_)) { "violated" } else { "caused" };
     say_aside(&format!(
-        "{} is violated by {} actions on {} servers; {} candidates tried{}",
-        shrinker.property(),
-        best.steps.len(),
+        "{kind} is {verb} by {} actions on {} servers; {} candidates tried{}",
+        shrinker.actions(),
         best.setup.servers,
         shrinker.trials(),
         if shrinker.is_done() { "" } else { ", not all" },

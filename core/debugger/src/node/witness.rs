@@ -118,6 +118,7 @@ impl Life {
         saved.write(init.get("saved"), servers)?;
         let durable = Durable {
             founders: None,
+            cluster: None,
             current_term: Term(saved.term),
             voted_for: saved.vote.map(NodeId),
             log: saved.entries().iter().map(our_entry).collect(),
@@ -211,7 +212,7 @@ impl Life {
             self.our_request(RpcRequest::read(kind, message)?)
         };
         let (from, to) = (NodeId(from), self.server.id());
-        Ok(Some(Input::Receive(Envelope { from, to, term: Term(term), message })))
+        Ok(Some(Input::Receive(Envelope { cluster: None, from, to, term: Term(term), message })))
     }
 
     fn our_request(&self, request: RpcRequest<'_>) -> (u64, Message<Text>) {
@@ -368,7 +369,7 @@ impl Printed {
                 Some(LogIndex::ZERO)
             }
             Write::Log { first, .. } => Some(*first),
-            Write::Founders(_) => None,
+            Write::Founders(_) | Write::Cluster(_) => None,
         }
     }
 

@@ -5,9 +5,6 @@ use super::server::KvServer;
 use super::session_rule::{SessionRule, SessionRuleRefused};
 use crate::raft::{Input, NotLeader, Role};
 
-/// The number of sessions that a new cluster keeps by default.
-const SESSIONS: u32 = 10_000;
-
 impl KvServer {
     /// Proposes a session rule at the leader. It is in force once [`KvServer::session_rule`] returns
     /// it. The entry may be lost with its leader, so repeat the call until then. Clients may go on
@@ -57,7 +54,7 @@ impl KvServer {
         }
         let earlier = self.rule_before_first();
         let is_free = earlier == SessionRule::KEEP_ALL && self.is_new_cluster();
-        let chosen = self.rule_option.or(is_free.then(|| SessionRule::from_number(SESSIONS)));
+        let chosen = self.rule_option.or(is_free.then_some(SessionRule::DEFAULT));
         self.append_rule(
             chosen.filter(|rule| rule.may_follow(earlier)).unwrap_or(earlier),
             effects,

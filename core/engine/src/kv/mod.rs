@@ -77,6 +77,9 @@ mod choose_rule;
 
 mod legacy;
 
+#[cfg(feature = "lab")]
+mod simulated;
+
 mod clerk_call;
 
 mod clerk;
@@ -94,13 +97,13 @@ pub use command::{
 };
 pub use effects::{Applied, Execution, KvEffect, KvInput, KvSink, Op, Waiting};
 pub use error::KvError;
-#[cfg(feature = "lab")]
-pub use legacy::KvConfig;
 pub use legacy::{OldLog, OldWriter};
 pub use options::{Compaction, KvOptions};
 pub use server::KvServer;
 pub use session_rule::{SessionRule, SessionRuleRefused};
 pub use sessions::{Seen, Sessions};
+#[cfg(feature = "lab")]
+pub use simulated::KvConfig;
 pub use store::Store;
 pub use text::Text;
 pub use warning::KvWarning;

@@ -32,7 +32,7 @@ pub struct KvServer {
     pub(super) last_rule_in_log: Option<SessionRule>,
     /// What a simulated server needs to lead without a rule. None for any other server.
     #[cfg(feature = "lab")]
-    pub(super) without_rule: Option<super::legacy::Unapplied>,
+    pub(super) without_rule: Option<super::simulated::Unapplied>,
     /// Whether it has compared its options with the state of its cluster, see `warning.rs`.
     pub(super) has_checked_options: bool,
 }

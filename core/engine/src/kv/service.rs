@@ -51,8 +51,8 @@ pub(super) struct Service {
     pub(super) error: Option<KvError>,
     /// The warnings that the driver has not taken yet, each once.
     pub(super) warnings: Vec<KvWarning>,
-    /// The sender of the last impossible message. It repeats that message, which is reported once.
-    pub(super) impossible_from: Option<NodeId>,
+    /// The warnings about ignored senders that it has given since its start.
+    pub(super) warned: Vec<KvWarning>,
 }
 
 /// The requests that wait for their entry to be applied, by client and number.
@@ -137,7 +137,7 @@ impl Service {
             decoded: None,
             error,
             warnings: Vec::new(),
-            impossible_from: None,
+            warned: Vec::new(),
         }
     }
 

@@ -76,6 +76,10 @@ impl SessionRule {
     /// and suits a few long-lived clients.
     pub const KEEP_ALL: Self = Self { sessions_max: None };
 
+    /// The rule of a new cluster, unless the options have another.
+    #[doc(hidden)]
+    pub const DEFAULT: Self = Self { sessions_max: NonZeroU32::new(10_000) };
+
     /// A client must open a session, as a [`Clerk`](super::Clerk) does. Beyond this many sessions, the
     /// one that is unused for longest is removed. Fails for 0.
     ///

@@ -2,11 +2,11 @@
 
 use super::effects::Op;
 use super::error::KvError;
-use super::legacy::{Decides, OldLog};
-use super::options::{Compaction, KvOptions};
+use super::legacy::Decides;
+use super::options::KvOptions;
 use super::server::KvServer;
 use super::service::Service;
-use crate::raft::{self, ConfigError, Durable, Limits, Membership, ReadId, StartError};
+use crate::raft::{self, ConfigError, Durable, Membership, ReadId, StartError};
 use crate::types::NodeId;
 
 impl KvServer {
@@ -27,22 +27,14 @@ impl KvServer {
     /// assert_eq!(server.raft().membership().voters(), founders);
     /// # Ok::<(), kvraft_engine::kv::KvError>(())
     /// ```
+    #[expect(clippy::needless_pass_by_value, reason = "programs pass their options by value")]
     pub fn open(
         id: NodeId,
         founders: &[NodeId],
         stored: Durable<Op>,
         options: KvOptions,
     ) -> Result<Self, KvError> {
-        let KvOptions {
-            raft,
-            limits,
-            compaction,
-            handler_timeout,
-            session_rule,
-            seed,
-            start_id,
-            log_before_rule,
-        } = options;
+        let KvOptions { handler_timeout, seed, start_id, log_before_rule, .. } = options;
         if handler_timeout == Some(0) {
             let zero = ConfigError::Zero { field: "handler_timeout" };
             return Err(KvError::Start(StartError::Config(zero)));
@@ -55,30 +47,26 @@ impl KvServer {
             return Err(KvError::StartIdReused);
         }
         let founders = Membership::new(founders.iter().copied());
-        let raft = raft::Server::start(id, founders, raft, stored, seed).map_err(KvError::Start)?;
+        let raft = raft::Server::start(id, founders, options.raft.clone(), stored, seed)
+            .map_err(KvError::Start)?;
         let raft = start_id.into_iter().fold(raft, raft::Server::with_start_id);
         let decides = Decides::of(log_before_rule, raft.log());
-        let server = Self::around(raft, limits, compaction, log_before_rule, decides);
-        server
-            .error()
-            .map_or(Ok(Self { handler_timeout, rule_option: session_rule, ..server }), Err)
+        let server = Self::around(raft, &options, decides);
+        server.error().map_or(Ok(server), Err)
     }
 
-    pub(super) fn around(
-        raft: raft::Server<Op>,
-        limits: Limits,
-        compaction: Compaction,
-        old_log: OldLog,
-        decides: Decides,
-    ) -> Self {
+    pub(super) fn around(raft: raft::Server<Op>, options: &KvOptions, decides: Decides) -> Self {
+        let KvOptions {
+            limits, compaction, handler_timeout, session_rule, log_before_rule, ..
+        } = *options;
         let size_of = |request: &Op| usize::try_from(request.size()).unwrap_or(usize::MAX);
         Self {
-            service: Service::new(compaction, old_log, decides, &raft),
+            service: Service::new(compaction, log_before_rule, decides, &raft),
             raft: raft.with_limits(limits, size_of),
-            handler_timeout: None,
+            handler_timeout,
             led: None,
             last_read: ReadId(0),
-            rule_option: None,
+            rule_option: session_rule,
             last_rule_in_log: None,
             #[cfg(feature = "lab")]
             without_rule: None,

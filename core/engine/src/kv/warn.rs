@@ -4,6 +4,7 @@ use super::server::KvServer;
 use super::service::Service;
 use super::warning::KvWarning;
 use crate::raft::{Event, Ignored};
+use crate::types::NodeId;
 
 /// The most warnings that wait for the driver.
 const WARNINGS_MAX: usize = 64;
@@ -13,10 +14,28 @@ impl Service {
     pub(super) fn note_warning(&mut self, event: &Event) {
         if let Event::FollowerLostEntries { follower, acknowledged } = *event {
             self.warn(KvWarning::FollowerLostEntries { follower, acknowledged });
-        } else if let Event::Ignored { from, reason: Ignored::Impossible } = *event
-            && self.impossible_from.replace(from) != Some(from)
-        {
-            self.warn(KvWarning::ImpossibleMessage { from });
+        } else if let Event::Ignored { from, reason } = *event {
+            self.note_ignored(from, reason);
+        }
+    }
+
+    /// Such a sender goes on sending, so each warning about it is given once.
+    fn note_ignored(&mut self, from: NodeId, reason: Ignored) {
+        let warning = match reason {
+            Ignored::Impossible => KvWarning::ImpossibleMessage { from },
+            Ignored::OtherCluster => KvWarning::OtherCluster { from },
+            Ignored::UnknownCluster => KvWarning::UnknownCluster { from },
+            Ignored::Misdirected
+            | Ignored::Stranger
+            | Ignored::OldAnswer
+            | Ignored::LeaderAlive
+            | Ignored::RivalLeader
+            | Ignored::OldRequest
+            | Ignored::NoVote => return,
+        };
+        if self.warned.len() < WARNINGS_MAX && !self.warned.contains(&warning) {
+            self.warned.push(warning);
+            self.warn(warning);
         }
     }
 

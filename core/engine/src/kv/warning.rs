@@ -30,6 +30,19 @@ pub enum KvWarning {
         /// The sender.
         from: NodeId,
     },
+    /// The server ignores the messages of a server that has started with other founders.
+    #[non_exhaustive]
+    OtherCluster {
+        /// The sender.
+        from: NodeId,
+    },
+    /// The server ignores the messages of a server that is no member, because one of the two does not
+    /// name its cluster.
+    #[non_exhaustive]
+    UnknownCluster {
+        /// The sender.
+        from: NodeId,
+    },
 }
 
 impl fmt::Display for KvWarning {
@@ -50,9 +63,20 @@ impl fmt::Display for KvWarning {
             ),
             Self::ImpossibleMessage { from } => write!(
                 f,
-                "a message of {from} contradicts this server's log, and is ignored. If {from} has other \
-                 founders, stop it and delete its state. Otherwise a server has restarted without its \
-                 state, and writes may be lost"
+                "a message of {from} contradicts this server's log, and is ignored. A server may have \
+                 restarted without its state, and writes may be lost"
+            ),
+            Self::OtherCluster { from } => write!(
+                f,
+                "{from} is ignored, because its cluster has other founders than this server's. Stop the \
+                 server that has started with the wrong list, and delete its state. To add that server, \
+                 start it with an empty list"
+            ),
+            Self::UnknownCluster { from } => write!(
+                f,
+                "{from} is ignored, because this server does not know it as a member, and one of the two \
+                 names no cluster. Upgrade all servers to 0.3.0 or later, and send the field `cluster` \
+                 of each envelope"
             ),
         }
     }

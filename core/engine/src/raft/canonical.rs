@@ -27,6 +27,7 @@ impl<C: Clone + Canonical> Server<C> {
         state.snapshot.write(out);
         state.commit_index.write(out);
         state.last_applied.write(out);
+        out.tag(state.cluster.is_some());
         self.write_role(out);
         out.list(&state.memberships.list, |out, (index, membership)| {
             index.write(out);
@@ -236,6 +237,8 @@ impl<C: Canonical> Canonical for Write<C> {
                 out.tag(3);
                 founders.write(out);
             }
+            // A simulation has one cluster.
+            Self::Cluster(_) => out.tag(4),
         }
     }
 }

@@ -94,11 +94,18 @@ impl<C: Clone> State<C> {
         message: Message<C>,
         effects: &mut impl Sink<C>,
     ) {
-        let (from, term) = (self.id, self.current_term);
+        let (cluster, from, term) = (self.cluster, self.id, self.current_term);
         if self.snapshot_write.is_some() {
-            self.send_during_snapshot_write(after, Envelope { from, to, term, message }, effects);
+            self.send_during_snapshot_write(
+                after,
+                Envelope { cluster, from, to, term, message },
+                effects,
+            );
         } else {
-            effects.push(Effect::Send { after, envelope: Envelope { from, to, term, message } });
+            effects.push(Effect::Send {
+                after,
+                envelope: Envelope { cluster, from, to, term, message },
+            });
         }
     }
 
@@ -137,6 +144,9 @@ impl<C: Clone> State<C> {
     fn write_hard_state(&mut self, effects: &mut impl Sink<C>) {
         if let Some(founders) = self.unsaved_founders.take() {
             self.persist(Write::Founders(founders), effects);
+        }
+        if let Some(cluster) = self.unsaved_cluster.take() {
+            self.persist(Write::Cluster(cluster), effects);
         }
         let write = Write::HardState { current_term: self.current_term, voted_for: self.voted_for };
         self.last_hard_state_write = self.persist(write, effects);

@@ -5,6 +5,7 @@
 //! because a driver that skips one breaks a promise. Events and the reasons for refusals only
 //! report what happened, and new ones may be added: match those with `_`.
 
+use super::cluster::ClusterId;
 use super::log::{Conflict, Entries, Payload, Snapshot};
 use super::membership::Membership;
 use super::message::{Envelope, ReadId};
@@ -104,6 +105,8 @@ pub enum Write<C> {
     },
     /// The founders with which the server started. It is written once, and no snapshot replaces it.
     Founders(Arc<Membership>),
+    /// The cluster that the server joins. It is written once, and no snapshot replaces it.
+    Cluster(ClusterId),
 }
 
 /// What a server's driver must do, in this order.
@@ -370,6 +373,10 @@ pub enum Ignored {
     OldRequest,
     /// It asks a server without a vote to start an election or to vote.
     NoVote,
+    /// It names another cluster.
+    OtherCluster,
+    /// The sender is no member, and one of the two servers names no cluster.
+    UnknownCluster,
 }
 
 /// The destination of a server's effects. Each arrives as soon as it arises, in order: in a list

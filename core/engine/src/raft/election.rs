@@ -64,7 +64,8 @@ impl<C: Clone> State<C> {
 
     /// Whether the server starts an election when its timer expires.
     pub(super) fn starts_elections(&self) -> bool {
-        self.may_lead() || self.bugs.learner_starts_elections()
+        (self.may_lead() && !self.would_lead_without_lost_entries())
+            || self.bugs.learner_starts_elections()
     }
 
     /// Whether a bug keeps a leaving server from counting its own vote. False in a correct server.

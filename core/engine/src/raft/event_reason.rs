@@ -32,7 +32,10 @@ impl Reason {
             Event::Truncated { from, last } => Self::Truncated { first: from, index: last.index },
             Event::SnapshotInstalled { last } => Self::SnapshotInstalled { index: last.index },
             Event::Ignored { reason, .. } => match reason {
-                Ignored::Misdirected | Ignored::Stranger => Self::Stranger,
+                Ignored::Misdirected
+                | Ignored::Stranger
+                | Ignored::OtherCluster
+                | Ignored::UnknownCluster => Self::Stranger,
                 Ignored::LeaderAlive => Self::ProtectsLeader,
                 Ignored::RivalLeader => Self::RivalLeader,
                 Ignored::Impossible => Self::Impossible,

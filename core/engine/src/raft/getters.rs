@@ -1,6 +1,7 @@
 //! What other modules may read of a server.
 
 use super::bug::BugSet;
+use super::cluster::ClusterId;
 use super::config::Config;
 use super::limits::Limits;
 use super::log::{Log, Snapshot};
@@ -15,6 +16,11 @@ impl<C: Clone> Server<C> {
     /// Its id.
     pub fn id(&self) -> NodeId {
         self.state.id
+    }
+
+    /// The server's cluster; none until a server that is added has joined one.
+    pub fn cluster(&self) -> Option<ClusterId> {
+        self.state.cluster
     }
 
     /// The membership in force: the latest one in its log, committed or not.

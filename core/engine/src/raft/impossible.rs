@@ -31,6 +31,14 @@ impl<C: Clone> State<C> {
         self.limits.revision.distrusts_peers() && !self.bugs.any()
     }
 
+    /// Whether this server lacks committed entries, and needs no vote but its own. That is a sole founder
+    /// that has lost its state, until the leader has refilled it up to the addition of other voters.
+    pub(super) fn would_lead_without_lost_entries(&self) -> bool {
+        self.log.last_index() < self.heard_commit
+            && self.limits.revision.awaits_lost_entries()
+            && self.membership().is_majority(&[self.id])
+    }
+
     /// Whether the leader of the current term can have sent these entries after `prev`. Their terms
     /// must not decrease, and they must agree with what this server knows to be committed.
     pub(super) fn are_possible(&self, prev: EntryId, entries: &[Entry<C>]) -> bool {

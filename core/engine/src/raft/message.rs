@@ -2,6 +2,7 @@
 //! leadership transfer. Most come in pairs of request and response. A response is a message like
 //! any other; no call waits for it.
 
+use super::cluster::ClusterId;
 use super::log::{Conflict, Entries};
 use super::membership::Membership;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
@@ -10,8 +11,9 @@ use std::sync::Arc;
 /// A message with its sender, its receiver, and the sender's term, which every message carries
 /// (paper §5.1).
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Envelope<C> {
+    /// The sender's cluster. None if the sender does not know it, or is of a release before 0.3.0.
+    pub cluster: Option<ClusterId>,
     /// The sender.
     pub from: NodeId,
     /// The receiver.

@@ -150,7 +150,7 @@
 //! (of requests, across restarts), `snapshot`, `chunks` (sending a snapshot), `kept` (compacted
 //! entries for followers), `durability` and `slow_write` (of a snapshot). `reasons` collects the values
 //! that explain a decision. `invariants` has what holds between steps, and `impossible` the messages
-//! that would break it.
+//! that would break it. `cluster` keeps the messages of other clusters out.
 
 #![expect(clippy::inline_always, reason = "each saves instructions, see `core/benches/README.md`")]
 
@@ -193,6 +193,9 @@ mod stored;
 #[cfg(feature = "serde")]
 mod stored_form;
 
+#[cfg(feature = "serde")]
+mod envelope_form;
+
 mod state;
 
 mod server;
@@ -203,7 +206,7 @@ mod invariants;
 
 mod impossible;
 
-mod other_cluster;
+mod cluster;
 
 mod receive;
 
@@ -246,6 +249,7 @@ mod getters;
 mod quiet;
 
 pub use bug::{BugId, BugSet};
+pub use cluster::ClusterId;
 pub use config::{Config, ConfigError};
 pub use effects::{
     Change, ChangeRefused, Effect, Effects, Event, Ignored, Input, NotLeader, ReadKind, Sink,

@@ -10,20 +10,18 @@ use crate::types::{NodeId, Term};
 
 impl<C: Clone> Server<C> {
     pub(super) fn receive(&mut self, envelope: Envelope<C>, effects: &mut impl Sink<C>) {
-        let Envelope { from, to, term, message } = envelope;
+        let Envelope { cluster, from, to, term, message } = envelope;
         if to != self.state.id {
             return effects.event(Event::Ignored { from, reason: Ignored::Misdirected });
         }
-        // Messages from any other server are handled, even from one that this server does not know
-        // as a member. It may not have heard yet that the sender was added, and must follow it and
-        // vote for it all the same (paper §6). Responses from non-members are never counted.
         if from == self.state.id {
             return effects.event(Event::Ignored { from, reason: Ignored::Stranger });
         }
-        if matches!(message, Message::AppendEntries { .. } | Message::InstallSnapshot { .. })
-            && self.state.leaders.member != Some(from)
-            && self.ignores_other_cluster(from, term, &message, effects)
-        {
+        // Messages from any other server of its cluster are handled, even from one that this server
+        // does not know as a member. It may not have heard yet that the sender was added, and must
+        // follow it and vote for it all the same (paper §6). Responses from non-members are never
+        // counted.
+        if cluster != self.state.cluster && !self.admits(from, cluster, effects) {
             return;
         }
         // With `leader_stickiness`, a server that hears a leader ignores candidates, even with a
@@ -97,14 +95,14 @@ impl<C: Clone> Server<C> {
             // entries if its log matches the leader's up to `prev`, and tells the leader how far
             // they now agree.
             Message::AppendEntries { prev, entries, leader_commit, round } => {
-                self.follow(from, effects);
+                self.follow(from, leader_commit, effects);
                 let state = &mut self.state;
                 state.handle_append_entries(from, prev, &entries, leader_commit, round, effects);
             }
             // The leader has already compacted the entries that this server needs, and sends a
             // chunk of its snapshot instead.
             Message::InstallSnapshot { last, membership, offset, chunk, done } => {
-                self.follow(from, effects);
+                self.follow(from, last.index, effects);
                 let part = Part { last, membership: &membership, offset, chunk: &chunk, done };
                 self.state.handle_install_snapshot(from, &part, effects);
             }

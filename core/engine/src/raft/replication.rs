@@ -197,11 +197,18 @@ impl<C: Clone> State<C> {
 
 /// Rules for followers and candidates.
 impl<C: Clone> Server<C> {
-    /// Follows the leader of the current term, from which a message has just arrived.
-    pub(super) fn follow(&mut self, leader: NodeId, effects: &mut impl Sink<C>) {
+    /// Follows the leader of the current term, from which a message has just arrived. The message shows
+    /// that the entries up to `committed` are committed.
+    pub(super) fn follow(
+        &mut self,
+        leader: NodeId,
+        committed: LogIndex,
+        effects: &mut impl Sink<C>,
+    ) {
         debug_assert!(!self.is_leader(), "a leader follows nobody in its own term");
         self.become_follower(Some(leader), effects);
         self.state.ticks_since_leader_contact = Some(0);
+        self.state.heard_commit = self.state.heard_commit.max(committed);
         self.state.restart_election_timer();
     }
 }

@@ -13,14 +13,16 @@ pub enum Revision {
     R1,
     /// The behaviour of releases 0.1.6 and 0.1.7.
     R2,
-    /// The behaviour from release 0.2.0 on.
-    #[default]
+    /// The behaviour of release 0.2.0.
     R3,
+    /// The behaviour from release 0.3.0 on.
+    #[default]
+    R4,
 }
 
 impl Revision {
     /// The behaviour of this release.
-    pub const LATEST: Self = Self::R3;
+    pub const LATEST: Self = Self::R4;
 
     /// Its number in files, links and options, from 1.
     pub const fn number(self) -> u32 {
@@ -29,7 +31,9 @@ impl Revision {
 
     /// The revision with this number; none if this release does not have it.
     pub fn from_number(number: u64) -> Option<Self> {
-        [Self::R1, Self::R2, Self::R3].into_iter().find(|it| u64::from(it.number()) == number)
+        [Self::R1, Self::R2, Self::R3, Self::R4]
+            .into_iter()
+            .find(|it| u64::from(it.number()) == number)
     }
 
     /// A follower whose disk hangs in a snapshot stops responding, and such a leader no longer counts
@@ -59,7 +63,19 @@ impl Revision {
         self >= Self::R3
     }
 
-    /// A leader without a session rule writes the requests that it refuses into the log (`kv/legacy/`).
+    /// A sole founder that has lost its state starts no election while it is refilled (`impossible.rs`).
+    pub(crate) fn awaits_lost_entries(self) -> bool {
+        self >= Self::R4
+    }
+
+    /// A simulated server starts as a program's does, and names its cluster (`cluster.rs`).
+    #[cfg(feature = "lab")]
+    #[doc(hidden)]
+    pub fn starts_as_program(self) -> bool {
+        self >= Self::R4
+    }
+
+    /// A leader without a session rule writes the requests that it refuses into the log (`kv/simulated/`).
     #[cfg(feature = "lab")]
     pub(crate) fn logs_refused_requests(self) -> bool {
         self < Self::R2

@@ -210,14 +210,3 @@ impl Leader {
         self.rounds_began.get(at).copied()
     }
 }
-
-/// What a server knows of the leaders that have written to it, see `other_cluster.rs`.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) struct Leaders {
-    /// False if the driver keeps clusters apart, as the simulator and real servers do.
-    pub(super) may_be_foreign: bool,
-    /// The last one that was a member.
-    pub(super) member: Option<NodeId>,
-    /// Those of other clusters.
-    pub(super) foreign: Vec<NodeId>,
-}

@@ -20,7 +20,7 @@ pub struct Server<C> {
 }
 
 impl<C: Clone> Server<C> {
-    /// [`Server::start`] with teaching bugs, and without its checks. It stores no founders.
+    /// A server that stores no founders and names no cluster, for a driver that does both itself.
     #[doc(hidden)]
     pub fn new(
         id: NodeId,

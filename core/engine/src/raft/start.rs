@@ -1,6 +1,7 @@
 //! How a program starts a server, and why that can fail.
 
 use super::bug::BugSet;
+use super::cluster::ClusterId;
 use super::config::{Config, ConfigError};
 use super::membership::Membership;
 use super::server::Server;
@@ -39,8 +40,8 @@ impl<C: Clone> Server<C> {
     /// applied yet, and the state machine starts from [`Server::snapshot`].
     ///
     /// `founders` are the cluster's first members; a server that is added later gets none. The server
-    /// stores them with its first write, and refuses others from then on. It draws its election
-    /// timeouts from `seed` and `id`.
+    /// stores them with its first write, and refuses others from then on. It ignores the messages of
+    /// a cluster with other founders. It draws its election timeouts from `seed` and `id`.
     ///
     /// This is for a state machine of your own. The key/value service starts with `KvServer::open`.
     pub fn start(
@@ -55,24 +56,37 @@ impl<C: Clone> Server<C> {
         if !founders.members().is_empty() && !founders.contains(id) {
             return Err(StartError::NotAFounder { id });
         }
-        let given = Arc::new(founders.clone());
-        let unsaved_founders = match durable.founders.clone() {
-            Some(stored) if stored != given => {
-                return Err(StartError::OtherFounders { stored, given });
-            }
-            Some(_) => None,
-            // A snapshot of an earlier release has the members, but does not confirm another list.
-            None if durable.snapshot.as_ref().is_some_and(|it| it.membership != given) => None,
-            None => Some(given),
-        };
+        if let Some(stored) = durable.founders.clone().filter(|stored| **stored != founders) {
+            return Err(StartError::OtherFounders { stored, given: Arc::new(founders) });
+        }
+        let rng = Rng::new(seed).fork(id.0.into());
+        Ok(Self::start_unchecked(id, founders, config, BugSet::NONE, durable, rng))
+    }
+
+    /// [`Server::start`] after its checks. A simulation may have teaching bugs, and states or options that
+    /// the checks refuse.
+    #[doc(hidden)]
+    pub fn start_unchecked(
+        id: NodeId,
+        founders: Membership,
+        config: Config,
+        bugs: BugSet,
+        durable: Durable<C>,
+        rng: Rng,
+    ) -> Self {
+        let is_stored = durable.founders.is_some();
+        // A snapshot of an earlier release has the members, but does not confirm another list.
+        let is_confirmed =
+            is_stored || durable.snapshot.as_ref().is_none_or(|it| *it.membership == founders);
+        let cluster = durable.cluster.or(ClusterId::of(&founders).filter(|_| is_confirmed));
+        let unsaved_founders = (is_confirmed && !is_stored).then(|| Arc::new(founders.clone()));
         // A state of an earlier release gets its founders in the first step.
         let writes_at_once = unsaved_founders.is_some() && !durable.is_empty();
-        let rng = Rng::new(seed).fork(id.0.into());
-        let mut server = Self::new(id, founders, config, BugSet::NONE, durable, rng);
+        let mut server = Self::new(id, founders, config, bugs, durable, rng);
+        server.state.cluster = cluster;
         server.state.unsaved_founders = unsaved_founders;
-        server.state.leaders.may_be_foreign = true;
         server.state.unsaved.hard_state = writes_at_once;
-        Ok(server)
+        server
     }
 }
 

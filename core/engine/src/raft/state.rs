@@ -2,13 +2,14 @@
 //! about its disk. The state that exists only in one role is in `role.rs`.
 
 use super::bug::BugSet;
+use super::cluster::ClusterId;
 use super::config::Config;
 use super::effects::WriteId;
 use super::limits::{Limits, SizeOf};
 use super::log::{Batch, Entry, Incoming, Kept, Log, Payload, Snapshot};
 use super::membership::{Membership, Memberships};
 use super::message::Envelope;
-use super::role::{Forwarded, Leaders};
+use super::role::Forwarded;
 use super::stored::Durable;
 use crate::rng::Rng;
 use crate::types::{EntryId, LogIndex, NodeId, Term};
@@ -27,7 +28,8 @@ pub(super) struct State<C> {
     pub(super) rng: Rng,
     /// Whether its invariants must hold, see `invariants.rs`.
     pub(super) is_sound: bool,
-    pub(super) leaders: Leaders,
+    /// Its cluster; none until an added server has joined one, or if the driver keeps clusters apart.
+    pub(super) cluster: Option<ClusterId>,
 
     // Persistent state on all servers (Figure 2). Every change is noted in `unsaved`, and written
     // before the messages that rely on it.
@@ -44,6 +46,8 @@ pub(super) struct State<C> {
     // Volatile state on all servers. `last_applied` never exceeds `commit_index`.
     pub(super) commit_index: LogIndex,
     pub(super) last_applied: LogIndex,
+    /// The highest index that a leader has reported as committed since the start.
+    pub(super) heard_commit: LogIndex,
     /// Ticks since the start.
     pub(super) uptime: u64,
     /// Ticks until the election timeout or, for a leader, until the next heartbeat.
@@ -70,8 +74,10 @@ pub(super) struct State<C> {
 
     // Durability: what is known about the disk.
     pub(super) unsaved: Unsaved,
-    /// The founders, if the disk lacks them. They are written before the next term and vote.
+    /// The founders and the joined cluster, if the disk lacks them. They are written before the next term
+    /// and vote.
     pub(super) unsaved_founders: Option<Arc<Membership>>,
+    pub(super) unsaved_cluster: Option<ClusterId>,
     pub(super) last_write: WriteId,
     /// The last write of term and vote. Never above `last_write`. A leader's messages rely only on
     /// this one: it may send entries while its own disk is still writing them (diss. §10.2.1).
@@ -159,7 +165,7 @@ impl<C: Clone> State<C> {
             bugs,
             rng,
             is_sound,
-            leaders: Leaders::default(),
+            cluster: None,
             current_term: durable.current_term,
             voted_for: durable.voted_for,
             durable_index: log.last_index(),
@@ -173,6 +179,7 @@ impl<C: Clone> State<C> {
             incoming: None,
             commit_index: base.index,
             last_applied: base.index,
+            heard_commit: LogIndex::ZERO,
             uptime: 0,
             timer: 0,
             timer_length: 0,
@@ -182,6 +189,7 @@ impl<C: Clone> State<C> {
             forwards: 0,
             unsaved: Unsaved::default(),
             unsaved_founders: None,
+            unsaved_cluster: None,
             last_write: WriteId(0),
             last_hard_state_write: WriteId(0),
             saved_at_once: None,

@@ -1,5 +1,6 @@
 //! What a server reads from its disk when it starts.
 
+use super::cluster::ClusterId;
 use super::effects::Write;
 use super::log::{Entry, Snapshot};
 use super::membership::Membership;
@@ -22,6 +23,8 @@ pub struct Durable<C> {
     /// The founders with which the server first started; no members if it was added later. None in a
     /// state of a release before 0.2.0.
     pub founders: Option<Arc<Membership>>,
+    /// The cluster that the server has joined. None for a founder, whose list gives its cluster.
+    pub cluster: Option<ClusterId>,
 }
 
 /// Why no server can have written a [`Durable`].
@@ -54,7 +57,14 @@ pub(super) const INDEX_MAX: LogIndex = LogIndex(1 << 62);
 impl<C> Default for Durable<C> {
     fn default() -> Self {
         let log = Tape::default();
-        Self { current_term: Term(0), voted_for: None, snapshot: None, log, founders: None }
+        Self {
+            current_term: Term(0),
+            voted_for: None,
+            snapshot: None,
+            log,
+            founders: None,
+            cluster: None,
+        }
     }
 }
 
@@ -92,6 +102,7 @@ impl<C: Clone> Durable<C> {
                 self.log.extend_from_slice(entries);
             }
             Write::Founders(founders) => self.founders = Some(founders.clone()),
+            Write::Cluster(cluster) => self.cluster = Some(*cluster),
         }
     }
 

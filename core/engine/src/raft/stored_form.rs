@@ -1,6 +1,7 @@
 //! A [`Durable`] as serde's data. A format without field names, such as postcard, cannot tell whether
-//! a field is missing. So there, a state with founders begins with a mark in place of its term.
+//! a field is missing. So there, a state with founders or a cluster begins with a mark in place of its term.
 
+use super::cluster::ClusterId;
 use super::log::{Entry, Snapshot};
 use super::membership::Membership;
 use super::stored::Durable;
@@ -14,17 +15,26 @@ use std::fmt;
 use std::marker::PhantomData;
 use std::sync::Arc;
 
-const MARK: Term = Term(u64::MAX);
-const FIELDS: &[&str] = &["mark", "current_term", "voted_for", "snapshot", "log", "founders"];
+/// The marks of a state that ends with `founders`, and of one that ends with `founders` and `cluster`.
+const WITH_FOUNDERS: Term = Term(u64::MAX);
+const WITH_CLUSTER: Term = Term(u64::MAX - 1);
+const FIELDS: &[&str] =
+    &["mark", "current_term", "voted_for", "snapshot", "log", "founders", "cluster"];
 
 impl<C: Serialize> Serialize for Durable<C> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let has_founders = self.founders.is_some() || self.current_term == MARK;
+        let has_cluster = self.cluster.is_some();
+        let has_founders =
+            has_cluster || self.founders.is_some() || self.current_term >= WITH_CLUSTER;
         let has_mark = has_founders && !serializer.is_human_readable();
-        let count = 4 + usize::from(has_founders) + usize::from(has_mark);
+        let count =
+            4 + usize::from(has_founders) + usize::from(has_cluster) + usize::from(has_mark);
         let mut fields = serializer.serialize_struct("Durable", count)?;
         if has_mark {
-            fields.serialize_field("mark", &MARK)?;
+            fields.serialize_field(
+                "mark",
+                if has_cluster { &WITH_CLUSTER } else { &WITH_FOUNDERS },
+            )?;
         }
         fields.serialize_field("current_term", &self.current_term)?;
         fields.serialize_field("voted_for", &self.voted_for)?;
@@ -32,6 +42,9 @@ impl<C: Serialize> Serialize for Durable<C> {
         fields.serialize_field("log", &self.log)?;
         if has_founders {
             fields.serialize_field("founders", &self.founders)?;
+        }
+        if has_cluster {
+            fields.serialize_field("cluster", &self.cluster)?;
         }
         fields.end()
     }
@@ -51,6 +64,7 @@ struct Named<C> {
     snapshot: Option<Arc<Snapshot>>,
     log: Tape<Entry<C>>,
     founders: Option<Arc<Membership>>,
+    cluster: Option<ClusterId>,
 }
 
 struct Reader<C>(PhantomData<C>);
@@ -63,23 +77,27 @@ impl<'de, C: Clone + Deserialize<'de>> Visitor<'de> for Reader<C> {
     }
 
     fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<Durable<C>, A::Error> {
-        let Named { current_term, voted_for, snapshot, log, founders } =
+        let Named { current_term, voted_for, snapshot, log, founders, cluster } =
             Named::deserialize(MapAccessDeserializer::new(fields))?;
-        Ok(Durable { current_term, voted_for, snapshot, log, founders })
+        Ok(Durable { current_term, voted_for, snapshot, log, founders, cluster })
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut fields: A) -> Result<Durable<C>, A::Error> {
         let first: Term = next(&mut fields)?;
+        let has_mark = first >= WITH_CLUSTER;
         Ok(Durable {
-            current_term: if first == MARK { next(&mut fields)? } else { first },
+            current_term: if has_mark { next(&mut fields)? } else { first },
             voted_for: next(&mut fields)?,
             snapshot: next(&mut fields)?,
             log: next(&mut fields)?,
-            founders: if first == MARK { next(&mut fields)? } else { None },
+            founders: if has_mark { next(&mut fields)? } else { None },
+            cluster: if first == WITH_CLUSTER { next(&mut fields)? } else { None },
         })
     }
 }
 
-fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(fields: &mut A) -> Result<T, A::Error> {
-    fields.next_element()?.ok_or_else(|| A::Error::custom("the stored state ends too early"))
+pub(super) fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(
+    fields: &mut A,
+) -> Result<T, A::Error> {
+    fields.next_element()?.ok_or_else(|| A::Error::custom("the data ends too early"))
 }

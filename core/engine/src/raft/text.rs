@@ -73,6 +73,8 @@ impl fmt::Display for Ignored {
             Self::OldAnswer => "old answer",
             Self::LeaderAlive => "leader alive",
             Self::RivalLeader => "rival leader of its own term",
+            Self::OtherCluster => "another cluster",
+            Self::UnknownCluster => "unknown cluster",
             Self::Impossible => "impossible index",
             Self::OldRequest => "old request",
             Self::NoVote => "has no vote",

@@ -106,7 +106,13 @@ impl<S: Service> Driver<S> {
     fn acknowledge_chunks(&mut self) {
         let Some(Download { request, last, written, .. }) = &self.download else { return };
         let message = Message::InstallSnapshotResponse { last: *last, next_offset: *written };
-        self.transmit(Envelope { from: request.to, to: request.from, term: request.term, message });
+        self.transmit(Envelope {
+            cluster: None,
+            from: request.to,
+            to: request.from,
+            term: request.term,
+            message,
+        });
     }
 
     pub(super) fn received(&mut self, number: u64, received: Received<S>) -> io::Result<()> {

@@ -94,7 +94,10 @@ impl<S: Service> Driver<S> {
             let chunk = Arc::default();
             let message =
                 Message::InstallSnapshot { last, membership, offset: 0, chunk, done: true };
-            self.send_snapshot(Envelope { from: self.options.id, to, term, message }, last);
+            self.send_snapshot(
+                Envelope { cluster: None, from: self.options.id, to, term, message },
+                last,
+            );
         } else {
             self.loans.wanted_after = self.loans.wanted_after.max(Some(after));
         }

@@ -66,7 +66,7 @@ fn frames() -> Vec<Frame> {
     use Unfit::{Disk, FullLog, Outvoted, Snapshots, Undecided};
     let (from, to, last) = (NodeId(1), NodeId(2), EntryId::new(LogIndex(7), Term(3)));
     let message = Message::InstallSnapshotResponse { last, next_offset: 8 };
-    let envelope = Envelope { from, to, term: Term(4), message };
+    let envelope = Envelope { cluster: None, from, to, term: Term(4), message };
     let mut digest = Digest::default();
     digest.total = (5, 6);
     let mut frames = vec![

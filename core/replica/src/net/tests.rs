@@ -33,7 +33,7 @@ fn append(lengths: &[usize]) -> Envelope<Proposal> {
         leader_commit: LogIndex(2),
         round: 8,
     };
-    Envelope { from: NodeId(1), to: NodeId(2), term: Term(99), message }
+    Envelope { cluster: None, from: NodeId(1), to: NodeId(2), term: Term(99), message }
 }
 
 /// Random frames, and their bytes.

@@ -22,7 +22,7 @@ pub struct Promises {
 
 impl Promises {
     pub fn note<S: Service>(&mut self, frame: &Frame<S>) {
-        let Some(Envelope { from, to, term, message }) = frame.envelope() else { return };
+        let Some(Envelope { from, to, term, message, .. }) = frame.envelope() else { return };
         // The driver acknowledges a chunk without waiting for Raft's term to be durable.
         if *term < self.term || matches!(message, Message::InstallSnapshotResponse { .. }) {
             return;

@@ -77,7 +77,10 @@ impl Moment {
                     Write::Snapshot(it) if !reader.has(&written, it.last) => {
                         written = reader.up_to(it.last)?;
                     }
-                    Write::Snapshot(_) | Write::HardState { .. } | Write::Founders(_) => continue,
+                    Write::Snapshot(_)
+                    | Write::HardState { .. }
+                    | Write::Founders(_)
+                    | Write::Cluster(_) => continue,
                 }
                 moment.offers.push(Offer { log: written.clone(), to: 1 << at, led: 0 });
             }

@@ -1,6 +1,7 @@
 //! The kinds of findings in the run of a seed.
 
 use crate::check::{Breach, Property, Violation};
+use crate::scenario::{Step, narration};
 use crate::sim::ActionError;
 use kvraft_engine::kv::{Text, Word};
 use kvraft_engine::sentence::{Fact, Facts, Sentence};
@@ -29,6 +30,13 @@ impl Finding {
         let Violation { tick, breach } = violation;
         let kind = Kind::Violation(breach.property());
         Self { seed, kind, at: *tick, code: breach.code(), sentence: breach.sentence() }
+    }
+
+    /// A step of a scenario that says the sentence at its moment. None for a violation, which the
+    /// checkers report in any run.
+    pub(crate) fn caption(&self) -> Option<Step> {
+        let say = narration::of_finding(self.kind.id(), self.sentence.to_string());
+        (!matches!(self.kind, Kind::Violation(_))).then(|| Step { say, ..Step::at(self.at, None) })
     }
 }
 
@@ -61,6 +69,26 @@ pub enum Kind {
     Restless,
     /// The cluster was at rest, and yet it sent more messages than heartbeats.
     Chatter,
+    /// A read was answered without proof that the leader still leads.
+    UnconfirmedRead,
+    /// A reply does not fit its call.
+    WrongReply,
+    /// An election was started or asked for before its condition held.
+    EarlyElection,
+    /// A message is too large, or has a wrong hint.
+    WrongMessage,
+    /// A write does not continue the log on the disk.
+    WrongWrite,
+    /// A server accepted a damaged snapshot, or only a part of a snapshot.
+    WrongSnapshot,
+    /// A server has more sessions than its limit.
+    TooManySessions,
+    /// A server has stopped with an error.
+    Stopped,
+    /// A running member did not catch up with the leader.
+    Behind,
+    /// An option or an action does not have its effect.
+    BrokenFeature,
     /// The program panicked.
     Panic,
 }
@@ -79,6 +107,16 @@ impl Kind {
             Self::Diverged => "diverged",
             Self::Restless => "restless",
             Self::Chatter => "chatter",
+            Self::UnconfirmedRead => "unconfirmed-read",
+            Self::WrongReply => "wrong-reply",
+            Self::EarlyElection => "early-election",
+            Self::WrongMessage => "wrong-message",
+            Self::WrongWrite => "wrong-write",
+            Self::WrongSnapshot => "wrong-snapshot",
+            Self::TooManySessions => "too-many-sessions",
+            Self::Stopped => "stopped",
+            Self::Behind => "behind",
+            Self::BrokenFeature => "broken-feature",
             Self::Panic => "panic",
         }
     }

@@ -31,12 +31,15 @@ mod play;
 
 mod trouble;
 
+mod repeat;
+
 mod catalogue;
 
 #[doc(hidden)]
 pub use catalogue::rules;
 pub use fault::{Fault, LinkFault};
 pub use finding::{Finding, Kind, Objection};
+pub(crate) use repeat::{Repeated, Repeater};
 pub use seed::{Seed, SeedError, Version};
 pub use swarm::situations::Situations;
 
@@ -83,6 +86,8 @@ pub struct Nemesis {
     skipped: Vec<Property>,
     /// The state of the later versions; none in version 1.
     swarm: Option<Box<Swarm>>,
+    /// The finding of the whole run, once that is over.
+    finding: Option<Finding>,
 }
 
 /// The result of a seed.
@@ -129,7 +134,7 @@ impl Nemesis {
     pub fn of(seed: Seed, bugs: BugSet) -> Self {
         match seed.version {
             Version::V1 => Self::first_version(seed.number, bugs),
-            Version::V2 | Version::V3 | Version::V4 => Self::swarm(seed, bugs),
+            Version::V2 | Version::V3 | Version::V4 | Version::V5 => Self::swarm(seed, bugs),
         }
     }
 
@@ -162,6 +167,7 @@ impl Nemesis {
             values: 0,
             skipped: Vec::new(),
             swarm: None,
+            finding: None,
         };
         for (client, work) in (1..).map(ClientId).zip(works) {
             nemesis.attempt(Action::Work { client: Some(client), work });
@@ -207,24 +213,29 @@ impl Nemesis {
 
     /// The whole run, with faults for about `ticks`.
     pub fn run_for(&mut self, ticks: u64) -> Outcome {
-        let finding = self.live_through(ticks).err();
+        self.inject_faults(ticks);
+        self.finding = self.finish().err();
         let world = self.session.world();
         Outcome {
             seed: self.seed,
             hash: world.trace_hash(),
             ticks: world.now().0,
             events: self.session.event_count(),
-            finding,
+            finding: self.finding.clone(),
         }
     }
 
-    fn live_through(&mut self, ticks: u64) -> Result<(), Finding> {
+    fn inject_faults(&mut self, ticks: u64) {
         let end = self.session.world().now().plus(ticks);
         // What happens after a violation does not help to explain it.
         while self.session.world().now() < end && !self.has_objection() && !self.is_spent() {
             self.inject_next();
             self.session.world().nodes().iter().for_each(crate::sim::Node::assert_invariants);
         }
+    }
+
+    /// Ends the faults, and makes the demands on a repaired cluster.
+    fn finish(&mut self) -> Result<(), Finding> {
         self.judge()?;
         if !self.is_honest() {
             self.mend()?;
@@ -244,10 +255,17 @@ impl Nemesis {
                 || self.broken_rule().is_some())
     }
 
-    /// The actions and their results as a scenario that ends with the same trace hash.
+    /// The actions and their results as a scenario that ends with the same trace hash. A finding that no
+    /// checker reports is a caption at its moment.
     pub fn export(&self) -> Scenario {
-        let title = format!("Seed {}", self.seed());
-        Scenario { title: Texts::from([("en".to_owned(), title)]), ..self.session.export() }
+        let title = Texts::from([("en".to_owned(), format!("Seed {}", self.seed()))]);
+        let mut scenario = Scenario { title, ..self.session.export() };
+        if let Some(finding) = &self.finding {
+            let before =
+                self.session.recording().filter(|action| action.tick <= finding.at).count();
+            scenario.steps.splice(before..before, finding.caption());
+        }
+        scenario
     }
 
     /// The verdict of the judges.

@@ -19,13 +19,17 @@ pub enum Version {
     /// `sessions_max` and their session rule change, and some clients have arbitrary request numbers.
     /// Its seeds are written `v4:42`.
     V4,
+    /// The servers start as in a program that calls `KvServer::open`. Some clusters grow from one founder.
+    /// In some, a founder loses its state, or a message of a removed leader arrives late. Its seeds are
+    /// written `v5:42`.
+    V5,
 }
 
 impl Version {
     /// The version for a new search.
-    pub const LATEST: Self = Self::V4;
+    pub const LATEST: Self = Self::V5;
 
-    const ALL: [Self; 4] = [Self::V1, Self::V2, Self::V3, Self::V4];
+    const ALL: [Self; 5] = [Self::V1, Self::V2, Self::V3, Self::V4, Self::V5];
 
     /// Its number, from 1.
     pub fn number(self) -> u64 {
@@ -44,6 +48,7 @@ impl Version {
             Self::V2 => "v2:",
             Self::V3 => "v3:",
             Self::V4 => "v4:",
+            Self::V5 => "v5:",
         }
     }
 
@@ -54,7 +59,7 @@ impl Version {
     }
 }
 
-/// The name of a random run, such as `v4:42`.
+/// The name of a random run, such as `v5:42`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[non_exhaustive]
 pub struct Seed {

@@ -18,3 +18,13 @@ pub(crate) fn title(property: Property) -> Texts {
 pub(crate) fn of_violation(property: Property, sentence: String) -> Texts {
     texts(sentence, format!("检查器发现性质 {property} 被违反。"))
 }
+
+/// The title of the shortest run with a finding of this kind.
+pub(crate) fn title_of_finding(kind: &str) -> Texts {
+    texts(format!("The shortest run with the finding {kind}"), format!("出现 {kind} 的最短过程"))
+}
+
+/// Says what the random search has found. The core has the `sentence` only in English.
+pub(crate) fn of_finding(kind: &str, sentence: String) -> Texts {
+    texts(sentence, format!("随机探索在这里发现了问题：{kind}。"))
+}

@@ -27,4 +27,28 @@ impl Session {
         }
         self.reached();
     }
+
+    /// The same up to a place within the tick `end`: after `after` of the things that are due at it, or
+    /// after all of them.
+    pub(crate) fn advance_observed_to(
+        &mut self,
+        end: Tick,
+        after: Option<u64>,
+        mut observe: impl FnMut(&World) -> bool,
+    ) {
+        let mut goes_on = true;
+        while goes_on
+            && !self.run.is_at(end, after)
+            && let Some(due) = self.world().next_due().filter(|&due| due <= end)
+        {
+            self.advance_observed(due, |world| {
+                goes_on = observe(world);
+                goes_on && due < end
+            });
+        }
+        if goes_on && self.world().now() < end {
+            self.run.world.pass_time_until(end);
+            self.reached();
+        }
+    }
 }

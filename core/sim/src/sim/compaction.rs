@@ -127,7 +127,7 @@ impl World {
             spans.push((base, base.plus(durable.log.len())));
             for write in node.disk.volatile_writes() {
                 match write {
-                    Write::HardState { .. } | Write::Founders(_) => {}
+                    Write::HardState { .. } | Write::Founders(_) | Write::Cluster(_) => {}
                     Write::Snapshot(one) => spans.push((one.last.index, one.last.index)),
                     Write::Log { first, entries } => {
                         spans.push((*first, first.plus(entries.len())));

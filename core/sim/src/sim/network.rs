@@ -249,7 +249,13 @@ mod tests {
     fn fate(network: &mut Network, from: Address, to: Address) -> Fate {
         let message = Message::RequestVoteResponse { granted: true };
         let (sender, receiver) = (NodeId(1), NodeId(2));
-        let parcel = Packet::Raft(Envelope { from: sender, to: receiver, term: Term(1), message });
+        let parcel = Packet::Raft(Envelope {
+            cluster: None,
+            from: sender,
+            to: receiver,
+            term: Term(1),
+            message,
+        });
         network.fate(Tick(100), (from, to), &parcel, MessageKind::Answer)
     }
 

@@ -29,7 +29,9 @@ impl World {
     ) -> KvServer {
         let stream = SERVER_STREAMS + (u64::from(id.0) << 40) + incarnation;
         let membership = self.setup.first_membership(id);
-        let raft = raft::Server::new(
+        let is_program = options.limits.revision.starts_as_program();
+        let start = if is_program { raft::Server::start_unchecked } else { raft::Server::new };
+        let raft = start(
             id,
             membership,
             options.raft.clone(),

@@ -73,7 +73,7 @@ fn measure_node(node: &Node, meter: &mut Meter) {
         match write {
             Write::Log { entries, .. } => _ = meter.add_shared(entries, size_of_val(&**entries)),
             Write::Snapshot(snapshot) => measure_snapshot(snapshot, meter),
-            Write::HardState { .. } | Write::Founders(_) => {}
+            Write::HardState { .. } | Write::Founders(_) | Write::Cluster(_) => {}
         }
     }
     let inbox = node.inbox.iter().map(|(_, packet)| packet);

@@ -172,7 +172,9 @@ impl World {
     pub(super) fn add_node(&mut self, id: NodeId, options: Arc<Options>) {
         let start = self.setup.start_of(id);
         let has_memory = start.memory != GivenMemory::default();
-        let durable = start.disk.cloned().unwrap_or_default();
+        let mut durable = start.disk.cloned().unwrap_or_default();
+        // The setup gives the founders, so the first writes of a run are those of Figure 2.
+        durable.founders = Some(Arc::new(self.setup.first_membership(id)));
         let disk = Disk::new(durable, self.setup.disk);
         let server = self.boot(id, 0, &disk, &options);
         self.nodes.push(Node {

@@ -151,7 +151,8 @@ fn the_longest_messages_fit_into_frames() {
         let (prev, entries) = (EntryId::ZERO, sizes.iter().map(entry).collect());
         let message =
             Message::AppendEntries { prev, entries, leader_commit: LogIndex(2), round: 8 };
-        let envelope = Envelope { from: NodeId(1), to: NodeId(2), term: Term(99), message };
+        let envelope =
+            Envelope { cluster: None, from: NodeId(1), to: NodeId(2), term: Term(99), message };
         let mut bytes = Vec::new();
         frames::put(&mut bytes, &Frame::<KeyValue>::Message(envelope));
         assert!(bytes.len() <= FRAME_MAX, "{}", bytes.len());

@@ -215,6 +215,7 @@ mod tests {
     #[test]
     fn a_follower_that_only_says_that_it_is_alive_acknowledges_no_entry() {
         let envelope = |from, to, message| Envelope {
+            cluster: None,
             from: NodeId(from),
             to: NodeId(to),
             term: Term(2),

@@ -56,7 +56,7 @@ fn follow(server: &mut KvServer, disk: &mut Durable<Op>, log: &[Entry<Op>], last
     let (prev, entries) = (EntryId::ZERO, log[..last].to_vec().into());
     let leader_commit = LogIndex(last as u64);
     let message = Message::AppendEntries { prev, entries, leader_commit, round: 0 };
-    let envelope = Envelope { from: id(0), to: id(1), term: Term(1), message };
+    let envelope = Envelope { cluster: None, from: id(0), to: id(1), term: Term(1), message };
     give(server, disk, KvInput::Raft(Input::Receive(envelope)));
 }
 

@@ -42,37 +42,6 @@ fn a_restart_with_other_founders_is_refused_with_the_way_to_add_a_server() {
     }
 }
 
-/// The new servers of a longer list have formed a cluster, and still run when the founders return.
-#[test]
-fn founders_keep_their_data_beside_new_servers_that_got_a_longer_list() {
-    let ids = |count| (1..=count).map(NodeId).collect::<Vec<_>>();
-    for ((few, many), seed) in
-        [(1, 3), (2, 5), (3, 7)].into_iter().flat_map(|it| (0..12).map(move |seed| (it, seed)))
-    {
-        let (founders, longer) = (ids(few), ids(many));
-        let mut program = Program::default();
-        program.options.seed = seed;
-        let mut clerk = Clerk::open(ClientId(1), &founders, ClerkConfig::default());
-        program.start_with(&founders, &founders);
-        let command = Command::Put { key: "color".into(), value: "blue".into() };
-        assert_eq!(program.call(&mut clerk, command), Some(Answer::Ok));
-        program.pass(100);
-        if seed % 2 == 0 {
-            program.all(&KvInput::Compact);
-        }
-        program.servers.clear();
-        for _ in 0..=seed % 3 {
-            program.start_with(&longer[founders.len()..], &longer);
-            program.pass(1000);
-        }
-        program.start_with(&founders, &founders);
-        program.pass(3000);
-        let found = program.call(&mut clerk, Command::get("color"));
-        assert_eq!(found, Some(Answer::Value("blue".into())), "{few} of {many}, seed {seed}");
-        assert!(!program.warnings.is_empty(), "{few} of {many}, seed {seed}");
-    }
-}
-
 #[test]
 fn a_founder_follows_a_leader_whose_addition_it_has_missed() {
     for has_snapshot in [false, true] {

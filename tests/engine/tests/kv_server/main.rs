@@ -3,6 +3,7 @@
 
 mod arbitrary;
 mod before_rule;
+mod clusters;
 mod defaults;
 mod entrance;
 mod program;
@@ -199,7 +200,8 @@ fn a_follower_stops_at_a_snapshot_that_it_cannot_decode_and_neither_writes_nor_a
     let Snapshot { last, membership, data } =
         Snapshot::clone(&damaged_disk().snapshot.expect("one"));
     let message = Message::InstallSnapshot { last, membership, offset: 0, chunk: data, done: true };
-    let envelope = Envelope { from: NodeId(2), to: NodeId(1), term: Term(1), message };
+    let envelope =
+        Envelope { cluster: None, from: NodeId(2), to: NodeId(1), term: Term(1), message };
     let mut effects = Vec::new();
     let outcome = server.try_step(KvInput::Raft(Input::Receive(envelope)), &mut effects);
     assert!(matches!(outcome, Err(KvError::BadSnapshot { last, .. }) if last == id(2, 1)));

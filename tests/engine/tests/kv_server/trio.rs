@@ -4,7 +4,7 @@ use kvraft_engine::kv::{
     Command, KvConfig, KvEffect, KvError, KvInput, KvOptions, KvServer, OldLog, OldWriter, Op,
     Reply, Request, SessionRule, SessionRuleRefused,
 };
-use kvraft_engine::raft::{Config, Durable, Envelope, Input, Limits, Membership, Server};
+use kvraft_engine::raft::{Config, Durable, Envelope, Input, Limits, Membership, Revision, Server};
 use kvraft_engine::types::{ClientId, NodeId, RequestNumber};
 
 /// How a server starts.
@@ -40,7 +40,10 @@ pub fn simulated(
     first_rule: Option<SessionRule>,
 ) -> Result<KvServer, KvError> {
     let config = KvConfig { sessions_max, ..KvConfig::default() };
-    let server = KvServer::simulated(raft, &config, Limits::default(), first_rule);
+    // From revision 4 on, a server with `first_rule` is that of `KvServer::open`.
+    let mut limits = Limits::default();
+    limits.revision = Revision::R3;
+    let server = KvServer::simulated(raft, &config, limits, first_rule);
     server.error().map_or(Ok(server), Err)
 }
 

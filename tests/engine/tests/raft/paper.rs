@@ -455,7 +455,7 @@ fn answers_name_the_write_they_rely_on() {
     let mut hand = Hand::new(1, 3);
     let from_2 = |term, message| {
         let (from, to, term) = (NodeId(2), NodeId(1), Term(term));
-        Input::Receive(kvraft_engine::raft::Envelope { from, to, term, message })
+        Input::Receive(kvraft_engine::raft::Envelope { cluster: None, from, to, term, message })
     };
     let effects = hand.step_only(from_2(1, request_vote(EntryId::ZERO)));
     let vote = Write::HardState { current_term: Term(1), voted_for: Some(NodeId(2)) };

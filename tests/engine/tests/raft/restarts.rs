@@ -45,7 +45,7 @@ impl Machine {
 
     fn receive(&mut self, from: u32, term: u64, message: Message<Number>) -> Vec<Effect<Number>> {
         let (from, to, term) = (NodeId(from), NodeId(3), Term(term));
-        self.step(Input::Receive(Envelope { from, to, term, message }))
+        self.step(Input::Receive(Envelope { cluster: None, from, to, term, message }))
     }
 
     /// Follows S1 in term 2, forwards read 1, and returns the leader's response.

@@ -178,7 +178,8 @@ fn no_other_message_holds_up_a_server_that_writes_a_snapshot() {
     for (id, other) in [(1, 2), (2, 3)] {
         cluster.compact(id, 1000);
         let message = Message::RequestPreVote { last: self::id(1, 1), round: 1 };
-        let envelope = Envelope { from: NodeId(other), to: NodeId(id), term: Term(1), message };
+        let envelope =
+            Envelope { cluster: None, from: NodeId(other), to: NodeId(id), term: Term(1), message };
         cluster.give(id, Input::Receive(envelope));
         cluster.give(id, Input::Read { id: ReadId(1), kind: ReadKind::Index });
     }
@@ -190,7 +191,13 @@ fn no_other_message_holds_up_a_server_that_writes_a_snapshot() {
 fn request(terms: &[u64], round: u64) -> Input<Number> {
     let (entries, leader_commit) = (entries(2, terms).into(), LogIndex(1));
     let message = Message::AppendEntries { prev: id(1, 1), entries, leader_commit, round };
-    Input::Receive(Envelope { from: NodeId(1), to: NodeId(2), term: Term(1), message })
+    Input::Receive(Envelope {
+        cluster: None,
+        from: NodeId(1),
+        to: NodeId(2),
+        term: Term(1),
+        message,
+    })
 }
 
 /// S2, which has applied entry 1.
@@ -246,7 +253,8 @@ fn a_disk_that_reports_a_snapshot_at_once_gets_the_response_in_the_same_step() {
     let (last, membership) = (id(5, 1), Membership::new([1, 2, 3].map(NodeId)).into());
     let message =
         Message::InstallSnapshot { last, membership, offset: 0, chunk: [].into(), done: true };
-    let envelope = Envelope { from: NodeId(1), to: NodeId(2), term: Term(1), message };
+    let envelope =
+        Envelope { cluster: None, from: NodeId(1), to: NodeId(2), term: Term(1), message };
     server.step(Input::Receive(envelope), &mut sink);
     assert_eq!(sent(&sink.0).len(), 1);
 }

@@ -181,7 +181,7 @@ pub fn server(node: &Node, now: Tick) -> ServerView {
             voted_for: id(without_count(durable.voted_for)),
             last_index: node.disk().last_index().0,
             pending_writes: small(node.disk().pending()),
-            queue: node.disk().queue().take(WRITES_SHOWN).map(write).collect(),
+            queue: node.disk().queue().filter_map(write).take(WRITES_SHOWN).collect(),
             claimed: small(node.disk().claimed()),
             snapshot: durable.snapshot.as_deref().map(extent),
         },
@@ -257,9 +257,10 @@ fn sessions(table: &Sessions) -> Vec<SessionView> {
         .collect()
 }
 
-fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> [u64; 4] {
+/// None for the founders and the cluster, which are written together with a term and a vote.
+fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> Option<[u64; 4]> {
     let due = due.map_or(0, |tick| tick.0);
-    match write {
+    Some(match write {
         raft::Write::HardState { current_term, voted_for } => {
             [0, current_term.0, without_count(*voted_for).map_or(0, |NodeId(id)| id.into()), due]
         }
@@ -269,8 +270,8 @@ fn write((write, due): (&raft::Write<Op>, Option<Tick>)) -> [u64; 4] {
         raft::Write::Snapshot(snapshot) => {
             [2, snapshot.last.index.0, snapshot.data.len() as u64, due]
         }
-        raft::Write::Founders(_) => unreachable!("the simulator keeps the founders in its setup"),
-    }
+        raft::Write::Founders(_) | raft::Write::Cluster(_) => return None,
+    })
 }
 
 fn status(status: kvraft_sim::sim::Status) -> Status {

@@ -28,7 +28,7 @@ export const JOBS = [
   ],
   ['`check`: calls with a stale read', 10_900, 10, (random, size) => ['check -', inputs.history(random, size), 1]],
   ['`logs`: entries', 1000, 10, (random, size) => ['logs -', inputs.logs(random, size)]],
-  ['`explore`: seeds', 100, 10, (_, size) => [`explore --jobs 1 --seeds v4:0..${size}`]],
+  ['`explore`: seeds', 100, 10, (_, size) => [`explore --jobs 1 --seeds v5:0..${size}`]],
   ['`shrink`: steps', 200, 10, (random, size) => ['shrink -', inputs.violation(random, size)]],
   ['`exhaust`: states', 30_000, 10, (_, size) => [`exhaust --jobs 1 --term 3 --log 2 --states ${size}`]],
   ['`lab`: seeds', 2, 10, (_, size) => [`lab kv --jobs 1 --seeds 0..${size}`]],

@@ -88,6 +88,7 @@ export const diagram = {
   'hi.key.label': 'Keys',
   'hi.linearizable.recent': 'Linearizable · recent calls: {count}',
   'hi.linearizable': 'Linearizable · calls checked: {count}',
+  'hi.linearizable.unseen': 'Linearizable: no client has seen the violation yet',
   'hi.illegal':
     'Not linearizable: {count, plural, one {{count} call on {key} contradicts the others} other {{count} calls on {key} contradict each other}}',
   'hi.illegal.search': 'Not linearizable: the calls on {key} contradict each other',

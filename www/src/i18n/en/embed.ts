@@ -68,7 +68,7 @@ export const embed = {
     'All rows begin in the first column. If Markdown has removed their indentation, this is another history. Write it in a kvraft block, or name each row, as in “C1:”.',
   'attribute.default': 'The default is used.',
   'expected.scenario': 'the name of a scenario, or the URL of one',
-  'expected.revision': 'this release has the revisions 1 to 3',
+  'expected.revision': 'this release has the revisions 1 to 4',
   'expected.seed': 'a seed is a whole number from 0 to 18446744073709551615',
   'expected.servers': 'a whole number from 1 to 9',
   'expected.servers.rows': 'at least the number of servers in the logs',

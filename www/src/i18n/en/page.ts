@@ -35,7 +35,7 @@ export const page = {
   'notice.parameter': 'Invalid URL parameter {name}={value}: {expected}. The default is used.',
   'notice.parameter.unknown': 'Unknown URL parameter “{name}”: {expected}. It is ignored.',
   'notice.close': 'Dismiss',
-  'expected.revision': 'this release has the revisions 1 to 3',
+  'expected.revision': 'this release has the revisions 1 to 4',
   'expected.seed': 'a seed is a whole number from 0 to 18446744073709551615',
   'expected.servers': 'servers is a whole number from 1 to 9',
   'expected.clients': 'clients is a whole number from 0 to 50',

@@ -88,6 +88,7 @@ export const diagram: Readonly<Record<keyof typeof en, string>> = {
   'hi.key.label': '键',
   'hi.linearizable.recent': '线性一致 · 最近的调用：{count}',
   'hi.linearizable': '线性一致 · 已检查的调用：{count}',
+  'hi.linearizable.unseen': '线性一致：还没有客户端看到这次违反',
   'hi.illegal': '不是线性一致的：对 {key} 的 {count} 次调用互相矛盾',
   'hi.illegal.search': '不是线性一致的：对 {key} 的调用互相矛盾',
   'hi.unknown': '{key} 可能的顺序太多：无法判定',

@@ -66,7 +66,7 @@ export const embed: Readonly<Record<keyof typeof en, string>> = {
   indentation: '各行都从第一列开始。如果 Markdown 删掉了缩进，这就成了另一段历史。请把它写进 kvraft 代码块，或者给每行起名，例如“C1:”。',
   'attribute.default': '已使用默认值。',
   'expected.scenario': '应为场景的名称或 URL',
-  'expected.revision': '本版本只有修订版 1 到 3',
+  'expected.revision': '本版本只有修订版 1 到 4',
   'expected.seed': '种子应为 0 到 18446744073709551615 的整数',
   'expected.servers': '应为 1 到 9 的整数',
   'expected.servers.rows': '不应少于日志中的服务器数',

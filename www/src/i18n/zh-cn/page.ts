@@ -36,7 +36,7 @@ export const page: Readonly<Record<keyof typeof english, string>> = {
   'notice.parameter': '无效的 URL 参数 {name}={value}：{expected}。已改用默认值。',
   'notice.parameter.unknown': '未知的 URL 参数“{name}”：{expected}。已忽略。',
   'notice.close': '知道了',
-  'expected.revision': '本版本只有修订版 1 到 3',
+  'expected.revision': '本版本只有修订版 1 到 4',
   'expected.seed': '种子应为 0 到 18446744073709551615 的整数',
   'expected.servers': 'servers 应为 1 到 9 的整数',
   'expected.clients': 'clients 应为 0 到 50 的整数',

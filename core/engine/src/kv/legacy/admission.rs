@@ -71,7 +71,7 @@ enum Ids {
 #[derive(Clone, Debug)]
 pub(in crate::kv) struct Admission {
     pub(super) writer: OldWriter,
-    pub(super) decides: Decides,
+    pub(in crate::kv) decides: Decides,
     pub(in crate::kv) sessions_max: Option<usize>,
     ids: Ids,
     doubts: Doubts,

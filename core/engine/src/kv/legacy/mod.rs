@@ -11,7 +11,6 @@
 //! | `admission`, `doubts` | what a committed entry means; a server stops if that is not certain |
 //! | `check` | whether the log fits the option |
 //! | `apply` | the hook |
-//! | `leading`, `simulated` | a simulated server, which still leads without a rule, because stored runs do |
 
 mod old_log;
 
@@ -25,15 +24,7 @@ mod check;
 
 mod apply;
 
-#[cfg(feature = "lab")]
-mod leading;
-
-#[cfg(feature = "lab")]
-mod simulated;
-
 pub(super) use admission::{Admission, Decides};
 #[cfg(feature = "lab")]
-pub(super) use leading::Unapplied;
+pub(super) use numbers::is_below_session;
 pub use old_log::{OldLog, OldWriter};
-#[cfg(feature = "lab")]
-pub use simulated::KvConfig;

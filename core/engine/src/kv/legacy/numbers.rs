@@ -7,7 +7,7 @@ impl SessionId {
     /// Whether a request with this id, in entry `at`, belongs to the session whose last number is
     /// `last`. A server of 0.1.3 stores the id that an opening replaces, so a later id counts, too.
     /// Ids have an order only until they come again.
-    pub(super) fn continues(self, last: Option<RequestNumber>, at: LogIndex) -> bool {
+    pub(in crate::kv) fn continues(self, last: Option<RequestNumber>, at: LogIndex) -> bool {
         let current = last.and_then(RequestNumber::session);
         current.is_some_and(|current| current == self || (current.0 < self.0 && at.0 < FIELD))
     }
@@ -15,7 +15,7 @@ impl SessionId {
 
 impl RequestNumber {
     /// The session that this number names; none if no entry before `at` can have given that id.
-    pub(super) fn session_before(self, at: LogIndex) -> Option<SessionId> {
+    pub(in crate::kv) fn session_before(self, at: LogIndex) -> Option<SessionId> {
         self.session().filter(|id| id.0 <= at.0)
     }
 }

@@ -17,7 +17,7 @@ listed!(
     pub const RULES: &[Rule];
 
     const ACCEPTED: Rule = (
-        Kind::Diverged,
+        Kind::WrongSnapshot,
         "damaged-snapshot-accepted",
         "A server accepts {bytes} bytes as a snapshot that has {whole} bytes.",
     );
@@ -56,7 +56,8 @@ fn starts_from(snapshot: Snapshot) -> bool {
 
 fn installs(Snapshot { last, membership, data }: Snapshot) -> bool {
     let message = Message::InstallSnapshot { last, membership, offset: 0, chunk: data, done: true };
-    let envelope = Envelope { from: NodeId(2), to: NodeId(1), term: last.term, message };
+    let envelope =
+        Envelope { cluster: None, from: NodeId(2), to: NodeId(1), term: last.term, message };
     let input = KvInput::Raft(Input::Receive(envelope));
     start(Durable::default()).is_some_and(|mut it| it.try_step(input, &mut Vec::new()).is_ok())
 }

@@ -5,7 +5,7 @@ use crate::nemesis::swarm::cluster::changes;
 use crate::nemesis::swarm::plan::{READ_MODES, Source};
 use crate::nemesis::swarm::scale::Scale;
 use crate::nemesis::swarm::watch::has_run_away;
-use crate::nemesis::{Fault, LinkFault, Nemesis};
+use crate::nemesis::{Fault, LinkFault, Nemesis, Version};
 use crate::sim::{
     Action, Address, Client, Direction, DiskFault, KeyChoice, Order, Shape, Shares, Status, Work,
 };
@@ -192,7 +192,8 @@ impl Nemesis {
         let cluster = &swarm.cluster;
         let own = self.rng.chance(cluster.variety).then(|| cluster.draw_options(&mut self.rng));
         let mut options = own.unwrap_or_else(|| cluster.usual.clone());
-        if options.first_rule.is_some() || node.server().session_rule().is_some() {
+        let has_rule = options.first_rule.is_some() || node.server().session_rule().is_some();
+        if has_rule && self.version <= Version::V4 {
             let most = self.rng.scale_size(1, cluster.clients.into());
             options.kv.sessions_max = self.rng.chance(500).then_some(most);
         }

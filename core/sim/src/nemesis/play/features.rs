@@ -14,7 +14,7 @@ listed!(
     pub const RULES: &[Rule];
 
     const BROKEN: Rule = (
-        Kind::Refused,
+        Kind::BrokenFeature,
         "feature-does-not-work",
         "In a cluster without faults, `{feature}` does not do what the reference says.",
     );
@@ -88,7 +88,7 @@ impl Nemesis {
         Some(Pair { leader, term: self.raft(leader).current_term(), follower })
     }
 
-    fn raft(&self, server: NodeId) -> &Server<Op> {
+    pub(super) fn raft(&self, server: NodeId) -> &Server<Op> {
         self.session.world().node(server).expect("the servers are the world's").raft()
     }
 

@@ -7,7 +7,7 @@
 use crate::nemesis::swarm::cue::Cue;
 use crate::nemesis::swarm::rule::{Rule, finding};
 use crate::nemesis::swarm::scale::Scale;
-use crate::nemesis::{Finding, Kind, Nemesis, Objection};
+use crate::nemesis::{Finding, Kind, Nemesis, Objection, Version};
 use crate::sim::{Action, DELAY_MAX, Node, Status, Work, World};
 use kvraft_engine::kv::Command;
 use kvraft_engine::raft::{Limits, Membership};
@@ -24,7 +24,7 @@ listed!(
         "A majority has worked for {patience} ms, and no call of {client} has been answered.",
     );
     const BEHIND: Rule = (
-        Kind::Diverged,
+        Kind::Behind,
         "behind-under-load",
         "A majority has worked for {patience} ms, and {server} has not caught up with the leader.",
     );
@@ -67,6 +67,9 @@ impl Nemesis {
         }
         self.pace_clients(None)?;
         self.demand_progress(None)?;
+        if self.version >= Version::V5 && self.servers().len() >= 3 && self.rng.chance(200) {
+            return self.disturb_grown_cluster();
+        }
         if self.rng.chance(300) {
             self.bring_back_late()?;
         }
@@ -157,7 +160,7 @@ impl Nemesis {
     }
 
     /// Lets the clients use at most a third of what the slowest leader can replicate.
-    fn pace_clients(&mut self, bandwidth: Option<u64>) -> Result<(), Finding> {
+    pub(super) fn pace_clients(&mut self, bandwidth: Option<u64>) -> Result<(), Finding> {
         let (setup, hop) = (self.session.world().setup(), self.state().cluster.hop);
         let (clients, usual) = (u64::from(setup.clients), setup.clerk.clone());
         // With `sessions_max`, a call takes up to three entries.
@@ -172,7 +175,7 @@ impl Nemesis {
         self.must(&Action::Patience { client: None, ticks })
     }
 
-    fn demand_progress(&mut self, bandwidth: Option<u64>) -> Result<(), Finding> {
+    pub(super) fn demand_progress(&mut self, bandwidth: Option<u64>) -> Result<(), Finding> {
         let (start, timeout) = (self.session.world().now(), self.state().cluster.timeout);
         let arrivals = self.session.world().messages().map(|message| message.due);
         let syncs = self.session.world().nodes().iter().filter_map(|node| node.disk().sync_ends());

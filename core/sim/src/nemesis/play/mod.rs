@@ -4,7 +4,7 @@
 //! restart the receiver of each InstallSnapshotResponse while that message travels. Then the faults
 //! end, some servers stay away for good, and the others must make progress under `load`.
 //! At last, the `features` that the options promise must work, and a snapshot with `damage` must be
-//! refused.
+//! refused. Some seeds end with a fault that only a healthy cluster must survive (`growth`).
 
 mod faults;
 
@@ -13,6 +13,8 @@ mod triggers;
 mod sessions;
 
 mod operator;
+
+mod growth;
 
 pub mod load;
 
@@ -37,6 +39,7 @@ const PLAN_STREAM: u64 = 12;
 const FAULTS_STREAM: u64 = 13;
 const DAMAGE_STREAM: u64 = 14;
 const SESSIONS_STREAM: u64 = 15;
+const PROGRAM_STREAM: u64 = 16;
 /// With this stream, the seeds that `tests/search.rs` keeps have the Clerks with which they failed.
 const CLERKS_STREAM: u64 = 42;
 
@@ -45,20 +48,23 @@ impl Nemesis {
     pub(super) fn swarm(Seed { version, number: seed }: Seed, bugs: BugSet) -> Self {
         let root = Rng::new(seed);
         let (mut cluster, mut setup) = Cluster::draw(seed, bugs, &mut root.fork(CLUSTER_STREAM));
-        cluster.usual.has_start_id |= version >= Version::V3;
-        let plan = Plan::draw(&cluster, &setup, &mut root.fork(PLAN_STREAM));
+        cluster.usual.has_start_id |= matches!(version, Version::V3 | Version::V4);
         let mut sessions = SessionPlan::default();
-        if version >= Version::V4 {
+        if version >= Version::V5 {
+            cluster.start_as_programs(&mut setup, &mut root.fork(PROGRAM_STREAM));
+            sessions = SessionPlan::draw_with_rule(&cluster, &mut root.fork(SESSIONS_STREAM));
+        } else if version == Version::V4 {
             cluster.usual.limits.revision = Revision::R2;
             // Clients may be upgraded long after their servers.
             if root.fork(CLERKS_STREAM).chance(500) {
                 setup.revision_of_clerks = Revision::R2;
             }
             sessions = SessionPlan::draw(&cluster, &mut root.fork(SESSIONS_STREAM));
-            if let SessionChange::FirstRule(rule) = sessions.change {
-                cluster.usual.first_rule = Some(rule);
-            }
         }
+        if let SessionChange::FirstRule(rule) = sessions.change {
+            cluster.usual.first_rule = Some(rule);
+        }
+        let plan = Plan::draw(&cluster, &setup, &mut root.fork(PLAN_STREAM));
         let mut watch = Watch::new(seed, &setup, &plan);
         watch.follows_elections = sessions.raw_interval.is_some();
         let mut session = Session::new(setup);
@@ -76,6 +82,7 @@ impl Nemesis {
             values: 0,
             skipped: Vec::new(),
             swarm: None,
+            finding: None,
         };
         let (agenda, target) = (Vec::new(), None);
         nemesis.swarm = Some(Box::new(Swarm { cluster, plan, sessions, watch, agenda, target }));

@@ -11,12 +11,15 @@ listed!(
     pub const RULES: &[Rule];
 
     const ANSWER: Rule = (
-        Kind::NotLinearizable,
+        Kind::WrongReply,
         "answer-of-wrong-kind",
         "{client} gets the answer {answer}, which its call cannot have.",
     );
-    const SESSIONS: Rule =
-        (Kind::Diverged, "too-many-sessions", "{server} has more sessions than `sessions_max`.");
+    const SESSIONS: Rule = (
+        Kind::TooManySessions,
+        "too-many-sessions",
+        "{server} has more sessions than `sessions_max`.",
+    );
     const UNASKED: Rule = (
         Kind::NoAnswer,
         "server-never-asked",

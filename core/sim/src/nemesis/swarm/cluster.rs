@@ -80,6 +80,18 @@ impl Cluster {
         (cluster, setup)
     }
 
+    /// From version 5 on: the servers and Clerks of revision 4, without the options of earlier releases.
+    pub fn start_as_programs(&mut self, setup: &mut Setup, rng: &mut Rng) {
+        let Options { kv, limits, .. } = &mut self.usual;
+        limits.revision = Revision::R4;
+        kv.sessions_max = None;
+        kv.handler_timeout = rng.chance(700).then(|| self.timeout * rng.scale(3, 30));
+        *setup = Setup { kv: kv.clone(), ..setup.clone() }.with_revision(Revision::R4);
+        if setup.servers >= 3 && rng.chance(150) {
+            setup.members = Some(1);
+        }
+    }
+
     /// The options of one server for one start.
     pub fn draw_options(&self, rng: &mut Rng) -> Options {
         let lease_drift = self.lease_drift.filter(|_| rng.chance(900));
@@ -110,7 +122,7 @@ impl Cluster {
                 .kv
                 .sessions_max
                 .map(|_| rng.scale_size(1, self.clients.into())),
-            handler_timeout: None,
+            handler_timeout: self.usual.kv.handler_timeout,
         };
         let mut limits = Limits::default();
         limits.revision = self.usual.limits.revision;

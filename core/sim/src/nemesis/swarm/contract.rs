@@ -20,42 +20,42 @@ listed!(
     pub const RULES: &[Rule];
 
     const PRE_VOTE: Rule = (
-        Kind::Restless,
+        Kind::EarlyElection,
         "election-without-pre-votes",
         "{server} starts an election, but no majority has granted its latest pre-vote.",
     );
     const SIZE: Rule = (
-        Kind::Chatter,
+        Kind::WrongMessage,
         "message-too-large",
         "{server} sends the message {message}, which is larger than its options allow.",
     );
     const MISFIT: Rule = (
-        Kind::Diverged,
+        Kind::WrongWrite,
         "write-outside-log",
         "{server} writes entries that begin outside its log.",
     );
     const STOPPED: Rule = (
-        Kind::Diverged,
+        Kind::Stopped,
         "snapshot-undecodable",
         "{server} cannot decode a snapshot, and has stopped.",
     );
     const UNCERTAIN: Rule = (
-        Kind::Diverged,
+        Kind::Stopped,
         "entry-uncertain",
         "{server} is not certain what an entry of its log means, and has stopped.",
     );
     const MEMBERS: Rule = (
-        Kind::Diverged,
+        Kind::WrongSnapshot,
         "members-not-restored",
         "{server} installs a snapshot, but does not take its members.",
     );
     const HINT: Rule = (
-        Kind::Chatter,
+        Kind::WrongMessage,
         "wrong-conflict-hint",
         "{server} refuses entries, and names the wrong index at which its log differs.",
     );
     const TRANSFER: Rule = (
-        Kind::Restless,
+        Kind::EarlyElection,
         "transfer-too-early",
         "{server} asks {target} to start an election before {target} has its log.",
     );

@@ -19,7 +19,7 @@ listed!(
         "{server} has neither answered nor refused a read of {client}.",
     );
     const UNCONFIRMED: Rule = (
-        Kind::NotLinearizable,
+        Kind::UnconfirmedRead,
         "read-not-confirmed",
         "{server} answers a read of {client} without proof that its leader still leads, so the value \
          can be stale.",

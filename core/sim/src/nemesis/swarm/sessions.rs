@@ -39,6 +39,14 @@ impl SessionPlan {
         let raw_interval = has_raw_clients.then(|| rng.scale(cluster.hop, 8 * cluster.timeout));
         Self { change, raw_interval }
     }
+
+    /// From version 5 on, each cluster begins with a rule, as a program's does.
+    pub fn draw_with_rule(cluster: &Cluster, rng: &mut Rng) -> Self {
+        let is_default = rng.chance(300);
+        let rule = if is_default { SessionRule::DEFAULT } else { draw_rule(cluster, rng) };
+        let raw_interval = rng.chance(400).then(|| rng.scale(cluster.hop, 8 * cluster.timeout));
+        Self { change: SessionChange::FirstRule(rule), raw_interval }
+    }
 }
 
 pub fn draw_rule(cluster: &Cluster, rng: &mut Rng) -> SessionRule {

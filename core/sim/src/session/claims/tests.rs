@@ -191,8 +191,8 @@ fn step_of<'a>(
 }
 
 fn seed(number: u16) -> Seed {
-    let versions = [Version::V1, Version::V2, Version::V3, Version::V4];
-    Seed::new(versions[usize::from(number) % 4], number.into())
+    let versions = [Version::V1, Version::V2, Version::V3, Version::V4, Version::V5];
+    Seed::new(versions[usize::from(number) % versions.len()], number.into())
 }
 
 /// A number among the lines is a later tick.

@@ -1,10 +1,12 @@
-//! The constructor of a server in a simulation.
+//! A server in a simulation. As in the course's lab, its cluster may have no session rule (`leading`).
 
-use super::admission::Decides;
-use super::leading::Unapplied;
-use super::old_log::{OldLog, OldWriter};
+mod leading;
+
+pub(super) use leading::Unapplied;
+
 use crate::kv::effects::Op;
-use crate::kv::options::Compaction;
+use crate::kv::legacy::{Decides, OldLog, OldWriter};
+use crate::kv::options::{Compaction, KvOptions};
 use crate::kv::server::KvServer;
 use crate::kv::session_rule::SessionRule;
 use crate::raft::{self, Limits};
@@ -29,7 +31,9 @@ pub struct KvConfig {
 }
 
 impl KvServer {
-    /// A server as in the lab: it writes a session rule only into a new cluster, and only `first_rule`.
+    /// With `first_rule`, this is the server of [`KvServer::open`]. Without one, it writes no session rule,
+    /// as in the lab. Before revision 4, it writes `first_rule` only into a new cluster.
+    ///
     /// It also exists if it cannot work, see [`KvServer::error`].
     #[doc(hidden)]
     pub fn simulated(
@@ -38,16 +42,19 @@ impl KvServer {
         limits: Limits,
         first_rule: Option<SessionRule>,
     ) -> Self {
+        let is_program = first_rule.is_some() && limits.revision.starts_as_program();
+        let writer = if is_program { OldWriter::Unknown } else { OldWriter::StartFrom015 };
+        let options = KvOptions {
+            limits,
+            compaction: config.max_raft_state.map_or(Compaction::Manual, Compaction::AfterBytes),
+            handler_timeout: config.handler_timeout,
+            session_rule: first_rule,
+            log_before_rule: OldLog { writer, sessions_max: config.sessions_max },
+            ..KvOptions::default()
+        };
         let is_logged = limits.revision.logs_refused_requests();
         let decides = if is_logged { Decides::LeaderInLog } else { Decides::Leader };
-        let old_log = OldLog { writer: OldWriter::StartFrom015, sessions_max: config.sessions_max };
-        let compaction = config.max_raft_state.map_or(Compaction::Manual, Compaction::AfterBytes);
-        let server = Self::around(raft, limits, compaction, old_log, decides);
-        Self {
-            handler_timeout: config.handler_timeout,
-            rule_option: first_rule,
-            without_rule: Some(Unapplied::default()),
-            ..server
-        }
+        let without_rule = (!is_program).then(Unapplied::default);
+        Self { without_rule, ..Self::around(raft, &options, decides) }
     }
 }

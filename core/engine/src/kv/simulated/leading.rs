@@ -4,10 +4,9 @@
 //! its log. So it makes a client wait whose unapplied entry may change the session. And it confirms each
 //! refusal like a read.
 
-use super::admission::{Admission, Decides};
-use super::numbers::is_below_session;
 use crate::kv::command::{Answer, Reply, Request};
 use crate::kv::effects::{KvSink, Op, requests_after};
+use crate::kv::legacy::{Admission, Decides, is_below_session};
 use crate::kv::server::{KvServer, reply_at_once};
 use crate::kv::service::Service;
 use crate::kv::session_id::{FIELD, SessionId};
