@@ -1,10 +1,11 @@
 //! A stored run keeps its run. Never change a line of the samples: an improvement that changes runs
 //! belongs to a new `raft::Revision`.
 
-use kvraft_core::scenario::{Challenge, Scenario};
+use kvraft_core::scenario::{Challenge, Scenario, story_file};
 use kvraft_core::session::Session;
 use kvraft_core::sim::Status;
 use kvraft_core::types::Tick;
+use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 use std::sync::Arc;
@@ -17,6 +18,12 @@ const EXPORTED_015: &str = include_str!("exported-0.1.5.txt");
 /// The same for release 0.1.7. 27 runs are seeds of version 4, four of them with a bug, and two were
 /// typed. They have the actions `request`, `sessions`, `option`, `compact auto` and `keys words`.
 const EXPORTED_017: &str = include_str!("exported-0.1.7.txt");
+
+/// The same for release 0.2.0. Each cluster grows, and its first founder loses its disk.
+const EXPORTED_020: &str = include_str!("exported-0.2.0.txt");
+
+/// Each line has a story, and the ticks of its slides, its end and its trace hash in release 0.2.0.
+const STORIES_020: &str = include_str!("stories-0.2.0.jsonl");
 
 /// Each line has a file of the gallery, a tick, and the trace hash at that tick in release 0.1.7.
 /// URLs name these runs by their ids.
@@ -54,6 +61,29 @@ fn the_runs_that_015_exported_have_their_hashes() {
 fn the_runs_that_017_exported_have_their_hashes() {
     assert_eq!(EXPORTED_017.lines().count(), 29);
     assert_eq!(changed(EXPORTED_017), [""; 0]);
+}
+
+#[test]
+fn the_runs_that_020_exported_have_their_hashes() {
+    assert_eq!(EXPORTED_020.lines().count(), 24);
+    assert_eq!(changed(EXPORTED_020), [""; 0]);
+}
+
+#[test]
+fn the_stories_of_020_have_their_slides_and_hashes() {
+    assert_eq!(STORIES_020.lines().count(), 10);
+    for line in STORIES_020.lines() {
+        let stored: Value = serde_json::from_str(line).expect("it is JSON");
+        let story = stored["story"].as_str().expect("it is a text");
+        let file = story_file(story).expect("a story opens for ever");
+        let scenario = Scenario::from_json(&file).expect("its file is valid");
+        let end = scenario.until.expect("a story ends");
+        let mut session = Session::play(Arc::new(scenario));
+        session.advance(end.0, u64::MAX);
+        let slides: Vec<u64> = session.told().iter().map(|told| told.tick.0).collect();
+        let hash = format!("{:016x}", session.world().trace_hash());
+        assert_eq!(json!({ "story": story, "hash": hash, "end": end.0, "slides": slides }), stored);
+    }
 }
 
 #[test]
