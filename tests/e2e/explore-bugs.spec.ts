@@ -37,6 +37,32 @@ test("the search, its seeds and its findings have the run's bugs @tools @journey
   await expect(page.locator('[data-finding], [data-testid=explore-seeds]')).toHaveCount(0);
 });
 
+test('a finding that no checker reports has its own name, opens with its sentence, and shrinks @tools @journey', async ({ lab, page }) => {
+  await lab.open('?seed=7&lang=zh-CN&bugs=read-unconfirmed');
+  await lab.dialog('explorer');
+  await page.getByTestId('explore-first').fill('v4:0');
+  await page.getByTestId('explore-toggle').click();
+  const row = page.locator('[data-finding="v4:0"]');
+  await expect(row).toContainText('未经确认的读', SLOWLY);
+  await page.getByTestId('explore-toggle').click();
+  await row.getByRole('button', { name: '缩减' }).click();
+  await expect(row).toContainText('无法再缩减', SLOWLY);
+  await row.getByRole('button', { name: '打开此种子' }).click();
+  await expect(page.locator('kvraft-headline')).toContainText('却没有证实', SLOWLY);
+  await page.reload();
+  await expect(page.locator('kvraft-headline')).toContainText('却没有证实', SLOWLY);
+});
+
+test('History says that no client has seen a violation yet', async ({ lab, page }) => {
+  await lab.open('?seed=1&revision=4&servers=3&bugs=forget-duplicates&lang=en&at=1000');
+  await lab.show('history');
+  await lab.type('cut leader c1');
+  await lab.type('append x a');
+  await lab.type('play');
+  await expect(page.getByTestId('violation')).toBeVisible(SLOWLY);
+  await expect(page.getByTestId('verdict')).toContainText('no client has seen the violation yet');
+});
+
 test("the lab's missing no-op and a lesson's bugs are left out @details", async ({ lab, page }) => {
   await lab.open('?seed=1&lang=en&preset=lab&bugs=no-noop');
   await lab.dialog('explorer');

@@ -8,11 +8,11 @@ use kvraft_sim::session::Session;
 use kvraft_sim::shrink::Shrinker;
 use std::sync::Arc;
 
-/// A rule about single events, and two demands on the repaired cluster.
+/// Two rules about single reads, and a demand on the repaired cluster.
 const CASES: [(BugId, u64, Kind); 3] = [
     (BugId::ReadUnconfirmed, 0, Kind::UnconfirmedRead),
-    (BugId::SilentDuplicate, 4, Kind::NoAnswer),
     (BugId::ForgetNextPage, 2, Kind::NoAnswer),
+    (BugId::TransferForEver, 84, Kind::NoAnswer),
 ];
 
 fn seed(bug: BugId, number: u64) -> Nemesis {

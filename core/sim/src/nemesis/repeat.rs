@@ -85,11 +85,20 @@ impl Repeater {
 impl Nemesis {
     /// The same plan and generator, with a new cluster in which no fault comes by itself.
     fn restarted(&self, setup: Setup) -> Self {
-        let swarm = self.swarm.as_deref().map(|Swarm { cluster, plan, sessions, .. }| {
-            let mut watch = Watch::new(self.seed, &setup, plan);
+        // With bugs, `repeat` sees whether correct servers need more time, so a short wait is enough.
+        let has_bugs = self.session.world().setup().bugs != BugSet::NONE;
+        let swarm = self.swarm.as_deref().map(|swarm| {
+            let mut watch = Watch::new(self.seed, &setup, &swarm.plan);
             watch.armed = [Tick(u64::MAX); Cue::COUNT];
-            let (cluster, plan, sessions) = (cluster.clone(), plan.clone(), *sessions);
-            Box::new(Swarm { cluster, plan, sessions, watch, agenda: Vec::new(), target: None })
+            Box::new(Swarm {
+                cluster: swarm.cluster.clone(),
+                plan: swarm.plan.clone(),
+                sessions: swarm.sessions,
+                watch,
+                agenda: Vec::new(),
+                target: None,
+                entries_per_client: if has_bugs { 0 } else { swarm.entries_per_client },
+            })
         });
         let mut session = Session::new(setup);
         session.keep_events(0);

@@ -45,7 +45,8 @@ impl Machine {
 
     fn receive(&mut self, from: u32, term: u64, message: Message<Number>) -> Vec<Effect<Number>> {
         let (from, to, term) = (NodeId(from), NodeId(3), Term(term));
-        self.step(Input::Receive(Envelope { cluster: None, from, to, term, message }))
+        let cluster = self.server.cluster();
+        self.step(Input::Receive(Envelope { cluster, from, to, term, message }))
     }
 
     /// Follows S1 in term 2, forwards read 1, and returns the leader's response.

@@ -34,6 +34,8 @@ listed!(
 const ELECTION_TIMEOUTS: u64 = 60;
 /// The number of them after which an operator looks for a server that disrupts the others.
 const SLOW_ELECTION_TIMEOUTS: u64 = 10;
+/// Time for about a hundred calls of a client, which may lose its session again and again.
+pub const ENTRIES_PER_CLIENT: u64 = 4000;
 /// The most retries of a call while a Clerk looks for the leader.
 const RETRIES: u64 = 80;
 /// More bytes than any entry of a workload has in a message.
@@ -180,8 +182,7 @@ impl Nemesis {
         let arrivals = self.session.world().messages().map(|message| message.due);
         let syncs = self.session.world().nodes().iter().filter_map(|node| node.disk().sync_ends());
         let old = arrivals.chain(syncs).max().unwrap_or(start).since(start);
-        // Time for about a hundred calls of each client, which may lose its session again and again.
-        let calls = 4000 * self.clients().count() as u64;
+        let calls = self.state().entries_per_client * self.clients().count() as u64;
         let longest = self.greatest(|config| config.election_timeout_max);
         let slow = SLOW_ELECTION_TIMEOUTS * longest;
         let patience = old

@@ -84,8 +84,16 @@ impl Nemesis {
             swarm: None,
             finding: None,
         };
-        let (agenda, target) = (Vec::new(), None);
-        nemesis.swarm = Some(Box::new(Swarm { cluster, plan, sessions, watch, agenda, target }));
+        let (agenda, target, entries_per_client) = (Vec::new(), None, load::ENTRIES_PER_CLIENT);
+        nemesis.swarm = Some(Box::new(Swarm {
+            cluster,
+            plan,
+            sessions,
+            watch,
+            agenda,
+            target,
+            entries_per_client,
+        }));
         nemesis.begin();
         nemesis
     }

@@ -51,6 +51,8 @@ pub struct Swarm {
     pub agenda: Vec<(Tick, Task)>,
     /// The voters of the last change of members that a leader has accepted.
     pub target: Option<Membership>,
+    /// The entries that each client may need under load until one of its calls is answered.
+    pub entries_per_client: u64,
 }
 
 /// Something that is to be done at a later tick.
