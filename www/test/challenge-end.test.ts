@@ -11,9 +11,9 @@ vi.mock('../src/lessons/saved-progress.ts');
 
 const SOLUTIONS = new URL('../../tests/challenges/', import.meta.url);
 
-async function attempt(id: string) {
+async function attempt(id: string, text = galleryFile(`challenges/${id}.json`)) {
   const { run, at } = await directed();
-  const session = new ChallengeSession(run, run.open.core.challenge(galleryFile(`challenges/${id}.json`)));
+  const session = new ChallengeSession(run, run.open.core.challenge(text));
   session.begin(false);
   const endAt = (tick: number, ...lines: string[]) => {
     at(tick, ...lines);
@@ -35,7 +35,7 @@ test('a last action that misses a goal ends the attempt, until the reader goes b
 
 test('a reply that a goal excludes ends the attempt', async () => {
   const ghost = await attempt('ghost-write');
-  expect(ghost.endAt(5000, 'put x 1')).toBeUndefined();
+  expect(ghost.endAt(5000, 'crash 1', 'crash 2', 'put x 2')).toBeUndefined();
   expect(ghost.endAt(9000)).toEqual({ kind: 'reply', goal: 1 });
   const lost = await attempt('lost-write');
   lost.endAt(5000, 'put x 1');
@@ -63,4 +63,41 @@ test.each(readdirSync(SOLUTIONS))('the solution %s never meets a dead end', asyn
     expect(endAt(tick, line), line).toBeUndefined();
   expect([endAt(until), session.attempt?.verdict]).toEqual([undefined, 'solved']);
   solution.free();
+});
+
+const WRONG: Record<string, Record<string, object[]>> = JSON.parse(
+  readFileSync(new URL('../../tests/wrong-attempts.json', import.meta.url), 'utf8'),
+);
+const WRONG_CASES = Object.entries(WRONG).flatMap(([id, all]) =>
+  Object.entries(all).map(([name, steps]) => ({ id, name, steps })),
+);
+
+test.each(WRONG_CASES)('$id is never solved if $name', async ({ id, steps }) => {
+  const { start } = JSON.parse(galleryFile(`challenges/${id}.json`));
+  const own = start.steps ?? [];
+  const played = play(JSON.stringify({ ...start, steps: [...own, ...steps] }));
+  played.seek(start.until);
+  const { session, endAt } = await attempt(id);
+  const actions = played.actions().slice(own.flatMap((step: { do: string | string[] }) => step.do).length);
+  for (const { tick, line } of actions) {
+    endAt(tick, line);
+    expect(session.attempt?.verdict, line).not.toBe('solved');
+  }
+  endAt(start.until);
+  expect(session.moves).toBe(actions.length);
+  expect(session.attempt?.verdict).not.toBe('solved');
+  played.free();
+});
+
+test('a caption or an expectation in the start changes no goal', async () => {
+  const file = JSON.parse(galleryFile('challenges/elect-s5.json'));
+  file.start.steps[0].say = 'S1 starts an election.';
+  file.start.expect = [{ at: 100, that: { leader: 'S2' } }];
+  file.goals[0].that = { leader: 'any', term: 2 };
+  const { session, endAt } = await attempt('own', JSON.stringify(file));
+  endAt(1000);
+  expect([session.reached, session.spoiled, session.attempt]).toEqual([0, undefined, undefined]);
+  endAt(2000, 'isolate 1');
+  endAt(20_000);
+  expect([session.reached, session.attempt?.verdict]).toEqual([1, 'solved']);
 });

@@ -2,9 +2,7 @@
 //! not solved by doing nothing, by breaking its rules, or by a similar but wrong attempt.
 
 use kvraft_core::raft::{BugId, BugSet};
-use kvraft_core::scenario::{
-    Challenge, Condition, Scenario, Step, Texts, Trigger, challenge_schema,
-};
+use kvraft_core::scenario::{Challenge, Scenario, Step, Texts, Trigger, challenge_schema};
 use kvraft_core::session::Session;
 use kvraft_core::types::Tick;
 use kvraft_sim::challenge::{Attempt, Refusal, judge};
@@ -192,26 +190,23 @@ fn what_must_not_be_spoils_an_attempt() {
     assert!(!found.is_solution());
 }
 
-/// For each challenge, an attempt that looks like a solution but is none.
+/// Each challenge has attempts that keep its rules and look like solutions. The page's tests play them too.
 #[test]
-fn near_misses_are_no_solutions() {
-    let misses: [(&str, &[&str]); 6] = [
-        ("three-are-too-many", &["crash 1", "crash 2", "put x 1"]),
-        ("two-leaders", &["partition 1 2 | 3 4 5", "heal"]),
-        ("one-cut-link", &["cut 1 c1", "c1 put x 1", "c2 put x 2"]),
-        ("ghost-write", &["put x 1"]),
-        ("snapshot-rescue", &["crash 3", "put x 1", "restart 3"]),
-        ("lost-write", &["lie 1 on", "put x 1", "get x"]),
-    ];
-    for (id, lines) in misses {
-        let challenge = named(id);
-        let mut recording = challenge.start.clone();
-        let lines = lines.iter().map(ToString::to_string).collect();
-        let when = Condition::Leader { server: None, term: None };
-        let trigger = Trigger::When(when);
-        recording.steps.push(Step { trigger, wait: 1000, lines, ..Step::default() });
-        let found = attempt(&challenge, &recording);
-        assert!(!found.is_solution(), "{id}: {found:?}");
+fn the_command_accepts_no_wrong_attempt() {
+    let all: BTreeMap<String, BTreeMap<String, Vec<Value>>> =
+        serde_json::from_str(include_str!("../../wrong-attempts.json")).expect("it is valid");
+    for challenge in challenges() {
+        let attempts = &all[&challenge.id];
+        assert!(attempts.len() >= 2, "{}", challenge.id);
+        for (name, steps) in attempts {
+            let mut file = challenge.start.to_json();
+            let start = file["steps"].as_array().cloned().unwrap_or_default();
+            file["steps"] = [start, steps.clone()].concat().into();
+            let recording = exported(&Scenario::from_json(&file.to_string()).expect("it is valid"));
+            let output = kvraft_lab(&["check", "--challenge", &challenge.id, &recording.to_link()]);
+            assert_eq!(output.status.code(), Some(1), "{}: {name}: {output:?}", challenge.id);
+            assert!(attempt(&challenge, &recording).moves > 0, "{}: {name}", challenge.id);
+        }
     }
 }
 

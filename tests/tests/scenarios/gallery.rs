@@ -124,6 +124,7 @@ fn says_wrong(condition: &Condition) -> bool {
         | Condition::Delivered { .. }
         | Condition::Lost { .. }
         | Condition::Returned { .. }
+        | Condition::Executed(_)
         | Condition::Linearizable(true) => false,
     }
 }

@@ -83,6 +83,8 @@ pub struct ScenarioView {
 pub struct ToldView {
     /// The tick at which it was said.
     pub tick: f64,
+    /// The position of its step in the scenario, from 0.
+    pub step: u32,
     /// The text, by language.
     #[serde(serialize_with = "by_language")]
     #[tsify(type = "Map<string, string>")]
@@ -183,6 +185,7 @@ impl Session {
         let steps = self.core.scenario().map_or(&[][..], |scenario| scenario.steps.as_slice());
         list(self.core.told().iter().map(|told| ToldView {
             tick: number(told.tick.0),
+            step: u32::try_from(told.step).unwrap_or(u32::MAX),
             say: steps.get(told.step).map_or_else(Texts::new, |step| step.say.clone()),
             show: steps.get(told.step).and_then(|step| step.show.clone()),
         }))

@@ -13,6 +13,7 @@ interface Condition {
   readonly not?: Condition;
   readonly returned?: string;
   readonly number?: number;
+  readonly now?: true;
 }
 
 /** A call returns only once, so its reply decides a condition about that call for ever. */
@@ -20,8 +21,8 @@ function isRuledOut(condition: Condition, engine: EngineReader): boolean {
   const { all, any, not } = condition;
   if (all !== undefined) return all.some((part) => isRuledOut(part, engine));
   if (any !== undefined) return any.every((part) => isRuledOut(part, engine));
-  const { returned, number } = not ?? condition;
-  if (number === undefined || !/^C\d+$/i.test(returned ?? '')) return false;
+  const { returned, number, now } = not ?? condition;
+  if (now || number === undefined || !/^C\d+$/i.test(returned ?? '')) return false;
   return engine.holds(JSON.stringify({ returned, number })) && !engine.holds(JSON.stringify(condition));
 }
 

@@ -44,6 +44,8 @@ export class ChallengeSession {
   readonly #core: ReturnType<Core['challenge']>;
   /** The number of actions that belong to the start of the challenge. */
   readonly #own: number;
+  /** The numbers of steps and expectations of the start. The goals and the forbidden conditions follow them. */
+  readonly #before: { readonly goals: number; readonly never: number };
   readonly #deadEnds: DeadEnds;
   #closed = false;
   /** The run as it was opened, and the verdict on all of its actions. */
@@ -56,9 +58,11 @@ export class ChallengeSession {
     this.view = core.view();
     this.#deadEnds = new DeadEnds(core, this.view);
     this.id = id ?? this.view.id;
-    const { steps = [] } = JSON.parse(this.view.scenario) as {
+    const { steps = [], expect = [] } = JSON.parse(this.view.scenario) as {
       readonly steps?: readonly { readonly do?: string | readonly string[] }[];
+      readonly expect?: readonly unknown[];
     };
+    this.#before = { goals: steps.length - this.view.goals.length, never: expect.length - this.view.never.length };
     this.#own = steps.flatMap((step) => step.do ?? []).length;
   }
 
@@ -101,8 +105,11 @@ export class ChallengeSession {
     if (engine === undefined) return;
     const standing = (): string => `${this.reached} ${this.spoiled} ${this.moves} ${JSON.stringify(this.deadEnd)}`;
     const before = standing();
-    this.reached = Math.min(engine.told().length, this.view.goals.length);
-    const failed = engine.expectations().findIndex(({ verdict }) => verdict === 'failed');
+    this.reached = engine.told().filter(({ step }) => this.#before.goals <= step).length;
+    const failed = engine
+      .expectations()
+      .slice(this.#before.never)
+      .findIndex(({ verdict }) => verdict === 'failed');
     this.spoiled = failed < 0 ? undefined : failed;
     this.moves = Math.max(0, this.#count());
     const { move, branch, attempt: first } = this.#opened ?? {};

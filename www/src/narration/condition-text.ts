@@ -77,6 +77,7 @@ export function conditionText(it: Facts, t: Translate): string {
     return say('that.log', { server: word('server'), terms: terms === '' ? '–' : terms });
   }
   if (given('returned')) return returnedText(it, t);
+  if (given('executed')) return say('that.executed', { client: callText(word('executed'), it) });
   if (given('violation')) {
     const key = `judge.${word('violation')}`;
     return say(isTextKey(key) ? 'that.violation' : 'that.any-violation', {
@@ -104,9 +105,15 @@ export function conditionText(it: Facts, t: Translate): string {
 
 function returnedText(it: Facts, t: Translate): string {
   const say = sayIn(t);
-  const client = String(it['returned']);
-  const number = it['number'] == null ? '' : ` #${String(it['number'])}`;
+  const client = callText(String(it['returned']), it);
   return it['answer'] == null
-    ? say('that.returned', { client: `${client}${number}` })
-    : say('that.returned.answer', { client: `${client}${number}`, answer: String(it['answer']) });
+    ? say('that.returned', { client })
+    : say('that.returned.answer', { client, answer: String(it['answer']) });
+}
+
+/** The calls that a condition names, such as `C1 #2 (put x 1)`. */
+function callText(client: string, it: Facts): string {
+  const number = it['number'] == null ? '' : ` #${String(it['number'])}`;
+  const command = ['call', 'key', 'value'].flatMap((key) => it[key] ?? []).join(' ');
+  return command === '' ? `${client}${number}` : `${client}${number} (${command})`;
 }

@@ -1,9 +1,11 @@
 //! Conditions: statements that a scenario can wait for or require, about the state of a run or
 //! about what has just happened in it.
 
+use super::CallPattern;
 use crate::check::linearizability::{self, Verdict};
 use crate::check::{Property, Report};
 use crate::sim::{Address, Client, Event, Node, Status, Summary, World};
+use kvraft_engine::kv::{Answer, Execution};
 use kvraft_engine::raft::{self, Payload, Role};
 use kvraft_engine::sorted::SortedMap;
 use kvraft_engine::types::{ClientId, LogIndex, NodeId, RequestNumber, Term};
@@ -142,13 +144,15 @@ pub enum Condition {
     },
     /// A call has returned, now or earlier.
     Returned {
-        /// The client.
-        client: ClientId,
-        /// The number of the call; if none, the last one or any before it.
-        number: Option<RequestNumber>,
+        /// Which calls count.
+        call: CallPattern,
         /// The answer as it prints; `ErrTimeout` if the Clerk gave up. If none, any answer.
         answer: Option<String>,
+        /// Whether only the moment of the return counts.
+        is_now: bool,
     },
+    /// A server executes the request of such a call. A duplicate that it skips does not count.
+    Executed(CallPattern),
     /// A judge has reported a violation: this one or, if none is named, any.
     Violation(Option<Property>),
     /// The clients' history is linearizable, or is not. Neither is true while it is undecided.
@@ -288,11 +292,13 @@ impl Condition {
                 })
             }
             Self::Converged => converged(nodes),
-            Self::Sent { .. } | Self::Delivered { .. } | Self::Lost { .. } | Self::Truncated(_) => {
-                scene.events.iter().any(|event| self.is_met_by(event))
-            }
-            Self::Returned { client, number, answer } => {
-                returned(scene.world, *client, *number, answer.as_deref())
+            Self::Sent { .. }
+            | Self::Delivered { .. }
+            | Self::Lost { .. }
+            | Self::Truncated(_)
+            | Self::Executed(_) => scene.events.iter().any(|event| self.is_met_by(event)),
+            Self::Returned { call, answer, is_now } => {
+                returned(scene, call, answer.as_deref(), *is_now)
             }
             Self::Logged { client, times } => {
                 scene.world.nodes().iter().any(|node| has_logged(node, *client, *times))
@@ -366,6 +372,11 @@ impl Condition {
                 Self::Truncated(wanted),
                 Event::Raft { server, event: raft::Event::Truncated { .. } },
             ) => wanted.is_none_or(|wanted| wanted == *server),
+            (Self::Executed(call), Event::Applied { applied, .. }) => {
+                let request =
+                    applied.request.as_ref().filter(|_| applied.outcome == Execution::Executed);
+                request.is_some_and(|it| call.matches(it.client, it.number, &it.command))
+            }
             _ => false,
         }
     }
@@ -406,29 +417,31 @@ fn converged(nodes: &[Node]) -> bool {
     up && commit == last.index && applied == commit && nodes.iter().all(|node| state(node) == first)
 }
 
-fn returned(
-    world: &World,
-    client: ClientId,
-    number: Option<RequestNumber>,
-    answer: Option<&str>,
-) -> bool {
+fn returned(scene: Scene, call: &CallPattern, answer: Option<&str>, is_now: bool) -> bool {
+    let CallPattern { client, mut number, .. } = *call;
+    if is_now {
+        let of_client = |event: &Event| {
+            let Event::Returned { client: own, number: its, .. } = *event else { return None };
+            (own == client && number.is_none_or(|wanted| wanted == its)).then_some(its)
+        };
+        let Some(found) = scene.events.iter().find_map(of_client) else { return false };
+        number = Some(found);
+    }
+    let world = scene.world;
     if world.client(client).is_none_or(|one| number > Some(one.clerk().last_number())) {
         return false;
     }
     let theirs = world.history().iter().rev().filter(|operation| operation.client == client);
     let theirs = theirs.take_while(|operation| number <= Some(operation.number));
-    theirs.filter(|operation| number.is_none_or(|number| number == operation.number)).any(
-        |operation| {
-            operation.returned.is_some()
-                && answer.is_none_or(|wanted| match &operation.answer {
-                    Some(found) => {
-                        let found = found.to_string();
-                        // The console prints texts in quotes, and people write them in the same
-                        // way.
-                        found == wanted || format!("\"{found}\"") == wanted
-                    }
-                    None => wanted == "ErrTimeout",
-                })
-        },
-    )
+    theirs.filter(|operation| number.is_none_or(|number| number == operation.number)).any(|it| {
+        it.returned.is_some()
+            && call.matches(client, it.number, &it.command)
+            && answer.is_none_or(|wanted| prints_as(it.answer.as_ref(), wanted))
+    })
+}
+
+fn prints_as(answer: Option<&Answer>, wanted: &str) -> bool {
+    let Some(found) = answer.map(Answer::to_string) else { return wanted == "ErrTimeout" };
+    // The console prints texts in quotes, and people write them in the same way.
+    found == wanted || format!("\"{found}\"") == wanted
 }

@@ -220,8 +220,8 @@ fn pair_subject(key: &str, value: &str) -> u64 {
 fn add_subjects(condition: &Condition, subjects: &mut Vec<u64>) -> bool {
     if let Condition::Store { key, .. } = condition {
         subjects.push(fingerprint(&key.as_str()));
-    } else if let Condition::Returned { client, number, .. } = condition {
-        subjects.push(fingerprint(&(client, number)));
+    } else if let Condition::Returned { call, is_now: false, .. } = condition {
+        subjects.push(fingerprint(&(call.client, call.number)));
     } else {
         let parts = parts_of(condition);
         return !parts.is_empty() && parts.iter().all(|part| add_subjects(part, subjects));

@@ -4,6 +4,8 @@
 
 mod challenge;
 
+mod call_pattern;
+
 mod condition;
 
 pub(crate) mod narration;
@@ -17,6 +19,7 @@ mod expectations;
 #[cfg(feature = "json")]
 mod json;
 
+pub use call_pattern::{CALL_VERBS, CallPattern};
 pub use challenge::{Challenge, Goal, verb_of};
 pub(crate) use condition::Scene;
 pub use condition::{Condition, MESSAGES, RoleName};

@@ -35,6 +35,7 @@ export const conditions = {
   'that.lost': 'a message is lost {message}',
   'that.returned': '{client} has its reply',
   'that.returned.answer': '{client} has the reply {answer}',
+  'that.executed': 'a server executes the request of {client}',
   'that.violation': '{property} is violated',
   'that.any-violation': 'a property is violated',
   'that.linearizable': 'the history is linearizable',

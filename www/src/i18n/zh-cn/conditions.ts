@@ -36,6 +36,7 @@ export const conditions: Readonly<Record<keyof typeof english, string>> = {
   'that.lost': '消息丢失 {message}',
   'that.returned': '{client} 收到回复',
   'that.returned.answer': '{client} 收到回复 {answer}',
+  'that.executed': '有服务器执行 {client} 的请求',
   'that.violation': '违反{property}',
   'that.any-violation': '有性质被违反',
   'that.linearizable': '历史是线性一致的',

@@ -30,7 +30,9 @@ fn stored(key: u64, value: Option<u64>, server: Option<NodeId>) -> Condition {
 
 fn returned(number: Option<u64>, answer: Option<&str>) -> Condition {
     let (number, answer) = (number.map(RequestNumber), answer.map(String::from));
-    Condition::Returned { client: ClientId(1), number, answer }
+    let call =
+        crate::scenario::CallPattern { number, ..crate::scenario::CallPattern::of(ClientId(1)) };
+    Condition::Returned { call, answer, is_now: false }
 }
 
 fn any_condition(rng: &mut Rng) -> Condition {

@@ -3,7 +3,7 @@
 use super::shape::{Field, SETTINGS, Shape, Variant, described};
 use crate::check::Property;
 use crate::console;
-use crate::scenario::{MESSAGES, RoleName};
+use crate::scenario::{CALL_VERBS, MESSAGES, RoleName};
 use crate::sim::{CLIENTS_MAX, DELAY_MAX, SERVERS_MAX};
 use kvraft_engine::kv::{KEY_MAX, VALUE_MAX};
 use kvraft_engine::raft::{BugSet, Revision};
@@ -134,6 +134,10 @@ fn properties_or_any() -> Vec<&'static str> {
 
 fn messages() -> Vec<&'static str> {
     MESSAGES.to_vec()
+}
+
+fn call_verbs() -> Vec<&'static str> {
+    CALL_VERBS.to_vec()
 }
 
 fn roles() -> Vec<&'static str> {
@@ -320,6 +324,10 @@ static EXPECTATION: Shape = Shape::Choice(&[
     variant("end", &CONDITION, &[], "True when the scenario is over."),
 ]);
 
+const CALL_NUMBER: Field = field("number", &POSITIVE, "The call's number.");
+const CALL_VERB: Field = field("call", &Shape::Word(call_verbs), "The kind of call.");
+const CALL_KEY: Field = field("key", &TEXT, "The call's key.");
+const CALL_VALUE: Field = field("value", &TEXT, "The value that the call writes.");
 static ENDS: &[Field] =
     &[field("from", &Shape::End, "Whence."), field("to", &Shape::End, "Whither.")];
 static ON: &[Field] = &[field("on", &POSITIVE, "On at least so many servers; 1 if absent.")];
@@ -387,7 +395,11 @@ pub(super) static CONDITION: Shape = Shape::Choice(&[
         "returned",
         &Shape::Client,
         &[
-            field("number", &POSITIVE, "The call's number."),
+            CALL_NUMBER,
+            CALL_VERB,
+            CALL_KEY,
+            CALL_VALUE,
+            field("now", &Shape::Yes, "Only the moment of the return counts."),
             field(
                 "answer",
                 &TEXT,
@@ -395,6 +407,12 @@ pub(super) static CONDITION: Shape = Shape::Choice(&[
             ),
         ],
         "A call has returned to this client.",
+    ),
+    variant(
+        "executed",
+        &Shape::Client,
+        &[CALL_NUMBER, CALL_VERB, CALL_KEY, CALL_VALUE],
+        "A server executes a request of this client.",
     ),
     variant(
         "truncated",

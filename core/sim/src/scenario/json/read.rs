@@ -9,7 +9,8 @@ use crate::check::Property;
 use crate::console;
 use crate::logs::command;
 use crate::scenario::{
-    Condition, Deadline, Expectation, MESSAGES, RoleName, Rule, Scenario, Step, Texts, Trigger,
+    CALL_VERBS, CallPattern, Condition, Deadline, Expectation, MESSAGES, RoleName, Rule, Scenario,
+    Step, Texts, Trigger,
 };
 use crate::sim::{self, Address, GivenMemory, Setup, World};
 use crate::sniff::IS_PAGE_MODULE;
@@ -463,10 +464,11 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
         Condition::Delivered { from: end("from"), to: end("to") }
     } else if has("lost") {
         Condition::Lost { from: end("from"), to: end("to") }
-    } else if let Some(client) = value.get("returned").and_then(|value| numbered(value, 'C')) {
+    } else if let Some(call) = call_pattern(value, "returned") {
         let answer = value.get("answer").and_then(Value::as_str).map(str::to_owned);
-        let number = number(value, "number").map(RequestNumber);
-        Condition::Returned { client: ClientId(client), number, answer }
+        Condition::Returned { call, answer, is_now: has("now") }
+    } else if let Some(call) = call_pattern(value, "executed") {
+        Condition::Executed(call)
     } else if let Some(word) = value.get("violation").and_then(Value::as_str) {
         Condition::Violation(Property::ALL.into_iter().find(|property| property.id() == word))
     } else if let Some(expected) = value.get("linearizable").and_then(Value::as_bool) {
@@ -477,6 +479,18 @@ pub(super) fn condition(value: &Value) -> Option<Condition> {
         Condition::Any(many("any"))
     } else {
         Condition::Not(Box::new(condition(value.get("not")?)?))
+    })
+}
+
+/// The calls of the client in the field `kind`.
+fn call_pattern(value: &Value, kind: &str) -> Option<CallPattern> {
+    let text = |key: &str| value.get(key).and_then(Value::as_str);
+    Some(CallPattern {
+        client: ClientId(numbered(value.get(kind)?, 'C')?),
+        number: number(value, "number").map(RequestNumber),
+        verb: CALL_VERBS.iter().copied().find(|verb| text("call") == Some(verb)),
+        key: text("key").map(str::to_owned),
+        value: text("value").map(str::to_owned),
     })
 }
 

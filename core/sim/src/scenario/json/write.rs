@@ -1,11 +1,12 @@
 //! Converts a scenario to a file. Only values that differ from the defaults are written.
 
 use super::shape::{Kind, Place, SETTINGS};
-use crate::scenario::{Condition, Deadline, Expectation, Rule, Scenario, Step, Texts, Trigger};
+use crate::scenario::{
+    CallPattern, Condition, Deadline, Expectation, Rule, Scenario, Step, Texts, Trigger,
+};
 use crate::sim::{self, Address, GivenMemory, ServerStart, Setup};
 use kvraft_engine::kv::{Command, Op};
 use kvraft_engine::raft::{Config, Durable, Payload, Revision};
-use kvraft_engine::types::{ClientId, RequestNumber};
 use serde_json::{Map, Value, json};
 use std::fmt;
 
@@ -256,9 +257,10 @@ fn condition(it: &Condition) -> Value {
             set("lost", json!(true));
             ends(*from, *to, &mut set);
         }
-        Condition::Returned { client, number, answer } => {
-            returned(*client, *number, answer.as_deref(), &mut set);
+        Condition::Returned { call, answer, is_now } => {
+            returned(call, answer.as_deref(), *is_now, &mut set);
         }
+        Condition::Executed(call) => call_pattern("executed", call, &mut set),
         Condition::Violation(property) => {
             set("violation", json!(property.map_or("any", crate::check::Property::id)));
         }
@@ -302,17 +304,31 @@ fn counted(it: &Condition, set: &mut impl FnMut(&str, Value)) {
 }
 
 fn returned(
-    client: ClientId,
-    number: Option<RequestNumber>,
+    call: &CallPattern,
     answer: Option<&str>,
+    is_now: bool,
     set: &mut impl FnMut(&str, Value),
 ) {
-    set("returned", name(&client));
-    if let Some(number) = number {
-        set("number", json!(number.0));
-    }
+    call_pattern("returned", call, set);
     if let Some(answer) = answer {
         set("answer", json!(answer));
+    }
+    if is_now {
+        set("now", json!(true));
+    }
+}
+
+fn call_pattern(kind: &str, call: &CallPattern, set: &mut impl FnMut(&str, Value)) {
+    set(kind, name(&call.client));
+    if let Some(number) = call.number {
+        set("number", json!(number.0));
+    }
+    let texts =
+        [("call", call.verb), ("key", call.key.as_deref()), ("value", call.value.as_deref())];
+    for (key, text) in texts {
+        if let Some(text) = text {
+            set(key, json!(text));
+        }
     }
 }
 
