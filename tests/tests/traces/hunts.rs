@@ -1,6 +1,7 @@
 //! `kvraft-lab check` on the traces of a hunt.
 
 use crate::command::check;
+use crate::stored::check_stored_hunt;
 use crate::written::jsonl;
 use kvraft_debugger::evidence::Harm;
 use kvraft_debugger::hunt::Verdict;
@@ -206,4 +207,58 @@ fn only_selects_deviations_by_their_name_or_by_their_id() {
     let (_, words) = check(trace, &["--only", "deviation"]);
     assert!(words.contains("deviation [vote-not-recorded]"), "{words}");
     assert_eq!(check(trace, &["--only", "wrong-step"]).1, words);
+}
+
+#[test]
+fn an_old_snapshot_is_the_cause_of_a_stale_read_in_a_trace_and_in_its_folder() {
+    for file in ["1-stale.jsonl", "."] {
+        let words = check_stored_hunt(&[file]);
+        let steps: Vec<_> =
+            words.lines().filter(|it| it.contains(" s  S1 gives its service a snapshot")).collect();
+        assert!(matches!(steps[..], [step] if step.ends_with("<- the cause")), "{words}");
+        assert!(words.contains("snapshot.go:29") && !words.contains("cause is unknown"), "{words}");
+    }
+}
+
+#[test]
+fn each_wrong_delivery_is_the_cause_of_a_later_failure_of_the_service() {
+    let explanation = |given: &str, code: &str, failure: &str| {
+        let facts = r#"{"server":"S1","index":1,"before":2,"actual":2,"command":"c","other":"S0","first":"a"}"#;
+        let run = first_run(&jsonl(&format!(
+            "run servers=3 first=0 test=Hunt; apply t=1 s=1 index=1 text=a; apply s=1 index=2 text=b
+             apply t=5 s=1 at=raft.go:7 {given}; say step=raft code={code} facts={facts}
+             say t=9 damage=true text=Wrong. finding={failure}; test ok=false"
+        )));
+        run["explanations"][0].clone()
+    };
+    for (given, code) in [
+        ("index=1 snapshot=true", "tap-rollback"),
+        ("index=3 snapshot=true", "tap-bad-snapshot"),
+        ("index=3 snapshot=true", "tap-foreign-snapshot"),
+        ("index=4 text=d", "tap-gap"),
+        ("index=1 text=a", "tap-repeat"),
+        ("index=1 text=c", "tap-conflict"),
+    ] {
+        for failure in ["stale layer=raft", "twice layer=raft", "never-returns layer=raft"] {
+            let one = explanation(given, code, failure);
+            let cause =
+                one["steps"].as_array().and_then(|all| all.iter().find(|it| it["cause"] == true));
+            let named = (cause.map(|it| &it["line"]), &one["places"][0]["at"], &one["lineUnknown"]);
+            assert_eq!(
+                named,
+                (Some(&json!(4)), &json!("raft.go:7"), &json!(false)),
+                "{code}: {one}"
+            );
+        }
+    }
+    for failure in ["log-size", "no-leader", "bad-config layer=controller"] {
+        let one = explanation("index=1 snapshot=true", "tap-rollback", failure);
+        assert_eq!(one["lineUnknown"], true, "{one}");
+    }
+}
+
+#[test]
+fn the_advice_for_a_missing_append_names_snapshots() {
+    let log = "--- FAIL: TestSnapshotRecover4B (9.00s)\n    test_test.go:1: 0 missing element x 0 1 y in Append result x 0 0 y\n";
+    assert!(check(log, &[]).1.contains("a snapshot that is older than its state"));
 }

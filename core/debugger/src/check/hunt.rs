@@ -5,9 +5,12 @@ use super::{Review, words};
 use crate::finding::Finding;
 use crate::finding::catalogue::{Kind, Topic, hunted};
 use crate::run::indexed::Run;
-use crate::run::mark::FindingLine;
+use crate::run::mark::{FindingLine, Mark};
 use crate::run::record::What;
 use kvraft_sim::check::Property::{ElectionSafety, StateMachineSafety};
+
+/// The maximum number of wrong deliveries that are looked at.
+const DELIVERIES_MAX: usize = 20;
 
 impl Review {
     /// The finding of the line in a record. If a checker has found the same, it is that one, which
@@ -28,6 +31,17 @@ impl Review {
         };
         self.by_harm().into_iter().find(is_same).cloned().unwrap_or_else(|| new(run, record, line))
     }
+}
+
+/// Each thing that a hunt has seen Raft give to a service wrongly, in the order of the run: a snapshot
+/// that is old or has the wrong content, or a command that is skipped, repeated or another one.
+pub(crate) fn wrong_deliveries(run: &Run<'_>) -> Vec<Finding> {
+    let lines = run.marks().filter_map(|(at, mark)| {
+        let line =
+            if let Mark::Found(line) = mark { line } else { mark.event()?.wrong.as_deref()? };
+        Kind::of_hunt(&line.code).is_delivery().then_some((at, line))
+    });
+    lines.take(DELIVERIES_MAX).map(|(at, line)| new(run, at, line)).collect()
 }
 
 /// A hunt writes a finding about an apply right after that apply, which becomes its record.

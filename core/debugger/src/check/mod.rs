@@ -18,7 +18,7 @@ pub(crate) mod findings;
 mod first_apply;
 mod habits;
 mod hindsight;
-mod hunt;
+pub(crate) mod hunt;
 mod leaders;
 mod logs;
 mod nodes;

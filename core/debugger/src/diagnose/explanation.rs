@@ -46,8 +46,6 @@ pub struct Explanation {
     /// Whether no violated rule explains it. Its places have then only run on the way to it, and may
     /// all be correct. [`Explanation::LINE_UNKNOWN`] says so.
     pub is_line_unknown: bool,
-    /// Whether it has followed from entries that were applied out of order, at its first place.
-    pub(crate) follows_wrong_apply: bool,
     /// If its line is unknown, the code on both sides of the exchange that has decided it. It joins `places` last.
     pub(crate) handlers: Vec<Place>,
     /// The usual mistakes that the run does not contradict, the most likely first. They have no

@@ -32,11 +32,8 @@ impl CauseKeys {
 impl Explanation {
     pub fn cause_keys(&self) -> CauseKeys {
         if self.is_line_unknown {
-            // The other places of such a finding are guesses.
-            let apply = self.places.first().filter(|_| self.follows_wrong_apply);
-            return CauseKeys(
-                apply.map(|it| format!("wrong apply at {}", it.at)).into_iter().collect(),
-            );
+            // The places of such a finding are guesses.
+            return CauseKeys::default();
         }
         let judged =
             self.marked_kind().filter(|kind| kind.effect != Effect::Halt).map(|kind| kind.code);

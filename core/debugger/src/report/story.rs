@@ -73,6 +73,9 @@ fn are_one_row(one: &Event, next: &Event) -> bool {
 
 /// The first sentence for which an event has all the facts, or else its own text.
 fn tell(event: &Event, until: Option<u64>) -> Statement {
+    if let Some(wrong) = &event.wrong {
+        return wrong.headline.clone();
+    }
     let does = |what: &str| event.fact("does") == Some(&Fact::name(&what));
     let sentences: &[&Word] = match (&*event.name, event.is_response) {
         ("five-servers", _) => &[words::FIVE_SERVERS],
@@ -143,7 +146,14 @@ pub(super) fn add_to(explanation: &mut Explanation, file: &Evidence, run: &TestR
     let Some(last) = explanation.steps.last().map(|step| run.records[step.record].line) else {
         return;
     };
-    let story = before(file, run, last);
+    let mut story = before(file, run, last);
+    let sharding = file.sharding(run);
+    // A wrong delivery is a step of the story, and may be the cause as well.
+    story.retain(|told| {
+        let mut told = told.statement.clone();
+        sharding.name_servers(&mut told);
+        !explanation.steps.iter().any(|own| own.is_cause && own.statement == told)
+    });
     let fact = |statement: &Statement, name: &str| {
         let (_, fact) = statement.sentence.facts.iter().find(|(own, _)| *own == name)?;
         Some(if let Fact::Number(number) = fact { Fact::name(number) } else { fact.clone() })
@@ -163,7 +173,6 @@ pub(super) fn add_to(explanation: &mut Explanation, file: &Evidence, run: &TestR
         })
     };
     explanation.steps.retain(|step| step.is_cause || !is_told(step));
-    let sharding = file.sharding(run);
     let decisions = story.into_iter().map(|mut step| {
         let server = fact(&step.statement, "server");
         let server = run.ids().find(|id| Some(Fact::name(id)) == server);

@@ -30,6 +30,8 @@ pub(crate) struct Event {
     /// By the names that they have in the sentences of steps.
     pub facts: Facts,
     pub text: Option<String>,
+    /// For the step `raft`: what Raft has done wrong beneath its service.
+    pub wrong: Option<Box<FindingLine>>,
 }
 
 /// A finding of the hunt's own.

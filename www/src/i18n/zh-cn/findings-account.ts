@@ -371,7 +371,7 @@ export const accountFindings: Readonly<Record<string, string>> = {
   'seen-other-value': '读到的值 `{value}` 里没有测试程序预期的任何 Append。',
   'why-append-missing': '值里缺少 `{value}`：很可能有写入丢失，或者发生了陈旧读。',
   'try-append-missing':
-    '只在请求自己的条目被应用后才回复（Get 也一样），不要把新请求当成重复请求。不要向已迁走的分片应用写入。',
+    '如果只有带快照的测试失败，请检查服务是否安装了比它的状态更旧的快照，以及每个快照是否正是它的索引处的状态。否则，只在请求自己的条目被应用后才回复（Get 也一样），不要把新请求当成重复请求。不要向已迁走的分片应用写入。',
   'seen-append-missing': '测试程序预期有 `{value}`，但读到的值里没有。',
   'why-untraced': '这个文件提供的信息太少。',
   'try-untraced': '记录这个测试：在实验的文件夹里运行 `kvraft-lab test`。',

@@ -8,6 +8,7 @@ mod applies;
 mod callers;
 mod calls;
 mod chain;
+mod deliveries;
 mod ends;
 mod halts;
 mod journey;
@@ -35,7 +36,7 @@ pub use words::REPORT_WORDS;
 pub(crate) use words::{ADDS_ENTRY, LEADS};
 
 use crate::check::servers::Step;
-use crate::check::{Review, steps, words as judged};
+use crate::check::{Review, hunt, steps, words as judged};
 use crate::diagnose::explanation::{Class, Explanation, Place};
 use crate::finding::catalogue::{Harm, Topic, hunted};
 use crate::finding::{Cause, Finding, Standing};
@@ -110,6 +111,7 @@ pub(crate) fn explain(
     let program = &Program::new(run.sources(), file.paths(run.test), &run.origin.verdict_fields);
     let diagnoser =
         Diagnoser { file, run, timeline, wrong, program, sharding: file.sharding(run.test) };
+    let deliveries = hunt::wrong_deliveries(run);
     let mut leads = Leads::new(run, timeline, wrong);
     let mut order: Vec<usize> = (0..all.len()).collect();
     // Of two findings in one record, the lesser comes first, because it can cause the graver one.
@@ -136,6 +138,10 @@ pub(crate) fn explain(
             origin = Origin::Finding(found);
         } else if found.is_of_entries() || found.is_of_apply_order() {
             damage.push((found, origin));
+        }
+        if let Some(delivery) = diagnoser.delivery_behind(found, origin, &deliveries) {
+            let subject = Subject::of(run, timeline, delivery, &earlier);
+            origin = leads.trace(delivery, &subject, &Chain::of(run, timeline, delivery, &subject));
         }
         let mut new = diagnoser.explain(found, &subject, &chain, origin);
         if found.topic == Topic::Service && diagnoser.has_raft_failed(found, &earlier, all) {
@@ -253,10 +259,15 @@ impl<'a> Diagnoser<'a> {
             None => (None, Vec::new(), self.places(found, origin)),
         };
         let (cause, rule, suspects) = self.cause(found, origin, proven.as_ref());
-        let is_line_unknown = !self.is_known(origin, proven.as_ref());
+        let is_rule = self.is_known(origin, proven.as_ref());
+        let is_delivery = self.is_delivery(found, origin);
+        let is_line_unknown = !is_rule && !is_delivery;
         let mut handlers = Vec::new();
-        if is_line_unknown && let Origin::Finding(first) = origin {
+        if !is_rule && let Origin::Finding(first) = origin {
             places.iter_mut().for_each(Self::without_blame);
+            if is_delivery && first.topic == Topic::Commit {
+                places = self.after_its_send(first, places);
+            }
             let deciding = self.deciding(first);
             handlers = deciding.map_or_default(|it| self.handlers(it));
             let records = deciding.iter().flat_map(|it| it.records());
@@ -295,7 +306,6 @@ impl<'a> Diagnoser<'a> {
             rule,
             places,
             is_line_unknown,
-            follows_wrong_apply: matches!(origin, Origin::Finding(first) if first != found && first.is_of_apply_order()),
             handlers,
             suspects,
             is_separate: false,
@@ -329,7 +339,8 @@ impl<'a> Diagnoser<'a> {
                 let clue =
                     first.clue.as_ref().filter(|clue| headline.is_none() || is_full_clue(clue));
                 let clue = clue.filter(|clue| !BARE_CLUES.iter().any(|bare| clue.is(bare)));
-                let headline = headline.filter(|_| self.is_known(origin, None));
+                let headline = headline
+                    .filter(|_| self.is_known(origin, None) || self.is_delivery(found, origin));
                 (clue.or(headline), None, self.suspects(first))
             }
         }

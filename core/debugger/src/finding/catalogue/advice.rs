@@ -404,7 +404,7 @@ mistakes! {
         SEEN "seen-other-value" "The value that was read, `{value}`, has none of the Appends that the tester expected."
     APPEND_MISSING:
         SAYS "why-append-missing" "`{value}` is missing from a value: probably a write was lost, or the read was stale."
-        TRY "try-append-missing" "Reply only when the request’s own entry is applied, also to a Get, and take no new request for a duplicate. Apply no write to a shard that has moved."
+        TRY "try-append-missing" "If only tests with snapshots fail, check that the service never installs a snapshot that is older than its state, and that each snapshot has the state of its index. Otherwise, reply only when the request’s own entry is applied, also to a Get, and take no new request for a duplicate. Apply no write to a shard that has moved."
         SEEN "seen-append-missing" "The tester expected `{value}`, and the value that was read lacks it."
 
     // A file that tells too little.

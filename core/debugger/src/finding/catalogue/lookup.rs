@@ -1,7 +1,8 @@
 //! Finds the row of a finding.
 
 use super::criterion::Criterion;
-use super::kind::Kind;
+use super::kind::{Family, Kind};
+use super::topic::Topic;
 use super::{hunted, kinds, steps};
 
 impl Kind {
@@ -9,6 +10,14 @@ impl Kind {
     pub fn of_sentence(code: &str) -> Option<&'static Self> {
         let mut all = steps::KINDS.iter().chain(kinds::KINDS);
         all.find(|kind| kind.words.iter().any(|word| word.code == code))
+    }
+
+    /// Whether it is a hunt's kind for something that Raft has given to a service wrongly.
+    pub fn is_delivery(&self) -> bool {
+        self.family == Family::Hunted
+            && (self.topic == Topic::Apply
+                || self.has(hunted::BAD_SNAPSHOT)
+                || self.has(hunted::CONFLICT))
     }
 
     /// The hunt's kind with this code.

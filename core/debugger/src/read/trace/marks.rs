@@ -20,7 +20,7 @@ pub(super) fn read(kind: &str, line: &Object<'_>) -> Option<Mark> {
     } else if let Some(decision) = number(line, "ends") {
         Some(Mark::Ends(decision))
     } else if line.get(&["step"]).is_some() {
-        Some(Mark::Event(event(line)))
+        Some(Mark::Event(Event { wrong: beneath_service(line), ..event(line) }))
     } else {
         summary(line).map(Mark::Summary)
     }
@@ -77,6 +77,13 @@ fn reported(code: String, line: &Object<'_>) -> FindingLine {
         headline: coded(line)
             .unwrap_or_else(|| Statement::quoting(&text(line, "text").unwrap_or_default())),
     }
+}
+
+/// The step `raft` has the sentence of a finding, but not its kind.
+fn beneath_service(line: &Object<'_>) -> Option<Box<FindingLine>> {
+    let code = text(line, "code").filter(|_| text(line, "step").is_some_and(|it| it == "raft"))?;
+    let kind = hunted::KINDS.iter().find(|kind| kind.words.iter().any(|word| word.code == code))?;
+    Some(reported(kind.code.to_owned(), line).into())
 }
 
 pub(super) fn texts(line: &Object<'_>, name: &str) -> Option<Vec<String>> {
@@ -138,6 +145,7 @@ fn event(line: &Object<'_>) -> Event {
         is_response: truth(line, "reply") == Some(true),
         facts: names.chain(numbers).collect(),
         text: text(line, "text"),
+        wrong: None,
     }
 }
 
