@@ -852,7 +852,7 @@ fn the_core_depends_on_nothing_but_what_is_asked_for() {
     assert_eq!(list("serde"), "kvraft-core kvraft-engine serde");
     assert_eq!(
         list("json"),
-        format!("base64 {ours} serde_core serde_json serde_json_borrow strsim")
+        format!("anstream base64 {ours} serde_core serde_json serde_json_borrow strsim")
     );
 }
 

@@ -78,6 +78,12 @@ pub fn is_test_output(text: &str) -> bool {
     })
 }
 
+/// Whether a text is the output of a test that has failed.
+#[doc(hidden)]
+pub fn has_failed_test(text: &str) -> bool {
+    (text.contains("--- FAIL") || text.contains("FAIL\t")) && is_test_output(text)
+}
+
 /// Whether a text looks like the output of `go test`, or of servers that speak of Raft.
 pub fn is_log(text: &str) -> bool {
     const WORDS: [&str; 12] = [
@@ -139,6 +145,22 @@ pub fn time_position(line: &str) -> Option<usize> {
 pub fn is_binary(text: &str) -> bool {
     let first = text.bytes().skip_while(|byte| *byte == 0);
     first.take(128).take_while(|byte| *byte != b'\n').any(|byte| byte == 0)
+}
+
+/// A text without the escape sequences that give colours on a console. A sequence ends with its line.
+/// A line with zeros stays as it is, so that its reader sees the damage.
+#[cfg(feature = "json")]
+#[doc(hidden)]
+pub fn without_colours(text: &str) -> std::borrow::Cow<'_, str> {
+    const ESCAPE: char = '\u{1b}';
+    if !text.contains(ESCAPE) {
+        return text.into();
+    }
+    let plain = |line: &str| {
+        let is_coloured = line.contains(ESCAPE) && !line.contains('\0');
+        if is_coloured { anstream::adapter::strip_str(line).to_string() } else { line.to_owned() }
+    };
+    text.split('\n').map(plain).collect::<Vec<_>>().join("\n").into()
 }
 
 /// A line without the invisible characters around it.

@@ -142,13 +142,13 @@ fn a_history_that_needs_a_first_value_is_not_accused_and_names_the_option() {
     assert_eq!(object(&["first.txt"])["linearizableWithInitial"], "a b");
     assert_eq!(["nil", "7"].map(|it| code(&["first.txt", "--initial", it])), [Some(1); 2]);
     file("stale.txt", &(read("0") + write + &read("0")));
-    assert!(words("stale.txt").contains("`--initial VALUE`"));
+    assert!(words("stale.txt").contains("get register → 0; could have been 4"));
     assert_eq!([code(&["stale.txt"]), code(&["stale.txt", "--initial", "0"])], [Some(1); 2]);
     let get = |time, value: &str| {
         call(1, time, &format!(r#""op":"get","key":"x","answer":{{"value":"{value}"}}"#))
     };
     file("used.jsonl", &(get(0, "old") + "\n" + &get(20, "other")));
-    assert!(words("used.jsonl").contains("Keys begin empty here"), "{}", words("used.jsonl"));
+    assert!(words("used.jsonl").contains("other; could have been old"), "{}", words("used.jsonl"));
 }
 
 /// A line of a history. The call lasts for ten units.
@@ -177,15 +177,15 @@ fn the_files_of_single_clients_are_joined_or_have_no_verdict() {
     }
     let culprits = &object(&["--join", "writer.jsonl", "stale.jsonl"])["culprits"];
     assert_eq!((&culprits[1]["file"], &culprits[1]["line"]), (&"stale.jsonl".into(), &1.into()));
-    // Two runs of one test, and clients with keys of their own.
+    // One file twice, and clients with keys of their own.
     file("run.jsonl", &call(1, 0, PUT));
     file("other-key.jsonl", &call(2, 0, &PUT.replace('x', "y")));
     assert_eq!(code(&["run.jsonl", "run.jsonl", "other-key.jsonl"]), Some(0));
     file("first.jsonl", &(call(1, 0, PUT) + &call(2, 0, PUT)));
     file("second.jsonl", &(call(2, 20, PUT) + &call(3, 20, PUT)));
     assert_eq!(code(&["first.jsonl", "second.jsonl"]), Some(2));
-    // Two programs that each count their clients from 1.
-    for (now, later) in [(0, get(r#""no-key""#)), (1 << 40, PUT.to_owned())] {
+    // A later file continues with the same clients.
+    for (now, later) in [(0, get(r#""no-key""#)), (0, PUT.to_owned()), (1 << 40, PUT.to_owned())] {
         file("earlier.jsonl", &(call(1, now, PUT) + &call(2, now, PUT)));
         file("later.jsonl", &(call(1, now + 500, &later) + &call(2, now + 500, &later)));
         assert_eq!(code(&["earlier.jsonl", "later.jsonl"]), Some(2));
@@ -199,6 +199,23 @@ fn the_files_of_single_clients_are_joined_or_have_no_verdict() {
     file("three.txt", "0 :invoke :write [7 1]\n0 :ok :write [7 1]\n");
     assert_eq!(code(&["one.txt", "two.txt", "three.txt"]), Some(2));
     assert_eq!(code(&["--join", "one.txt", "two.txt"]), Some(65));
+    file("again.txt", "0 :invoke :write 5\n0 :ok :write 5\n");
+    let runs = check(&["one.txt", "again.txt"]);
+    assert!(
+        runs.status.success() && String::from_utf8_lossy(&runs.stderr).contains("a separate run")
+    );
+}
+
+#[test]
+fn a_coloured_history_is_recognised_and_its_failing_keys_are_counted() {
+    let stale = |key, time| {
+        (call(1, time, PUT) + &call(1, time + 20, &get(r#""no-key""#))).replace('x', key)
+    };
+    let text = stale("x", 0) + &stale("y", 40) + &call(1, 80, &PUT.replace('x', "z"));
+    file("keys.jsonl", &text.replace('{', "\u{1b}[1;39m{\u{1b}[0m"));
+    let words = String::from_utf8_lossy(&check(&["keys.jsonl"]).stdout).into_owned();
+    assert!(words.ends_with("  2 of 3 keys are not linearizable\n"), "{words}");
+    assert_eq!(object(&["keys.jsonl"])["keys"]["failing"], 2);
 }
 
 #[test]
@@ -360,9 +377,11 @@ fn a_damaged_event_of_a_history_is_not_skipped() {
         ([first, b"1 :inv\0\0\0 :read nil\n"], "zero bytes"),
         ([first, &[0; 512]], "zero bytes"),
         ([first, b"1"], "cut off"),
-        ([&marked, added.as_bytes()], "cut off"),
-        ([&marked, added.trim_end().as_bytes()], "cut off"),
-        ([&marked, b"1 :invoke :read nil"], "cut off"),
+        ([&marked, added.as_bytes()], "one encoding"),
+        ([&marked, added.trim_end().as_bytes()], "one encoding"),
+        ([&marked, b"1 :invoke :read nil"], "one encoding"),
+        ([&marked, b"1 :inv"], "one encoding"),
+        ([&marked, b"12 "], "cut off"),
     ] {
         let (code, error) = check_parts("damaged.log", &parts);
         let is_named = error.contains(":3: ") && error.contains(cause);

@@ -5,7 +5,7 @@ use crate::convert::to_js;
 use crate::error::LabError;
 use kvraft_engine::kv::Answer;
 use kvraft_sim::check::linearizability::{ANSWERS_MAX, Budget, Judgement, MissingKey, Point};
-use kvraft_sim::history::{Decision, Doubt, Limits, LineError, Parsed, Reader, Wrong};
+use kvraft_sim::history::{Decision, Doubt, KeyCount, Limits, LineError, Parsed, Reader, Wrong};
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -27,6 +27,9 @@ pub struct HistoryAnswerView {
     order: Vec<usize>,
     /// With `illegal`: the calls that contradict each other.
     culprits: Vec<BarCulpritView>,
+    /// With `illegal`: how many keys fail.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    keys: Option<KeyCountView>,
     /// With `unknown`: the history is linearizable only if every key begins with this value.
     #[serde(skip_serializing_if = "Option::is_none")]
     needed_first_value: Option<String>,
@@ -36,6 +39,14 @@ pub struct HistoryAnswerView {
     /// A history without any reply is `unknown`.
     has_reply: bool,
     premises: PremisesView,
+}
+
+/// The keys of a history that is not linearizable.
+#[derive(Debug, Serialize, Tsify)]
+pub struct KeyCountView {
+    all: usize,
+    failing: usize,
+    undecided: usize,
 }
 
 /// One call. Its times are columns of the text.
@@ -72,10 +83,21 @@ pub struct BarCulpritView {
 #[cfg(not(feature = "session"))]
 #[wasm_bindgen]
 pub fn is_typed_history(text: &str) -> bool {
-    let has_format = |line: &str| kvraft_sim::history::Format::of(line.trim()).is_some();
-    kvraft_sim::sniff::has_bar(text)
-        && !kvraft_sim::sniff::is_log(text)
-        && !text.lines().any(has_format)
+    use kvraft_sim::{history, sniff};
+    let has_format = |line: &str| history::Format::of(line.trim()).is_some();
+    let is_log = if history::has_typed_calls(text) {
+        sniff::has_failed_test(text)
+    } else {
+        sniff::is_log(text)
+    };
+    sniff::has_bar(text) && !is_log && !text.lines().any(has_format)
+}
+
+/// A text without the colour codes of a console.
+#[cfg(not(feature = "session"))]
+#[wasm_bindgen]
+pub fn without_colours(text: &str) -> String {
+    kvraft_sim::sniff::without_colours(text).into_owned()
 }
 
 /// Judges a history such as `C1: |-Wx1-| |-Rx1-|`. Throws a `LabError` that names the line.
@@ -83,7 +105,8 @@ pub fn is_typed_history(text: &str) -> bool {
 pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
     let parsed = read(text).map_err(|error| LabError::from(&error))?;
     let calls = &parsed.history.calls;
-    let Decision { judged, doubt } = parsed.decide(&mut Budget::new(STEPS), MissingKey::AsShown);
+    let Decision { judged, doubt, keys } =
+        parsed.decide(&mut Budget::new(STEPS), MissingKey::AsShown);
     // The calls after the bars are the values with which keys begin.
     let is_bar = |operation: &usize| *operation < parsed.bars().len();
     let needed = if let Some(Doubt::FirstValue(needed)) = &doubt { Some(needed) } else { None };
@@ -127,6 +150,11 @@ pub fn judge_history(text: &str) -> Result<Ts<HistoryAnswerView>, JsValue> {
         bars,
         order,
         culprits: culprits.collect(),
+        keys: keys.map(|KeyCount { all, failing, undecided }| KeyCountView {
+            all,
+            failing,
+            undecided,
+        }),
         needed_first_value: common.map(str::to_owned),
         needs_first_value: needed.map(|it| it.key.to_string()),
         has_reply: doubt != Some(Doubt::NoReply),

@@ -30,6 +30,10 @@ listed!(
     const OPERATION: &Word =
         &Word::new("history-operation", "unknown operation `{found}`; expected one of {known}");
     const MEMBER: &Word = &Word::new("history-member", "`{key}` must be {expected}");
+    const REPLY: &Word = &Word::new(
+        "history-reply",
+        "`{found}` is no reply that this call can have; for a call with an unknown result, write `ErrMaybe`",
+    );
     const BACKWARDS: &Word = &Word::new("history-backwards", "it returns before it is called");
     const OVERLAP: &Word = &Word::new(
         "history-overlap",
@@ -67,6 +71,7 @@ fn reason(wrong: &Wrong) -> (&'static Word, Facts) {
         },
         Wrong::Unknown(member) => (UNKNOWN, vec![("found", Fact::name(member))]),
         Wrong::Member(name, what) => (MEMBER, vec![("key", Fact::name(name)), said(what)]),
+        Wrong::Reply(reply) => (REPLY, vec![("found", Fact::name(reply))]),
         Wrong::Backwards => (BACKWARDS, vec![]),
         Wrong::Overlap { process: one, since } => {
             (OVERLAP, vec![process(one), ("since", Fact::Number(*since))])

@@ -12,7 +12,7 @@ use super::{
 use indicatif::{ProgressBar, ProgressStyle};
 use kvraft_debugger::evidence::{self, Evidence, Speakers};
 use kvraft_sim::check::linearizability::{Budget, Judgement, MissingKey};
-use kvraft_sim::history::{Decision, Parsed, partial_histories};
+use kvraft_sim::history::{Decision, Parsed, Relation, relations};
 use serde_json::{Value, json};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -261,9 +261,9 @@ fn judge_content(
 /// Prints the verdict on each history that is not a part of another, and returns the exit codes.
 fn judge_histories(histories: Vec<(String, Parsed)>, arguments: &Arguments) -> Vec<u8> {
     let all: Vec<&Parsed> = histories.iter().map(|(_, parsed)| parsed).collect();
-    let are_partial = if all.len() > 1 { partial_histories(&all) } else { vec![false] };
-    let judge = |((name, parsed), is_partial): ((String, Parsed), bool)| {
-        if !is_partial {
+    let relations = if all.len() > 1 { relations(&all) } else { vec![Relation::Alone] };
+    let judge = |((name, parsed), relation): ((String, Parsed), &Relation)| {
+        if *relation != Relation::Part {
             return judge_history(&name, parsed, arguments);
         }
         let words = parts::why_not_alone(&parsed);
@@ -271,7 +271,11 @@ fn judge_histories(histories: Vec<(String, Parsed)>, arguments: &Arguments) -> V
         say(&if arguments.json { value.to_string() } else { format!("{name}: unknown: {words}") });
         RAN_OUT
     };
-    histories.into_iter().zip(are_partial).map(judge).collect()
+    let codes = histories.into_iter().zip(&relations).map(judge).collect();
+    if relations.contains(&Relation::Rerun) {
+        say_aside(parts::RERUNS);
+    }
+    codes
 }
 
 /// Prints the verdict on a history, and returns its exit code.
@@ -283,17 +287,17 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
     if let Some(value) = &arguments.initial {
         parsed.begin_with(value);
     }
-    let Decision { judged, doubt } = decide(&parsed, arguments);
-    let (code, doubted) = match &judged.judgement {
-        Judgement::Linearizable(_) => (YES, None),
-        Judgement::Illegal(found) => (NO, arguments.initial.is_none().then_some(&**found)),
-        Judgement::Unknown { .. } => (RAN_OUT, None),
+    let Decision { judged, doubt, keys } = decide(&parsed, arguments);
+    let code = match &judged.judgement {
+        Judgement::Linearizable(_) => YES,
+        Judgement::Illegal(_) => NO,
+        Judgement::Unknown { .. } => RAN_OUT,
     };
     let explained = arguments.explain.then(|| explain::calls(&parsed.history));
     if arguments.json {
         let mut verdict = match &doubt {
             Some(doubt) => history::doubt_in_json(name, &parsed, doubt),
-            None => history::in_json(name, &parsed, &judged),
+            None => history::in_json(name, &parsed, &judged, keys),
         };
         history::add_premises(&mut verdict, &parsed);
         say_json(verdict, explained);
@@ -301,8 +305,7 @@ fn judge_history(name: &str, mut parsed: Parsed, arguments: &Arguments) -> u8 {
         let mut verdict = if let Some(doubt) = &doubt {
             history::doubt_in_words(&parsed, doubt)
         } else {
-            let hint = doubted.and_then(|found| history::hint_at_initial(&parsed, found));
-            history::in_words(&parsed, &judged).into_iter().chain(hint).collect()
+            history::in_words(&parsed, &judged, keys)
         };
         verdict.extend(history::premises_in_words(&parsed));
         verdict[0].insert_str(0, &format!("{name}: "));

@@ -5,6 +5,7 @@ use kvraft_debugger::evidence::{self, Evidence, ReadError};
 use kvraft_sim::document::{self, Document, Unknown};
 use kvraft_sim::history::{self, LineError, Parsed, Wrong};
 use kvraft_sim::scenario::{Scenario, story_file};
+use kvraft_sim::sniff::without_colours;
 use kvraft_store::text::{self, Pieces};
 use std::io::{self, Read};
 use std::iter;
@@ -55,7 +56,8 @@ pub fn is_history(file: &Path) -> bool {
     let mut read = || input::open(file)?.take(PIECE).read_to_end(&mut piece);
     file.is_file()
         && read().is_ok()
-        && document::recognize(&text::decode_lossy(&piece)) == Ok(Document::History)
+        && document::recognize(&without_colours(&text::decode_lossy(&piece)))
+            == Ok(Document::History)
 }
 
 /// Reads a file in pieces, because it may be long. `of_runs` gets it if it is a trace or a log.
@@ -68,7 +70,7 @@ pub fn read(file: &Path, mut of_runs: evidence::Reader) -> Result<Content, Failu
             "This is a `.wasm` build; `kvraft-lab hunt` or `kvraft-lab test` runs it.",
         ));
     }
-    let found = document::recognize(&beginning);
+    let found = document::recognize(&without_colours(&beginning));
     let seems = match found {
         Ok(Document::Evidence | Document::History) | Err(Unknown::Empty) => None,
         Err(Unknown::NotText) => return Err(other(&Unknown::NotText.to_string())),

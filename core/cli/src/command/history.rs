@@ -1,11 +1,11 @@
 //! The verdict on a client history, as `kvraft-lab check` prints it.
 
-use kvraft_engine::kv::{Answer, Text};
+use kvraft_engine::kv::Text;
 use kvraft_sim::check::linearizability::{
     ANSWERS_MAX, Call, Counterexample, Culprit, Judged, Judgement, MissingKey, Outcome, Point,
     Semantics, Verdict, check_calls,
 };
-use kvraft_sim::history::{Doubt, Needed, Parsed, answer_value};
+use kvraft_sim::history::{Doubt, KeyCount, Needed, Parsed, answer_value};
 use serde_json::{Map, Value, json};
 
 const NO_REPLY: &str = "no call has a reply";
@@ -84,16 +84,15 @@ pub fn doubt_in_json(name: &str, parsed: &Parsed, doubt: &Doubt) -> Value {
     object
 }
 
-/// Names `--initial` if a contradiction relies on a key that began empty. Another first value
-/// would then show another contradiction.
-pub fn hint_at_initial(parsed: &Parsed, found: &Counterexample) -> Option<String> {
-    let relies = found.culprits.iter().any(|one| one.could_have_seen.contains(&Answer::NoKey));
-    let (begin, relies) = if parsed.has_registers() {
-        ("Registers begin as nil", relies)
+/// How many keys fail, in a history that has several.
+fn failing_keys(KeyCount { all, failing, undecided }: KeyCount) -> Option<String> {
+    let verb = if failing == 1 { "is" } else { "are" };
+    let open = if undecided > 0 {
+        format!("; for {undecided} more, that is unknown")
     } else {
-        ("Keys begin empty", relies && found.prefix.is_empty() && !is_of_course(parsed))
+        String::new()
     };
-    relies.then(|| format!("  {begin} here. If yours begin with a value, add `--initial VALUE`."))
+    (all > 1).then(|| format!("  {failing} of {all} keys {verb} not linearizable{open}"))
 }
 
 fn is_of_course(parsed: &Parsed) -> bool {
@@ -114,8 +113,9 @@ fn wrong_versions(parsed: &Parsed, judged: &Judged) -> Option<Text> {
 }
 
 /// The verdict, and for a history that is not linearizable the operations that show it.
-pub fn in_words(parsed: &Parsed, judged: &Judged) -> Vec<String> {
+pub fn in_words(parsed: &Parsed, judged: &Judged, keys: Option<KeyCount>) -> Vec<String> {
     let mut lines = verdict(parsed, judged);
+    lines.extend(keys.and_then(failing_keys));
     lines.extend(is_of_course(parsed).then(|| COURSE.to_owned()));
     lines.extend(wrong_versions(parsed, judged).map(|key| {
         format!("  note: Gets of key {key:?} returned wrong versions, which that model ignores")
@@ -250,7 +250,7 @@ fn culprit(parsed: &Parsed, Culprit { operation, could_have_seen }: &Culprit) ->
 }
 
 /// The verdict as the object that `--json` prints.
-pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged) -> Value {
+pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged, keys: Option<KeyCount>) -> Value {
     let history = &parsed.history;
     let mut object = Map::new();
     object.insert("file".to_owned(), name.into());
@@ -262,6 +262,9 @@ pub fn in_json(name: &str, parsed: &Parsed, judged: &Judged) -> Value {
     }
     if let Some(key) = wrong_versions(parsed, judged) {
         put("wrongVersionsAtKey", (*key).into());
+    }
+    if let Some(KeyCount { all, failing, undecided }) = keys {
+        put("keys", json!({ "all": all, "failing": failing, "undecided": undecided }));
     }
     if judged.missing_reads_empty {
         put("missingKeyReads", "".into());

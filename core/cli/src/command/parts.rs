@@ -10,6 +10,10 @@ use std::path::{Path, PathBuf};
 pub const HINT: &str = "Each of these runs has only one server, so no server was held against \
     another. If they are one cluster, check them with `--join`.";
 
+/// The line for histories that have the same keys, and were judged one by one.
+pub const RERUNS: &str = "Each history was checked as a separate run. If one continues another, put \
+    their calls into one file.";
+
 /// Reads the files as one. An error has the file that caused it, unless it is the whole.
 pub fn read(files: &[PathBuf], mut reader: Reader) -> Result<Evidence, (Option<&Path>, Failure)> {
     let most = usize::try_from(Limits::default().bytes).unwrap_or(usize::MAX);
@@ -47,7 +51,7 @@ pub fn read_histories(files: &[PathBuf]) -> Result<Parsed, (&Path, Failure)> {
 pub fn why_not_alone(parsed: &Parsed) -> String {
     let how = if parsed.can_be_joined() { "add `--join`" } else { "put their calls into one file" };
     format!(
-        "another of the files has other clients of the same keys. If they are one history, {how}; \
-         else check each alone"
+        "another of the files has calls on the same keys. If they are one history, {how}; else \
+         check each alone"
     )
 }

@@ -57,10 +57,12 @@ fn lines(text: &str) -> Result<Document, Unknown> {
     if let Some(Ok(link @ Document::Link { .. })) = link {
         return Ok(link);
     }
+    // The page finds bars before it asks its own module.
+    let is_history =
+        has_operations(text) || !sniff::IS_PAGE_MODULE && history::has_typed_calls(text);
     // A test may print a history, which must not hide that the test has failed.
-    let is_history = has_operations(text);
-    let has_failed = || text.contains("--- FAIL") || text.contains("FAIL\t");
-    if (!is_history || has_failed()) && sniff::is_test_output(text) {
+    let is_of_test = if is_history { sniff::has_failed_test } else { sniff::is_test_output };
+    if is_of_test(text) {
         return Ok(Document::Evidence);
     }
     match link {
@@ -68,7 +70,7 @@ fn lines(text: &str) -> Result<Document, Unknown> {
         None if is_history => Ok(Document::History),
         None if text.starts_with("(?<tick>") => Err(Unknown::Trace),
         None if sniff::is_log(text) => Ok(Document::Evidence),
-        // The page finds bars before it asks its own module.
+        // The reader of bars says what is wrong with these.
         None if !sniff::IS_PAGE_MODULE && sniff::has_bar(text) => Ok(Document::History),
         None => Err(Unknown::Begins(beginning(text))),
     }

@@ -136,3 +136,31 @@ fn typed_bars_are_a_history_and_other_drawings_are_not() {
         assert!(recognize(text).is_err(), "{text}");
     }
 }
+
+#[test]
+fn no_word_makes_a_typed_history_a_log() {
+    for key in ["leader", "term", "vote", "commit", "follower", "heartbeat", "CMIT", "S1", "任期"]
+    {
+        for call in ["Get(KEY)->a", "Get(KEY)->ErrWrongLeader", "Get(KEY)->ErrFoo", "Frob(KEY)"] {
+            let text = format!("T1: |-{call}-|\nT2:   |-{call}-|").replace("KEY", key);
+            assert_eq!(recognize(&text), Ok(Document::History), "{text}");
+        }
+    }
+    for text in [
+        "P1: W(leader)a\nP2:   R(leader)a",
+        "1. The leader of term 2 crashes.\n2. S3 is elected.\nC1: |-Wx1-|",
+        "C1: |-Put(x,\"panic: 1\")-|",
+        "C1: |-Wx1-| # 12:00:01\nC2: |-Rx1-| # 12:00:02",
+    ] {
+        assert_eq!(recognize(text), Ok(Document::History), "{text}");
+    }
+    for line in [
+        "S1 [--leader--] term 2",
+        "S1 [-vote(2)-]",
+        "12:00:01 S1 |-read-| term 2",
+        "S1 |-- vote --|",
+    ] {
+        assert_eq!(recognize(&format!("{line}\n{line}")), Ok(Document::Evidence), "{line}");
+    }
+    assert_eq!(recognize("C1: |-Wx1-|\n--- FAIL: TestA (1.00s)"), Ok(Document::Evidence));
+}

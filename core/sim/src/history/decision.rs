@@ -3,12 +3,17 @@
 //! The judge takes each key to begin empty. A file does not say that, so a contradiction counts only if no
 //! first value of its key explains it.
 
+use super::contradiction::{KeyCalls, Needed};
 use super::events::{History, Parsed};
 use crate::check::linearizability::{
     Budget, Call, Judged, JudgedKey, Judgement, MissingKey, Outcome, Point, Semantics,
-    is_linearizable, judge_calls_within, judge_keys_within,
+    check_other_keys, is_linearizable, judge_calls_within, judge_keys_within,
 };
-use kvraft_engine::kv::{Answer, Text};
+use kvraft_engine::kv::Answer;
+use std::collections::BTreeSet;
+
+/// The steps for each operation of a key that is only counted.
+const STEPS_TO_COUNT: u64 = 500;
 
 /// What is known about a history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +22,19 @@ pub struct Decision {
     pub judged: Judged,
     /// Why there is no verdict, although the judge has one.
     pub doubt: Option<Doubt>,
+    /// If the history is not linearizable: how many keys fail.
+    pub keys: Option<KeyCount>,
+}
+
+/// The keys of a history, by their verdicts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct KeyCount {
+    /// All keys.
+    pub all: usize,
+    /// Those that are not linearizable.
+    pub failing: usize,
+    /// Those that need a first value, or more steps.
+    pub undecided: usize,
 }
 
 /// Why a history has no verdict.
@@ -28,48 +46,67 @@ pub enum Doubt {
     FirstValue(Needed),
 }
 
-/// A key that is linearizable only if it exists before the first call.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Needed {
-    /// The key.
-    pub key: Text,
-    /// A first value that fits. None if no reply shows it.
-    pub value: Option<Text>,
-    /// Whether the whole history is linearizable if every key begins with that value, at version 1.
-    pub fits_all_keys: bool,
-}
-
 impl Parsed {
     /// Judges the history. All searches together use no more than `budget`.
     #[doc(hidden)]
     pub fn decide(&self, budget: &mut Budget<'_>, missing: MissingKey) -> Decision {
         let semantics = self.semantics(missing);
-        let judged = self.history.judge(semantics, budget);
-        let mut needed = None;
-        let mut is_explained = |key: &Text| {
-            let calls = self.history.calls.iter().enumerate();
-            let own: Vec<usize> =
-                calls.filter(|(_, it)| it.command.key() == &**key).map(|(at, _)| at).collect();
-            needed = self.needed_beginning(&own, semantics, budget);
-            needed.is_some()
+        let mut judged = self.history.judge(semantics, budget);
+        let Judgement::Illegal(found) = &mut judged.judgement else {
+            let is_legal = matches!(judged.judgement, Judgement::Linearizable(_));
+            let doubt = (is_legal && !self.has_reply()).then_some(Doubt::NoReply);
+            return Decision { judged, doubt, keys: None };
         };
-        match &judged.judgement {
-            Judgement::Illegal(found) if is_explained(&found.key) => {}
-            Judgement::Linearizable(_) if !self.has_reply() => {
-                return Decision { judged, doubt: Some(Doubt::NoReply) };
+        let calls = self.history.calls.iter().enumerate();
+        let own: Vec<usize> =
+            calls.filter(|(_, it)| it.command.key() == &*found.key).map(|(at, _)| at).collect();
+        let Some(needed) = KeyCalls::new(self, &own, semantics).reconsider(found, budget) else {
+            let mut keys = KeyCount { all: 1, failing: 1, undecided: 0 };
+            if own.len() < self.history.calls.len() {
+                self.count_other_keys(&found.key, &mut keys, semantics, budget);
             }
-            Judgement::Linearizable(_) | Judgement::Illegal(_) | Judgement::Unknown { .. } => {
-                return Decision { judged, doubt: None };
-            }
+            return Decision { judged, doubt: None, keys: Some(keys) };
+        };
+        if budget.left() == 0 {
+            let judgement = Judgement::Unknown { key: needed.key, steps: budget.spent() };
+            return Decision { judged: Judged { judgement, ..judged }, doubt: None, keys: None };
         }
-        if let Some(Needed { key, .. }) = needed.take_if(|_| budget.left() == 0) {
-            let judgement = Judgement::Unknown { key, steps: budget.spent() };
-            return Decision { judged: Judged { judgement, ..judged }, doubt: None };
-        }
-        let (keys, doubt) = self.decide_other_keys(u64::MAX, budget, missing, needed);
+        let (keys, doubt) = self.decide_other_keys(u64::MAX, budget, missing, Some(needed));
         let is_illegal = |it: &JudgedKey| matches!(it.judged.judgement, Judgement::Illegal(_));
+        let is_unknown = |it: &&JudgedKey| matches!(it.judged.judgement, Judgement::Unknown { .. });
+        let count = KeyCount {
+            all: keys.len(),
+            failing: keys.iter().filter(|it| is_illegal(it)).count(),
+            undecided: keys.iter().filter(is_unknown).count(),
+        };
         let judged = keys.into_iter().find(is_illegal).map_or(judged, |it| it.judged);
-        Decision { judged, doubt }
+        Decision { judged, doubt, keys: (count.failing > 0).then_some(count) }
+    }
+
+    /// Counts the keys beside one that fails. The verdict is known, so a difficult key gets few steps.
+    fn count_other_keys(
+        &self,
+        failing: &str,
+        count: &mut KeyCount,
+        semantics: Semantics,
+        budget: &mut Budget<'_>,
+    ) {
+        let later = self.history.after_first_values();
+        let calls = later.as_ref().unwrap_or(&self.history.calls);
+        count.all = calls.iter().map(|it| it.command.key()).collect::<BTreeSet<_>>().len();
+        let steps = |operations: usize| STEPS_TO_COUNT * (operations as u64 + 100);
+        for (operations, verdict) in check_other_keys(calls, failing, steps, semantics, budget) {
+            let may_be_explained = |budget: &mut Budget<'_>| {
+                KeyCalls::new(self, &operations, semantics).may_be_explained(budget)
+            };
+            match verdict {
+                Some(true) => {}
+                Some(false) if !budget.part(steps(operations.len()), may_be_explained) => {
+                    count.failing += 1;
+                }
+                Some(false) | None => count.undecided += 1,
+            }
+        }
     }
 
     /// The same for each key, with at most `steps` for its verdict. One that has no verdict is `Unknown`.
@@ -99,17 +136,17 @@ impl Parsed {
         let mut keys = budget.part(budget.left() / 2, judge);
         let (has_reply, mut first) = (self.has_reply(), None);
         for JudgedKey { key, operations, judged } in &mut keys {
-            let is_illegal = matches!(judged.judgement, Judgement::Illegal(_));
+            if later.is_some() {
+                shift_back(judged);
+            }
             if let Some(needed) = known.take_if(|it| it.key == *key) {
                 first.get_or_insert(needed);
-            } else if is_illegal
-                && let Some(needed) = self.needed_beginning(operations, semantics, budget)
+            } else if let Judgement::Illegal(found) = &mut judged.judgement
+                && let Some(needed) =
+                    KeyCalls::new(self, operations, semantics).reconsider(found, budget)
             {
                 first = first.or((budget.left() > 0).then_some(needed));
             } else if has_reply {
-                if later.is_some() {
-                    shift_back(judged);
-                }
                 continue;
             }
             judged.judgement = Judgement::Unknown { key: key.clone(), steps: 0 };
@@ -145,7 +182,7 @@ impl History {
         self.calls.iter().zip(&self.lines).filter(|(_, line)| **line > 0).map(|(call, _)| call)
     }
 
-    fn judge(&self, semantics: Semantics, budget: &mut Budget<'_>) -> Judged {
+    pub(super) fn judge(&self, semantics: Semantics, budget: &mut Budget<'_>) -> Judged {
         let Some(later) = self.after_first_values() else {
             return judge_calls_within(&self.calls, u64::MAX, semantics, budget);
         };

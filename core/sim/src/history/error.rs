@@ -23,6 +23,8 @@ pub enum Wrong {
     Unknown(String),
     /// A member is missing or has the wrong type: its name, and what it should be.
     Member(&'static str, &'static str),
+    /// A typed bar has this reply, which is unknown or impossible for its operation.
+    Reply(String),
     /// The operation returns before its call.
     Backwards,
     /// The process makes a call before its previous one has returned.
@@ -98,6 +100,11 @@ impl fmt::Display for Wrong {
             Self::Syntax(what) => write!(f, "expected {what}"),
             Self::Unknown(member) => write!(f, "unknown field `{member}`"),
             Self::Member(name, what) => write!(f, "`{name}` must be {what}"),
+            Self::Reply(reply) => write!(
+                f,
+                "`{reply}` is no reply that this call can have; for a call with an unknown result, \
+                 write `ErrMaybe`"
+            ),
             Self::Backwards => f.write_str("it returns before it is called"),
             Self::Overlap { process, since } => {
                 write!(f, "process {process} has not returned yet from its call of line {since}")

@@ -72,6 +72,9 @@ impl Parsed {
         } else if self.is_page || self.shares_clients {
             // Porcupine treats calls that share an instant as concurrent, even those of one client.
             Semantics::AnyStore(missing)
+        } else if !self.bars.is_empty() && missing == MissingKey::AsShown {
+            // In a bar, `""` and `nil` are the same.
+            Semantics::InTurn(MissingKey::Empty)
         } else {
             Semantics::InTurn(missing)
         }

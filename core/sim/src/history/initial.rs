@@ -1,6 +1,5 @@
 //! Keys that begin with a value. A history does not record that value.
 
-use super::decision::Needed;
 use super::edn::{self, Datum};
 use super::events::{History, NIL, Parsed};
 use crate::check::linearizability::{Budget, Call, Outcome, Semantics};
@@ -11,7 +10,16 @@ use kvraft_engine::sorted::{SortedMap, sort_by_number, sort_by_order};
 const TRIED_MAX: usize = 64;
 
 /// The placeholder for a first value that is in no reply.
-const UNSEEN: &str = "\0unseen";
+pub(super) const UNSEEN: &str = "\0unseen";
+
+/// How a key may have begun.
+#[derive(Clone, Debug)]
+pub(super) enum Beginning {
+    /// With this value, at this version.
+    At(Text, u64),
+    /// There are too many ways to try them all.
+    Untried,
+}
 
 impl Parsed {
     /// Whether the file has the events of Jepsen, whose keys are called registers.
@@ -62,24 +70,18 @@ impl Parsed {
         }
     }
 
-    /// For the operations of a key that is not linearizable: a first value with which it may be.
-    /// A value says nothing if it has used up the budget.
+    /// A way to begin with which `own` is linearizable. These are the calls of a key that is not
+    /// linearizable, or the first of them; `all` has them all. A value says nothing if it has used up
+    /// the budget.
     pub(super) fn needed_beginning(
         &self,
-        operations: &[usize],
+        own: &[Call],
+        all: &[Call],
         semantics: Semantics,
         budget: &mut Budget<'_>,
-    ) -> Option<Needed> {
-        let History { calls, lines } = &self.history;
-        let in_file = operations.iter().filter(|&&at| lines[at] > 0);
-        let own: Vec<Call> = in_file.map(|&at| calls[at].clone()).collect();
+    ) -> Option<Beginning> {
         let key = Text::from(own.first()?.command.key());
         let is_stated = self.premises.first_values.iter().any(|it| it.key == key && it.is_stated);
-        let begin = |calls: Vec<Call>, value: &Text| {
-            let mut history = History { lines: vec![1; calls.len()], calls };
-            history.write_first(own[0].process, &key, value);
-            history
-        };
         let is_given = self.is_first_value_given || is_stated;
         let mut values = if is_given {
             // Its version is still unknown.
@@ -88,48 +90,59 @@ impl Parsed {
             // The course's tester begins with an empty store.
             Vec::new()
         } else {
-            if let Some(later) = without_early_reads(&own, self.has_registers) {
-                let history = begin(later, &UNSEEN.into());
+            if let Some(later) = without_early_reads(own, self.has_registers) {
+                let history = self.begun(later, &UNSEEN.into(), 1);
                 let may_fit = |it: &mut Budget<'_>| history.is_linearizable(semantics, it);
                 if budget.part(budget.left() / 2, may_fit) == Some(false) {
                     return None;
                 }
             }
-            let Some(values) = first_values(&own, self.has_registers, budget) else {
-                return Some(Needed { key, value: None, fits_all_keys: false });
+            let Some(values) = first_values(own, self.has_registers, budget) else {
+                return Some(Beginning::Untried);
             };
             values
         };
         // In a lecture, a read of 1 before the write of 1 is the mistake to be found.
-        values.retain(|value| self.bars.is_empty() || !may_write(&own, value));
+        values.retain(|value| self.bars.is_empty() || !may_write(all, value));
         // A value that a call writes as well needs the slow search, so it is tried last.
         let is_written =
             |value: &Text| own.iter().any(|it| it.command.values().last() == Some(value));
         sort_by_number(&mut values, |value| is_written(value).into());
-        let mut versions = first_versions(&own);
+        let mut versions = first_versions(own);
         // A given value has already failed with version 1.
         versions.retain(|&version| !is_given || version > 1);
         // A wrong value nearly always fails among the first calls.
-        let first_calls = beginning(&own);
+        let first_calls = beginning(own);
         let mut fits = |value: &Text, version: u64| {
-            first_calls.iter().chain([&own]).all(|calls| {
-                let mut calls = calls.clone();
-                if self.has_registers && value.is_empty() {
-                    read_missing_as_empty(&mut calls);
-                }
-                for call in &mut calls {
-                    count_versions_from(call, version);
-                }
+            first_calls.as_deref().into_iter().chain([own]).all(|calls| {
+                let history = self.begun(calls.to_vec(), value, version);
                 budget.spend(calls.len()).is_none()
-                    || begin(calls, value).is_linearizable(semantics, budget) != Some(false)
+                    || history.is_linearizable(semantics, budget) != Some(false)
             })
         };
         let is_cut = values.len() > TRIED_MAX || !values.is_empty() && versions.len() > TRIED_MAX;
         let mut tried = values.into_iter().take(TRIED_MAX);
-        let found = tried.find(|value| versions.iter().take(TRIED_MAX).any(|&it| fits(value, it)));
-        let is_needed = found.is_some() || is_cut;
-        let value = found.filter(|it| **it != *UNSEEN);
-        is_needed.then_some(Needed { key, value, fits_all_keys: false })
+        let found = tried.find_map(|value| {
+            let version = *versions.iter().take(TRIED_MAX).find(|&&it| fits(&value, it))?;
+            Some(Beginning::At(value, version))
+        });
+        found.or(is_cut.then_some(Beginning::Untried))
+    }
+
+    /// The calls of one key, and after them the write of its first value. Its `version` counts as 1.
+    pub(super) fn begun(&self, mut calls: Vec<Call>, value: &Text, version: u64) -> History {
+        if self.has_registers && value.is_empty() {
+            read_missing_as_empty(&mut calls);
+        }
+        for call in &mut calls {
+            count_versions_from(call, version);
+        }
+        let first = calls.first().map(|call| (call.process, Text::from(call.command.key())));
+        let mut history = History { lines: vec![1; calls.len()], calls };
+        if let Some((process, key)) = first {
+            history.write_first(process, &key, value);
+        }
+        history
     }
 }
 
@@ -207,12 +220,11 @@ fn read_missing_as_empty(calls: &mut [Call]) {
 /// Whether a call may give its key this value.
 fn may_write(calls: &[Call], value: &Text) -> bool {
     calls.iter().any(|call| match &call.command {
-        Command::Put { value: new, .. } | Command::Cas { new, .. } => new == value,
+        Command::Put { value: new, .. }
+        | Command::PutAt { value: new, .. }
+        | Command::Cas { new, .. } => new == value,
         Command::Append { value: end, .. } => value.contains(&**end),
-        Command::PutAt { .. }
-        | Command::Get { .. }
-        | Command::Delete { .. }
-        | Command::OpenSession => false,
+        Command::Get { .. } | Command::Delete { .. } | Command::OpenSession => false,
     })
 }
 

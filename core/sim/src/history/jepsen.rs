@@ -36,7 +36,8 @@ const WRITES: [&str; 3] = ["write", "put", "w"];
 
 const KINDS: &str = "`:invoke`, `:ok`, `:fail` or `:info`";
 
-pub(super) const EVENT: &str = "one whole event on each line, such as `1 :ok :read 2`";
+pub(super) const EVENT: &str =
+    "one whole event on each line, such as `1 :ok :read 2`, and one format in the whole file";
 
 /// The members that Jepsen and Maelstrom add to an event.
 const ADDED: [&str; 6] = ["index", "time", "error", "exception", "node", "final?"];
@@ -105,8 +106,10 @@ pub(super) fn take(
         }
     }
     let [process, kind, operation, key, value] = known;
-    // The nemesis injects faults; it makes no operations.
-    if matches!(process, Some(Datum::Word(_) | Datum::Symbol(_) | Datum::Text(_))) {
+    let kind = kind.as_ref().and_then(Datum::name).and_then(Kind::of);
+    if matches!(process, Some(Datum::Word(_) | Datum::Symbol(_) | Datum::Text(_)))
+        && is_fault(kind, operation.as_ref().and_then(Datum::name).unwrap_or("txn"))
+    {
         return Ok(());
     }
     let has_value = value.is_some();
@@ -123,7 +126,6 @@ pub(super) fn take(
         }
         _ => return Err(Wrong::Member("process", "a number")),
     };
-    let kind = kind.as_ref().and_then(Datum::name).and_then(Kind::of);
     let operation = match operation.as_ref().and_then(Datum::name) {
         Some(name) => name,
         // Elle's transactions need no `:f`.
@@ -159,22 +161,36 @@ pub(super) fn columns(text: &str) -> Option<(usize, &str, &str, &str)> {
     })
 }
 
-/// Whether a text that has no [`columns`] is a part of an event, such as `1 :o` or `:OK :read 1`.
+/// Whether a text that has no [`columns`] is a part of an event, such as `1 :o`, `:OK :read 1`,
+/// `1 ok read 1` or `1,:ok,:read,1`.
 pub(super) fn is_damaged(text: &str) -> bool {
     let is_cut = |word: &str| {
         word.len() > 1 && [":invoke", ":ok", ":fail", ":info"].iter().any(|it| it.starts_with(word))
     };
-    let mut last = text.split_whitespace().rev();
+    let is_process = |word: &str| word.parse::<u64>().is_ok();
+    let words: Vec<&str> = text.split_whitespace().collect();
     has_kind_and_operation(text)
-        || last.next().is_some_and(is_cut)
-            && last.next().is_some_and(|it| it.parse::<u64>().is_ok())
+        || has_keywords(text)
+        || matches!(words[..], [.., process, kind] if is_process(process) && is_cut(kind))
+        || words.array_windows().any(|&[process, kind, operation]| {
+            let is_kind = Kind::of(kind).is_some_and(|it| it != Kind::Info);
+            is_process(process) && is_kind && is_operation(operation)
+        })
 }
 
 fn has_kind_and_operation(text: &str) -> bool {
     text.split_whitespace().zip(text.split_whitespace().skip(1)).any(|(kind, operation)| {
-        operation.strip_prefix(':').is_some_and(|it| check_known(it).is_ok())
+        operation.strip_prefix(':').is_some_and(is_operation)
             && Kind::of(&kind.trim_start_matches(':').to_ascii_lowercase()).is_some()
     })
+}
+
+/// Whether the keyword of an operation follows that of a kind, whatever is between them. Maps do not count.
+fn has_keywords(text: &str) -> bool {
+    let text = text.split("{:").next().unwrap_or_default().to_ascii_lowercase();
+    let is_end = |it: char| !it.is_ascii_alphanumeric() && it != '-';
+    let mut keywords = text.split(':').skip(1).filter_map(|it| it.split(is_end).next());
+    keywords.any(|it| Kind::of(it).is_some()) && keywords.next().is_some_and(is_operation)
 }
 
 /// Parses an event of `history.txt` or of the console, given its [`columns`].
@@ -184,20 +200,20 @@ pub(super) fn read_columns(
     line: u64,
     events: &mut Events,
 ) -> Result<(), Wrong> {
-    if process.starts_with(':') {
-        return Ok(());
-    }
-    let process = process.parse().map_err(|_| Wrong::expected("the number of a process"))?;
     let rest = rest.trim_start();
     let (operation, rest) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
     let rest = rest.trim_start_matches(' ');
     let kind = Kind::of(kind).ok_or_else(|| Wrong::expected(KINDS))?;
-    if kind == Kind::Invoke && operation.trim_start_matches(':') != "txn" {
-        check_known(operation.trim_start_matches(':'))?;
-    }
     // Two events are on this line. A quoted value may say anything.
     if rest.split('"').step_by(2).any(has_kind_and_operation) {
         return Err(Wrong::expected(EVENT));
+    }
+    if process.starts_with(':') && is_fault(Some(kind), operation.trim_start_matches(':')) {
+        return Ok(());
+    }
+    let process = process.parse().map_err(|_| Wrong::expected("the number of a process"))?;
+    if kind == Kind::Invoke && operation.trim_start_matches(':') != "txn" {
+        check_known(operation.trim_start_matches(':'))?;
     }
     let is_cas = operation == ":cas";
     let (mut value, mut is_explained) = (Datum::Nil, false);
@@ -256,8 +272,18 @@ fn happened(record: Record, line: u64, events: &mut Events) -> Result<(), Wrong>
     }
 }
 
+/// Whether an event of a process without a number is a fault that the nemesis injects, and no call.
+fn is_fault(kind: Option<Kind>, operation: &str) -> bool {
+    kind == Some(Kind::Info) || !is_operation(operation)
+}
+
+fn is_operation(name: &str) -> bool {
+    name == "txn" || check_known(name).is_ok()
+}
+
 fn check_known(operation: &str) -> Result<(), Wrong> {
-    let is_known = [&READS[..], &WRITES, &["cas", "append"]].concat().contains(&operation);
+    let is_known =
+        [&READS[..], &WRITES, &["cas", "append"]].iter().any(|it| it.contains(&operation));
     if is_known { Ok(()) } else { Err(Wrong::Unknown(format!("f.{operation}"))) }
 }
 

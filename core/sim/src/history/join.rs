@@ -1,12 +1,8 @@
-//! One history in several files, such as one for each client. No file alone can be judged: it lacks the
-//! writes of the others.
+//! One history in several files, such as one for each client or for each hour. No file alone can be
+//! judged: it lacks the writes of the others.
 
 use super::events::Parsed;
-use kvraft_engine::kv::Command;
 use kvraft_engine::sorted::SortedMap;
-
-/// A clock that each run begins at 0 is taken to stay below this.
-const RELATIVE_MAX: u64 = 1_000_000_000;
 
 impl Parsed {
     /// Whether it can be [joined](Self::joined) with others: their times come from a clock.
@@ -39,59 +35,54 @@ impl Parsed {
     }
 }
 
-/// For each history, whether it seems to be a part of one with some of the others.
+/// How a history is related to the others that were given with it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Relation {
+    /// No other history has one of its keys.
+    Alone,
+    /// It is taken for another run of the same test.
+    Rerun,
+    /// It may be a part of one history with some of the others.
+    Part,
+}
+
+/// The relation of each history to the others.
 ///
-/// Two parts have a key in common. They are taken for two runs of one test only if both write, both have
-/// the same clients, and no absolute clock could relate them. Jepsen gives a client a new number after a
-/// timeout, so its runs only begin with the same client.
-pub fn partial_histories(all: &[&Parsed]) -> Vec<bool> {
+/// JSON Lines do not say where a run begins, so such a file is a part if another has one of its keys.
+/// Jepsen writes one file for each run, and typed bars are one example. Those are parts only if they
+/// have no client in common.
+pub fn relations(all: &[&Parsed]) -> Vec<Relation> {
     let outlines: Vec<Outline<'_>> = all.iter().map(|it| Outline::of(it)).collect();
-    let are_parts = |one: &Outline<'_>, other: &Outline<'_>| {
-        let (own, theirs) = (one.parsed, other.parsed);
-        let are_apart = if !(own.has_clock && theirs.has_clock) {
-            !one.shares_client(other)
-        } else if own.history == theirs.history {
-            false
-        } else if one.clients.len() == 1 && other.clients.len() == 1 {
-            true
-        } else if own.has_registers && theirs.has_registers {
-            one.clients().next() != other.clients().next()
+    let between = |one: &Outline<'_>, other: &Outline<'_>| {
+        if !one.shares_key(other) {
+            Relation::Alone
+        } else if one.parsed.has_clock || other.parsed.has_clock || !one.shares_client(other) {
+            Relation::Part
         } else {
-            let is_absolute = one.start.max(other.start) > RELATIVE_MAX;
-            is_absolute || !one.writes || !other.writes || one.clients().ne(other.clients())
-        };
-        // The course's tester writes all calls into its page.
-        are_apart
-            && !(one.parsed.is_page || other.parsed.is_page)
-            && one.keys.iter().any(|(key, ())| other.keys.contains_key(key))
+            Relation::Rerun
+        }
     };
-    let is_part = |(at, one): (usize, &Outline<'_>)| {
-        let mut others = outlines[..at].iter().chain(&outlines[at + 1..]);
-        others.any(|other| are_parts(one, other))
+    let to_others = |(at, one): (usize, &Outline<'_>)| {
+        let others = outlines[..at].iter().chain(&outlines[at + 1..]);
+        others.map(|other| between(one, other)).max().unwrap_or(Relation::Alone)
     };
-    outlines.iter().enumerate().map(is_part).collect()
+    outlines.iter().enumerate().map(to_others).collect()
 }
 
 struct Outline<'a> {
     parsed: &'a Parsed,
     clients: SortedMap<u64, ()>,
     keys: SortedMap<&'a str, ()>,
-    /// The time of its first call.
-    start: u64,
-    writes: bool,
 }
 
 impl<'a> Outline<'a> {
     fn of(parsed: &'a Parsed) -> Self {
         let (mut clients, mut keys) = (SortedMap::new(), SortedMap::new());
-        let (mut start, mut writes) = (u64::MAX, false);
         for call in &parsed.history.calls {
             clients.insert(call.process, ());
             keys.insert(call.command.key(), ());
-            start = start.min(call.call);
-            writes |= !matches!(call.command, Command::Get { .. });
         }
-        Self { parsed, clients, keys, start, writes }
+        Self { parsed, clients, keys }
     }
 
     fn shares_client(&self, other: &Self) -> bool {
@@ -110,8 +101,11 @@ impl<'a> Outline<'a> {
         self.clients.iter().any(|(client, ())| other.clients.contains_key(client))
     }
 
-    fn clients(&self) -> impl Iterator<Item = u64> {
-        self.clients.iter().map(|(client, ())| *client)
+    /// The course's tester writes all calls into its page, so a page shares nothing.
+    fn shares_key(&self, other: &Self) -> bool {
+        !(self.parsed.is_page || other.parsed.is_page)
+            && self.parsed.history != other.parsed.history
+            && self.keys.iter().any(|(key, ())| other.keys.contains_key(key))
     }
 }
 

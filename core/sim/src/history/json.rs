@@ -3,7 +3,7 @@
 use super::edn::Datum;
 use super::error::Wrong;
 use super::events::Events;
-use super::jepsen;
+use super::{jepsen, reply};
 use crate::check::linearizability::{Call, Outcome};
 use kvraft_engine::kv::{Answer, Command, ReadMode, Text};
 use serde_json::{Map, Value, json};
@@ -57,7 +57,10 @@ fn operation(mut members: Members, line: u64, events: &mut Events) -> Result<(),
         Some(_) if returned.is_none() => {
             return Err(Wrong::Member("return", "there if there is an `answer`"));
         }
-        Some(answer) if events.is_strict => fit(command, outcome(&answer)?, &answer)?,
+        Some(answer) if events.is_strict => {
+            let verb = command.verb();
+            reply::fit(command, outcome(&answer)?).map_err(|it| impossible(verb, it, &answer))?
+        }
         Some(answer) => (command, outcome(&answer)?),
     };
     if let Some(name) = members.0.keys().next() {
@@ -66,48 +69,10 @@ fn operation(mut members: Members, line: u64, events: &mut Events) -> Result<(),
     events.operation(line, Call { process, command, call, returned, outcome }, number)
 }
 
-/// An operation with its answer. An answer that is impossible for the operation is an error of the
-/// log, not of the store.
-fn fit(command: Command, outcome: Outcome, told: &Value) -> Result<(Command, Outcome), Wrong> {
-    use Answer::{CasFailed, Maybe, NoKey, ValueTooLong, Versioned, WrongVersion};
-    use Outcome::{Answered, Refused};
-    let (is_fit, expected) = match &command {
-        Command::Get { .. } => (
-            matches!(outcome, Answered(Answer::Value(_) | Versioned { .. } | NoKey)),
-            "`no-key` or an object with `value`",
-        ),
-        Command::PutAt { .. } => (
-            matches!(outcome, Refused | Answered(Answer::Ok | NoKey | WrongVersion { .. })),
-            "`ok`, `refused`, `no-key` or `{\"actual\": VERSION}` with a `version`",
-        ),
-        // The lab of 2024 answers an Append with the previous value of the key.
-        Command::Append { .. } => (
-            matches!(outcome, Answered(Answer::Ok | Answer::Value(_) | ValueTooLong)),
-            "`ok` or an object with `value`, the one before,",
-        ),
-        Command::Delete { .. } => {
-            (matches!(outcome, Answered(Answer::Ok | NoKey)), "`ok` or `no-key`")
-        }
-        Command::Cas { .. } => (
-            matches!(outcome, Refused | Answered(Answer::Ok | NoKey | CasFailed { .. })),
-            "`ok`, `refused`, `no-key` or `{\"actual\": VALUE}`",
-        ),
-        Command::Put { .. } | Command::OpenSession => (outcome == Answered(Answer::Ok), "`ok`"),
-    };
-    if !is_fit && outcome != Answered(Maybe) {
-        let told = if let Value::String(word) = told { word.clone() } else { told.to_string() };
-        let verb = command.verb();
-        return Err(Wrong::Syntax(format!("a `{verb}` to answer {expected}, not `{told}`")));
-    }
-    let Command::Get { key, via } = command else { return Ok((command, outcome)) };
-    // The lab since 2025 answers every Get with a version, which is 0 for a missing key.
-    let (via, outcome) = match outcome {
-        Answered(Versioned { version: 0, value }) if value.is_empty() => (via, Answered(NoKey)),
-        Answered(Versioned { .. }) => (ReadMode::Version, outcome),
-        Answered(Answer::Value(_)) if via == ReadMode::Version => (ReadMode::Log, outcome),
-        outcome @ (Answered(_) | Refused | Outcome::Unknown) => (via, outcome),
-    };
-    Ok((Command::Get { key, via }, outcome))
+/// The error for an answer that is impossible for its operation.
+fn impossible(verb: &str, expected: &str, told: &Value) -> Wrong {
+    let told = if let Value::String(word) = told { word.clone() } else { told.to_string() };
+    Wrong::Syntax(format!("a `{verb}` to answer {expected}, not `{told}`"))
 }
 
 fn command(members: &mut Members) -> Result<Command, Wrong> {
@@ -146,18 +111,10 @@ fn command(members: &mut Members) -> Result<Command, Wrong> {
     }
 }
 
-fn outcome(answer: &Value) -> Result<Outcome, Wrong> {
+pub(super) fn outcome(answer: &Value) -> Result<Outcome, Wrong> {
     let wrong = Wrong::Member("answer", ANSWERS);
     let answer = match answer {
-        // The lab's own words are synonyms.
-        Value::String(word) => match &**word {
-            "ok" | "OK" => Answer::Ok,
-            "no-key" | "ErrNoKey" => Answer::NoKey,
-            "maybe" | "ErrMaybe" => Answer::Maybe,
-            "value-too-long" | "ErrValueTooLong" => Answer::ValueTooLong,
-            "refused" | "ErrVersion" => return Ok(Outcome::Refused),
-            _ => return Err(wrong),
-        },
+        Value::String(word) => return reply::of_word(word).ok_or(wrong),
         Value::Object(members) => {
             let mut members = Members::new(members.clone());
             let answer = match (members.text("value")?, members.0.remove("actual")) {

@@ -61,9 +61,12 @@
 //! - Bars as lectures draw them, such as `C1: |-Wx1-| |-Rx2-|`. Each row is a client, and columns are
 //!   times. [`Format`] has no value for them.
 //!
-//! Lines of comment, and the fences of Markdown with the text around them, are skipped.
+//! Lines of comment, and the fences of Markdown with the text around them, are skipped. Colour
+//! codes are removed. Any other line that holds an event is read or refused.
 
 mod bars;
+
+mod contradiction;
 
 mod decision;
 
@@ -80,6 +83,10 @@ mod jepsen;
 mod join;
 
 mod pieces;
+
+mod reply;
+
+mod skipped;
 
 mod spelling;
 
@@ -98,13 +105,17 @@ pub use json::{answer_value, to_line};
 pub(crate) use page::has_data as is_page;
 
 #[doc(hidden)]
-pub use decision::{Decision, Doubt, Needed};
+pub use bars::has_calls as has_typed_calls;
+#[doc(hidden)]
+pub use contradiction::Needed;
+#[doc(hidden)]
+pub use decision::{Decision, Doubt, KeyCount};
 pub use error::{Limit, LineError, Wrong};
 #[doc(hidden)]
 pub use events::Bar;
 pub use events::{History, Parsed};
 #[doc(hidden)]
-pub use join::partial_histories;
+pub use join::{Relation, relations};
 
 use crate::sniff;
 use bars::Bars;
@@ -184,6 +195,13 @@ enum Layout {
     Page,
 }
 
+/// What has become of a line. A comment counts as read, because its writer has left it out on purpose.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Taken {
+    Read,
+    Skipped,
+}
+
 /// Reads a history line by line, or from pieces of its text as they arrive.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
@@ -205,6 +223,8 @@ pub struct Reader {
     stranger: Option<u64>,
     /// The number of the first line between or after columns that is no event.
     skipped: Option<u64>,
+    /// The number of the first line that was skipped although it holds an event.
+    unread: Option<u64>,
     is_patient: bool,
     /// The number of Markdown's code fences so far.
     fences: u64,
@@ -236,9 +256,32 @@ impl Reader {
         if !self.pieces.is_in_text() && line.split_once('\0').is_some_and(is_unquoted) {
             return Err(self.wrong(Wrong::expected(ZEROS)));
         }
+        if skipped::hides_event(line) {
+            return Err(self.wrong(Wrong::expected(ONE_ENCODING)));
+        }
+        #[cfg(feature = "json")]
+        let plain = &*sniff::without_colours(line);
+        #[cfg(not(feature = "json"))]
+        let plain = line;
+        let taken = self.plain_line(plain)?;
+        // A broken escape sequence may have taken the event with it.
+        let holds_event =
+            || skipped::holds_event(plain) || plain != line && skipped::holds_event(line);
+        if taken == Taken::Skipped && self.unread.is_none() && holds_event() {
+            self.unread = Some(self.line);
+        }
+        // Until the history begins, the file may be of another kind.
+        match self.unread.filter(|_| self.layout.is_some()) {
+            Some(line) => Err(unread(line)),
+            None => Ok(()),
+        }
+    }
+
+    /// Reads a line without colour codes.
+    fn plain_line(&mut self, line: &str) -> Result<Taken, LineError> {
         let text = sniff::bare(line);
         if text.is_empty() {
-            return Ok(());
+            return Ok(Taken::Skipped);
         }
         if self.events.len() + self.bars.len() >= self.limits.operations {
             return Err(self.wrong(Wrong::TooLong(Limit::Operations(self.limits.operations))));
@@ -251,13 +294,19 @@ impl Reader {
         let is_in_text = self.pieces.is_in_text();
         let taken = if is_in_text || self.layout == Some(Layout::Page) {
             self.take(text)
-        } else if self.is_aside(text) {
-            return Ok(());
+        } else if self.is_comment(text) {
+            self.aside(text);
+            return Ok(Taken::Read);
+        } else if self.is_markdown(text) {
+            // Text beside typed bars is named in the verdict.
+            let is_named = self.layout.is_none() && has_typed_calls(text);
+            return Ok(if is_named { Taken::Read } else { Taken::Skipped });
         } else if self.layout.is_none()
             && Format::of(text).is_none()
             && self.bars.line(line, self.line)
         {
-            return if self.is_patient { Ok(()) } else { self.bars.error() };
+            let error = if self.is_patient { Ok(()) } else { self.bars.error() };
+            return error.map(|()| Taken::Read);
         } else {
             self.take(&plain_spaces(text))
         };
@@ -291,31 +340,40 @@ impl Reader {
         }
     }
 
-    /// Whether a line is a comment, a code fence, or prose behind a block of code.
-    fn is_aside(&mut self, text: &str) -> bool {
+    fn is_comment(&self, text: &str) -> bool {
+        // In a map, `##Inf` is a value.
+        let is_heading = text.starts_with("##") && !self.pieces.is_in_map();
+        text == "#" || is_heading || ["//", "# ", ";"].iter().any(|to| text.starts_with(to))
+    }
+
+    /// Notes a text that may be beside typed bars.
+    fn aside(&mut self, text: &str) {
+        if self.layout.is_none() {
+            self.bars.aside(text, self.line);
+        }
+    }
+
+    /// Whether a line is a code fence, or prose behind a block of code.
+    fn is_markdown(&mut self, text: &str) -> bool {
         if text.starts_with("```") || text.starts_with("~~~") {
             self.fences += 1;
             self.bars.fence(self.line);
             let info = text.trim_start_matches(['`', '~']);
-            if self.layout.is_none() && !info.bytes().all(|it| it.is_ascii_lowercase()) {
-                self.bars.aside(info, self.line);
+            if !info.bytes().all(|it| it.is_ascii_lowercase()) {
+                self.aside(info);
             }
             // What came before was prose.
             self.stranger = self.stranger.filter(|_| self.fences > 1);
             return true;
         }
-        // In a map, `##Inf` is a value.
-        let is_heading = text.starts_with("##") && !self.pieces.is_in_map();
-        let is_comment =
-            text == "#" || is_heading || ["//", "# ", ";"].iter().any(|to| text.starts_with(to));
         let is_prose = self.fences > 0
             && self.fences.is_multiple_of(2)
             && !text.starts_with(['[', '(', '#'])
             && Format::of(text).is_none();
-        if (is_comment || is_prose) && self.layout.is_none() {
-            self.bars.aside(text, self.line);
+        if is_prose {
+            self.aside(text);
         }
-        is_comment || is_prose
+        is_prose
     }
 
     /// Reads an operation that is on this line of a file with other content.
@@ -382,14 +440,14 @@ impl Reader {
         LineError { line: self.line, kind }
     }
 
-    fn take(&mut self, text: &str) -> Result<(), LineError> {
+    fn take(&mut self, text: &str) -> Result<Taken, LineError> {
         let layout = match self.layout {
             Some(layout) => layout,
             None => match self.begin(text) {
                 Some(layout) => layout,
                 None if self.is_patient => {
                     self.stranger.get_or_insert(self.line);
-                    return Ok(());
+                    return Ok(Taken::Skipped);
                 }
                 None => return Err(self.wrong(Wrong::Format)),
             },
@@ -406,10 +464,9 @@ impl Reader {
             Layout::Columns if let Some(columns) = jepsen::columns(text) => {
                 jepsen::read_columns(text, columns, line, events)
             }
-            Layout::Columns if jepsen::is_damaged(text) => Err(Wrong::expected(jepsen::EVENT)),
             Layout::Columns => {
                 self.skipped.get_or_insert(line);
-                Ok(())
+                return Ok(Taken::Skipped);
             }
             Layout::Pieces => {
                 let most = self.limits.operations;
@@ -421,10 +478,12 @@ impl Reader {
                     }
                 };
                 let taken = self.pieces.line(text, line, each);
-                return taken.map_err(|(line, kind)| LineError { line, kind });
+                return taken
+                    .map(|()| Taken::Read)
+                    .map_err(|(line, kind)| LineError { line, kind });
             }
         };
-        taken.map_err(|kind| LineError { line, kind })
+        taken.map(|()| Taken::Read).map_err(|kind| LineError { line, kind })
     }
 
     /// Recognises the arrangement of the operations, if the history begins here.
@@ -450,6 +509,7 @@ impl Reader {
             Layout::Page => Format::Porcupine,
         });
         self.layout = Some(layout);
+        self.unread = self.unread.or(self.bars.first_line());
         self.bars = Bars::default();
         self.layout
     }
@@ -506,7 +566,8 @@ impl Reader {
         }
         if self.bars.has_rows() {
             // Lost bytes would move the columns.
-            return self.lossy.map_or_else(|| self.bars.check(), |line| Err(not_utf8(line)));
+            self.lossy.map_or_else(|| self.bars.check(), |line| Err(not_utf8(line)))?;
+            return self.unread.map_or(Ok(()), |line| Err(unread(line)));
         }
         if let (Some(line), None) = (self.stranger, self.layout) {
             return Err(self.lossy.map_or(LineError { line, kind: Wrong::Format }, not_utf8));
@@ -534,6 +595,12 @@ fn plain_spaces(text: &str) -> Cow<'_, str> {
 const CUT_OFF: &str = "a line break; the last line is cut off, or is not UTF-8";
 
 const ZEROS: &str = "text without zero bytes; the file is damaged, or is not UTF-8";
+
+const ONE_ENCODING: &str = "one encoding in the whole file; this line has events in another one";
+
+fn unread(line: u64) -> LineError {
+    LineError { line, kind: Wrong::expected(jepsen::EVENT) }
+}
 
 fn not_utf8(line: u64) -> LineError {
     LineError { line, kind: Wrong::expected("UTF-8; save the file as UTF-8") }

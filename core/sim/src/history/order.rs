@@ -2,7 +2,7 @@
 
 use super::Parsed;
 use crate::check::linearizability::{Call, Outcome, Point, Replies, possible_replies};
-use kvraft_engine::kv::Command;
+use kvraft_engine::kv::{Answer, Command};
 
 /// The number of reads whose replies are searched, and the steps for each.
 const READS_MAX: usize = 10;
@@ -43,8 +43,12 @@ impl Parsed {
         while !left.is_empty() {
             let waits = |at: usize| {
                 let call = &calls[left[at]];
-                let is_earlier =
-                    |other: &Call| other.process == call.process && other.call < call.call;
+                // A write that has got `ErrMaybe` may take effect after its client's later calls.
+                let is_earlier = |other: &Call| {
+                    other.process == call.process
+                        && other.call < call.call
+                        && other.outcome != Outcome::Answered(Answer::Maybe)
+                };
                 left[..at].iter().any(|&other| calls[other].command.key() == call.command.key())
                     || left.iter().any(|&other| is_earlier(&calls[other]))
             };

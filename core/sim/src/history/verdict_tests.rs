@@ -1,6 +1,6 @@
 //! From the text of a file to its verdict.
 
-use super::{Decision, Doubt, LineError, Reader};
+use super::{Decision, Doubt, KeyCount, LineError, Reader};
 use crate::check::linearizability::{Budget, Judgement, MissingKey};
 
 fn decide(text: &str) -> Result<Decision, LineError> {
@@ -10,7 +10,7 @@ fn decide(text: &str) -> Result<Decision, LineError> {
 }
 
 fn verdict(text: &str) -> String {
-    let Decision { judged, doubt } = decide(text).unwrap_or_else(|it| panic!("{text}\n{it}"));
+    let Decision { judged, doubt, .. } = decide(text).unwrap_or_else(|it| panic!("{text}\n{it}"));
     match (doubt, judged.judgement) {
         (Some(Doubt::NoReply), _) => "no reply".into(),
         (Some(Doubt::FirstValue(it)), _) => {
@@ -170,5 +170,150 @@ fn values_that_differ_only_in_their_type_get_no_verdict() {
         r#"write [1 "1"]; read [1 "1"]; write [:a "a"]"#,
     ] {
         assert_eq!(verdict(&history(calls)), "legal", "{calls}");
+    }
+}
+
+/// The positions of the calls that contradict each other, and the replies that the last could have had.
+fn contradiction(text: &str) -> (Vec<usize>, String) {
+    let Decision { judged, doubt, .. } = decide(text).expect("it can be read");
+    let (Judgement::Illegal(found), None) = (judged.judgement, doubt) else { panic!("{text}") };
+    let mut reader = Reader::default();
+    reader.text(text).expect("it can be read");
+    let parsed = reader.parsed().expect("it is whole");
+    let (keys, _) = parsed.decide_keys(100_000, &mut Budget::new(100_000), MissingKey::AsShown);
+    let of_page = keys.into_iter().find(|it| it.key == found.key).map(|it| it.judged.judgement);
+    assert_eq!(of_page, Some(Judgement::Illegal(found.clone())), "{text}");
+    let last = found
+        .culprits
+        .last()
+        .iter()
+        .flat_map(|it| &it.could_have_seen)
+        .map(ToString::to_string)
+        .collect();
+    (found.culprits.iter().map(|it| it.operation).collect(), last)
+}
+
+#[test]
+fn a_report_has_the_contradiction_that_no_first_value_explains() {
+    let read = |value| format!(r#"get x {{"value":"{value}"}}"#);
+    let [old, a, other] = ["old", "a", "other"].map(read);
+    let at = |value, version| format!(r#"get x {{"value":"{value}","version":{version}}}"#);
+    for (calls, culprits, legal) in [
+        (format!("{old}; put x a; put x b; {a}"), &[1, 2, 3][..], "b"),
+        (format!("{old}; put x a; {old}"), &[1, 2], "a"),
+        (format!("{old}; {other}"), &[0, 1], "old"),
+        (format!("{old}; append x a; {old}"), &[1, 2], "olda"),
+        (format!("delete x; put x a; put x b; {a}"), &[1, 2, 3], "b"),
+        (format!("{}; put x@5 a; {}", at("old", 5), at("old", 5)), &[1, 2], "a at 6"),
+        (format!(r#"get y {{"value":"1"}}; {old}; put x a; {old}"#), &[2, 3], "a"),
+    ] {
+        assert_eq!(contradiction(&in_turn(&calls)), (culprits.to_vec(), legal.into()), "{calls}");
+    }
+    assert_eq!(contradiction("|-Rx7-| |-Wx1-| |-Wx2-| |-Rx1-|").0, [1, 2, 3]);
+    assert_eq!(contradiction("|-Rx1-| |-Wx1-|").0, [0]);
+}
+
+#[test]
+fn the_keys_that_fail_are_counted() {
+    let stale = |key| format!(r#"put {key} a; get {key} "no-key""#);
+    let (used, right) =
+        (r#"get u {"value":"old"}"#, r#"put r a; get r {"value":"a"}; get s "maybe""#);
+    let failing = ["x", "y", "z"].map(stale).join("; ");
+    for calls in [format!("{failing}; {used}; {right}"), format!("{used}; {right}; {failing}")] {
+        let keys = decide(&in_turn(&calls)).expect("it can be read").keys;
+        assert_eq!(keys, Some(KeyCount { all: 6, failing: 3, undecided: 1 }), "{calls}");
+    }
+}
+
+/// A console of Jepsen up to the return of a stale read.
+const CONSOLE: &str = "INFO  jepsen.core - Running test\n0 :invoke :write 1\n0 :ok :write 1\n\
+    0 :invoke :write 2\n0 :ok :write 2\n1 :invoke :read nil\n";
+
+#[test]
+fn colour_codes_change_nothing() {
+    let green = |text: &str| format!("\u{1b}[1;32m{text}\u{1b}[0m");
+    let events = format!("{CONSOLE}1 :ok :read 1");
+    let json = in_turn(r#"put x a; get x "no-key""#);
+    for (text, word) in
+        [(&*events, ":ok"), (&events, "1"), (&json, "\"op\""), ("|-Wx1-|\n        |-Rx0-|", "|")]
+    {
+        let lines: Vec<String> = text.lines().map(green).collect();
+        for coloured in [text.replace(word, &green(word)), lines.join("\r\n")] {
+            assert_eq!(decide(&coloured), decide(text), "{coloured}");
+        }
+    }
+}
+
+#[test]
+fn a_line_with_an_event_is_never_skipped() {
+    let as_utf16 = |text: &str, unit: fn([u8; 2]) -> u16| {
+        String::from_utf16_lossy(
+            &text.as_bytes().as_chunks().0.iter().map(|it| unit(*it)).collect::<Vec<_>>(),
+        )
+    };
+    let hidden = as_utf16("1 :ok :read 1\n", u16::from_le_bytes);
+    let map = "{:process 1, :type :ok, :f :read, :value 1}";
+    let json = in_turn("put x a");
+    for line in [
+        "1 [32m:ok[0m :read 1",
+        "1 ^[[32m:ok^[[0m :read 1",
+        "\u{1b}]0;1 :ok :read 1",
+        "1,:ok,:read,1",
+        "1\u{200b}:ok\u{200b}:read 1",
+        "1 :OK :READ 1",
+        "1 ok read 1",
+        ":c1 :ok :read 1",
+        ":nemesis :info :stop nil1 :ok :read 1",
+        "```1,:ok,:read,1",
+        "C1: |-Rx1-|",
+        map,
+        &json,
+        &hidden,
+        &as_utf16("1 :ok :read 1\n", u16::from_be_bytes),
+        &as_utf16(map, u16::from_le_bytes),
+        &format!("{hidden}2 :invoke :read nil"),
+        &format!("# The end{hidden}"),
+    ] {
+        assert_eq!(
+            decide(&format!("{CONSOLE}{line}\nDone.\n")).err().map(|it| it.line),
+            Some(7),
+            "{line}"
+        );
+    }
+    for (text, line) in [
+        (format!("Run 1\n0 :INVOKE :write 9\n{CONSOLE}"), 2),
+        (format!("Run 1\n{map}\n{CONSOLE}"), 2),
+        (format!("C1: |-Wx1-|\n{CONSOLE}"), 1),
+        (format!("C1: |-Wx1-|\n{json}"), 2),
+        (format!("```\n{json}\n```\n> {json}"), 4),
+        (map.replace(":process 1", ":process \"1\""), 1),
+    ] {
+        assert_eq!(decide(&text).err().map(|it| it.line), Some(line), "{text}");
+    }
+}
+
+#[test]
+fn ordinary_lines_of_a_console_are_skipped() {
+    for line in [
+        "2027-01-05 10:00:00,100 INFO read timeout on n1",
+        "HTTP 200 OK GET /v2/keys/r",
+        "INFO  jepsen.core - {:read :ok, :write :ok}",
+        "WARN  jepsen.core - Process 3 crashed in {:process 3, :type :invoke, :f :read}",
+        "  {:process 1, :type :ok, :f :read, :value 1}",
+        "{:valid? false, :ok-count 3, :by-f {:read {:ok-count 2}}}",
+        " :ok-count 3, :read {:valid? true",
+        ":nemesis :info :read nil",
+        ":nemesis :invoke :start nil",
+        "# 1 :ok :read 2",
+        "Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻",
+        "正在检查历史记录是否线性一致，请稍候",
+        "[--setup--] |-- src/main.clj",
+        "\u{1b}[2K\u{1b}[1Aprogress 40%",
+    ] {
+        assert_eq!(
+            verdict(&format!("{CONSOLE}{line}\n1 :ok :read 1")),
+            "illegal register",
+            "{line}"
+        );
     }
 }

@@ -7,6 +7,7 @@ use super::time::{self, Stamp};
 use super::tokens::span;
 use crate::run::lines::Lines;
 use kvraft_engine::sorted::SortedMap;
+use kvraft_sim::sniff::without_colours;
 use std::borrow::Cow;
 
 /// The maximum number of different prefixes that are considered.
@@ -126,10 +127,5 @@ fn plain(line: &str) -> Cow<'_, str> {
     if !line.contains('\u{1b}') && (line.is_ascii() || !line.contains(is_odd)) {
         return line.into();
     }
-    let mut parts = line.split('\u{1b}');
-    let first = parts.next();
-    let parts =
-        parts.filter_map(|part| Some(part.split_once(|c: char| c.is_ascii_alphabetic())?.1));
-    let text: String = first.into_iter().chain(parts).collect();
-    text.replace(INVISIBLE, "").trim_end().replace(is_odd, " ").into()
+    without_colours(line).replace(INVISIBLE, "").trim_end().replace(is_odd, " ").into()
 }

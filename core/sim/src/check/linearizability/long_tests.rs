@@ -106,7 +106,7 @@ fn a_correct_history_takes_few_steps_for_each_call() {
 
 /// Asserts that the calls are not linearizable, and returns the calls that contradict each other.
 fn culprits(calls: &[Call], what: &str) -> Vec<usize> {
-    let (Decision { judged, doubt }, steps) = decide(calls, 50_000_000);
+    let (Decision { judged, doubt, .. }, steps) = decide(calls, 50_000_000);
     let Judgement::Illegal(found) = judged.judgement else { panic!("{what}: not illegal") };
     assert!(doubt.is_none() && found.is_minimal, "{what}: {doubt:?}");
     assert!(found.culprits.len() <= 6, "{what}: {} calls", found.culprits.len());
@@ -192,7 +192,7 @@ fn a_correct_store_with_a_first_value_is_never_found_wrong() {
     for (workload, seed) in WORKLOADS.into_iter().cycle().zip(0..3_000) {
         let length = if seed < 60 { 2_000 } else { 8 };
         let calls = history_of(store.clone(), workload, length, seed);
-        let (Decision { judged, doubt }, _) = decide(&calls, 200 * length as u64 + 10_000);
+        let (Decision { judged, doubt, .. }, _) = decide(&calls, 200 * length as u64 + 10_000);
         let needs_value = matches!(doubt, Some(Doubt::FirstValue(_)));
         let is_legal = matches!(judged.judgement, Judgement::Linearizable(_));
         assert!(needs_value || is_legal, "{workload:?}, seed {seed}");

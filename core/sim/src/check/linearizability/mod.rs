@@ -210,11 +210,28 @@ pub(crate) fn is_linearizable(
 ) -> Option<bool> {
     let views = semantics.views(history);
     let mut keys = by_key(history.len(), views.iter().copied());
-    match settle(&mut keys, budget, || semantics.missing().may_be_empty(views.iter().copied())).0 {
-        Settled::Orders(_) => Some(true),
-        Settled::Illegal { .. } => Some(false),
-        Settled::Unknown { .. } => None,
-    }
+    let may_be_empty = || semantics.missing().may_be_empty(views.iter().copied());
+    settle(&mut keys, budget, may_be_empty).0.is_linearizable()
+}
+
+/// For each key but one: the positions of its operations, and whether they are linearizable. `steps`
+/// gives the limit for a key with so many operations.
+pub(crate) fn check_other_keys(
+    history: &[Call],
+    left_out: &str,
+    steps: impl Fn(usize) -> u64,
+    semantics: Semantics,
+    budget: &mut Budget<'_>,
+) -> Vec<(Vec<usize>, Option<bool>)> {
+    let views = semantics.views(history);
+    let may_be_empty = semantics.missing().may_be_empty(views.iter().copied());
+    let check = |mut key: Key<'_>| {
+        let (steps, alone) = (steps(key.views.len()), std::slice::from_mut(&mut key));
+        let (settled, _) = budget.part(steps, |budget| settle(alone, budget, || may_be_empty));
+        (key.places, settled.is_linearizable())
+    };
+    let keys = by_key(history.len(), views.iter().copied());
+    keys.into_iter().filter(|key| key.name != left_out).map(check).collect()
 }
 
 /// Checks whether `order`, which lists the operations by their positions in the history, is a
@@ -295,6 +312,17 @@ enum Settled {
     Illegal { key: usize, suspects: Vec<u32> },
     /// This key could not be judged.
     Unknown { key: usize, steps: u64 },
+}
+
+impl Settled {
+    /// None if the steps ran out.
+    fn is_linearizable(&self) -> Option<bool> {
+        match self {
+            Self::Orders(_) => Some(true),
+            Self::Illegal { .. } => Some(false),
+            Self::Unknown { .. } => None,
+        }
+    }
 }
 
 /// Judges all keys, in rounds with a higher limit each time for the keys that are still open. If a

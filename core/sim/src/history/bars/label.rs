@@ -1,6 +1,11 @@
-//! The label of a bar: `Wx1`, `W(x,1)`, `R(x)=2`, `Rx?`, `Get(x)->1`, `Append(x,a)`, `x.write(1)`.
+//! The label of a bar: `Wx1`, `W(x,1)`, `R(x)=2`, `Rx?`, `Get(x)->1`, `Append(x,a)`, `x.write(1)`,
+//! `Put(x,a,2)->ErrMaybe`.
 
+use super::reply;
+use super::word::{EMPTY, is_among, value};
 use crate::check::linearizability::Outcome;
+use crate::history::error::Wrong;
+use crate::history::reply::fit;
 use kvraft_engine::kv::{Answer, Command, Text};
 
 pub(super) const OPERATION: &str = "an operation such as `Wx1`, `Rx1`, `Rx?`, `Put(x,1)`, `Get(x)->1` or `Append(x,a)` in each bar";
@@ -24,28 +29,99 @@ enum Verb {
     Get,
     Append,
     Cas,
+    Delete,
 }
 
-const VERBS: [(Verb, &str); 4] = [
+const VERBS: [(Verb, &str); 5] = [
     (Verb::Put, "w write put set 写 写入"),
     (Verb::Get, "r read get 读 读取"),
     (Verb::Append, "a append 追加"),
     (Verb::Cas, "cas"),
+    (Verb::Delete, "delete del"),
 ];
-const EMPTY: &str = "nil null none empty errnokey ⊥ ∅ 空 \"\" ''";
 const DONE: &str = "ok true";
 const REFUSED: &str = "fail failed false";
+/// The signs before a reply.
+const ARROWS: [&str; 5] = ["-->", "->", "=>", "→", " returns "];
 
-pub(super) fn operation(label: &str) -> Result<Operation, &'static str> {
+/// The outcome is unknown if the label has no reply and the operation can have several.
+pub(super) fn operation(label: &str) -> Result<Operation, Wrong> {
     let narrow = |it: char| match it {
         '！'..='～' => char::from_u32(u32::from(it) - 0xFEE0).unwrap_or(it),
         '“' | '”' => '"',
         '‘' | '’' => '\'',
         _ => it,
     };
-    read(&label.chars().map(narrow).collect::<String>())
-        .or_else(|| letter_appended(label))
-        .ok_or(OPERATION)
+    let label: String = label.chars().map(narrow).collect();
+    let call =
+        |text: &str| read(text).or_else(|| letter_appended(text)).or_else(|| conditional(text));
+    let whole = call(&label);
+    let apart = divided(&label).and_then(|(text, reply, has_arrow)| {
+        Some((call(text).filter(|it| !it.has_reply)?, reply, has_arrow))
+    });
+    // `W(x)->1` and `W(x)=fail` write to x, but `Wx1->ErrMaybe` is no write to the key x1.
+    let writes_error = |it: &Operation, reply: &str, has_arrow| {
+        !it.has_reply && reply::is_status(reply) && (has_arrow || reply.starts_with("Err"))
+    };
+    match (whole, apart) {
+        (Some(whole), Some((call, reply, has_arrow))) if writes_error(&whole, reply, has_arrow) => {
+            call.with_reply(reply)
+        }
+        (Some(whole), _) => Ok(whole),
+        (None, Some((call, reply, _))) => call.with_reply(reply),
+        (None, None) => Err(Wrong::expected(OPERATION)),
+    }
+}
+
+impl Operation {
+    /// The same call with this reply.
+    pub fn with_reply(&self, reply: &str) -> Result<Self, Wrong> {
+        let outcome = reply::read(&self.command, reply);
+        let fitting = outcome.and_then(|outcome| fit(self.command.clone(), outcome).ok());
+        let (command, outcome) = fitting.ok_or_else(|| Wrong::Reply(reply.to_owned()))?;
+        Ok(Self { command, outcome, has_key: self.has_key, has_reply: true })
+    }
+
+    /// Whether it is a write that may be refused, and its label does not say whether it was.
+    pub fn lacks_reply(&self) -> bool {
+        self.outcome == Outcome::Unknown && !matches!(self.command, Command::Get { .. })
+    }
+}
+
+/// The call, the reply, and whether an arrow is between them. Without an arrow, the reply follows the
+/// brackets, or it is the last word and says how the call has ended.
+fn divided(label: &str) -> Option<(&str, &str, bool)> {
+    let is_unquoted =
+        |at: usize| ['"', '\''].iter().all(|it| label[..at].matches(*it).count() % 2 == 0);
+    let first = |sign: &'static str| label.match_indices(sign).find(|(at, _)| is_unquoted(*at));
+    let is_sign = |it: char| it.is_whitespace() || ":=".contains(it);
+    if let Some((at, arrow)) = ARROWS.into_iter().filter_map(first).min() {
+        return Some((label[..at].trim_end(), label[at + arrow.len()..].trim(), true));
+    }
+    let (call, reply) = match first(")") {
+        Some((at, _)) => label.split_at(at + 1),
+        None => label.rsplit_once(is_sign).filter(|(_, last)| reply::is_status(last))?,
+    };
+    let reply = reply.trim_start_matches(is_sign);
+    (!reply.is_empty()).then_some((call.trim_end_matches(is_sign), reply, false))
+}
+
+/// A write that may be refused, without its reply: `Put(x,a,2)`, `CAS(x,0,1)`, `Delete(x)`.
+fn conditional(label: &str) -> Option<Operation> {
+    let (verb, key, rest) = beginning(label)?;
+    let mut words = words(rest.trim_start().strip_prefix('(')?.strip_suffix(')')?)?;
+    let is_keyless = key.is_some() || words.is_empty() || verb == Verb::Cas && words.len() == 2;
+    let key = if is_keyless { key } else { Some(words.remove(0)) };
+    let (has_key, key) = (key.is_some(), value(key.unwrap_or(ONLY_KEY))?);
+    let command = match (verb, &words[..]) {
+        (Verb::Put, [new, version @ ..]) => {
+            Command::PutAt { key, value: value(new)?, version: reply::version(version)? }
+        }
+        (Verb::Cas, [old, new]) => Command::Cas { key, expected: value(old)?, new: value(new)? },
+        (Verb::Delete, []) => Command::Delete { key },
+        _ => return None,
+    };
+    Some(Operation { command, outcome: Outcome::Unknown, has_key, has_reply: false })
 }
 
 /// Exams write `Ax` for appending x to the only key.
@@ -171,19 +247,4 @@ fn words(text: &str) -> Option<Vec<&str>> {
         rest = behind.trim_start_matches(is_sign);
     }
     Some(words)
-}
-
-/// A key or a value, without its quotes.
-fn value(word: &str) -> Option<Text> {
-    let quoted = word.strip_prefix(['"', '\'']).and_then(|it| it.strip_suffix(['"', '\'']));
-    let digits = word.strip_prefix('-').unwrap_or(word);
-    let is_plain =
-        !digits.is_empty() && digits.chars().all(|it| it.is_alphanumeric() || "_.".contains(it));
-    let is_lost = word.contains(char::REPLACEMENT_CHARACTER);
-    let text = quoted.or(is_plain.then_some(word))?;
-    (!is_among(word, EMPTY) && !is_lost).then(|| text.into())
-}
-
-fn is_among(word: &str, words: &str) -> bool {
-    words.split(' ').any(|it| it.eq_ignore_ascii_case(word))
 }

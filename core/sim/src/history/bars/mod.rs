@@ -12,17 +12,24 @@
 //!   of that column. Bars of one row are always in order.
 //! - A textbook's row has no bars: `P1: W(x)a  R(x)b`. Each call then lasts as long as its label.
 //! - A bar without its right stroke never returned. A read without a value, `Rx?`, constrains nothing.
+//! - A reply such as `ErrMaybe` or `timeout` is a value only if the history writes it to that key.
 //! - A key begins empty. It begins as 0 if a client has seen 0, and an empty key cannot explain that.
 //!   A line such as `initially x = 5` above the rows gives other first values.
 //! - Other text above and below the rows is named as unused, unless it seems to be a damaged row.
 
 mod label;
 
+mod reply;
+
 mod row;
+
+mod word;
 
 use super::error::{Limit, LineError, Wrong};
 use super::events::{Bar, History, Parsed};
-use crate::check::linearizability::{Call, Outcome, Verdict, check_calls};
+use crate::check::linearizability::{
+    Budget, Call, MissingKey, Outcome, Semantics, is_linearizable,
+};
 use crate::premises::{DividedLabel, FirstValue, Premises, UNUSED_MAX};
 use crate::sniff::{has_drawn_bar, has_plain_row};
 use kvraft_engine::kv::{Answer, Command, Text};
@@ -60,7 +67,17 @@ pub(super) struct Bars {
     error: Option<LineError>,
 }
 
+/// Whether a text has a row of typed calls, whatever words its keys and its other lines have.
+pub fn has_calls(text: &str) -> bool {
+    text.split(['\n', '\r']).any(row::has_calls)
+}
+
 impl Bars {
+    /// The line of the first row.
+    pub(super) fn first_line(&self) -> Option<u64> {
+        self.rows.first().map(|row| row.line)
+    }
+
     pub(super) fn len(&self) -> usize {
         self.count
     }
@@ -77,7 +94,7 @@ impl Bars {
     pub(super) fn line(&mut self, text: &str, line: u64) -> bool {
         // Beside drawn bars, a row without any may have lost them.
         let is_plain = has_plain_row(text) && self.rows.iter().all(|it| it.is_plain);
-        let is_row = (has_drawn_bar(text) && !text.contains('{')) || is_plain;
+        let is_row = row::has_own_bar(text) || is_plain;
         if self.error.is_none() {
             self.error = if is_row { self.row(text, line) } else { self.text(text, line) }.err();
         }
@@ -122,7 +139,7 @@ impl Bars {
             _ => {}
         }
         let read = if has_drawn_bar(text) { Row::read } else { Row::read_plain };
-        let row = read(text, line).map_err(|what| expected(what, line))?;
+        let row = read(text, line).map_err(|kind| LineError { line, kind })?;
         if let Some(plain) = self.rows.first().filter(|it| it.is_plain && !row.is_plain) {
             return Err(expected(row::BAR, plain.line));
         }
@@ -176,11 +193,43 @@ impl Bars {
         }
     }
 
+    /// Reads a reply such as `ErrMaybe` as that error, unless the history writes this word to its key.
+    fn read_errors(&mut self) -> Result<(), LineError> {
+        let commands = self.rows.iter().flat_map(|row| &row.bars).map(|it| &it.operation.command);
+        let written =
+            commands.filter_map(|it| Some((it.key().into(), it.values().last()?.clone())));
+        let stated = self.stated.iter().flat_map(|it| it.values.iter().cloned());
+        let values: Vec<(Text, Text)> = written.chain(stated).collect();
+        for Row { line, bars, .. } in &mut self.rows {
+            for operation in bars.iter_mut().map(|bar| &mut bar.operation) {
+                let Outcome::Answered(
+                    answer @ (Answer::Value(seen) | Answer::Versioned { value: seen, .. }),
+                ) = &operation.outcome
+                else {
+                    continue;
+                };
+                let is_it = |(key, value): &(Text, Text)| {
+                    **key == *operation.command.key() && value == seen
+                };
+                if reply::is_status(seen) && !values.iter().any(is_it) {
+                    let read = if let Answer::Value(_) = answer {
+                        operation.with_reply(seen)
+                    } else {
+                        Err(Wrong::Reply(seen.to_string()))
+                    };
+                    *operation = read.map_err(|kind| LineError { line: *line, kind })?;
+                }
+            }
+        }
+        Ok(())
+    }
+
     /// Checks what only all rows together show.
     pub(super) fn check(&mut self) -> Result<(), LineError> {
         self.error()?;
         self.read_letters_as_values();
         self.name_only_key();
+        self.read_errors()?;
         let bars = || self.rows.iter().flat_map(|row| row.bars.iter().map(move |bar| (row, bar)));
         for (row, bar) in bars() {
             let is_before = |other: &row::Drawn, tab: usize| other.end[tab] < bar.start[tab];
@@ -205,6 +254,8 @@ impl Bars {
     pub(super) fn finish(mut self, parsed: &mut Parsed) {
         self.read_letters_as_values();
         self.name_only_key();
+        // Only `check` reports a reply that cannot be read.
+        _ = self.read_errors();
         let mut keys: Vec<Text> = Vec::new();
         let mut premises = self.premises;
         for (process, row) in (1..).zip(self.rows) {
@@ -284,7 +335,10 @@ fn begin_with_zeros(history: &mut History) {
         let own: Vec<Call> = own.cloned().collect();
         let was_empty = own.iter().any(|it| it.outcome == Outcome::Answered(Answer::NoKey));
         let is_stated = own.iter().any(|it| it.call == 0);
-        if !was_empty && !is_stated && check_calls(&own, STEPS) != Verdict::Linearizable {
+        let semantics = Semantics::AnyStore(MissingKey::Empty);
+        let may_be_empty =
+            || is_linearizable(&own, semantics, &mut Budget::new(STEPS)) == Some(true);
+        if !was_empty && !is_stated && !may_be_empty() {
             history.write_first(call.process, &key, &"0".into());
         }
         seen.push(key);
@@ -302,3 +356,6 @@ fn saw_zero(call: &Call) -> bool {
 
 #[cfg(test)]
 mod tests;
+
+#[cfg(all(test, feature = "json"))]
+mod reply_tests;

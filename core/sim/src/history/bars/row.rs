@@ -2,11 +2,14 @@
 
 use super::label::{self, Operation};
 use crate::check::linearizability::Outcome;
-use crate::sniff::is_plain_label;
+use crate::history::error::Wrong;
+use crate::sniff::{has_drawn_bar, has_plain_row, is_plain_label};
 
 pub(super) const BAR: &str = "bars such as `|-Wx1-|`, and only a client's name before them";
 const CLOSED: &str =
     "`-|` at the end of a bar that has a reply, or that is not the last of its row";
+const REPLY: &str =
+    "an operation such as `Put(x,a,2)->OK`, with the reply that says whether it has written";
 const FAILED: &str =
     "an open bar such as `|-Wx1---` for a call without a reply, in place of a remark";
 
@@ -50,11 +53,11 @@ struct Part<'a> {
 }
 
 impl Row {
-    pub fn read(text: &str, line: u64) -> Result<Self, &'static str> {
+    pub fn read(text: &str, line: u64) -> Result<Self, Wrong> {
         let (text, remark) = text.split_at(remark_position(text));
         let text = text.trim_end();
         let parts = parts(text);
-        let name = name(parts[0].text).ok_or(BAR)?;
+        let name = name(parts[0].text).ok_or_else(no_bar)?;
         let mut bars = Vec::new();
         let mut rest = parts[1..].iter().peekable();
         while let Some(part) = rest.next() {
@@ -66,9 +69,9 @@ impl Row {
             // In `|-Wx1--- |-Wx2-|`, the stroke may belong to either bar.
             let inner = part.text.trim_end();
             if !is_open && inner.len() < part.text.len() && inner.ends_with(is_dash) {
-                return Err(CLOSED);
+                return Err(Wrong::expected(CLOSED));
             } else if !part.text.starts_with(is_dash) {
-                return Err(BAR);
+                return Err(Wrong::expected(BAR));
             }
             if let Some(reply) = rest.next_if(|it| is_reply(it.text)) {
                 label = format!("{label} {}", reply.text.trim());
@@ -76,21 +79,23 @@ impl Row {
             let mut operation = label::operation(&label)
                 .or_else(|error| label::letters_read(&label).ok_or(error))?;
             if is_open && operation.has_reply {
-                return Err(CLOSED);
+                return Err(Wrong::expected(CLOSED));
             } else if is_open {
                 operation.outcome = Outcome::Unknown;
+            } else if operation.lacks_reply() {
+                return Err(Wrong::expected(REPLY));
             } else if operation.outcome == Outcome::Unknown
                 && !remark.is_empty()
                 && !label.contains('?')
             {
                 // The remark may be the reply.
-                return Err(label::OPERATION);
+                return Err(Wrong::expected(label::OPERATION));
             }
             bars.push(Drawn { label, operation, start: part.start, end: part.end, is_open });
         }
         let has_failed = FAILURES.iter().any(|word| remark.to_ascii_lowercase().contains(word));
-        if !bars.last().ok_or(BAR)?.is_open && has_failed {
-            return Err(FAILED);
+        if !bars.last().ok_or_else(no_bar)?.is_open && has_failed {
+            return Err(Wrong::expected(FAILED));
         }
         Ok(Self {
             line,
@@ -103,8 +108,8 @@ impl Row {
     }
 
     /// Reads a row such as `P1: W(x)a  R(x)b`.
-    pub fn read_plain(text: &str, line: u64) -> Result<Self, &'static str> {
-        let (before, labels) = text.trim_end().split_once([':', '：']).ok_or(BAR)?;
+    pub fn read_plain(text: &str, line: u64) -> Result<Self, Wrong> {
+        let (before, labels) = text.trim_end().split_once([':', '：']).ok_or_else(no_bar)?;
         let (at, mut bars) = (text.trim_end().len() - labels.len(), Vec::new());
         let mut width = text[..at].chars().fold([0; 2], widened);
         for word in labels.split_inclusive(char::is_whitespace) {
@@ -113,12 +118,37 @@ impl Row {
             width = word.chars().fold(width, widened);
             if !label.is_empty() {
                 let operation = label::operation(label)?;
+                if operation.lacks_reply() {
+                    return Err(Wrong::expected(REPLY));
+                }
                 bars.push(Drawn { label: label.to_owned(), operation, start, end, is_open: false });
             }
         }
-        let (name, has_tab) = (name(before).ok_or(BAR)?.to_owned(), text.contains('\t'));
+        let (name, has_tab) = (name(before).ok_or_else(no_bar)?.to_owned(), text.contains('\t'));
         Ok(Self { line, name, bars, has_tab, is_plain: true, remark: String::new() })
     }
+}
+
+fn no_bar() -> Wrong {
+    Wrong::expected(BAR)
+}
+
+/// Whether a line has a bar. One behind a brace is a part of JSON or EDN.
+pub(super) fn has_own_bar(text: &str) -> bool {
+    has_drawn_bar(text)
+        && text.find('{').is_none_or(|brace| text[..brace].contains(['|', '│', '├', '｜']))
+}
+
+/// Whether a line is meant as a row of calls: it can be read as one, or its bars have a call in
+/// brackets. `S1 [--leader--] term 2` in a log is none.
+pub(super) fn has_calls(text: &str) -> bool {
+    let has_call =
+        |part: &Part<'_>| part.text.starts_with(is_dash) && part.text.contains(['(', '（']);
+    let is_drawn = || {
+        let parts = parts(text);
+        !text.contains('[') && name(parts[0].text).is_some() && parts.get(1).is_some_and(has_call)
+    };
+    has_plain_row(text) || has_own_bar(text) && (Row::read(text, 0).is_ok() || is_drawn())
 }
 
 /// Whether a line is only the name of a client that does nothing.

@@ -111,7 +111,7 @@ fn what_is_ambiguous_is_refused_at_its_line() {
         ("|-Rx1 Rx2-|", 1, "an operation such as"),
         ("|-Rx1 (old)-|", 1, "an operation such as"),
         ("|-Put(x,1,0)-|", 1, "an operation such as"),
-        ("|-Put(x,1)->ErrMaybe-|", 1, "an operation such as"),
+        ("|-Put(x,1)->ErrMaybe---", 1, "`-|` at the end"),
         ("|-CAS(x,0,1)-|", 1, "an operation such as"),
         ("|-Get(x)-| (returns 1)", 1, "an operation such as"),
         ("|-Wx1-|\n|-Rx1---", 2, "`-|` at the end"),
